@@ -169,6 +169,7 @@ if(TARGET maqueta_api)
         model/api/authorization/bootstrap_policy.txt)
 endif()
 target_link_libraries(maqueta_shell PRIVATE PkgConfig::RE2 ZLIB::ZLIB)
+target_link_libraries(maqueta_traffic PRIVATE PkgConfig::RE2)
 target_link_libraries(maqueta_expectations PRIVATE PkgConfig::RE2)
 # g++ takes an empty std::optional that a vector moves for one that was never set (GCC bug 80635).
 target_compile_options(maqueta_shell PRIVATE $<$<CXX_COMPILER_ID:GNU>:-Wno-maybe-uninitialized>)

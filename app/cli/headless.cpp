@@ -1,5 +1,6 @@
 #include "app/cli/headless.h"
 
+#include "api/kinds/network/gateway_objects.h"
 #include "api/walk.h"
 #include "app/console/arguments.h"
 #include "app/console/output.h"
@@ -203,12 +204,13 @@ void tellApiWarnings(const history::History& history, sim::Time since) {
 void tellBrokenRules(const cluster::World& world) {
     const store::Root root = world.storeRoot();
     bool any = false; // The graph of a large cluster takes a while.
-    api::forEachKey(root.table, api::prefixOf(api::Kind::Ingress),
-                    [&](const auto&...) { any = true; });
+    for (const base::Text& prefix :
+         {api::prefixOf(api::Kind::Ingress), base::Text(api::gateway::keyPrefix)})
+        api::forEachKey(root.table, prefix, [&](const auto&...) { any = true; });
     if (!any) return;
     const auto graph = application::GraphMaker().make(root, {});
     for (const application::Problem& problem : graph->problems)
-        if (problem.object.kind == "Ingress" && problem.kind != application::Problem::Kind::Data)
+        if (traffic::isRouterKind(problem.object.kind) && problem.kind != application::Problem::Kind::Data)
             print(stderr, "%s\n", problem.message.text().c_str());
 }
 

@@ -51,7 +51,7 @@ void tellReview(manifest::Review& review, const cluster::World& world);
 void tellOtherCourse(const history::History& history);
 // Says on standard error what the API server has warned of, as kubectl does.
 void tellApiWarnings(const history::History& history, sim::Time since);
-// Says on standard error which rules of an Ingress lead nowhere. The API server takes such rules.
+// Says on standard error which rules of an Ingress or a route lead nowhere. The API takes them.
 void tellBrokenRules(const cluster::World& world);
 // Runs for that long. The manifests are applied as soon as every machine's node is Ready (after 60
 // s at the latest), acts of the script at their time. The first refused act ends the run with its

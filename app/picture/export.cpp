@@ -141,7 +141,7 @@ QString whyNothingIsGrouped(const views::Frame& frame, const views::PictureOptio
         const auto* workload = node.as<application::Workload>();
         if (workload && workload->podLabels.contains(label)) return true;
         return node.labels.contains(label) &&
-               (workload || node.as<application::Service>() || node.as<application::Ingress>());
+               (workload || node.as<application::Service>() || node.as<application::Router>());
     };
     return QString::fromStdString("--group-by " + label + " gives no frame, because " +
                                   (std::ranges::any_of(still.application->nodes, hasLabel)

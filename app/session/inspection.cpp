@@ -281,8 +281,9 @@ private:
             pod(ns, name);
         } else if (reference.is(api::Kind::Service)) {
             service(ns, name);
-        } else if (reference.is(api::Kind::Ingress)) {
-            if (const auto* ingress = picture_.ingress(ns, name)) rowsOf(*ingress);
+        } else if (reference.isRouter()) {
+            if (const auto* router = picture_.router(reference.kind.toStdString(), ns, name))
+                rowsOf(*router);
         } else {
             workload(reference, ns, name);
         }
@@ -385,10 +386,15 @@ private:
             row(QStringLiteral("NetworkPolicy"), q(policy));
     }
     // "shop.example.com/cart": "cart:80"
-    void rowsOf(const cluster::IngressPicture& i) {
-        for (const cluster::IngressRulePicture& rule : i.rules)
-            row(q((rule.host.empty() ? "*" : rule.host) + rule.path),
-                q(rule.service + ":" + std::to_string(rule.port)));
+    void rowsOf(const cluster::RouterPicture& router) {
+        for (const cluster::RouterLine& line : router.lines) {
+            const std::string host = router.kind == "HTTPRoute" ? router.hostsText()
+                                     : line.host.empty()        ? "*"
+                                                                : line.host;
+            row(q(host + line.path + ' ' + line.when).trimmed(),
+                q(line.service + ":" + line.portText() +
+                  (line.percent ? " · " + std::to_string(*line.percent) + " %" : "")));
+        }
     }
     void rowsOf(const cluster::VisitorsPicture& v) {
         row(tr("Visits"), tr("%1 per s to %2").arg(v.perSecond).arg(q(v.to)));

@@ -7,6 +7,7 @@
 #include "base/json.h"
 #include "base/sentence.h"
 #include "cluster/acts/edit_objects.h"
+#include "traffic/http/router_outline.h"
 
 #include <cstdint>
 #include <map>
@@ -22,17 +23,14 @@ using Labels = std::map<std::string, std::string>;
 
 // A member of type std::optional that is called "state" below is empty where no cluster runs.
 
-struct IngressRule {
-    std::string host = {}; // It is empty for every host.
-    std::string path = {}; // It is empty for the default backend.
-    ObjectId service = {};
-    std::string port = {}; // It is a number or a name.
-};
-struct Ingress {
-    std::vector<IngressRule> rules = {};
-    std::vector<std::string> hosts = {};
+// This is an Ingress, a Gateway or an HTTPRoute.
+struct Router : traffic::RouterOutline {
     bool tls = false;
 };
+using RouterLine = traffic::RouterLine;
+inline ObjectId serviceOf(const RouterLine& line) {
+    return {"Service", line.ns, line.service};
+}
 
 struct ServicePort {
     std::string name = {};
@@ -109,7 +107,7 @@ struct Node {
     std::shared_ptr<const base::Json> manifest = {};
     Labels labels = {};
     bool generated = false; // A controller made it, so no manifest has it.
-    std::variant<Namespace, Ingress, Service, Workload, Data, Claim, Volume, Autoscaler, Budget,
+    std::variant<Namespace, Router, Service, Workload, Data, Claim, Volume, Autoscaler, Budget,
                  Policy, Quota>
         facts = {};
 
@@ -159,7 +157,8 @@ struct Problem {
         Claim,
         Target, // An autoscaler has none.
         Quota,
-        Policy
+        Policy,
+        Unserved // No controller or Gateway takes the rules of a router.
     };
     Kind kind = Kind::Selector;
     ObjectId object = {};      // This object points.

@@ -117,6 +117,8 @@ struct GraphMaker::Memory {
     void take(const api::Object* was, const api::Object* is) {
         if (!counts(was) && !counts(is)) return;
         const ObjectId id = finding::idOf(is ? *is : *was);
+        // These have no sign, and decide who serves a router.
+        if (id.kind == "IngressClass" || id.kind == "ReferenceGrant") manifestsChanged = true;
         if (withQuota.contains(id.ns)) quotasConcerned = true;
         const bool drawn = is && finding::hasSign(*is);
         const bool left = !drawn && (counts(is) || further.leftOut.contains(id));
@@ -153,7 +155,7 @@ struct GraphMaker::Memory {
 
     // Returns whether the graph has changed.
     bool link() {
-        Graph fresh = finding::link(objects.entries, mentions);
+        Graph fresh = finding::link(objects.entries, mentions, &table);
         keepShown(fresh, [&](const ObjectId& id) { return shows(id); });
         for (const ObjectId& id : objects.leftOut)
             if (shows(id)) fresh.leftOut.push_back(id);

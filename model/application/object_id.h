@@ -3,6 +3,7 @@
 
 #include <compare>
 #include <string>
+#include <utility>
 
 namespace maqueta::application {
 
@@ -18,5 +19,12 @@ struct ObjectId {
 
     friend auto operator<=>(const ObjectId&, const ObjectId&) = default;
 };
+
+// The kinds of the Gateway API are the only custom ones that are drawn, so their names are enough.
+inline ObjectId drawnId(std::string kind, std::string ns, std::string name) {
+    const bool custom = kind == "Gateway" || kind == "HTTPRoute" || kind == "GatewayClass";
+    return {std::move(kind), std::move(ns), std::move(name),
+            custom ? "gateway.networking.k8s.io" : ""};
+}
 
 } // namespace maqueta::application

@@ -192,12 +192,13 @@ Ways Probe::from(const api::Pod& pod, const Address& to) const {
 
 // As visitors do, it takes the node's port where there is one, and else enters as a program there.
 Ways Probe::enter(network::MachineId node, const traffic::Service& service, std::int32_t port,
-                  const Onward& onward) const {
+                  const Onward& onward, bool proxied) const {
     const traffic::ServicePort* chosen =
         port == 0 && !service.ports.empty() ? &service.ports.front() : service.port(port, "TCP");
     if (!chosen) return stoppedBy(traffic::Fate::NoSuchPort);
     const cluster::World::Machine& m = w_.machine(node);
-    if (chosen->nodePort > 0)
+    if (service.balancerSkips(m.spec.name)) return {};
+    if (cluster::entersByNodePort(service, *chosen, proxied))
         return connect({nullptr, {}, visitorAddress}, node, m.ip, tcpPort(chosen->nodePort),
                        onward);
     const traffic::Client client{nullptr, base::Text(m.spec.name), m.ip};
@@ -209,25 +210,35 @@ Ways Probe::enter(network::MachineId node, const traffic::Service& service, std:
     return stoppedBy(traffic::Fate::NoEndpoints);
 }
 
-Ways Probe::enterByIngress(network::MachineId node, std::string_view host,
-                           std::string_view path) const {
+Ways Probe::enterByProxy(network::MachineId node, const traffic::Proxy* proxy,
+                         const traffic::HttpRequest& request) const {
     const traffic::Rules& rules = known_->rules;
-    const traffic::HttpBackend backend = traffic::backendFor(root_.table, rules, host, path);
-    const traffic::Service* service = rules.find(backend.ns, backend.service);
-    if (!service)
-        return noWay(MAQUETA_TEXT("Expectations", "no Ingress leads from {name} to a Service"),
-                     std::string(host).append(path));
-    const traffic::Service* controller = rules.find(known_->ingress.ns, known_->ingress.service);
-    if (!controller) return enter(node, *service, backend.port);
-    const Address next(cluster::callTo(*service, backend.port));
-    return enter(node, *controller, 0, [&](const api::Pod& pod) { return from(pod, next); });
+    const traffic::Service* controller = proxy ? proxy->serviceIn(rules) : nullptr;
+    Ways ways;
+    for (const auto& way : traffic::waysOf(proxy ? proxy->ruleFor(request) : nullptr, rules)) {
+        if (!way.service) {
+            ways.add(noWay(MAQUETA_TEXT("Expectations", "no rule leads from {name} to a Service"),
+                           request.host + request.target));
+        } else if (controller) {
+            const Address next(cluster::callTo(*way.service, way.port));
+            ways.add(enter(node, *controller, traffic::httpPortOf(*controller),
+                           [&](const api::Pod& pod) { return from(pod, next); }));
+        } else {
+            ways.add(enter(node, *way.service, way.port, {}, true));
+        }
+    }
+    return ways;
+}
+
+Ways Probe::enterByHost(network::MachineId node, const traffic::HttpRequest& request) const {
+    return enterByProxy(node, known_->proxies->forVisitor(request), request);
 }
 
 Ways Probe::enterAt(network::MachineId node, const Address& to) const {
     const traffic::Rules& rules = known_->rules;
     const std::string& host = to.call.host;
     if (to.aim && to.aim->kind == VisitAim::Kind::Ingress)
-        return enterByIngress(node, host, to.aim->second);
+        return enterByHost(node, {api::lowerCase(host), to.aim->second});
     if (to.aim && to.aim->kind == VisitAim::Kind::Service) {
         const traffic::Service* service = rules.find(to.aim->first, to.aim->second);
         return service ? enter(node, *service, 0) : unknownName(host);
@@ -244,14 +255,17 @@ Ways Probe::enterAt(network::MachineId node, const Address& to) const {
     }
     const network::MachineId machine = w_.findMachine(host);
     const network::Ip ip = machine.valid() ? w_.machine(machine).ip : network::readIp(host);
-    if (!ip.valid()) return enterByIngress(node, host, to.path);
+    if (!ip.valid()) return enterByHost(node, {host, to.path});
+    const std::int32_t port = to.call.port > 0 ? to.call.port : 80;
+    if (const traffic::Proxy* gateway = known_->proxies->at(ip, port, host))
+        return enterByProxy(node, gateway, {host, to.path});
     const traffic::Service* service = rules.at(ip);
+    if (!service) service = rules.atExternalIp(ip, port, "TCP");
     const network::MachineId door = service ? node : w_.findMachine(nodeAt(ip));
     if (!door.valid() || (service && service->address == ip))
         return noWay(MAQUETA_TEXT("Expectations", "{name} is no address for the outside"), host);
     if (!linked(node, door)) return lostOnTheWay();
-    return connect({nullptr, {}, visitorAddress}, door, ip,
-                   tcpPort(to.call.port > 0 ? to.call.port : 80));
+    return connect({nullptr, {}, visitorAddress}, door, ip, tcpPort(port));
 }
 
 // It comes by each worker that the load balancer reaches.

@@ -36,6 +36,7 @@ private:
     const traffic::Rules& rulesOf(std::string_view node) const override;
     const traffic::Policies& policies() const override { return known_->policies; }
     api::Text nodeAt(network::Ip address) const override { return live_.nodeAt(address); }
+    const store::Table& objects() const override { return root_.table; }
     const api::Pod* podAt(network::Ip address, std::string_view target) const override;
     const api::Pod* podOnNode(std::string_view node, const traffic::Port& port) const override;
     bool listens(const api::Pod& pod, const traffic::Port& port) const override {
@@ -47,9 +48,10 @@ private:
     Ways connect(const traffic::Client& client, network::MachineId machine, network::Ip to,
                  const traffic::Port& port, const Onward& onward = {}) const;
     Ways enter(network::MachineId node, const traffic::Service& service, std::int32_t port,
-               const Onward& onward = {}) const;
-    Ways enterByIngress(network::MachineId node, std::string_view host,
-                        std::string_view path) const;
+               const Onward& onward = {}, bool proxied = false) const;
+    Ways enterByProxy(network::MachineId node, const traffic::Proxy* proxy,
+                      const traffic::HttpRequest& request) const;
+    Ways enterByHost(network::MachineId node, const traffic::HttpRequest& request) const;
     Ways enterAt(network::MachineId node, const Address& to) const;
 
     const cluster::World& w_;

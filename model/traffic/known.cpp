@@ -1,5 +1,6 @@
 #include "traffic/known.h"
 
+#include "api/kinds/network/gateway_objects.h"
 #include "api/walk.h"
 
 namespace maqueta::traffic {
@@ -7,20 +8,27 @@ namespace maqueta::traffic {
 base::Ref<const Known> known(const store::Table& objects, const base::Ref<const Known>& before) {
     using api::Kind;
     const store::Table from = before ? before->from : store::Table();
-    const auto changed = [&](Kind kind) {
+    const auto changedUnder = [&](const Text& prefix) {
         bool any = false;
-        api::forEachChanged(from, objects, kind, [&](const auto*, const auto*) { any = true; });
+        store::forEachDifference(from, objects, prefix, api::prefixEnd(prefix),
+                                 [&](const auto*, const auto*) { any = true; });
         return any;
     };
+    const auto changed = [&](Kind kind) { return changedUnder(api::prefixOf(kind)); };
     Rules rules = before ? before->rules : Rules();
     const bool services = rules.follow(from, objects);
     const bool policies = !before || changed(Kind::Namespace) || changed(Kind::NetworkPolicy);
-    if (!services && !policies && !changed(Kind::Ingress)) return before;
+    const bool routers = policies || changed(Kind::Ingress) || changed(Kind::IngressClass) ||
+                         changedUnder(api::gateway::keyPrefix);
+    if (!services && !routers) return before;
     const base::Ref<Known> now(new Known);
     now->from = objects;
     now->rules = std::move(rules);
     now->policies = policies ? Policies(objects) : before->policies;
-    now->ingress = ingressControllerOf(objects);
+    std::vector<IngressController> controllers = ingressControllersOf(objects);
+    now->proxies = routers || controllers != before->proxies->controllers()
+                       ? std::make_shared<const Proxies>(objects, std::move(controllers))
+                       : before->proxies;
     return now;
 }
 

@@ -2,7 +2,7 @@
 // next, so a caller hands in what it has, and only the changes are read.
 #pragma once
 
-#include "traffic/ingress.h"
+#include "traffic/http/proxies.h"
 #include "traffic/policies.h"
 #include "traffic/rules.h"
 
@@ -12,7 +12,7 @@ struct Known : base::RefCounted {
     store::Table from; // The rest was read from this table.
     Rules rules;
     Policies policies{from};
-    IngressController ingress;
+    std::shared_ptr<const Proxies> proxies;
 };
 
 // Returns `before` itself when none of its objects has changed.

@@ -58,6 +58,14 @@ std::string fullName(const Service& service, std::string_view host = {}) {
            std::string(api::clusterDomain);
 }
 
+// An endpoint without a hostname goes by its address, as "10-244-1-5".
+std::string hostnameOf(const Endpoint& endpoint) {
+    if (!endpoint.hostname.empty()) return lower(endpoint.hostname);
+    std::string name = endpoint.address.text();
+    std::ranges::replace(name, '.', '-');
+    return name;
+}
+
 DnsAnswer found(std::vector<std::string> records) {
     std::sort(records.begin(), records.end());
     records.erase(std::unique(records.begin(), records.end()), records.end());
@@ -85,12 +93,12 @@ DnsAnswer recordsOf(const Service& service, const Question& q, RecordType type) 
         for (std::size_t i = 0; i < service.endpoints.size(); ++i) {
             const Endpoint& endpoint = service.endpoints[i];
             if (!endpoint.ready) continue;
-            if (!q.endpoint.empty() && lower(endpoint.hostname) != q.endpoint) continue;
+            if (!q.endpoint.empty() && hostnameOf(endpoint) != q.endpoint) continue;
             bool any = service.ports.empty() && q.port.empty();
             for (const ServicePort& port : service.ports)
                 for (const Backend& backend : port.backends)
                     if (backend.endpoint == i)
-                        any |= addPort(port, backend.port, endpoint.hostname);
+                        any |= addPort(port, backend.port, hostnameOf(endpoint));
             if (any) addresses.push_back(endpoint.address.text());
         }
         if (addresses.empty()) return {};
@@ -117,8 +125,8 @@ DnsAnswer lookUpReverse(const Rules& rules, std::vector<std::string> labels, Rec
     rules.forEachService([&](const Service& service) {
         if (service.address.valid() && service.address == ip) names.push_back(fullName(service));
         for (const Endpoint& endpoint : service.endpoints)
-            if (endpoint.address == ip && endpoint.ready && !endpoint.hostname.empty())
-                names.push_back(fullName(service, endpoint.hostname));
+            if (endpoint.address == ip && endpoint.ready)
+                names.push_back(fullName(service, hostnameOf(endpoint)));
     });
     if (names.empty()) return {};
     if (type != RecordType::Ptr) return {Outcome::NoData, {}, {}};

@@ -1,5 +1,9 @@
 #include "traffic/route.h"
 
+#include "api/names.h"
+
+#include <algorithm>
+
 namespace maqueta::traffic {
 namespace {
 
@@ -7,25 +11,32 @@ namespace {
 // (pkg/proxy/topology.go).
 class UsableBackends {
 public:
-    // When a node is given, only its endpoints count.
-    UsableBackends(const Service& service, const ServicePort& port, const Text* node)
-        : service_(service), node_(node) {
-        for (const bool ending : {false, true}) {
-            ending_ = ending;
+    // When a node is given, only its endpoints count. A zone counts while an endpoint is for it.
+    UsableBackends(const Service& service, const ServicePort& port, const Text* node,
+                   const Text* zone = nullptr)
+        : service_(service), node_(node), zone_(zone) {
+        const auto any = [&] {
             for (const Backend& backend : port.backends) count_ += contains(backend);
-            if (count_ > 0) break;
-        }
+            return count_ > 0;
+        };
+        if (zone_ && any()) return;
+        zone_ = nullptr;
+        if (any()) return;
+        ending_ = true;
+        any();
     }
     std::size_t count() const { return count_; }
     bool contains(const Backend& backend) const {
         const Endpoint& endpoint = service_.endpoints[backend.endpoint];
         if (node_ && !(endpoint.node == *node_)) return false;
+        if (zone_ && std::ranges::count(endpoint.forZones, *zone_) == 0) return false;
         return ending_ ? endpoint.serving && endpoint.terminating : endpoint.ready;
     }
 
 private:
     const Service& service_;
     const Text* node_;
+    const Text* zone_;
     bool ending_ = false;
     std::size_t count_ = 0;
 };
@@ -46,7 +57,11 @@ public:
             if (client_.node.empty()) return fromOutside(*service, *found);
             return toBackends(*service, *found, !ofBalancer && service->localInside, client_.node);
         }
-        if (const Text node = dataplane_.nodeAt(to); !node.empty()) return toNode(node, to, port);
+        const Text node = dataplane_.nodeAt(to);
+        if (const Service* service = rules.atExternalIp(to, port, protocol_))
+            return fromEdge(*service, *service->port(port, protocol_),
+                            client_.node.empty() ? node : client_.node);
+        if (!node.empty()) return toNode(node, to, port);
         return toAddress(to, port);
     }
 
@@ -56,9 +71,16 @@ private:
         return std::move(route_);
     }
 
+    const Text* zoneOf(const Text& node) const {
+        const auto* entry = dataplane_.objects().find(api::keyOf(api::Kind::Node, {}, node));
+        if (!entry) return nullptr;
+        return static_cast<const api::Object&>(*entry->value).meta.labels.find(api::names::labelZone);
+    }
+
     Route toBackends(const Service& service, const ServicePort& port, bool local,
                      const Text& node) {
-        const UsableBackends usable(service, port, local ? &node : nullptr);
+        const UsableBackends usable(service, port, local ? &node : nullptr,
+                                    service.hinted && !local ? zoneOf(node) : nullptr);
         if (usable.count() == 0)
             return fail(local && UsableBackends(service, port, nullptr).count() > 0
                             ? Fate::NoLocalEndpoints
@@ -79,17 +101,17 @@ private:
         return toBackends(service, port, false, {});
     }
 
+    // The packet has come to a node by a node port or an external IP. Pods, and programs on this
+    // node, are served as inside the cluster.
+    Route fromEdge(const Service& service, const ServicePort& port, const Text& node) {
+        route_.service = &service;
+        const bool inside = client_.node == node || (client_.pod && !client_.pod->spec->hostNetwork);
+        return toBackends(service, port, service.localOutside && !inside, node);
+    }
+
     Route toNode(const Text& node, Ip address, std::int32_t port) {
-        if (const auto found = dataplane_.rulesOf(node).atNodePort(port, protocol_);
-            found.service) {
-            route_.service = found.service;
-            // Pods, and programs on this node, are served as inside the cluster.
-            const bool inside = client_.pod
-                                    ? !client_.pod->spec->hostNetwork || client_.node == node
-                                    : client_.node == node;
-            return toBackends(*found.service, *found.port, found.service->localOutside && !inside,
-                              node);
-        }
+        if (const auto found = dataplane_.rulesOf(node).atNodePort(port, protocol_); found.service)
+            return fromEdge(*found.service, *found.port, node);
         const api::Pod* pod = dataplane_.podOnNode(node, {port, protocol_});
         if (!pod) return fail(Fate::NobodyListens);
         route_.fate = Fate::Served;

@@ -24,6 +24,8 @@ public:
     virtual const Policies& policies() const = 0;
     // Returns the node that has this address, or an empty name.
     virtual Text nodeAt(Ip address) const = 0;
+    // Returns the table from which the zone of a node is read.
+    virtual const store::Table& objects() const = 0;
     // Returns the pod that has this address for itself. `target` names it where an endpoint does;
     // only pods on the network of their node need that.
     virtual const api::Pod* podAt(Ip address, std::string_view target) const = 0;

@@ -29,6 +29,8 @@ Service withoutEndpoints(const api::Object& object) {
     for (const api::LoadBalancerIngress& balancer : given.loadBalancerIngress)
         if (const Ip ip = network::readIp(balancer.ip); ip.valid())
             service.balancerAddresses.push_back(ip);
+    for (const Text& written : given.externalIPs)
+        if (const Ip ip = network::readIp(written); ip.valid()) service.externalIps.push_back(ip);
     return service;
 }
 
@@ -42,11 +44,14 @@ void addSlice(const api::EndpointSlice& slice, Service& service,
         const auto next = static_cast<std::uint32_t>(service.endpoints.size());
         const std::uint32_t index = indexes.try_emplace(address, next).first->second;
         const api::ObjectReference& target = given.targetRef;
-        if (index == next)
+        if (index == next) {
             service.endpoints.push_back(
                 {address, given.nodeName,
                  target.kind == "Pod" ? Text(target.ns + "/" + target.name) : Text(),
                  given.hostname, given.ready, given.serving, given.terminating});
+            for (const api::ForZone& zone : given.forZones)
+                service.endpoints.back().forZones.push_back(zone.name);
+        }
         for (const api::EndpointPort& port : slice.ports)
             for (ServicePort& each : service.ports)
                 if (each.name == port.name && each.protocol == port.protocol)
@@ -60,6 +65,17 @@ const ServicePort* Service::port(std::int32_t number, std::string_view protocol)
     for (const ServicePort& each : ports)
         if (each.port == number && each.protocol == protocol) return &each;
     return nullptr;
+}
+
+bool Service::balancerSkips(std::string_view node) const {
+    if (!localOutside || type != "LoadBalancer") return false;
+    bool elsewhere = false;
+    for (const Endpoint& each : endpoints) {
+        if (!each.ready) continue;
+        if (each.node == node) return false;
+        elsewhere = true;
+    }
+    return elsewhere;
 }
 
 bool Rules::follow(const store::Table& before, const store::Table& now) {
@@ -100,6 +116,8 @@ void Rules::readAnew(const Name& name, const store::Table& objects) {
     for (auto slice = slices_.lowerBound(std::pair(name, Text()));
          !slice.atEnd() && slice.key().first == name; ++slice)
         addSlice(api::readEndpointSlice(*slice.value()), service, indexes);
+    service.hinted = std::ranges::none_of(
+        service.endpoints, [](const Endpoint& one) { return one.ready && one.forZones.empty(); });
     setListed(name, sim::Cow<Service>(std::move(service)), true);
 }
 
@@ -113,6 +131,7 @@ void Rules::setListed(const Name& name, const sim::Cow<Service>& service, bool l
     setIn(services_, name);
     if (service->address.valid()) setIn(byAddress_, std::pair(service->address, name));
     for (const Ip ip : service->balancerAddresses) setIn(byAddress_, std::pair(ip, name));
+    for (const Ip ip : service->externalIps) setIn(byExternalIp_, std::pair(ip, name));
     for (const ServicePort& port : service->ports)
         if (port.nodePort != 0) setIn(byNodePort_, std::pair(port.nodePort, name));
 }
@@ -125,6 +144,13 @@ const Service* Rules::find(std::string_view ns, std::string_view name) const {
 const Service* Rules::at(Ip address) const {
     const auto first = byAddress_.lowerBound(std::pair(address, Name()));
     return !first.atEnd() && first.key().first == address ? &*first.value() : nullptr;
+}
+
+const Service* Rules::atExternalIp(Ip address, std::int32_t port, std::string_view protocol) const {
+    for (auto it = byExternalIp_.lowerBound(std::pair(address, Name()));
+         !it.atEnd() && it.key().first == address; ++it)
+        if (it.value()->port(port, protocol)) return &*it.value();
+    return nullptr;
 }
 
 Rules::NodePort Rules::atNodePort(std::int32_t number, std::string_view protocol) const {

@@ -25,6 +25,7 @@ struct Endpoint {
     bool ready = true;
     bool serving = true;
     bool terminating = false;
+    std::vector<Text> forZones = {}; // These are its hints.
 };
 
 struct Backend {
@@ -46,15 +47,20 @@ struct Service {
     Text type;  // "ClusterIP", "NodePort", "LoadBalancer", "ExternalName"
     Ip address; // A headless Service and an ExternalName have none.
     std::vector<Ip> balancerAddresses;
+    std::vector<Ip> externalIps;
     Text externalName;         // DNS answers with this name.
     bool localInside = false;  // internalTrafficPolicy: Local
     bool localOutside = false; // externalTrafficPolicy: Local
     bool sticky = false;       // a client stays with its pod
+    bool hinted = false;       // every ready endpoint has hints for zones
     std::vector<ServicePort> ports;
     std::vector<Endpoint> endpoints;
 
     bool headless() const { return !address.valid() && externalName.empty(); }
     const ServicePort* port(std::int32_t number, std::string_view protocol) const;
+    // Under the policy Local a load balancer asks each node whether it has a ready endpoint, and
+    // leaves out the others. When none has, it tries them all.
+    bool balancerSkips(std::string_view node) const;
 };
 
 // Copies share their Services, and pointers to those are valid as long as the copy is not changed.
@@ -74,6 +80,8 @@ public:
     const Service* find(std::string_view ns, std::string_view name) const;
     // Finds the Service that has this cluster IP, or this address at its load balancer.
     const Service* at(Ip address) const;
+    // Several Services may share an external IP, and a node may have it, too.
+    const Service* atExternalIp(Ip address, std::int32_t port, std::string_view protocol) const;
     struct NodePort {
         const Service* service = nullptr;
         const ServicePort* port = nullptr;
@@ -93,7 +101,7 @@ private:
     sim::PersistentMap<Name, sim::Cow<Service>, ByName> services_;
     sim::PersistentMap<std::pair<Name, Text>, api::ObjectRef> slices_; // Keys are Service and name.
     // Where two Services have the same address or port, the first by name gets the traffic.
-    sim::PersistentMap<std::pair<Ip, Name>, sim::Cow<Service>> byAddress_;
+    sim::PersistentMap<std::pair<Ip, Name>, sim::Cow<Service>> byAddress_, byExternalIp_;
     sim::PersistentMap<std::pair<std::int32_t, Name>, sim::Cow<Service>> byNodePort_;
     sim::PersistentMap<Text, bool> namespaces_;
 };

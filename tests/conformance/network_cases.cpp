@@ -7,7 +7,7 @@
 #include "api/walk.h"
 #include "controllers/endpoints/service_pods.h"
 #include "controllers/endpoints/slices.h"
-#include "traffic/ingress.h"
+#include "traffic/http/proxies.h"
 #include "traffic/known.h"
 #include "traffic/names.h"
 #include "traffic/route.h"
@@ -77,7 +77,6 @@ public:
         known_ = traffic::known(table_, {});
     }
 
-    const store::Table& table() const { return table_; }
     const traffic::Rules& rules() const { return known_->rules; }
     const Pod* pod(std::string_view name) const {
         const std::size_t slash = name.find('/');
@@ -102,6 +101,7 @@ public:
         });
         return found;
     }
+    const store::Table& objects() const override { return table_; }
     const Pod* podAt(network::Ip address, std::string_view target) const override {
         if (!target.empty()) return pod(target);
         return findPod([&](const Pod& pod) {
@@ -270,12 +270,14 @@ Json slices(const StandingCluster& cluster, const Json& ask) {
 }
 
 Json http(const StandingCluster& cluster, const Json& ask) {
-    const auto backend =
-        traffic::backendFor(cluster.table(), cluster.rules(), ask.at("host").get<std::string>(),
-                            ask.at("path").get<std::string>());
-    if (backend.service.empty()) return {{"status", 404}};
-    return {{"service",
-             backend.ns.str() + '/' + backend.service.str() + ':' + std::to_string(backend.port)}};
+    const traffic::Proxies proxies(cluster.objects(), {});
+    const traffic::HttpRequest request{ask.at("host"), ask.at("path")};
+    const traffic::Proxy* proxy = proxies.forVisitor(request);
+    const traffic::HttpWay way =
+        traffic::waysOf(proxy ? proxy->ruleFor(request) : nullptr, cluster.rules()).front();
+    if (!way.backend) return {{"status", way.status}};
+    return {{"service", way.backend->ns.str() + '/' + way.backend->service.str() + ':' +
+                            std::to_string(way.service ? way.port : way.backend->port)}};
 }
 
 Json answer(const StandingCluster& cluster, const Json& ask) {

@@ -21,6 +21,10 @@ struct ObjectReference {
         const std::string_view called = api::info(builtIn).name;
         return group.isEmpty() && kind == QLatin1String(called.data(), std::ssize(called));
     }
+    bool isRouter() const {
+        return is(api::Kind::Ingress) || (group == u"gateway.networking.k8s.io" &&
+                                          (kind == u"Gateway" || kind == u"HTTPRoute"));
+    }
     // Returns "Pod default/web-1", which is what a beat calls the object.
     std::string text() const {
         return (kind + ' ' + (ns.isEmpty() ? name : ns + '/' + name)).toStdString();

@@ -1,6 +1,7 @@
 // A part is what a person can point at on the canvas. It goes by name, as scripts and documents do.
 #pragma once
 
+#include "application/object_id.h"
 #include "cluster/acts/intervention.h"
 #include "views/canvas/object_reference.h"
 
@@ -48,7 +49,8 @@ inline Part objectPart(const ObjectReference& object) {
 inline Part objectPart(const std::string& kind, const std::string& ns, const std::string& name) {
     return objectPart({.kind = QString::fromStdString(kind),
                        .ns = QString::fromStdString(ns),
-                       .name = QString::fromStdString(name)});
+                       .name = QString::fromStdString(name),
+                       .group = QString::fromStdString(application::drawnId(kind, {}, {}).group)});
 }
 inline Part visitorsPart(const std::string& name) {
     return {.kind = Part::Kind::Visitors, .visitors = QString::fromStdString(name)};

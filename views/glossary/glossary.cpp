@@ -108,7 +108,8 @@ QVector<Part> partsCalled(const QString& called, const cluster::Picture& picture
     };
     add("Deployment", picture.deployments);
     add("Service", picture.services);
-    add("Ingress", picture.ingresses);
+    for (const cluster::RouterPicture& router : picture.routers)
+        if (router.kind == word) parts.append(objectPart(router.kind, router.ns, router.name));
     for (const cluster::WorkloadPicture& w : picture.workloads)
         if (w.kind == word) parts.append(objectPart(w.kind, w.ns, w.name));
     if (word == "Clients")

@@ -46,7 +46,8 @@ Part partNamed(const std::string& text) {
             return {.kind = Part::Kind::Process, .machine = words.value(1), .process = *process};
     const auto object = [](const QString& ofKind, const QString& path) {
         if (!path.contains('/')) return objectPart({ofKind, {}, path});
-        return objectPart({ofKind, path.section('/', 0, 0), path.section('/', 1)});
+        return objectPart(ofKind.toStdString(), path.section('/', 0, 0).toStdString(),
+                          path.section('/', 1).toStdString());
     };
     if (kind == QLatin1String("pod")) return object(QStringLiteral("Pod"), words.value(1));
     if (kind == QLatin1String("workload") || kind == QLatin1String("object")) {

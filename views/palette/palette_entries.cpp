@@ -21,6 +21,10 @@ struct PaletteRow {
 constexpr PaletteRow waysInRows[] = {
     {"ingress", QT_TRANSLATE_NOOP("Palette", "Ingress"),
      QT_TRANSLATE_NOOP("Palette", "Leads visitors to Services, by host and path")},
+    {"gateway", QT_TRANSLATE_NOOP("Palette", "Gateway"),
+     QT_TRANSLATE_NOOP("Palette", "Takes visitors in for its routes. Drop it on a Service")},
+    {"http-route", QT_TRANSLATE_NOOP("Palette", "HTTPRoute"),
+     QT_TRANSLATE_NOOP("Palette", "Leads a Gateway's visitors to Services, by path or weight")},
     {"service", QT_TRANSLATE_NOOP("Palette", "Service"),
      QT_TRANSLATE_NOOP("Palette", "One address for the pods that it selects")},
     {"visitors", QT_TRANSLATE_NOOP("Palette", "Visitors"),
@@ -126,9 +130,9 @@ std::vector<PaletteEntry> entriesOfRows(std::span<const PaletteRow> rows) {
                            toQString(row.name)};
         const DragItem item = itemNamed(entry.item);
         if (const auto* object = std::get_if<NewObject>(&item)) {
-            const api::KindInfo& kind = api::info(object->kind);
-            entry.tip.prepend(toQString(kind.name) + '\n');
-            for (const std::string_view word : {kind.name, kind.plural, kind.shortName})
+            const api::KindInfo& kind = api::info(api::findKindByWord(object->kind));
+            entry.tip.prepend(toQString(object->kind) + '\n');
+            for (const std::string_view word : {object->kind, kind.plural, kind.shortName})
                 entry.keywords += ' ' + toQString(word);
         }
         offered.push_back(std::move(entry));

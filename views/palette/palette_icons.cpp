@@ -74,7 +74,7 @@ IconSketch kindSketch(std::string_view kind) {
 }
 
 IconSketch iconSketch(const NewObject& object) {
-    return kindSketch(api::info(object.kind).name);
+    return kindSketch(object.kind);
 }
 
 IconSketch iconSketch(const NewVisitors&) {

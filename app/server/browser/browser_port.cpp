@@ -38,9 +38,11 @@ RequestStory storyOf(const cluster::TrafficState& seen) {
     if (seen.request.empty()) return {};
     // An Ingress controller only passes the request on.
     const cluster::RequestLeg& first = seen.request.front();
-    const bool passedOn = seen.request.size() > 1 &&
-                          first.serviceNs == seen.known->ingress.ns.view() &&
-                          first.service == seen.known->ingress.service.view();
+    const bool passedOn =
+        seen.request.size() > 1 &&
+        std::ranges::any_of(seen.known->proxies->controllers(), [&](const auto& controller) {
+            return controller.ns == first.serviceNs && controller.service == first.service;
+        });
     const cluster::RequestLeg& served = seen.request[passedOn ? 1 : 0];
     RequestStory story{served.toPod, served.toNode};
     for (const cluster::RequestLeg& leg : seen.request)

@@ -41,7 +41,6 @@ public:
     // kubectl rollout undo, of the Deployment that the part is or belongs to.
     void undoRollout(const views::Part& part);
     // Returns a host that the rule is for.
-    static std::string hostFor(const cluster::IngressRulePicture& rule);
     void takeSnapshot(const QString& machine = {});
     // Of that number; where there is none, the newest.
     void saveSnapshotAs(std::uint32_t number);
@@ -51,11 +50,11 @@ public:
     void healEverything();
     void addMachine(cluster::Role role);
     void showWhoTalks();
-    // The part is a Service or an Ingress, or has a Service.
+    // The part is a Service or a router, or has a Service.
     void openInBrowser(const views::Part& part);
 
     // Makes a new object at once, and joins it to the target where it can. Its pods go to `node`.
-    void create(api::Kind kind, const views::Part& target = {}, const QString& node = {});
+    void create(std::string_view kind, const views::Part& target = {}, const QString& node = {});
     // Offers a Service for a workload or for that of a pod. For any other part it asks for which.
     void askExpose(const views::Part& part, QPoint at);
     void askWorker(QPoint at);
@@ -64,7 +63,7 @@ public:
 
 Q_SIGNALS:
     void began(); // something is done to the cluster
-    void creating(maqueta::api::Kind kind);
+    void creating(const QString& kind);
     void editWanted(const maqueta::cluster::EditObjects& act);
     void formWanted(const maqueta::views::Part& part);
     // The part is a pod, or has pods.

@@ -1,4 +1,4 @@
-// A Service or an Ingress is opened in the person's browser.
+// A Service or a router is opened in the person's browser.
 #include "app/window/actions/acts.h"
 #include "views/canvas/words.h"
 #include "views/style/as_is.h"
@@ -6,15 +6,13 @@
 namespace maqueta::app {
 namespace {
 
-void addWishesOf(const cluster::IngressPicture& ingress, QVector<BrowserWish>& wishes) {
-    for (const cluster::IngressRulePicture& rule : ingress.rules) {
-        const QString host = views::toQString(Acts::hostFor(rule));
-        // A path may go on as a regular expression.
-        const QString path = views::toQString(rule.path.substr(0, rule.path.find('(')));
-        wishes.append({.name = host + path, .to = "ingress/" + host, .path = path});
-    }
-    if (ingress.rules.empty())
-        wishes.append({.name = views::toQString(ingress.name), .to = "ingress/*"});
+void addWishesOf(const cluster::Picture& now, const cluster::RouterPicture& router,
+                 QVector<BrowserWish>& wishes) {
+    for (const auto& [host, path] : now.placesBehind(router))
+        wishes.append({.name = views::toQString(host + path),
+                       .to = views::toQString("ingress/" + host),
+                       .path = views::toQString(path)});
+    if (wishes.isEmpty()) wishes.append({.name = views::toQString(router.name), .to = "ingress/*"});
 }
 
 void addWishesOf(const cluster::ServicePicture& service, QVector<BrowserWish>& wishes) {
@@ -36,8 +34,9 @@ QVector<BrowserWish> Acts::browserWishes(const views::Part& part) const {
     if (!now) return wishes;
     const std::string ns = part.object.ns.toStdString();
     std::string name = part.object.name.toStdString();
-    if (part.object.is(api::Kind::Ingress)) {
-        if (const auto* ingress = now->ingress(ns, name)) addWishesOf(*ingress, wishes);
+    if (part.object.isRouter()) {
+        if (const auto* router = now->router(part.object.kind.toStdString(), ns, name))
+            addWishesOf(*now, *router, wishes);
     } else if (part.object.is(api::Kind::Service)) {
         if (const auto* service = now->service(ns, name)) addWishesOf(*service, wishes);
     } else {

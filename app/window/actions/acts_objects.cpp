@@ -48,18 +48,18 @@ void Acts::edit(const cluster::EditObjects& what) {
     Q_EMIT editWanted(what);
 }
 
-void Acts::create(api::Kind kind, const Part& target, const QString& node) {
+void Acts::create(std::string_view kind, const Part& target, const QString& node) {
     const auto now = picture();
     const auto objects = graph();
     if (!now || !objects) return;
     application::ObjectId onto = views::idOf(views::partnerOfNew(kind, target, *now).object);
     if (onto.empty() && !now->scope.ns.empty()) onto = {"Namespace", {}, now->scope.ns};
     application::Wire made =
-        application::wireNew(*objects, std::string(api::info(kind).name), onto,
+        application::wireNew(*objects, std::string(kind), onto,
                              application::Use::Environment, views::servicesWithVisitors(*now));
     if (!made) return Q_EMIT refused(views::sentenceText(made.says));
     if (!node.isEmpty()) pinToNode(made.act.edits.front().after, node.toStdString());
-    Q_EMIT creating(kind);
+    Q_EMIT creating(views::toQString(kind));
     edit(made.act);
 }
 
@@ -85,7 +85,7 @@ void Acts::askExpose(const Part& part, QPoint at) {
     const auto objects = graph();
     if (!now || !objects) return;
     const application::ObjectId meant =
-        views::idOf(views::partnerOfNew(api::Kind::Service, part, *now).object);
+        views::idOf(views::partnerOfNew("Service", part, *now).object);
     std::vector<const application::Node*> workloads;
     for (const application::Node& node : objects->nodes)
         if (node.as<application::Workload>() && (meant.empty() || node.id == meant))

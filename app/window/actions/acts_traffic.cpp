@@ -18,21 +18,12 @@ namespace maqueta::app {
 
 using views::Part;
 
-std::string Acts::hostFor(const cluster::IngressRulePicture& rule) {
-    // A rule for "*.example.com" is for www.example.com, too.
-    if (rule.host.starts_with("*.")) return "www" + rule.host.substr(1);
-    return rule.host.empty() ? "*" : rule.host;
-}
-
 // What visitors of a sign ask for (cluster::readAim).
 std::string Acts::aimOf(const Part& sign) const {
     const std::string ns = sign.object.ns.toStdString(), name = sign.object.name.toStdString();
-    if (!sign.object.is(api::Kind::Ingress)) return "service/" + ns + "/" + name;
-    const auto now = picture();
-    const cluster::IngressPicture* ingress = now ? now->ingress(ns, name) : nullptr;
-    if (!ingress || ingress->rules.empty()) return "ingress/*";
-    const cluster::IngressRulePicture& first = ingress->rules.front();
-    return "ingress/" + hostFor(first) + (first.path.starts_with('/') ? "" : "/") + first.path;
+    if (!sign.object.isRouter()) return "service/" + ns + "/" + name;
+    const QVector<BrowserWish> places = browserWishes(sign);
+    return places.isEmpty() ? "ingress/*" : (places.first().to + places.first().path).toStdString();
 }
 
 void Acts::fillTrafficMenu(QMenu& menu, const Part& part, QPoint at) {
@@ -99,7 +90,7 @@ void Acts::request(const Part& from, const std::string& ns, const std::string& s
 
 // Those of a sign are called after it: its menu and a drop change the same ones.
 void Acts::askVisitors(const Part& part, QPoint at) {
-    if (!part.object.is(api::Kind::Service) && !part.object.is(api::Kind::Ingress)) {
+    if (!part.object.is(api::Kind::Service) && !part.object.isRouter()) {
         Q_EMIT refused(
             tr("Visitors go to a Service: drop them on its sign, under Traffic or Application."));
         return;

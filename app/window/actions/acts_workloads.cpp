@@ -104,7 +104,7 @@ void Acts::fillWorkloadMenu(QMenu& menu, const Part& part, QPoint at, bool below
     addEditEntry(menu, part, kubectl(tr("Edit…"), std::nullopt));
     if (views::makesPods(part.object))
         menu.addAction(kubectl(tr("Expose…")), this, [=, this] { askExpose(part, at); });
-    if (part.object.is(api::Kind::Service) || part.object.is(api::Kind::Ingress))
+    if (part.object.is(api::Kind::Service) || part.object.isRouter())
         return fillTrafficMenu(menu, part, at);
     if (isOneOf(kind, {"Deployment", "StatefulSet", "ReplicaSet", "ReplicationController"}))
         menu.addAction(kubectl(tr("Scale…")), this, [=, this] { askScale(part, at); });

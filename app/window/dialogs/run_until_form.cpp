@@ -87,9 +87,10 @@ void RunUntilForm::collectNames(const views::Frame& frame) {
             for (const application::ServicePort& port : service->ports)
                 addresses_ << text(id.name + "." + id.ns + ":" + std::to_string(port.port));
         }
-        if (const auto* ingress = node.as<application::Ingress>())
-            for (const application::IngressRule& rule : ingress->rules)
-                if (!rule.host.empty()) doors_.prepend(text("http://" + rule.host + rule.path));
+        if (const auto* router = node.as<application::Router>())
+            for (const application::RouterLine& line : router->lines)
+                if (const std::string host = router->hostFor(line); host != "*" && !line.service.empty())
+                    doors_.prepend(text("http://" + host + application::Router::pathFor(line)));
         if (node.as<application::Namespace>()) accounts_ << text(id.name + "/default");
     }
     for (const application::ObjectId& id : frame.application->leftOut) {

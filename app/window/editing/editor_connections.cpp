@@ -21,9 +21,9 @@ using views::Part;
 
 namespace {
 
-bool subjectShows(Subject subject, api::Kind kind) {
-    const bool sign = kind == api::Kind::Service || kind == api::Kind::Ingress;
-    return subject == Subject::Application || views::isWorkload(kind) ||
+bool subjectShows(Subject subject, const std::string& kind) {
+    const bool sign = kind == "Service" || traffic::isRouterKind(kind);
+    return subject == Subject::Application || views::isWorkloadKind(kind) ||
            (sign && subject == Subject::Traffic);
 }
 
@@ -69,8 +69,8 @@ void EditorConnections::connectEdits() {
             &views::EditorPanel::setPreview);
     connect(canvas, &CanvasView::fieldWanted, this, &EditorConnections::edit);
     connect(&acts_, &Acts::formWanted, this, [this](const Part& part) { edit(part); });
-    connect(&acts_, &Acts::creating, this, [this](api::Kind kind) {
-        if (!subjectShows(views_.canvas->subject(), kind))
+    connect(&acts_, &Acts::creating, this, [this](const QString& kind) {
+        if (!subjectShows(views_.canvas->subject(), kind.toStdString()))
             Q_EMIT subjectWanted(Subject::Application);
     });
     connect(&acts_, &Acts::manifestsApplied, this,
@@ -94,7 +94,7 @@ void EditorConnections::connectBoard() {
         const QPoint at = views_.caption->mapToGlobal(QPoint());
         views_.canvas->setFocus();
         if (hasWorkloads(views_.canvas->currentFrame())) return acts_.askExpose({}, at);
-        acts_.create(api::Kind::Service);
+        acts_.create("Service");
     });
 }
 

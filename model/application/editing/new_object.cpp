@@ -1,6 +1,7 @@
 #include "application/editing/new_object.h"
 
-#include "api/kind.h"
+#include "api/kinds/network/gateway.h"
+#include "application/editing/gateway_definitions.h"
 
 #include <algorithm>
 #include <set>
@@ -27,6 +28,10 @@ constexpr const char* shortTask =
 constexpr NewKind newKindTable[] = {
     // A rule without paths is valid, and leads to no Service.
     {"Ingress", "entry", R"({"spec": {"rules": [{"host": "example.com"}]}})"},
+    {"GatewayClass", "maqueta", R"({"spec": {"controllerName": "maqueta.dev/gateway"}})"},
+    {"Gateway", "edge",
+     R"({"spec": {"listeners": [{"name": "http", "port": 80, "protocol": "HTTP"}]}})"},
+    {"HTTPRoute", "route", "{}"},
     {"Service", "service", R"({"spec": {"selector": {"app": "$"}, "ports": [{"port": 80}]}})"},
     {"Deployment", "hello", R"({"spec": {"replicas": 2}})", webServer},
     {"StatefulSet", "db", R"({"spec": {"replicas": 1}})",
@@ -125,12 +130,38 @@ std::string roomyPodQuota(const Graph& graph, const std::string& ns) {
     return std::to_string(std::max(least, 2 * pods));
 }
 
+std::string gatewayClassOf(const Graph& graph) {
+    const auto found = std::ranges::find(graph.leftOut, "GatewayClass", &ObjectId::kind);
+    return found == graph.leftOut.end() ? "maqueta" : found->name;
+}
+
 } // namespace
+
+void addDefinitions(cluster::EditObjects& act, const Graph& graph) {
+    const auto makes = [&](const char* field, const Json& value) {
+        return std::ranges::any_of(act.edits, [&](const cluster::ObjectEdit& edit) {
+            return edit.before.is_null() && edit.after[field] == value;
+        });
+    };
+    const auto lacks = [&](const ObjectId& id) {
+        return !std::ranges::binary_search(graph.leftOut, id);
+    };
+    if (!makes("apiVersion", api::gateway::apiVersion)) return;
+    std::vector<cluster::ObjectEdit> first;
+    for (const Json& definition : gatewayDefinitions())
+        if (lacks({"CustomResourceDefinition", {}, definition["metadata"]["name"]}))
+            first.push_back({.after = definition});
+    if (const std::string name = gatewayClassOf(graph);
+        (makes("kind", "Gateway") || !first.empty()) && !makes("kind", "GatewayClass") &&
+        lacks(drawnId("GatewayClass", {}, name)))
+        first.push_back(newObject("GatewayClass", {}, graph, name).edits.front());
+    act.edits.insert(act.edits.begin(), first.begin(), first.end());
+}
 
 std::string freeName(const Graph& graph, const std::string& kind, const std::string& ns,
                      const std::string& wanted) {
     return firstFreeName(wanted, [&](const std::string& name) {
-        const ObjectId id{kind, ns, name};
+        const ObjectId id = drawnId(kind, ns, name);
         return graph.find(id) || std::ranges::binary_search(graph.leftOut, id);
     });
 }
@@ -140,17 +171,21 @@ cluster::EditObjects newObject(std::string_view kind, const std::string& ns, con
     const auto* row = std::ranges::find(newKindTable, kind, &NewKind::kind);
     if (row == std::end(newKindTable)) return {};
     const api::KindInfo& info = api::info(api::findKindByWord(kind));
-    const std::string home = !info.namespaced ? "" : ns.empty() ? "default" : ns;
+    const bool custom = info.kind == api::Kind::Other;
+    const bool namespaced = custom ? kind != "GatewayClass" : info.namespaced;
+    const std::string home = !namespaced ? "" : ns.empty() ? "default" : ns;
     if (name.empty()) name = unusedWord(graph, home, row->name);
 
     Json object = Json::parse(row->body);
     fillInName(object, name);
-    object["apiVersion"] = info.apiVersion();
+    object["apiVersion"] = custom ? std::string(api::gateway::apiVersion) : info.apiVersion();
     object["kind"] = kind;
     object["metadata"]["name"] = name;
-    if (info.namespaced) object["metadata"]["namespace"] = home;
+    if (namespaced) object["metadata"]["namespace"] = home;
     if (row->container) addPodsOfNew(object, *row, name);
     if (kind == "Ingress") object["spec"]["rules"][0]["host"] = name + ".example.com";
+    if (kind == "HTTPRoute") object["spec"]["hostnames"] = Json::array({name + ".example.com"});
+    if (kind == "Gateway") object["spec"]["gatewayClassName"] = gatewayClassOf(graph);
     if (kind == "PersistentVolume") object["spec"]["hostPath"]["path"] = "/mnt/" + name;
     if (kind == "ResourceQuota") object["spec"]["hard"]["pods"] = roomyPodQuota(graph, home);
     if (kind != "StatefulSet") return {{{.after = object}}};

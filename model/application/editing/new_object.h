@@ -10,8 +10,9 @@
 namespace maqueta::application {
 
 // clang-format off
-inline constexpr std::array<std::string_view, 17> newKinds{
-    "Ingress", "Service", "Deployment", "StatefulSet", "DaemonSet", "Job", "CronJob", "Pod",
+inline constexpr std::array<std::string_view, 19> newKinds{
+    "Ingress", "Gateway", "HTTPRoute",
+    "Service", "Deployment", "StatefulSet", "DaemonSet", "Job", "CronJob", "Pod",
     "ConfigMap", "Secret", "PersistentVolumeClaim", "PersistentVolume", "HorizontalPodAutoscaler",
     "PodDisruptionBudget", "NetworkPolicy", "Namespace", "ResourceQuota"};
 // clang-format on
@@ -21,6 +22,10 @@ inline constexpr std::array<std::string_view, 17> newKinds{
 // empty `ns` means "default".
 cluster::EditObjects newObject(std::string_view kind, const std::string& ns, const Graph& graph,
                                std::string name = {});
+
+// A new object of the Gateway API needs its definition, and a Gateway its class. This puts what the
+// cluster lacks of them before the edits.
+void addDefinitions(cluster::EditObjects& act, const Graph& graph);
 
 // Returns `wanted`, or "wanted-2" and so on when an object of that kind has the name.
 std::string freeName(const Graph& graph, const std::string& kind, const std::string& ns,

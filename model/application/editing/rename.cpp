@@ -29,7 +29,10 @@ constexpr NameField nameFields[] = {{"ConfigMap", "configMapRef", "name"},
                                     {"PersistentVolumeClaim", "persistentVolumeClaim", "claimName"},
                                     {"PersistentVolume", "spec", "volumeName"},
                                     {"Service", "service", "name"},
-                                    {"Service", "spec", "serviceName"}};
+                                    {"Service", "backendRefs", "name"},
+                                    {"Service", "spec", "serviceName"},
+                                    {"Secret", "certificateRefs", "name"},
+                                    {"Gateway", "parentRefs", "name"}};
 
 // Calls f with each object in the tree, and with the key under which it or its list stands.
 void forEachRecord(Json& tree, std::string_view parent, const auto& f) {

@@ -1,10 +1,11 @@
-// This file finds the Services that Ingresses route to and that workloads call, and asks the
+// This file finds the Services that routers lead to and that workloads call, and asks the
 // NetworkPolicies about each call.
 #include "api/codec/parts.h"
 #include "api/kinds/namespace.h"
+#include "api/kinds/network/networking.h"
 #include "api/system_objects.h"
 #include "application/finding/remedies.h"
-#include "traffic/ingress.h"
+#include "traffic/http/ingress_controller.h"
 #include "traffic/policies.h"
 
 #include <algorithm>
@@ -83,20 +84,23 @@ Findings::RemedyMaker creatingService(const Findings& findings, const ObjectId& 
     });
 }
 
-// Changes each backend of an Ingress that leads where this rule does.
-Findings::RemedyMaker editingBackends(base::Sentence label, const Entry& ingress,
-                                      const IngressRule& rule, const char* field, Json value) {
-    return editing(std::move(label), ingress, [&rule, field, to = std::move(value)](Json& tree) {
+// Changes each backend of a router that leads where this line does. `value` is a name or a port.
+Findings::RemedyMaker editingBackends(base::Sentence label, const Entry& router,
+                                      const RouterLine& line, Json value) {
+    return editing(std::move(label), router, [&line, to = std::move(value)](Json& tree) {
+        const bool ingress = tree["kind"] == "Ingress";
         std::vector<std::string> backends{"/spec/defaultBackend/service"};
-        for (const std::string& host : elementsAt(tree, "/spec/rules"))
-            for (const std::string& path : elementsAt(tree, host + "/http/paths"))
-                backends.push_back(path + "/backend/service");
+        for (const std::string& rule : elementsAt(tree, "/spec/rules"))
+            for (const auto& one : elementsAt(tree, rule + (ingress ? "/http/paths" : "/backendRefs")))
+                backends.push_back(ingress ? one + "/backend/service" : one);
         for (const std::string& pointer : backends) {
-            const Json& backend = valueAt(tree, pointer);
-            if (valueAt(backend, "/name") == rule.service.name &&
-                (valueAt(backend, "/port/name") == rule.port ||
-                 valueAt(backend, "/port/number") == portNumberOf(rule.port)))
-                tree[Json::json_pointer(pointer)][field] = to;
+            const Json& port = valueAt(tree, pointer + "/port");
+            if (valueAt(tree, pointer + "/name") != line.service) continue;
+            if (!port.is_null() && port != line.port && valueAt(port, "/number") != line.port &&
+                valueAt(port, "/name") != line.portName)
+                continue;
+            tree[Json::json_pointer(pointer)][to.is_string() ? "name" : "port"] =
+                ingress && !to.is_string() ? Json{{"number", to}} : to;
         }
     });
 }
@@ -121,7 +125,7 @@ bool mayAdmitController(const Findings& findings, const std::string& ns) {
     for (const char* kind : {"Deployment", "DaemonSet", "Service"})
         forEachIn(findings.entries(), kind, ns,
                   [&](const Entry& entry) { table.set(entry.object->key(), {entry.object}); });
-    bool may = !traffic::ingressControllerOf(table).service.empty();
+    bool may = !traffic::ingressControllersOf(table).empty();
     forEachIn(findings.entries(), "NetworkPolicy", ns, [&](const Entry& policy) {
         for (const api::NetworkPolicyRule& rule : api::readNetworkPolicy(*policy.object).ingress)
             for (const api::NetworkPolicyPeer& peer : rule.peers)
@@ -145,35 +149,29 @@ public:
             addMissingService(caller, mention, *id);
     }
 
-    void followRules(const Entry& ingress) {
-        const ObjectId& id = ingress.node.id;
-        for (const IngressRule& rule : ingress.node.as<Ingress>()->rules) {
-            const Entry* called = findings_.find(rule.service);
-            if (!called) {
-                const std::string meant =
-                    nearestName(rule.service.name, findings_.namesOf("Service", id.ns));
-                findings_.add(missingService(id, rule.service, portNumberOf(rule.port)),
-                              meant.empty() ? creatingService(findings_, rule.service, rule.port)
-                                            : editingBackends(pointItAt(meant), ingress, rule,
-                                                              "name", meant));
-                continue;
-            }
-            const Service& service = *called->node.as<Service>();
-            const ServicePort* port = portOf(service, rule.port);
-            if (port || service.type == "ExternalName") {
-                Edge edge{EdgeType::Routes, id, rule.service,
-                          port ? port->port : portNumberOf(rule.port)};
-                if (port && judgesIngressesOf(id.ns))
-                    judge(ingress, findings_.selectedBy(*called), *port, edge);
-                findings_.add(std::move(edge));
-                continue;
-            }
-            const std::int32_t meant = meantPort(service, rule.port);
-            findings_.add(missingPort(id, *called, rule.port),
-                          meant == 0 ? nullptr
-                                     : editingBackends(usePort(std::to_string(meant)), ingress,
-                                                       rule, "port", {{"number", meant}}));
+    void followLine(const Entry& router, const RouterLine& line) {
+        const ObjectId &id = router.node.id, to = application::serviceOf(line);
+        const std::string asked = line.portText();
+        const Entry* called = findings_.find(to);
+        if (!called) {
+            const std::string meant = nearestName(to.name, findings_.namesOf("Service", to.ns));
+            return findings_.add(missingService(id, to, line.port),
+                                 meant.empty()
+                                     ? creatingService(findings_, to, asked)
+                                     : editingBackends(pointItAt(meant), router, line, meant));
         }
+        const Service& service = *called->node.as<Service>();
+        const ServicePort* port = portOf(service, asked);
+        if (port || service.type == "ExternalName") {
+            Edge edge{EdgeType::Routes, id, to, port ? port->port : line.port};
+            if (port && judgesIngressesOf(to.ns))
+                judge(router, findings_.selectedBy(*called), *port, edge);
+            return findings_.add(std::move(edge));
+        }
+        const std::int32_t meant = meantPort(service, asked);
+        findings_.add(missingPort(id, *called, asked),
+                      meant == 0 ? nullptr
+                                 : editingBackends(usePort(std::to_string(meant)), router, line, meant));
     }
 
 private:
@@ -350,7 +348,9 @@ private:
 void findCalls(Findings& findings, MentionCache& mentions) {
     CallFinder finder(findings);
     for (const auto& [id, entry] : findings.entries()) {
-        if (entry.node.as<Ingress>()) finder.followRules(entry);
+        if (const auto* router = entry.node.as<Router>())
+            for (const RouterLine& line : router->lines)
+                if (!line.service.empty()) finder.followLine(entry, line);
         if (!entry.pod) continue;
         for (const Mention& mention : mentions.of(entry, findings.entries()))
             finder.follow(entry, mention);

@@ -154,31 +154,18 @@ Workload readWorkloadFacts(Entry& entry) {
     return workload;
 }
 
-Ingress readIngressFacts(Entry& entry) {
-    const api::Ingress& read = api::readIngress(*entry.object);
-    Ingress ingress;
-    const auto add = [&](const std::string& host, const std::string& path,
-                         const api::IngressBackend& to) {
-        if (to.serviceName.empty()) return;
-        ingress.rules.push_back(
-            {host,
-             path,
-             {"Service", entry.node.id.ns, to.serviceName.str()},
-             to.portName.empty() ? std::to_string(to.portNumber) : to.portName.str()});
-    };
-    for (const api::IngressRule& rule : read.rules) {
-        const std::string host = rule.host.str();
-        if (!host.empty() && std::ranges::count(ingress.hosts, host) == 0)
-            ingress.hosts.push_back(host);
-        for (const api::HttpIngressPath& path : rule.paths)
-            add(host, path.path.empty() ? "/" : path.path.str(), path.backend);
-    }
-    if (read.defaultBackend) add({}, {}, *read.defaultBackend);
-    for (const std::string& tls : elementsAt(*entry.node.manifest, "/spec/tls")) {
-        ingress.tls = true;
+Router readRouterFacts(Entry& entry) {
+    const Json& tree = *entry.node.manifest;
+    Router router{traffic::outlineOf(*entry.object)};
+    for (const std::string& tls : elementsAt(tree, "/spec/tls")) {
+        router.tls = true;
         addReference(entry, "Secret", tls, "secretName", Origin::Tls);
     }
-    return ingress;
+    for (const std::string& listener : elementsAt(tree, "/spec/listeners"))
+        for (const std::string& secret : elementsAt(tree, listener + "/tls/certificateRefs"))
+            if (!valueAt(tree, secret).contains("namespace"))
+                addReference(entry, "Secret", secret, "name", Origin::Tls);
+    return router;
 }
 
 Service readServiceFacts(const Entry& entry) {
@@ -256,7 +243,8 @@ void readFacts(Entry& entry) {
     auto& facts = entry.node.facts;
     switch (object.kind) {
     case Kind::Namespace: break;
-    case Kind::Ingress: facts = readIngressFacts(entry); break;
+    case Kind::Ingress:
+    case Kind::Other: facts = readRouterFacts(entry); break;
     case Kind::Service: facts = readServiceFacts(entry); break;
     case Kind::ConfigMap:
     case Kind::Secret: facts = readDataFacts(*entry.node.manifest); break;
@@ -295,6 +283,7 @@ bool hasSign(const api::Object& object) {
     case Kind::ReplicaSet: return !object.meta.controller();
     case Kind::Job: return !object.meta.controller() || object.meta.controller()->kind != "CronJob";
     case Kind::ConfigMap: return !api::authentication::isUntouched(object);
+    case Kind::Other: return traffic::isRouter(object);
     case Kind::Namespace:
     case Kind::Ingress:
     case Kind::Service:

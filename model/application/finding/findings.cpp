@@ -113,7 +113,7 @@ Graph Findings::finish() {
     return std::move(graph_);
 }
 
-Graph link(const Entries& entries, MentionCache& mentions) {
+Graph link(const Entries& entries, MentionCache& mentions, const store::Table* cluster) {
     Findings findings(entries);
     for (const auto& [id, entry] : entries) {
         const Node& node = entry.node;
@@ -125,6 +125,8 @@ Graph link(const Entries& entries, MentionCache& mentions) {
     }
     findVolumes(findings);
     findCalls(findings, mentions);
+    findFronts(findings);
+    if (cluster) findUnserved(findings, *cluster);
     return findings.finish();
 }
 

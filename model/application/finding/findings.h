@@ -5,6 +5,7 @@
 #include "api/selectors/selector.h"
 #include "application/finding/entry.h"
 #include "application/finding/mentions.h"
+#include "store/value.h"
 
 #include <functional>
 #include <set>
@@ -69,13 +70,17 @@ std::int32_t targetPortOf(const ServicePort& port, const api::Pod& pod);
 // These are in uses.cpp.
 void findUsed(Findings& findings, const Entry& workloadOrIngress);
 void findVolumes(Findings& findings);
-// This is in calls.cpp. It follows the rules of Ingresses, too.
+// This is in calls.cpp. It follows the lines of routers, too.
 void findCalls(Findings& findings, MentionCache& mentions);
+// These are in routers.cpp. The first joins routes to their Gateways, and canaries to their
+// Ingresses. The second needs a cluster, because classes and grants come with one.
+void findFronts(Findings& findings);
+void findUnserved(Findings& findings, const store::Table& cluster);
 // This is in policy_words.cpp.
 base::Sentence policyWords(const Findings& findings, const Entry& policy);
 
 // Returns the graph of the entries, without state and without leftOut.
-Graph link(const Entries& entries, MentionCache& mentions);
+Graph link(const Entries& entries, MentionCache& mentions, const store::Table* cluster = nullptr);
 void sortProblems(std::vector<Problem>& problems);
 
 } // namespace maqueta::application::finding

@@ -3,6 +3,7 @@
 #include "api/codec/parts.h"
 #include "api/codec/versions.h"
 #include "api/defaulting/defaults.h"
+#include "api/kinds/network/gateway.h"
 #include "api/schema/tree.h"
 
 namespace maqueta::application::finding {
@@ -23,7 +24,7 @@ clusterWideKindsOf(const std::vector<base::Json>& manifests) {
 
 // Returns the object as the API would store it. Fields of a wrong type are left out.
 api::ObjectRef asStored(base::Json json, api::Kind kind, const ObjectId& id) {
-    if (kind == api::Kind::Other || id.name.empty()) return {};
+    if (id.name.empty() || (kind == api::Kind::Other && id.group != api::gateway::group)) return {};
     json["metadata"]["namespace"] = id.ns;
     const std::string version = api::codec::textAt(json, "apiVersion").str();
     auto body = api::codec::readBody(json, {});

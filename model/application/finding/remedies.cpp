@@ -84,6 +84,7 @@ Findings::RemedyMaker creating(const ObjectId& id, std::function<void(base::Json
         cluster::EditObjects act = newObject(id.kind, id.ns, graph, id.name);
         if (act.edits.empty()) return std::nullopt;
         if (complete) complete(act.edits.front().after);
+        addDefinitions(act, graph);
         if (id.kind == "PersistentVolumeClaim")
             return Remedy{{MAQUETA_TEXT("Application", "Create the claim")}, std::move(act)};
         return Remedy{{MAQUETA_TEXT("Application", "Create the {kind}"), {{"kind", id.kind}}},

@@ -10,14 +10,20 @@ namespace maqueta::application::wiring {
 Wire join(Draft& draft, const Node& from, const Node& to, Use use);
 
 // These lead requests from one object to the next (traffic_arrows.cpp).
-Wire routeTo(Draft& draft, const Node& ingress, const Node& service);
+Wire routeTo(Draft& draft, const Node& router, const Node& service);
 Wire selectPods(Draft& draft, const Node& service, const Node& workload);
 Wire callService(Draft& draft, const Node& workload, const Node& service);
-// `caller` is a workload or an Ingress.
+// `caller` is a workload or a router.
 Wire letIn(Draft& draft, const Node& caller, const Node& policy);
 // Gives a new policy the rules for those who reach the workload today.
 Wire fenceIn(Draft& draft, const Node& policy, const Node& workload,
              const std::vector<ObjectId>& visited);
+
+// These write the Gateway API, and take it back (route_arrows.cpp).
+Wire attachRoute(Draft& draft, const Node& gateway, const Node& route);
+Wire addBackend(Draft& draft, const Node& route, const Node& service);
+void detachRoute(Draft& draft, const Node& route, const ObjectId& gateway);
+void removeBackend(Draft& draft, const Node& route, const ObjectId& service);
 
 // These give an object what it uses (use_arrows.cpp).
 Wire readData(Draft& draft, const Node& workload, const Node& data, Use use);

@@ -113,20 +113,21 @@ Wire letOut(Draft& draft, const Node& caller, const Node& policy,
 
 } // namespace
 
-Wire routeTo(Draft& draft, const Node& ingress, const Node& service) {
+Wire routeTo(Draft& draft, const Node& router, const Node& service) {
     const std::vector<ServicePort>& ports = service.as<Service>()->ports;
     if (ports.empty()) return draft.refuse(MAQUETA_TEXT("Refusals", "{to} has no port"));
-    const std::vector<const Node*> routed = draft.targets(ingress.id, EdgeType::Routes);
+    const std::vector<const Node*> routed = draft.targets(router.id, EdgeType::Routes);
     if (std::find(routed.begin(), routed.end(), &service) != routed.end())
         return draft.refuse(MAQUETA_TEXT("Refusals", "{from} is wired to {to} already"));
+    if (router.id.kind == "HTTPRoute") return addBackend(draft, router, service);
     const Json backend{
         {"service", {{"name", service.id.name}, {"port", {{"number", ports.front().port}}}}}};
-    Json& after = draft.change(ingress);
+    Json& after = draft.change(router);
     Json& rules = listAt(after, "spec.rules");
     if (rules.empty()) rules.push_back(Json::object());
     Json& paths = listAt(rules[0], "http.paths");
     // An Ingress whose only backend leads nowhere is pointed at the Service.
-    const bool lost = routed.empty() && ingress.as<Ingress>()->rules.size() == 1;
+    const bool lost = routed.empty() && router.as<Router>()->lines.size() == 1;
     if (lost) eraseAt(after, "spec.defaultBackend");
     if (lost && paths.size() == 1) {
         fieldAt(paths[0], "backend") = backend;
@@ -137,7 +138,7 @@ Wire routeTo(Draft& draft, const Node& ingress, const Node& service) {
     }
     Wire wire = draft.finish(MAQUETA_TEXT("Interventions", "{from} sends {path} to {to}"),
                              {{"path", textAt(paths.back(), "path")}});
-    wire.asked = ingress.id;
+    wire.asked = router.id;
     wire.askedField = "/spec/rules/0/http/paths/" + std::to_string(paths.size() - 1) + "/path";
     return wire;
 }
@@ -250,9 +251,9 @@ Wire letIn(Draft& draft, const Node& caller, const Node& policy) {
     if (keptIn) return letOut(draft, caller, policy, refused);
     if (written == *policy.manifest)
         return draft.refuse(MAQUETA_TEXT("Refusals", "{to} does not keep {from} out"));
-    if (caller.as<Ingress>())
+    if (caller.as<Router>())
         draft.tell(
-            MAQUETA_TEXT("Interventions", "An Ingress is no pod, so its ports open to all."));
+            MAQUETA_TEXT("Interventions", "{from} is no pod, so its ports open to all."));
     return draft.finish(MAQUETA_TEXT("Interventions", "The policy {to} lets {from} in"));
 }
 

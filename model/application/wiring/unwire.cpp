@@ -114,10 +114,13 @@ Wire refuseCall(const Draft& draft, const ObjectId& from, const ObjectId& to) {
 
 Wire separate(Draft& draft, const Node& from, const ObjectId& to) {
     const char* says = MAQUETA_TEXT("Interventions", "{from} no longer uses {to}");
-    if (from.as<Ingress>() && to.kind == "Service") {
-        unroute(draft.change(from), to);
+    if (from.id.kind == "HTTPRoute" && to.kind == "Gateway") {
+        detachRoute(draft, from, to);
+        says = MAQUETA_TEXT("Interventions", "The route leaves the Gateway");
+    } else if (from.as<Router>() && to.kind == "Service") {
+        from.id.kind == "Ingress" ? unroute(draft.change(from), to) : removeBackend(draft, from, to);
         says = MAQUETA_TEXT("Interventions", "{from} no longer sends requests to {to}");
-    } else if (from.as<Ingress>()) {
+    } else if (from.as<Router>()) {
         eraseItems(draft.change(from), "spec.tls", naming("secretName", to));
     } else if (from.as<Service>()) {
         eraseAt(draft.change(from), "spec.selector");
@@ -148,10 +151,12 @@ Wire separate(Draft& draft, const Node& from, const ObjectId& to) {
 
 Wire unwire(const Graph& graph, const ObjectId& from, const ObjectId& to) {
     wiring::Draft draft(graph, from, to);
-    const Node* start = graph.find(from);
+    // The arrow runs from the Gateway, and the route has the field.
+    const bool turned = from.kind == "Gateway" && to.kind == "HTTPRoute";
+    const Node* start = graph.find(turned ? to : from);
     if (!start || !start->manifest)
         return draft.refuse(MAQUETA_TEXT("Refusals", "An arrow joins two objects that exist"));
-    return wiring::separate(draft, *start, to);
+    return wiring::separate(draft, *start, turned ? from : to);
 }
 
 } // namespace maqueta::application

@@ -141,7 +141,7 @@ Wire serveTls(Draft& draft, const Node& ingress, const Node& secret) {
     Json& entries = listAt(draft.change(ingress), "spec.tls");
     if (!hasItem(entries, "secretName", secret.id.name)) {
         entries.push_back({{"secretName", secret.id.name}});
-        for (const std::string& host : ingress.as<Ingress>()->hosts)
+        for (const std::string& host : ingress.as<Router>()->hosts)
             if (!host.empty()) listAt(entries.back(), "hosts").push_back(host);
     }
     const std::vector<std::string>& keys = secret.as<Data>()->keys;

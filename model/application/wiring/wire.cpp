@@ -112,9 +112,14 @@ Labels selectorFor(Draft& draft, const Node& workload) {
 }
 
 Wire join(Draft& draft, const Node& from, const Node& to, Use use) {
-    const bool workload = from.as<Workload>() != nullptr, ingress = from.as<Ingress>() != nullptr;
+    const bool workload = from.as<Workload>() != nullptr, gateway = from.id.kind == "Gateway";
+    const bool router = from.as<Router>() && !gateway;
+    if (gateway && to.id.kind == "HTTPRoute") return attachRoute(draft, from, to);
+    if (gateway && (to.as<Service>() || to.as<Workload>()))
+        return draft.refuse(
+            MAQUETA_TEXT("Refusals", "A Gateway reaches a Service only through an HTTPRoute"));
     if (workload && to.as<Service>()) return callService(draft, from, to);
-    if ((workload || ingress) && to.as<Policy>()) return letIn(draft, from, to);
+    if ((workload || router) && to.as<Policy>()) return letIn(draft, from, to);
     if (workload && to.as<Workload>()) return throughService(draft, from, to);
     if (from.as<Claim>() && to.as<Volume>()) return bindVolume(draft, from, to);
 
@@ -126,10 +131,10 @@ Wire join(Draft& draft, const Node& from, const Node& to, Use use) {
     };
     if (workload && to.as<Data>()) return near([&] { return readData(draft, from, to, use); });
     if (workload && to.as<Claim>()) return near([&] { return mountClaim(draft, from, to, use); });
-    if (ingress && to.as<Service>()) return near([&] { return routeTo(draft, from, to); });
-    if (ingress && to.id.kind == "Secret") return near([&] { return serveTls(draft, from, to); });
+    if (router && to.as<Service>()) return near([&] { return routeTo(draft, from, to); });
+    if (from.id.kind == "Ingress" && to.id.kind == "Secret") return near([&] { return serveTls(draft, from, to); });
     if (to.as<Workload>()) {
-        if (ingress) return near([&] { return throughService(draft, from, to); });
+        if (router) return near([&] { return throughService(draft, from, to); });
         if (from.as<Service>()) return near([&] { return selectPods(draft, from, to); });
         if (from.as<Autoscaler>()) return near([&] { return scale(draft, from, to); });
         if (from.as<Budget>() || from.as<Policy>())
@@ -146,7 +151,7 @@ Wire join(Draft& draft, const Node& from, const Node& to, Use use) {
 bool startsWires(const Node& node) {
     const auto* claim = node.as<Claim>();
     return node.manifest && !node.generated &&
-           (node.as<Workload>() || node.as<Ingress>() || node.as<Service>() ||
+           (node.as<Workload>() || node.as<Router>() || node.as<Service>() ||
             node.as<Autoscaler>() || node.as<Budget>() || node.as<Policy>() ||
             (claim && claim->volume.empty()));
 }

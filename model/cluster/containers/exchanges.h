@@ -22,6 +22,8 @@ public:
     // Visits calls these for a visit that carries an exchange.
     void atServer(Visit&& visit, const node::PodRecord& record,
                   const node::ContainerRecord& server);
+    // Under the policy Local the server sees the visitor's own address.
+    void keepSource(const Visit& visit, network::Ip visitor);
     void beyondPods(Visit&& visit);
     void lost(const Visit& visit);
     void ended(const Visit& visit, VisitEnd how, sim::Time at);
@@ -51,15 +53,22 @@ private:
                       const node::PodRecord& record);
     bool deliver(shell::Ticket ticket, network::MachineId machine, const node::PodRecord& record,
                  std::uint16_t port, bool fromLoopback);
-    // Returns where the controller passes the request on to, or answers it and returns nothing.
-    std::string passIngress(Exchange& exchange) const;
+
+    // These are in exchanges_proxies.cpp.
+    void enterByHost(Visit&& visit, const std::string& host);
+    void enterByGateway(Visit&& visit, const traffic::Client& client, network::Ip address);
+    void enterBy(Visit&& visit, const traffic::Proxy* proxy, const std::string& host);
+    // Rewrites the request for the way that it returns. Without a Service, the exchange has the
+    // proxy's own answer.
+    traffic::HttpWay passProxy(Exchange& exchange, const traffic::Proxy* proxy);
 
     // This is in api_calls.cpp. It answers with replied(), at once or later.
     void askApi(shell::Ticket ticket, const Exchange& exchange);
 };
 
-// Returns the page with which nginx tells of an error.
-std::string gatewayError(int status);
+// Returns the page with which nginx tells of an error or a redirect.
+std::string gatewayError(int status, const std::string& location = {});
+std::string_view hostOf(const shell::http::Request& request);
 
 inline Exchanges Step::exchanges() {
     return Exchanges(*this);

@@ -111,6 +111,8 @@ void Exchanges::dial(SandboxPlace from, const shell::effect::Dialed& dialed) {
     if (visit.followed != 0) ++state().followedInRow;
     const network::Ip to = network::readIp(address);
     if (dial.kind == DialKind::Ping) return ping(ticket, pod, to, at);
+    if (w_.traffic_->known->proxies->isGatewayAddress(to))
+        return enterByGateway(std::move(visit), clientOf(pod), to);
     visits.send(std::move(visit), clientOf(pod), from.machine, {to, dial.port}, at);
 }
 
@@ -225,7 +227,7 @@ base::Status Exchanges::connect(const ConnectToPod& act) {
         fromApiServer(std::move(visit),
                       place.record->hostNetwork ? w_.machine(place.machine).ip : place.record->ip,
                       port != 0 ? port : 80);
-    } else if (const auto service = step_.visits().destinationOf(act.to, {0}, port)) {
+    } else if (const auto service = step_.visits().destinationOf(step_.visits().entranceOf(act.to, port), {0})) {
         fromApiServer(std::move(visit), service->address, service->port);
     } else {
         finish(ticket, Fate::NoSuchName, now());
@@ -246,7 +248,7 @@ void Exchanges::fromApiServer(Visit&& visit, network::Ip to, std::int32_t port) 
 
 void Exchanges::fromOutside(Visit&& visit, const ConnectToPod& act) {
     Exchange& exchange = *find(visit.exchange);
-    std::optional<shell::http::Request> request = shell::http::readRequest(act.bytes);
+    const std::optional<shell::http::Request> request = shell::http::readRequest(act.bytes);
     // The pictures and styles of a page go to its pod, and do not push it off the canvas.
     const std::string_view purpose =
         request ? shell::http::header(request->headers, "Sec-Fetch-Dest") : "";
@@ -256,18 +258,10 @@ void Exchanges::fromOutside(Visit&& visit, const ConnectToPod& act) {
         step_.visits().followAnew(visit);
     }
     exchange.turn = turn;
-    std::string to = act.to;
-    if (const VisitAim aim = *readAim(to); aim.kind == VisitAim::Kind::Ingress && request) {
-        // The browser has dialled 127.0.0.1, and means the host of the Ingress.
-        shell::http::setHeader(request->headers, "Host", aim.first);
-        exchange.dial.bytes = shell::http::spell(*request);
-        to = "ingress/" + aim.first + request->path();
-        const bool meetsController = !w_.traffic_->known->ingress.service.empty() &&
-                                     step_.visits().destinationOf(to, {0}, 0);
-        if (!meetsController && passIngress(exchange).empty())
-            finish(visit.exchange, Fate::Answered, now());
-    }
-    step_.visits().enter(std::move(visit), to, exchange.dial.port);
+    if (const VisitAim aim = *readAim(act.to); aim.kind == VisitAim::Kind::Ingress && request)
+        return enterByHost(std::move(visit), aim.first);
+    const Visits::Entrance entrance = step_.visits().entranceOf(act.to, exchange.dial.port);
+    step_.visits().enter(std::move(visit), entrance);
 }
 
 } // namespace maqueta::cluster

@@ -1,5 +1,5 @@
-// This file says who answers an exchange at its end: a program, a page that stands in for one, an
-// Ingress controller, the API, or the internet.
+// This file says who answers an exchange at its end: a program, a page that stands in for one,
+// the API, or the internet.
 #include "cluster/containers/exchanges.h"
 #include "cluster/load/visits.h"
 #include "cluster/load/world_dataplane.h"
@@ -24,40 +24,7 @@ shell::http::Response pageOfInternet(std::string_view host) {
                 "internet, so this page stands in for the real one.</p>\n</body>\n</html>\n"};
 }
 
-std::string_view hostOf(const shell::http::Request& request) {
-    const std::string_view host = shell::http::header(request.headers, "Host");
-    return host.substr(0, host.find(':'));
-}
-
-bool servesIngresses(const traffic::Known& known, const VisitedPod& visited) {
-    const traffic::Service* service = known.rules.find(known.ingress.ns, known.ingress.service);
-    if (!service) return false;
-    for (const traffic::ServicePort& port : service->ports)
-        for (const traffic::Backend& backend : port.backends)
-            if (backend.port == visited.port &&
-                service->endpoints[backend.endpoint].target == visited.pod->target)
-                return true;
-    return false;
-}
-
-// The model's paths capture nothing, so "$1" and its like stand for no text.
-std::string withoutCaptures(std::string path) {
-    for (std::size_t at = 0; (at = path.find('$', at)) != path.npos;) path.erase(at, 2);
-    return path.starts_with('/') ? path : '/' + path;
-}
-
 } // namespace
-
-std::string gatewayError(int status) {
-    const std::string title = std::to_string(status) + ' ' +
-                              std::string(status == 503 ? "Service Temporarily Unavailable"
-                                                        : shell::http::reasonOf(status));
-    return shell::http::spell(shell::http::Response{
-        status,
-        {{"Content-Type", "text/html"}},
-        "<html>\r\n<head><title>" + title + "</title></head>\r\n<body>\r\n<center><h1>" + title +
-            "</h1></center>\r\n<hr><center>nginx</center>\r\n</body>\r\n</html>\r\n"});
-}
 
 // Returns false when nobody listens.
 bool Exchanges::overLoopback(shell::Ticket ticket, network::MachineId machine,
@@ -112,9 +79,12 @@ void Exchanges::atServer(Visit&& visit, const node::PodRecord& record,
     if (exchange->dial.kind == shell::Dial::Kind::Connect) return visits.answer(std::move(visit));
     // A visitor's address is lost on the way in, as kube-proxy masquerades it.
     if (exchange->from.empty()) exchange->from = w_.machine(visit.entry).ip.text();
-    if (!exchange->toIngress && servesIngresses(*w_.traffic_->known, pod)) {
-        visit.passesTo = passIngress(*exchange);
-        if (visit.passesTo.empty()) return visits.answer(std::move(visit));
+    const traffic::Known& known = *w_.traffic_->known;
+    if (const traffic::Proxy* proxy = known.proxies->inPod(pod.pod->target, pod.port, known.rules);
+        proxy && !exchange->toIngress) {
+        const traffic::HttpWay way = passProxy(*exchange, proxy);
+        if (!way.hasEndpoints()) return visits.answer(std::move(visit));
+        visit.passesTo = callTo(*way.service, way.port);
         exchange->from = pod.pod->address.text();
         exchange->asksOthers = visit.seeksServer = true;
         return visits.worked(std::move(visit));
@@ -128,6 +98,11 @@ void Exchanges::atServer(Visit&& visit, const node::PodRecord& record,
     if (const std::optional<sim::Time> done = visits.workOff(visit, record, server))
         return visits.wait(std::move(visit), Visit::Stage::Works, *done);
     visits.giveUp(std::move(visit));
+}
+
+void Exchanges::keepSource(const Visit& visit, network::Ip visitor) {
+    if (Exchange* exchange = find(visit.exchange); exchange && exchange->from.empty())
+        exchange->from = visitor.text();
 }
 
 void Exchanges::beyondPods(Visit&& visit) {
@@ -162,37 +137,6 @@ void Exchanges::replied(SandboxPlace at, const shell::effect::Replied& replied) 
     }
     exchange->asksOthers = exchange->asksOthers || !visit.pods.back().pod->calls.empty();
     visits.wait(std::move(visit), Visit::Stage::Works, done);
-}
-
-std::string Exchanges::passIngress(Exchange& exchange) const {
-    exchange.toIngress = true;
-    const auto refuse = [&](int status) {
-        exchange.result.bytes = gatewayError(status);
-        return std::string();
-    };
-    std::optional<shell::http::Request> request = shell::http::readRequest(exchange.dial.bytes);
-    if (!request) return refuse(400);
-    const traffic::Rules& rules = w_.traffic_->known->rules;
-    const std::string host(hostOf(*request));
-    const traffic::HttpBackend backend =
-        traffic::backendFor(w_.traffic_->objects, rules, host, request->path());
-    if (backend.service.empty()) return refuse(404);
-    const traffic::Service* service = rules.find(backend.ns, backend.service);
-    const traffic::ServicePort* port = service ? service->port(backend.port, "TCP") : nullptr;
-    const auto ready = [&](const traffic::Backend& one) {
-        return service->endpoints[one.endpoint].ready;
-    };
-    if (!port || std::ranges::none_of(port->backends, ready)) return refuse(503);
-    if (std::string& target = request->target; !backend.rewrite.empty())
-        target.replace(0, target.find('?'), withoutCaptures(backend.rewrite.str()));
-    if (!exchange.from.empty())
-        for (const char* name : {"X-Real-IP", "X-Forwarded-For"})
-            shell::http::setHeader(request->headers, name, exchange.from);
-    shell::http::setHeader(request->headers, "X-Forwarded-Host", host);
-    shell::http::setHeader(request->headers, "X-Forwarded-Proto",
-                           exchange.dial.tls ? "https" : "http");
-    exchange.dial.bytes = shell::http::spell(*request);
-    return callTo(*service, backend.port);
 }
 
 } // namespace maqueta::cluster

@@ -11,6 +11,7 @@
 #include <array>
 #include <cstdint>
 #include <string>
+#include <vector>
 
 namespace maqueta::cluster {
 
@@ -26,6 +27,11 @@ struct RequestAnswer {
 };
 
 struct RequestLeg {
+    struct Router {
+        std::string kind, ns, name;
+    };
+
+    std::vector<Router> routers;   // It passes this Gateway and this route first.
     std::string ns, pod, workload; // They say who asks. A visitor has no pod.
     std::string asks;              // It asks for this name: "db".
     std::string node;              // This node's rules decide.

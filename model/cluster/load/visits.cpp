@@ -5,8 +5,6 @@
 #include "cluster/containers/exchanges.h"
 #include "cluster/load/day_curve.h"
 #include "cluster/load/world_dataplane.h"
-#include "traffic/ingress.h"
-#include "traffic/names.h"
 
 #include <algorithm>
 
@@ -14,7 +12,6 @@ namespace maqueta::cluster {
 namespace {
 
 constexpr sim::Duration calm = sim::seconds(10); // An outage ends after this long without failures.
-constexpr sim::Duration nodeCheck = sim::seconds(6); // A balancer drops a silent node then.
 
 } // namespace
 
@@ -75,119 +72,7 @@ void Visits::arrive(std::uint32_t index, std::uint16_t life) {
     visit.began = now();
     group.all.sent += visit.stands;
     group.countsAt(now()).sent += visit.stands;
-    enter(std::move(visit), group.wish.to);
-}
-
-// A visit comes from outside, by one of the nodes.
-void Visits::enter(Visit&& visit, std::string_view to, std::int32_t port) {
-    visit.entry = entryNode();
-    if (visit.followed != 0) beginLeg(visit, nullptr, visit.entry, nameOfAim(to));
-    if (!visit.entry.valid()) {
-        noteFlow(visit, 0, {}, FlowEnd::NodeLost);
-        return giveUp(std::move(visit));
-    }
-    const network::MachineId entry = visit.entry;
-    const auto destination = destinationOf(to, entry, port);
-    tellDoor(visit, destination ? destination->service : nullptr);
-    if (!destination) {
-        noteFlow(visit, 0, nameOfAim(to), FlowEnd::NoName);
-        return end(visit, VisitEnd::Refused, now());
-    }
-    visit.passesTo = destination->passesTo;
-    const network::ProcessId balancer = w_.balancerProcess();
-    const network::MachineId outside = balancer.valid() ? w_.process(balancer).machine : entry;
-    const auto at = carry(outside, entry, now());
-    if (!at) {
-        tellLost(visit, entry);
-        noteFlow(visit, 0, w_.machine(entry).spec.name, FlowEnd::NodeLost);
-        return giveUp(std::move(visit));
-    }
-    traffic::Client client;
-    if (destination->fromOutside) {
-        constexpr network::Ip firstVisitor = network::ip(203, 0, 113, 1);
-        client.address = {firstVisitor.value + static_cast<std::uint32_t>(state().rng.below(250))};
-    } else {
-        client.node = w_.machine(entry).spec.name;
-        client.address = w_.machine(entry).ip;
-    }
-    send(std::move(visit), client, entry, *destination, *at);
-}
-
-// Picks one of the workers that answer the balancer's checks.
-network::MachineId Visits::entryNode() {
-    std::vector<network::MachineId> nodes;
-    nodes.reserve(w_.machines_.size());
-    const auto& stale = w_.traffic_->stale;
-    for (std::uint32_t i = 0; i < w_.machines_.size(); ++i) {
-        const World::Machine& m = w_.machines_[i];
-        if (!m.exists || m.spec.role != Role::Worker) continue;
-        const auto found = stale.find(i);
-        if (found == stale.end() || found->second.silentSince == sim::Time::never() ||
-            now() < found->second.silentSince + nodeCheck)
-            nodes.push_back({i});
-    }
-    return nodes.empty() ? network::MachineId() : nodes[state().rng.below(nodes.size())];
-}
-
-std::optional<Visits::Destination>
-Visits::destinationOf(std::string_view to, network::MachineId entry, std::int32_t port) const {
-    const traffic::Rules& rules = w_.traffic_->known->rules;
-    const VisitAim destination = *readAim(to);
-    switch (destination.kind) {
-    case VisitAim::Kind::Service:
-        if (const traffic::Service* service = rules.find(destination.first, destination.second))
-            return destinationAt(*service, entry, port);
-        return std::nullopt;
-    case VisitAim::Kind::Ingress: {
-        const auto backend =
-            traffic::backendFor(w_.traffic_->objects, rules, destination.first, destination.second);
-        const traffic::Service* service = rules.find(backend.ns, backend.service);
-        if (!service) return std::nullopt;
-        const traffic::IngressController& ingress = w_.traffic_->known->ingress;
-        const traffic::Service* controller = rules.find(ingress.ns, ingress.service);
-        if (!controller) return destinationAt(*service, entry, backend.port);
-        std::optional<Destination> way = destinationAt(*controller, entry, 0);
-        if (way) way->passesTo = callTo(*service, backend.port);
-        return way;
-    }
-    case VisitAim::Kind::Name: {
-        const auto found = traffic::lookUp(rules, destination.first, traffic::RecordType::A);
-        if (found.records.empty()) return std::nullopt;
-        const network::Ip ip = network::readIp(found.records.front());
-        const traffic::Service* named = rules.at(ip);
-        if (named && named->address == ip && !named->endpoints.empty())
-            return destinationAt(*named, entry, port);
-        named = nullptr;
-        rules.forEachService([&](const traffic::Service& service) {
-            if (named || !service.headless()) return;
-            for (const traffic::Endpoint& e : service.endpoints)
-                if (e.address == ip) named = &service;
-        });
-        if (named) return destinationAt(*named, entry, port);
-        return Destination{ip, port > 0 ? port : 80, false, nullptr};
-    }
-    }
-    return std::nullopt;
-}
-
-// Where it can be reached from outside the visitors come by its port on the node. Else they enter
-// as a program on the node does, so that every Service can be visited.
-std::optional<Visits::Destination> Visits::destinationAt(const traffic::Service& service,
-                                                         network::MachineId entry,
-                                                         std::int32_t port) const {
-    if (service.ports.empty()) return std::nullopt;
-    const traffic::ServicePort* chosen = port == 0 ? &service.ports.front() : nullptr;
-    for (const traffic::ServicePort& each : service.ports)
-        if (!chosen && each.port == port) chosen = &each;
-    if (!chosen) return std::nullopt;
-    if (chosen->nodePort > 0)
-        return Destination{w_.machine(entry).ip, chosen->nodePort, true, &service};
-    if (service.address.valid()) return Destination{service.address, chosen->port, false, &service};
-    for (const traffic::Backend& backend : chosen->backends) // headless: the first that is ready
-        if (service.endpoints[backend.endpoint].ready)
-            return Destination{service.endpoints[backend.endpoint].address, backend.port, false,
-                               &service};
-    return std::nullopt;
+    enter(std::move(visit), entranceOf(group.wish.to, 0));
 }
 
 void Visits::wait(Visit&& visit, Visit::Stage stage, sim::Time at) {

@@ -16,6 +16,9 @@ traffic::Port tcpPort(std::int32_t number);
 traffic::Client clientOf(const ServingPod& pod);
 // Returns what a program would call to reach that port, as readCall() takes it.
 std::string callTo(const traffic::Service& service, std::int32_t port);
+// A proxy knows the endpoints, so the policy Local does not tie its requests to a node.
+bool entersByNodePort(const traffic::Service& service, const traffic::ServicePort& port,
+                      bool proxied);
 bool isApiService(std::string_view ns, std::string_view name);
 // Returns how much longer than usual the pod's answers take.
 sim::Duration latenessOf(const node::PodRecord& record, sim::Time now);
@@ -40,6 +43,15 @@ private:
         std::int32_t port = 0;
         bool fromOutside = false; // It comes by a node port, as from a load balancer.
         const traffic::Service* service = nullptr;
+    };
+    // A visit from outside heads for this Service, or else for this address.
+    struct Entrance {
+        std::string name = {}; // The visitor asks for it.
+        const traffic::Service* service = nullptr;
+        std::int32_t port = 0; // 0 means the Service's first one.
+        network::Ip address = {};
+        const traffic::Proxy* proxy = nullptr; // It has chosen this way.
+        traffic::HttpWay way = {};
         base::Text passesTo = {}; // An Ingress controller passes it on to this address.
     };
     // A program learns this when it looks a name up.
@@ -58,15 +70,18 @@ private:
     };
     void begin();
     void followAnew(Visit& visit);
-    // The port 0 means a Service's first one.
-    void enter(Visit&& visit, std::string_view to, std::int32_t port = 0);
     void planArrival(std::uint32_t group);
     std::int64_t standsFor() const;
-    network::MachineId entryNode();
-    std::optional<Destination> destinationOf(std::string_view to, network::MachineId entry,
-                                             std::int32_t port) const;
-    std::optional<Destination> destinationAt(const traffic::Service& service,
-                                             network::MachineId entry, std::int32_t port) const;
+    // These are in visits_entrance.cpp.
+    Entrance entranceOf(std::string_view to, std::int32_t port);
+    traffic::HttpWay drawWay(const traffic::Proxy& proxy, const traffic::HttpRequest& request,
+                             std::optional<std::size_t> turn = {});
+    Entrance entranceBy(const traffic::Proxy& proxy, const traffic::HttpWay& way,
+                        std::string_view host) const;
+    void enter(Visit&& visit, const Entrance& entrance);
+    network::MachineId entryNode(const traffic::Service* service);
+    std::optional<Destination> destinationOf(const Entrance& entrance,
+                                             network::MachineId entry) const;
     // Routes one connection of this client. A turn takes the place of kube-proxy's draw.
     traffic::Route routeOf(const traffic::Client& client, network::Ip to, const traffic::Port& port,
                            std::optional<std::size_t> turn = {});
@@ -104,7 +119,8 @@ private:
     // These are in visits_follow.cpp, and do nothing unless somebody follows the request.
     void beginLeg(Visit& visit, const api::Pod* pod, network::MachineId from,
                   std::string_view asks);
-    void tellDoor(const Visit& visit, const traffic::Service* service);
+    void tellDoor(const Visit& visit, const Entrance& entrance, const traffic::Service* service);
+    void tellRule(const Visit& visit, const Entrance& entrance);
     void tellWhere(const Visit& visit, const NameAnswer& name, std::string_view host);
     void tellWhich(const Visit& visit, const traffic::Route& way, const traffic::End* chosen,
                    sim::Time at);

@@ -1,10 +1,12 @@
 // A request that somebody follows gets an answer at each of its four questions. The answers are
 // written down as the visit finds its way, each with the moment at which it is given; a beat tells
 // it then. For all other visits these functions do nothing.
+#include "api/codec/codec.h"
 #include "api/kinds/pod.h"
 #include "cluster/acts/hands.h"
 #include "cluster/load/visits.h"
 #include "cluster/load/world_dataplane.h"
+#include "traffic/http/router_outline.h"
 
 #include <algorithm>
 
@@ -37,7 +39,7 @@ base::Status Visits::follow(const SendRequest& wish) {
         begin();
         readRules();
         followAnew(visit);
-        enter(std::move(visit), wish.to);
+        enter(std::move(visit), entranceOf(wish.to, 0));
         return {};
     }
     const auto pods = hands().runningPods(wish.ns, wish.pod, wish.workload);
@@ -131,9 +133,12 @@ void Visits::tell(std::uint64_t answer, std::uint16_t life) {
 // --- 1. Where is it?
 
 // Somebody outside knows the address at which the cluster can be reached.
-void Visits::tellDoor(const Visit& visit, const traffic::Service* service) {
+void Visits::tellDoor(const Visit& visit, const Entrance& entrance,
+                      const traffic::Service* service) {
     RequestLeg* leg = legOf(visit);
     if (!leg) return;
+    if (entrance.proxy && (entrance.proxy->gateway || !entrance.way.service))
+        return tellRule(visit, entrance);
     if (!service)
         return plan(visit, Question::Where, false,
                     {MAQUETA_TEXT("Interventions", "nobody knows the name {name}")},
@@ -147,6 +152,44 @@ void Visits::tellDoor(const Visit& visit, const traffic::Service* service) {
                                                        : "";
     plan(visit, Question::Where, true,
          {MAQUETA_TEXT("Interventions", "its name says {address}"), {{"how", "outside"}}},
+         now() + betweenSteps);
+}
+
+// A Gateway has no pod, so the first answer also says what its route does with the request.
+void Visits::tellRule(const Visit& visit, const Entrance& entrance) {
+    RequestLeg& leg = *legOf(visit);
+    const traffic::HttpWay& way = entrance.way;
+    base::SentenceFields facts{{"status", numberText(way.status)}};
+    if (const api::ObjectRef& gateway = entrance.proxy->gateway) {
+        const auto& addresses = api::gateway::readGateway(*gateway).addresses;
+        if (!addresses.empty()) leg.address = addresses.front().value.str();
+        leg.routers.push_back({"Gateway", gateway->meta.ns.str(), gateway->meta.name.str()});
+        facts.emplace_back("gateway", gateway->meta.name.str());
+    }
+    if (way.rule) {
+        const api::Object& source = *way.rule->source;
+        leg.routers.push_back(
+            {api::kindNameOf(source), source.meta.ns.str(), source.meta.name.str()});
+        facts.emplace_back("route", source.meta.name.str());
+    }
+    facts.emplace_back("how", way.service ? "gateway" : "rule");
+    if (!way.service) {
+        const char* pattern =
+            way.redirects() ? MAQUETA_TEXT("Interventions", "{route} sends it elsewhere ({status})")
+            : way.status == 404
+                ? MAQUETA_TEXT("Interventions", "no rule takes this path ({status})")
+                : MAQUETA_TEXT("Interventions", "{route} has no Service for it ({status})");
+        return plan(visit, Question::Where, way.redirects(), {pattern, std::move(facts)},
+                    now() + betweenSteps);
+    }
+    leg.serviceNs = way.service->ns.str();
+    leg.service = way.service->name.str();
+    facts.emplace_back("percent", numberText(traffic::percentOf(way.weight, way.allWeights)));
+    plan(visit, Question::Where, true,
+         {way.weight == way.allWeights
+              ? MAQUETA_TEXT("Interventions", "the route {route} leads to {service}")
+              : MAQUETA_TEXT("Interventions", "the route {route} gives {service} {percent} %"),
+          std::move(facts)},
          now() + betweenSteps);
 }
 

@@ -13,6 +13,7 @@ public:
     const traffic::Rules& rulesOf(std::string_view node) const override;
     const traffic::Policies& policies() const override;
     api::Text nodeAt(network::Ip address) const override;
+    const store::Table& objects() const override { return w_.traffic()->objects; }
     const api::Pod* podAt(network::Ip address, std::string_view target) const override;
     const api::Pod* podOnNode(std::string_view node, const traffic::Port& port) const override;
     // A pod on a machine that is off counts as listening, because what is sent there is lost on the

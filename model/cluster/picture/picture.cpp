@@ -94,10 +94,28 @@ const ServicePicture* Picture::service(std::string_view ns, std::string_view nam
     return nullptr;
 }
 
-const IngressPicture* Picture::ingress(std::string_view ns, std::string_view name) const {
-    for (const IngressPicture& each : ingresses)
-        if (each.ns == ns && each.name == name) return &each;
+const RouterPicture* Picture::router(std::string_view kind, std::string_view ns,
+                                     std::string_view name) const {
+    for (const RouterPicture& each : routers)
+        if (each.kind == kind && each.ns == ns && each.name == name) return &each;
     return nullptr;
+}
+
+std::vector<std::pair<std::string, std::string>>
+Picture::placesBehind(const RouterPicture& router) const {
+    std::vector<std::pair<std::string, std::string>> places;
+    for (const RouterPicture& each : routers) {
+        if (router.kind == "Gateway" ? !each.standsBehind(router) : &each != &router) continue;
+        for (const RouterLine& line : each.lines) {
+            std::pair place{each.hostFor(line), RouterPicture::pathFor(line)};
+            // A route without a host has that of its listener.
+            for (const RouterPicture& front : routers)
+                if (place.first == "*" && each.standsBehind(front) && !front.lines.empty())
+                    place.first = front.hostFor(front.lines.front());
+            if (std::ranges::count(places, place) == 0) places.push_back(std::move(place));
+        }
+    }
+    return places;
 }
 
 VisitsPicture Picture::visits(std::string_view name) const {

@@ -4,6 +4,7 @@
 #include "cluster/load/flows.h"
 #include "cluster/load/followed.h"
 #include "sim/time.h"
+#include "traffic/http/router_outline.h"
 
 #include <cstdint>
 #include <optional>
@@ -29,21 +30,9 @@ struct ServicePicture {
     friend bool operator==(const ServicePicture&, const ServicePicture&) = default;
 };
 
-struct IngressRulePicture {
-    std::string host; // empty = every host
-    std::string path;
-    std::string service; // of its namespace
-    std::int32_t port = 0;
-    friend bool operator==(const IngressRulePicture&, const IngressRulePicture&) = default;
-};
-struct IngressPicture {
-    std::string ns;
-    std::string name;
-    std::vector<IngressRulePicture> rules;
-    // "shop.example.com, *.example.org"; "*" = every host, as kubectl has it.
-    std::string hosts() const;
-    friend bool operator==(const IngressPicture&, const IngressPicture&) = default;
-};
+// This is an Ingress, a Gateway or an HTTPRoute.
+using RouterPicture = traffic::RouterOutline;
+using RouterLine = traffic::RouterLine;
 
 struct VisitorsPicture {
     std::string name;

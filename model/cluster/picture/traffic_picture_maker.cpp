@@ -1,10 +1,11 @@
 #include "cluster/picture/traffic_picture_maker.h"
 
+#include "api/kinds/network/gateway_objects.h"
 #include "api/kinds/pod.h"
 #include "api/names.h"
+#include "api/walk.h"
 #include "cluster/load/day_curve.h"
 #include "cluster/picture/workload_picture_maker.h"
-#include "traffic/ingress.h"
 
 #include <algorithm>
 
@@ -47,7 +48,7 @@ ServicePicture pictureOf(const traffic::Service& service, const store::Root& roo
 RequestLeg seenAt(RequestLeg leg, sim::Time now) {
     const auto hide = [](auto&... texts) { (texts.clear(), ...); };
     if (!leg[Question::Where].given(now))
-        hide(leg.address, leg.dns, leg.dnsNode, leg.serviceNs, leg.service);
+        hide(leg.routers, leg.address, leg.dns, leg.dnsNode, leg.serviceNs, leg.service);
     if (!leg[Question::Which].given(now))
         hide(leg.toNs, leg.toPod, leg.toWorkload, leg.toNode, leg.toAddress);
     for (RequestAnswer& answer : leg.answers)
@@ -62,31 +63,16 @@ bool ServicePicture::leadsTo(std::string_view podNs, std::string_view workload) 
            std::find(workloads.begin(), workloads.end(), workload) != workloads.end();
 }
 
-std::string IngressPicture::hosts() const {
-    std::vector<std::string_view> known;
-    std::string out;
-    for (const IngressRulePicture& rule : rules) {
-        const std::string_view host = rule.host.empty() ? "*" : std::string_view(rule.host);
-        if (std::find(known.begin(), known.end(), host) != known.end()) continue;
-        out.append(known.empty() ? "" : ", ").append(host);
-        known.push_back(host);
-    }
-    return out;
-}
-
 Signs signsOf(const traffic::Rules& rules, const store::Root& root) {
     Signs out;
     rules.forEachService(
         [&](const traffic::Service& service) { out.services.push_back(pictureOf(service, root)); });
-    for (const traffic::Ingress& ingress : traffic::ingressesOf(root.table, rules)) {
-        IngressPicture one{.ns = ingress.ns.str(), .name = ingress.name.str(), .rules = {}};
-        for (const traffic::IngressRule& rule : ingress.rules)
-            one.rules.push_back({.host = rule.host.str(),
-                                 .path = rule.path.str(),
-                                 .service = rule.backend.service.str(),
-                                 .port = rule.backend.port});
-        out.ingresses.push_back(std::move(one));
-    }
+    for (const base::Text& prefix :
+         {api::prefixOf(api::Kind::Ingress), base::Text(api::gateway::keyPrefix)})
+        api::forEachKey(root.table, prefix, [&](const base::Text&, const store::KeyValue& entry) {
+            const auto& object = static_cast<const api::Object&>(*entry.value);
+            if (traffic::isRouter(object)) out.routers.push_back(traffic::outlineOf(object));
+        });
     return out;
 }
 
@@ -98,8 +84,8 @@ void paintTraffic(const Signs& signs, const traffic::Rules& rules, const Traffic
                 picture.machines[static_cast<std::size_t>(at)].dns = true;
     for (const ServicePicture& service : signs.services)
         if (picture.scope.shows(service.ns, service.name)) picture.services.push_back(service);
-    for (const IngressPicture& ingress : signs.ingresses)
-        if (picture.scope.shows(ingress.ns, ingress.name)) picture.ingresses.push_back(ingress);
+    for (const RouterPicture& router : signs.routers)
+        if (picture.scope.shows(router.ns, router.name)) picture.routers.push_back(router);
     for (MachinePicture& machine : picture.machines) {
         machine.services = static_cast<std::int32_t>(picture.services.size());
         const auto stale =

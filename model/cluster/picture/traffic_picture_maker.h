@@ -9,7 +9,7 @@ namespace maqueta::cluster {
 // What stands beside the road, all of it. It changes only with what `rules` are made of.
 struct Signs {
     std::vector<ServicePicture> services;
-    std::vector<IngressPicture> ingresses;
+    std::vector<RouterPicture> routers;
 };
 Signs signsOf(const traffic::Rules& rules, const store::Root& root);
 void paintTraffic(const Signs& signs, const traffic::Rules& rules, const TrafficState& traffic,

@@ -184,6 +184,11 @@ void onChangeForEndpoints(Step& step, Kind kind, const Versioned& before, const 
 
 void onChangeForSlices(Step& step, Kind kind, const Versioned& before, const Versioned& now) {
     onChangeForServices(step, Loop::Slices, kind, before, now);
+    // A slice that somebody deletes or takes over is made again.
+    if (kind != Kind::EndpointSlice || !before) return;
+    const Text* service = before->meta.labels.find(api::names::labelServiceName);
+    if (service && (!now || !(now->meta.labels == before->meta.labels)))
+        step.add(Loop::Slices, {before->meta.ns, *service});
 }
 
 void onChangeForMirroring(Step& step, Kind kind, const Versioned& before, const Versioned& now) {
@@ -203,7 +208,7 @@ Outcome reconcileEndpoints(Sync& sync) {
         if (!answer) return Outcome::Waiting;
         return answer->ok() || answer->notFound() ? Outcome::Done : Outcome::Failed;
     }
-    if (api::readService(*service.object).selector.empty() && !isServiceOfApi(key))
+    if (!api::readService(*service.object).hasSelector() && !isServiceOfApi(key))
         return Outcome::Done;
     return putEndpoints(sync, *service.object, there);
 }

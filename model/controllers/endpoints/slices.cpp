@@ -6,6 +6,7 @@
 #include "api/names.h"
 #include "controllers/endpoints/endpoints.h"
 #include "controllers/endpoints/service_pods.h"
+#include "controllers/endpoints/zone_hints.h"
 #include "controllers/loop/requests.h"
 #include "controllers/workload/pods.h"
 
@@ -208,7 +209,9 @@ std::vector<SliceContent> wantedSlices(const api::Object& service,
 Outcome reconcileSlices(Sync& sync) {
     const Key& key = sync.key();
     const Versioned service = sync.seen().find(Kind::Service, key.ns, key.name);
-    if (!service || api::readService(*service.object).selector.empty()) return Outcome::Done;
+    if (!service || service->meta.terminating() ||
+        !api::readService(*service.object).hasSelector())
+        return Outcome::Done;
     std::map<Text, const api::Node*> nodes;
     std::vector<const api::Pod*> pods = podsBehind(sync.seen(), *service.object);
     for (const api::Pod* pod : pods)
@@ -224,9 +227,11 @@ Outcome reconcileSlices(Sync& sync) {
     const bool skipped =
         !api::readService(*service.object).publishNotReadyAddresses &&
         std::erase_if(pods, [&](const api::Pod* pod) { return !nodes[pod->nodeName]; }) > 0;
-    const Outcome outcome = writeSlices(sync, *service.object, keptByController,
-                                        slicesOf(sync.seen(), key, keptByController),
-                                        wantedSlices(*service.object, pods, zoneOf));
+    std::vector<Versioned> there = slicesOf(sync.seen(), key, keptByController);
+    std::vector<SliceContent> wanted = wantedSlices(*service.object, pods, zoneOf);
+    addZoneHints(sync, *service.object, there, wanted);
+    const Outcome outcome =
+        writeSlices(sync, *service.object, keptByController, std::move(there), std::move(wanted));
     return outcome == Outcome::Done && skipped ? Outcome::Failed : outcome;
 }
 

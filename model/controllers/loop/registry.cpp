@@ -10,6 +10,7 @@
 #include "controllers/garbage/crd_finalizer.h"
 #include "controllers/garbage/garbage_collector.h"
 #include "controllers/garbage/namespace_controller.h"
+#include "controllers/gateway/gateway.h"
 #include "controllers/node/cidr_table.h"
 #include "controllers/node/evictions.h"
 #include "controllers/node/node_lifecycle.h"
@@ -55,6 +56,7 @@ constexpr std::array<ControllerInfo, static_cast<std::size_t>(Component::Count)>
      nullptr},
     {Component::EndpointSliceMirroring, "endpoint-slice-mirroring-controller", nullptr,
      onChangeForMirroring, nullptr, nullptr},
+    {Component::Gateway, "gateway-controller", nullptr, onChangeForGateways, nullptr, nullptr},
     {Component::Node, "node-controller", startNodeLifecycle, onChangeForNodeLifecycle,
      nextNodeLifecycleTick, tickNodeLifecycle},
     {Component::TaintEviction, "taint-eviction-controller", startTaintEviction,
@@ -115,6 +117,7 @@ constexpr std::array<LoopInfo, static_cast<std::size_t>(Loop::Count)> loopTable{
     {Loop::Slices, Component::EndpointSlice, &Options::endpointWorkers, reconcileSlices, 15},
     {Loop::Mirroring, Component::EndpointSliceMirroring, &Options::endpointWorkers,
      reconcileMirroring, 15},
+    {Loop::Gateways, Component::Gateway, &Options::endpointWorkers, reconcileGateways, 15},
     {Loop::NodeTaints, Component::Node, &Options::nodeWorkers, reconcileNodeTaints, 0},
     {Loop::NodeHealth, Component::Node, &Options::nodeWorkers, reconcileNodeHealth, 0},
     {Loop::NodeExecute, Component::Node, &Options::nodeWorkers, reconcileNodeExecute, 0},

@@ -30,6 +30,7 @@ enum class Component : std::uint8_t {
     Endpoints,
     EndpointSlice,
     EndpointSliceMirroring,
+    Gateway,
     Node,
     TaintEviction,
     PodGc,
@@ -67,6 +68,7 @@ enum class Loop : std::uint8_t {
     Endpoints,
     Slices,
     Mirroring,
+    Gateways,
     NodeTaints,  // NoSchedule taints by condition
     NodeHealth,  // a silent node's conditions, and its pods' readiness
     NodeExecute, // NoExecute taints

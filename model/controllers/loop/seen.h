@@ -60,6 +60,11 @@ public:
     const T* get(std::string_view ns, std::string_view name) const {
         return api::objectCast<T>(find(T::kindOf, ns, name).object.get());
     }
+    // The table of Kind::Other has all custom objects.
+    const store::Table& tableOf(api::Kind kind) const {
+        assert(isWatched(kind) || kind == api::Kind::Other);
+        return tables_[static_cast<std::size_t>(kind)];
+    }
     // Walks the objects of a kind in order of their keys.
     template <class F>
     void forEach(api::Kind kind, std::string_view ns, F&& f) const {
@@ -160,10 +165,6 @@ private:
     static std::uint64_t hashOf(std::string_view uid);
     static Controlled controlledKey(const api::Object& object);
     void noteReferences(api::Kind kind, const api::Versioned& before, const api::Versioned& now);
-    const store::Table& tableOf(api::Kind kind) const {
-        assert(isWatched(kind));
-        return tables_[static_cast<std::size_t>(kind)];
-    }
 
     static constexpr auto kinds = static_cast<std::size_t>(api::Kind::Count);
     sim::CowVector<store::Table, 8> tables_; // by kind

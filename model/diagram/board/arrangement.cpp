@@ -18,7 +18,7 @@ constexpr Point leastRoomAround{30, 8};
 
 double usualWidth(const Plan& plan) {
     if (plan.visitors) return 86;
-    return plan.main && plan.main->as<application::Ingress>() ? 200 : 216;
+    return plan.main && plan.main->as<application::Router>() ? 200 : 216;
 }
 
 class Arranger {

@@ -23,7 +23,7 @@ struct Layout;
 struct LayoutOptions;
 struct Arrangement;
 
-// A unit moves as a whole: a workload with its Services and what it uses, an Ingress, visitors, or
+// A unit moves as a whole: a workload with its Services and what it uses, a router, visitors, or
 // something that nobody uses.
 struct Unit {
     std::string key; // It is the id of its main object. Its place is saved under it.
@@ -58,7 +58,7 @@ struct Element {
     enum class Form : std::uint8_t {
         Frame,    // This is a namespace, or the units with one value of a label.
         Visitors, // Its id has the kind "Visitors".
-        Ingress,
+        Ingress, // A Gateway and an HTTPRoute have this form, too.
         Sign,  // This is a Service.
         Card,  // This is a workload, a whole group, or a rule that applies to nothing.
         Line,  // This object is a line or a mark inside another element, or is folded into it.

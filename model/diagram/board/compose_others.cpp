@@ -5,16 +5,35 @@
 namespace maqueta::diagram {
 namespace {
 
-// Returns the rule that takes the visits of these visitors: the one with the longest path.
-const application::IngressRule* ruleFor(const application::Ingress& ingress,
-                                        const cluster::VisitorsPicture& visitors) {
+// Returns the line that takes the visits of these visitors: the one with the longest path.
+const application::RouterLine* lineFor(const application::Router& router,
+                                       const cluster::VisitorsPicture& visitors) {
     const auto aim = cluster::readAim(visitors.to);
-    const application::IngressRule* best = nullptr;
-    for (const application::IngressRule& rule : ingress.rules)
-        if (aim && (rule.host.empty() || rule.host == aim->first) &&
-            aim->second.starts_with(rule.path) && (!best || rule.path.size() > best->path.size()))
-            best = &rule;
+    const application::RouterLine* best = nullptr;
+    for (const application::RouterLine& line : router.lines)
+        if (aim && (line.host.empty() || line.host == aim->first) &&
+            aim->second.starts_with(application::Router::pathFor(line)) &&
+            (!best || line.path.size() > best->path.size()))
+            best = &line;
     return best;
+}
+
+// Returns "shop.example/cart", "/cart POST", or "HTTP :80" of a listener.
+std::string wordsOfLine(const application::Router& router, const application::RouterLine& line) {
+    if (line.service.empty())
+        return line.when + ' ' + (router.hosts.size() > 1 ? line.host : "") + ':' +
+               std::to_string(line.port);
+    return (router.hosts.size() > 1 ? line.host : "") + line.path +
+           (line.when.empty() ? "" : ' ' + line.when);
+}
+
+// Returns nothing where the lines name their own hosts.
+std::string hostsOfRouter(const application::Router& router) {
+    const std::size_t count = router.hosts.size();
+    if (router.kind == "Ingress")
+        return count < 2 ? router.hostsText() + (router.tls ? " :443" : " :80") : "";
+    if (router.kind == "Gateway") return count == 1 ? router.hosts[0] : "";
+    return count < 2 ? router.hostsText() : router.hosts[0] + " +" + std::to_string(count - 1);
 }
 
 bool mostlyFail(const cluster::VisitorsPicture& visitors) {
@@ -29,11 +48,12 @@ void Composer::service() {
     problems(board, y_);
 }
 
-void Composer::ingress() {
+void Composer::router() {
     const Node& node = *plan_.main;
-    const auto& facts = *node.as<application::Ingress>();
+    const auto& facts = *node.as<application::Router>();
     const bool roomy = paper_ || !gaveWay(UnitFold::Volumes);
-    if (paper_) { // A page has no visitors of its own, and shows where they come in.
+    // A page has no visitors of its own, and shows where they come in.
+    if (paper_ && survey_.to(node.id, application::EdgeType::Routes).empty()) {
         const std::size_t people =
             add(Form::Visitors, {"Visitors", node.id.ns, node.id.name}, {0, 0, width_, 20});
         at(people).name = say(MAQUETA_TEXT("Board", "Visitors"));
@@ -49,9 +69,7 @@ void Composer::ingress() {
         .tryRight(node.id.kind, m_.soft);
     double h = row + title.grown();
     Scribe hosts(at(arch), shortfall_, {11, h + 9}, at(arch).box.w - 8, m_.line);
-    if (facts.hosts.size() < 2)
-        at(arch).detail =
-            (facts.hosts.empty() ? "*" : facts.hosts[0]) + (facts.tls ? " :443" : " :80");
+    at(arch).detail = hostsOfRouter(facts);
     if (!at(arch).detail.empty() && !gaveWay(UnitFold::Pods))
         h += (roomy ? 19 : 16) + hosts.put(at(arch).detail, m_.code).grown();
     at(arch).box.h = h;
@@ -76,57 +94,64 @@ void Composer::ingress() {
 // Each rule is a row, and its line leaves at the row's end.
 void Composer::rules(std::size_t arch) {
     constexpr std::size_t most = 12;
-    const auto& facts = *plan_.main->as<application::Ingress>();
+    const auto& facts = *plan_.main->as<application::Router>();
     const double row = paper_ ? 25 : m_.signHeight + (gaveWay(UnitFold::Volumes) ? -2 : 2);
     const Label::Style style{paper_ || !gaveWay(UnitFold::Volumes) ? 13.0 : 12.0, 600, false, true};
     Element& host = at(arch);
-    for (std::size_t i = 0; i < std::min(facts.rules.size(), most + 1); ++i) {
-        const application::IngressRule& rule = facts.rules[i];
-        const std::string path = (facts.hosts.size() > 1 ? rule.host : "") + rule.path;
+    for (std::size_t i = 0; i < std::min(facts.lines.size(), most + 1); ++i) {
+        const application::RouterLine& rule = facts.lines[i];
+        const std::string path = wordsOfLine(facts, rule);
+        const std::string share = rule.percent ? std::to_string(*rule.percent) + " %" : "";
         const double top = host.box.h;
         Scribe words(host, shortfall_, {11, top + row / 2 + 4.7}, host.box.w - 11, m_.line);
         // On a page the only rule stands beside its arrow, unless it says more than "every path".
-        const bool plain = paper_ && facts.rules.size() == 1 && path.size() < 2;
+        const bool plain = paper_ && facts.lines.size() == 1 && path.size() < 2 && share.empty();
         if (i == most)
-            words.put("+" + std::to_string(facts.rules.size() - most), m_.soft);
+            words.put("+" + std::to_string(facts.lines.size() - most), m_.soft);
         else if (path.empty() && !plain)
             words.put(say(MAQUETA_TEXT("Board", "all else")), m_.soft);
         else if (!plain)
             words.put(path, style);
+        if (i < most && !share.empty()) words.putRight(share, {style.px, 600}, 0);
         if (!plain) {
             host.rules.push_back(top);
             host.box.h += row + words.grown();
         }
         if (i == most) break;
-        std::int64_t rate = 0;
-        bool failing = false;
-        for (const Plan& other : survey_.plans()) {
-            if (!other.visitors || survey_.aimOf(*other.visitors) != plan_.main->id) continue;
-            const cluster::VisitorsPicture& people = survey_.picture()->visitors[*other.visitors];
-            if (ruleFor(facts, people) != &rule) continue;
-            rate += people.perSecond;
-            failing = failing || mostlyFail(people);
-        }
-        if (rate > 0)
-            words.tryRight(say(failing ? MAQUETA_TEXT("Board", "{n} per s fail")
-                                       : MAQUETA_TEXT("Board", "{n} per s"),
-                               {{"n", std::to_string(rate)}}),
-                           failing ? Label::Style{m_.soft.px, 600} : m_.soft);
+        if (share.empty()) visitsOf(rule, words);
+        const ObjectId service = application::serviceOf(rule);
         Piece::Exit exit{.element = arch,
                          .at = {host.box.right(), host.box.y + (plain ? top / 2 : top + row / 2)},
-                         .says = plain ? "/" : path};
+                         .says = plain ? "/" : path + (share.empty() ? "" : " · " + share)};
         for (const std::size_t edge : survey_.from(plan_.main->id, application::EdgeType::Routes))
-            if (graph_.edges[edge].to == rule.service &&
-                (!exit.edge || std::to_string(graph_.edges[edge].port) == rule.port))
+            if (graph_.edges[edge].to == service &&
+                (!exit.edge || graph_.edges[edge].port == rule.port))
                 exit.edge = edge;
         for (const std::size_t index : plan_.apart)
-            if (graph_.problems[index].target == rule.service &&
-                (!exit.edge || std::to_string(graph_.problems[index].port) == rule.port))
+            if (graph_.problems[index].target == service &&
+                (!exit.edge || (rule.port != 0 && graph_.problems[index].port == rule.port)))
                 exit.problem = index;
         if (exit.problem) exit.edge.reset();
-        exit.to = exit.problem ? keyOf(graph_.problems[*exit.problem]) : rule.service.text();
+        exit.to = exit.problem ? keyOf(graph_.problems[*exit.problem]) : service.text();
         if (exit.edge || exit.problem) piece_.exits.push_back(std::move(exit));
     }
+}
+
+void Composer::visitsOf(const application::RouterLine& line, Scribe& words) const {
+    std::int64_t rate = 0;
+    bool failing = false;
+    for (const Plan& other : survey_.plans()) {
+        if (!other.visitors || survey_.aimOf(*other.visitors) != plan_.main->id) continue;
+        const cluster::VisitorsPicture& people = survey_.picture()->visitors[*other.visitors];
+        if (lineFor(*plan_.main->as<application::Router>(), people) != &line) continue;
+        rate += people.perSecond;
+        failing = failing || mostlyFail(people);
+    }
+    if (rate > 0)
+        words.tryRight(say(failing ? MAQUETA_TEXT("Board", "{n} per s fail")
+                                   : MAQUETA_TEXT("Board", "{n} per s"),
+                           {{"n", std::to_string(rate)}}),
+                       failing ? Label::Style{m_.soft.px, 600} : m_.soft);
 }
 
 void Composer::visitors() {

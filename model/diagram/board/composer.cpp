@@ -80,8 +80,8 @@ Piece Composer::unit() {
         piece_.entries[plan_.key].room = 0;
     } else if (main->as<application::Workload>()) {
         gaveWay(UnitFold::Units) ? workloadInOneLine() : workload();
-    } else if (main->as<application::Ingress>()) {
-        ingress();
+    } else if (main->as<application::Router>()) {
+        router();
     } else if (main->as<application::Service>()) {
         service();
     } else if (main->as<application::Data>() || main->as<application::Claim>() ||

@@ -99,8 +99,9 @@ private:
 
     // compose_others.cpp
     void service();
-    void ingress();
+    void router();
     void rules(std::size_t arch);
+    void visitsOf(const application::RouterLine& line, Scribe& words) const;
     void visitors();
     void loneRule();
     void quota(const Node& node, double x);

@@ -134,8 +134,8 @@ void Survey::readPicture() {
     for (const std::optional<std::size_t>& sign : whoAsks(now).visitors) {
         ObjectId& aim = aims_.emplace_back();
         if (!sign) continue;
-        if (const cluster::IngressPicture* ingress = ingressAt(now, *sign))
-            aim = {"Ingress", ingress->ns, ingress->name};
+        if (const cluster::RouterPicture* router = routerAt(now, *sign))
+            aim = application::drawnId(router->kind, router->ns, router->name);
         else
             aim = {"Service", now.services[*sign].ns, now.services[*sign].name};
     }
@@ -204,7 +204,7 @@ void Survey::planUnitOf(const application::Node& node) {
 
 void Survey::planObjects() {
     for (const application::Node& node : graph_.nodes)
-        if (node.as<application::Workload>() || node.as<application::Ingress>()) planUnitOf(node);
+        if (node.as<application::Workload>() || node.as<application::Router>()) planUnitOf(node);
     // What is left stands alone. Claims come before volumes, because they take theirs along.
     for (const bool volumes : {false, true})
         for (const application::Node& node : graph_.nodes)

@@ -65,7 +65,7 @@ public:
     // Returns null when nothing is wrong.
     const cluster::Trouble* troubleOf(const application::ObjectId& workload) const;
     int hueOf(const application::ObjectId& workload) const;
-    // Returns the Service or Ingress that these visitors ask, or an empty id.
+    // Returns the Service or router that these visitors ask, or an empty id.
     const application::ObjectId& aimOf(std::size_t visitors) const { return aims_[visitors]; }
 
 private:

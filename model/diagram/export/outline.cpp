@@ -182,9 +182,8 @@ private:
             shape.name = say({MAQUETA_TEXT("Outline", "Visitors {name}"), {{"name", sign.name}}});
             break;
         case Sign::Kind::Service: tellService(sign, shape); break;
-        case Sign::Kind::Ingress:
-            if (const auto* ingress = picture_.ingress(sign.ns, sign.name))
-                shape.detail = ingress->hosts();
+        case Sign::Kind::Router:
+            shape.detail = routerAt(picture_, sign.number)->hostsText();
             break;
         }
         return shape;
@@ -215,12 +214,15 @@ private:
             const auto to = places.find(number);
             if (to == places.end()) return;
             const Road road = roadOf(band, from, to->second);
+            const auto share = band.signs[from].kind == Sign::Kind::Router
+                                   ? asking.percents.find({band.signs[from].number, number})
+                                   : asking.percents.end();
             draft_.add(Line{.id = "asks/" + draft_.outline.shapes[first + from].id + "/" +
                                   band.signs[to->second].name,
                             .from = first + from,
                             .to = first + to->second,
                             .road = road,
-                            .says = asks,
+                            .says = share == asking.percents.end() ? asks : std::to_string(share->second) + " %",
                             .kind = LineKind::Asks,
                             // Arrows that go over other signs lie too close together for a word.
                             .quiet = road.points.size() > 2});

@@ -2,7 +2,7 @@
 
 #include "application/graph.h"
 #include "cluster/load/visitors.h"
-#include "traffic/ingress.h"
+#include "traffic/http/http_rule.h"
 
 #include <algorithm>
 #include <map>
@@ -29,17 +29,34 @@ std::optional<std::size_t> serviceNamed(const cluster::Picture& picture, std::st
     return std::nullopt;
 }
 
-// The Ingress whose rules name the host most precisely.
-std::optional<std::size_t> ingressFor(const cluster::Picture& picture, std::string_view host) {
+// Returns the router by which a request comes in: the one whose lines name it best, or the one
+// that this stands behind.
+std::optional<std::size_t> routerFor(const cluster::Picture& picture, std::string_view host,
+                                     std::string_view path) {
+    const std::vector<cluster::RouterPicture>& all = picture.routers;
     std::optional<std::size_t> found;
-    int best = -1;
-    for (std::size_t i = 0; i < picture.ingresses.size(); ++i)
-        for (const cluster::IngressRulePicture& rule : picture.ingresses[i].rules)
-            if (const int fits = traffic::hostFits(rule.host, host); fits > best) {
-                best = fits;
-                found = picture.services.size() + i;
+    std::pair best{-1, std::size_t{0}};
+    for (std::size_t i = 0; i < all.size(); ++i) {
+        const bool route = all[i].kind == "HTTPRoute";
+        for (const cluster::RouterLine& line : all[i].lines) {
+            const std::string begins = cluster::RouterPicture::pathFor(line);
+            const std::size_t length =
+                line.service.empty() ? 0 : 1 + (path.starts_with(begins) ? begins.size() : 0);
+            for (const std::string& name :
+                 route && !all[i].hosts.empty() ? all[i].hosts : std::vector{line.host}) {
+                const std::pair rank{traffic::hostFits(name, host, traffic::Wildcard::ManyLabels),
+                                     length};
+                if (rank.first < 0 || rank <= best) continue;
+                best = rank;
+                found = i;
             }
-    return found;
+        }
+    }
+    if (!found) return std::nullopt;
+    const auto front =
+        std::ranges::find_if(all, [&](const auto& other) { return all[*found].standsBehind(other); });
+    return picture.services.size() +
+           (front == all.end() ? *found : static_cast<std::size_t>(front - all.begin()));
 }
 
 std::optional<std::size_t> aimedAt(const cluster::Picture& picture, std::string_view to) {
@@ -47,7 +64,7 @@ std::optional<std::size_t> aimedAt(const cluster::Picture& picture, std::string_
     const auto aim = cluster::readAim(to);
     if (!aim) return std::nullopt;
     switch (aim->kind) {
-    case Kind::Ingress: return ingressFor(picture, aim->first);
+    case Kind::Ingress: return routerFor(picture, aim->first, aim->second);
     case Kind::Service: return serviceNamed(picture, aim->first, aim->second);
     case Kind::Name: return serviceNamed(picture, "default", aim->first);
     }
@@ -86,14 +103,26 @@ public:
             }
         }
     }
-    void ingresses() {
-        for (std::size_t i = 0; i < picture_.ingresses.size(); ++i)
-            for (const cluster::IngressRulePicture& rule : picture_.ingresses[i].rules)
-                if (const auto to = serviceNamed(picture_, picture_.ingresses[i].ns, rule.service);
-                    to && offersPort(picture_.services[*to], rule.port))
-                    add(picture_.services.size() + i, to);
+    // Calls f(from, to, line) for each line of a router that leads to a Service.
+    void forEachLine(const auto& f) const {
+        for (std::size_t i = 0; i < picture_.routers.size(); ++i)
+            for (const cluster::RouterLine& line : picture_.routers[i].lines)
+                if (const auto to = serviceNamed(picture_, line.ns, line.service);
+                    to && offersPort(picture_.services[*to], line.port))
+                    f(picture_.services.size() + i, *to, line);
+    }
+    void routers() {
+        const std::size_t first = picture_.services.size(), count = picture_.routers.size();
+        for (std::size_t i = 0; i < count; ++i)
+            for (std::size_t front = 0; front < count; ++front)
+                if (picture_.routers[i].standsBehind(picture_.routers[front]))
+                    add(first + front, first + i);
+        forEachLine([&](std::size_t from, std::size_t to, const auto&) { add(from, to); });
     }
     Asking take() {
+        forEachLine([&](std::size_t from, std::size_t to, const cluster::RouterLine& line) {
+            if (line.percent) out_.percents.try_emplace({from, to}, *line.percent);
+        });
         for (const cluster::VisitorsPicture& visitors : picture_.visitors)
             out_.visitors.push_back(aimedAt(picture_, visitors.to));
         return std::move(out_);
@@ -109,7 +138,7 @@ private:
 
 Asking whoAsks(const cluster::Picture& picture) {
     Asked asked(picture);
-    asked.ingresses();
+    asked.routers();
     asked.calls();
     return asked.take();
 }
@@ -119,9 +148,9 @@ Asking whoAsks(const cluster::Picture& picture, const application::Graph& graph)
     std::map<application::ObjectId, std::size_t> numbers;
     for (const cluster::ServicePicture& service : picture.services)
         numbers.emplace(application::ObjectId{"Service", service.ns, service.name}, numbers.size());
-    for (const cluster::IngressPicture& ingress : picture.ingresses)
-        numbers.emplace(application::ObjectId{"Ingress", ingress.ns, ingress.name}, numbers.size());
-    // An Ingress asks through its own sign, and a workload through the first of its Services.
+    for (const cluster::RouterPicture& router : picture.routers)
+        numbers.emplace(application::drawnId(router.kind, router.ns, router.name), numbers.size());
+    // A router asks through its own sign, and a workload through the first of its Services.
     std::map<application::ObjectId, std::vector<std::size_t>> signsOf;
     for (const auto& [id, number] : numbers) signsOf[id] = {number};
     for (const application::Edge& edge : graph.edges)
@@ -135,9 +164,9 @@ Asking whoAsks(const cluster::Picture& picture, const application::Graph& graph)
     return asked.take();
 }
 
-const cluster::IngressPicture* ingressAt(const cluster::Picture& picture, std::size_t sign) {
+const cluster::RouterPicture* routerAt(const cluster::Picture& picture, std::size_t sign) {
     const std::size_t services = picture.services.size();
-    return sign < services ? nullptr : &picture.ingresses[sign - services];
+    return sign < services ? nullptr : &picture.routers[sign - services];
 }
 
 } // namespace maqueta::diagram

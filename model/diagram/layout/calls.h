@@ -1,10 +1,11 @@
-// Who asks whom: visitors an Ingress or a Service, an Ingress the Services of its rules, and
+// Who asks whom: visitors a router or a Service, a router those behind it, and
 // programs those that they call for an answer (maqueta.dev/calls).
 #pragma once
 
 #include "cluster/picture/picture.h"
 
 #include <cstddef>
+#include <map>
 #include <optional>
 #include <set>
 #include <utility>
@@ -16,18 +17,19 @@ struct Graph;
 
 namespace maqueta::diagram {
 
-// Signs are numbered: first the picture's Services, then its Ingresses.
+// Signs are numbered: first the picture's Services, then its routers.
 struct Asking {
     // From sign to sign, each once; those of one sign in the order in which it asks them.
     std::vector<std::pair<std::size_t, std::size_t>> asks;
     std::vector<std::optional<std::size_t>> visitors; // whom each of the picture's visitors ask
     std::set<std::pair<std::size_t, std::size_t>> refused; // Policies let none of these through.
+    std::map<std::pair<std::size_t, std::size_t>, int> percents; // These get only a share.
 };
 Asking whoAsks(const cluster::Picture& picture);
 // The graph knows more calls than the pods do, and no rule that leads nowhere.
 Asking whoAsks(const cluster::Picture& picture, const application::Graph& graph);
 
-// The Ingress of that number; nullptr when it is a Service.
-const cluster::IngressPicture* ingressAt(const cluster::Picture& picture, std::size_t sign);
+// Returns the router of that number, or null for a Service.
+const cluster::RouterPicture* routerAt(const cluster::Picture& picture, std::size_t sign);
 
 } // namespace maqueta::diagram

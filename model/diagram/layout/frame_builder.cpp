@@ -162,7 +162,7 @@ double FrameBuilder::placeCards(const Band& band) {
 
 bool FrameBuilder::hasPaperSigns() const {
     return options.onPaper && !onPage() && !layout.as<TrafficLayout>() &&
-           (!picture.services.empty() || !picture.ingresses.empty());
+           (!picture.services.empty() || !picture.routers.empty());
 }
 
 void FrameBuilder::placeWorkers() {

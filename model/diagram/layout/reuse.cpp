@@ -51,7 +51,7 @@ bool sameWorkloads(const Picture& before, const Picture& now) {
                                   return a.ns == b.ns && a.target == b.target &&
                                          a.complaint == b.complaint;
                               }) &&
-           before.services == now.services && before.ingresses == now.ingresses &&
+           before.services == now.services && before.routers == now.routers &&
            before.request.empty() == now.request.empty() &&
            std::ranges::equal(before.visitors, now.visitors, [](const auto& a, const auto& b) {
                return a.name == b.name && a.to == b.to;

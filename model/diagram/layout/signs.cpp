@@ -53,9 +53,9 @@ public:
         double first = (signLead + signTip) * w_ + name(sign.title(), form_.lines);
         if (counts) first += countWidth(sign);
         if (form_.lines > 1) return std::max(first, (form_.lines == 2 ? 16.5 : 11.5) * w_);
-        if (const cluster::IngressPicture* ingress = ingressAt(frame_.picture, sign.number))
-            return first + 4.6 * w_ +
-                   (form_.roomy ? std::min(small(ingress->hosts()), 12 * w_) + w_ : 0);
+        if (const cluster::RouterPicture* router = routerAt(frame_.picture, sign.number))
+            return first + (router->kind == "Ingress" ? 4.6 : 6.6) * w_ +
+                   (form_.roomy ? std::min(small(router->hostsText()), 12 * w_) + w_ : 0);
         return first + (form_.roomy ? 7.5 * w_ : 0);
     }
     double pillWidth(const SignList& list) const {
@@ -349,7 +349,7 @@ const SignList& keptSignList(FrameBuilder& frame) {
 } // namespace
 
 std::string Sign::kindName() const {
-    return kind == Kind::Visitors ? "Visitors" : kind == Kind::Service ? "Service" : "Ingress";
+    return kind == Kind::Visitors ? "Visitors" : kind == Kind::Service ? "Service" : routerKind;
 }
 
 SignBand placeSigns(FrameBuilder& frame, const Band& band) {

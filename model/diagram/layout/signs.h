@@ -1,10 +1,11 @@
-// A band of signs has the visitors at its left, a sign for each Service and Ingress, and the
+// A band of signs has the visitors at its left, a sign for each Service and router, and the
 // NetworkPolicies above them. A caller stands left of whom it calls, as far as that is possible.
 #pragma once
 
 #include "base/sentence.h"
 #include "diagram/layout/band.h"
 
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -25,18 +26,19 @@ struct SignTrouble {
     base::Sentence word = {};  // Kubernetes says this: "no endpoints".
     base::Sentence plain = {}; // "no pod is ready"
     base::Sentence whole = {}; // This sentence stands alone, and tells more.
-    bool partial = false;      // Another rule of the Ingress still leads to a Service.
+    bool partial = false;      // Another rule of the router still leads to a Service.
 
     bool empty() const { return word.empty(); }
 };
 
 struct Sign {
-    enum class Kind : std::uint8_t { Visitors, Service, Ingress };
+    enum class Kind : std::uint8_t { Visitors, Service, Router };
 
     Kind kind = Kind::Service;
     std::string ns; // Visitors have none.
     std::string name;
-    std::size_t number = 0;    // A Service or an Ingress has this number in Asking (calls.h).
+    std::size_t number = 0;    // A Service or a router has this number in Asking (calls.h).
+    std::string routerKind = {}; // It is "Ingress", "Gateway" or "HTTPRoute".
     std::string workload = {}; // A Service wears the hue of this workload,
     std::int32_t pods = 0;     // and counts so many pods, ready or not.
     SignTrouble trouble = {};
@@ -61,6 +63,7 @@ struct PolicySign {
 struct CallEdge {
     std::size_t from = 0, to = 0; // These are indices into SignBand::signs.
     bool refused = false;         // A policy does not let the call through.
+    std::optional<int> percent = {}; // It gets this share of a rule's requests.
     bool always = true;           // Else it is drawn while somebody points at one of its ends.
     Road road = {};
     Box word = {}; // Its word stands here. The box is empty where that has no room.

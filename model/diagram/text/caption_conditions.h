@@ -145,6 +145,12 @@ bool answersBadly(const Beat& b) {
 inline bool fromOutside(const Beat& b) {
     return answersWell<1>(b) && b.get(field::how) == "outside";
 }
+inline bool passesGateway(const Beat& b) {
+    return b.get(field::how) == "gateway";
+}
+inline bool endsAtRule(const Beat& b) {
+    return b.get(field::how) == "rule";
+}
 template <int question>
 bool passesNoService(const Beat& b) {
     return answersWell<question>(b) && b.get(field::how) == "direct";

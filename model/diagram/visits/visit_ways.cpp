@@ -116,22 +116,22 @@ bool standsForService(const Element& element, std::string_view service) {
     return element.id.kind == "Service" && isCalled(service, element.id.ns, element.id.name);
 }
 
-// Follows the arrow from that object to the Service. Visitors may pass an Ingress first.
-Road alongArrows(const Board& board, const application::ObjectId& from, std::string_view service) {
-    const auto arrow = [&](const application::ObjectId& start, auto wanted) -> const Connector* {
-        for (const Connector& each : board.connectors)
-            if (board.elements[each.from].id == start && wanted(board.elements[each.to]))
-                return &each;
-        return nullptr;
-    };
-    const auto isService = [&](const Element& e) { return standsForService(e, service); };
-    if (const Connector* direct = arrow(from, isService)) return direct->road;
-    const Connector* first = arrow(from, [](const Element& e) { return e.id.kind == "Ingress"; });
-    const Connector* second = first ? arrow(board.elements[first->to].id, isService) : nullptr;
-    if (!second) return {};
-    Road road = first->road;
-    road.to(second->road);
-    return road;
+// Follows the arrows from that object to the Service. Visitors may pass two routers first.
+Road alongArrows(const Board& board, const application::ObjectId& from, std::string_view service,
+                 int routers = 2) {
+    const auto leaves = [&](const Connector& each) { return board.elements[each.from].id == from; };
+    for (const Connector& each : board.connectors)
+        if (leaves(each) && standsForService(board.elements[each.to], service)) return each.road;
+    for (const Connector& each : board.connectors) {
+        const application::ObjectId& next = board.elements[each.to].id;
+        if (routers == 0 || !leaves(each) || !traffic::isRouterKind(next.kind)) continue;
+        const Road onward = alongArrows(board, next, service, routers - 1);
+        if (onward.points.empty()) continue;
+        Road road = each.road;
+        road.to(onward);
+        return road;
+    }
+    return {};
 }
 
 const Element* podOnBoard(const cluster::Picture& picture, const Board& board,

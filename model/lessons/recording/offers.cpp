@@ -379,12 +379,11 @@ private:
         }
         const auto* service =
             object.kind == "Service" ? now_.service(object.ns, object.name) : nullptr;
-        const auto* ingress =
-            object.kind == "Ingress" ? now_.ingress(object.ns, object.name) : nullptr;
+        const auto* router = now_.router(object.kind, object.ns, object.name);
         if (service) ofService(*service);
-        if (ingress)
-            for (const cluster::IngressRulePicture& rule : ingress->rules) {
-                const std::string place = rule.host + (rule.path.empty() ? "/" : rule.path);
+        if (router)
+            for (const auto& [host, path] : now_.placesBehind(*router)) {
+                const std::string place = host + path;
                 list_.add({{"expect", "reaches"}, {"to", "ingress/" + place}},
                           naming(MAQUETA_TEXT("Recording", "answers at {name}"), place));
             }
@@ -395,7 +394,7 @@ private:
                        {"equals", "Bound"}},
                       {MAQUETA_TEXT("Recording", "is Bound")});
         offerChanges(list_, object);
-        if (service || ingress) ofVisitors({});
+        if (service || router) ofVisitors({});
     }
 
     // Without a name it speaks of all visitors.

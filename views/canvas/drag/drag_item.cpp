@@ -26,23 +26,25 @@ const Named itemNames[] = {
     {"cable", Tool::Cable},
     {"crash", Tool::Crash},
     {"partition", Tool::Partition},
-    {"deployment", NewObject{api::Kind::Deployment}},
-    {"pod", NewObject{api::Kind::Pod}},
-    {"stateful-set", NewObject{api::Kind::StatefulSet}},
-    {"daemon-set", NewObject{api::Kind::DaemonSet}},
-    {"job", NewObject{api::Kind::Job}},
-    {"cron-job", NewObject{api::Kind::CronJob}},
-    {"ingress", NewObject{api::Kind::Ingress}},
-    {"service", NewObject{api::Kind::Service}},
-    {"config-map", NewObject{api::Kind::ConfigMap}},
-    {"secret", NewObject{api::Kind::Secret}},
-    {"persistent-volume-claim", NewObject{api::Kind::PersistentVolumeClaim}},
-    {"persistent-volume", NewObject{api::Kind::PersistentVolume}},
-    {"horizontal-pod-autoscaler", NewObject{api::Kind::HorizontalPodAutoscaler}},
-    {"pod-disruption-budget", NewObject{api::Kind::PodDisruptionBudget}},
-    {"network-policy", NewObject{api::Kind::NetworkPolicy}},
-    {"resource-quota", NewObject{api::Kind::ResourceQuota}},
-    {"namespace", NewObject{api::Kind::Namespace}},
+    {"deployment", NewObject{"Deployment"}},
+    {"pod", NewObject{"Pod"}},
+    {"stateful-set", NewObject{"StatefulSet"}},
+    {"daemon-set", NewObject{"DaemonSet"}},
+    {"job", NewObject{"Job"}},
+    {"cron-job", NewObject{"CronJob"}},
+    {"ingress", NewObject{"Ingress"}},
+    {"gateway", NewObject{"Gateway"}},
+    {"http-route", NewObject{"HTTPRoute"}},
+    {"service", NewObject{"Service"}},
+    {"config-map", NewObject{"ConfigMap"}},
+    {"secret", NewObject{"Secret"}},
+    {"persistent-volume-claim", NewObject{"PersistentVolumeClaim"}},
+    {"persistent-volume", NewObject{"PersistentVolume"}},
+    {"horizontal-pod-autoscaler", NewObject{"HorizontalPodAutoscaler"}},
+    {"pod-disruption-budget", NewObject{"PodDisruptionBudget"}},
+    {"network-policy", NewObject{"NetworkPolicy"}},
+    {"resource-quota", NewObject{"ResourceQuota"}},
+    {"namespace", NewObject{"Namespace"}},
     {"note", NewNote{diagram::Note::Kind::Text}},
     {"arrow", NewNote{diagram::Note::Kind::Arrow}},
     {"frame", NewNote{diagram::Note::Kind::Frame}},
@@ -95,8 +97,12 @@ bool isWorkload(api::Kind kind) {
            kind == Kind::DaemonSet || kind == Kind::Job || kind == Kind::CronJob;
 }
 
+bool isWorkloadKind(std::string_view kind) {
+    return isWorkload(api::findKindByWord(kind));
+}
+
 bool isWorkload(const DragItem& item) {
-    if (const auto* object = std::get_if<NewObject>(&item)) return isWorkload(object->kind);
+    if (const auto* object = std::get_if<NewObject>(&item)) return isWorkloadKind(object->kind);
     const auto* file = std::get_if<DroppedFile>(&item);
     return std::holds_alternative<Example>(item) ||
            (file && file->holds == DroppedFile::Holds::Manifests);

@@ -27,7 +27,7 @@ struct NewFault {
 };
 // This is an object that does not exist yet, of any kind that the palette offers.
 struct NewObject {
-    api::Kind kind;
+    std::string_view kind; // It is spelled as in a manifest, and stands in the table of items.
     friend bool operator==(const NewObject&, const NewObject&) = default;
 };
 // This is a note, an arrow or a frame that a person is about to draw.
@@ -75,6 +75,7 @@ inline bool isNothing(const DragItem& item) {
 }
 // Says whether the kind is a pod, or one of the five that make pods.
 bool isWorkload(api::Kind kind);
+bool isWorkloadKind(std::string_view kind);
 // Says whether the item brings pods: a new workload, an example, or manifests.
 bool isWorkload(const DragItem& item);
 // The role of a machine that is dragged from the palette.

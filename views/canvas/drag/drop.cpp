@@ -206,11 +206,13 @@ DropVerdict newMember(bool etcd, const cluster::Picture& picture) {
 
 } // namespace
 
-Part partnerOfNew(api::Kind kind, const Part& target, const cluster::Picture& picture) {
-    using api::Kind;
-    if (kind == Kind::Ingress) return target.object.is(Kind::Service) ? target : Part{};
-    if (isWorkload(kind) || kind == Kind::PersistentVolume || kind == Kind::ResourceQuota ||
-        kind == Kind::Namespace)
+Part partnerOfNew(std::string_view kind, const Part& target, const cluster::Picture& picture) {
+    if (kind == "HTTPRoute" && target.object.isRouter() && target.object.kind == u"Gateway")
+        return target;
+    if (kind == "Ingress" || kind == "Gateway" || kind == "HTTPRoute")
+        return target.object.is(api::Kind::Service) ? target : Part{};
+    if (isWorkloadKind(kind) || kind == "PersistentVolume" || kind == "ResourceQuota" ||
+        kind == "Namespace")
         return {};
     if (target.kind == Part::Kind::Pod) {
         const auto* pod =
@@ -260,7 +262,7 @@ DropVerdict judgeDrop(const DragItem& item, const Part& target, const cluster::P
         return workload(target, picture,
                         std::holds_alternative<NewObject>(item) ? context : DropContext{});
     if (const auto* object = std::get_if<NewObject>(&item)) {
-        const QString kind = toQString(api::info(object->kind).name);
+        const QString kind = toQString(object->kind);
         if (const Part partner = partnerOfNew(object->kind, target, picture))
             return {true, DropText::tr("Create a new %1 for %2").arg(kind, partner.object.name)};
         return {true, DropText::tr("Create a new %1").arg(kind), true};
@@ -270,9 +272,8 @@ DropVerdict judgeDrop(const DragItem& item, const Part& target, const cluster::P
     if (const auto* trouble = std::get_if<Trouble>(&item))
         return program(*trouble, target, picture);
     const bool onService = target.object.is(api::Kind::Service);
-    const bool onIngress = target.object.is(api::Kind::Ingress);
     if (std::holds_alternative<NewVisitors>(item))
-        return onService || onIngress
+        return onService || target.object.isRouter()
                    ? DropVerdict{true, DropText::tr("Visitors come to %1").arg(target.object.name)}
                    : DropVerdict{false,
                                  DropText::tr("Visitors go to a Service: drop them on its sign")};

@@ -38,9 +38,9 @@ struct DropContext {
 };
 
 // Returns the object that a new one of this kind is joined to when it is dropped on the target: a
-// Service for an Ingress, and for most others a workload, also through one of its pods. It returns
+// Service for a router, and for most others a workload, also through one of its pods. It returns
 // none where the new object stands alone.
-Part partnerOfNew(api::Kind kind, const Part& target, const cluster::Picture& picture);
+Part partnerOfNew(std::string_view kind, const Part& target, const cluster::Picture& picture);
 // A new policy keeps these Services open.
 std::vector<application::ObjectId> servicesWithVisitors(const cluster::Picture& picture);
 // Says whether the object is a pod, or of a built-in kind that makes pods.

@@ -32,7 +32,7 @@ application::Wire DropTool::judge(const application::ObjectId& id, application::
 bool DropTool::begin(const DragItem& item) {
     const auto* made = std::get_if<NewObject>(&item);
     if (!made || !scene().board() || !scene().board()->graph) return false;
-    kind_ = api::info(made->kind).name;
+    kind_ = made->kind;
     size_ = sizeOfNew(judge({}, {}).act);
     const double larger = scene().board()->larger;
     size_ = {size_.width() * std::max(scene().wider(), larger), size_.height() * larger};
@@ -94,7 +94,7 @@ bool DropTool::drop() {
 bool DropTool::use(const DragItem& item) {
     const auto* made = std::get_if<NewObject>(&item);
     if (!made || !scene().board() || !scene().board()->graph) return false;
-    kind_ = api::info(made->kind).name;
+    kind_ = made->kind;
     const application::ObjectId onto = objectOfPart(*scene().board(), view().current());
     application::Wire wire = onto.empty() ? application::Wire{} : judge(onto, {});
     if (!wire) {

@@ -70,7 +70,7 @@ std::vector<WireTool::Handle> WireTool::handlesOf(const application::ObjectId& i
     const application::Node& node = *scene().board()->graph->find(id);
     const QRectF box = toQt(wireEndOf(*scene().board(), id)->box);
     std::vector<Handle> own{{id, {box.center().x(), box.bottom()}, false}};
-    if (node.as<application::Workload>() || node.as<application::Ingress>())
+    if (node.as<application::Workload>() || node.as<application::Router>())
         own.push_back({id, {box.right(), box.center().y()}, true});
     return own;
 }
@@ -206,7 +206,7 @@ void WireTool::beginAt(const Part& part) {
         id = under.front()->id;
     if (!startsAt(id)) {
         Q_EMIT view().refused(
-            DropText::tr("An arrow starts at a workload, a Service, an Ingress or a rule. "
+            DropText::tr("An arrow starts at a workload, a Service, a way in or a rule. "
                          "Select one first."));
         return;
     }

@@ -205,6 +205,8 @@ Page detailsPage(std::vector<Field> more) {
 
 std::vector<Page> pagesOf(const application::ObjectId& id, const std::string& container) {
     if (hasPods(id)) return workloadPages(id, container);
+    if (id == application::drawnId("Gateway", id.ns, id.name)) return gatewayPages();
+    if (id == application::drawnId("HTTPRoute", id.ns, id.name)) return routePages();
     const std::string kind = id.group.empty() ? id.kind : std::string();
     if (kind == "Service") return servicePages();
     if (kind == "Ingress") return ingressPages();

@@ -21,6 +21,8 @@ std::vector<Page> workloadPages(const application::ObjectId& id, const std::stri
 Page placementPage(const std::string& pod);
 std::vector<Page> servicePages();
 std::vector<Page> ingressPages();
+std::vector<Page> gatewayPages();
+std::vector<Page> routePages();
 std::vector<Page> policyPages();
 // It has the labels, then these fields, the annotations and what is known about the object.
 Page detailsPage(std::vector<Field> more = {});

@@ -10,6 +10,10 @@ const Ingress& readIngress(const Object& ingress) {
     return codec::readCached<Ingress>(ingress.rest);
 }
 
+const IngressClass& readIngressClass(const Object& ingressClass) {
+    return codec::readCached<IngressClass>(ingressClass.rest);
+}
+
 bool read(const base::Json& json, Cidr& out) {
     if (json.is_string()) out.range = network::readIpRange(json.get_ref<const std::string&>());
     return out.range.has_value();

@@ -42,15 +42,29 @@ void fields(A& a, IngressRule& r) {
 }
 
 struct Ingress {
+    Text ingressClassName;
     std::optional<IngressBackend> defaultBackend;
     std::vector<IngressRule> rules;
 };
 template <class A>
 void fields(A& a, Ingress& i) {
+    a("spec.ingressClassName", i.ingressClassName);
     a("spec.defaultBackend", i.defaultBackend);
     a("spec.rules", i.rules);
 }
 const Ingress& readIngress(const Object& ingress);
+
+struct IngressClass {
+    Text controller;
+};
+template <class A>
+void fields(A& a, IngressClass& c) {
+    a("spec.controller", c.controller);
+}
+const IngressClass& readIngressClass(const Object& ingressClass);
+
+// The annotations of ingress-nginx begin so.
+inline constexpr std::string_view nginxAnnotations = "nginx.ingress.kubernetes.io/";
 
 struct NetworkPolicyPort {
     Text protocol = "TCP";

@@ -43,16 +43,19 @@ struct Service {
     StringMap selector; // When it is empty, somebody else writes the Service's endpoints.
     std::vector<ServicePort> ports;
     Text clusterIP;
+    std::vector<Text> externalIPs;
     Text externalName;
     Text sessionAffinity;
     Text internalTrafficPolicy;
     Text externalTrafficPolicy;
+    Text trafficDistribution;
     bool publishNotReadyAddresses = false;
     std::vector<LoadBalancerIngress> loadBalancerIngress;
 
-    // A Service without a selector selects nothing.
+    // An ExternalName ignores its selector.
+    bool hasSelector() const { return !selector.empty() && type != "ExternalName"; }
     bool selects(const StringMap& labels) const {
-        return !selector.empty() && LabelSelector{selector, {}}.matches(labels);
+        return hasSelector() && LabelSelector{selector, {}}.matches(labels);
     }
 };
 template <class A>
@@ -61,10 +64,12 @@ void fields(A& a, Service& s) {
     a("spec.selector", s.selector);
     a("spec.ports", s.ports);
     a("spec.clusterIP", s.clusterIP);
+    a("spec.externalIPs", s.externalIPs);
     a("spec.externalName", s.externalName);
     a("spec.sessionAffinity", s.sessionAffinity);
     a("spec.internalTrafficPolicy", s.internalTrafficPolicy);
     a("spec.externalTrafficPolicy", s.externalTrafficPolicy);
+    a("spec.trafficDistribution", s.trafficDistribution);
     a("spec.publishNotReadyAddresses", s.publishNotReadyAddresses);
     a("status.loadBalancer.ingress", s.loadBalancerIngress);
 }
@@ -105,6 +110,14 @@ void fields(A& a, Endpoints& e) {
     a("subsets", e.subsets);
 }
 
+struct ForZone {
+    Text name;
+};
+template <class A>
+void fields(A& a, ForZone& z) {
+    a("name", z.name);
+}
+
 struct Endpoint {
     std::vector<Text> addresses;
     bool ready = true;
@@ -113,9 +126,11 @@ struct Endpoint {
     Text hostname;
     Text nodeName;
     ObjectReference targetRef;
+    std::vector<ForZone> forZones;
 };
 template <class A>
 void fields(A& a, Endpoint& e) {
+    a("hints.forZones", e.forZones);
     a("addresses", e.addresses);
     a("conditions.ready", e.ready);
     a("conditions.serving", e.serving);

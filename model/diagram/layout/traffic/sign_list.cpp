@@ -13,8 +13,8 @@ namespace {
 using SignOrder = std::vector<std::size_t>; // It holds numbers of Asking.
 
 Sign signNumbered(const cluster::Picture& picture, std::size_t number) {
-    if (const cluster::IngressPicture* ingress = ingressAt(picture, number))
-        return {Sign::Kind::Ingress, ingress->ns, ingress->name, number};
+    if (const cluster::RouterPicture* router = routerAt(picture, number))
+        return {Sign::Kind::Router, router->ns, router->name, number, router->kind};
     const cluster::ServicePicture& service = picture.services[number];
     return {Sign::Kind::Service, service.ns, service.name, number};
 }
@@ -88,7 +88,7 @@ int urgencyOf(const cluster::Picture& picture, const Sign& sign) {
         return leg.serviceNs == sign.ns && leg.service == sign.name;
     };
     if (sign.kind == Sign::Kind::Service && std::ranges::any_of(picture.request, follows)) return 3;
-    return !sign.trouble.empty() ? 2 : sign.kind == Sign::Kind::Ingress ? 1 : 0;
+    return !sign.trouble.empty() ? 2 : sign.kind == Sign::Kind::Router ? 1 : 0;
 }
 
 base::Sentence guardsWhom(const std::vector<application::ObjectId>& workloads) {
@@ -130,9 +130,12 @@ void addCallEdges(const Asking& asking, SignList& list) {
     for (std::size_t i = list.pills; i < list.signs.size(); ++i) place[list.signs[i].number] = i;
     for (std::size_t i = 0; i < asking.visitors.size(); ++i)
         if (asking.visitors[i]) list.calls.push_back({i, place[*asking.visitors[i]]});
-    for (const auto& [from, to] : asking.asks)
-        if (from != to)
-            list.calls.push_back({place[from], place[to], asking.refused.contains({from, to})});
+    for (const auto& [from, to] : asking.asks) {
+        if (from == to) continue;
+        list.calls.push_back({place[from], place[to], asking.refused.contains({from, to})});
+        if (const auto share = asking.percents.find({from, to}); share != asking.percents.end())
+            list.calls.back().percent = share->second;
+    }
 }
 
 } // namespace
@@ -158,7 +161,7 @@ SignList SignList::only(std::size_t mostPills, std::size_t mostSigns,
     }
     for (const CallEdge& call : calls)
         if (place[call.from] && place[call.to])
-            out.calls.push_back({*place[call.from], *place[call.to], call.refused});
+            out.calls.push_back({*place[call.from], *place[call.to], call.refused, call.percent});
     for (std::size_t i = 0; i < std::min(policies.size(), mostPolicies); ++i)
         out.policies.push_back(policies[i]);
     out.leftOut = leftOut + signs.size() - kept.size() + policies.size() - out.policies.size();
@@ -167,7 +170,7 @@ SignList SignList::only(std::size_t mostPills, std::size_t mostSigns,
 
 SignList signListOf(const cluster::Picture& picture, const application::Graph* graph) {
     const Asking asking = graph ? whoAsks(picture, *graph) : whoAsks(picture);
-    SignOrder order = asRequestsCome(asking, picture.services.size() + picture.ingresses.size());
+    SignOrder order = asRequestsCome(asking, picture.services.size() + picture.routers.size());
     if (order.size() <= mostSignsInRow) untangle(order, asking);
 
     SignList list;

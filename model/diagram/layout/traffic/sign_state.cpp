@@ -36,28 +36,26 @@ SignTrouble signTroubleOf(const Problem& problem) {
             problem.message};
 }
 
-bool ruleLeadsToService(const cluster::Picture& picture, const std::string& ns,
-                        const cluster::IngressRulePicture& rule) {
+bool leadsToService(const cluster::Picture& picture, const cluster::RouterLine& line) {
     const auto asked = [&](const std::string& port) {
-        return rule.port == 0 || port.starts_with(std::to_string(rule.port) + '/');
+        return line.port == 0 || port.starts_with(std::to_string(line.port) + '/');
     };
-    return std::any_of(picture.services.begin(), picture.services.end(), [&](const auto& service) {
-        return service.ns == ns && service.name == rule.service &&
-               std::ranges::any_of(service.ports, asked);
-    });
+    const cluster::ServicePicture* service = picture.service(line.ns, line.service);
+    return service && std::ranges::any_of(service->ports, asked);
 }
 
-// An Ingress with several rules says which of them names the missing Service.
-SignTrouble ingressTroubleOf(const cluster::Picture& picture,
-                             const cluster::IngressPicture& ingress, const Problem& problem) {
+// A router with several lines says which of them names the missing Service.
+SignTrouble routerTroubleOf(const cluster::Picture& picture, const cluster::RouterPicture& router,
+                            const Problem& problem) {
+    if (problem.kind == Problem::Kind::Unserved)
+        return {{MAQUETA_TEXT("Application", "not served")}, problem.title, problem.message};
     SignTrouble trouble = signTroubleOf(problem);
-    if (ingress.rules.size() < 2) return trouble;
-    trouble.partial = std::ranges::any_of(ingress.rules, [&](const auto& rule) {
-        return ruleLeadsToService(picture, ingress.ns, rule);
-    });
-    const auto broken = std::ranges::find(ingress.rules, problem.target.name,
-                                          &cluster::IngressRulePicture::service);
-    if (problem.kind == Problem::Kind::Service && broken != ingress.rules.end() &&
+    if (router.lines.size() < 2) return trouble;
+    trouble.partial = std::ranges::any_of(
+        router.lines, [&](const auto& line) { return leadsToService(picture, line); });
+    const auto broken =
+        std::ranges::find(router.lines, problem.target.name, &cluster::RouterLine::service);
+    if (problem.kind == Problem::Kind::Service && broken != router.lines.end() &&
         !broken->path.empty())
         trouble.plain = {"{path}: {what}", {{"path", broken->path}}, {{"what", trouble.plain}}};
     return trouble;
@@ -86,11 +84,11 @@ public:
     }
 
     void fill(Sign& sign) {
-        const ObjectId id{sign.kindName(), sign.ns, sign.name};
+        const ObjectId id = application::drawnId(sign.kindName(), sign.ns, sign.name);
         if (const auto found = problems_.find(id); found != problems_.end())
             sign.trouble =
-                sign.kind == Sign::Kind::Ingress
-                    ? ingressTroubleOf(picture_, *ingressAt(picture_, sign.number), *found->second)
+                sign.kind == Sign::Kind::Router
+                    ? routerTroubleOf(picture_, *routerAt(picture_, sign.number), *found->second)
                     : signTroubleOf(*found->second);
         if (sign.kind != Sign::Kind::Service) return;
         const cluster::ServicePicture& service = picture_.services[sign.number];

@@ -32,8 +32,8 @@ private:
 
 void drawSignMark(Drawing& d, QPointF at, const SignFace& face, double unit) {
     const double radius = (face.lines > 1 ? 0.72 : 0.62) * unit;
-    if (face.kind == SignKind::Ingress) {
-        d.strokeAt(at, kindGlyph("Ingress"), d(Tone::Ink), d.look().stroke(kindGlyphPen),
+    if (face.kind == SignKind::Router) {
+        d.strokeAt(at, kindGlyph(face.glyph), d(Tone::Ink), d.look().stroke(kindGlyphPen),
                    2 * radius / kindGlyphSide);
     } else if (face.hue) {
         paintPlainPod(d, at, radius, {.hue = *face.hue});

@@ -88,11 +88,11 @@ void tellService(SignFace& face, const cluster::ServicePicture& service, bool on
     face.third = addressWays(service, onPaper);
 }
 
-void tellIngress(SignFace& face, const cluster::IngressPicture& ingress) {
-    const QString kind = QStringLiteral("Ingress");
-    const QStringList hosts = toQString(ingress.hosts()).split(QStringLiteral(", "));
-    face.third = {hosts == QStringList{"*"} ? CanvasText::tr("any host")
-                                            : toQString(ingress.hosts())};
+void tellRouter(SignFace& face, const cluster::RouterPicture& router) {
+    const QString kind = toQString(router.kind);
+    const QStringList hosts = toQString(router.hostsText()).split(QStringLiteral(", "));
+    face.glyph = router.kind;
+    face.third = {router.hosts.empty() ? CanvasText::tr("any host") : toQString(router.hostsText())};
     if (hosts.size() > 1)
         face.third << QStringLiteral("%1 +%2").arg(hosts[0]).arg(hosts.size() - 1);
     if (face.lines < 3)
@@ -107,12 +107,12 @@ void tellTrouble(SignFace& face, const diagram::Sign& sign) {
     const QString both = word + QStringLiteral(": ") + plain;
     face.troubled = true;
     face.passable = sign.trouble.partial;
-    const bool ingress = sign.kind == diagram::Sign::Kind::Ingress;
+    const bool router = sign.kind == diagram::Sign::Kind::Router;
     if (face.lines == 3) {
-        face.third = ingress ? QStringList{plain} : QStringList{both, plain};
+        face.third = router ? QStringList{plain} : QStringList{both, plain};
         return;
     }
-    const QString longest = ingress ? withDot(face.third.last(), plain) : both;
+    const QString longest = router ? withDot(face.third.last(), plain) : both;
     face.second = {longest, plain, word};
     if (face.lines == 2) face.second.prepend(withDot(kind, longest));
 }
@@ -136,8 +136,8 @@ SignFace faceOfSign(const CanvasScene& scene, const diagram::Sign& sign, int lin
     face.lines = sign.trouble.empty() ? lines : std::min(lines, 2);
     if (sign.kind == diagram::Sign::Kind::Visitors) {
         tellVisitors(face, picture, sign);
-    } else if (const cluster::IngressPicture* ingress = diagram::ingressAt(picture, sign.number)) {
-        tellIngress(face, *ingress);
+    } else if (const cluster::RouterPicture* router = diagram::routerAt(picture, sign.number)) {
+        tellRouter(face, *router);
     } else {
         const cluster::ServicePicture& service = picture.services[sign.number];
         tellService(face, service, scene.look().paper);
@@ -196,8 +196,12 @@ QString SignItem::spoken() const {
 
 bool SignItem::isFollowed() const {
     const cluster::RequestLeg* leg = canvas().followed();
-    return leg && sign().kind == diagram::Sign::Kind::Service && sign().ns == leg->serviceNs &&
-           sign().name == leg->service;
+    if (!leg) return false;
+    if (sign().kind == diagram::Sign::Kind::Service)
+        return sign().ns == leg->serviceNs && sign().name == leg->service;
+    return std::ranges::any_of(leg->routers, [&](const cluster::RequestLeg::Router& router) {
+        return router.kind == sign().routerKind && router.ns == sign().ns && router.name == sign().name;
+    });
 }
 
 // A marked policy guards its pods, or an arrow joins it to a marked sign.
@@ -219,7 +223,9 @@ bool SignItem::concernsMarked() const {
 bool SignItem::inFocus() const {
     const cluster::RequestLeg* leg = canvas().followed();
     if (!leg || !canvas().frame().focus.isEmpty()) return PartItem::inFocus();
-    const bool fromOutside = leg->pod.empty() && sign().kind != diagram::Sign::Kind::Service;
+    const bool fromOutside =
+        leg->pod.empty() && (sign().kind == diagram::Sign::Kind::Visitors ||
+                             (sign().kind == diagram::Sign::Kind::Router && leg->routers.empty()));
     return fromOutside || isFollowed() || !sign().trouble.empty();
 }
 
@@ -286,7 +292,11 @@ void AsksItem::drawCalls(Drawing& d, const diagram::SignBand& band) {
             continue;
         written.push_back(call->word);
         const bool people = band.signs[call->from].kind == diagram::Sign::Kind::Visitors;
-        writeInBox(d, call->word, {people ? CanvasText::tr("ask") : CanvasText::tr("asks")}, word);
+        writeInBox(d, call->word,
+                   {call->percent ? QStringLiteral("%1 %").arg(*call->percent)
+                    : people      ? CanvasText::tr("ask")
+                                  : CanvasText::tr("asks")},
+                   word);
     }
 }
 

@@ -1,4 +1,4 @@
-// These items stand beside the road: the sign of a Service or an Ingress, the visitors who come
+// These items stand beside the road: the sign of a Service or a router, the visitors who come
 // from outside, and policies. They are rules and people, so they have no lamp and no switch.
 #pragma once
 

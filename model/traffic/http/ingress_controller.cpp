@@ -1,0 +1,142 @@
+#include "traffic/http/ingress_controller.h"
+
+#include "api/codec/typed.h"
+#include "api/kinds/deployment.h"
+#include "api/kinds/network/networking.h"
+#include "api/kinds/network/service.h"
+#include "api/walk.h"
+
+#include <algorithm>
+
+namespace maqueta::traffic {
+namespace {
+
+using api::Text;
+using Program = IngressController::Program;
+
+constexpr std::string_view nginxController = "k8s.io/ingress-nginx";
+constexpr std::string_view traefikController = "traefik.io/ingress-controller";
+
+// Every change of an endpoint asks for the controllers again, so the template of a DaemonSet is
+// parsed once and cached, which readDaemonSet() does not do.
+struct DaemonPods {
+    api::PodTemplate podTemplate;
+};
+template <class A>
+void fields(A& a, DaemonPods& d) {
+    a("spec.template", d.podTemplate);
+}
+
+// The last part of the name decides, because "traefik/whoami" is an ordinary server.
+std::optional<Program> programOf(std::string_view image) {
+    image = image.substr(0, image.find('@'));
+    const std::size_t begin = image.rfind('/') + 1;
+    image = image.substr(0, image.find(':', begin));
+    const std::string_view last = image.substr(begin);
+    const auto has = [](std::string_view text, std::string_view word) {
+        return text.find(word) != text.npos;
+    };
+    if (last == "nginx-ingress-controller" || last.starts_with("ingress-nginx") ||
+        (last.starts_with("controller") && has(image, "ingress-nginx")))
+        return Program::Nginx;
+    if (last.ends_with("traefik")) return Program::Traefik;
+    if (last.ends_with("ingress") || last.ends_with("ingress-controller")) return Program::Other;
+    return std::nullopt;
+}
+
+// A flag without a value is "true".
+std::string flagOf(const api::Container& container, std::string_view flag,
+                   std::string_view otherwise) {
+    const api::ContainerRest& rest = api::readRest(container);
+    std::vector<Text> words = rest.command;
+    words.insert(words.end(), rest.args.begin(), rest.args.end());
+    for (std::size_t i = 0; i < words.size(); ++i) {
+        const std::string_view word = words[i];
+        if (api::lowerCase(word.substr(0, word.find('='))) != flag) continue;
+        if (word.size() > flag.size()) return std::string(word.substr(flag.size() + 1));
+        return i + 1 < words.size() && !words[i + 1].view().starts_with('-') ? words[i + 1].str()
+                                                                             : "true";
+    }
+    return std::string(otherwise);
+}
+
+void readFlags(IngressController& found, const api::Container& container) {
+    if (found.program == Program::Nginx) {
+        found.controller = flagOf(container, "--controller-class", nginxController);
+        found.className = flagOf(container, "--ingress-class", "nginx");
+        found.takesClassless = flagOf(container, "--watch-ingress-without-class", "") == "true";
+        found.onlyNamespace = flagOf(container, "--watch-namespace", "");
+        if (found.onlyNamespace.starts_with('$')) found.onlyNamespace = found.ns.str();
+    } else if (found.program == Program::Traefik) {
+        constexpr std::string_view flag = "--providers.kubernetesingress.ingressclass";
+        found.controller = traefikController;
+        found.className = flagOf(container, flag, "traefik");
+        found.takesClassless = flagOf(container, flag, "").empty();
+    }
+}
+
+// A chart also has Services for the controller's webhook and metrics, which lack port 80.
+Text serviceInFrontOf(const store::Table& objects, const Text& ns, const api::PodTemplate& pods) {
+    Text best;
+    int bestRank = 0;
+    api::forEachObject(objects, api::Kind::Service, ns, [&](const api::Object& object) {
+        const api::Service& service = api::readService(object);
+        if (!service.selects(pods.labels)) return;
+        const int rank = (service.type != "ClusterIP" ? 1 : 0) +
+                         (std::ranges::count(service.ports, 80, &api::ServicePort::port) ? 2 : 0);
+        if (rank <= bestRank) return;
+        best = object.meta.name;
+        bestRank = rank;
+    });
+    return best;
+}
+
+} // namespace
+
+Text classOf(const api::Object& ingress) {
+    const Text& field = api::readIngress(ingress).ingressClassName;
+    const Text* note = ingress.meta.annotations.find("kubernetes.io/ingress.class");
+    return field.empty() && note ? *note : field;
+}
+
+bool IngressController::servesClass(const api::Object& ingressClass) const {
+    const Text& named = api::readIngressClass(ingressClass).controller;
+    return controller.empty() ? named != nginxController && named != traefikController
+                              : named == controller;
+}
+
+bool IngressController::serves(const api::Object& ingress, const store::Table& objects) const {
+    if (!onlyNamespace.empty() && ingress.meta.ns != onlyNamespace) return false;
+    const Text wanted = classOf(ingress);
+    // A controller without any IngressClass was deployed in short, and is not strict.
+    if (wanted.empty()) {
+        const Text prefix = api::prefixOf(api::Kind::IngressClass);
+        return takesClassless || objects.rank(prefix) == objects.rank(api::prefixEnd(prefix));
+    }
+    const store::KeyValue* entry = objects.find(api::keyOf(api::Kind::IngressClass, {}, wanted));
+    return entry ? servesClass(static_cast<const api::Object&>(*entry->value))
+                 : className.empty() || wanted == className;
+}
+
+std::vector<IngressController> ingressControllersOf(const store::Table& objects) {
+    std::vector<IngressController> all;
+    const auto look = [&](const Text& ns, const api::PodTemplate& pods) {
+        for (const api::Container& container : pods.spec->containers) {
+            const std::optional<Program> program = programOf(container.image);
+            if (!program) continue;
+            IngressController found{ns, serviceInFrontOf(objects, ns, pods), *program};
+            readFlags(found, container);
+            if (!found.service.empty()) all.push_back(std::move(found));
+            return;
+        }
+    };
+    api::forEachObject(objects, api::Kind::Deployment, {}, [&](const api::Object& object) {
+        look(object.meta.ns, *static_cast<const api::Deployment&>(object).podTemplate);
+    });
+    api::forEachObject(objects, api::Kind::DaemonSet, {}, [&](const api::Object& object) {
+        look(object.meta.ns, api::codec::readCached<DaemonPods>(object.rest).podTemplate);
+    });
+    return all;
+}
+
+} // namespace maqueta::traffic

@@ -1,0 +1,46 @@
+// A proxy takes HTTP requests from outside and passes them on by its rules. It is an Ingress
+// controller, or one listener of a Gateway.
+#pragma once
+
+#include "traffic/http/http_rule.h"
+#include "traffic/http/ingress_controller.h"
+
+namespace maqueta::traffic {
+
+struct Proxy {
+    // Only an Ingress controller has pods. The others stand outside, as a cloud's balancer does.
+    std::optional<IngressController> controller = {};
+    api::ObjectRef gateway = {};
+    api::gateway::Listener listener = {};
+    std::vector<HttpRule> rules = {};
+
+    // Returns null when no rule matches.
+    const HttpRule* ruleFor(const HttpRequest& request) const;
+    // Returns the Service of the controller's pods, or null.
+    const Service* serviceIn(const Rules& services) const;
+};
+
+class Proxies {
+public:
+    Proxies(const store::Table& objects, std::vector<IngressController> controllers);
+
+    const std::vector<IngressController>& controllers() const { return controllers_; }
+    // The model has no DNS outside. A host leads to the proxy whose rules fit the request best, and
+    // to none when no rule matches.
+    const Proxy* forVisitor(const HttpRequest& request) const;
+    bool isGatewayAddress(Ip address) const;
+    // Returns the listener of the Gateway at this address that takes the host. It is null when the
+    // port is closed.
+    const Proxy* at(Ip address, std::int32_t port, std::string_view host) const;
+    // Returns the controller whose pod this is, when the request has come by its Service's port.
+    const Proxy* inPod(std::string_view target, std::int32_t port, const Rules& services) const;
+
+private:
+    std::vector<IngressController> controllers_;
+    std::vector<Proxy> proxies_;
+};
+
+// Visitors come to this port of a controller's Service.
+std::int32_t httpPortOf(const Service& service);
+
+} // namespace maqueta::traffic
