@@ -5,6 +5,7 @@
 #include "app/platform/child.h"
 #include "app/platform/paths.h"
 #include "base/utf8.h"
+#include "manifest/chart_hooks.h"
 #include "manifest/folder.h"
 
 #include <cstdio>
@@ -139,6 +140,8 @@ base::Result<Objects> readInput(const std::vector<fs::path>& paths, base::Warnin
             const auto& words = builderFor(kind).words;
             const std::string name = folder.string() + " (" + words[0] + " " + words[1] + ")";
             objects = manifest::readManifestText(*text, name, &warnings);
+            if (objects && kind == FolderKind::HelmChart)
+                objects = manifest::asInstalled(std::move(*objects));
             if (objects && objects->empty())
                 return base::refusal({MAQUETA_TEXT("Refusals", "no manifest found")},
                                      folder.string());

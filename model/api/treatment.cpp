@@ -1,9 +1,12 @@
 #include "api/treatment.h"
 
+#include "api/codec/parts.h"
 #include "api/custom/values.h"
 #include "api/custom/versions.h"
 #include "api/discovery.h"
 #include "api/kinds/attachments.h"
+#include "api/kinds/network/gateway.h"
+#include "api/kinds/network/networking.h"
 #include "api/kinds/volumes.h"
 #include "api/schema/schema.h"
 
@@ -14,8 +17,6 @@ namespace {
 
 using base::Json;
 
-constexpr char oneController[] =
-    MAQUETA_TEXT("Treatment", "one controller serves all Ingresses, whatever their class");
 constexpr char notForAdministrator[] =
     MAQUETA_TEXT("Treatment", "roles judge only pods, tokens of accounts and kubectl --as");
 constexpr char noWebhook[] = MAQUETA_TEXT("Treatment", "no webhook is called");
@@ -56,7 +57,7 @@ constexpr KindTreatment kindTable[] = {
     {Kind::LimitRange, Treatment::Decides},
     {Kind::NetworkPolicy, Treatment::Decides},
     {Kind::Ingress, Treatment::Decides},
-    {Kind::IngressClass, Treatment::Stored, oneController},
+    {Kind::IngressClass, Treatment::Decides},
     {Kind::Role, Treatment::Decides, notForAdministrator},
     {Kind::RoleBinding, Treatment::Decides, notForAdministrator},
     {Kind::ClusterRole, Treatment::Decides, notForAdministrator},
@@ -116,6 +117,35 @@ bool isVolume(const Json& value) {
     return value.is_object();
 }
 
+// The annotations that would change who gets an answer begin with these words.
+bool steersIngress(const Json& value) {
+    constexpr std::string_view words[] = {"affinity",        "auth-",      "configuration-snippet",
+                                          "default-backend", "denylist-",  "force-ssl",
+                                          "from-to-www",     "limit-",     "server-",
+                                          "upstream-",       "whitelist-", "allowlist-"};
+    for (const auto& item : value.items()) {
+        const std::string_view key = item.key();
+        if (key == "traefik.ingress.kubernetes.io/router.middlewares") return true;
+        for (const std::string_view word : words)
+            if (key.starts_with(std::string(nginxAnnotations).append(word))) return true;
+    }
+    return false;
+}
+bool isInstallHook(const Json& value) {
+    const Json& events = codec::at(value, "helm.sh/hook");
+    return events.is_string() && events.get<std::string>().find("-install") != std::string::npos;
+}
+bool looksAround(const Json& value) {
+    const std::string text = value.is_string() ? value.get<std::string>() : "";
+    return std::ranges::any_of(std::array{"(?=", "(?!", "(?<=", "(?<!"},
+                               [&](const char* sign) { return text.find(sign) != text.npos; });
+}
+
+constexpr char noEncryption[] =
+    MAQUETA_TEXT("Treatment", "no connection is encrypted, and no certificate is needed");
+constexpr char noLookAround[] = MAQUETA_TEXT(
+    "Treatment",
+    "a regular expression cannot look ahead or back here, so this one matches nothing");
 constexpr char noVolume[] = MAQUETA_TEXT(
     "Treatment", "there is no {kind} \"{name}\": the pod does not start until there is one");
 constexpr char noVariable[] = MAQUETA_TEXT(
@@ -163,14 +193,22 @@ constexpr FieldTreatment fieldTable[] = {
     {"JobSpec", "managedBy",
      MAQUETA_TEXT("Treatment", "no controller of this name runs, so the Job gets no pods"),
      Kind::Other, isForeignManager},
-    {"ServiceSpec", "externalIPs loadBalancerIP",
+    {"ServiceSpec", "loadBalancerIP",
      MAQUETA_TEXT("Treatment", "the Service is not reached at this address")},
     {"ServiceSpec", "loadBalancerSourceRanges",
      MAQUETA_TEXT("Treatment", "the load balancer lets every client in")},
-    {"ServiceSpec", "trafficDistribution",
-     MAQUETA_TEXT("Treatment", "endpoints are chosen whatever their zone")},
-    {"IngressSpec", "tls",
-     MAQUETA_TEXT("Treatment", "no connection is encrypted, and no certificate is needed")},
+    {"ObjectMeta", "annotations",
+     MAQUETA_TEXT("Treatment",
+                  "only ingress-nginx's annotations for regular expressions, rewrites, "
+                  "redirects and canaries have an effect"),
+     Kind::Other, steersIngress},
+    {"ObjectMeta", "annotations",
+     MAQUETA_TEXT("Treatment", "this hook is applied with the rest of its chart, and stays"),
+     Kind::Other, isInstallHook},
+    {"HTTPIngressPath", "path", noLookAround, Kind::Other, looksAround},
+    {"IngressClassSpec", "parameters",
+     MAQUETA_TEXT("Treatment", "the controller does not read these parameters")},
+    {"IngressSpec", "tls", noEncryption},
     {"IngressBackend", "resource", MAQUETA_TEXT("Treatment", "only a Service can be a backend")},
     {"PersistentVolumeClaimSpec", "dataSource dataSourceRef",
      MAQUETA_TEXT("Treatment", "nothing is copied, and the claim does not wait for its source")},
@@ -184,7 +222,6 @@ constexpr FieldTreatment fieldTable[] = {
     // Another row, or the kind that is named, has the remark.
     {"MetricTarget", "value"},
     {"LifecycleHandler", "tcpSocket"},
-    {"IngressSpec", "ingressClassName"},
     {"ResourceRequirements", "claims"},
     {"PodSpec", "os"},
     // Kubernetes 1.32 has these behind feature gates that are off.
@@ -309,6 +346,38 @@ private:
     const OtherObjects* others_;
 };
 
+// No schema of the model describes the Gateway API, so its fields are looked at by their paths.
+std::vector<Remark> remarksOnGatewayApi(const Json& object) {
+    constexpr char passedOver[] = MAQUETA_TEXT("Treatment", "the Gateway passes over this");
+    std::vector<Remark> remarks;
+    const auto each = [](const Json& tree, const std::string& path, const char* list,
+                         const auto& f) {
+        const Json& items = codec::at(tree, list);
+        for (std::size_t i = 0; items.is_array() && i < items.size(); ++i)
+            f(items[i], path + '.' + list + '[' + std::to_string(i) + ']');
+    };
+    const auto filter = [&](const Json& one, const std::string& path) {
+        if (!one.contains("requestHeaderModifier") && !one.contains("urlRewrite") &&
+            !one.contains("requestRedirect"))
+            remarks.push_back({path, {passedOver}});
+    };
+    const Json& spec = codec::at(object, "spec");
+    each(spec, "spec", "listeners", [&](const Json& listener, const std::string& path) {
+        const std::string protocol = stringAt(listener, "protocol");
+        if (protocol != "HTTP")
+            remarks.push_back({path, {protocol == "HTTPS" ? noEncryption : passedOver}});
+    });
+    each(spec, "spec", "rules", [&](const Json& rule, const std::string& path) {
+        for (const char* field : {"timeouts", "retry", "sessionPersistence"})
+            if (rule.contains(field)) remarks.push_back({path + '.' + field, {passedOver}});
+        each(rule, path, "filters", filter);
+        each(rule, path, "backendRefs", [&](const Json& backend, const std::string& inner) {
+            each(backend, inner, "filters", filter);
+        });
+    });
+    return remarks;
+}
+
 } // namespace
 
 std::span<const KindTreatment> kindTreatments() {
@@ -319,6 +388,13 @@ const KindTreatment& treatmentOf(Kind kind) {
     const auto* found = std::find_if(std::begin(kindTable), std::end(kindTable),
                                      [kind](const KindTreatment& t) { return t.kind == kind; });
     return found == std::end(kindTable) ? kindTable[0] : *found;
+}
+
+const KindTreatment& treatmentOf(std::string_view apiVersion, std::string_view kind) {
+    static constexpr KindTreatment gatewayApi{Kind::Other, Treatment::Runs};
+    return gateway::kindOf(apiVersion, kind) != gateway::Kind::None
+               ? gatewayApi
+               : treatmentOf(findKind(apiVersion, kind));
 }
 
 base::Sentence remarkOnKind(Kind kind) {
@@ -355,7 +431,10 @@ std::vector<Remark> remarksOn(const Json& object, const OtherObjects* others) {
     if (!object.is_object()) return {};
     const Kind kind = findKind(stringAt(object, "apiVersion"), stringAt(object, "kind"));
     std::vector<Remark> remarks;
-    if (base::Sentence says = remarkOnKind(kind); !says.empty())
+    if (gateway::kindOf(stringAt(object, "apiVersion"), stringAt(object, "kind")) !=
+        gateway::Kind::None)
+        remarks = remarksOnGatewayApi(object);
+    else if (base::Sentence says = remarkOnKind(kind); !says.empty())
         remarks.push_back({{}, std::move(says)});
     if (const std::string version = stringAt(object, "apiVersion"); others && kind == Kind::Other)
         if (const Json* spec = others->customSpec(version, stringAt(object, "kind"));

@@ -36,6 +36,8 @@ struct KindTreatment {
 std::span<const KindTreatment> kindTreatments();
 // Of Kind::Other, too: custom resources.
 const KindTreatment& treatmentOf(Kind kind);
+// This one also knows the custom resources that the model acts on: those of the Gateway API.
+const KindTreatment& treatmentOf(std::string_view apiVersion, std::string_view kind);
 // "stored; nothing acts on it in this model: no controller makes its pods". Empty when everything
 // about the kind is simulated.
 base::Sentence remarkOnKind(Kind kind);

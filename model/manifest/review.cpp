@@ -1,5 +1,6 @@
 #include "manifest/review.h"
 
+#include "api/codec/parts.h"
 #include "api/discovery.h"
 #include "cluster/kubectl/dry_run.h"
 #include "manifest/image_remarks.h"
@@ -138,6 +139,11 @@ Review review(std::vector<ManifestObject> manifests, const store::Root* cluster,
     }
     out.remarkFor(cluster ? *cluster : store::Root{});
     return out;
+}
+
+const api::KindTreatment& ReviewedObject::treatment() const {
+    return api::treatmentOf(api::codec::textAt(manifest.json, "apiVersion"),
+                            api::codec::textAt(manifest.json, "kind"));
 }
 
 } // namespace maqueta::manifest

@@ -21,7 +21,8 @@ struct ReviewedObject {
     std::string title; // "statefulset.apps/db", as kubectl names it
     api::Kind kind = api::Kind::Other;
     std::string key; // where the store will keep it
-    bool isStored() const { return api::treatmentOf(kind).treatment == api::Treatment::Stored; }
+    const api::KindTreatment& treatment() const;
+    bool isStored() const { return treatment().treatment == api::Treatment::Stored; }
     std::vector<api::Remark> remarks;
 };
 

@@ -74,7 +74,8 @@ private:
     const Text* zoneOf(const Text& node) const {
         const auto* entry = dataplane_.objects().find(api::keyOf(api::Kind::Node, {}, node));
         if (!entry) return nullptr;
-        return static_cast<const api::Object&>(*entry->value).meta.labels.find(api::names::labelZone);
+        return static_cast<const api::Object&>(*entry->value)
+            .meta.labels.find(api::names::labelZone);
     }
 
     Route toBackends(const Service& service, const ServicePort& port, bool local,
@@ -105,7 +106,8 @@ private:
     // node, are served as inside the cluster.
     Route fromEdge(const Service& service, const ServicePort& port, const Text& node) {
         route_.service = &service;
-        const bool inside = client_.node == node || (client_.pod && !client_.pod->spec->hostNetwork);
+        const bool inside =
+            client_.node == node || (client_.pod && !client_.pod->spec->hostNetwork);
         return toBackends(service, port, service.localOutside && !inside, node);
     }
 

@@ -139,6 +139,7 @@ FieldIds fieldsRead() {
     addReader<LimitRange>(ids, structOf(Kind::LimitRange));
     addReader<Service>(ids, structOf(Kind::Service));
     addReader<Ingress>(ids, structOf(Kind::Ingress));
+    addReader<IngressClass>(ids, structOf(Kind::IngressClass));
     addReader<NetworkPolicy>(ids, structOf(Kind::NetworkPolicy));
     addReader<PersistentVolumeClaim>(ids, structOf(Kind::PersistentVolumeClaim));
     addReader<PersistentVolume>(ids, structOf(Kind::PersistentVolume));

@@ -143,6 +143,10 @@ constexpr TermSource termSources[] = {
      MAQUETA_TEXT("Glossary",
       "A controller asked for a pod, and the API server refused it, often because of a quota. "
       "The pod does not exist, so look at the events of its owner.")},
+    {"Gateway", MAQUETA_TEXT("Glossary", "the newer way in from outside"),
+     MAQUETA_TEXT("Glossary",
+      "It opens ports for visitors, and leaves the rules to its HTTPRoutes. It belongs to the "
+      "Gateway API, which takes the place of Ingress.")},
     {"Headless Service", MAQUETA_TEXT("Glossary", "a Service without an address"),
      MAQUETA_TEXT("Glossary",
       "A Service with clusterIP: None. DNS answers with the addresses of the pods themselves, "
@@ -155,6 +159,10 @@ constexpr TermSource termSources[] = {
      MAQUETA_TEXT("Glossary",
       "Measures what the pods of a workload use, and changes their number to match. A target in "
       "percent needs pods with requests.")},
+    {"HTTPRoute", MAQUETA_TEXT("Glossary", "the rules behind a Gateway"),
+     MAQUETA_TEXT("Glossary",
+      "It says by host, path and header which Services get a request. Weights share the requests "
+      "among them, as a canary needs it.")},
     {"Image", MAQUETA_TEXT("Glossary", "a packed program"),
      MAQUETA_TEXT("Glossary",
       "A program packed with all the files that it needs. In web:v2, the part after the colon "

@@ -211,18 +211,18 @@ QString ImportReview::page() const {
     // Kind by kind, in the order of the files.
     const auto kinds = [&](bool stored) {
         std::vector<std::pair<QString, QStringList>> rows;
-        std::map<QString, api::Kind> which;
+        std::map<QString, const char*> lacking;
         for (const manifest::ReviewedObject& object : review_->accepted) {
             if (object.isStored() != stored) continue;
             const QString kind = kindOf(object);
-            which[kind] = object.kind;
+            lacking[kind] = object.treatment().lacks;
             auto row = std::find_if(rows.begin(), rows.end(),
                                     [&](const auto& each) { return each.first == kind; });
             if (row == rows.end()) row = rows.insert(row, {kind, {}});
             row->second << nameIn(object.title);
         }
         for (const auto& [kind, all] : rows) {
-            const char* lacks = api::treatmentOf(which[kind]).lacks;
+            const char* lacks = lacking[kind];
             line(QStringLiteral("%1 <b>%2</b>")
                      .arg(kind.toHtmlEscaped(), shortList(all).toHtmlEscaped()),
                  lacks ? views::sentenceText({lacks}) : QString());

@@ -11,7 +11,8 @@ Json scalarSchema(const char* type, const char* description) {
     return {{"type", type}, {"description", description}};
 }
 
-Json recordSchema(const char* description, Json properties, std::vector<const char*> required = {}) {
+Json recordSchema(const char* description, Json properties,
+                  std::vector<const char*> required = {}) {
     Json schema = scalarSchema("object", description);
     schema["x-kubernetes-preserve-unknown-fields"] = true;
     if (!properties.is_null()) schema["properties"] = std::move(properties);
@@ -65,9 +66,9 @@ Json routeSpecSchema() {
         {{"path", recordSchema("The request's path must fit this.",
                                {{"type", pathType},
                                 {"value", scalarSchema("string", "It begins with a slash.")}})}});
-    const Json rule = recordSchema(
-        "A rule leads the requests that it matches to its backends.",
-        {{"matches", listSchema(match)}, {"backendRefs", listSchema(backend)}});
+    const Json rule =
+        recordSchema("A rule leads the requests that it matches to its backends.",
+                     {{"matches", listSchema(match)}, {"backendRefs", listSchema(backend)}});
     return recordSchema(
         "It says which requests the route takes, and where they go.",
         {{"parentRefs", listSchema(parent)},
@@ -87,7 +88,8 @@ Json gatewayDefinition(const std::string& kind, const char* description, Json sp
     Json& shown = version["additionalPrinterColumns"];
     for (const auto& [name, path] : columns)
         shown.push_back({{"name", name}, {"type", "string"}, {"jsonPath", path}});
-    shown.push_back({{"name", "Age"}, {"type", "date"}, {"jsonPath", ".metadata.creationTimestamp"}});
+    shown.push_back(
+        {{"name", "Age"}, {"type", "date"}, {"jsonPath", ".metadata.creationTimestamp"}});
     Json older = version;
     older.update({{"name", "v1beta1"}, {"storage", false}});
     const std::string group(api::gateway::group);

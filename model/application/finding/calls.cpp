@@ -91,7 +91,8 @@ Findings::RemedyMaker editingBackends(base::Sentence label, const Entry& router,
         const bool ingress = tree["kind"] == "Ingress";
         std::vector<std::string> backends{"/spec/defaultBackend/service"};
         for (const std::string& rule : elementsAt(tree, "/spec/rules"))
-            for (const auto& one : elementsAt(tree, rule + (ingress ? "/http/paths" : "/backendRefs")))
+            for (const auto& one :
+                 elementsAt(tree, rule + (ingress ? "/http/paths" : "/backendRefs")))
                 backends.push_back(ingress ? one + "/backend/service" : one);
         for (const std::string& pointer : backends) {
             const Json& port = valueAt(tree, pointer + "/port");
@@ -170,8 +171,9 @@ public:
         }
         const std::int32_t meant = meantPort(service, asked);
         findings_.add(missingPort(id, *called, asked),
-                      meant == 0 ? nullptr
-                                 : editingBackends(usePort(std::to_string(meant)), router, line, meant));
+                      meant == 0
+                          ? nullptr
+                          : editingBackends(usePort(std::to_string(meant)), router, line, meant));
     }
 
 private:

@@ -40,9 +40,9 @@ void findGatewaysOf(Findings& findings, const Entry& route, const std::vector<co
     });
     findings.add(unserved(route, MAQUETA_TEXT("Application", "No Gateway"),
                           MAQUETA_TEXT("Application", "It names none in parentRefs.")),
-                 near == all.end() ? nullptr
-                                   : wiringUp(pointItAt((*near)->node.id.name), (*near)->node.id,
-                                              route.node.id));
+                 near == all.end()
+                     ? nullptr
+                     : wiringUp(pointItAt((*near)->node.id.name), (*near)->node.id, route.node.id));
 }
 
 // Returns a class that a controller serves, or an empty name.

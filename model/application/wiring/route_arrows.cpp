@@ -42,7 +42,8 @@ Wire addBackend(Draft& draft, const Node& route, const Node& service) {
     }
     constexpr std::int64_t forOthers = 90, forCanary = 10;
     std::int64_t sum = 0;
-    for (const Json& other : backends) sum += std::max<std::int64_t>(numberAt(other, "weight", 1), 0);
+    for (const Json& other : backends)
+        sum += std::max<std::int64_t>(numberAt(other, "weight", 1), 0);
     if (sum > 0)
         for (Json& other : backends)
             fieldAt(other, "weight") = forOthers * numberAt(other, "weight", 1) / sum;
@@ -50,7 +51,8 @@ Wire addBackend(Draft& draft, const Node& route, const Node& service) {
     backends.push_back(std::move(backend));
     Wire wire = draft.finish(MAQUETA_TEXT("Interventions", "{from} gives {to} the weight 10"));
     wire.asked = route.id;
-    wire.askedField = "/spec/rules/0/backendRefs/" + std::to_string(backends.size() - 1) + "/weight";
+    wire.askedField =
+        "/spec/rules/0/backendRefs/" + std::to_string(backends.size() - 1) + "/weight";
     return wire;
 }
 

@@ -252,8 +252,7 @@ Wire letIn(Draft& draft, const Node& caller, const Node& policy) {
     if (written == *policy.manifest)
         return draft.refuse(MAQUETA_TEXT("Refusals", "{to} does not keep {from} out"));
     if (caller.as<Router>())
-        draft.tell(
-            MAQUETA_TEXT("Interventions", "{from} is no pod, so its ports open to all."));
+        draft.tell(MAQUETA_TEXT("Interventions", "{from} is no pod, so its ports open to all."));
     return draft.finish(MAQUETA_TEXT("Interventions", "The policy {to} lets {from} in"));
 }
 

@@ -118,7 +118,8 @@ Wire separate(Draft& draft, const Node& from, const ObjectId& to) {
         detachRoute(draft, from, to);
         says = MAQUETA_TEXT("Interventions", "The route leaves the Gateway");
     } else if (from.as<Router>() && to.kind == "Service") {
-        from.id.kind == "Ingress" ? unroute(draft.change(from), to) : removeBackend(draft, from, to);
+        from.id.kind == "Ingress" ? unroute(draft.change(from), to)
+                                  : removeBackend(draft, from, to);
         says = MAQUETA_TEXT("Interventions", "{from} no longer sends requests to {to}");
     } else if (from.as<Router>()) {
         eraseItems(draft.change(from), "spec.tls", naming("secretName", to));

@@ -132,7 +132,8 @@ Wire join(Draft& draft, const Node& from, const Node& to, Use use) {
     if (workload && to.as<Data>()) return near([&] { return readData(draft, from, to, use); });
     if (workload && to.as<Claim>()) return near([&] { return mountClaim(draft, from, to, use); });
     if (router && to.as<Service>()) return near([&] { return routeTo(draft, from, to); });
-    if (from.id.kind == "Ingress" && to.id.kind == "Secret") return near([&] { return serveTls(draft, from, to); });
+    if (from.id.kind == "Ingress" && to.id.kind == "Secret")
+        return near([&] { return serveTls(draft, from, to); });
     if (to.as<Workload>()) {
         if (router) return near([&] { return throughService(draft, from, to); });
         if (from.as<Service>()) return near([&] { return selectPods(draft, from, to); });

@@ -14,14 +14,9 @@ namespace {
 std::string nameBeside(const Graph& graph, const std::string& kind, const ObjectId& onto) {
     constexpr std::size_t longest = 48;
     static constexpr std::pair<std::string_view, const char*> endings[] = {
-        {"ConfigMap", "-settings"},
-        {"Secret", "-secret"},
-        {"PersistentVolumeClaim", "-data"},
-        {"PodDisruptionBudget", ""},
-        {"NetworkPolicy", ""},
-        {"HorizontalPodAutoscaler", ""},
-        {"HTTPRoute", ""},
-        {"Ingress", ""}};
+        {"ConfigMap", "-settings"},  {"Secret", "-secret"}, {"PersistentVolumeClaim", "-data"},
+        {"PodDisruptionBudget", ""}, {"NetworkPolicy", ""}, {"HorizontalPodAutoscaler", ""},
+        {"HTTPRoute", ""},           {"Ingress", ""}};
     for (const auto& [known, ending] : endings)
         if (known == kind && onto.name.size() <= longest && !onto.ns.empty())
             return freeName(graph, kind, onto.ns, onto.name + ending);
@@ -157,10 +152,10 @@ Wire makeOn(const Graph& graph, std::string kind, const ObjectId& onto, Use use,
     if (!wire) return wire;
     wire.act.edits.insert(wire.act.edits.end(), act.edits.begin() + 1, act.edits.end());
     if (kind == "HTTPRoute" && act.edits.size() > 1)
-        wire.effects.insert(wire.effects.begin(),
-                            {MAQUETA_TEXT("Interventions", "The {kind} {name} is new."),
-                             {{"kind", "Gateway"},
-                              {"name", textAt(act.edits.back().after, "metadata.name")}}});
+        wire.effects.insert(
+            wire.effects.begin(),
+            {MAQUETA_TEXT("Interventions", "The {kind} {name} is new."),
+             {{"kind", "Gateway"}, {"name", textAt(act.edits.back().after, "metadata.name")}}});
     const auto own = std::find_if(wire.act.edits.begin(), wire.act.edits.end(), [&](auto& edit) {
         return textAt(edit.after, "kind") == kind && edit.before.is_null();
     });

@@ -5,6 +5,7 @@
 #include "cluster/containers/exchange.h"
 #include "cluster/containers/sandboxes.h"
 #include "shell/net/http.h"
+#include "traffic/route.h"
 
 namespace maqueta::cluster {
 

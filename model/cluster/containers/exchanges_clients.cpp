@@ -227,7 +227,8 @@ base::Status Exchanges::connect(const ConnectToPod& act) {
         fromApiServer(std::move(visit),
                       place.record->hostNetwork ? w_.machine(place.machine).ip : place.record->ip,
                       port != 0 ? port : 80);
-    } else if (const auto service = step_.visits().destinationOf(step_.visits().entranceOf(act.to, port), {0})) {
+    } else if (const auto service =
+                   step_.visits().destinationOf(step_.visits().entranceOf(act.to, port), {0})) {
         fromApiServer(std::move(visit), service->address, service->port);
     } else {
         finish(ticket, Fate::NoSuchName, now());

@@ -51,7 +51,8 @@ void Exchanges::enterByGateway(Visit&& visit, const traffic::Client& client, net
                                 tcpPort(dial.port)))
         return step_.visits().giveUp(std::move(visit));
     if (!proxy) return step_.visits().end(visit, VisitEnd::Refused, now());
-    if (dial.kind == shell::Dial::Kind::Connect) return finish(visit.exchange, Fate::Answered, now());
+    if (dial.kind == shell::Dial::Kind::Connect)
+        return finish(visit.exchange, Fate::Answered, now());
     if (visit.followed != 0) step_.visits().followAnew(visit);
     enterBy(std::move(visit), proxy, host);
 }

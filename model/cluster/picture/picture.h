@@ -117,8 +117,8 @@ struct Picture {
     std::vector<WorkloadPicture> workloads; // all others that make pods, by kind and name
     std::vector<AutoscalerPicture> autoscalers;
     std::vector<QuotaPicture> quotas;
-    std::vector<ServicePicture> services;  // by namespace and name
-    std::vector<RouterPicture> routers; // the same
+    std::vector<ServicePicture> services; // by namespace and name
+    std::vector<RouterPicture> routers;   // the same
     std::vector<VisitorsPicture> visitors;
     std::vector<RequestLeg> request;      // that somebody follows, as far as it has got
     std::vector<RolloutPicture> rollouts; // that are on their way
@@ -164,7 +164,8 @@ struct Picture {
     const RouterPicture* router(std::string_view kind, std::string_view ns,
                                 std::string_view name) const;
     // Returns the hosts and paths that lead through a router. A Gateway has those of its routes.
-    std::vector<std::pair<std::string, std::string>> placesBehind(const RouterPicture& router) const;
+    std::vector<std::pair<std::string, std::string>>
+    placesBehind(const RouterPicture& router) const;
     // Of the visitors of that name; of all, when it is empty.
     VisitsPicture visits(std::string_view name = {}) const;
     // What a pod counts as: its phase; but "Unknown" when the API says Running of one whose machine

@@ -209,8 +209,7 @@ std::vector<SliceContent> wantedSlices(const api::Object& service,
 Outcome reconcileSlices(Sync& sync) {
     const Key& key = sync.key();
     const Versioned service = sync.seen().find(Kind::Service, key.ns, key.name);
-    if (!service || service->meta.terminating() ||
-        !api::readService(*service.object).hasSelector())
+    if (!service || service->meta.terminating() || !api::readService(*service.object).hasSelector())
         return Outcome::Done;
     std::map<Text, const api::Node*> nodes;
     std::vector<const api::Pod*> pods = podsBehind(sync.seen(), *service.object);

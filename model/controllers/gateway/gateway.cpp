@@ -2,6 +2,7 @@
 
 #include "api/codec/parts.h"
 #include "api/codec/typed.h"
+#include "api/custom/versions.h"
 #include "api/discovery.h"
 #include "api/kinds/network/gateway_objects.h"
 #include "api/kinds/network/service.h"
@@ -100,9 +101,10 @@ private:
     base::Json ofGateway(const api::Object& object) {
         const gateway::Gateway& read = gateway::readGateway(object);
         const base::Json& was = storedStatusOf(object);
-        base::Json status{{"addresses", addressesOf(read)},
-                          {"conditions",
-                           {condition(object, was, "Accepted"), condition(object, was, "Programmed")}}};
+        base::Json status{
+            {"addresses", addressesOf(read)},
+            {"conditions",
+             {condition(object, was, "Accepted"), condition(object, was, "Programmed")}}};
         for (const gateway::Listener& listener : read.listeners) {
             const base::Json& old =
                 entryWith(api::codec::at(was, "listeners"), "name", listener.name.view());
@@ -177,10 +179,11 @@ private:
 };
 
 bool hasStatusSubresource(const Seen& seen, const api::Object& object) {
-    const base::Json* version =
-        api::findCustomVersion(seen.tableOf(api::Kind::CustomResourceDefinition),
-                               api::apiVersionOf(object), api::kindNameOf(object));
-    return version && api::codec::at(*version, "subresources").contains("status");
+    const std::string version = api::apiVersionOf(object);
+    const base::Json* spec = api::findCustomSpec(
+        seen.tableOf(api::Kind::CustomResourceDefinition), version, api::kindNameOf(object));
+    return spec && api::custom::hasSubresource(api::custom::versionIn(*spec, version),
+                                               api::Subresource::Status);
 }
 
 } // namespace
@@ -188,7 +191,8 @@ bool hasStatusSubresource(const Seen& seen, const api::Object& object) {
 void onChangeForGateways(Step& step, api::Kind kind, const api::Versioned& before,
                          const api::Versioned& now) {
     if (kind == api::Kind::Service || kind == api::Kind::Namespace) {
-        const auto first = step.seen().tableOf(api::Kind::Other).lowerBound(Text(gateway::keyPrefix));
+        const auto first =
+            step.seen().tableOf(api::Kind::Other).lowerBound(Text(gateway::keyPrefix));
         if (first.atEnd() || !first.key().view().starts_with(gateway::keyPrefix)) return;
     } else if (gateway::kindOf(*(now ? now : before).object) == gateway::Kind::None) {
         return;

@@ -58,11 +58,11 @@ struct Element {
     enum class Form : std::uint8_t {
         Frame,    // This is a namespace, or the units with one value of a label.
         Visitors, // Its id has the kind "Visitors".
-        Ingress, // A Gateway and an HTTPRoute have this form, too.
-        Sign,  // This is a Service.
-        Card,  // This is a workload, a whole group, or a rule that applies to nothing.
-        Line,  // This object is a line or a mark inside another element, or is folded into it.
-        Sheet, // This is a ConfigMap or a Secret.
+        Ingress,  // A Gateway and an HTTPRoute have this form, too.
+        Sign,     // This is a Service.
+        Card,     // This is a workload, a whole group, or a rule that applies to nothing.
+        Line,     // This object is a line or a mark inside another element, or is folded into it.
+        Sheet,    // This is a ConfigMap or a Secret.
         Claim,
         Volume,
         Fence,    // This policy stands around a card.

@@ -182,9 +182,7 @@ private:
             shape.name = say({MAQUETA_TEXT("Outline", "Visitors {name}"), {{"name", sign.name}}});
             break;
         case Sign::Kind::Service: tellService(sign, shape); break;
-        case Sign::Kind::Router:
-            shape.detail = routerAt(picture_, sign.number)->hostsText();
-            break;
+        case Sign::Kind::Router: shape.detail = routerAt(picture_, sign.number)->hostsText(); break;
         }
         return shape;
     }
@@ -222,7 +220,9 @@ private:
                             .from = first + from,
                             .to = first + to->second,
                             .road = road,
-                            .says = share == asking.percents.end() ? asks : std::to_string(share->second) + " %",
+                            .says = share == asking.percents.end()
+                                        ? asks
+                                        : std::to_string(share->second) + " %",
                             .kind = LineKind::Asks,
                             // Arrows that go over other signs lie too close together for a word.
                             .quiet = road.points.size() > 2});

@@ -53,8 +53,8 @@ std::optional<std::size_t> routerFor(const cluster::Picture& picture, std::strin
         }
     }
     if (!found) return std::nullopt;
-    const auto front =
-        std::ranges::find_if(all, [&](const auto& other) { return all[*found].standsBehind(other); });
+    const auto front = std::ranges::find_if(
+        all, [&](const auto& other) { return all[*found].standsBehind(other); });
     return picture.services.size() +
            (front == all.end() ? *found : static_cast<std::size_t>(front - all.begin()));
 }

@@ -37,10 +37,10 @@ struct Sign {
     Kind kind = Kind::Service;
     std::string ns; // Visitors have none.
     std::string name;
-    std::size_t number = 0;    // A Service or a router has this number in Asking (calls.h).
+    std::size_t number = 0;      // A Service or a router has this number in Asking (calls.h).
     std::string routerKind = {}; // It is "Ingress", "Gateway" or "HTTPRoute".
-    std::string workload = {}; // A Service wears the hue of this workload,
-    std::int32_t pods = 0;     // and counts so many pods, ready or not.
+    std::string workload = {};   // A Service wears the hue of this workload,
+    std::int32_t pods = 0;       // and counts so many pods, ready or not.
     SignTrouble trouble = {};
     Box box = {};
     int lines = 2;
@@ -61,10 +61,10 @@ struct PolicySign {
 };
 
 struct CallEdge {
-    std::size_t from = 0, to = 0; // These are indices into SignBand::signs.
-    bool refused = false;         // A policy does not let the call through.
+    std::size_t from = 0, to = 0;    // These are indices into SignBand::signs.
+    bool refused = false;            // A policy does not let the call through.
     std::optional<int> percent = {}; // It gets this share of a rule's requests.
-    bool always = true;           // Else it is drawn while somebody points at one of its ends.
+    bool always = true;              // Else it is drawn while somebody points at one of its ends.
     Road road = {};
     Box word = {}; // Its word stands here. The box is empty where that has no room.
 };

@@ -86,7 +86,8 @@ std::vector<Proxy> gatewayProxiesOf(const store::Table& table) {
     for (const api::Versioned& route : routes) {
         const std::vector<HttpRule> rules = rulesOfRoute(objects, route.object);
         for (const auto& parent : gateway::readHttpRoute(*route.object).parentRefs)
-            for (const gateway::Attachment& taken : objects.judge(*route.object, parent).attachments)
+            for (const gateway::Attachment& taken :
+                 objects.judge(*route.object, parent).attachments)
                 for (const Text& host : taken.hostnames)
                     for (const HttpRule& rule : rules)
                         proxies[places[taken.listener]].rules.emplace_back(rule).host = host;

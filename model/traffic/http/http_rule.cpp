@@ -1,6 +1,7 @@
 #include "traffic/http/http_rule.h"
 
 #include "api/kinds/network/gateway_objects.h"
+#include "traffic/names.h"
 
 #include <algorithm>
 
@@ -76,10 +77,19 @@ HttpWay wayTo(const HttpRule& rule, const HttpBackend& backend, const Rules& rul
                 .status = rule.ofIngress() ? 503 : 500,
                 .weight = std::max<std::int64_t>(backend.weight, 0)};
     const Service* service = rules.find(backend.ns, backend.service);
+    // An ExternalName is how an Ingress reaches a Service of another namespace.
+    if (service && !service->externalName.empty()) {
+        const DnsAnswer other = lookUp(rules,
+                                       service->name.str() + '.' + service->ns.str() + ".svc." +
+                                           std::string(api::clusterDomain),
+                                       RecordType::A);
+        service =
+            other.records.empty() ? nullptr : rules.at(network::readIp(other.records.front()));
+    }
     if (!service) return way;
     for (const ServicePort& port : service->ports)
-        if (port.protocol == "TCP" &&
-            (backend.portName.empty() ? port.port == backend.port : port.name == backend.portName)) {
+        if (port.protocol == "TCP" && (backend.portName.empty() ? port.port == backend.port
+                                                                : port.name == backend.portName)) {
             way.service = service;
             way.port = port.port;
         }

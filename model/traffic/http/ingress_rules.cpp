@@ -79,7 +79,8 @@ void readNginxRedirects(std::vector<HttpRule>& rules) {
         if (const Text to = nginxNote(ingress, "temporal-redirect"); !to.empty()) {
             rule.location = to;
             rule.status = nginxNumber(ingress, "temporal-redirect-code", 302);
-        } else if (const Text forGood = nginxNote(ingress, "permanent-redirect"); !forGood.empty()) {
+        } else if (const Text forGood = nginxNote(ingress, "permanent-redirect");
+                   !forGood.empty()) {
             rule.location = forGood;
             rule.status = nginxNumber(ingress, "permanent-redirect-code", 301);
         }
@@ -101,7 +102,9 @@ void closeNginxServers(std::vector<HttpRule>& rules) {
     for (const HttpRule& rule : rules) {
         if (rule.host.empty()) continue;
         HttpRule& rest =
-            rests.try_emplace(rule.host, HttpRule{.source = rule.source, .host = rule.host, .status = 404})
+            rests
+                .try_emplace(rule.host,
+                             HttpRule{.source = rule.source, .host = rule.host, .status = 404})
                 .first->second;
         const auto& backend = api::readIngress(*rule.source).defaultBackend;
         if (backend && rest.backends.empty())

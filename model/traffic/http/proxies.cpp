@@ -13,9 +13,10 @@ int listenerFits(const Proxy& proxy, std::string_view host) {
 }
 
 bool hasAddress(const Proxy& proxy, Ip address) {
-    return proxy.gateway &&
-           std::ranges::any_of(api::gateway::readGateway(*proxy.gateway).addresses,
-                               [&](const auto& one) { return network::readIp(one.value) == address; });
+    return proxy.gateway && std::ranges::any_of(api::gateway::readGateway(*proxy.gateway).addresses,
+                                                [&](const auto& one) {
+                                                    return network::readIp(one.value) == address;
+                                                });
 }
 
 } // namespace
@@ -55,7 +56,8 @@ const Proxy* Proxies::forVisitor(const HttpRequest& request) const {
 }
 
 bool Proxies::isGatewayAddress(Ip address) const {
-    return std::ranges::any_of(proxies_, [&](const Proxy& one) { return hasAddress(one, address); });
+    return std::ranges::any_of(proxies_,
+                               [&](const Proxy& one) { return hasAddress(one, address); });
 }
 
 const Proxy* Proxies::at(Ip address, std::int32_t port, std::string_view host) const {
@@ -73,7 +75,8 @@ const Proxy* Proxies::inPod(std::string_view target, std::int32_t port,
         if (const Service* service = proxy.serviceIn(services))
             for (const ServicePort& its : service->ports)
                 for (const Backend& backend : its.backends)
-                    if (backend.port == port && service->endpoints[backend.endpoint].target == target)
+                    if (backend.port == port &&
+                        service->endpoints[backend.endpoint].target == target)
                         return &proxy;
     return nullptr;
 }

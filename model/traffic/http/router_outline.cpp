@@ -97,7 +97,8 @@ std::string RouterOutline::pathFor(const RouterLine& line) {
 }
 
 bool RouterOutline::standsBehind(const RouterOutline& other) const {
-    if (other.kind == "Gateway") return std::ranges::count(gateways, Parent{other.ns, other.name}) > 0;
+    if (other.kind == "Gateway")
+        return std::ranges::count(gateways, Parent{other.ns, other.name}) > 0;
     if (!canary || other.canary || other.kind != "Ingress") return false;
     return std::ranges::any_of(lines, [&](const RouterLine& own) {
         return std::ranges::any_of(other.lines, [&](const RouterLine& main) {

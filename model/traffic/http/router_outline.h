@@ -16,10 +16,10 @@ namespace maqueta::traffic {
 
 // A rule with several backends has a line for each, and a Gateway has one for each listener.
 struct RouterLine {
-    std::string host = {};  // It is empty for every host.
-    std::string path = {};  // It is empty for a default backend and for a listener.
-    std::string when = {};  // It names the other matches: "POST", "env=canary".
-    std::string ns = {};    // The Service stands there.
+    std::string host = {}; // It is empty for every host.
+    std::string path = {}; // It is empty for a default backend and for a listener.
+    std::string when = {}; // It names the other matches: "POST", "env=canary".
+    std::string ns = {};   // The Service stands there.
     std::string service = {};
     std::int32_t port = 0;
     std::string portName = {};

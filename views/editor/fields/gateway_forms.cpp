@@ -14,7 +14,7 @@ Options gatewayClasses(const Context& context) {
 }
 
 class GatewayForms {
-    Q_DECLARE_TR_FUNCTIONS(FormText)
+    Q_DECLARE_TR_FUNCTIONS(GatewayForms)
 
 public:
     // clang-format off

@@ -21,6 +21,7 @@ struct SignFace {
     bool passable = false; // Some requests get through in spite of its trouble.
     QColor border = {};    // It has the usual one when this is not valid.
     bool bold = false;     // Its border is thick.
+    std::string glyph = {}; // A router has that of its kind.
 };
 
 // `unit` is the height of the small words for which the box was made.
