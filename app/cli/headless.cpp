@@ -210,7 +210,8 @@ void tellBrokenRules(const cluster::World& world) {
     if (!any) return;
     const auto graph = application::GraphMaker().make(root, {});
     for (const application::Problem& problem : graph->problems)
-        if (traffic::isRouterKind(problem.object.kind) && problem.kind != application::Problem::Kind::Data)
+        if (traffic::isRouterKind(problem.object.kind) &&
+            problem.kind != application::Problem::Kind::Data)
             print(stderr, "%s\n", problem.message.text().c_str());
 }
 

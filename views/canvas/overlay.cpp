@@ -113,8 +113,7 @@ void drawGhost(Drawing& d, const CanvasScene& scene) {
     }
     if (isWorkload(item))
         return drawNewPods(d, scene,
-                           item == DragItem(NewObject{"Pod"}) ||
-                                   item == DragItem(NewObject{"Job"})
+                           item == DragItem(NewObject{"Pod"}) || item == DragItem(NewObject{"Job"})
                                ? 1
                                : podsOfDeployment);
     drawHands(d, scene);

@@ -55,8 +55,8 @@ void Acts::create(std::string_view kind, const Part& target, const QString& node
     application::ObjectId onto = views::idOf(views::partnerOfNew(kind, target, *now).object);
     if (onto.empty() && !now->scope.ns.empty()) onto = {"Namespace", {}, now->scope.ns};
     application::Wire made =
-        application::wireNew(*objects, std::string(kind), onto,
-                             application::Use::Environment, views::servicesWithVisitors(*now));
+        application::wireNew(*objects, std::string(kind), onto, application::Use::Environment,
+                             views::servicesWithVisitors(*now));
     if (!made) return Q_EMIT refused(views::sentenceText(made.says));
     if (!node.isEmpty()) pinToNode(made.act.edits.front().after, node.toStdString());
     Q_EMIT creating(views::toQString(kind));

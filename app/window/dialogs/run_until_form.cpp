@@ -89,7 +89,8 @@ void RunUntilForm::collectNames(const views::Frame& frame) {
         }
         if (const auto* router = node.as<application::Router>())
             for (const application::RouterLine& line : router->lines)
-                if (const std::string host = router->hostFor(line); host != "*" && !line.service.empty())
+                if (const std::string host = router->hostFor(line);
+                    host != "*" && !line.service.empty())
                     doors_.prepend(text("http://" + host + application::Router::pathFor(line)));
         if (node.as<application::Namespace>()) accounts_ << text(id.name + "/default");
     }

@@ -189,7 +189,7 @@ void EditorConnections::showAnswer(const views::EditAnswer& answer) {
     views_.canvas->showAnswer(answer);
     if (!answer.ok) return views_.caption->notify(answer.message, true);
     if (!answer.created) return;
-    if (subjectShows(views_.canvas->subject(), answer.object.apiKind())) {
+    if (subjectShows(views_.canvas->subject(), answer.object.kind.toStdString())) {
         Q_EMIT partWanted(views::objectPart(answer.object));
         if (!views_.dock->openPage()) openSoon_.start(0);
     } else {

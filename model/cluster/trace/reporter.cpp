@@ -281,7 +281,8 @@ void Reporter::note(network::ProcessId self, const ErrandEnd& end) {
     // Of what was written, and not deleted: whether anything in the model acts on it.
     const bool written = end.ok && end.object && end.verb != "deleted";
     const api::KindTreatment* treatment =
-        written ? &api::treatmentOf(api::apiVersionOf(*end.object.object), api::kindNameOf(*end.object.object))
+        written ? &api::treatmentOf(api::apiVersionOf(*end.object.object),
+                                    api::kindNameOf(*end.object.object))
                 : nullptr;
     const bool stored = treatment && treatment->treatment == api::Treatment::Stored;
     b.text = stored          ? end.verb.str() + "; stored, nothing acts on it in this model"

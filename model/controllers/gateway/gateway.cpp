@@ -180,8 +180,8 @@ private:
 
 bool hasStatusSubresource(const Seen& seen, const api::Object& object) {
     const std::string version = api::apiVersionOf(object);
-    const base::Json* spec = api::findCustomSpec(
-        seen.tableOf(api::Kind::CustomResourceDefinition), version, api::kindNameOf(object));
+    const base::Json* spec = api::findCustomSpec(seen.tableOf(api::Kind::CustomResourceDefinition),
+                                                 version, api::kindNameOf(object));
     return spec && api::custom::hasSubresource(api::custom::versionIn(*spec, version),
                                                api::Subresource::Status);
 }

@@ -90,8 +90,7 @@ std::vector<SignGroup> signsOfTraffic() {
         {QStringLiteral("Gateway"),
          SignText::tr("It takes requests from outside, and hands them to its routes."),
          face({.kind = Kind::Router, .title = "edge", .lines = 1, .glyph = "Gateway"})},
-        {QStringLiteral("HTTPRoute"),
-         SignText::tr("It picks a Service by host, path and weight."),
+        {QStringLiteral("HTTPRoute"), SignText::tr("It picks a Service by host, path and weight."),
          face({.kind = Kind::Router, .title = "shop", .lines = 1, .glyph = "HTTPRoute"})},
         {QStringLiteral("kube-proxy"),
          SignText::tr(

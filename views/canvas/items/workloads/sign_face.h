@@ -18,9 +18,9 @@ struct SignFace {
     QStringList third = {};
     int lines = 2;
     bool troubled = false;
-    bool passable = false; // Some requests get through in spite of its trouble.
-    QColor border = {};    // It has the usual one when this is not valid.
-    bool bold = false;     // Its border is thick.
+    bool passable = false;  // Some requests get through in spite of its trouble.
+    QColor border = {};     // It has the usual one when this is not valid.
+    bool bold = false;      // Its border is thick.
     std::string glyph = {}; // A router has that of its kind.
 };
 

@@ -92,7 +92,8 @@ void tellRouter(SignFace& face, const cluster::RouterPicture& router) {
     const QString kind = toQString(router.kind);
     const QStringList hosts = toQString(router.hostsText()).split(QStringLiteral(", "));
     face.glyph = router.kind;
-    face.third = {router.hosts.empty() ? CanvasText::tr("any host") : toQString(router.hostsText())};
+    face.third = {router.hosts.empty() ? CanvasText::tr("any host")
+                                       : toQString(router.hostsText())};
     if (hosts.size() > 1)
         face.third << QStringLiteral("%1 +%2").arg(hosts[0]).arg(hosts.size() - 1);
     if (face.lines < 3)
@@ -200,7 +201,8 @@ bool SignItem::isFollowed() const {
     if (sign().kind == diagram::Sign::Kind::Service)
         return sign().ns == leg->serviceNs && sign().name == leg->service;
     return std::ranges::any_of(leg->routers, [&](const cluster::RequestLeg::Router& router) {
-        return router.kind == sign().routerKind && router.ns == sign().ns && router.name == sign().name;
+        return router.kind == sign().routerKind && router.ns == sign().ns &&
+               router.name == sign().name;
     });
 }
 
