@@ -133,7 +133,7 @@ std::string maskPodIp(std::string text) {
     return std::regex_replace(text, ip, "<podIP>");
 }
 
-// Applies the masks to every string, keys too.
+// Applies the masks to every string, keys too. The recorder wrote null for some absent fields.
 Json masked(const Json& json, bool maskNodes) {
     static const std::regex node("\\bw[1-5]\\b");
     if (json.is_string()) {
@@ -148,7 +148,8 @@ Json masked(const Json& json, bool maskNodes) {
     if (!json.is_object()) return json;
     Json object = Json::object();
     for (const auto& [name, value] : json.items())
-        object[masked(Json(name), maskNodes).get<std::string>()] = masked(value, maskNodes);
+        if (!value.is_null())
+            object[masked(Json(name), maskNodes).get<std::string>()] = masked(value, maskNodes);
     return object;
 }
 
@@ -173,21 +174,26 @@ Json withSortedEndpoints(Json object) {
 
 } // namespace
 
-Json ownersOf(const api::Object& object, const Names& names) {
-    Json owners = Json::array();
+void addMetadata(Json& shown, const api::Object& object, const Names& names, bool final) {
+    if (object.meta.terminating()) {
+        shown["deletionTimestamp"] = "set";
+        shown["deletionGracePeriodSeconds"] = object.meta.deletionGraceSeconds.value_or(0);
+    }
+    for (const api::Text& finalizer : *object.meta.finalizers)
+        shown["finalizers"].push_back(finalizer.str());
+    if (!final) return;
     for (const api::OwnerReference& ref : *object.meta.owners) {
         Json one;
         one["kind"] = ref.kind.str();
         one["name"] = names.placeholder(ref.name.str());
         if (ref.controller) one["controller"] = true;
         if (ref.blockOwnerDeletion) one["blockOwnerDeletion"] = true;
-        owners.push_back(std::move(one));
+        shown["owners"].push_back(std::move(one));
     }
-    return owners;
 }
 
 std::string maskPods(std::string text) {
-    static const std::regex number("<(p|e)\\d+>");
+    static const std::regex number("<(p|e|clusterIP)\\d+>");
     return std::regex_replace(text, number, "<$1>");
 }
 
@@ -209,7 +215,7 @@ Json stateOf(const SmallCluster& cluster, const Names& names, const std::string&
     if (options.withNamespace)
         if (const auto* object = cluster.get<api::Namespace>({}, ns))
             state["Namespace"][ns] = stateOfNamespace(*object, names);
-    addKept(state, cluster, names, ns, false);
+    addKept(state, cluster, names, ns, false, options.nodesMatter);
     return state;
 }
 
@@ -221,12 +227,14 @@ Json finalOf(const SmallCluster& cluster, const Names& names, const std::string&
     };
     for (const auto& v : cluster.list(Kind::Deployment, ns)) {
         const auto& d = v.as<api::Deployment>();
-        final["Deployment"][nameOf(v)] = {
+        Json& one = final["Deployment"][nameOf(v)] = {
             {"generation", d.meta.generation},
             {"spec.replicas", d.replicas},
             {"image", imageOf(*d.podTemplate->spec)},
             {"status", statusOf(d)},
             {"conditions", fullConditions(d.status.conditions, names)}};
+        if (d.paused) one["spec.paused"] = true;
+        addMetadata(one, d, names, true);
     }
     for (const auto& v : cluster.list(Kind::ReplicaSet, ns)) {
         const auto& rs = v.as<api::ReplicaSet>();
@@ -234,7 +242,7 @@ Json finalOf(const SmallCluster& cluster, const Names& names, const std::string&
                     {"spec.replicas", rs.replicas},
                     {"image", imageOf(*rs.podTemplate->spec)},
                     {"status", statusOf(rs)}};
-        if (!rs.meta.owners->empty()) one["owners"] = ownersOf(rs, names);
+        addMetadata(one, rs, names, true);
         if (!rs.status.conditions->empty())
             one["conditions"] = fullConditions(rs.status.conditions, names);
         final["ReplicaSet"][nameOf(v)] = std::move(one);
@@ -256,12 +264,10 @@ Json finalOf(const SmallCluster& cluster, const Names& names, const std::string&
         if (!shown->empty()) one["conditions"] = fullConditions(shown, names);
         if (!pod.status.nominatedNodeName.empty())
             one["nominatedNodeName"] = nodesMatter ? pod.status.nominatedNodeName.str() : "<node>";
-        if (!pod.meta.owners->empty()) one["owners"] = ownersOf(pod, names);
-        for (const api::Text& finalizer : *pod.meta.finalizers)
-            one["finalizers"].push_back(finalizer.str());
+        addMetadata(one, pod, names, true);
         final["Pod"][nameOf(v)] = std::move(one);
     }
-    addKept(final, cluster, names, ns, true);
+    addKept(final, cluster, names, ns, true, nodesMatter);
     return final;
 }
 
@@ -301,11 +307,14 @@ Json canonicalState(const Json& state, bool maskNodes) {
             for (const auto& [name, value] : objects.items())
                 pods.push_back(masked(Json(name + ": " + value.get<std::string>()), maskNodes));
             result[kind] = sorted(std::move(pods));
+        } else if (kind == "EndpointSlice") {
+            // The order of endpoints follows names that chance chose.
+            Json slices = Json::array();
+            for (const auto& [name, value] : objects.items())
+                slices.push_back({maskPods(name), sorted(masked(value, maskNodes))});
+            result[kind] = sorted(std::move(slices));
         } else {
             result[kind] = kind == "Node" ? objects : masked(objects, maskNodes);
-            // The order of endpoints follows names that chance chose.
-            if (kind == "EndpointSlice")
-                for (Json& slice : result[kind]) slice = sorted(std::move(slice));
         }
     }
     return result;

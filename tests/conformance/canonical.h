@@ -29,7 +29,8 @@ Json eventsOf(const SmallCluster& cluster, const Names& names, const std::string
               bool nodesMatter);
 Json recordedEvents(const Json& events);
 
-Json ownersOf(const api::Object& object, const Names& names);
+// Adds the deletion and the finalizers of the object. The end also shows its owners.
+void addMetadata(Json& shown, const api::Object& object, const Names& names, bool final);
 
 // Canonical forms.
 Json canonicalState(const Json& state, bool maskNodes);

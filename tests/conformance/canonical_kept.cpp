@@ -15,47 +15,40 @@ Json contentOf(const api::Versioned& object, const char* part) {
     return object->rest ? object->rest->value.value(part, Json::object()) : Json::object();
 }
 
+// Conditions stand beside the status, without their times.
+Json withStatus(Json s, const api::Versioned& object, const Names& names) {
+    Json& status = s["status"] = contentOf(object, "status");
+    for (const Json& each : status.value("conditions", Json::array())) {
+        Json one{{"type", each["type"]}, {"status", each["status"]}};
+        for (const char* field : {"reason", "message"})
+            if (const std::string text = each.value(field, ""); !text.empty())
+                one[field] = names.inText(text);
+        s["conditions"].push_back(std::move(one));
+    }
+    status.erase("conditions");
+    return s;
+}
+
 Json stateOfBudget(const api::Versioned& budget, const Names& names) {
-    const Json status = api::encode(budget).value("status", Json::object());
-    Json s;
-    for (const char* field : {"observedGeneration", "disruptionsAllowed", "currentHealthy",
-                              "desiredHealthy", "expectedPods"})
-        if (status.contains(field)) s["status"][field] = status[field];
+    Json s = withStatus({}, budget, names);
     std::set<std::string> disrupted;
-    const Json pods = status.value("disruptedPods", Json::object());
+    const Json pods = s["status"].value("disruptedPods", Json::object());
     for (const auto& [pod, since] : pods.items()) disrupted.insert(names.placeholder(pod));
     if (!disrupted.empty()) s["status"]["disruptedPods"] = disrupted;
-    for (const Json& condition : status.value("conditions", Json::array()))
-        s["conditions"].push_back({{"type", condition["type"]},
-                                   {"status", condition["status"]},
-                                   {"reason", condition["reason"]}});
     return s;
 }
 
-Json stateOfMeta(const api::Object& object) {
-    Json s = Json::object();
-    if (object.meta.terminating()) {
-        s["deletionTimestamp"] = "set";
-        s["deletionGracePeriodSeconds"] = object.meta.deletionGraceSeconds.value_or(0);
-    }
-    for (const api::Text& finalizer : *object.meta.finalizers)
-        s["finalizers"].push_back(finalizer.str());
-    return s;
-}
-
-Json stateOfClaim(const api::Versioned& object) {
-    const api::PersistentVolumeClaim claim = api::readClaim(*object.object);
-    Json s = stateOfMeta(*object.object);
-    s["status"] = contentOf(object, "status");
-    s["volumeName"] = claim.volumeName.empty() ? Json() : Json(claim.volumeName.str());
-    s["storageClassName"] = claim.className.str();
+Json stateOfClaim(const api::Versioned& object, const Names& names) {
+    const Json spec = contentOf(object, "spec");
+    Json s = withStatus({}, object, names);
+    for (const char* field : {"volumeName", "storageClassName"})
+        s[field] = spec.value(field, Json());
     return s;
 }
 
 Json stateOfVolume(const api::Versioned& object) {
     const api::PersistentVolume volume = api::readVolume(*object.object);
-    Json s = stateOfMeta(*object.object);
-    s["status"] = contentOf(object, "status");
+    Json s{{"status", contentOf(object, "status")}};
     s["status"].erase("lastPhaseTransitionTime"); // recorded states have no times
     s["claimRef"] = volume.claimRef ? Json(volume.claimRef->name.str()) : Json();
     s["reclaim"] = volume.persistentVolumeReclaimPolicy.str();
@@ -70,13 +63,6 @@ std::string imagesIn(const Json& spec) {
     return images;
 }
 
-// Names of revisions, which the run chose.
-Json withPlaceholders(Json status, const Names& names) {
-    for (const char* field : {"currentRevision", "updateRevision"})
-        if (status.contains(field)) status[field] = names.placeholder(status[field]);
-    return status;
-}
-
 // What a state and the end show of a workload; the end shows the image, too.
 Json stateOfWorkload(const api::Versioned& object, const Names& names,
                      std::initializer_list<const char*> fields, bool final) {
@@ -84,35 +70,20 @@ Json stateOfWorkload(const api::Versioned& object, const Names& names,
     Json s{{"generation", object->meta.generation}};
     for (const char* field : fields)
         if (spec.contains(field)) s[std::string("spec.") + field] = spec[field];
-    s["status"] = withPlaceholders(contentOf(object, "status"), names);
+    s = withStatus(std::move(s), object, names);
+    for (const char* field : {"currentRevision", "updateRevision"})
+        if (s["status"].contains(field)) s["status"][field] = names.placeholder(s["status"][field]);
     if (final) s["image"] = imagesIn(spec);
     return s;
 }
 
-// Conditions without their times.
-Json conditionsIn(const Json& status, const Names& names) {
-    Json conditions = Json::array();
-    for (const Json& each : status.value("conditions", Json::array())) {
-        Json one{{"type", each["type"]}, {"status", each["status"]}};
-        for (const char* field : {"reason", "message"})
-            if (const std::string text = each.value(field, ""); !text.empty())
-                one[field] = names.inText(text);
-        conditions.push_back(std::move(one));
-    }
-    return conditions;
-}
-
-Json stateOfJob(const api::Versioned& object, const Names& names, bool final) {
+Json stateOfJob(const api::Versioned& object, const Names& names) {
     Json s = stateOfWorkload(
         object, names, {"parallelism", "completions", "suspend", "completionMode", "backoffLimit"},
         false);
     Json& status = s["status"];
-    if (Json conditions = conditionsIn(status, names); !conditions.empty())
-        s["conditions"] = std::move(conditions);
-    status.erase("conditions");
     for (const char* time : {"startTime", "completionTime"})
         if (status.contains(time)) status[time] = "set";
-    if (final && !object->meta.owners->empty()) s["owners"] = ownersOf(*object.object, names);
     return s;
 }
 
@@ -129,16 +100,10 @@ Json stateOfCronJob(const api::Versioned& object, const Names& names) {
 }
 
 Json stateOfAutoscaler(const api::Versioned& object, const Names& names) {
-    Json status = contentOf(object, "status");
-    Json s = Json::object();
-    if (Json conditions = conditionsIn(status, names); !conditions.empty())
-        s["conditions"] = std::move(conditions);
-    status.erase("conditions");
-    status.erase("lastScaleTime");
-    // Printed also when they are empty.
-    if (!status.contains("desiredReplicas")) status["desiredReplicas"] = 0;
-    if (!status.contains("currentMetrics")) status["currentMetrics"] = nullptr;
-    s["status"] = std::move(status);
+    Json s = withStatus({}, object, names);
+    s["status"].erase("lastScaleTime");
+    // Go prints it also when it is 0.
+    s["status"].emplace("desiredReplicas", 0);
     return s;
 }
 
@@ -170,18 +135,19 @@ Json stateOfSlice(const api::Versioned& slice, const Names& names) {
     return s;
 }
 
-Json finalOfSlice(const api::Versioned& slice, const Names& names) {
+Json finalOfSlice(const api::Versioned& slice, const Names& names, bool nodesMatter) {
     Json endpoints = Json::array();
     for (const Json& endpoint : listIn(slice, "endpoints")) {
         Json one{{"target", targetIn(endpoint, names)}};
         for (const char* field : {"addresses", "conditions", "hostname"})
             if (endpoint.contains(field)) one[field] = endpoint[field];
-        if (endpoint.contains("nodeName")) one["nodeName"] = "<node>";
-        if (endpoint.contains("zone")) one["zone"] = "<zone>";
+        if (endpoint.contains("nodeName"))
+            one["nodeName"] = nodesMatter ? endpoint["nodeName"] : Json("<node>");
+        if (endpoint.contains("zone"))
+            one["zone"] = nodesMatter ? endpoint["zone"] : Json("<zone>");
         endpoints.push_back(std::move(one));
     }
-    return {{"owners", ownersOf(*slice.object, names)},
-            {"addressType", slice->rest->value["addressType"]},
+    return {{"addressType", slice->rest->value["addressType"]},
             {"ports", listIn(slice, "ports")},
             {"endpoints", endpoints}};
 }
@@ -208,50 +174,46 @@ Json finalOfService(const api::Versioned& service) {
     for (const char* field : {"selector", "ports"})
         if (spec.contains(field)) s[field] = spec[field];
     if (spec.contains("clusterIP"))
-        s["clusterIP"] = spec["clusterIP"] == "None" ? "None" : "<clusterIP1>";
+        s["clusterIP"] = spec["clusterIP"] == "None" ? "None" : "<clusterIP>";
     return s;
 }
 
 } // namespace
 
 void addKept(Json& state, const SmallCluster& cluster, const Names& names, const std::string& ns,
-             bool final) {
-    const auto nameOf = [&](const api::Versioned& v) {
-        return names.placeholder(v->meta.name.str());
+             bool final, bool nodesMatter) {
+    const auto add = [&](Kind kind, const auto& show) {
+        for (const api::Versioned& v : cluster.list(kind, api::info(kind).namespaced ? ns : "")) {
+            // The recordings leave out what every namespace has.
+            if (api::authentication::isInEveryNamespace(kind, v->meta.name)) continue;
+            Json& one =
+                state[std::string(api::info(kind).name)][names.placeholder(v->meta.name.str())];
+            one = show(v);
+            if (one.is_object()) addMetadata(one, *v.object, names, final);
+        }
     };
-    for (const auto& v : cluster.list(Kind::PodDisruptionBudget, ns))
-        state["PodDisruptionBudget"][nameOf(v)] = stateOfBudget(v, names);
-    for (const auto& v : cluster.list(Kind::PersistentVolumeClaim, ns))
-        state["PersistentVolumeClaim"][nameOf(v)] = stateOfClaim(v);
-    for (const auto& v : cluster.list(Kind::PersistentVolume, {}))
-        state["PersistentVolume"][nameOf(v)] = stateOfVolume(v);
-    for (const auto& v : cluster.list(Kind::StatefulSet, ns))
-        state["StatefulSet"][nameOf(v)] =
-            stateOfWorkload(v, names, {"replicas", "updateStrategy"}, final);
-    for (const auto& v : cluster.list(Kind::DaemonSet, ns))
-        state["DaemonSet"][nameOf(v)] = stateOfWorkload(v, names, {}, final);
-    for (const auto& v : cluster.list(Kind::Job, ns))
-        state["Job"][nameOf(v)] = stateOfJob(v, names, final);
-    for (const auto& v : cluster.list(Kind::CronJob, ns))
-        state["CronJob"][nameOf(v)] = stateOfCronJob(v, names);
-    for (const auto& v : cluster.list(Kind::HorizontalPodAutoscaler, ns))
-        state["HorizontalPodAutoscaler"][nameOf(v)] = stateOfAutoscaler(v, names);
-    for (const auto& v : cluster.list(Kind::EndpointSlice, ns))
-        state["EndpointSlice"][nameOf(v)] = final ? finalOfSlice(v, names) : stateOfSlice(v, names);
-    for (const auto& v : cluster.list(Kind::ResourceQuota, ns))
-        state["ResourceQuota"][nameOf(v)] = {{"status", contentOf(v, "status")}};
+    using Object = const api::Versioned&;
+    add(Kind::PodDisruptionBudget, [&](Object v) { return stateOfBudget(v, names); });
+    add(Kind::PersistentVolumeClaim, [&](Object v) { return stateOfClaim(v, names); });
+    add(Kind::PersistentVolume, stateOfVolume);
+    add(Kind::StatefulSet, [&](Object v) {
+        return stateOfWorkload(v, names, {"replicas", "updateStrategy"}, final);
+    });
+    add(Kind::DaemonSet, [&](Object v) { return stateOfWorkload(v, names, {}, final); });
+    add(Kind::Job, [&](Object v) { return stateOfJob(v, names); });
+    add(Kind::CronJob, [&](Object v) { return stateOfCronJob(v, names); });
+    add(Kind::HorizontalPodAutoscaler, [&](Object v) { return stateOfAutoscaler(v, names); });
+    add(Kind::EndpointSlice, [&](Object v) {
+        return final ? finalOfSlice(v, names, nodesMatter) : stateOfSlice(v, names);
+    });
+    add(Kind::ResourceQuota, [&](Object v) { return withStatus({}, v, names); });
     if (!final) return;
-    for (const auto& v : cluster.list(Kind::Service, ns))
-        state["Service"][nameOf(v)] = finalOfService(v);
-    for (const auto& v : cluster.list(Kind::Endpoints, ns))
-        state["Endpoints"][nameOf(v)] = finalOfEndpoints(v, names);
-    // The recordings leave out what every namespace has.
-    for (const auto& v : cluster.list(Kind::ConfigMap, ns))
-        if (!api::authentication::isInEveryNamespace(Kind::ConfigMap, v->meta.name))
-            state["ConfigMap"][nameOf(v)] = Json::object();
-    for (const auto& v : cluster.list(Kind::ControllerRevision, ns))
-        state["ControllerRevision"][nameOf(v)] = {{"owners", ownersOf(*v.object, names)},
-                                                  {"revision", v->rest->value["revision"]}};
+    add(Kind::Service, finalOfService);
+    add(Kind::Endpoints, [&](Object v) { return finalOfEndpoints(v, names); });
+    add(Kind::ConfigMap, [](Object) { return Json::object(); });
+    add(Kind::ControllerRevision, [](Object v) {
+        return Json{{"revision", v->rest->value["revision"]}};
+    });
 }
 
 } // namespace maqueta::tests

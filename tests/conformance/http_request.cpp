@@ -24,4 +24,11 @@ api::ResponseRef askByHttp(SmallCluster& cluster, const base::Json& request) {
     return cluster.ask(std::get<base::Ref<api::Request>>(std::move(made)));
 }
 
+api::Versioned targetOf(const SmallCluster& cluster, const base::Json& request) {
+    const auto route = api::http::routeOf(api::http::parseUrl(request["path"].get<std::string>()));
+    if (!route || route->name.empty()) return {};
+    const api::Kind kind = api::findKindByWord(route->plural);
+    return cluster.find(kind, api::info(kind).namespaced ? route->ns : "", route->name);
+}
+
 } // namespace maqueta::tests

@@ -4,6 +4,21 @@
 #include <vector>
 
 namespace maqueta::tests {
+namespace {
+
+// Longer words come first, because a pod's name holds that of its owner.
+std::string translated(std::string text, const std::map<std::string, std::string>& words) {
+    std::vector<std::pair<std::string, std::string>> known(words.begin(), words.end());
+    std::stable_sort(known.begin(), known.end(),
+                     [](const auto& a, const auto& b) { return a.first.size() > b.first.size(); });
+    for (const auto& [from, to] : known)
+        for (auto at = text.find(from); at != std::string::npos;
+             at = text.find(from, at + to.size()))
+            text.replace(at, from.size(), to);
+    return text;
+}
+
+} // namespace
 
 void Names::add(const std::string& name, const std::string& placeholder) {
     placeholders_[name] = placeholder;
@@ -18,6 +33,7 @@ void Names::onCreated(const api::Object& object) {
         auto [found, fresh] = hashes_.try_emplace(hash->str());
         if (fresh) found->second = "<h" + std::to_string(hashes_.size()) + ">";
         add(name, name.substr(0, name.size() - hash->size()) + found->second);
+        add(hash->str(), found->second);
     } else if (object.kind == api::Kind::EndpointSlice) {
         const std::string stem = object.meta.generateName.str();
         if (!stem.empty()) add(name, stem + "<e" + std::to_string(++slicesOf_[stem]) + ">");
@@ -29,6 +45,7 @@ void Names::onCreated(const api::Object& object) {
     } else if (object.kind == api::Kind::Job) {
         const api::OwnerReference* owner = object.meta.controller();
         if (!owner || !name.starts_with(owner->name.str() + "-")) return;
+        if (name.find_last_not_of("0123456789") + 9 != name.size()) return;
         auto [minute, fresh] = minutes_.try_emplace(name.substr(owner->name.size() + 1));
         if (fresh) minute->second = "<minute" + std::to_string(minutes_.size()) + ">";
         add(name, owner->name.str() + "-" + minute->second);
@@ -37,7 +54,7 @@ void Names::onCreated(const api::Object& object) {
         // Pods of a StatefulSet have names that say who they are.
         if (owner && owner->kind == "StatefulSet") return;
         const std::string stem = object.meta.generateName.str();
-        if (!owner || stem.empty() || !name.starts_with(stem)) return;
+        if (stem.empty() || !name.starts_with(stem)) return;
         const std::string set = placeholder(stem.substr(0, stem.size() - 1));
         add(name, set + "-<p" + std::to_string(++podsOf_[set]) + ">");
     }
@@ -55,15 +72,11 @@ std::string Names::name(const std::string& placeholder) const {
 }
 
 std::string Names::inText(std::string text) const {
-    std::vector<std::pair<std::string, std::string>> known(placeholders_.begin(),
-                                                           placeholders_.end());
-    std::stable_sort(known.begin(), known.end(),
-                     [](const auto& a, const auto& b) { return a.first.size() > b.first.size(); });
-    for (const auto& [name, placeholder] : known)
-        for (auto at = text.find(name); at != std::string::npos;
-             at = text.find(name, at + placeholder.size()))
-            text.replace(at, name.size(), placeholder);
-    return text;
+    return translated(std::move(text), placeholders_);
+}
+
+std::string Names::withNames(std::string text) const {
+    return translated(std::move(text), names_);
 }
 
 } // namespace maqueta::tests

@@ -19,6 +19,8 @@ public:
     std::string name(const std::string& placeholder) const;
     // Replaces every name that has a placeholder inside a text.
     std::string inText(std::string text) const;
+    // Does the reverse.
+    std::string withNames(std::string text) const;
 
 private:
     void add(const std::string& name, const std::string& placeholder);

@@ -12,6 +12,8 @@ inline SmallClusterOptions recordedOptions() {
     options.controllers.qps = 500;
     options.controllers.burst = 1000;
     options.controllers.clusterCidr = {};
+    options.controllers.storageDrivers = false;
+    options.metricsServer = false;
     options.binder = false;
     return options;
 }

@@ -3,6 +3,7 @@
 #include "conformance/canonical.h"
 #include "conformance/http_request.h"
 #include "conformance/real_scheduler.h"
+#include "conformance/scripted_kubectl.h"
 #include "conformance/scripted_kubelet.h"
 #include "conformance/sequence_replay.h"
 
@@ -62,7 +63,9 @@ public:
     }
 
 private:
-    bool finalOnly() const { return verdict_["verdict"] == "final only"; }
+    bool finalOnly() const {
+        return verdict_["verdict"] == "final only" || verdict_["verdict"] == "differs";
+    }
     bool maskNodes() const { return verdict_["verdict"] == "settled but for nodes"; }
     bool holds(const char* what) const { return verdict_.value(what, false); }
 
@@ -87,9 +90,8 @@ private:
     // When a minute began in a recording with CronJobs: a tenth of a second before their first Job.
     std::optional<sim::Duration> recordedMinute() const {
         for (const Json& event : scenario_["events"]) {
-            const Json owners = event.value("owners", Json::array());
-            if (event.value("kind", "") == "Job" && !owners.empty() &&
-                owners[0]["kind"] == "CronJob")
+            if (event.value("kind", "") == "Job" &&
+                event.value("name", "").find("<minute") != std::string::npos)
                 return seconds(event["t"].get<double>() - 0.1);
         }
         return std::nullopt;
@@ -133,6 +135,7 @@ private:
             if (op == "request") difference = request(step);
             if (op == "kubelet") difference = kubelet(step);
             if (op == "node") difference = node(step);
+            if (op == "kubectl") difference = kubectl(step);
             if (op == "wait") cluster_.runFor(seconds(step.value("seconds", 0.0)));
         }
         if (!difference.empty()) return difference;
@@ -144,28 +147,70 @@ private:
     static sim::Duration seconds(double s) { return {static_cast<std::int64_t>(s * 1e9)}; }
 
     std::string request(const Json& step) {
-        std::string path = step["path"];
-        static const std::regex pod("[^/]*<[hp]\\d+>[^/]*");
-        std::smatch match;
-        if (std::regex_search(path, match, pod)) {
-            const std::string name = names_.name(match.str());
-            if (name.empty()) return "there is no " + match.str();
-            path.replace(static_cast<std::size_t>(match.position()),
-                         static_cast<std::size_t>(match.length()), name);
-        }
-        if (const auto at = path.find("<node>"); at != std::string::npos)
-            path.replace(at, 6, anyNode(step));
-        Json sent = step;
-        sent["path"] = path;
+        Json sent{{"method", step["method"]}, {"path", step["path"]}};
+        for (const char* part : {"contentType", "body"})
+            if (step.contains(part)) sent[part] = step[part];
+        std::string text = names_.withNames(sent.dump());
+        if (const auto at = text.find("<node>"); at != std::string::npos)
+            text.replace(at, 6, anyNode(step));
+        sent = Json::parse(text);
+        if (sent.contains("body")) fillHidden(sent["body"], step, targetOf(cluster_, sent));
         const int code = askByHttp(cluster_, sent)->code;
-        const int recorded = step["response"]["code"];
-        if (code == recorded) return {};
-        return "recorded code " + std::to_string(recorded) + ", here " + std::to_string(code);
+        const Json& recorded = step["response"]["code"];
+        const Json::json_pointer again("/second_run/steps/" + step["step"].dump() +
+                                       "/response/code");
+        if (recorded == code || scenario_.value(again, Json()) == code) return {};
+        return "recorded code " + recorded.dump() + ", here " + std::to_string(code);
+    }
+
+    // The recording hides uids, versions and times. What came of the request tells whether a uid
+    // or a version was the right one.
+    void fillHidden(Json& value, const Json& step, const api::Versioned& target) const {
+        const bool right = target && step["response"]["code"] != 409;
+        if (value == "<time>") value = sim::rfc3339(cluster_.now());
+        if (value == "<rv>") value = std::to_string(right ? target.resourceVersion : 1);
+        if (value == "<uid>") value = right ? target->meta.uid.str() : wrongUid("");
+        if (!value.is_structured()) return;
+        if (value.contains("kind") && value.contains("name") &&
+            value.value("uid", Json()) == "<uid>") {
+            const Kind kind = api::findKindByWord(value["kind"].get<std::string>());
+            const std::string name = value["name"];
+            const api::Versioned meant =
+                cluster_.find(kind, api::info(kind).namespaced ? ns_ : "", name);
+            const bool there = meant && !provedStale(value, step);
+            value["uid"] = there ? meant->meta.uid.str() : wrongUid(name);
+        }
+        for (Json& part : value) fillHidden(part, step, target);
+    }
+
+    static std::string wrongUid(const std::string& name) { return "00000000-no-such-uid-" + name; }
+
+    // The owner was not meant if its dependent was collected in the step that created it.
+    bool provedStale(const Json& owner, const Json& step) const {
+        const Json name = step["body"].is_object()
+                              ? step["body"].value("/metadata/name"_json_pointer, Json())
+                              : Json();
+        const Json& events = scenario_["events"];
+        return owner.contains("apiVersion") &&
+               std::any_of(events.begin(), events.end(), [&](const Json& e) {
+                   return e["step"] == step["step"] && e["type"] == "DELETED" &&
+                          e.value("name", Json()) == name;
+               });
+    }
+
+    std::string kubectl(const Json& step) {
+        const int status = runScriptedKubectl(cluster_, step["cmd"], [this] {
+            cluster_.runFor(sim::milliseconds(300));
+            while (actByItself()) {
+            }
+        });
+        if (step["rc"] == status) return {};
+        return "recorded status " + step["rc"].dump() + ", here " + std::to_string(status);
     }
 
     // Where the recording hides which node: the first that the patch would change.
     std::string anyNode(const Json& step) const {
-        const Json spec = step["body"].value("spec", Json::object());
+        const Json spec = step.value("/body/spec"_json_pointer, Json::object());
         const bool cordon = spec.contains("unschedulable") && spec["unschedulable"] == true;
         for (const api::Versioned& v : cluster_.list(Kind::Node, {}))
             if (v.as<api::Node>().unschedulable != cordon) return v->meta.name.str();
@@ -186,6 +231,7 @@ private:
             for (const std::string& name : fit)
                 if (pod.empty() && maskPods(names_.placeholder(name)) == maskPods(recorded))
                     pod = name;
+            if (pod.empty() && kubelet_.canBeTold(verb, same)) pod = same;
             if (pod.empty() && finalOnly() && !fit.empty()) pod = fit.front();
             return !pod.empty();
         };
@@ -222,21 +268,20 @@ private:
                                canonicalState(ours, maskNodes()));
     }
 
+    // The kubelet does the first thing that there is to do, if there is any.
+    bool actByItself() {
+        const bool termFirst = scenario_.value("kubelet_order", "") != "start-first";
+        for (const char* verb :
+             {termFirst ? "terminate" : "start", "finish", termFirst ? "start" : "terminate"})
+            if (const std::vector<std::string> fit = kubelet_.eligible(verb); !fit.empty())
+                return kubelet_.act(verb, fit.front(), 1);
+        return false;
+    }
+
     // Lets the kubelet do what is left, where the steps of the recording are not ours.
     void drain() {
-        for (int i = 0; i < 1000; ++i) {
-            settle();
-            std::string verb, pod;
-            const bool termFirst = scenario_.value("kubelet_order", "") != "start-first";
-            for (const char* v :
-                 {termFirst ? "terminate" : "start", "finish", termFirst ? "start" : "terminate"}) {
-                const std::vector<std::string> fit = kubelet_.eligible(v);
-                if (!pod.empty() || fit.empty()) continue;
-                verb = v;
-                pod = fit.front();
-            }
-            if (pod.empty() || !kubelet_.act(verb, pod, 1)) return;
-        }
+        settle();
+        for (int i = 0; i < 1000 && actByItself(); ++i) settle();
     }
 
     // The recorder took the volumes away at the end, protected or not; no step says so.
@@ -290,26 +335,11 @@ private:
 CaseResult replayScenario(const Json& scenario) {
     CaseResult result;
     result.id = scenario.value("id", "");
-    const auto excluded = [&](const std::string& why) {
-        result.outcome = CaseResult::Outcome::Excluded;
-        result.text = why;
-        return result;
-    };
-    if (scenario.contains("compared")) {
-        result.text = replaySequence(scenario);
-        if (!result.text.empty()) result.outcome = CaseResult::Outcome::Failed;
-        return result;
-    }
-    if (scenario["reproducible"]["verdict"] == "differs")
-        return excluded("two runs of the real controllers differ");
-    if (scenario.value("family", "") == "revision-history")
-        return excluded("which reason of Progressing is written last depends there on how two "
-                        "controllers' writes fall");
     for (const Json& step : scenario["steps"])
-        if (step["op"] == "kubectl") return excluded("runs kubectl");
-    result.text = Replay(scenario).run();
-    result.outcome =
-        result.text.empty() ? CaseResult::Outcome::Passed : CaseResult::Outcome::Failed;
+        if (step.contains("cmd") && !isScriptedKubectl(step["cmd"]))
+            return {CaseResult::Outcome::Excluded, result.id, "runs " + step["cmd"].dump()};
+    result.text = scenario.contains("compared") ? replaySequence(scenario) : Replay(scenario).run();
+    if (!result.text.empty()) result.outcome = CaseResult::Outcome::Failed;
     return result;
 }
 

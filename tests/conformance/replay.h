@@ -7,11 +7,11 @@
 // What is compared, by the verdict over two runs of the real thing:
 //   exact, settled          the settled state after every step, pods of one owner interchangeable
 //   settled but for nodes   the same with the names of nodes masked
-//   final only              the objects left at the end
-//   differs                 nothing: excluded
+//   final only, differs     no state on the way
 // and, where the recording says that they came out the same twice, the objects left at the end
 // (`final`) and the set of events (`event_set`). The response codes of requests always. Times,
-// single writes and the order of events are not compared.
+// single writes and the order of events are not compared. A random sequence has a form of its own,
+// which sequence_replay.h replays.
 #pragma once
 
 #include "base/json.h"

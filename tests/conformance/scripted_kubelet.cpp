@@ -127,6 +127,13 @@ std::vector<std::string> ScriptedKubelet::eligible(const std::string& verb) cons
     return names;
 }
 
+bool ScriptedKubelet::canBeTold(const std::string& verb, const std::string& name) const {
+    const auto* pod = cluster_.get<api::Pod>(ns_, name);
+    if (!pod || pod->nodeName.empty()) return false;
+    if (verb == "start") return pod->status.phase == api::PodPhase::Pending;
+    return verb == "terminate" ? pod->meta.terminating() : !pod->finished();
+}
+
 std::string ScriptedKubelet::nextPodIp(const std::string& node) {
     return "10.244." + node.substr(1) + "." + std::to_string(++lastIp_);
 }

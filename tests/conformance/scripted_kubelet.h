@@ -21,6 +21,8 @@ public:
 
     // The pods that a verb applies to now, in the order in which it takes them.
     std::vector<std::string> eligible(const std::string& verb) const;
+    // A script may also name a pod that the kubelet would leave alone.
+    bool canBeTold(const std::string& verb, const std::string& pod) const;
     // Does it; false when the API refused.
     bool act(const std::string& verb, const std::string& pod, int exitCode);
 

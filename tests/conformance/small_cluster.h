@@ -54,6 +54,7 @@ struct SmallClusterOptions {
     controllers::Options controllers;
     sim::Duration latency = sim::microseconds(500); // one way, between any two parts
     sim::Duration syncTime = sim::milliseconds(4);
+    bool metricsServer = true;
     bool binder = true; // binds pods to the ready node with the fewest, as a scheduler would
 };
 
@@ -80,8 +81,10 @@ public:
         member.id = 1;
         member.voters = {1};
         member_ = store::Member(member, {}, sim::Rng(rng.next()));
-        server_ =
-            api::ApiServer({.defaultStorageClass = false, .addOns = false}, sim::Rng(rng.next()));
+        server_ = api::ApiServer({.defaultStorageClass = false,
+                                  .addOns = false,
+                                  .metricsServer = options_.metricsServer},
+                                 sim::Rng(rng.next()));
         if (options_.controllers.identity.empty()) options_.controllers.identity = "test_1";
         manager_ = controllers::ControllerManager(options_.controllers, sim::Rng(rng.next()));
         receivers_[manager.value] = [this](const api::ToClient& m) {
