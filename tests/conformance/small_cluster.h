@@ -81,9 +81,9 @@ public:
         member.id = 1;
         member.voters = {1};
         member_ = store::Member(member, {}, sim::Rng(rng.next()));
-        server_ = api::ApiServer({.defaultStorageClass = false,
-                                  .addOns = false,
-                                  .metricsServer = options_.metricsServer},
+        server_ = api::ApiServer({.metricsServer = options_.metricsServer,
+                                  .defaultStorageClass = false,
+                                  .addOns = false},
                                  sim::Rng(rng.next()));
         if (options_.controllers.identity.empty()) options_.controllers.identity = "test_1";
         manager_ = controllers::ControllerManager(options_.controllers, sim::Rng(rng.next()));
