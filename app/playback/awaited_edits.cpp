@@ -50,12 +50,12 @@ EditAnswer answerAbout(const cluster::EditedObject& object) {
 }
 
 EditAnswer editAccepted(const cluster::EditObjects& act) {
-    cluster::EditedObject object = cluster::objectOf(act.edits.front());
+    cluster::EditedObject object = cluster::objectOf(cluster::mainEditOf(act));
     const std::vector<cluster::Renamed> renamed = cluster::renamedIn(act);
     if (!renamed.empty() && renamed.front().from == object) object.name = renamed.front().to;
     EditAnswer answer = answerAbout(object);
     answer.ok = true;
-    answer.created = act.edits.front().before.is_null() && renamed.empty();
+    answer.created = cluster::mainEditOf(act).before.is_null() && renamed.empty();
     return answer;
 }
 

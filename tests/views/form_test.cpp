@@ -121,6 +121,8 @@ private Q_SLOTS:
         QTest::addColumn<QString>("kind");
         for (const std::string_view kind : application::newKinds)
             QTest::newRow(kind.data()) << QString(kind.data());
+        for (const std::string_view kind : application::newGatewayKinds)
+            QTest::newRow(kind.data()) << QString(kind.data());
     }
     void everyFieldOfEveryKindIsAccepted() {
         QFETCH(QString, kind);

@@ -10,15 +10,16 @@
 namespace maqueta::application {
 
 // clang-format off
-inline constexpr std::array<std::string_view, 19> newKinds{
-    "Ingress", "Gateway", "HTTPRoute",
-    "Service", "Deployment", "StatefulSet", "DaemonSet", "Job", "CronJob", "Pod",
+inline constexpr std::array<std::string_view, 17> newKinds{
+    "Ingress", "Service", "Deployment", "StatefulSet", "DaemonSet", "Job", "CronJob", "Pod",
     "ConfigMap", "Secret", "PersistentVolumeClaim", "PersistentVolume", "HorizontalPodAutoscaler",
     "PodDisruptionBudget", "NetworkPolicy", "Namespace", "ResourceQuota"};
 // clang-format on
+// These need addDefinitions().
+inline constexpr std::array<std::string_view, 2> newGatewayKinds{"Gateway", "HTTPRoute"};
 
 // The first edit creates the object. A StatefulSet brings its headless Service as a second one. A
-// kind that `newKinds` lacks gives no edits. Without a name the object gets a free one, and an
+// kind that these lists lack gives no edits. Without a name the object gets a free one, and an
 // empty `ns` means "default".
 cluster::EditObjects newObject(std::string_view kind, const std::string& ns, const Graph& graph,
                                std::string name = {});

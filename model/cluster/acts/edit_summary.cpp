@@ -54,7 +54,7 @@ base::Sentence changeSentence(const ObjectEdit& edit) {
 }
 
 base::Sentence sentenceWithoutObject(const EditObjects& act) {
-    const ObjectEdit& first = act.edits.front();
+    const ObjectEdit& first = mainEditOf(act);
     const base::SentenceFields more{{"count", std::to_string(act.edits.size() - 1)}};
     const bool alone = act.edits.size() == 1;
     if (first.before.is_null())
@@ -120,6 +120,15 @@ std::vector<Renamed> renamedIn(const EditObjects& act) {
     return out;
 }
 
+const ObjectEdit& mainEditOf(const EditObjects& act) {
+    for (const ObjectEdit& edit : act.edits) {
+        const std::string kind = objectOf(edit).kind;
+        if (!edit.before.is_null() || (kind != "CustomResourceDefinition" && kind != "GatewayClass"))
+            return edit;
+    }
+    return act.edits.back();
+}
+
 base::Sentence editSentence(const EditObjects& act) {
     if (act.edits.empty()) return {MAQUETA_TEXT("Interventions", "change nothing")};
     if (const std::vector<Renamed> renamed = renamedIn(act); !renamed.empty())
@@ -130,7 +139,7 @@ base::Sentence editSentence(const EditObjects& act) {
                        objectOf(act.edits[0]) == objectOf(act.edits[1]);
     base::Sentence sentence = again ? changeSentence({act.edits[0].before, act.edits[1].after})
                                     : sentenceWithoutObject(act);
-    sentence.fields.emplace_back("object", titleOfEdited(objectOf(act.edits.front())));
+    sentence.fields.emplace_back("object", titleOfEdited(objectOf(mainEditOf(act))));
     return sentence;
 }
 

@@ -20,6 +20,10 @@ struct EditedObject {
 EditedObject objectOf(const base::Json& manifest);
 EditedObject objectOf(const ObjectEdit& edit);
 
+// Returns the edit that an act is named after: the first, unless that only prepares the Gateway API
+// for a later one. The act has edits.
+const ObjectEdit& mainEditOf(const EditObjects& act);
+
 // Returns the JSON pointer of a field that says which object it is, and that the edit changes. It
 // is empty when both sides are the same object.
 std::string changedIdentity(const ObjectEdit& edit);

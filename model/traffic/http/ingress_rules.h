@@ -7,8 +7,8 @@
 
 namespace maqueta::traffic {
 
-// Returns the rules in the order in which they are tried. Without a controller all Ingresses count,
-// and so do the annotations of ingress-nginx.
+// Returns the rules in the order in which they are tried. Without a controller all Ingresses count.
+// The annotations of ingress-nginx count for every controller but Traefik.
 std::vector<HttpRule> ingressRulesOf(const store::Table& objects,
                                      const IngressController* controller);
 

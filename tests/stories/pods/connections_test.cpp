@@ -1,11 +1,6 @@
 // Programs in pods, and people at their computers, connect to what runs in the cluster.
-#include "cluster/containers/exchange.h"
-#include "cluster/containers/sessions.h"
-#include "manifest/review.h"
-#include "stories/story.h"
+#include "stories/pods/street.h"
 #include "test_program.h"
-
-#include <QRegularExpression>
 
 using namespace maqueta;
 using Fate = shell::DialResult::Fate;
@@ -65,63 +60,6 @@ constexpr const char* street = R"(
  spec: {hostNetwork: true, containers: [{name: c, image: "shop/tool:1"}]}}
 )";
 
-class Street : public tests::Story {
-public:
-    Street() {
-        boot();
-        apply(street);
-        run(sim::seconds(60));
-    }
-    void apply(const std::string& yaml) {
-        const auto read = manifest::readManifestText(yaml, "story.yaml");
-        QVERIFY2(read.ok(), read.ok() ? "" : read.error().text().c_str());
-        cluster::ApplyObjects objects{.objects = {}, .title = "objects"};
-        for (const auto& object : *read) objects.objects.push_back(object.json);
-        act(std::move(objects));
-        run(sim::seconds(2));
-    }
-    void policy(const std::string& spec) {
-        apply("{apiVersion: networking.k8s.io/v1, kind: NetworkPolicy, metadata: {name: fence}, "
-              "spec: {" +
-              spec + "}}");
-    }
-    std::string start(const std::string& script, const std::string& pod = "tool") {
-        const std::string id = std::to_string(++count_);
-        act(cluster::ExecInContainer{.pod = pod, .command = {"sh", "-c", script}, .session = id});
-        return cluster::sessionIdOf(id);
-    }
-    // The pattern covers all that the script prints, and then its status.
-    void expect(const std::string& script, const char* pattern, const std::string& pod = "tool") {
-        const std::string id = start(script, pod);
-        const auto session = [&] {
-            const shell::Sandbox* inside = cluster::findPod(world(), "default", pod).sandbox;
-            return inside ? inside->session(id) : nullptr;
-        };
-        QVERIFY2(runUntil([&] { return session() && session()->status; }, sim::seconds(40)),
-                 script.c_str());
-        std::string all;
-        for (const shell::Printed& printed : session()->output.since()) all += printed.bytes;
-        all += std::to_string(*session()->status);
-        QVERIFY2(QRegularExpression(pattern, QRegularExpression::DotMatchesEverythingOption)
-                     .match(QString::fromStdString(all))
-                     .hasMatch(),
-                 (script + "\n" + all).c_str());
-    }
-    shell::DialResult get(cluster::ConnectToPod connection, const std::string& path = "/") {
-        connection.ticket = std::to_string(++count_);
-        connection.bytes = "GET " + path + " HTTP/1.1\r\nHost: 127.0.0.1\r\n\r\n";
-        act(connection);
-        const auto result = [&] { return cluster::resultOf(world(), connection.ticket); };
-        return runUntil(result, sim::seconds(40)) ? *result() : shell::DialResult();
-    }
-    std::ptrdiff_t stepsTold() const {
-        return std::ranges::count(beats(), cluster::BeatKind::RequestStep, &cluster::Beat::kind);
-    }
-
-private:
-    int count_ = 0;
-};
-
 constexpr const char* welcome = "Welcome to nginx!.*0$";
 
 } // namespace
@@ -130,7 +68,7 @@ class ConnectionsStory : public QObject {
     Q_OBJECT
 private Q_SLOTS:
     void aProgramReachesWhatListens() {
-        Street story;
+        tests::Street story(street);
         const std::pair<const char*, const char*> rows[] = {
             {"wget -O- site", "^Connecting to site \\(10.96.7.7:80\\).*Welcome to nginx!.*0$"},
             {"curl -s old.example", welcome},
@@ -165,7 +103,7 @@ private Q_SLOTS:
     }
 
     void whatIsDroppedGetsNoAnswer() {
-        Street story;
+        tests::Street story(street);
         story.policy("podSelector: {matchLabels: {app: site}}");
         story.expect("wget -qO- -T2 site", "^wget: download timed out\n1$");
         story.expect("curl -sS --connect-timeout 1 site",
@@ -190,7 +128,7 @@ private Q_SLOTS:
     }
 
     void aPersonConnectsInThreeWays() {
-        Street story;
+        tests::Street story(street);
         const auto welcomes = [](const shell::DialResult& result) {
             return result.bytes.find("Welcome to nginx!") != std::string::npos;
         };
@@ -213,7 +151,7 @@ private Q_SLOTS:
     }
 
     void whatVisitorsCostAddsToWhatAProgramUses() {
-        Street story;
+        tests::Street story(street);
         const auto used = [&] {
             return cluster::findPod(story.world(), "default", "site")
                 .record->containers[0]
@@ -228,7 +166,7 @@ private Q_SLOTS:
     }
 
     void theFirstRequestsOfALoopAreFollowed() {
-        Street story;
+        tests::Street story(street);
         story.expect("wget -qO- site", welcome);
         QCOMPARE(story.stepsTold(), 4);
         const cluster::RequestLeg leg = story.picture().request.front();
