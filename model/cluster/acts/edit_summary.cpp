@@ -123,7 +123,8 @@ std::vector<Renamed> renamedIn(const EditObjects& act) {
 const ObjectEdit& mainEditOf(const EditObjects& act) {
     for (const ObjectEdit& edit : act.edits) {
         const std::string kind = objectOf(edit).kind;
-        if (!edit.before.is_null() || (kind != "CustomResourceDefinition" && kind != "GatewayClass"))
+        if (!edit.before.is_null() ||
+            (kind != "CustomResourceDefinition" && kind != "GatewayClass"))
             return edit;
     }
     return act.edits.back();

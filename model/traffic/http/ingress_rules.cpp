@@ -188,7 +188,8 @@ std::pair<std::int64_t, std::int64_t> canaryWeightOf(const api::Object& ingress)
 std::vector<HttpRule> ingressRulesOf(const store::Table& objects,
                                      const IngressController* controller) {
     const bool nginx = controller && controller->program == IngressController::Program::Nginx;
-    const bool annotated = !controller || controller->program != IngressController::Program::Traefik;
+    const bool annotated =
+        !controller || controller->program != IngressController::Program::Traefik;
     std::vector<const api::Object*> ingresses;
     api::forEachObject(objects, api::Kind::Ingress, {}, [&](const api::Object& ingress) {
         if (!controller || controller->serves(ingress, objects)) ingresses.push_back(&ingress);

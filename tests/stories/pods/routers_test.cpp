@@ -41,16 +41,16 @@ constexpr const char* nginxDoor = R"(
 {apiVersion: v1, kind: Service, metadata: {name: door},
  spec: {selector: {app: door}, ports: [{port: 80}]}})";
 
-std::string ingressTo(const char* service, const char* host, const char* path,
-                      QString notes = {}, const char* className = "nginx") {
+std::string ingressTo(const char* service, const char* host, const char* path, QString notes = {},
+                      const char* className = "nginx") {
     static int count = 0;
     return QStringLiteral(R"(
 ---
 {apiVersion: networking.k8s.io/v1, kind: Ingress, metadata: {name: i%1, annotations: {%2}},
  spec: {ingressClassName: %3, rules: [{host: %4, http: {paths: [{path: "%5",
    pathType: ImplementationSpecific, backend: {service: {name: %6, port: {name: web}}}}]}}]}})")
-        .arg(QString::number(++count), notes.replace('@', "nginx.ingress.kubernetes.io/"), className,
-             host, path, service)
+        .arg(QString::number(++count), notes.replace('@', "nginx.ingress.kubernetes.io/"),
+             className, host, path, service)
         .toStdString();
 }
 
@@ -130,7 +130,8 @@ private Q_SLOTS:
             {"-H 'Host: lone.test' door", " 404 "},
             {"-H 'Host: none.test' door", " 404 "},
             {"-H 'Host: other.test' door", " 404 "}};
-        for (const auto& [asked, answer] : rows) story.expect(std::string("curl -si ") + asked, answer);
+        for (const auto& [asked, answer] : rows)
+            story.expect(std::string("curl -si ") + asked, answer);
         QCOMPARE(problemsOf(story), "No main Ingress;No controller;No controller;");
         expectOneInTenAtGreen(story, "ingress/shop.test/");
     }
@@ -210,7 +211,9 @@ private Q_SLOTS:
         const application::ObjectId gateway = application::drawnId("Gateway", "default", "edge");
         send(application::unwire(story.graph(), gateway, route));
         QCOMPARE(problemsOf(story), "No Gateway;");
-        QCOMPARE(story.edit(story.graph().problems.at(0).remedy.value_or(application::Remedy()).act), "");
+        QCOMPARE(
+            story.edit(story.graph().problems.at(0).remedy.value_or(application::Remedy()).act),
+            "");
         QCOMPARE(problemsOf(story), "");
     }
 
