@@ -203,7 +203,7 @@ private:
         }
         // Those that say nothing are taken to speak against the change.
         for (const Text& pod : missing_)
-            if (ratio != 1.0 || averageValue_) measured_[pod] = ratio < 1.0 ? assumed(pod) : 0;
+            if (ratio != 1.0) measured_[pod] = ratio < 1.0 ? assumed(pod) : 0;
         if (growsWithUnready)
             for (const Text& pod : unready_) measured_[pod] = 0;
         const std::optional<Use> again = use();

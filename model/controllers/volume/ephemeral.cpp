@@ -40,10 +40,11 @@ void onChangeForEphemeralVolumes(Step& step, Kind kind, const Versioned& before,
     if (kind == Kind::Pod && now && !before)
         for (const api::Volume& volume : api::readRest(*now.as<Pod>().spec).volumes)
             if (volume.ephemeral) return step.add(Loop::Ephemeral, {now->meta.ns, now->meta.name});
-    // One that was deleted under its pod is made again.
+    // A claim that was deleted under its pod, or that stood in its way, is made again.
     if (kind != Kind::PersistentVolumeClaim || now) return;
-    const api::OwnerReference* owner = before->meta.controller();
-    if (owner && owner->kind == "Pod") step.add(Loop::Ephemeral, {before->meta.ns, owner->name});
+    for (const Versioned& pod :
+         step.seen().referringTo(Kind::Pod, {before->meta.ns, before->meta.name}))
+        step.add(Loop::Ephemeral, {pod->meta.ns, pod->meta.name});
 }
 
 Outcome reconcileEphemeralVolumes(Sync& sync) {
