@@ -80,6 +80,11 @@ can  RBAC allows it
   namespace (text, or "*" for all), name (text), groups (list of texts), not (true or false)
   {"at": "2m", "expect": "can", "serviceAccount": "shop/robot", "verb": "list", "resource": "pods"}
 
+can-only  RBAC gives it nothing beyond these rights, in any namespace
+  serviceAccount or user, namespace, groups: as for can
+  rights (list of texts): each is VERB RESOURCE, or VERB RESOURCE NAME
+  {"at": "2m", "expect": "can-only", "serviceAccount": "shop/robot", "rights": ["list pods"]}
+
 reaches  a connection would arrive
   to (text; needed): an address as a program has it, or from outside as visitors have it
   from (text): a pod or a workload; without it somebody outside asks

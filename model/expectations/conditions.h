@@ -22,7 +22,8 @@ std::shared_ptr<const Condition> make(base::Fields& f, Place place) {
 
 extern const Maker makeReady, makeLeader, makeMembers, makeNodes; // machines.cpp
 extern const Maker makeAvailable, makePods, makeSpread;           // workloads.cpp
-extern const Maker makeField, makeExists, makeCan;                // stored.cpp
+extern const Maker makeField, makeExists;                         // stored.cpp
+extern const Maker makeCan, makeCanOnly;                          // rights.cpp
 extern const Maker makeLog, makeFile;                             // insides.cpp
 extern const Maker makeReaches, makeVisitors;                     // requests.cpp
 

@@ -123,14 +123,12 @@ void readTrial(base::Fields& f, Place place, Expectation& out) {
 
 Expectation readAt(base::Fields& f, Place place) {
     const std::pair<std::string_view, Maker> table[] = {
-        {"available", makeAvailable}, {"ready", makeReady},
-        {"leader", makeLeader},       {"pods", makePods},
-        {"field", makeField},         {"reaches", makeReaches},
-        {"visitors", makeVisitors},   {"log", makeLog},
-        {"survives", nullptr},        {"all", make<AllOf>},
-        {"exists", makeExists},       {"members", makeMembers},
-        {"nodes", makeNodes},         {"can", makeCan},
-        {"spread", makeSpread},       {"file", makeFile}};
+        {"available", makeAvailable}, {"ready", makeReady},     {"leader", makeLeader},
+        {"pods", makePods},           {"field", makeField},     {"reaches", makeReaches},
+        {"visitors", makeVisitors},   {"log", makeLog},         {"survives", nullptr},
+        {"all", make<AllOf>},         {"exists", makeExists},   {"members", makeMembers},
+        {"nodes", makeNodes},         {"can", makeCan},         {"spread", makeSpread},
+        {"file", makeFile},           {"can-only", makeCanOnly}};
     std::vector<std::string_view> known;
     for (const auto& row : table) known.push_back(row.first);
     Expectation out;

@@ -1,5 +1,4 @@
-// These conditions are about what the API has stored: fields, objects and rights.
-#include "api/authorization/rbac.h"
+// These conditions are about what the API has stored: fields and objects.
 #include "api/codec/codec.h"
 #include "api/http/custom_columns.h"
 #include "base/quantity.h"
@@ -233,87 +232,9 @@ struct ObjectExists final : Condition {
     }
 };
 
-// RBAC lets somebody do something, as `kubectl auth can-i` would say.
-struct MayDo final : Condition {
-    std::optional<ObjectName> account;
-    std::string user, verb, resource, name, ns;
-    std::vector<std::string> groups;
-    KindName kind;
-    bool negated;
-
-    MayDo(base::Fields& f, Place)
-        : verb(needWord(f, "verb"))
-        , resource(needWord(f, "resource"))
-        , name(f.text("name"))
-        , ns(f.text("namespace"))
-        , groups(f.texts("groups"))
-        , kind(resource.substr(0, resource.find('/')))
-        , negated(f.flag("not", false)) {
-        const std::string home = ns.empty() || ns == "*" ? "default" : ns;
-        if (f.has("user")) {
-            user = needWord(f, "user");
-        } else {
-            account = ObjectName::readWorkload(f, "serviceAccount", home);
-            account->kind = KindName("ServiceAccount");
-            user =
-                std::string(api::authorization::accountPrefix) + account->ns + ":" + account->name;
-        }
-        if (ns.empty()) ns = account ? account->ns : home;
-    }
-
-    // An account that does not exist has no answer.
-    std::optional<bool> allowedIn(const World& w) const {
-        const store::Root root = w.storeRoot();
-        if (account && !account->find(root.table)) return std::nullopt;
-        const std::size_t dot = kind.word.find('.'), slash = resource.find('/');
-        const Resource asked =
-            kind.in(root.table)
-                .value_or(
-                    Resource{.name = {},
-                             .group = dot == std::string::npos ? "" : kind.word.substr(dot + 1),
-                             .plural = kind.word.substr(0, dot)});
-        return api::authorization::authorize(
-                   root.table, api::authorization::UserInfo::named(user, groups),
-                   {verb,
-                    asked.group,
-                    asked.plural,
-                    slash == std::string::npos ? "" : resource.substr(slash + 1),
-                    asked.namespaced && ns != "*" ? ns : "",
-                    name,
-                    {}})
-            .allowed;
-    }
-    bool holds(const Observation& seen) const override {
-        return seen.world && allowedIn(*seen.world) == !negated;
-    }
-    Sentence sentence() const override {
-        Sentence things{"{name}",
-                        {{"n", "1"}, {"name", name.empty() ? resource : resource + " " + name}}};
-        if (kind.builtIn == api::Kind::Other || api::info(kind.builtIn).namespaced)
-            narrow(things,
-                   ns == "*" ? MAQUETA_TEXT("Expectations", "{things} in all namespaces")
-                             : MAQUETA_TEXT("Expectations", "{things} in {value}"),
-                   ns);
-        return {negated ? MAQUETA_TEXT("Expectations", "{who} may not {verb} {things}")
-                        : MAQUETA_TEXT("Expectations", "{who} may {verb} {things}"),
-                {{"who", account ? account->shown() : user}, {"verb", verb}},
-                {{"things", things}}};
-    }
-    Reading read(const Observation& seen) const override {
-        const std::optional<bool> allowed = allowedIn(*seen.world);
-        if (!allowed)
-            return {{MAQUETA_TEXT("Expectations", "there is no {object}"),
-                     {{"object", account ? account->shown() : user}}}};
-        return {{*allowed ? MAQUETA_TEXT("Expectations", "it is allowed")
-                          : MAQUETA_TEXT("Expectations", "it is forbidden")},
-                *allowed != negated ? 1. : 0.};
-    }
-};
-
 } // namespace
 
 const Maker makeField = make<FieldIs>;
 const Maker makeExists = make<ObjectExists>;
-const Maker makeCan = make<MayDo>;
 
 } // namespace maqueta::expectations

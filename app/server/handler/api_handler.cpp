@@ -1,5 +1,6 @@
 #include "app/server/handler/api_handler.h"
 
+#include "api/authorization/rbac.h"
 #include "api/http/dates.h"
 #include "api/serving/failures.h"
 #include "app/server/forward/port_forwards.h"
@@ -189,7 +190,7 @@ private:
         act.path = http.target;
         act.contentType = http.method == "PATCH" ? headerText(http, "Content-Type") : "";
         act.user = asked.user;
-        act.groups = asked.groups;
+        if (asked.request->user) act.groups = asked.request->user->groups;
         act.client = headerText(http, "User-Agent");
         act.session = headerText(http, "Kubectl-Session");
         if (asked.body) {

@@ -144,7 +144,6 @@ RequestInfo parseRequest(const HttpRequest& http, const store::Table& objects,
         return page(failureResponse(*failure));
     const auto& user = std::get<api::authorization::UserInfo>(permitted);
     asked.user = user.name;
-    if (user != api::authorization::administrator()) asked.groups = user.groups;
     if (http.method == "GET" || http.method == "HEAD") {
         if (auto found = discoveryPage(asked.url, *accepted, objects))
             return page(responseOf(*found));
@@ -179,6 +178,8 @@ RequestInfo parseRequest(const HttpRequest& http, const store::Table& objects,
         return page(failureResponse(lost ? withDetails(*failure) : *failure));
     }
     asked.request = std::get<base::Ref<api::Request>>(std::move(made));
+    if (user != api::authorization::administrator())
+        asked.request->user = std::make_shared<const api::authorization::UserInfo>(user);
     const bool watches = route->watch || asked.url.flag("watch");
     asked.what = http.method != "GET" ? RequestInfo::What::Write
                  : watches            ? RequestInfo::What::Watch

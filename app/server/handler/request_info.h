@@ -23,7 +23,6 @@ struct RequestInfo {
     HttpResponse page;
 
     std::string user;
-    std::vector<std::string> groups; // The administrator has none here.
     api::http::Url url;
     api::http::Route route;
     api::http::Resource resource;

@@ -108,6 +108,8 @@ std::optional<Failure> confirmBinding(const RequestContext& context, const Objec
             500, "", "unsupported role reference kind: " + goQuoted(binding.roleKind));
     const Kind kind = local ? Kind::Role : Kind::ClusterRole;
     if (mayOnRole(context, "bind", kind, object.meta.ns, binding.roleName)) return std::nullopt;
+    if (local && object.meta.ns.empty()) return badRequest("Namespace parameter required.");
+    if (binding.roleName.empty()) return badRequest("Name parameter required.");
     if (const Object* role = findRole(*context.objects, binding, object.meta.ns))
         return confirmHeld(context, object, readRole(*role).rules);
     // Kubernetes names the binding's resource here, with the name of the role.

@@ -1,5 +1,6 @@
 #include "api/authorization/rbac.h"
 
+#include "api/authorization/bootstrap_policy.h"
 #include "api/authorization/rules.h"
 #include "api/codec/parts.h"
 #include "api/validation/name_rules.h"
@@ -39,22 +40,16 @@ std::string subjectFor(const Object& binding, const UserInfo& user) {
     return {};
 }
 
-// VisitRulesFor: it calls f(rules, source) for each binding of the user, and returns the errors.
+// VisitRulesFor: it calls f(binding, role) for each binding of the user, and returns the errors.
 template <class F>
 std::string visitRulesFor(const store::Table& objects, const UserInfo& user, std::string_view ns,
                           F f) {
     Complaints errors;
     const auto visit = [&](const Object& object) {
-        const std::string subject = subjectFor(object, user);
-        if (subject.empty()) return;
+        if (subjectFor(object, user).empty()) return;
         const RoleBinding binding = readRoleBinding(object);
-        const ObjectMeta& meta = object.meta;
-        if (const Object* role = findRole(objects, binding, meta.ns))
-            return f(readRole(*role).rules,
-                     std::string(info(object.kind).name) + " " +
-                         goQuoted(meta.ns.empty() ? meta.name.str() : meta.name + "/" + meta.ns) +
-                         " of " + binding.roleKind + " " + goQuoted(binding.roleName) + " to " +
-                         subject);
+        if (const Object* role = findRole(objects, binding, object.meta.ns))
+            return f(object, *role);
         const std::string error = (binding.roleKind == "Role" ? "role." : "clusterrole.") +
                                   std::string(rbacApiGroup) + " " + goQuoted(binding.roleName) +
                                   " not found";
@@ -63,6 +58,16 @@ std::string visitRulesFor(const store::Table& objects, const UserInfo& user, std
     forEachObject(objects, Kind::ClusterRoleBinding, {}, visit);
     if (!ns.empty()) forEachObject(objects, Kind::RoleBinding, ns, visit);
     return errors.size() > 1 ? "[" + joined(errors, ", ") + "]" : joined(errors, "");
+}
+
+void addRulesOf(const Object& role, std::vector<PolicyRule>& rules) {
+    for (PolicyRule& rule : readRole(role).rules) rules.push_back(std::move(rule));
+}
+
+std::string describeBinding(const Object& binding) {
+    const ObjectMeta& meta = binding.meta;
+    return std::string(info(binding.kind).name) + " " +
+           goQuoted(meta.ns.empty() ? meta.name.str() : meta.name + "/" + meta.ns);
 }
 
 std::string combinedResource(const Attributes& asked) {
@@ -113,26 +118,42 @@ const Object* findRole(const store::Table& objects, const RoleBinding& binding,
 
 HeldRules rulesFor(const store::Table& objects, const UserInfo& user, std::string_view ns) {
     HeldRules held;
-    held.error = visitRulesFor(objects, user, ns,
-                               [&](const std::vector<PolicyRule>& rules, const std::string&) {
-                                   held.rules.insert(held.rules.end(), rules.begin(), rules.end());
-                               });
+    held.error = visitRulesFor(objects, user, ns, [&](const Object&, const Object& role) {
+        addRulesOf(role, held.rules);
+    });
     return held;
+}
+
+std::vector<PolicyRule> grantedRules(const store::Table& objects, const UserInfo& user,
+                                     std::string_view ns) {
+    std::vector<PolicyRule> rules;
+    visitRulesFor(objects, user, ns, [&](const Object& binding, const Object& role) {
+        if (!isBootstrapPolicy(binding) || !isBootstrapPolicy(role)) addRulesOf(role, rules);
+    });
+    return rules;
+}
+
+PolicyRule ruleOf(const Attributes& asked) {
+    if (!asked.path.empty()) return {{asked.verb}, {}, {}, {}, {asked.path}};
+    PolicyRule rule{{asked.verb}, {asked.group}, {combinedResource(asked)}, {}, {}};
+    if (!asked.name.empty()) rule.resourceNames = {asked.name};
+    return rule;
 }
 
 Decision authorize(const store::Table& objects, const UserInfo& user, const Attributes& asked) {
     // This group passes before RBAC is asked, so it keeps its rights when its binding is deleted.
     if (has(user.groups, masters)) return {true, {}};
-    const PolicyRule right =
-        asked.path.empty()
-            ? PolicyRule{{asked.verb}, {asked.group}, {combinedResource(asked)}, {asked.name}, {}}
-            : PolicyRule{{asked.verb}, {}, {}, {}, {asked.path}};
+    const PolicyRule right = ruleOf(asked);
     const auto gives = [&](const PolicyRule& rule) { return covers(rule, right); };
     Decision decision;
-    const std::string error = visitRulesFor(
-        objects, user, asked.ns, [&](const std::vector<PolicyRule>& rules, const std::string& by) {
-            if (!decision && std::any_of(rules.begin(), rules.end(), gives))
-                decision = {true, "RBAC: allowed by " + by};
+    const std::string error =
+        visitRulesFor(objects, user, asked.ns, [&](const Object& binding, const Object& role) {
+            if (decision) return;
+            const std::vector<PolicyRule> rules = readRole(role).rules;
+            if (std::none_of(rules.begin(), rules.end(), gives)) return;
+            decision = {true, "RBAC: allowed by " + describeBinding(binding) + " of " +
+                                  std::string(info(role.kind).name) + " " +
+                                  goQuoted(role.meta.name) + " to " + subjectFor(binding, user)};
         });
     if (!decision && !error.empty()) decision.reason = "RBAC: " + error;
     return decision;

@@ -48,6 +48,11 @@ struct HeldRules {
 };
 // Returns the rules that hold for the user in a namespace, or everywhere when `ns` is empty.
 HeldRules rulesFor(const store::Table& objects, const UserInfo& user, std::string_view ns);
+// It leaves out what an untouched cluster gives by itself, such as the right to ask who one is.
+std::vector<PolicyRule> grantedRules(const store::Table& objects, const UserInfo& user,
+                                     std::string_view ns);
+// Returns the narrowest rule that allows this.
+PolicyRule ruleOf(const Attributes& asked);
 
 struct Decision {
     bool allowed = false;

@@ -15,15 +15,19 @@ FieldErrors validateAccessReview(const base::Json& review, std::string_view ns) 
     const bool aboutUrl = codec::at(spec, "nonResourceAttributes").is_object();
     const Text kind = codec::textAt(review, "kind");
     const bool local = kind == "LocalSubjectAccessReview";
-    const std::string url = aboutUrl ? "authorization.NonResourceAttributes{}" : "\"null\"";
+    const auto quoted = [&](const char* field) {
+        return goQuoted(codec::textAt(codec::at(spec, "nonResourceAttributes"), field));
+    };
+    const std::string url = "authorization.NonResourceAttributes{Path:" + quoted("path") +
+                            ", Verb:" + quoted("verb") + "}";
     validation::Checks checks;
     if (resource.is_object() && aboutUrl)
         checks.invalid("spec.nonResourceAttributes", url,
                        "cannot be specified in combination with resourceAttributes");
     if (!resource.is_object() && !aboutUrl)
-        checks.invalid("spec.resourceAttributes", url,
-                       "exactly one of nonResourceAttributes or resourceAttributes must be "
-                       "specified");
+        checks.invalidText("spec.resourceAttributes", "null",
+                           "exactly one of nonResourceAttributes or resourceAttributes must be "
+                           "specified");
     if (kind != "SelfSubjectAccessReview" && codec::textAt(spec, "user").empty() &&
         codec::at(spec, "groups").empty())
         checks.invalidText("spec.user", "", "at least one of user or group must be specified");
@@ -50,8 +54,11 @@ std::variant<base::Json, Failure> accessReviewStatus(const store::Table& objects
                                                      const UserInfo& sender,
                                                      const base::Json& review,
                                                      std::string_view ns) {
-    if (const FieldErrors errors = validateAccessReview(review, ns); !errors.empty())
-        return invalidObject(KindInfo{}, "", errors);
+    if (const FieldErrors errors = validateAccessReview(review, ns); !errors.empty()) {
+        KindInfo nameless;
+        nameless.group = "authorization.k8s.io";
+        return invalidObject(nameless, "", errors);
+    }
     const base::Json& spec = codec::at(review, "spec");
     // A review of somebody else takes the groups as they are given, and adds none.
     UserInfo other{codec::textAt(spec, "user").str(), {}, {}};

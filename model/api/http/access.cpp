@@ -68,7 +68,8 @@ authorization::UserInfo impersonatedBy(const Headers& headers) {
         if (name == "impersonate-user") other.name = value;
         if (name == "impersonate-group") other.groups.push_back(value);
         if (name == "impersonate-uid") other.uid = value;
-        if (name.starts_with(extra)) other.extra.emplace_back(name.substr(extra.size()), value);
+        if (name.starts_with(extra))
+            other.extra.emplace_back(percentDecoded(name.substr(extra.size()), false), value);
     }
     return other;
 }
