@@ -11,6 +11,7 @@ namespace maqueta::expectations {
 namespace {
 
 namespace authorization = api::authorization;
+using cluster::Observation;
 
 // An Asker is an account or a user, and the namespace that a condition asks about.
 struct Asker {
