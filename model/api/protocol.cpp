@@ -52,6 +52,7 @@ std::string_view text(Verb verb) {
 std::string_view text(Subresource sub) {
     switch (sub) {
     case Subresource::None: return "";
+    case Subresource::Approval: return "approval";
     case Subresource::Status: return "status";
     case Subresource::Binding: return "binding";
     case Subresource::Scale: return "scale";

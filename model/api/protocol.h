@@ -30,7 +30,8 @@ enum class Subresource : std::uint8_t {
     Scale,
     Eviction,
     Finalize,
-    EphemeralContainers
+    EphemeralContainers,
+    Approval
 };
 std::string_view text(Subresource sub);
 // Apply: server-side apply, whose patch is what its manager wants of the object.

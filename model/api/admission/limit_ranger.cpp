@@ -125,10 +125,11 @@ std::optional<Failure> setDefaultLimits(const MutableAttributes& attributes, Pod
 
 std::optional<Failure> validateLimits(const Attributes& attributes) {
     const ObjectSource* source = attributes.context.source;
-    if (!source ||
-        !(attributes.creates(Kind::Pod) || attributes.creates(Kind::PersistentVolumeClaim)))
-        return std::nullopt;
     const Object& object = attributes.object;
+    // A claim is judged again when it changes, unless it is on its way out.
+    const bool claims = object.kind == Kind::PersistentVolumeClaim && !object.meta.terminating() &&
+                        attributes.subresource == Subresource::None;
+    if (!source || !(claims || attributes.creates(Kind::Pod))) return std::nullopt;
     std::string why;
     source->forEach(Kind::LimitRange, object.meta.ns, [&](const Versioned& range) {
         if (why.empty()) why = violationsOf(readLimitRange(*range.object), object);

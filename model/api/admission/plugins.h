@@ -25,7 +25,8 @@ struct Plugin {
 CheckRequest checkNamespace;
 Mutate setDefaultLimits, setServiceAccount, taintNewNode, setPriority, addDefaultTolerations,
     setDefaultStorageClass, addProtectionFinalizer, applyRuntimeClass, setDefaultIngressClass;
-Validate validatePodSecurity, validateLimits;
+Validate validatePodSecurity, validateLimits, validateDefaultPriority, validateClaimResize,
+    validateCertificateApproval, validateCertificateSigning, validateCertificateSubject;
 Charge chargeQuotas;
 
 inline constexpr std::array plugins{
@@ -34,11 +35,15 @@ inline constexpr std::array plugins{
     Plugin{.name = "ServiceAccount", .mutate = setServiceAccount},
     Plugin{.name = "TaintNodesByCondition", .mutate = taintNewNode},
     Plugin{.name = "PodSecurity", .validate = validatePodSecurity},
-    Plugin{.name = "Priority", .mutate = setPriority},
+    Plugin{.name = "Priority", .mutate = setPriority, .validate = validateDefaultPriority},
     Plugin{.name = "DefaultTolerationSeconds", .mutate = addDefaultTolerations},
     Plugin{.name = "DefaultStorageClass", .mutate = setDefaultStorageClass},
     Plugin{.name = "StorageObjectInUseProtection", .mutate = addProtectionFinalizer},
+    Plugin{.name = "PersistentVolumeClaimResize", .validate = validateClaimResize},
     Plugin{.name = "RuntimeClass", .mutate = applyRuntimeClass},
+    Plugin{.name = "CertificateApproval", .validate = validateCertificateApproval},
+    Plugin{.name = "CertificateSigning", .validate = validateCertificateSigning},
+    Plugin{.name = "CertificateSubjectRestriction", .validate = validateCertificateSubject},
     Plugin{.name = "DefaultIngressClass", .mutate = setDefaultIngressClass},
     Plugin{.name = "ResourceQuota", .charge = chargeQuotas},
 };

@@ -81,4 +81,18 @@ std::optional<Failure> setPriority(const MutableAttributes& attributes, PodSpecE
     return std::nullopt;
 }
 
+std::optional<Failure> validateDefaultPriority(const Attributes& attributes) {
+    const Object& object = attributes.object;
+    if (object.kind != Kind::PriorityClass || !readPriorityClass(object).globalDefault)
+        return std::nullopt;
+    // A document may hold several defaults, and each of them may stay one.
+    if (attributes.oldObject && readPriorityClass(*attributes.oldObject).globalDefault)
+        return std::nullopt;
+    const PriorityClass other = defaultClass(attributes.context.source);
+    if (!other.globalDefault) return std::nullopt;
+    return registering::forbid(object,
+                               "PriorityClass " + other.name +
+                                   " is already marked as default. Only one default can exist");
+}
+
 } // namespace maqueta::api::admission

@@ -164,6 +164,7 @@ ObjectRef fromTree(Kind kind, const Json& tree) {
     known["kind"] = "";
     known["metadata"]["resourceVersion"] = "";
     object->rest = restOf(tree, known);
+    if (kind == Kind::Event) keepEventForm(tree, static_cast<Event&>(*object));
     return object;
 }
 

@@ -1,5 +1,7 @@
 #include "api/codec/special.h"
 
+#include "api/codec/typed.h"
+
 #include <array>
 #include <charconv>
 
@@ -15,6 +17,9 @@ constexpr std::array<std::pair<const char*, ContainerState::Type>, 3> stateNames
     {{"waiting", ContainerState::Type::Waiting},
      {"running", ContainerState::Type::Running},
      {"terminated", ContainerState::Type::Terminated}}};
+
+constexpr const char* eventFormFields[] = {"firstTimestamp", "lastTimestamp", "source",
+                                           "reportingComponent", "reportingInstance"};
 
 std::string_view nameIn(const Json& json) {
     return json.is_string() ? std::string_view(json.get_ref<const std::string&>())
@@ -141,7 +146,13 @@ void writeMore(const PodStatus& status, Json& tree) {
 }
 
 void writeMore(const Node& node, Json& tree) {
-    if (!node.podCidr.empty()) tree["spec"]["podCIDRs"] = Json::array({node.podCidr.view()});
+    if (node.podCidr.empty() || valueOf(node.specRest).contains("podCIDRs")) return;
+    tree["spec"]["podCIDRs"] = Json::array({node.podCidr.view()});
+}
+
+// The ranges of a node with two families stay as they came.
+void adjustKnown(const Node&, const Json& tree, Json& known) {
+    if (at(at(tree, "spec"), "podCIDRs").size() > 1) known["spec"].erase("podCIDRs");
 }
 
 void writeMore(const Deployment& d, Json& tree) {
@@ -176,14 +187,37 @@ void writeMore(const Lease& lease, Json& tree) {
     if (lease.acquireTime) spec["leaseTransitions"] = lease.leaseTransitions;
 }
 
+// The typed fields say who reported an event and when, in whichever form it came. Where it had
+// another value or none, the rest has the field, and the rest holds.
 void writeMore(const Event& event, Json& tree) {
     if (!event.component.empty()) tree["reportingComponent"] = event.component.view();
     if (!event.host.empty()) tree["reportingInstance"] = event.host.view();
+    for (const char* field : eventFormFields)
+        if (valueOf(event.rest).contains(field)) tree.erase(field);
 }
 
 void readMore(const Json& tree, Event& event) {
+    if (!tree.contains("count")) event.count = 0;
     if (event.component.empty()) event.component = textAt(tree, "reportingComponent");
-    if (!timeAt(tree, "lastTimestamp")) event.lastTimestamp = event.firstTimestamp;
+    if (!timeAt(tree, "firstTimestamp")) readInto(at(tree, "eventTime"), event.firstTimestamp);
+    if (!timeAt(tree, "lastTimestamp")) {
+        event.lastTimestamp = event.firstTimestamp;
+        readInto(at(at(tree, "series"), "lastObservedTime"), event.lastTimestamp);
+    }
+}
+
+void keepEventForm(const Json& tree, Event& event) {
+    const Json typed = structToJson(event);
+    Json rest = valueOf(event.rest);
+    for (const char* field : eventFormFields) {
+        const Json& sent = at(tree, field);
+        if (sent == at(typed, field)) continue;
+        const std::string_view name = field;
+        rest[field] = !sent.is_null() || name.ends_with("Timestamp") ? sent
+                      : name == "source"                             ? Json::object()
+                                                                     : Json("");
+    }
+    if (!rest.is_null()) event.rest = base::shareJson(std::move(rest));
 }
 
 void writeMore(const Namespace& ns, Json& tree) {

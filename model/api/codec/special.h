@@ -50,6 +50,9 @@ template <class T>
 void adjustKnown(const T&, const Json&, Json&) {}
 void adjustKnown(const PodSpec& spec, const Json& tree, Json& known);
 void adjustKnown(const Deployment& deployment, const Json& tree, Json& known);
+void adjustKnown(const Node& node, const Json& tree, Json& known);
+// An Event is printed with the fields that it came with, and no others.
+void keepEventForm(const Json& tree, Event& event);
 
 // Removes the volume with the service account's token and its mounts from a pod's spec, when they
 // are exactly as admission writes them. Returns the volume's name.

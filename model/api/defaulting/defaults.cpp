@@ -3,7 +3,7 @@
 #include "api/codec/parts.h"
 #include "api/custom/definitions.h"
 #include "api/defaulting/pod_spec.h"
-#include "api/names.h"
+#include "api/registry/node_ports.h"
 #include "base/base64.h"
 
 #include <algorithm>
@@ -13,13 +13,6 @@ namespace maqueta::api {
 using namespace defaulting;
 
 namespace {
-
-void defaultPersistentVolumeClaim(Json& tree) {
-    setDefault(tree, "status", Json::object());
-    setDefault(tree["status"], "phase", "Pending");
-    setDefault(tree, "spec", Json::object());
-    setDefault(tree["spec"], "volumeMode", "Filesystem");
-}
 
 // pkg/apis/autoscaling/v2/defaults.go; a behavior with one direction gets the other, too.
 void defaultAutoscaler(Json& tree) {
@@ -45,35 +38,53 @@ void defaultAutoscaler(Json& tree) {
     }
 }
 
-// SetDefaults_Service
-void defaultService(Json& tree) {
-    setDefault(tree, "spec", Json::object());
-    Json& spec = tree["spec"];
-    setDefault(spec, "sessionAffinity", "None");
-    setDefault(spec, "type", "ClusterIP");
-    if (spec["sessionAffinity"] == "ClientIP") {
-        setDefault(spec, "sessionAffinityConfig", Json::object());
-        setDefault(spec["sessionAffinityConfig"], "clientIP", Json::object());
-        setDefault(spec["sessionAffinityConfig"]["clientIP"], "timeoutSeconds", 10800);
-    }
-    if (codec::at(spec, "ports").is_array())
-        for (Json& port : spec["ports"]) {
-            setDefault(port, "protocol", "TCP");
-            setDefault(port, "targetPort", codec::at(port, "port"));
-        }
-    if (spec["type"] == "ExternalName") return;
-    setDefault(spec, "internalTrafficPolicy", "Cluster");
-    const bool outside = spec["type"] == "NodePort" || spec["type"] == "LoadBalancer";
-    if (!outside && codec::at(spec, "externalIPs").empty()) return;
-    setDefault(spec, "externalTrafficPolicy", "Cluster");
-    if (spec["type"] == "LoadBalancer") setDefault(spec, "allocateLoadBalancerNodePorts", true);
+// Calls `f` for each item of a list that may be absent.
+template <class F>
+void forEachIn(Json& tree, const char* list, const F& f) {
+    if (!codec::at(tree, list).is_array()) return;
+    for (Json& item : tree[list]) f(item);
 }
 
-void defaultEndpoints(Json& tree) {
-    if (!codec::at(tree, "subsets").is_array()) return;
-    for (Json& subset : tree["subsets"])
-        if (codec::at(subset, "ports").is_array())
-            for (Json& port : subset["ports"]) setDefault(port, "protocol", "TCP");
+Json& objectAt(Json& tree, const char* field) {
+    setDefault(tree, field, Json::object());
+    return tree[field];
+}
+
+void defaultProtocols(Json& holder) {
+    forEachIn(holder, "ports", [](Json& port) { setDefault(port, "protocol", "TCP"); });
+}
+
+void roundAmountsAt(Json& tree, std::initializer_list<const char*> lists) {
+    for (const char* list : lists)
+        if (tree.contains(list)) roundAmounts(tree[list]);
+}
+
+// SetDefaults_Service
+void defaultService(Json& tree) {
+    Json& spec = objectAt(tree, "spec");
+    setDefault(spec, "sessionAffinity", "None");
+    setDefault(spec, "type", "ClusterIP");
+    if (spec["sessionAffinity"] == "None") spec.erase("sessionAffinityConfig");
+    if (spec["sessionAffinity"] == "ClientIP")
+        setDefault(objectAt(objectAt(spec, "sessionAffinityConfig"), "clientIP"), "timeoutSeconds",
+                   10800);
+    defaultProtocols(spec);
+    forEachIn(spec, "ports",
+              [](Json& port) { setDefault(port, "targetPort", codec::numberAt(port, "port")); });
+    if (needsNodePorts(spec) || spec["type"] == "ClusterIP")
+        setDefault(spec, "internalTrafficPolicy", "Cluster");
+    if (isReachableFromOutside(spec)) setDefault(spec, "externalTrafficPolicy", "Cluster");
+    if (spec["type"] != "LoadBalancer") return;
+    setDefault(spec, "allocateLoadBalancerNodePorts", true);
+    if (codec::at(tree, "status").contains("loadBalancer"))
+        forEachIn(tree["status"]["loadBalancer"], "ingress", [](Json& point) {
+            if (point.contains("ip")) setDefault(point, "ipMode", "VIP");
+        });
+}
+
+void defaultEndpointSlice(Json& tree) {
+    defaultProtocols(tree);
+    forEachIn(tree, "ports", [](Json& port) { setDefault(port, "name", ""); });
 }
 
 // SetDefaults_LimitRangeItem
@@ -87,6 +98,7 @@ void defaultLimitRange(Json& tree) {
     };
     if (!codec::at(codec::at(tree, "spec"), "limits").is_array()) return;
     for (Json& limit : tree["spec"]["limits"]) {
+        roundAmountsAt(limit, {"max", "min", "default", "defaultRequest", "maxLimitRequestRatio"});
         if (codec::at(limit, "type") != "Container") continue;
         takeOver(limit, "max", "default");
         takeOver(limit, "default", "defaultRequest");
@@ -94,26 +106,114 @@ void defaultLimitRange(Json& tree) {
     }
 }
 
+// Where `podCIDR` and the first of `podCIDRs` differ, the older field holds.
 void defaultNode(Json& tree) {
-    const auto status = tree.find("status");
-    if (status != tree.end() && status->contains("capacity"))
-        setDefault(*status, "allocatable", (*status)["capacity"]);
+    if (tree.contains("spec")) {
+        Json& spec = tree["spec"];
+        if (!codec::at(spec, "podCIDRs").empty()) setDefault(spec, "podCIDR", spec["podCIDRs"][0]);
+        if (spec.contains("podCIDR") && spec["podCIDRs"][0] != spec["podCIDR"])
+            spec["podCIDRs"] = Json::array({spec["podCIDR"]});
+    }
+    if (!tree.contains("status")) return;
+    Json& status = tree["status"];
+    roundAmountsAt(status, {"capacity", "allocatable"});
+    if (status.contains("capacity")) setDefault(status, "allocatable", status["capacity"]);
 }
 
 // pkg/apis/core/v1/defaults.go, SetDefaults_Namespace
 void defaultNamespace(Json& tree) {
     const Text name = codec::textAt(codec::at(tree, "metadata"), "name");
-    if (!name.empty())
-        setDefault(tree["metadata"]["labels"], "kubernetes.io/metadata.name", name.view());
+    if (!name.empty()) tree["metadata"]["labels"]["kubernetes.io/metadata.name"] = name.view();
+    setDefault(objectAt(tree, "status"), "phase", "Active");
 }
 
 // SetDefaults_PersistentVolume, SetDefaults_PersistentVolumeClaim, and storage/v1's own.
 void defaultPersistentVolume(Json& tree) {
-    setDefault(tree, "status", Json::object());
-    setDefault(tree["status"], "phase", "Pending");
-    setDefault(tree, "spec", Json::object());
-    setDefault(tree["spec"], "persistentVolumeReclaimPolicy", "Retain");
-    setDefault(tree["spec"], "volumeMode", "Filesystem");
+    setDefault(objectAt(tree, "status"), "phase", "Pending");
+    Json& spec = objectAt(tree, "spec");
+    setDefault(spec, "persistentVolumeReclaimPolicy", "Retain");
+    setDefault(spec, "volumeMode", "Filesystem");
+    roundAmountsAt(spec, {"capacity"});
+    defaultVolumeSources(spec);
+}
+
+void defaultPersistentVolumeClaim(Json& tree) {
+    Json& status = objectAt(tree, "status");
+    setDefault(status, "phase", "Pending");
+    roundAmountsAt(status, {"capacity", "allocatedResources"});
+    Json& spec = objectAt(tree, "spec");
+    setDefault(spec, "volumeMode", "Filesystem");
+    if (spec.contains("resources")) roundAmountsAt(spec["resources"], {"requests", "limits"});
+}
+
+void defaultAttachment(Json& tree) {
+    if (!codec::at(codec::at(tree, "spec"), "source").contains("inlineVolumeSpec")) return;
+    defaultVolumeSources(tree["spec"]["source"]["inlineVolumeSpec"]);
+}
+
+void defaultCsiDriver(Json& tree) {
+    Json& spec = objectAt(tree, "spec");
+    setDefault(spec, "attachRequired", true);
+    for (const char* flag :
+         {"podInfoOnMount", "storageCapacity", "requiresRepublish", "seLinuxMount"})
+        setDefault(spec, flag, false);
+    setDefault(spec, "fsGroupPolicy", "ReadWriteOnceWithFSType");
+    setDefault(spec, "volumeLifecycleModes", Json::array({"Persistent"}));
+}
+
+// pkg/apis/admissionregistration/v1/defaults.go: a webhook matches as a policy does.
+void defaultMatching(Json& match) {
+    setDefault(match, "matchPolicy", "Equivalent");
+    setDefault(match, "namespaceSelector", Json::object());
+    setDefault(match, "objectSelector", Json::object());
+    for (const char* list : {"rules", "resourceRules", "excludeResourceRules"})
+        forEachIn(match, list, [](Json& rule) { setDefault(rule, "scope", "*"); });
+}
+
+void defaultServicePort(Json& holder) {
+    if (holder.contains("service")) setDefault(holder["service"], "port", 443);
+}
+
+void defaultWebhooks(Json& tree, bool mutating) {
+    forEachIn(tree, "webhooks", [mutating](Json& hook) {
+        defaultMatching(hook);
+        setDefault(hook, "failurePolicy", "Fail");
+        setDefault(hook, "timeoutSeconds", 10);
+        if (mutating) setDefault(hook, "reinvocationPolicy", "Never");
+        if (hook.contains("clientConfig")) defaultServicePort(hook["clientConfig"]);
+    });
+}
+
+void defaultAdmissionPolicy(Json& tree, bool binding) {
+    Json& spec = objectAt(tree, "spec");
+    if (!binding) setDefault(spec, "failurePolicy", "Fail");
+    const char* match = binding ? "matchResources" : "matchConstraints";
+    if (spec.contains(match)) defaultMatching(spec[match]);
+}
+
+// pkg/apis/flowcontrol/v1/defaults.go
+void defaultPriorityLevel(Json& tree) {
+    Json& spec = objectAt(tree, "spec");
+    for (const auto& [type, shares] : {std::pair("exempt", 0), std::pair("limited", 30)}) {
+        if (!spec.contains(type)) continue;
+        setDefault(spec[type], "nominalConcurrencyShares", shares);
+        setDefault(spec[type], "lendablePercent", 0);
+    }
+    if (!codec::at(codec::at(spec, "limited"), "limitResponse").contains("queuing")) return;
+    Json& queuing = spec["limited"]["limitResponse"]["queuing"];
+    setDefault(queuing, "queues", 64);
+    setDefault(queuing, "handSize", 8);
+    setDefault(queuing, "queueLengthLimit", 50);
+}
+
+void defaultIngressClass(Json& tree) {
+    if (codec::at(tree, "spec").contains("parameters"))
+        setDefault(tree["spec"]["parameters"], "scope", "Cluster");
+}
+
+void defaultQuota(Json& tree) {
+    for (const char* part : {"spec", "status"})
+        if (tree.contains(part)) roundAmountsAt(tree[part], {"hard", "used"});
 }
 
 void defaultStorageClass(Json& tree) {
@@ -145,12 +245,8 @@ void defaultSecret(Json& tree) {
 void defaultNetworkPolicy(Json& tree) {
     setDefault(tree, "spec", Json::object());
     Json& spec = tree["spec"];
-    for (const char* direction : {"ingress", "egress"}) {
-        if (!codec::at(spec, direction).is_array()) continue;
-        for (Json& rule : spec[direction])
-            if (codec::at(rule, "ports").is_array())
-                for (Json& port : rule["ports"]) setDefault(port, "protocol", "TCP");
-    }
+    for (const char* direction : {"ingress", "egress"})
+        forEachIn(spec, direction, defaultProtocols);
     if (!codec::at(spec, "policyTypes").empty()) return;
     spec["policyTypes"] = {"Ingress"};
     if (!codec::at(spec, "egress").empty()) spec["policyTypes"].push_back("Egress");
@@ -164,7 +260,19 @@ void applyDefaults(Kind kind, Json& tree) {
     case Kind::CustomResourceDefinition: custom::defaultDefinition(tree); break;
     case Kind::LimitRange: defaultLimitRange(tree); break;
     case Kind::Service: defaultService(tree); break;
-    case Kind::Endpoints: defaultEndpoints(tree); break;
+    case Kind::Endpoints: forEachIn(tree, "subsets", defaultProtocols); break;
+    case Kind::EndpointSlice: defaultEndpointSlice(tree); break;
+    case Kind::IngressClass: defaultIngressClass(tree); break;
+    case Kind::ResourceQuota: defaultQuota(tree); break;
+    case Kind::VolumeAttachment: defaultAttachment(tree); break;
+    case Kind::CSIDriver: defaultCsiDriver(tree); break;
+    case Kind::MutatingWebhookConfiguration: defaultWebhooks(tree, true); break;
+    case Kind::ValidatingWebhookConfiguration: defaultWebhooks(tree, false); break;
+    case Kind::ValidatingAdmissionPolicy: defaultAdmissionPolicy(tree, false); break;
+    case Kind::ValidatingAdmissionPolicyBinding: defaultAdmissionPolicy(tree, true); break;
+    case Kind::FlowSchema: setDefault(objectAt(tree, "spec"), "matchingPrecedence", 1000); break;
+    case Kind::PriorityLevelConfiguration: defaultPriorityLevel(tree); break;
+    case Kind::APIService: defaultServicePort(objectAt(tree, "spec")); break;
     case Kind::Node: defaultNode(tree); break;
     case Kind::Namespace: defaultNamespace(tree); break;
     case Kind::PersistentVolume: defaultPersistentVolume(tree); break;

@@ -28,7 +28,10 @@ bool mayBeDefault(std::string_view name) {
         "service", "serviceAccount", "sessionAffinity", "stabilizationWindowSeconds",
         "successThreshold", "successfulJobsHistoryLimit", "suspend", "targetPort",
         "terminationGracePeriodSeconds", "terminationMessagePath", "terminationMessagePolicy",
-        "timeoutSeconds", "type", "volumeBindingMode", "volumeMode", "whenDeleted", "whenScaled"};
+        "timeoutSeconds", "type", "volumeBindingMode", "volumeMode", "whenDeleted", "whenScaled",
+        "attachRequired", "failurePolicy", "fsGroupPolicy", "matchPolicy", "podInfoOnMount", "port",
+        "reinvocationPolicy", "requiresRepublish", "scope", "seLinuxMount", "storageCapacity",
+        "volumeLifecycleModes"};
     // clang-format on
     return names.contains(name);
 }

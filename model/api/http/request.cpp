@@ -229,7 +229,7 @@ bool readSubresource(const std::string& sub, Request& request) {
     if (sub == "status" && (info(kind).has(Trait::Status) || kind == Kind::Other))
         request.sub = Subresource::Status;
     else if (sub == "approval" && kind == Kind::CertificateSigningRequest)
-        request.sub = Subresource::Status; // its conditions are in the status
+        request.sub = Subresource::Approval;
     else if (sub == "scale" && (scales(kind) || kind == Kind::Other))
         request.sub = Subresource::Scale;
     else if (sub == "binding" && kind == Kind::Pod)

@@ -73,6 +73,11 @@ std::optional<Failure> checkName(const RequestContext& context, const Text& name
     return std::nullopt;
 }
 
+void addWarnings(const RequestContext& context, const std::vector<std::string>& warnings) {
+    if (context.warnings)
+        context.warnings->insert(context.warnings->end(), warnings.begin(), warnings.end());
+}
+
 std::optional<Failure> placeInNamespace(const RequestContext& context, Object& object) {
     const bool namespaced =
         object.kind == Kind::Other ? !context.ns.empty() : info(object.kind).namespaced;

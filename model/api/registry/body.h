@@ -33,6 +33,7 @@ void noteManager(const RequestContext& context, const Object* before, const base
                  Object& object, Subresource sub);
 // A body must have the name that the URL has.
 std::optional<Failure> checkName(const RequestContext& context, const Text& name);
+void addWarnings(const RequestContext& context, const std::vector<std::string>& warnings);
 // The namespace of the URL holds; a body that names another one is refused.
 std::optional<Failure> placeInNamespace(const RequestContext& context, Object& object);
 

@@ -7,6 +7,7 @@
 #include "api/custom/writes.h"
 #include "api/kinds/all.h"
 #include "api/registry/body.h"
+#include "api/registry/contents.h"
 #include "api/registry/pod_strategy.h"
 #include "api/registry/refusals.h"
 #include "api/registry/service_address.h"
@@ -61,12 +62,13 @@ Outcome create(const RequestContext& context, base::Ref<Object> object, base::Js
     if (object->kind == Kind::Pod) completeNewPod(static_cast<Pod&>(*object), tree);
     custom::prepare(context, *object, nullptr, Subresource::None);
     if (object->kind == Kind::Service)
-        if (auto failure = giveAddress(*object, nullptr, context.source, *context.rng))
-            return *failure;
+        if (auto failure = giveAddress(*object, nullptr, context)) return *failure;
     const auto ofCustom = custom::validate(context, *object, nullptr, Subresource::None);
-    if (const FieldErrors errors = ofCustom ? *ofCustom : validateCreate(*object, tree);
+    if (const FieldErrors errors =
+            ofCustom ? *ofCustom : validateCreate(*object, tree, context.apiVersion);
         !errors.empty())
         return refuseInvalid(*object, errors);
+    if (tree) addWarnings(context, warningsOf(*object, nullptr, *tree));
     if (auto failure =
             admission::validate({.operation = Verb::Create, .object = *object, .context = context}))
         return *failure;
@@ -80,6 +82,7 @@ Outcome prepareCreate(const RequestContext& context, Kind kind, const base::Json
     if (!body.ok()) return body.failure();
     base::Json& tree = body.tree();
     dropGatedPodFields(body.kind(), tree, nullptr);
+    prepareContent(context, body.kind(), tree, nullptr, Subresource::None);
     const base::Ref<Object> object = codec::fromTree(body.kind(), tree)->copy();
     if (object->kind == Kind::Other) static_cast<Kept&>(*object).plural = context.plural;
     const Text version = codec::textAt(codec::at(tree, "metadata"), "resourceVersion");
@@ -88,6 +91,14 @@ Outcome prepareCreate(const RequestContext& context, Kind kind, const base::Json
     if (created && !version.empty() && version != "0")
         return refuse(500, "", "resourceVersion should not be set on objects to be created");
     return created;
+}
+
+Outcome prepareCreateByUpdate(const RequestContext& context, Kind kind, const base::Json& json) {
+    base::Json body = json;
+    if (codec::at(body, "metadata").is_object()) body["metadata"].erase("resourceVersion");
+    if (auto failure = checkName(context, codec::textAt(codec::at(body, "metadata"), "name")))
+        return *failure;
+    return prepareCreate(context, kind, body);
 }
 
 Outcome prepareCreate(const RequestContext& context, const ObjectRef& body) {

@@ -44,11 +44,13 @@ void dropNodePorts(Json& spec, const Json& old) {
 
 class PortAllocator {
 public:
-    PortAllocator(PortSet taken, sim::Rng& rng) : taken_(std::move(taken)), rng_(rng) {}
+    PortAllocator(PortSet taken, const RequestContext& context)
+        : taken_(std::move(taken)), rng_(*context.rng), dryRun_(context.dryRun) {}
 
     // Takes that port, or a free one in the place of 0. Returns why it cannot, or nothing.
     std::string take(std::int64_t& port) {
-        if (port != 0 && (port < firstNodePort || port > lastNodePort))
+        // Kubernetes' allocator does not look at the range in a dry run.
+        if (port != 0 && !dryRun_ && (port < firstNodePort || port > lastNodePort))
             return "provided port is not in the valid range. The range of valid ports is " +
                    std::to_string(firstNodePort) + "-" + std::to_string(lastNodePort);
         if (port != 0)
@@ -62,6 +64,7 @@ public:
 private:
     PortSet taken_;
     sim::Rng& rng_;
+    bool dryRun_;
 };
 
 } // namespace
@@ -69,6 +72,11 @@ private:
 bool needsNodePorts(const Json& spec) {
     const Text type = textAt(spec, "type");
     return type == "NodePort" || type == "LoadBalancer";
+}
+
+bool isReachableFromOutside(const Json& spec) {
+    return needsNodePorts(spec) ||
+           (textAt(spec, "type") == "ClusterIP" && !at(spec, "externalIPs").empty());
 }
 
 bool needsHealthCheckPort(const Json& spec) {
@@ -86,14 +94,14 @@ PortSet nodePortsOf(const Object& service) {
 }
 
 std::optional<Failure> allocateNodePorts(const Object& service, Json& spec, const Json& old,
-                                         PortSet taken, sim::Rng& rng) {
+                                         PortSet taken, const RequestContext& context) {
     if (at(spec, "ports").empty()) return std::nullopt; // validation refuses it
     if (needsNodePorts(old))
         needsNodePorts(spec) ? keepNodePorts(spec, old) : dropNodePorts(spec, old);
     if (!needsNodePorts(spec)) return std::nullopt;
     // Older versions of this program let two Services hold one port. Both keep it.
     for (const std::int64_t own : nodePortsIn(old)) taken.erase(own);
-    PortAllocator allocator(std::move(taken), rng);
+    PortAllocator allocator(std::move(taken), context);
     // TCP and UDP on one port share their node port.
     std::map<std::int64_t, std::int64_t> byPort;
     const bool draws = at(spec, "allocateLoadBalancerNodePorts") != false;
@@ -117,6 +125,10 @@ std::optional<Failure> allocateNodePorts(const Object& service, Json& spec, cons
     if (!needsHealthCheckPort(spec)) return std::nullopt;
     std::int64_t health = numberAt(spec, "healthCheckNodePort");
     if (health == 0) health = numberAt(old, "healthCheckNodePort");
+    if (old.contains("healthCheckNodePort")) { // Validation refuses another one.
+        spec["healthCheckNodePort"] = health;
+        return std::nullopt;
+    }
     if (const std::string why = allocator.take(health); !why.empty())
         return internalError("failed to allocate requested HealthCheck NodePort " +
                              std::to_string(health) + ": " + why);

@@ -2,8 +2,7 @@
 // (pkg/registry/core/service/storage/alloc.go).
 #pragma once
 
-#include "api/protocol.h"
-#include "sim/rng.h"
+#include "api/registry/registry.h"
 
 #include <set>
 
@@ -13,7 +12,8 @@ namespace maqueta::api {
 inline constexpr std::int64_t firstNodePort = 30000;
 inline constexpr std::int64_t lastNodePort = 32767;
 
-// These two read the spec of a Service.
+// These three read the spec of a Service.
+bool isReachableFromOutside(const base::Json& spec);
 bool needsNodePorts(const base::Json& spec);
 bool needsHealthCheckPort(const base::Json& spec);
 // Returns the node ports that an object holds, the one for health checks included.
@@ -23,6 +23,6 @@ std::set<std::int64_t> nodePortsOf(const Object& service);
 // the ports of all other Services.
 std::optional<Failure> allocateNodePorts(const Object& service, base::Json& spec,
                                          const base::Json& old, std::set<std::int64_t> taken,
-                                         sim::Rng& rng);
+                                         const RequestContext& context);
 
 } // namespace maqueta::api

@@ -38,8 +38,9 @@ struct RequestContext {
     // JSON body says it itself.
     std::int64_t resourceVersion = 0;
     FieldValidation fieldValidation = FieldValidation::Warn;
-    Text manager;         // It comes to own the fields that a JSON body changes.
-    bool force = false;   // A server-side apply takes fields that others own.
+    Text manager;       // It comes to own the fields that a JSON body changes.
+    bool force = false; // A server-side apply takes fields that others own.
+    bool dryRun = false;
     bool applied = false; // The body was made by a server-side apply, and has its managers.
     std::vector<std::string>* warnings = nullptr; // receives `unknown field "spec.bogus"`
     // Whoever may not do everything is named here, and `objects` has the roles that judge them.
@@ -66,6 +67,8 @@ private:
 // A custom resource (Kind::Other) brings its apiVersion and kind in the body.
 Outcome prepareCreate(const RequestContext& context, Kind kind, const base::Json& body);
 Outcome prepareCreate(const RequestContext& context, const ObjectRef& body);
+// An update of an object that is not there makes it, whatever version its body names.
+Outcome prepareCreateByUpdate(const RequestContext& context, Kind kind, const base::Json& body);
 
 // An object that some server keeps already, read from what it printed: types are checked, fields
 // that were left out get their defaults, and nothing is admitted, reset or validated.

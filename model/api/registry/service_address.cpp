@@ -1,10 +1,11 @@
 #include "api/registry/service_address.h"
 
 #include "api/codec/parts.h"
-#include "api/kinds/kept.h"
 #include "api/registry/node_ports.h"
 #include "api/registry/refusals.h"
 #include "api/registry/taken_addresses.h"
+#include "api/validation/addresses.h"
+#include "api/validation/objects/objects.h"
 
 #include <string>
 
@@ -12,6 +13,8 @@ namespace maqueta::api {
 namespace {
 
 using base::Json;
+using codec::at;
+using codec::textAt;
 
 constexpr std::uint32_t rangeStart = 10U << 24 | 96U << 16;
 constexpr std::uint32_t rangeSize = 1U << 20;
@@ -29,53 +32,72 @@ TakenAddresses takenBy(const ObjectSource* source, const Object& but) {
     return taken;
 }
 
-bool isInRange(std::string_view ip) {
-    for (int second = 96; second < 112; ++second)
-        if (ip.starts_with("10." + std::to_string(second) + ".")) return true;
-    return false;
+bool needsClusterIp(const Json& spec) {
+    return spec.is_object() && textAt(spec, "type") != "ExternalName";
 }
 
-bool isExternal(const Json& spec) {
-    return needsNodePorts(spec) || (codec::textAt(spec, "type") == "ClusterIP" &&
-                                    !codec::at(spec, "externalIPs").is_null());
+// An update that leaves the address out keeps it. Clients that know only `clusterIP` change
+// `clusterIPs` with it.
+void completeClusterIps(Json& spec, const Json& old) {
+    if (needsClusterIp(old) && needsClusterIp(spec))
+        for (const char* field : {"clusterIP", "clusterIPs"})
+            if (old.contains(field)) spec.emplace(field, old[field]);
+    const Json address = at(spec, "clusterIP");
+    if (address == at(old, "clusterIP")) {
+        if (!address.is_null()) spec.emplace("clusterIPs", Json::array({address}));
+    } else if (at(spec, "clusterIPs") == at(old, "clusterIPs")) {
+        spec.erase("clusterIPs");
+        if (!address.is_null()) spec["clusterIPs"] = Json::array({address});
+    }
 }
 
-// A change of type drops the fields that only the old type has, unless the update changes them too
-// (pkg/registry/core/service/strategy.go, dropTypeDependentFields).
-void dropTypeDependentFields(Json& spec, const Json& old) {
-    const auto dropUnchanged = [&](std::initializer_list<const char*> fields) {
-        for (const char* field : fields)
-            if (codec::at(spec, field) == codec::at(old, field)) spec.erase(field);
-    };
-    const Text was = codec::textAt(old, "type"), is = codec::textAt(spec, "type");
-    if (was != "ExternalName" && is == "ExternalName")
-        dropUnchanged(
-            {"clusterIP", "clusterIPs", "ipFamilies", "ipFamilyPolicy", "internalTrafficPolicy"});
-    if (was == "LoadBalancer" && is != "LoadBalancer")
-        dropUnchanged({"allocateLoadBalancerNodePorts", "loadBalancerClass"});
-    if (needsHealthCheckPort(old) && !needsHealthCheckPort(spec))
-        dropUnchanged({"healthCheckNodePort"});
-    if (isExternal(old) && !isExternal(spec)) dropUnchanged({"externalTrafficPolicy"});
+// The cluster has IPv4 alone. Only a Service that leads to no pods may have both families.
+FieldErrors completeFamilies(Json& spec, const Json& old) {
+    const bool free = textAt(spec, "clusterIP") == "None" && !spec.contains("selector");
+    const Json usual = free ? "RequireDualStack" : "SingleStack";
+    spec.emplace("ipFamilyPolicy", old.contains("ipFamilyPolicy") ? old["ipFamilyPolicy"] : usual);
+    validation::Checks checks;
+    const Json given = spec;
+    const validation::Field field(checks, given, "spec"), policy = field["ipFamilyPolicy"];
+    const validation::Field ips = field["clusterIPs"], families = field["ipFamilies"];
+    validation::checkClusterIps(field);
+    if (checks.any()) return checks.take();
+    const bool single = policy.is("SingleStack"), hadTwo = at(old, "ipFamilies").size() == 2;
+    if (single && hadTwo && families.json() == old["ipFamilies"]) spec["ipFamilies"].erase(1);
+    if (!single && hadTwo && families.size() == 1)
+        policy.invalid("must be 'SingleStack' to release the secondary IP family");
+    const std::string two = "must be 'RequireDualStack' or 'PreferDualStack' when multiple ";
+    if (single && ips.size() == 2) policy.invalid(two + "cluster IPs are specified");
+    if (single && at(spec, "ipFamilies").size() == 2)
+        policy.invalid(two + "IP families are specified");
+    for (std::size_t i = families.size(); i < ips.size(); ++i)
+        if (const validation::Field ip = ips.items()[i]; familyOf(ip.text()) == "IPv6")
+            ips.under(ip).invalid("IPv6 is not configured on this cluster");
+    if (checks.any()) return checks.take();
+    spec.emplace("ipFamilies", Json::array({"IPv4"}));
+    if (free) {
+        if (!single && spec["ipFamilies"].size() == 1)
+            spec["ipFamilies"].push_back(spec["ipFamilies"][0] == "IPv4" ? "IPv6" : "IPv4");
+        return {};
+    }
+    if (policy.is("RequireDualStack"))
+        policy.invalid("this cluster is not configured for dual-stack services");
+    for (const validation::Field& family : families.items())
+        if (!family.is("IPv4")) family.invalid("not configured on this cluster");
+    return checks.take();
 }
 
-std::optional<Failure> allocateAddress(const Object& service, Json& spec, const Json& old,
-                                       const TakenAddresses& taken, sim::Rng& rng) {
-    if (codec::textAt(spec, "type") == "ExternalName") return std::nullopt;
-    Text address = codec::textAt(spec, "clusterIP");
-    if (address.empty()) address = codec::textAt(old, "clusterIP");
-    const bool same = !address.empty() && address == codec::textAt(old, "clusterIP");
-    // What is no address is validation's business.
-    if (address != "None" &&
-        address.view().find_first_not_of("0123456789.") != std::string_view::npos)
-        return std::nullopt;
-    if (!address.empty() && address != "None" && !same) {
-        const auto refuse = [&](const std::string& why) {
-            return registering::refuseInvalid(
-                service,
-                {{FieldError::Type::Invalid, "spec.clusterIPs", "[]string{\"" + address + "\"}",
-                  "failed to allocate IP " + address + ": " + why}});
+FieldErrors allocateAddress(Json& spec, const TakenAddresses& taken, sim::Rng& rng) {
+    Text address = textAt(spec, "clusterIP");
+    if (const auto wanted = parseIp(address)) {
+        const auto refuse = [&](const std::string& why) -> FieldErrors {
+            return {{FieldError::Type::Invalid, "spec.clusterIPs", "[]string{\"" + address + "\"}",
+                     "failed to allocate IP " + address + ": " + why}};
         };
-        if (!isInRange(address))
+        const auto range = parseCidr(serviceRange);
+        // The first and the last address of a range are nobody's.
+        if (!range || !range->contains(*wanted) || address == ipText(rangeStart) ||
+            address == ipText(rangeStart + rangeSize - 1))
             return refuse("the provided IP (" + address +
                           ") is not in the valid range. The range of valid IPs is " +
                           std::string(serviceRange));
@@ -88,23 +110,49 @@ std::optional<Failure> allocateAddress(const Object& service, Json& spec, const 
     }
     spec["clusterIP"] = address.view();
     spec["clusterIPs"] = {address.view()};
-    if (!spec.contains("ipFamilies")) spec["ipFamilies"] = {"IPv4"};
-    if (!spec.contains("ipFamilyPolicy")) spec["ipFamilyPolicy"] = "SingleStack";
-    return std::nullopt;
+    return {};
+}
+
+// A change of type drops the fields that only the old type has, unless the update changes them too
+// (pkg/registry/core/service/strategy.go, dropTypeDependentFields).
+void dropTypeDependentFields(Json& spec, const Json& old) {
+    const auto dropUnchanged = [&](std::initializer_list<const char*> fields) {
+        for (const char* field : fields)
+            if (at(spec, field) == at(old, field)) spec.erase(field);
+    };
+    if (needsClusterIp(old) && !needsClusterIp(spec))
+        dropUnchanged({"clusterIP", "clusterIPs", "ipFamilies", "ipFamilyPolicy"});
+    if (textAt(old, "type") == "LoadBalancer" && textAt(spec, "type") != "LoadBalancer")
+        dropUnchanged({"allocateLoadBalancerNodePorts", "loadBalancerClass"});
+    if (needsHealthCheckPort(old) && !needsHealthCheckPort(spec))
+        dropUnchanged({"healthCheckNodePort"});
+    if (isReachableFromOutside(old) && !isReachableFromOutside(spec))
+        dropUnchanged({"externalTrafficPolicy"});
 }
 
 } // namespace
 
 std::optional<Failure> giveAddress(Object& service, const Object* before,
-                                   const ObjectSource* source, sim::Rng& rng) {
+                                   const RequestContext& context) {
     Json content = service.rest ? service.rest->value : Json::object();
     Json& spec = content["spec"];
-    const Json old = before && before->rest ? codec::at(before->rest->value, "spec") : Json();
-    if (before) dropTypeDependentFields(spec, old);
-    const TakenAddresses taken = takenBy(source, service);
-    if (auto failure = allocateAddress(service, spec, old, taken, rng)) return failure;
-    if (auto failure = allocateNodePorts(service, spec, old, taken.nodePorts(), rng))
+    const Json old = before ? at(codec::valueOf(before->rest), "spec") : Json();
+    const TakenAddresses taken = takenBy(context.source, service);
+    completeClusterIps(spec, old);
+    if (needsClusterIp(spec)) {
+        FieldErrors errors = completeFamilies(spec, old);
+        if (errors.empty() && !(needsClusterIp(old) && old.contains("clusterIP")))
+            errors = allocateAddress(spec, taken, *context.rng);
+        if (!errors.empty()) return registering::refuseInvalid(service, errors);
+    } else if (const Text policy = textAt(spec, "internalTrafficPolicy");
+               policy == "Cluster" || policy == "Local") {
+        spec.erase("internalTrafficPolicy");
+    }
+    if (auto failure = allocateNodePorts(service, spec, old, taken.nodePorts(), context))
         return failure;
+    dropTypeDependentFields(spec, old);
+    if (textAt(spec, "type") != "LoadBalancer" && at(content, "status").is_object())
+        content["status"].erase("loadBalancer");
     service.rest = base::shareJson(std::move(content));
     return std::nullopt;
 }

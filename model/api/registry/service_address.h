@@ -2,9 +2,7 @@
 // (pkg/registry/core/service/storage/alloc.go).
 #pragma once
 
-#include "api/protocol.h"
-#include "api/registry/object_source.h"
-#include "sim/rng.h"
+#include "api/registry/registry.h"
 
 namespace maqueta::api {
 
@@ -14,6 +12,6 @@ inline constexpr std::string_view serviceRange = "10.96.0.0/12";
 // Completes a Service that was made or changed; `before` is nullptr for a new one. An address that
 // it had stays, and what its new type has no use for goes.
 std::optional<Failure> giveAddress(Object& service, const Object* before,
-                                   const ObjectSource* source, sim::Rng& rng);
+                                   const RequestContext& context);
 
 } // namespace maqueta::api

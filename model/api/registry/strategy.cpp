@@ -108,9 +108,19 @@ void prepare(Pod& pod) {
     if (!pod.spec->schedulingGates.empty()) setCondition(pod.status.conditions, gated());
 }
 
+Json localApiStatus(sim::Time since) {
+    const Json available{{"type", "Available"},
+                         {"status", "True"},
+                         {"lastTransitionTime", sim::rfc3339(since)},
+                         {"reason", "Local"},
+                         {"message", "Local APIServices are always available"}};
+    return {{"conditions", Json::array({available})}};
+}
+
 void prepare(Namespace& ns) {
     ns.terminatingPhase = false;
     ns.conditions = {};
+    ns.meta.labels.set("kubernetes.io/metadata.name", ns.meta.name); // It may have been generated.
     const auto& finalizers = *ns.specFinalizers;
     if (std::find(finalizers.begin(), finalizers.end(), names::finalizerKubernetes) ==
         finalizers.end())
@@ -143,6 +153,12 @@ void copyStatus(const Object& from, Object& to) {
     setPart(to.rest, "status", partOf(from.rest, "status"));
 }
 
+bool statusKeepsMeta(Kind kind) {
+    return kind == Kind::APIService || kind == Kind::FlowSchema ||
+           kind == Kind::PriorityLevelConfiguration || kind == Kind::ValidatingAdmissionPolicy ||
+           kind == Kind::VolumeAttachment;
+}
+
 // What a write of the status makes: `before` with another status and other metadata.
 base::Ref<Object> withStatus(const Object& before, const Object& now) {
     base::Ref<Object> object = before.copy();
@@ -156,6 +172,8 @@ base::Ref<Object> withStatus(const Object& before, const Object& now) {
         as<Pod>(*object).status.qosClass = as<Pod>(before).status.qosClass;
     } else if (object->kind == Kind::Deployment) {
         object->meta.labels = before.meta.labels;
+    } else if (statusKeepsMeta(object->kind)) {
+        object->meta = before.meta;
     }
     return object;
 }
@@ -217,6 +235,8 @@ void prepareNew(Object& object) {
         setPart(object.rest, "status", {});
     if (object.kind == Kind::DaemonSet) countTemplate(object.meta, 1);
     if (object.kind == Kind::Job) selectByUid(object);
+    if (object.kind == Kind::APIService && !partOf(object.rest, "spec").contains("service"))
+        setPart(object.rest, "status", localApiStatus(object.meta.creationTime));
     const bool claim = object.kind == Kind::PersistentVolumeClaim;
     if (claim || object.kind == Kind::PersistentVolume) {
         Json status = {{"phase", "Pending"}};
@@ -227,7 +247,7 @@ void prepareNew(Object& object) {
 
 void prepareChanged(const Object& before, base::Ref<Object>& now, Subresource sub) {
     keepMeta(before.meta, now->meta);
-    if (sub == Subresource::Status) {
+    if (sub == Subresource::Status || sub == Subresource::Approval) {
         now = withStatus(before, *now);
         return;
     }
@@ -235,7 +255,10 @@ void prepareChanged(const Object& before, base::Ref<Object>& now, Subresource su
     if (now->kind == Kind::Namespace && sub != Subresource::Finalize)
         as<Namespace>(*now).specFinalizers = as<Namespace>(before).specFinalizers;
     if (now->kind == Kind::DaemonSet) countTemplateAgain(before, *now);
-    if (info(now->kind).has(Trait::Generations) && !sameSpecs(before, *now)) ++now->meta.generation;
+    // A driver counts from 0, and the labels of a slice say whose it is.
+    const bool counts = info(now->kind).has(Trait::Generations) || now->kind == Kind::CSIDriver;
+    const bool moved = now->kind == Kind::EndpointSlice && now->meta.labels != before.meta.labels;
+    if (moved || (counts && !sameSpecs(before, *now))) ++now->meta.generation;
 }
 
 } // namespace maqueta::api::registering

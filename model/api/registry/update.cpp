@@ -9,6 +9,7 @@
 #include "api/kinds/all.h"
 #include "api/patching/patch.h"
 #include "api/registry/body.h"
+#include "api/registry/contents.h"
 #include "api/registry/limits.h"
 #include "api/registry/pod_strategy.h"
 #include "api/registry/refusals.h"
@@ -60,6 +61,7 @@ Json storedTree(const Versioned& object) {
     if (!type) return encode(object);
     Json tree = schema::readWhatFits(encode(object), *type);
     if (!hasStruct(object->kind) || object->kind == Kind::Pod) applyDefaults(object->kind, tree);
+    if (object->kind == Kind::PersistentVolumeClaim) completeDataSource(tree);
     return tree;
 }
 
@@ -74,16 +76,13 @@ Outcome settle(const RequestContext& context, const Versioned& current, base::Re
         keepGateConditions(objectAs<Pod>(before), static_cast<Pod&>(*now));
     custom::prepare(context, *now, &before, sub);
     if (now->kind == Kind::Service && sub == Subresource::None && context.rng)
-        if (auto failure = giveAddress(*now, &before, context.source, *context.rng))
-            return *failure;
+        if (auto failure = giveAddress(*now, &before, context)) return *failure;
     const auto ofCustom = custom::validate(context, *now, &before, sub);
-    const FieldErrors errors = ofCustom ? *ofCustom
-                               : sub == Subresource::Status
-                                   ? validateStatusUpdate(before, *now, treeBefore, tree)
-                               : sub == Subresource::EphemeralContainers && tree
-                                   ? validateEphemeralUpdate(*now, *treeBefore, *tree)
-                                   : validateUpdate(before, *now, treeBefore, tree);
+    const FieldErrors errors =
+        ofCustom ? *ofCustom
+                 : validateUpdate(before, *now, treeBefore, tree, sub, context.apiVersion);
     if (!errors.empty()) return refuseInvalid(*now, errors);
+    if (tree && sub == Subresource::None) addWarnings(context, warningsOf(*now, &before, *tree));
     if (auto failure = admission::validate({Verb::Update, sub, *now, &before, nullptr, context}))
         return *failure;
     // With a tree the comparison is that of what is printed: finer times are no change.
@@ -114,6 +113,7 @@ Outcome updateFromTree(const RequestContext& context, const Versioned& current, 
     if (sub == Subresource::EphemeralContainers && kind == Kind::Pod)
         tree = withEphemeralContainers(treeBefore, tree);
     dropGatedPodFields(kind, tree, &treeBefore);
+    prepareContent(context, kind, tree, &treeBefore, sub);
     base::Ref<Object> now = codec::fromTree(kind, tree)->copy();
     if (now->kind == Kind::Other)
         static_cast<Kept&>(*now).plural = objectAs<Kept>(*current.object).plural;

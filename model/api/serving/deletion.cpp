@@ -3,6 +3,7 @@
 #include "api/kinds/namespace.h"
 #include "api/kinds/pod.h"
 #include "api/names.h"
+#include "api/registry/refusals.h"
 #include "api/serving/failures.h"
 
 #include <algorithm>
@@ -127,6 +128,9 @@ WritePlan planDeletion(const Object& object, std::int64_t resourceVersion,
                        const DeleteOptions& options, sim::Time now) {
     if (auto failure = checkPreconditions(object, resourceVersion, options))
         return WritePlan::refuse(std::move(*failure));
+    if (object.kind == Kind::PriorityClass && object.meta.name.view().starts_with("system-"))
+        return WritePlan::refuse(
+            registering::forbid(object, "this is a system priority class and cannot be deleted"));
     if (const auto* ns = objectCast<Namespace>(&object)) {
         if (!ns->meta.deletionTime) return WritePlan::put(terminatingNamespace(*ns, options, now));
         if (!ns->specFinalizers->empty()) return WritePlan::nothing();

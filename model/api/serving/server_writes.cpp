@@ -54,11 +54,23 @@ private:
     TakenAddresses& addresses_;
 };
 
-// Server-side apply makes an object that is not there.
+// The strategies of these kinds say AllowCreateOnUpdate.
+bool isMadeByUpdate(Kind kind) {
+    constexpr Kind kinds[] = {Kind::ClusterRole,  Kind::ClusterRoleBinding,
+                              Kind::Endpoints,    Kind::Event,
+                              Kind::Lease,        Kind::LimitRange,
+                              Kind::Role,         Kind::RoleBinding,
+                              Kind::RuntimeClass, Kind::Service};
+    return std::find(std::begin(kinds), std::end(kinds), kind) != std::end(kinds);
+}
+
+// Server-side apply makes an object that is not there, and for some kinds a person's update does.
 bool makesNew(const Operation& op) {
     const Request& request = *op.request;
+    const bool updates =
+        request.verb == Verb::Update && request.json && isMadeByUpdate(request.kind);
     return isCreate(request) ||
-           (isApply(request) && request.sub == Subresource::None && !op.before);
+           ((isApply(request) || updates) && request.sub == Subresource::None && !op.before);
 }
 
 // `kubectl apply` of a new namespace with its own account `default` races the controller: it finds
@@ -266,6 +278,7 @@ RequestContext ApiServer::context(const Operation& op, sim::Time now) {
     context.fieldValidation = op.request->fieldValidation;
     context.resourceVersion = op.request->resourceVersion;
     context.manager = op.request->fieldManager;
+    context.dryRun = op.request->dryRun;
     context.force = op.request->force;
     context.user = op.request->user.get();
     context.objects = &picture_.table;
@@ -351,6 +364,13 @@ WritePlan ApiServer::planBody(const Operation& op, const RequestContext& about) 
             if (auto failure = admission::checkRequest(request, picture_.table))
                 return WritePlan::refuse(*failure);
         return planned(prepareApply(about, request.kind, op.before, json, request.sub));
+    }
+    if (request.verb == Verb::Update && !op.before) {
+        Request creation = request;
+        creation.verb = Verb::Create;
+        if (auto failure = admission::checkRequest(creation, picture_.table))
+            return WritePlan::refuse(*failure);
+        return planned(prepareCreateByUpdate(about, request.kind, json));
     }
     switch (request.verb) {
     case Verb::Create: return planned(prepareCreate(about, request.kind, json));

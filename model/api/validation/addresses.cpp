@@ -89,6 +89,11 @@ std::optional<IpBlock> parseCidr(std::string_view text) {
     return IpBlock{*address, static_cast<int>(*bits + 128 - most)};
 }
 
+std::string_view familyOf(std::string_view text) {
+    const auto address = parseIp(text);
+    return !address ? "" : address->isV4() ? "IPv4" : "IPv6";
+}
+
 Complaints ipErrors(std::string_view text) {
     if (parseIp(text)) return {};
     return {"must be a valid IP address, (e.g. 10.9.8.7 or 2001:db8::ffff)"};

@@ -25,6 +25,9 @@ struct IpBlock {
 std::optional<IpAddress> parseIp(std::string_view text);
 std::optional<IpBlock> parseCidr(std::string_view text);
 
+// Returns "IPv4" or "IPv6", or nothing when the text is no address.
+std::string_view familyOf(std::string_view text);
+
 Complaints ipErrors(std::string_view text);
 Complaints cidrErrors(std::string_view text);
 // This also refuses the addresses that mean something only on one machine or link.

@@ -59,6 +59,12 @@ void Checks::notNegative(const Path& path, std::int64_t value) {
     if (value < 0) invalidNumber(path, value, notNegativeDetail);
 }
 
+void checkTaintEffect(Checks& checks, const Path& path, std::string_view effect, bool mayBeEmpty) {
+    if (effect == "NoSchedule" || effect == "PreferNoSchedule" || effect == "NoExecute") return;
+    if (effect.empty() && !mayBeEmpty) return checks.required(path);
+    checks.notSupported(path, goQuoted(effect), {"NoSchedule", "PreferNoSchedule", "NoExecute"});
+}
+
 std::string goMap(const StringMap& map) {
     if (map.empty()) return "map[string]string(nil)";
     std::string text;

@@ -81,10 +81,20 @@ std::string goShare(const Json& share);
 // Metadata (apimachinery/pkg/api/validation/objectmeta.go).
 void checkMeta(Checks& checks, Kind kind, const ObjectMeta& meta);
 void checkMetaUpdate(Checks& checks, const ObjectMeta& before, const ObjectMeta& now);
+// Every update gets these checks before those of its kind (apiserver/pkg/registry/rest/update.go).
+void checkCommonMeta(Checks& checks, const ObjectMeta& before, const ObjectMeta& now);
+// This is checkMetaUpdate() as the strategy of a built-in kind asks it.
+void checkOwnMetaUpdate(Checks& checks, Kind kind, const ObjectMeta& before, const ObjectMeta& now);
 void checkLabels(Checks& checks, const Path& path, const StringMap& labels);
 void checkAnnotations(Checks& checks, const Path& path, const StringMap& annotations);
 void checkFinalizerName(Checks& checks, const Path& path, std::string_view name);
 void checkTaintEffect(Checks& checks, const Path& path, std::string_view effect, bool mayBeEmpty);
+
+// A share is a number, or a percentage of at most a hundred.
+void checkShare(Checks& checks, const Path& path, const Json& share);
+std::int64_t shareAmount(const Json& share);
+// Returns why Go cannot read the text as JSON into a list or a struct of that type, or nothing.
+std::string jsonErrorOf(std::string_view text, std::string_view goType);
 
 // A selector of a spec, as JSON.
 void checkLabelSelector(Checks& checks, const Path& path, const Json& selector);

@@ -90,4 +90,36 @@ void Field::keeps(const Field& old, std::string_view type) const {
         checks_->immutable(path_, type.empty() ? shown() : std::string(type) + "{}");
 }
 
+void checkDomainName(const Field& name, int labels) {
+    std::string_view text = name.text();
+    if (labels == 2 && text.ends_with('.')) text.remove_suffix(1);
+    const auto refuse = [&](std::string_view part, const Complaints& why) {
+        if (!why.empty()) name.checks().invalidText(name.path(), part, joined(why, ","));
+        return !why.empty();
+    };
+    if (refuse(text, dns1123SubdomainErrors(text))) return;
+    const auto parts = splitAt(text, '.');
+    if (std::ssize(parts) < labels)
+        refuse(text, {std::string("should be a domain with at least ") +
+                      (labels == 2 ? "two" : "three") + " segments separated by dots"});
+    else if (labels == 2)
+        for (const std::string_view part : parts)
+            if (refuse(part, dns1123LabelErrors(part))) return;
+}
+
+void checkDomainPrefixedPath(const Field& name) {
+    if (!name.need()) return;
+    const std::string& text = name.text();
+    const std::size_t slash = text.find('/');
+    if (slash == std::string::npos || slash == 0 || slash + 1 == text.size())
+        return name.invalid("must be a domain-prefixed path (such as \"acme.io/foo\")");
+    const std::string host = text.substr(0, slash), path = text.substr(slash + 1);
+    name.checks().invalidText(name.path(), host, dns1123SubdomainErrors(host));
+    if (lowerCase(path).find_first_not_of(
+            "abcdefghijklmnopqrstuvwxyz0123456789/-._~%!$&'()*+,;=:") != std::string::npos)
+        name.checks().invalidText(name.path(), path,
+                                  "Invalid path (regex used for validation is "
+                                  "'[A-Za-z0-9/\\-._~%!$&'()*+,;=:]+')");
+}
+
 } // namespace maqueta::api::validation

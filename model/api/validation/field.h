@@ -69,4 +69,9 @@ private:
     Path path_;
 };
 
+// The name has at least that many labels, two or three: "example.com".
+void checkDomainName(const Field& name, int labels);
+// A controller is named like this: "example.com/controller".
+void checkDomainPrefixedPath(const Field& name);
+
 } // namespace maqueta::api::validation

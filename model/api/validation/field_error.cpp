@@ -40,7 +40,7 @@ std::string_view FieldError::reason() const {
 
 std::string FieldError::body() const {
     std::string text(wordsOf(type).words);
-    if (showsValue(type)) text += ": " + value;
+    if (showsValue(type) && !value.empty()) text += ": " + value;
     if (!detail.empty()) text += ": " + detail;
     return text;
 }

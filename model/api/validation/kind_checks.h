@@ -12,27 +12,12 @@ namespace maqueta::api::validation {
 void check(Checks& checks, const Pod& pod, const Json* tree);
 void check(Checks& checks, const ReplicaSet& set, const Json* tree);
 void check(Checks& checks, const Deployment& deployment, const Json* tree);
-void check(Checks& checks, const Node& node, const Json* tree);
-void check(Checks& checks, const Namespace& ns, const Json* tree);
-void check(Checks& checks, const Lease& lease, const Json* tree);
-void check(Checks& checks, const Event& event, const Json* tree);
-void check(Checks& checks, const PodDisruptionBudget& budget, const Json* tree);
-void check(Checks& checks, const Kept& object, const Json* tree);
 
-// Of most kinds an update is checked as a new object is.
-template <class T>
-void checkUpdate(Checks& checks, const T&, const T& now, const Json*, const Json* tree) {
-    check(checks, now, tree);
-}
 void checkUpdate(Checks& checks, const Pod& before, const Pod& now, const Json* treeBefore,
                  const Json* tree);
 void checkUpdate(Checks& checks, const ReplicaSet& before, const ReplicaSet& now,
                  const Json* treeBefore, const Json* tree);
 void checkUpdate(Checks& checks, const Deployment& before, const Deployment& now,
                  const Json* treeBefore, const Json* tree);
-void checkUpdate(Checks& checks, const Kept& before, const Kept& now, const Json* treeBefore,
-                 const Json* tree);
-void checkUpdate(Checks& checks, const Node& before, const Node& now, const Json* treeBefore,
-                 const Json* tree);
 
 } // namespace maqueta::api::validation

@@ -13,12 +13,17 @@ enum class NameRule : std::uint8_t { Subdomain, Label, Label1035, PathSegment };
 
 NameRule ruleOf(Kind kind) {
     switch (kind) {
-    case Kind::Namespace: return NameRule::Label;
+    case Kind::Namespace:
+    case Kind::StatefulSet: return NameRule::Label;
     case Kind::Service: return NameRule::Label1035;
     case Kind::Role:
     case Kind::RoleBinding:
     case Kind::ClusterRole:
     case Kind::ClusterRoleBinding:
+    case Kind::APIService:
+    case Kind::CertificateSigningRequest:
+    case Kind::Event:
+    case Kind::PodDisruptionBudget:
     case Kind::Other: return NameRule::PathSegment;
     default: return NameRule::Subdomain;
     }
@@ -34,13 +39,15 @@ Complaints nameErrors(NameRule rule, std::string_view name) {
     return pathSegmentErrors(name);
 }
 
-void checkNames(Checks& checks, Kind kind, const ObjectMeta& meta) {
-    const NameRule rule = ruleOf(kind);
+void checkNames(Checks& checks, NameRule rule, const ObjectMeta& meta) {
     if (!meta.generateName.empty()) {
         const std::string_view prefix = meta.generateName;
         // The dash at the end will stand before the suffix.
         std::string masked(prefix);
-        if (masked.size() > 1 && masked.back() == '-') masked.replace(masked.size() - 2, 2, "a");
+        if (rule == NameRule::PathSegment)
+            masked += 'a';
+        else if (masked.size() > 1 && masked.back() == '-')
+            masked.replace(masked.size() - 2, 2, "a");
         checks.invalidText("metadata.generateName", prefix, nameErrors(rule, masked));
     }
     if (meta.name.empty())
@@ -61,35 +68,72 @@ void checkNamespace(Checks& checks, Kind kind, const ObjectMeta& meta) {
 }
 
 void checkOwners(Checks& checks, const std::vector<OwnerReference>& owners) {
-    constexpr const char* path = "metadata.ownerReferences";
+    const Path path("metadata.ownerReferences");
     const OwnerReference* controller = nullptr;
-    const auto filled = [&checks](const char* field, const Text& value, const char* detail) {
-        if (value.empty()) checks.invalidText(Path(path).child(field), value, detail);
-    };
     for (const OwnerReference& owner : owners) {
-        filled("apiVersion", owner.apiVersion, "version must not be empty");
-        filled("kind", owner.kind, "kind must not be empty");
-        filled("name", owner.name, "name must not be empty");
-        filled("uid", owner.uid, "uid must not be empty");
+        const auto parts = splitAt(owner.apiVersion, '/');
+        if (parts.size() > 2 || parts.back().empty())
+            checks.invalidText(path.child("apiVersion"), owner.apiVersion,
+                               "version must not be empty");
+        for (const auto& [field, value] :
+             {std::pair("kind", &owner.kind), std::pair("name", &owner.name),
+              std::pair("uid", &owner.uid)})
+            if (value->empty())
+                checks.invalidText(path.child(field), "",
+                                   field + std::string(" must not be empty"));
+        if (owner.apiVersion == "v1" && owner.kind == "Event")
+            checks.invalid(path, "v1.OwnerReference{}",
+                           "/v1, Kind=Event is disallowed from being an owner");
         if (!owner.controller) continue;
         if (controller)
             checks.invalid(path, "[]v1.OwnerReference{}",
                            "Only one reference can have Controller set to true. Found \"true\" in "
                            "references for " +
-                               controller->name + " and " + owner.name);
-        controller = &owner;
+                               controller->kind + "/" + controller->name + " and " + owner.kind +
+                               "/" + owner.name);
+        else
+            controller = &owner;
     }
 }
 
-void checkFinalizers(Checks& checks, const std::vector<Text>& finalizers) {
-    const auto has = [&finalizers](std::string_view name) {
-        return std::find(finalizers.begin(), finalizers.end(), name) != finalizers.end();
-    };
-    for (std::size_t i = 0; i < finalizers.size(); ++i)
-        checkFinalizerName(checks, Path("metadata.finalizers").index(i), finalizers[i]);
-    if (has("orphan") && has("foregroundDeletion"))
-        checks.invalid("metadata.finalizers", "[]string{\"orphan\", \"foregroundDeletion\"}",
+void checkFinalizers(Checks& checks, const ObjectMeta& meta) {
+    Complaints shown;
+    for (const Text& name : *meta.finalizers) {
+        checks.invalidText("metadata.finalizers", name, qualifiedNameErrors(name));
+        shown.push_back(goQuoted(name));
+    }
+    if (meta.hasFinalizer("orphan") && meta.hasFinalizer("foregroundDeletion"))
+        checks.invalid("metadata.finalizers", "[]string{" + joined(shown, ", ") + "}",
                        "finalizer orphan and foregroundDeletion cannot be both set");
+}
+
+void checkFinalizerDomain(Checks& checks, const Path& path, std::string_view name) {
+    const bool standard = name == "kubernetes" || name == "orphan" || name == "foregroundDeletion";
+    if (name.find('/') == std::string_view::npos && !standard)
+        checks.invalidText(path, name,
+                           "name is neither a standard finalizer name nor is it fully qualified");
+}
+
+// These kinds do not ask the core group's check, so their finalizers need no domain.
+void checkFinalizerDomains(Checks& checks, Kind kind, const ObjectMeta& meta) {
+    for (const Kind free :
+         {Kind::Other, Kind::CustomResourceDefinition, Kind::APIService, Kind::Lease, Kind::Event,
+          Kind::PodDisruptionBudget, Kind::RuntimeClass, Kind::MutatingWebhookConfiguration,
+          Kind::ValidatingWebhookConfiguration, Kind::ValidatingAdmissionPolicy,
+          Kind::ValidatingAdmissionPolicyBinding})
+        if (kind == free) return;
+    for (std::size_t i = 0; i < meta.finalizers->size(); ++i)
+        checkFinalizerDomain(checks, Path("metadata.finalizers").index(i), (*meta.finalizers)[i]);
+}
+
+// What an update leaves as it was has been checked before.
+void checkMarks(Checks& checks, const ObjectMeta& meta, const ObjectMeta& checked = {}) {
+    if (!meta.labels.empty() && !meta.labels.shares(checked.labels))
+        checkLabels(checks, "metadata.labels", meta.labels);
+    if (!meta.annotations.empty() && !meta.annotations.shares(checked.annotations))
+        checkAnnotations(checks, "metadata.annotations", meta.annotations);
+    if (!meta.owners->empty() && !meta.owners.shares(checked.owners))
+        checkOwners(checks, *meta.owners);
 }
 
 std::string goTime(const std::optional<sim::Time>& time) {
@@ -105,10 +149,7 @@ std::string goTime(const std::optional<sim::Time>& time) {
 
 void checkFinalizerName(Checks& checks, const Path& path, std::string_view name) {
     checks.invalidText(path, name, qualifiedNameErrors(name));
-    const bool standard = name == "kubernetes" || name == "orphan" || name == "foregroundDeletion";
-    if (name.find('/') == std::string_view::npos && !standard)
-        checks.invalidText(path, name,
-                           "name is neither a standard finalizer name nor is it fully qualified");
+    checkFinalizerDomain(checks, path, name);
 }
 
 void checkLabels(Checks& checks, const Path& path, const StringMap& labels) {
@@ -124,24 +165,20 @@ void checkAnnotations(Checks& checks, const Path& path, const StringMap& annotat
     std::size_t bytes = 0;
     for (const auto& [name, value] : annotations) {
         bytes += name.size() + value.size();
-        std::string lower = name.str();
-        for (char& c : lower)
-            if (c >= 'A' && c <= 'Z') c = static_cast<char>(c - 'A' + 'a');
-        if (const Complaints wrong = qualifiedNameErrors(lower); !wrong.empty())
+        if (const Complaints wrong = qualifiedNameErrors(lowerCase(name)); !wrong.empty())
             checks.invalidText(path, name, wrong);
     }
     if (bytes > annotationBytes) checks.tooLong(path, annotationBytes);
 }
 
 void checkMeta(Checks& checks, Kind kind, const ObjectMeta& meta) {
-    checkNames(checks, kind, meta);
+    checkNames(checks, ruleOf(kind), meta);
     checkNamespace(checks, kind, meta);
     if (meta.generation < 0) checks.notNegative("metadata.generation", meta.generation);
-    if (!meta.labels.empty()) checkLabels(checks, "metadata.labels", meta.labels);
-    if (!meta.annotations.empty())
-        checkAnnotations(checks, "metadata.annotations", meta.annotations);
-    if (!meta.owners->empty()) checkOwners(checks, *meta.owners);
-    if (!meta.finalizers->empty()) checkFinalizers(checks, *meta.finalizers);
+    checkMarks(checks, meta);
+    if (meta.finalizers->empty()) return;
+    checkFinalizers(checks, meta);
+    checkFinalizerDomains(checks, kind, meta);
 }
 
 void checkMetaUpdate(Checks& checks, const ObjectMeta& before, const ObjectMeta& now) {
@@ -167,11 +204,20 @@ void checkMetaUpdate(Checks& checks, const ObjectMeta& before, const ObjectMeta&
         checks.immutable("metadata.deletionGracePeriodSeconds",
                          now.deletionGraceSeconds ? std::to_string(*now.deletionGraceSeconds)
                                                   : "null");
-    if (!now.labels.shares(before.labels)) checkLabels(checks, "metadata.labels", now.labels);
-    if (!now.annotations.shares(before.annotations))
-        checkAnnotations(checks, "metadata.annotations", now.annotations);
-    if (!now.owners.shares(before.owners)) checkOwners(checks, *now.owners);
-    if (!now.finalizers.shares(before.finalizers)) checkFinalizers(checks, *now.finalizers);
+    checkMarks(checks, now, before);
+}
+
+void checkCommonMeta(Checks& checks, const ObjectMeta& before, const ObjectMeta& now) {
+    checkNames(checks, NameRule::PathSegment, now);
+    checkMarks(checks, now);
+    checkFinalizers(checks, now);
+    checkMetaUpdate(checks, before, now);
+}
+
+void checkOwnMetaUpdate(Checks& checks, Kind kind, const ObjectMeta& before,
+                        const ObjectMeta& now) {
+    checkMetaUpdate(checks, before, now);
+    if (!now.finalizers.shares(before.finalizers)) checkFinalizerDomains(checks, kind, now);
 }
 
 } // namespace maqueta::api::validation

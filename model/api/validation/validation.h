@@ -12,16 +12,15 @@
 
 namespace maqueta::api {
 
-FieldErrors validateCreate(const Object& object, const base::Json* tree = nullptr);
-
-// Of the main resource. The trees are of both states, or nullptr both.
+// `apiVersion` is that of the request, where the kind is served in several.
+FieldErrors validateCreate(const Object& object, const base::Json* tree = nullptr,
+                           std::string_view apiVersion = {});
+// The trees are of both states, or nullptr both.
 FieldErrors validateUpdate(const Object& before, const Object& now,
-                           const base::Json* treeBefore = nullptr,
-                           const base::Json* tree = nullptr);
-FieldErrors validateStatusUpdate(const Object& before, const Object& now,
-                                 const base::Json* treeBefore, const base::Json* tree);
-// A pod may gain ephemeral containers, and keeps those that it has as they are.
-FieldErrors validateEphemeralUpdate(const Object& pod, const base::Json& treeBefore,
+                           const base::Json* treeBefore = nullptr, const base::Json* tree = nullptr,
+                           Subresource sub = Subresource::None, std::string_view apiVersion = {});
+// Returns what a client is told beside the answer to a write that is valid.
+std::vector<std::string> warningsOf(const Object& object, const Object* before,
                                     const base::Json& tree);
 
 } // namespace maqueta::api

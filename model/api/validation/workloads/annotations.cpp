@@ -13,6 +13,8 @@ void checkAnnotatedTolerations(const Field& annotations) {
     const std::string key = "scheduler.alpha.kubernetes.io/tolerations";
     const std::string& text = annotations.key(key).text();
     if (text.empty()) return;
+    if (const std::string why = jsonErrorOf(text, "[]core.Toleration"); !why.empty())
+        return annotations.invalidAs(goQuoted(key), why);
     const auto parsed = base::parseJson(text, {});
     if (!parsed) return annotations.invalidAs(goQuoted(key), parsed.error().message);
     const auto read = schema::read({{"tolerations", *parsed}}, schema::structNamed("PodSpec"));

@@ -86,24 +86,8 @@ void checkSuccessPolicy(const Field& policy, std::int64_t completions) {
 }
 
 void checkJobManager(const Field& manager) {
-    const std::string_view text = manager.text();
-    const std::size_t slash = text.find('/');
-    if (!manager || !manager.need()) return;
-    if (slash == std::string_view::npos || slash == 0 || slash + 1 == text.size()) {
-        manager.invalid("must be a domain-prefixed path (such as \"acme.io/foo\")");
-    } else {
-        const std::string_view domain = text.substr(0, slash), path = text.substr(slash + 1);
-        manager.checks().invalidText(manager.path(), domain, dns1123SubdomainErrors(domain));
-        const auto fits = [](char c) {
-            return isAlphanumeric(c) ||
-                   std::string_view("/-._~%!$&'()*+,;=:").find(c) != std::string_view::npos;
-        };
-        if (!std::all_of(path.begin(), path.end(), fits))
-            manager.invalidAs(
-                goQuoted(path),
-                R"(Invalid path (regex used for validation is '[A-Za-z0-9/\-._~%!$&'()*+,;=:]+'))");
-    }
-    if (text.size() > 63) manager.checks().tooLong(manager.path(), 63);
+    if (manager) checkDomainPrefixedPath(manager);
+    if (manager.text().size() > 63) manager.checks().tooLong(manager.path(), 63);
 }
 
 // The status names indexes one by one, so their numbers have limits.

@@ -1,5 +1,5 @@
 #include "api/codec/parts.h"
-#include "api/validation/kept_checks.h"
+#include "api/validation/objects/objects.h"
 #include "api/validation/workloads/pod_checks.h"
 
 namespace maqueta::api::validation {
@@ -94,7 +94,7 @@ void checkClaimTemplate(const Field& claim) {
                              "deletionGracePeriodSeconds", "ownerReferences", "finalizers"})
         if (meta[name]) meta[name].forbidden("cannot be set");
     if (meta["uid"]) meta["uID"].forbidden("cannot be set");
-    checkClaimSpec(claim.checks(), claim["spec"].path(), claim["spec"].json());
+    checkClaimSpec(claim["spec"]);
 }
 
 void checkInlineCsi(const Field& source) {

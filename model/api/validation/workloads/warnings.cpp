@@ -1,6 +1,7 @@
 // Kubernetes takes these pods and templates, and warns of them (pkg/api/pod/warnings.go).
 #include "api/codec/parts.h"
 #include "api/kinds/workloads/pod_annotations.h"
+#include "api/validation/warnings.h"
 #include "api/validation/workloads/pod_checks.h"
 #include "api/validation/workloads/workloads.h"
 
@@ -10,15 +11,6 @@ namespace maqueta::api::validation {
 namespace {
 
 using PodWarnings = std::vector<std::string>;
-
-void warnAt(PodWarnings& warnings, const Field& place, const std::string& text) {
-    warnings.push_back(place.path().text() + ": " + text);
-}
-
-void warnOfNodeLabel(PodWarnings& warnings, const Field& key) {
-    if (const std::string advice = oldNodeLabelWarning(key.text()); !advice.empty())
-        warnAt(warnings, key, key.text() + " is " + advice);
-}
 
 void warnOfNoSelector(PodWarnings& warnings, const Field& term) {
     if (!term["labelSelector"])
@@ -45,11 +37,6 @@ void warnOfPartBytes(PodWarnings& warnings, const Field& amount) {
     if (const auto read = amount.amount(); read && read->milliValue() % 1000 != 0)
         warnAt(warnings, amount,
                "fractional byte value " + amount.shown() + " is invalid, must be an integer");
-}
-
-void warnOfClaimSize(PodWarnings& warnings, const Field& spec) {
-    for (const char* list : {"requests", "limits"})
-        warnOfPartBytes(warnings, spec["resources"][list].key("storage"));
 }
 
 void warnOfOldPlugins(PodWarnings& warnings, const Field& volume) {
@@ -223,6 +210,20 @@ void warnOfHostName(PodWarnings& warnings, const Object& object) {
 }
 
 } // namespace
+
+void warnAt(Complaints& warnings, const Field& place, const std::string& text) {
+    warnings.push_back(place.path().text() + ": " + text);
+}
+
+void warnOfNodeLabel(Complaints& warnings, const Field& key) {
+    if (const std::string advice = oldNodeLabelWarning(key.text()); !advice.empty())
+        warnAt(warnings, key, key.text() + " is " + advice);
+}
+
+void warnOfClaimSize(Complaints& warnings, const Field& spec) {
+    for (const char* list : {"requests", "limits"})
+        warnOfPartBytes(warnings, spec["resources"][list].key("storage"));
+}
 
 std::string oldNodeLabelWarning(std::string_view key) {
     const auto use = [](const char* since, const std::string& other) {

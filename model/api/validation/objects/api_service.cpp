@@ -1,0 +1,42 @@
+// These are the rules of APIServices (kube-aggregator/pkg/apis/apiregistration/validation).
+#include "api/validation/objects/rules.h"
+
+namespace maqueta::api::validation::objects {
+
+void apiService(const Field& object) {
+    const Field spec = object["spec"], group = spec["group"], version = spec["version"];
+    const std::string wanted = version.text() + "." + group.text();
+    if (const Field name = object["metadata"]["name"];
+        name && pathSegmentErrors(name.text()).empty() && !name.is(wanted))
+        name.invalid("must be spec.version+\".\"+spec.group: " + goQuoted(wanted));
+    if (group)
+        group.follows(dns1123SubdomainErrors);
+    else if (!version.is("v1"))
+        group.required("only v1 may have an empty group and it better be legacy kube");
+    version.follows(dns1035LabelErrors);
+    if (const Field rank = spec["groupPriorityMinimum"];
+        rank.number() <= 0 || rank.number() > 20000)
+        rank.invalidNumber("must be positive and less than 20000");
+    if (const Field rank = spec["versionPriority"]; rank.number() <= 0 || rank.number() > 1000)
+        rank.invalidNumber("must be positive and less than 1000");
+    const Field target = spec["service"], trusts = spec["insecureSkipTLSVerify"];
+    if (!target) {
+        if (const Field bundle = spec["caBundle"])
+            bundle.invalidAs(goQuoted(std::to_string(bytesOf(bundle).size()) + " bytes"),
+                             "local APIs may not have a caBundle");
+        if (trusts) trusts.invalid("local APIs may not have insecureSkipTLSVerify");
+        return;
+    }
+    target["namespace"].need();
+    target["name"].need();
+    if (const Field port = target["port"]; port.number() < 1 || port.number() > 65535)
+        port.invalidNumber("port is not valid: " + rangeError(1, 65535));
+    if (trusts && spec["caBundle"]) trusts.invalid("may not be true if caBundle is present");
+}
+
+void apiServiceStatus(const Field& object, const Field&) {
+    for (const Field& condition : object["status"]["conditions"].items())
+        condition["status"].oneOf({"True", "False", "Unknown"});
+}
+
+} // namespace maqueta::api::validation::objects

@@ -1,0 +1,89 @@
+// These are the rules of Events (pkg/apis/core/validation/events.go). An error names a field as the
+// core group does, whichever group the client used.
+#include "api/validation/objects/rules.h"
+
+namespace maqueta::api::validation {
+namespace objects {
+namespace {
+
+void checkEventText(const Field& text, std::size_t most) {
+    if (text.text().size() > most)
+        text.invalidAs("\"\"", "can have at most " + std::to_string(most) + " characters");
+}
+
+void checkEventSeries(const Field& series) {
+    if (!series) return;
+    if (series["count"].number() < 2) series["count"].invalidAs("\"\"", "should be at least 2");
+    series["lastObservedTime"].need();
+}
+
+// Go prints a time as "2026-01-01 00:00:00 +0000 UTC".
+std::string shownEventTime(const Field& field) {
+    std::string text = field ? field.text() : "0001-01-01T00:00:00Z";
+    text.pop_back();
+    if (text.find('.') != std::string::npos) text.erase(text.find_last_not_of('0') + 1);
+    if (text.ends_with('.')) text.pop_back();
+    return text.replace(10, 1, " ") + " +0000 UTC";
+}
+
+void checkEventStays(const Field& now, const Field& old) {
+    Checks& checks = now.checks();
+    const auto keepsTime = [&](const char* field) {
+        if (now[field].json() != old[field].json())
+            checks.immutable(field, shownEventTime(now[field]));
+    };
+    if (now["series"].json() != old["series"].json()) checkEventSeries(now["series"]);
+    now["involvedObject"].keeps(old["involvedObject"], "core.ObjectReference");
+    now["reason"].keeps(old["reason"]);
+    now["message"].keeps(old["message"]);
+    now["source"].keeps(old["source"], "core.EventSource");
+    keepsTime("firstTimestamp");
+    keepsTime("lastTimestamp");
+    if (now["count"].number() != old["count"].number())
+        checks.immutable("count", std::to_string(now["count"].number()));
+    now["reason"].keeps(old["reason"]);
+    now["type"].keeps(old["type"]);
+    keepsTime("eventTime");
+    now["action"].keeps(old["action"]);
+    if (old["related"] && !now["related"])
+        checks.immutable("related", "\"null\"");
+    else
+        now["related"].keeps(old["related"], "core.ObjectReference");
+    now["reportingComponent"].under("reportingController").keeps(old["reportingComponent"]);
+    now["reportingInstance"].keeps(old["reportingInstance"]);
+}
+
+} // namespace
+
+void event(const Field& object) {
+    const Field own = object["metadata"]["namespace"];
+    const Field about = object["involvedObject"]["namespace"];
+    const bool timed = !object["eventTime"].empty();
+    const bool fits = about.empty() ? own.is("default") || (timed && own.is("kube-system"))
+                                    : timed || own.is(about.text());
+    if (!fits) about.invalid("does not match event.namespace");
+    if (!timed) return;
+    object["reportingComponent"].need();
+    object["reportingComponent"].follows(qualifiedNameErrors);
+    for (const char* field : {"reportingInstance", "action", "reason"})
+        if (object[field].need()) checkEventText(object[field], 128);
+    checkEventText(object["message"], 1024);
+}
+
+void newStrictEvent(const Field& object) {
+    checkEventSeries(object["series"]);
+    object["eventTime"].need();
+    if (!object["type"].isOneOf({"Normal", "Warning"}))
+        object["type"].invalidAs("\"\"", "has invalid value: " + object["type"].text());
+    for (const char* field : {"firstTimestamp", "lastTimestamp", "count", "source"})
+        if (object[field]) object[field].invalidAs("\"\"", "needs to be unset");
+}
+
+} // namespace objects
+
+void checkStrictEventUpdate(Checks& checks, const ObjectUpdate& update) {
+    checkOwnMetaUpdate(checks, Kind::ConfigMap, update.before.meta, update.now.meta);
+    objects::checkEventStays({checks, update.tree}, {checks, update.treeBefore});
+}
+
+} // namespace maqueta::api::validation

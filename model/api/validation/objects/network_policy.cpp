@@ -1,0 +1,63 @@
+// These are the rules of NetworkPolicies (pkg/apis/networking/validation).
+#include "api/validation/addresses.h"
+#include "api/validation/objects/rules.h"
+
+namespace maqueta::api::validation::objects {
+namespace {
+
+void checkIpBlock(const Field& block) {
+    const Field cidr = block["cidr"];
+    if (!cidr.need()) return;
+    const auto whole = parseCidr(cidr.text());
+    if (!whole) return cidr.follows(cidrErrors);
+    for (const Field& except : block["except"].items()) {
+        const auto part = parseCidr(except.text());
+        if (!part)
+            except.follows(cidrErrors);
+        else if (part->bits <= whole->bits || !whole->contains(part->address))
+            except.invalid("must be a strict subset of `cidr`");
+    }
+}
+
+void checkPeer(const Field& peer) {
+    checkSelector(peer["podSelector"]);
+    checkSelector(peer["namespaceSelector"]);
+    const bool selects = peer["podSelector"] || peer["namespaceSelector"];
+    if (!peer["ipBlock"]) {
+        if (!selects) peer.required("must specify a peer");
+        return;
+    }
+    checkIpBlock(peer["ipBlock"]);
+    if (selects) peer.forbidden("may not specify both ipBlock and another peer");
+}
+
+void checkPolicyPort(const Field& entry) {
+    const Field port = entry["port"], end = entry["endPort"];
+    entry["protocol"].oneOf({"TCP", "UDP", "SCTP"});
+    if (end && port.json().is_string())
+        end.invalid("may not be specified when `port` is non-numeric");
+    if (end && !port) end.invalid("may not be specified when `port` is not specified");
+    if (port) checkPort(port);
+    if (!end || !port.json().is_number()) return;
+    if (end.number() < port.number())
+        port.under(end).invalid("must be greater than or equal to `port`");
+    checkPort(end);
+}
+
+} // namespace
+
+void networkPolicy(const Field& object) {
+    const Field spec = object["spec"], types = spec["policyTypes"];
+    checkSelector(spec["podSelector"]);
+    for (const auto& [direction, peers] : {std::pair("ingress", "from"), std::pair("egress", "to")})
+        for (const Field& rule : spec[direction].items()) {
+            for (const Field& port : rule["ports"].items()) checkPolicyPort(port);
+            for (const Field& peer : rule[peers].items()) checkPeer(peer);
+        }
+    if (types.size() > 2)
+        return types.invalidAs(types.shownList("networking.PolicyType"),
+                               "may not specify more than two policyTypes");
+    for (const Field& type : types.items()) type.oneOf({"Ingress", "Egress"});
+}
+
+} // namespace maqueta::api::validation::objects

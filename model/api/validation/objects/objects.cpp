@@ -1,0 +1,106 @@
+#include "api/validation/objects/rules.h"
+
+#include <algorithm>
+
+namespace maqueta::api::validation {
+namespace objects {
+namespace {
+
+struct KindRules {
+    Kind kind;
+    // Each strategy of Kubernetes asks its checks in an order of its own, and some of them twice.
+    // A refusal lists its causes in that order. The letters are the steps of an update:
+    // m checks the metadata, M how they change, c the content, and C how it changes.
+    std::string_view steps;
+    Rule* content = nullptr;
+    ChangeRule* change = nullptr;
+    ChangeRule* status = nullptr;
+};
+
+constexpr KindRules kindRules[] = {
+    {Kind::Service, "MCmc", service, serviceChange, serviceStatus},
+    {Kind::Endpoints, "Mmc", endpoints},
+    {Kind::EndpointSlice, "mcC", endpointSlice, sliceChange},
+    {Kind::Ingress, "Mmc", ingress, nullptr, ingressStatus},
+    {Kind::IngressClass, "McC", ingressClass, ingressClassChange},
+    {Kind::NetworkPolicy, "mcMc", networkPolicy},
+    {Kind::ConfigMap, "MCmc", configMap, configMapChange},
+    {Kind::Secret, "MCmc", secret, secretChange},
+    {Kind::ServiceAccount, "Mm"},
+    {Kind::PriorityClass, "MC", priorityClass, priorityClassChange},
+    {Kind::RuntimeClass, "mcMC", runtimeClass, runtimeClassChange},
+    {Kind::Lease, "Mc", lease},
+    {Kind::LimitRange, "mc", limitRange},
+    {Kind::ResourceQuota, "mcMcC", quota, quotaChange, quotaStatus},
+    {Kind::PersistentVolume, "mcmcC", volume, volumeChange},
+    {Kind::PersistentVolumeClaim, "mcMmcC", claim, claimChange, claimStatus},
+    {Kind::StorageClass, "mcMC", storageClass, storageClassChange},
+    {Kind::VolumeAttachment, "mcmcC", attachment, attachmentChange, attachmentStatus},
+    {Kind::CSIDriver, "McC", csiDriver, csiDriverChange},
+    {Kind::CSINode, "mcC", csiNode, csiNodeChange},
+    {Kind::CSIStorageCapacity, "mcMC", storageCapacity, storageCapacityChange},
+    {Kind::Node, "mcMC", node, nodeChange, nodeChange},
+    {Kind::Namespace, "mcM", nameSpace, nullptr, namespaceStatus},
+    {Kind::Event, "c", event},
+    {Kind::HorizontalPodAutoscaler, "Mc", autoscaler, nullptr, autoscalerStatus},
+    {Kind::PodDisruptionBudget, "c", budget, nullptr, budgetStatus},
+    {Kind::CertificateSigningRequest, "mcM", signingRequest, nullptr, signingStatus},
+    {Kind::ValidatingWebhookConfiguration, "mc", webhooks},
+    {Kind::MutatingWebhookConfiguration, "mc", webhooks},
+    {Kind::ValidatingAdmissionPolicy, "mc", admissionPolicy, nullptr, admissionPolicyStatus},
+    {Kind::ValidatingAdmissionPolicyBinding, "mc", policyBinding},
+    {Kind::FlowSchema, "mc", flowSchema, nullptr, flowStatus},
+    {Kind::PriorityLevelConfiguration, "mc", priorityLevel, nullptr, flowStatus},
+    {Kind::APIService, "Mmc", apiService, nullptr, apiServiceStatus},
+};
+
+const KindRules* rulesOf(Kind kind) {
+    const auto* found = std::find_if(std::begin(kindRules), std::end(kindRules),
+                                     [kind](const KindRules& each) { return each.kind == kind; });
+    return found == std::end(kindRules) ? nullptr : found;
+}
+
+} // namespace
+} // namespace objects
+
+bool hasObjectRules(Kind kind) {
+    return objects::rulesOf(kind) != nullptr;
+}
+
+void checkNewObject(Checks& checks, const Object& object, const Json& tree,
+                    std::string_view apiVersion) {
+    const Kind kind = object.kind;
+    // The strategies of these two leave the metadata to the checks that come after all others.
+    const bool metaLast = kind == Kind::Event || kind == Kind::PodDisruptionBudget;
+    if (!metaLast) checkMeta(checks, kind, object.meta);
+    const Field root(checks, tree);
+    if (auto* content = objects::rulesOf(kind)->content) content(root);
+    if (kind == Kind::Ingress) objects::newIngress(root);
+    if (kind == Kind::VolumeAttachment) objects::newAttachment(root);
+    if (kind == Kind::Event && apiVersion == strictEventVersion) {
+        // It has the metadata of most other kinds.
+        checkMeta(checks, Kind::ConfigMap, object.meta);
+        objects::newStrictEvent(root);
+    }
+    if (metaLast && !checks.any()) checkMeta(checks, kind, object.meta);
+}
+
+void checkObjectUpdate(Checks& checks, const ObjectUpdate& update) {
+    const Kind kind = update.now.kind;
+    const objects::KindRules& rules = *objects::rulesOf(kind);
+    const Field now(checks, update.tree), old(checks, update.treeBefore);
+    const bool whole = update.sub == Subresource::None;
+    for (const char step : whole ? rules.steps : "M") {
+        if (step == 'm') checkMeta(checks, kind, update.now.meta);
+        if (step == 'M') checkOwnMetaUpdate(checks, kind, update.before.meta, update.now.meta);
+        if (step == 'c') rules.content(now);
+        if (step == 'C') rules.change(now, old);
+    }
+    if (update.sub == Subresource::Status && rules.status) rules.status(now, old);
+    if (update.sub == Subresource::Approval) objects::signingApproval(now, old);
+    if (update.sub == Subresource::Finalize)
+        for (const Field& name : now["spec"]["finalizers"].items())
+            checkFinalizerName(checks, name.path(), name.text());
+}
+
+} // namespace maqueta::api::validation

@@ -1,0 +1,251 @@
+// These are the rules of PersistentVolumes and their claims (pkg/apis/core/validation).
+#include "api/validation/objects/rules.h"
+
+#include <algorithm>
+
+namespace maqueta::api::validation {
+namespace objects {
+namespace {
+
+// Kubernetes looks at them in this order, and refuses each after the first.
+constexpr std::string_view persistentSources =
+    "hostPath gcePersistentDisk awsElasticBlockStore glusterfs flocker nfs rbd quobyte cephfs "
+    "iscsi cinder fc flexVolume azureFile vsphereVolume photonPersistentDisk portworxVolume "
+    "azureDisk scaleIO local storageos csi";
+constexpr std::string_view notInline = "may not be specified in the context of inline volumes";
+constexpr const char* classAnnotation = "volume.beta.kubernetes.io/storage-class";
+
+void checkAccessModes(const Field& modes) {
+    for (const Field& mode : modes.items())
+        mode.under(modes).oneOf(
+            {"ReadOnlyMany", "ReadWriteMany", "ReadWriteOnce", "ReadWriteOncePod"});
+    if (modes.has("ReadWriteOncePod") &&
+        (modes.has("ReadOnlyMany") || modes.has("ReadWriteMany") || modes.has("ReadWriteOnce")))
+        modes.forbidden("may not use ReadWriteOncePod with other access modes");
+}
+
+void checkStorageAmount(const Field& amount) {
+    if (const auto read = amount.amount(); read && read->sign() < 0)
+        amount.invalidAs(std::to_string(read->value()), "must be a valid resource quantity");
+}
+
+void checkPositiveAmount(const Field& amount) {
+    if (const auto read = amount.amount(); read && read->sign() <= 0)
+        amount.invalid(notPositiveDetail);
+}
+
+void checkCapacity(const Field& capacity) {
+    capacity.need();
+    if (!capacity["storage"] || capacity.size() > 1)
+        capacity.checks().notSupported(capacity.path(),
+                                       capacity ? "core.ResourceList{}" : "core.ResourceList(nil)",
+                                       {"storage"});
+    for (const std::string& name : capacity.keys()) {
+        checkStorageAmount(capacity.key(name));
+        checkPositiveAmount(capacity.key(name));
+    }
+}
+
+void checkCsiSource(const Field& csi) {
+    checkCsiDriverName(csi["driver"]);
+    csi["volumeHandle"].need();
+    for (const char* use : {"controllerPublishSecretRef", "controllerExpandSecretRef",
+                            "nodePublishSecretRef", "nodeExpandSecretRef"}) {
+        if (!csi[use]) continue;
+        if (csi[use]["name"].need()) csi[use]["name"].follows(dns1123SubdomainErrors);
+        if (csi[use]["namespace"].need()) csi[use]["namespace"].follows(dns1123LabelErrors);
+    }
+}
+
+void checkLocalSource(const Field& spec) {
+    const Field path = spec["local"]["path"];
+    if (path.need() && stepsBack(path.text())) path.invalid("must not contain '..'");
+    if (!spec["nodeAffinity"]) spec["nodeAffinity"].required("Local volume requires node affinity");
+}
+
+void checkPersistentSource(const Field& spec) {
+    bool found = false;
+    for (const std::string_view name : splitAt(persistentSources, ' ')) {
+        const Field source = spec[std::string(name).c_str()];
+        if (!source) continue;
+        if (found)
+            source.forbidden("may not specify more than 1 volume type");
+        else if (name == "csi")
+            checkCsiSource(source);
+        else if (name == "local")
+            checkLocalSource(spec);
+        else
+            checkVolumeSource(source, name, true);
+        found = true;
+    }
+    if (!found) spec.required("must specify a volume type");
+}
+
+bool isRootPath(std::string_view path) {
+    int depth = 0;
+    for (const std::string_view part : splitAt(path, '/'))
+        if (part == "..")
+            depth = std::max(0, depth - 1);
+        else if (!part.empty() && part != ".")
+            ++depth;
+    return path.starts_with('/') && depth == 0;
+}
+
+void checkDataSource(const Field& source) {
+    if (!source) return;
+    source["name"].need();
+    source["kind"].need();
+    if (!source["apiGroup"].empty())
+        source["apiGroup"].follows(dns1123SubdomainErrors);
+    else if (!source["kind"].is("PersistentVolumeClaim"))
+        source["kind"].under(source).invalid(
+            "must be 'PersistentVolumeClaim' when referencing the default apiGroup");
+}
+
+// Returns whether the name is one that a claim's status may count.
+bool checkAllocatedName(const Field& place, const std::string& name) {
+    Checks& checks = place.checks();
+    const Complaints wrong = qualifiedNameErrors(name);
+    checks.invalidText(place.path(), name, wrong);
+    if (!wrong.empty()) return false;
+    if (name == "storage" || !isNativeResource(name)) return true;
+    checks.notSupported(place.path(), goQuoted(name), {"storage"});
+    return false;
+}
+
+} // namespace
+
+void checkVolumeSpec(const Field& spec, bool inlined) {
+    const Field policy = spec["persistentVolumeReclaimPolicy"], affinity = spec["nodeAffinity"];
+    for (const char* field : {"claimRef", "capacity"})
+        if (inlined && spec[field]) spec[field].forbidden(notInline);
+    if (inlined && !spec["csi"])
+        spec["csi"].required("has to be specified in the context of inline volumes");
+    spec["accessModes"].need();
+    checkAccessModes(spec["accessModes"]);
+    if (!inlined) checkCapacity(spec["capacity"]);
+    if (policy && !inlined) policy.oneOf({"Delete", "Recycle", "Retain"});
+    if (policy && inlined && !policy.is("Retain"))
+        policy.forbidden("may only be Retain in the context of inline volumes");
+    if (affinity && inlined)
+        affinity.forbidden(notInline);
+    else if (affinity["required"])
+        checkNodeSelector(affinity["required"]);
+    else if (affinity)
+        affinity["required"].required("must specify required node constraints");
+    checkPersistentSource(spec);
+    if (policy.is("Recycle") && isRootPath(spec["hostPath"]["path"].text()))
+        policy.forbidden("may not be 'recycle' for a hostPath mount of '/'");
+    if (const Field name = spec["storageClassName"])
+        inlined ? name.forbidden(notInline) : name.follows(dns1123SubdomainErrors);
+    const Field mode = spec["volumeMode"];
+    if (mode && !inlined) mode.oneOf({"Block", "Filesystem"});
+    if (mode && inlined && !mode.is("Filesystem"))
+        mode.forbidden("may not specify volumeMode other than Filesystem in the context of inline "
+                       "volumes");
+}
+
+void volume(const Field& object) {
+    checkVolumeSpec(object["spec"], false);
+}
+
+void volumeChange(const Field& object, const Field& old) {
+    const Field spec = object["spec"], before = old["spec"];
+    bool same = true;
+    for (const std::string_view part : splitAt(persistentSources, ' ')) {
+        const std::string name(part);
+        Json source = spec[name.c_str()].json();
+        // A volume that was made before its driver could expand may gain this one field.
+        if (name == "csi" && source.is_object() && !before["csi"]["controllerExpandSecretRef"])
+            source.erase("controllerExpandSecretRef");
+        same = same && source == before[name.c_str()].json();
+    }
+    if (!same)
+        spec["persistentvolumesource"].forbidden(
+            "spec.persistentvolumesource is immutable after creation");
+    spec["volumeMode"].under("volumeMode").keeps(before["volumeMode"]);
+    const Field affinity = spec["nodeAffinity"].under("nodeAffinity");
+    if (before["nodeAffinity"] && !affinity)
+        object.checks().immutable(affinity.path(), "\"null\"");
+    else if (before["nodeAffinity"])
+        affinity.keeps(before["nodeAffinity"], "core.VolumeNodeAffinity");
+}
+
+void claim(const Field& object) {
+    checkClaimSpec(object["spec"]);
+}
+
+void claimChange(const Field& object, const Field& old) {
+    const Field spec = object["spec"], before = old["spec"];
+    const Field noted = annotation(object, classAnnotation);
+    const Field notedBefore = annotation(old, classAnnotation), named = spec["storageClassName"];
+    // A claim without a class may get one, but none that its annotation contradicts.
+    const bool gainsClass =
+        named && !before["storageClassName"] && (!notedBefore || named.is(notedBefore.text()));
+    const bool movesClass = gainsClass && notedBefore && !noted;
+    if (!movesClass && !noted.is(notedBefore.text()))
+        object.checks().immutable(Path("metadata.annotations").child(classAnnotation),
+                                  noted.shown());
+    const Field size = spec["resources"]["requests"]["storage"];
+    const Field sizeBefore = before["resources"]["requests"]["storage"];
+    Json fixed = spec.json();
+    if (!before["volumeName"]) fixed.erase("volumeName");
+    if (gainsClass) fixed.erase("storageClassName");
+    if (size && (object["status"]["phase"].is("Bound") || size.amount() == sizeBefore.amount()))
+        fixed["resources"]["requests"]["storage"] = sizeBefore.json();
+    if (fixed != before.json())
+        spec.forbidden("spec is immutable after creation except resources.requests and "
+                       "volumeAttributesClassName for bound claims");
+    // A request may go back after an expansion that failed, but a volume never shrinks.
+    const base::Quantity none, asked = size.amount().value_or(none);
+    if (asked < sizeBefore.amount().value_or(none) &&
+        asked <= old["status"]["capacity"]["storage"].amount().value_or(none))
+        size.forbidden("field can not be less than status.capacity");
+    spec["volumeMode"].under("volumeMode").keeps(before["volumeMode"]);
+}
+
+void claimStatus(const Field& object, const Field&) {
+    const Field status = object["status"], allocated = status["allocatedResources"];
+    for (const std::string& name : status["capacity"].keys())
+        checkStorageAmount(status["capacity"].key(name));
+    const Field states =
+        status["allocatedResourceStatuses"].under("status.allocatedResourceStatus");
+    const Field::Names known = {"ControllerResizeInProgress", "ControllerResizeInfeasible",
+                                "NodeResizeInProgress", "NodeResizeInfeasible",
+                                "NodeResizePending"};
+    for (const std::string& name : states.keys()) {
+        checkAllocatedName(states, name);
+        if (!states.key(name).isOneOf(known))
+            object.checks().notSupported(states.path(), goQuoted(name), known);
+    }
+    for (const std::string& name : allocated.keys())
+        if (checkAllocatedName(allocated, name)) checkStorageAmount(allocated.key(name));
+}
+
+} // namespace objects
+
+void checkClaimSpec(const Field& spec) {
+    spec["accessModes"].need("at least 1 access mode is required");
+    checkSelector(spec["selector"]);
+    objects::checkAccessModes(spec["accessModes"]);
+    const Field size =
+        spec["resources"]["requests"]["storage"].under(spec["resources"].key("storage"));
+    if (size.need()) objects::checkPositiveAmount(size);
+    if (!spec["storageClassName"].empty()) spec["storageClassName"].follows(dns1123SubdomainErrors);
+    if (spec["volumeMode"]) spec["volumeMode"].oneOf({"Block", "Filesystem"});
+    const Field source = spec["dataSource"], reference = spec["dataSourceRef"];
+    objects::checkDataSource(source);
+    objects::checkDataSource(reference);
+    if (!reference["namespace"].empty()) reference["namespace"].follows(dns1123LabelErrors);
+    if (!source || !reference) return;
+    const auto differs = [&](const char* part) {
+        return source[part].json() != reference[part].json();
+    };
+    if (!reference["namespace"].empty())
+        spec.invalidAs("field.Path{}",
+                       "may not be specified when dataSourceRef.namespace is specified");
+    else if (differs("apiGroup") || differs("kind") || differs("name"))
+        spec.invalidAs("field.Path{}", "must match dataSourceRef");
+}
+
+} // namespace maqueta::api::validation

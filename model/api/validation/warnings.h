@@ -1,0 +1,12 @@
+// Pods, volumes and claims share these warnings.
+#pragma once
+
+#include "api/validation/field.h"
+
+namespace maqueta::api::validation {
+
+void warnAt(Complaints& warnings, const Field& place, const std::string& text);
+void warnOfNodeLabel(Complaints& warnings, const Field& key);
+void warnOfClaimSize(Complaints& warnings, const Field& spec);
+
+} // namespace maqueta::api::validation
