@@ -1,8 +1,8 @@
 // These are the warnings that the strategies add to a write (pkg/api/*/warnings.go).
+#include "api/validation/warnings.h"
 #include "api/validation/addresses.h"
 #include "api/validation/objects/rules.h"
 #include "api/validation/pem.h"
-#include "api/validation/warnings.h"
 
 #include <algorithm>
 

@@ -1,7 +1,7 @@
 // Kubernetes takes these pods and templates, and warns of them (pkg/api/pod/warnings.go).
+#include "api/validation/warnings.h"
 #include "api/codec/parts.h"
 #include "api/kinds/workloads/pod_annotations.h"
-#include "api/validation/warnings.h"
 #include "api/validation/workloads/pod_checks.h"
 #include "api/validation/workloads/workloads.h"
 
