@@ -322,7 +322,7 @@ void fields(A& a, Namespace& n) {
 }
 template <class A>
 void fields(A& a, BudgetStatus& s) {
-    a(always("observedGeneration"), s.observedGeneration);
+    a("observedGeneration", s.observedGeneration);
     a(always("disruptionsAllowed"), s.disruptionsAllowed);
     a(always("currentHealthy"), s.currentHealthy);
     a(always("desiredHealthy"), s.desiredHealthy);

@@ -1,6 +1,7 @@
 // Claims, budgets and priorities in a running cluster.
 #include "api/kinds/attachments.h"
 #include "api/kinds/event.h"
+#include "api/kinds/volumes.h"
 #include "stories/story.h"
 #include "test_program.h"
 
@@ -113,6 +114,7 @@ std::string classOf(const Story& story, std::string_view name) {
 void applyCloudDisk(Story& story, bool attachRequired = true) {
     Json disks = storageClass();
     disks["provisioner"] = "disk.example.com";
+    disks["allowVolumeExpansion"] = true;
     const Json driver = {{"apiVersion", "storage.k8s.io/v1"},
                          {"kind", "CSIDriver"},
                          {"metadata", {{"name", "disk.example.com"}}},
@@ -280,6 +282,64 @@ private Q_SLOTS:
                                sim::seconds(mostSeconds)));
         QVERIFY(story.seconds() - deleted >= leastSeconds);
         QCOMPARE(attachedTo(story), QStringList{readyOn(story, "second").c_str()});
+    }
+
+    void aDiskGrowsUnderItsPod() {
+        Story story;
+        story.boot();
+        applyCloudDisk(story);
+        QVERIFY(story.runUntil([&] { return !readyOn(story, "first").empty(); }, sim::minutes(1)));
+        const auto capacity = [&] {
+            const store::Root root = story.world().storeRoot();
+            const auto* found =
+                root.table.find(api::keyOf(api::Kind::PersistentVolumeClaim, "default", "data"));
+            return api::readClaim(static_cast<const api::Object&>(*found->value)).capacity.text();
+        };
+        Json larger = claim("data");
+        larger["spec"]["resources"]["requests"]["storage"] = "8Gi";
+        apply(story, {larger});
+        QVERIFY(story.runUntil([&] { return anEventSays(story, "Require file system resize"); },
+                               sim::seconds(10)));
+        QCOMPARE(capacity(), std::string("5Gi"));
+        QVERIFY(story.runUntil([&] { return capacity() == "8Gi"; }, sim::seconds(10)));
+    }
+
+    void aKnownProvisionerNeedsNoDriverObject_data() {
+        QTest::addColumn<QString>("provisioner");
+        QTest::addColumn<bool>("attaches");
+        QTest::newRow("a folder of minikube") << "k8s.io/minikube-hostpath" << false;
+        QTest::newRow("a disk by its old name") << "kubernetes.io/aws-ebs" << true;
+        QTest::newRow("a share") << "efs.csi.aws.com" << false;
+    }
+    void aKnownProvisionerNeedsNoDriverObject() {
+        QFETCH(QString, provisioner);
+        QFETCH(bool, attaches);
+        Story story;
+        story.boot();
+        Json its = storageClass();
+        its["provisioner"] = provisioner.toStdString();
+        its.erase("volumeBindingMode");
+        apply(story, {its, claim("data"), podWithClaim("first", "data")});
+        QVERIFY(story.runUntil([&] { return !readyOn(story, "first").empty(); }, sim::minutes(1)));
+        QCOMPARE(!attachedTo(story).isEmpty(), attaches);
+    }
+
+    void aRecycledVolumeIsAvailableAgain() {
+        Story story;
+        story.boot();
+        Json volume = volumeOn("folder", "worker-1");
+        volume["spec"].erase("local");
+        volume["spec"]["hostPath"] = {{"path", "/data"}};
+        volume["spec"]["persistentVolumeReclaimPolicy"] = "Recycle";
+        apply(story, {volume, claim("data")});
+        const auto phase = [&] {
+            return phaseOf(story, api::Kind::PersistentVolume, {}, "folder");
+        };
+        QVERIFY(story.runUntil([&] { return phase() == "Bound"; }, sim::seconds(30)));
+        story.act(cluster::DeleteObject{"PersistentVolumeClaim", "default", "data", {}});
+        QVERIFY(
+            story.runUntil([&] { return anEventSays(story, "Volume recycled"); }, sim::minutes(1)));
+        QVERIFY(story.runUntil([&] { return phase() == "Available"; }, sim::seconds(5)));
     }
 
     void aDriverMayDoWithoutAttaching() {

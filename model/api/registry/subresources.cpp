@@ -4,6 +4,7 @@
 #include "api/custom/scale.h"
 #include "api/custom/versions.h"
 #include "api/kinds/all.h"
+#include "api/kinds/workloads/apps.h"
 #include "api/patching/patch.h"
 #include "api/registry/refusals.h"
 #include "api/registry/strategy.h"
@@ -56,7 +57,7 @@ Scale scaleIn(const Object& object, const Json* customVersion) {
     const Json& spec = codec::at(rest, "spec");
     return {codec::int32At(spec, "replicas", 1),
             codec::int32At(codec::at(rest, "status"), "replicas"),
-            codec::selectorAt(spec, "selector").text()};
+            readWorkload(object).selector.text()};
 }
 
 void setScale(Object& object, std::int32_t replicas) {

@@ -44,10 +44,13 @@ std::string resourceName(const Request& request) {
 
 Failure notFound(const Request& request, std::string_view name) {
     std::string resource = resourceName(request);
-    if (request.sub == Subresource::Scale && request.verb == Verb::Get)
-        resource.insert(resource.find('.') == std::string::npos ? resource.size()
-                                                                : resource.find('.'),
-                        "/scale");
+    // Each kind's storage names its scale in a way of its own.
+    if (request.sub == Subresource::Scale && request.verb == Verb::Get) {
+        if (request.kind == Kind::ReplicationController)
+            resource += "/scale.autoscaling";
+        else if (request.kind == Kind::Deployment || request.kind == Kind::ReplicaSet)
+            resource.insert(resource.find('.'), "/scale");
+    }
     return {404, "NotFound", resource + " " + quoted(name) + " not found",
             detailsOf(request, name)};
 }
