@@ -82,7 +82,7 @@ constexpr std::array<KindInfo, static_cast<std::size_t>(Kind::Count)> kindInfos{
      versionedTrait},
     {Kind::CSIDriver, storageGroup, "v1", "CSIDriver", "csidrivers", "", false, versionedTrait},
     {Kind::CSINode, storageGroup, "v1", "CSINode", "csinodes", "", false, versionedTrait},
-    {Kind::PodTemplate, "", "v1", "PodTemplate", "podtemplates", "", true},
+    {Kind::PodTemplate, "", "v1", "PodTemplate", "podtemplates", "", true, generationsTrait},
     {Kind::CSIStorageCapacity, storageGroup, "v1", "CSIStorageCapacity", "csistoragecapacities", "",
      true, versionedTrait | uncollectedTrait},
     {Kind::VolumeAttachment, storageGroup, "v1", "VolumeAttachment", "volumeattachments", "", false,

@@ -174,6 +174,9 @@ void defaulting::defaultWorkload(Kind kind, Json& tree) {
         setDefault(tree, "spec", Json::object());
         defaultPodSpec(tree["spec"]);
         defaultPod(tree["spec"]);
+        if (const Json& ips = codec::at(codec::at(tree, "status"), "podIPs");
+            ips.is_array() && !ips.empty())
+            setDefault(tree["status"], "podIP", codec::textAt(ips.front(), "ip").view());
         break;
     case Kind::PodTemplate: defaultTemplate(tree); break;
     case Kind::Deployment: defaultDeployment(tree); break;

@@ -4,6 +4,7 @@
 #include "api/defaulting/defaults.h"
 #include "api/digest.h"
 #include "api/names.h"
+#include "api/validation/name_rules.h"
 
 #include <algorithm>
 #include <array>
@@ -84,8 +85,9 @@ bool sameSpecs(const Object& a, const Object& b) {
     return same && (a.rest == b.rest || bareTree(a.rest) == bareTree(b.rest));
 }
 
-Condition gated() {
+Condition gated(sim::Time since) {
     Condition c;
+    c.lastTransitionTime = since;
     c.type = "PodScheduled";
     c.status = ConditionStatus::False;
     c.reason = "SchedulingGated";
@@ -105,7 +107,8 @@ void prepare(Kept&) {}
 void prepare(Pod& pod) {
     pod.status = {};
     pod.status.qosClass = qosClassOf(*pod.spec);
-    if (!pod.spec->schedulingGates.empty()) setCondition(pod.status.conditions, gated());
+    if (!pod.spec->schedulingGates.empty())
+        setCondition(pod.status.conditions, gated(pod.meta.creationTime));
 }
 
 Json localApiStatus(sim::Time since) {
@@ -194,9 +197,12 @@ void selectByUid(Object& job) {
     Json content = job.rest ? job.rest->value : Json::object();
     Json& spec = content["spec"];
     if (codec::flagAt(spec, "manualSelector")) return;
-    const bool sameLabels = codec::at(codec::at(codec::at(spec, "template"), "metadata"),
-                                      "labels") == codec::treeOf(job.meta.labels) ||
-                            job.meta.labels.empty();
+    // A Job without labels takes those of its template. Where the template has none either, that
+    // happens after validation, so a name that is no label's value is refused only once.
+    const bool sameLabels = job.meta.labels.empty()
+                                ? labelValueErrors(job.meta.name).empty()
+                                : codec::at(codec::at(codec::at(spec, "template"), "metadata"),
+                                            "labels") == codec::treeOf(job.meta.labels);
     Json& labels = spec["template"]["metadata"]["labels"];
     const std::string name = job.meta.name.str(), uid = job.meta.uid.str();
     for (const char* prefix : {"batch.kubernetes.io/", ""}) {
@@ -204,7 +210,6 @@ void selectByUid(Object& job) {
         labels.emplace(std::string(prefix) + "job-name", name);
     }
     spec["selector"]["matchLabels"].emplace("batch.kubernetes.io/controller-uid", uid);
-    // Labels that were taken from the template are the same object there.
     if (sameLabels) codec::readInto(labels, job.meta.labels);
     job.rest = base::shareJson(std::move(content));
 }

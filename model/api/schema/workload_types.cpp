@@ -42,7 +42,7 @@ constexpr TypeLine workloadLines[] = {
     {"DaemonSetCondition",
      "type string:DaemonSetConditionType, status string:ConditionStatus, lastTransitionTime? Time, "
      "reason? string, message? string"},
-    {"ControllerRevision", "+Object, data? any, revision int64"},
+    {"ControllerRevision", "+Object, data? *any, revision int64"},
 
     // staging/src/k8s.io/api/batch/v1/types.go
     {"Job", "+Object, spec? JobSpec, status? JobStatus"},

@@ -63,6 +63,12 @@ void checkAtMostAll(const Field& share) {
         share.invalidAs(goShare(share.json()), "must not be greater than 100%");
 }
 
+// Kubernetes reads a text of digits as a number here, although it refuses that text.
+bool isZeroShare(const Field& share) {
+    const std::string& text = share.text();
+    return shareAmount(isPercentage(text + "%") ? Json(text + "%") : share.json()) == 0;
+}
+
 void checkDeploymentStrategy(const Field& strategy) {
     const Field rolling = strategy["rollingUpdate"];
     if (strategy["type"].is("Recreate")) {
@@ -71,7 +77,7 @@ void checkDeploymentStrategy(const Field& strategy) {
         const Field unavailable = rolling["maxUnavailable"], surge = rolling["maxSurge"];
         checkShareAt(unavailable);
         checkShareAt(surge);
-        if (shareAmount(unavailable.json()) == 0 && shareAmount(surge.json()) == 0)
+        if (isZeroShare(unavailable) && isZeroShare(surge))
             unavailable.invalidAs(goShare(unavailable.json()), "may not be 0 when `maxSurge` is 0");
         checkAtMostAll(unavailable);
     } else {
@@ -92,7 +98,7 @@ void checkDaemonStrategy(const Field& strategy) {
     const Field surge = strategy["rollingUpdate"]["maxSurge"];
     for (const Field& share : {unavailable, surge}) checkShareAt(share);
     for (const Field& share : {unavailable, surge}) checkAtMostAll(share);
-    const bool down = shareAmount(unavailable.json()) != 0, more = shareAmount(surge.json()) != 0;
+    const bool down = !isZeroShare(unavailable), more = !isZeroShare(surge);
     if (down && more)
         surge.invalidAs(goShare(surge.json()), "may not be set when maxUnavailable is non-zero");
     else if (!down && !more)
@@ -172,6 +178,7 @@ void checkUpdate(Checks& checks, const Deployment& before, const Deployment& now
 void checkUpdate(Checks& checks, const ReplicaSet& before, const ReplicaSet& now,
                  const Json* treeBefore, const Json* tree) {
     // The strategy checks the set as a new one and then as an update.
+    if (checks.any()) checkMeta(checks, now.kind, now.meta);
     check(checks, now, tree);
     if (checks.any()) check(checks, now, tree);
     checkTypedSelectorStays(checks, before, now, treeBefore, tree);

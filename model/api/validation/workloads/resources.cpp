@@ -47,7 +47,9 @@ bool fillsWholePages(std::string_view name, const base::Quantity& amount) {
 }
 
 void checkContainerAmount(const Field& amount, const std::string& name) {
-    amount.checks().invalidText(amount.path(), name, containerResourceNameErrors(name));
+    // Go prints the name of a resource without quotes.
+    for (const std::string& wrong : containerResourceNameErrors(name))
+        amount.invalidAs(name, wrong);
     checkResourceAmount(amount.checks(), amount.path(), name, amount.text());
 }
 

@@ -106,7 +106,7 @@ void checkHostProcesses(const Field& spec) {
 
 void checkOperatingSystem(const Field& spec) {
     const Field os = spec["os"], name = os["name"];
-    if (!os || !name.need("OS name cannot be empty")) return;
+    if (!os || !name.need("cannot be empty")) return;
     name.under(os).oneOf({"linux", "windows"});
     if (name.is("linux")) checkLinuxPod(spec);
     if (name.is("windows")) checkWindowsPod(spec);

@@ -42,11 +42,11 @@ void checkWorkloadUpdate(Checks& checks, const Kept&, const Kept& now, const Jso
                          const Json* tree) {
     if (!tree || !treeBefore) return;
     const Field old(checks, *treeBefore), content = contentOf(checks, now), spec = content["spec"];
-    checkWorkloadSpec(now, old, content);
     // Some strategies check an update as a new object first, so the causes name each error twice.
-    if (checks.any() && (now.kind == Kind::DaemonSet || now.kind == Kind::PodTemplate ||
-                         now.kind == Kind::ReplicationController))
-        checkWorkloadSpec(now, old, content);
+    const bool twice = now.kind == Kind::DaemonSet || now.kind == Kind::ReplicationController;
+    if (checks.any() && (twice || now.kind == Kind::Job)) checkMeta(checks, now.kind, now.meta);
+    checkWorkloadSpec(now, old, content);
+    if (checks.any() && twice) checkWorkloadSpec(now, old, content);
     switch (now.kind) {
     case Kind::StatefulSet: return checkStatefulSetChange(old["spec"], spec);
     case Kind::DaemonSet: return checkSelectorStays(old["spec"]["selector"], spec["selector"]);
