@@ -5,6 +5,7 @@ requests are dry runs. The others are stored, so that later ones meet an object 
 """
 
 import dataclasses
+import http.client
 import json
 import re
 import time
@@ -78,7 +79,12 @@ class Recorder:
     def ask(self, method: str, path: str, body: Any, content_type: str, **notes: str) -> Answer:
         """A row that has a `verb` among its notes is compared."""
         filled = _mapped(body, lambda _, value, __: self._real_values.get(value, value))
-        answer = self.real.ask(method, path, filled, content_type)
+        try:
+            answer = self.real.ask(method, path, filled, content_type)
+        except http.client.RemoteDisconnected:
+            # The real server hangs up when its handler panics, as it does over some JSON patches.
+            print(f"The real server gave no answer to {method} {path} {json.dumps(body)}")
+            return Answer(500, {})
         request = {"method": method, "path": path, "body": body, "contentType": content_type}
         row: Tree = {
             "id": f"{self.story}-{len(self.rows)}",
