@@ -277,6 +277,8 @@ constexpr FieldTreatment fieldTable[] = {
     {"ObjectReference", "apiVersion kind resourceVersion fieldPath"},
     // No cloud knows the nodes.
     {"NodeSpec", "providerID externalID configSource"},
+    // The strategy beside it has the remark.
+    {"CustomResourceConversion", "webhook"},
 };
 
 // The publisher of root certificates gives every namespace this ConfigMap; pods mount it with the

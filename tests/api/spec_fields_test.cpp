@@ -31,13 +31,17 @@ constexpr FieldTreatment readByHand[] = {
     {"NodeSpec", "podCIDRs"},
     // admission/
     {"PodSpec", "serviceAccountName serviceAccount automountServiceAccountToken runtimeClassName"},
-    // discovery.cpp, registry/strategy.cpp and app/server/discovery/
-    {"CustomResourceDefinitionSpec", "group names scope versions"},
+    // custom/, discovery.cpp and http/
+    {"CustomResourceDefinitionSpec", "group names scope versions conversion preserveUnknownFields"},
     {"CustomResourceDefinitionNames", "plural singular shortNames kind listKind categories"},
     {"CustomResourceDefinitionVersion",
-     "name served storage schema subresources additionalPrinterColumns"},
+     "name served storage schema subresources additionalPrinterColumns deprecated "
+     "deprecationWarning selectableFields"},
+    {"CustomResourceConversion", "strategy"},
+    {"SelectableField", "jsonPath"},
     {"CustomResourceValidation", "openAPIV3Schema"},
-    {"CustomResourceSubresources", "status"},
+    {"CustomResourceSubresources", "status scale"},
+    {"CustomResourceSubresourceScale", "specReplicasPath statusReplicasPath labelSelectorPath"},
     {"CustomResourceColumnDefinition", "name type format description priority jsonPath"},
 };
 

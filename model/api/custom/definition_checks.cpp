@@ -1,5 +1,8 @@
+
+
 #include "api/custom/definitions.h"
 #include "api/custom/schema_checks.h"
+#include "api/validation/objects/objects.h"
 
 #include <algorithm>
 #include <set>
@@ -158,8 +161,8 @@ void checkConversion(Checks& checks, const Json& spec) {
     }
     if (client.is_null())
         checks.required(ofClient, "required when strategy is set to Webhook");
-    else if (client.contains("url") == client.contains("service"))
-        checks.required(ofClient, "exactly one of url or service is required");
+    else
+        validation::checkWebhookClient({checks, client, ofClient});
     checkReviewVersions(checks, ofVersions, webhook);
 }
 
@@ -222,8 +225,7 @@ private:
             checkDeprecation(checks, path.index(i).child("deprecationWarning"), version);
             checkParts(checks, path.index(i), version, false);
         }
-        const std::string shown = std::string("[]apiextensions.CustomResourceDefinitionVersion") +
-                                  (versions_.empty() ? "(nil)" : "{}");
+        const std::string shown = "[]apiextensions.CustomResourceDefinitionVersion{}";
         if (names.size() != versions_.size())
             checks.invalid(path, shown, "must contain unique version names");
         if (stored != 1)

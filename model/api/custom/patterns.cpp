@@ -42,10 +42,10 @@ bool isDottedAddress(const std::string& text) {
     return text.find('.') != std::string::npos && parseIp(text);
 }
 
-// Unlike the other formats, this one allows no zeros before a decimal number.
+// Unlike the other formats, this one allows no zeros before a decimal number, and no long group.
 bool isColonAddress(const std::string& text) {
     return text.find(':') != std::string::npos && parseIp(text) &&
-           !RE2::PartialMatch(text, R"(\.0\d|:0\d+\.)");
+           !RE2::PartialMatch(text, R"(\.0\d|:0\d+\.|[^:.]{5})");
 }
 
 bool isAddressBlock(const std::string& text) {

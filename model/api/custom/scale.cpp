@@ -10,10 +10,15 @@ std::string scalePath(const Json& version, const char* which) {
     return textAt(at(at(version, "subresources"), "scale"), which).str();
 }
 
-const Json& scaleField(const Json& object, const std::string& path) {
+// `blocked` gets the value on the way that is no map, if there is one.
+const Json& scaleField(const Json& object, const std::string& path,
+                       const Json** blocked = nullptr) {
     const Json* here = path.empty() ? &codec::valueOf({}) : &object;
-    for (const std::string_view name : splitAt(path, '.'))
-        if (!name.empty()) here = &at(*here, std::string(name).c_str());
+    for (const std::string_view name : splitAt(path, '.')) {
+        if (name.empty()) continue;
+        if (blocked && !here->is_null() && !here->is_object()) *blocked = here;
+        here = &at(*here, std::string(name).c_str());
+    }
     return *here;
 }
 
@@ -24,8 +29,9 @@ std::string wrongGoType(const std::string& path, const Json& value, const char* 
                       : value.is_boolean()      ? "bool"
                       : value.is_number_float() ? "float64"
                                                 : "int64";
-    return path + " accessor error: " + printedByGo(value) + " is of the type " + own +
-           ", expected " + wanted;
+    return path +
+           " accessor error: " + (value.is_number() ? shownValue(value) : printedByGo(value)) +
+           " is of the type " + own + ", expected " + wanted;
 }
 
 } // namespace
@@ -59,8 +65,13 @@ FieldErrors checkScaleFields(const Json& object, const Json& version, bool ofSta
     validation::Checks checks;
     for (const char* which : {"specReplicasPath", "statusReplicasPath"}) {
         const validation::Path path(scalePath(version, which));
-        const Json& value = scaleField(object, path.text());
-        if (value.is_null() || (ofStatus && path.text().starts_with(".spec."))) continue;
+        if (ofStatus && path.text().starts_with(".spec.")) continue;
+        const Json* blocked = nullptr;
+        const Json& value = scaleField(object, path.text(), &blocked);
+        if (blocked)
+            checks.invalidNumber(path, 0,
+                                 wrongGoType(path.text(), *blocked, "map[string]interface{}"));
+        if (value.is_null()) continue;
         if (!value.is_number_integer())
             checks.invalidNumber(path, 0, wrongGoType(path.text(), value, "int64"));
         else if (value < 0)

@@ -143,7 +143,8 @@ private:
             {listType, "undefined"},  {mapType, "undefined"},
             {celRules, "empty"}};
         for (const auto& [keyword, state] : banned)
-            if (schema.contains(keyword))
+            if (schema.contains(keyword) &&
+                (schema[keyword] != false || keyword == std::string_view("default")))
                 checks.forbidden(path.child(keyword),
                                  std::string("must be ") + state + " to be structural");
         if (!propertyOf(schema, "metadata").is_null())
@@ -177,9 +178,9 @@ FieldErrors checkMetaDefault(const Json& value, const Json::json_pointer& inMeta
 }
 
 void collectDefaultErrors(FieldErrors& errors, const Json& schema, const Path& path,
-                          const Json::json_pointer& inMeta, bool root) {
+                          const Json::json_pointer& inMeta) {
     if (!schema.is_object()) return;
-    const bool resource = root || flagAt(schema, embedsResource);
+    const bool resource = flagAt(schema, embedsResource);
     if (const Json& value = at(schema, "default"); !value.is_null()) {
         const std::string place = path.child("default").text();
         if (Json pruned = value; inMeta.empty() && !prune(pruned, schema, resource).empty())
@@ -191,13 +192,13 @@ void collectDefaultErrors(FieldErrors& errors, const Json& schema, const Path& p
         append(errors, std::move(found));
     }
     collectDefaultErrors(errors, at(schema, "items"), path.child("items"),
-                         inMeta.empty() ? inMeta : inMeta / 0, false);
+                         inMeta.empty() ? inMeta : inMeta / 0);
     for (const auto& [name, property] : entriesOf(at(schema, "properties"))) {
         const bool meta = !inMeta.empty() || (resource && isMetaField(name));
         // A pointer takes digits for an index, which would ask for a list of that length.
         const bool digits = name.find_first_not_of("0123456789") == std::string::npos;
         collectDefaultErrors(errors, property, path.child("properties").key(name),
-                             meta ? inMeta / (digits ? "n" + name : name) : inMeta, false);
+                             meta ? inMeta / (digits ? "n" + name : name) : inMeta);
     }
 }
 
@@ -217,7 +218,9 @@ FieldErrors checkStructural(const Path& path, const Json& schema) {
 
 FieldErrors checkDefaults(const Path& path, const Json& schema) {
     FieldErrors errors;
-    collectDefaultErrors(errors, schema, path, Json::json_pointer(), true);
+    Json root = schema;
+    root[embedsResource] = true;
+    collectDefaultErrors(errors, root, path, Json::json_pointer());
     return errors;
 }
 

@@ -243,7 +243,10 @@ private:
                 s.found.errors.push_back(
                     {Wrong::Invalid, s.path, goQuoted(name),
                      s.path + "." + name + " in body is a forbidden property"});
-            s.found.add(ratcheted(member, its, pathBelow(s.path, name), s.earlier.member(name)));
+            // Go begins the path of a map's member with a point, even at the root.
+            const std::string path = propertyOf(s.schema, name).is_null() ? s.path + "." + name
+                                                                          : pathBelow(s.path, name);
+            s.found.add(ratcheted(member, its, path, s.earlier.member(name)));
         }
         for (const Text& name : codec::textsAt(s.schema, "required"))
             if (!s.value.contains(name.str()))
@@ -348,6 +351,7 @@ FieldErrors checkValue(const Json& value, const Json& schema, const std::string&
     FieldErrors errors;
     std::set<std::string> said;
     for (FieldError& error : ValueJudge().ratcheted(value, schema, "", {before, &schema}).errors) {
+        if (error.path.starts_with('.')) error.path.erase(0, 1);
         if (!error.path.empty())
             error.path = pathBelow(path, error.path);
         else

@@ -74,6 +74,12 @@ void noteUncheckedRules(FieldErrors& errors, const Json& schema) {
                           "correct the existing errors to complete validation"});
 }
 
+void checkMetaAs(Checks& checks, Kind kind, const Object& now, const Object* before) {
+    if (!before) return validation::checkMeta(checks, kind, now.meta);
+    validation::checkCommonMeta(checks, before->meta, now.meta);
+    validation::checkMetaUpdate(checks, before->meta, now.meta);
+}
+
 FieldErrors checkCustomObject(const RequestContext& context, const Object& now,
                               const Object* before, Subresource sub) {
     const Json &version = *context.customVersion, &schema = schemaIn(version);
@@ -83,12 +89,8 @@ FieldErrors checkCustomObject(const RequestContext& context, const Object& now,
         checks.invalidText("kind", kindNameOf(now), "must be " + kind);
         return checks.take();
     }
-    // The metadata follows the usual rules, which are those of these two kinds.
-    if (before)
-        validation::checkMetaUpdate(checks, before->meta, now.meta);
-    else
-        validation::checkMeta(checks, now.meta.ns.empty() ? Kind::StorageClass : Kind::ConfigMap,
-                              now.meta);
+    // The metadata follows the plainest rules, which are those of these two kinds.
+    checkMetaAs(checks, now.meta.ns.empty() ? Kind::RuntimeClass : Kind::Lease, now, before);
     const Json tree = encode(now, 0), old = before ? encode(*before, 0) : Json();
     const bool ofStatus = sub == Subresource::Status;
     if (!ofStatus)
@@ -101,6 +103,7 @@ FieldErrors checkCustomObject(const RequestContext& context, const Object& now,
     if (checkListTypes(old, schema).empty()) checks.add(checkListTypes(tree, schema));
     FieldErrors errors = checks.take();
     noteUncheckedRules(errors, schema);
+    if (errors.empty()) warnOfFinalizers(context, now, before);
     return errors;
 }
 
@@ -118,7 +121,8 @@ std::optional<Failure> decode(const RequestContext& context, codec::Body& body,
         context.fieldValidation != FieldValidation::AsBefore)
         if (const base::Status read = readInnerSchemas(body.tree); !read)
             return undecodable(body, read.error().message);
-    if (!context.customVersion || !schemaIn(*context.customVersion).is_object())
+    if (!context.customVersion || !schemaIn(*context.customVersion).is_object() ||
+        textAt(at(*context.customSpec, "names"), "kind") != body.kindName)
         return std::nullopt;
     const Json& schema = schemaIn(*context.customVersion);
     // Files and scripts keep the fields that a definition does not declare, as they always did.
@@ -131,10 +135,7 @@ std::optional<Failure> decode(const RequestContext& context, codec::Body& body,
 }
 
 void prepare(const RequestContext& context, Object& now, const Object* before, Subresource sub) {
-    if (context.customVersion) {
-        prepareObject(*context.customVersion, now, before, sub);
-        warnOfFinalizers(context, now, before);
-    }
+    if (context.customVersion) prepareObject(*context.customVersion, now, before, sub);
     if (now.kind != Kind::CustomResourceDefinition || sub != Subresource::None) return;
     if (before && now.meta.generation == before->meta.generation &&
         now.meta.annotations == before->meta.annotations)
@@ -153,10 +154,7 @@ std::optional<FieldErrors> validate(const RequestContext& context, const Object&
         context.fieldValidation == FieldValidation::AsBefore)
         return std::nullopt;
     Checks checks;
-    if (before)
-        validation::checkMetaUpdate(checks, before->meta, now.meta);
-    else
-        validation::checkMeta(checks, now.kind, now.meta);
+    checkMetaAs(checks, now.kind, now, before);
     checks.add(sub == Subresource::Status ? checkDefinitionStatus(now)
                                           : checkDefinition(now, before));
     return checks.take();

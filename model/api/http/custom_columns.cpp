@@ -3,6 +3,7 @@
 #include "api/codec/parts.h"
 #include "api/printing/print.h"
 
+#include <algorithm>
 #include <charconv>
 
 namespace maqueta::api::http {
@@ -23,8 +24,19 @@ Json definition(std::string_view name, std::string_view type, std::string_view f
 
 std::string ageText(const Json& time, sim::Time now) {
     sim::Time then;
-    if (!time.is_string() || !sim::parseRfc3339(time.get<std::string>(), then)) return "<unknown>";
+    if (!time.is_string() || !sim::parseRfc3339(time.get<std::string>(), then)) return "<invalid>";
     return humanDuration(now - then);
+}
+
+// A value of another type than its column leaves the cell empty.
+Json cellOfType(const Json& value, std::string_view type, sim::Time now) {
+    if (value.is_null()) return {};
+    if (type == "string") return value.is_string() ? value : Json(value.dump());
+    if (type == "date" && value.is_string()) return ageText(value, now);
+    if (type == "integer" && value.is_number_float())
+        return static_cast<std::int64_t>(std::clamp(value.get<double>(), -9e18, 9e18));
+    const bool fits = type == "boolean" ? value.is_boolean() : type != "date" && value.is_number();
+    return fits ? value : Json();
 }
 
 using Values = std::vector<const Json*>;
@@ -159,10 +171,9 @@ std::vector<Json> customCells(const Json& object, const Json& columns, sim::Time
     std::vector<Json> cells{textAt(meta, "name").view()};
     for (const Json& column : columns) {
         const auto values = valuesAtPath(object, textAt(column, "jsonPath").view());
-        Json value = values && !values->empty() ? *values->front() : Json();
-        if (textAt(column, "type") == "date" && !value.is_null()) value = ageText(value, now);
-        if (value.is_structured()) value = value.dump();
-        cells.push_back(std::move(value));
+        cells.push_back(values && !values->empty()
+                            ? cellOfType(*values->front(), textAt(column, "type"), now)
+                            : Json());
     }
     if (columns.empty()) cells.emplace_back(ageText(at(meta, "creationTimestamp"), now));
     return cells;

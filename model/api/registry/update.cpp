@@ -42,9 +42,15 @@ std::variant<std::int64_t, FieldError> versionIn(const Json& tree) {
                       "strconv.ParseUint: parsing \"" + text + "\": invalid syntax"};
 }
 
-FieldErrors missingVersion() {
-    return {{FieldError::Type::Invalid, "metadata.resourceVersion", "0x0",
-             "must be specified for an update"}};
+// The store refuses this, and it knows the resource but not the kind.
+Failure refuseMissingVersion(const Object& object) {
+    const ResourceName resource = resourceOf(object);
+    KindInfo named;
+    named.group = resource.group;
+    named.name = resource.plural;
+    return invalidObject(named, object.meta.name,
+                         {{FieldError::Type::Invalid, "metadata.resourceVersion", "0x0",
+                           "must be specified for an update"}});
 }
 
 Failure refuseUid(const Object& current, const Object& body) {
@@ -126,8 +132,7 @@ Outcome updateFromTree(const RequestContext& context, const Versioned& current, 
     const auto version = versionIn(tree);
     if (const auto* error = std::get_if<FieldError>(&version)) return refuseInvalid(*now, {*error});
     const std::int64_t wanted = std::get<std::int64_t>(version);
-    if (wanted == 0 && info(kind).has(Trait::Versioned))
-        return refuseInvalid(*now, missingVersion());
+    if (wanted == 0 && info(kind).has(Trait::Versioned)) return refuseMissingVersion(*now);
     if (wanted != 0 && wanted != current.resourceVersion) return refuseModified(*current.object);
     noteManager(context, current.object.get(), tree, *now, sub);
     return settle(context, current, std::move(now), sub, &treeBefore, &tree);

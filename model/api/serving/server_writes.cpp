@@ -252,7 +252,6 @@ void ApiServer::answerWrite(Operation op, std::int64_t revision, ServerOutbox& o
     response->object = {op.after, op.removing ? op.before.resourceVersion : revision};
     response->resourceVersion = revision;
     if (op.after) response->bytes += op.after->bytes();
-    for (const std::string& warning : *op.warnings) response->warnings.emplace_back(warning);
     conclude(std::move(op), response, out);
 }
 
@@ -262,6 +261,7 @@ void ApiServer::conclude(Operation op, base::Ref<Response> response, ServerOutbo
         if (response->ok()) op.collected->items.push_back(response->object);
         return nextOfCollection(std::move(op), out);
     }
+    for (const std::string& warning : *op.warnings) response->warnings.emplace_back(warning);
     finish(op, std::move(response), out);
 }
 

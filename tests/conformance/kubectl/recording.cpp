@@ -32,8 +32,10 @@ constexpr milliseconds tick{10};
 const std::map<int, std::string>& excludedCommands() {
     static const std::map<int, std::string> table{
         {3, "names the builds of the recorded programs"},
-        {235, "prints Kubernetes' documentation of its fields"},
-        {237, "prints Kubernetes' documentation of its fields"},
+        {235,
+         "prints Kubernetes' sentences and a list of values, where the model has its own words"},
+        {237,
+         "prints Kubernetes' sentences and lists of values, where the model has its own words"},
         {240, "names the build of the recorded server"},
         {208, "the recorded server had rules of OpenShift"},
         {229, "met a kubelet that could not be reached"},
