@@ -1,4 +1,5 @@
 // Manifests: what a folder of them means, and how each bad one is refused.
+#include "manifest/chart_hooks.h"
 #include "manifest/manifest.h"
 #include "test_program.h"
 
@@ -89,6 +90,19 @@ private Q_SLOTS:
         QCOMPARE(readText(in("g/v1", "", 1) + in("g/v1", ", namespace: default", 2) +
                           in("g/v1", ", namespace: x", 3) + in("h/v1", "", 4) + in("g/v2", "", 5)),
                  "K a v5, K a v3, K a v4");
+    }
+    void aChartBringsOnlyTheHooksOfAnInstallationInTheirOrder() {
+        std::string printed = "{apiVersion: v1, kind: Pod, metadata: {name: release}}";
+        for (const char* hook : {"wipe, annotations: {helm.sh/hook: pre-delete",
+                                 "greet, annotations: {helm.sh/hook: post-install",
+                                 "second, annotations: {helm.sh/hook: 'pre-upgrade, pre-install'",
+                                 "first, annotations: {helm.sh/hook: pre-install, "
+                                 "helm.sh/hook-weight: '-5'"})
+            printed.append("\n---\n{apiVersion: v1, kind: Pod, metadata: {name: ")
+                .append(hook)
+                .append("}}}");
+        QCOMPARE(shortList(asInstalled(*readManifestText(printed, "chart"))),
+                 "Pod first, Pod second, Pod release, Pod greet");
     }
     void aListStandsForItsItems() {
         QCOMPARE(readText("apiVersion: v1\nkind: List\nitems:\n"
