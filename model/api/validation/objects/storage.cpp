@@ -1,5 +1,5 @@
 // These are the rules of the group storage.k8s.io (pkg/apis/storage/validation).
-#include "api/names.h"
+#include "api/kinds/volumes.h"
 #include "api/validation/objects/rules.h"
 
 #include <map>
