@@ -91,14 +91,11 @@ base::Ref<api::Object> StatefulClaims::fromTemplate(std::size_t nth) const {
     if (spec_.selector)
         for (const auto& [name, value] : spec_.selector->matchLabels)
             claim->meta.labels.set(name, value);
-    // Kubernetes adds this owner with a second request, a moment later.
-    if (goWithSet_ && !claim->meta.controller())
-        claim->meta.owners.write().push_back(controllerReference(set_));
     return claim;
 }
 
 std::optional<std::map<std::int64_t, std::string>>
-StatefulClaims::create(const std::vector<std::int64_t>& ordinals) {
+StatefulClaims::create(const std::vector<std::int64_t>& ordinals, bool forNewPods) {
     std::map<std::int64_t, std::vector<std::string>> errors;
     for (std::size_t nth = 0; nth < prefixes_.size(); ++nth) {
         std::vector<std::int64_t> missing;
@@ -109,6 +106,9 @@ StatefulClaims::create(const std::vector<std::int64_t>& ordinals) {
                 errors[ordinal].push_back("pvc " + claim->meta.name + " is being deleted");
         const auto pattern = missing.empty() ? nullptr : fromTemplate(nth);
         if (!pattern) continue;
+        // Kubernetes adds this owner with a second request, as soon as the pod is made.
+        if (forNewPods && goWithSet_ && !pattern->meta.controller())
+            pattern->meta.owners.write().push_back(controllerReference(set_));
         const auto answers = sync_.askAll(missing.size(), [&](std::size_t i) {
             const base::Ref<api::Object> claim = pattern->copy();
             claim->meta.name = nameOf(nth, missing[i]);

@@ -36,7 +36,7 @@ public:
     // These two return nothing while they wait for an answer. The first creates the claims that are
     // missing, and returns the error of each ordinal that cannot have all of its claims.
     std::optional<std::map<std::int64_t, std::string>>
-    create(const std::vector<std::int64_t>& ordinals);
+    create(const std::vector<std::int64_t>& ordinals, bool forNewPods = false);
     // The error is empty when all went well.
     std::optional<std::string> applyRetentionPolicy(const Replica& replica);
 

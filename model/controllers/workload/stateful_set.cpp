@@ -202,7 +202,7 @@ private:
     }
 
     Next create(std::vector<std::int64_t> ordinals) {
-        const auto errors = claims_.create(ordinals);
+        const auto errors = claims_.create(ordinals, true);
         if (!errors) return Next::Waiting;
         for (const auto& [ordinal, error] : *errors) {
             recordPodEvent("create", podName(set_, ordinal), error);
