@@ -50,7 +50,9 @@ void connect(Step& step, const api::Object& object, const OwnerReference& ref) {
         const bool misnamed = owner->name != ref.name || (owner->kind != Kind::Other &&
                                                           api::info(owner->kind).name != ref.kind);
         if (elsewhere && !owner->isVirtual) reportInvalidNamespace(step, object, ref);
-        if (elsewhere || misnamed) addToDelete(step, object.meta.uid);
+        // An unseen owner has the namespace of the first who named it, which may have been none.
+        const bool unplaced = owner->isVirtual && owner->ns != object.meta.ns;
+        if (elsewhere || misnamed || unplaced) addToDelete(step, object.meta.uid);
     } else {
         addVirtual(step, object, ref);
     }

@@ -64,8 +64,7 @@ def start_controllers(plane: ControlPlane) -> None:
     plane.start_scheduler(*fast)
     # The collector of garbage is the last to start. It is at work once this orphan has gone.
     client, path = plane.client(), "/api/v1/namespaces/default/configmaps"
-    owner = {"apiVersion": "v1", "kind": "Secret", "name": "gone", "uid": garbage.NOBODY}
-    client.ask("POST", path, {"metadata": {"name": "orphan", "ownerReferences": [owner]}})
+    client.ask("POST", path, {"metadata": {"name": "orphan", "ownerReferences": [garbage.NOBODY]}})
     while client.ask("GET", f"{path}/orphan").code == 200:
         time.sleep(0.5)
 

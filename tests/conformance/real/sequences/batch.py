@@ -81,7 +81,7 @@ def _work(stage: Stage) -> Choices:
 
 
 def _suspend(key: str) -> Change:
-    """The controller of 1.32.13 clears the start time. That of 1.32.3 fails to resume with one."""
+    """Kubernetes 1.32.3 refuses the status of a Job that resumes with a start time."""
     unstarted = patch(key, {"status": {"startTime": None}}, "/status")
     return together([patch_spec(key, suspend=True), unstarted], f"suspend {key}")
 

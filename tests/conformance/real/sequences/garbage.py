@@ -18,7 +18,8 @@ from .stage import (
     spread,
 )
 
-NOBODY = "00000000-0000-4000-8000-000000000000"
+# Each run has its own, because the collector has one graph for all of them.
+NOBODY = {"apiVersion": "v1", "kind": "Secret", "name": "gone", "uid": "nobody-of-<ns>"}
 
 
 def _objects(stage: Stage) -> list[str]:
@@ -34,7 +35,7 @@ def _owners(stage: Stage, but: str = "") -> list[Any]:
         reference |= {"uid": f"${{uid {key}}}"} | stage.some(0.7, blockOwnerDeletion=[True])
         references.append(reference)
     if stage.chance(0.12):
-        references.append({"apiVersion": "v1", "kind": "Secret", "name": "gone", "uid": NOBODY})
+        references.append(NOBODY)
     return references
 
 

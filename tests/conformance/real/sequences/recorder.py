@@ -19,8 +19,8 @@ from .state import COMPARED, PATHS, Masks, State, changed, changes, differences
 
 # The names of a run's namespaces, nodes, classes and volumes begin with eight letters of its own.
 RUN_NAME = 8
-AT_ONCE = 150
-MOVES_IN_A_ROUND = 16
+AT_ONCE = 240
+MOVES_IN_A_ROUND = 32
 CALM_SECONDS = 0.3
 CALM_SHARE = 0.2
 WATCH = "watch=1&resourceVersion=0&timeoutSeconds=86400"

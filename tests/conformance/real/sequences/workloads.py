@@ -199,13 +199,16 @@ def _daemons_on_like_nodes(stage: Stage, spec: dict[str, Any]) -> Iterator[Chang
         pods = stage.active_pods().values()
         images = [pod["spec.containers.0.image"] for pod in pods]
         ready = {image for image, pod in zip(images, pods) if pod.get(READY) == "True"}
-        choices = [*stage.kubelet(age), (0.5, add_node(""))]
+        ending = len(stage.all("Pod")) > len(images)
+        choices = stage.kubelet(age)
         # Chance would choose between the pods of two older versions.
-        if len(ready) < 2:
+        if len(ready) < 2 and not (surges and ending):
             choices.append((5, _image(key, stage.one(1, 2, 3))))
         # During a surge two pods that look alike may differ in whom they share their node with.
-        if not surges or len(set(images)) < 2:
-            choices += stage.mishaps("agent")
+        if not surges or (len(set(images)) < 2 and not ending):
+            choices += [*stage.mishaps("agent"), (0.5, add_node(""))]
+        if not choices:
+            return
         yield _backing_off(_waiting(stage.pick(choices), spec))
 
 
