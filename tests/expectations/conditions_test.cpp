@@ -190,6 +190,8 @@ private Q_SLOTS:
              {can + "'resource': 'deploy'", true},
              {can + "'resource': 'secrets'", false, "forbidden"},
              {can + "'resource': 'pods', 'namespace': '*', 'not': true", true},
+             {"'can-only', 'serviceAccount': 'default/default', 'rights': ['list pods']", false, "it may also get configmaps"},
+             {"'can-only', 'serviceAccount': 'kube-public/default'", true, "has no rights"},
              {"'log', 'object': 'Job/default/report', 'matches': '^done$'", true},
              {"'log', 'object': 'web', 'matches': '^done$'", false},
              {"'file', 'object': 'web', 'path': '/etc/app/app.conf', 'matches': 'live', 'every': "

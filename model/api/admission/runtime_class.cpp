@@ -60,29 +60,31 @@ std::vector<Toleration> mergeTolerations(std::vector<Toleration> all,
     return merged;
 }
 
+Text runtimeClassNameOf(const Pod& pod) {
+    return codec::textAt(codec::valueOf(pod.spec->rest), "runtimeClassName");
+}
+
+Failure rejectPod(const Pod& pod, const std::string& why) {
+    return registering::forbid(pod, "pod rejected: " + why);
+}
+
 } // namespace
 
 std::optional<Failure> applyRuntimeClass(const MutableAttributes& attributes, PodSpecEdits& edits) {
     if (!attributes.creates(Kind::Pod) || !attributes.context.source) return std::nullopt;
     const auto& pod = static_cast<const Pod&>(attributes.object);
-    const auto reject = [&](const std::string& why) {
-        return registering::forbid(pod, "pod rejected: " + why);
-    };
-    const Text name = codec::textAt(codec::valueOf(pod.spec->rest), "runtimeClassName");
-    const Versioned found =
-        name.empty() ? Versioned() : attributes.context.source->find(Kind::RuntimeClass, {}, name);
-    if (!name.empty() && !found) return reject("RuntimeClass \"" + name + "\" not found");
-    const RuntimeClass runtime = found ? readRuntimeClass(*found.object) : RuntimeClass();
-    if (!pod.spec->overhead.empty() && runtime.overhead != pod.spec->overhead)
-        return reject(runtime.overhead
-                          ? "Pod's Overhead doesn't match RuntimeClass's defined Overhead"
-                          : "Pod Overhead set without corresponding RuntimeClass defined Overhead");
+    const Text name = runtimeClassNameOf(pod);
+    if (name.empty()) return std::nullopt;
+    const Versioned found = attributes.context.source->find(Kind::RuntimeClass, {}, name);
+    if (!found) return rejectPod(pod, "RuntimeClass \"" + name + "\" not found");
+    const RuntimeClass runtime = readRuntimeClass(*found.object);
+    if (runtime.overhead && !pod.spec->overhead.empty() && runtime.overhead != pod.spec->overhead)
+        return rejectPod(pod, "Pod's Overhead doesn't match RuntimeClass's defined Overhead");
     for (const auto& [key, value] : runtime.nodeSelector)
         if (const Text* own = pod.spec->nodeSelector.find(key); own && *own != value)
             return registering::forbid(pod, "conflict: runtimeClass.scheduling.nodeSelector[" +
                                                 key + "] = " + value + "; pod.spec.nodeSelector[" +
                                                 key + "] = " + *own);
-    if (!found) return std::nullopt;
     const bool schedules = codec::valueOf(found->rest).contains("scheduling");
     edits.add(found->digest(), [runtime, schedules](PodSpec& spec, base::Json&) {
         if (runtime.overhead) spec.overhead = *runtime.overhead;
@@ -90,6 +92,16 @@ std::optional<Failure> applyRuntimeClass(const MutableAttributes& attributes, Po
         if (schedules) spec.tolerations = mergeTolerations(spec.tolerations, runtime.tolerations);
     });
     return std::nullopt;
+}
+
+std::optional<Failure> validateOverhead(const Attributes& attributes) {
+    if (!attributes.creates(Kind::Pod) || !attributes.context.source) return std::nullopt;
+    const auto& pod = static_cast<const Pod&>(attributes.object);
+    if (pod.spec->overhead.empty()) return std::nullopt;
+    const Versioned found =
+        attributes.context.source->find(Kind::RuntimeClass, {}, runtimeClassNameOf(pod));
+    if (found && readRuntimeClass(*found.object).overhead) return std::nullopt;
+    return rejectPod(pod, "Pod Overhead set without corresponding RuntimeClass defined Overhead");
 }
 
 } // namespace maqueta::api::admission

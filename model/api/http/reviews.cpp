@@ -3,6 +3,7 @@
 #include "api/authentication/tokens.h"
 #include "api/authorization/reviews.h"
 #include "api/codec/typed.h"
+#include "api/schema/tree.h"
 #include "api/serving/failures.h"
 #include "sim/time.h"
 
@@ -114,14 +115,25 @@ std::string_view reviewKind(const Route& route) {
 std::variant<Json, Failure> answerReview(const Route& route, Json body, const Review& about) {
     const std::string_view kind = reviewKind(route);
     if (!body.is_object()) body = Json::object();
+    const auto read = schema::read(body, schema::structNamed(kind));
+    if (!read)
+        return badRequest(std::string(kind) + " in version \"v1\" cannot be handled as a " +
+                          std::string(kind) + ": " + read.error().message);
+    body = *read;
+    // The answers to these two are new objects, which repeat nothing of the question.
+    const Json spec = at(body, "spec");
+    if (kind == "SelfSubjectReview")
+        body = {{"metadata", {{"creationTimestamp", dateOf(about.unixNow)}}}};
+    if (kind == "SelfSubjectRulesReview") body = {{"spec", Json::object()}};
     body["kind"] = kind;
     body["apiVersion"] = kind == tokenRequest ? "authentication.k8s.io/v1" : route.apiVersion();
     if (kind == tokenRequest) return answerTokenRequest(route, std::move(body), about);
-    const Json spec = at(body, "spec");
-    if (!at(body, "metadata").is_object()) body["metadata"] = {{"creationTimestamp", nullptr}};
+    body["metadata"].emplace("creationTimestamp", nullptr);
     if (kind == "SelfSubjectReview") {
         body["status"] = {{"userInfo", userInfo(about.user)}};
     } else if (kind == "TokenReview") {
+        if (textAt(spec, "token").empty())
+            return badRequest("token is required for TokenReview in authentication");
         body["status"] = reviewedToken(about, spec);
     } else {
         auto status =

@@ -1,12 +1,16 @@
-// Every namespace has an account, and a pod asks the API as its account.
+// A pod asks the API as its account, roles say what it may do, and Pod Security what it may be.
 #include "api/authentication/namespace_objects.h"
 #include "api/codec/codec.h"
+#include "api/walk.h"
 #include "base/base64.h"
 #include "cluster/containers/sessions.h"
+#include "cluster/picture/workload_trouble.h"
 #include "manifest/cluster_objects.h"
 #include "manifest/yaml.h"
 #include "stories/story.h"
 #include "test_program.h"
+
+#include <set>
 
 using namespace maqueta;
 
@@ -96,6 +100,133 @@ imagePullSecrets: [{name: registry}]
                      "{containers: [{name: a, image: a}]}}");
         QVERIFY(stored(story, Kind::Pod, "shop", "a")["spec"]["imagePullSecrets"] ==
                 exported[1]["imagePullSecrets"]);
+    }
+
+    void theUsualRolesAggregateAndComeBackWithTheServer() {
+        tests::Story story(cluster::makeTopology(1, 1));
+        story.boot();
+        std::set<std::int64_t> revisions;
+        int roles = 0;
+        api::forEach(story.world().storeRoot().table, Kind::ClusterRole, {}, [&](const auto& role) {
+            ++roles;
+            revisions.insert(role.resourceVersion);
+        });
+        QCOMPARE(roles, 64);
+        QCOMPARE(revisions.size(), 1U); // The aggregation controller had nothing to add.
+        for (const cluster::Beat& beat : story.beats())
+            QVERIFY2(beat.object.find("Role") == std::string::npos, beat.object.c_str());
+
+        apply(story, R"(
+apiVersion: rbac.authorization.k8s.io/v1
+kind: ClusterRole
+metadata: {name: cakes, labels: {rbac.authorization.k8s.io/aggregate-to-view: "true"}}
+rules: [{apiGroups: [shop.test], resources: [cakes], verbs: [get]}]
+)");
+        const auto has = [&](const char* role, const char* word) {
+            return stored(story, Kind::ClusterRole, "", role).dump().find(word) != std::string::npos;
+        };
+        QVERIFY(has("view", "cakes") && has("admin", "cakes"));
+        QCOMPARE(manifest::objectsToApply(story.world().storeRoot()).size(), 1U);
+
+        story.act(cluster::DeleteObject{"ClusterRole", "", "cakes", {}});
+        story.act(cluster::DeleteObject{"ClusterRole", "", "system:basic-user", {}});
+        apply(story, R"(
+apiVersion: rbac.authorization.k8s.io/v1
+kind: ClusterRole
+metadata: {name: "system:discovery"}
+rules: [{nonResourceURLs: [/mine], verbs: [get]}]
+)");
+        QVERIFY(!has("admin", "cakes") && !has("system:basic-user", "rules"));
+        QVERIFY(!has("system:discovery", "/openapi"));
+        story.act(cluster::CrashProcess{.machine = "control-plane-1",
+                                        .process = cluster::ProcessKind::ApiServer});
+        story.run(sim::seconds(40));
+        QVERIFY(has("system:basic-user", "selfsubjectreviews"));
+        QVERIFY(has("system:discovery", "/openapi") && has("system:discovery", "/mine"));
+    }
+
+    void nobodyGrantsMoreThanTheyHold() {
+        tests::Story story(cluster::makeTopology(1, 1));
+        story.boot();
+        apply(story, R"(
+apiVersion: rbac.authorization.k8s.io/v1
+kind: RoleBinding
+metadata: {name: ann}
+subjects: [{kind: User, name: ann}]
+roleRef: {kind: ClusterRole, name: admin}
+)");
+        // It returns the refusal, or nothing.
+        const auto bind = [&](const char* role) {
+            const std::uint64_t number = story.history().journal().nextNumber();
+            cluster::ClientRequest act;
+            act.method = "POST";
+            act.path = "/apis/rbac.authorization.k8s.io/v1/namespaces/default/rolebindings";
+            act.user = "ann";
+            act.groups = {"system:authenticated"};
+            act.body = std::make_shared<const base::Json>(
+                base::Json{{"metadata", {{"name", role}}},
+                           {"roleRef", {{"kind", "ClusterRole"}, {"name", role}}}});
+            story.act(act);
+            story.run(sim::seconds(1));
+            const api::Response* answer = story.history().answerTo(number);
+            return answer ? answer->failure.message.str() : "no answer came";
+        };
+        QCOMPARE(bind("edit"), "");
+        QVERIFY(bind("cluster-admin")
+                    .ends_with("not currently held:\n"
+                               R"({APIGroups:["*"], Resources:["*"], Verbs:["*"]})"
+                               "\n"
+                               R"({NonResourceURLs:["*"], Verbs:["*"]})"));
+        apply(story, R"(
+apiVersion: rbac.authorization.k8s.io/v1
+kind: Role
+metadata: {name: binder}
+rules:
+- {apiGroups: ["*"], resources: [clusterroles], resourceNames: [cluster-admin], verbs: [bind]}
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: RoleBinding
+metadata: {name: binder}
+subjects: [{kind: User, name: ann}]
+roleRef: {kind: Role, name: binder}
+)");
+        QCOMPARE(bind("cluster-admin"), "");
+    }
+
+    void podSecurityWarnsOfATemplateAndRefusesItsPods() {
+        tests::Story story(cluster::makeTopology(1, 1));
+        story.boot();
+        const auto lastWarnings = [&] {
+            std::string last;
+            for (const cluster::Beat& beat : story.beats())
+                if (beat.kind == cluster::BeatKind::RequestAnswered)
+                    last = beat.get(cluster::field::warnings);
+            return last;
+        };
+        story.deploy("old", 2);
+        QVERIFY(story.runUntilAvailable("old", 2));
+        apply(story, R"(
+apiVersion: v1
+kind: Namespace
+metadata:
+  name: default
+  labels:
+    pod-security.kubernetes.io/enforce: restricted
+    pod-security.kubernetes.io/enforce-version: v1.7
+)");
+        QVERIFY(lastWarnings().starts_with("existing pods in namespace \"default\" violate"));
+        QVERIFY(lastWarnings().ends_with(" (and 1 other pod): runAsNonRoot != true"));
+        story.deploy("web", 1);
+        story.run(sim::seconds(10));
+        QCOMPARE(lastWarnings(),
+                 R"(would violate PodSecurity "restricted:v1.7": runAsNonRoot != true (pod or )"
+                 R"(container "c" must set securityContext.runAsNonRoot=true))");
+        const cluster::Trouble trouble =
+            cluster::troubleOfWorkload(story.picture(), "Deployment", "default", "web");
+        QCOMPARE(trouble.word, "FailedCreate");
+        QCOMPARE(trouble.plain.text(),
+                 "its namespace allows only restricted pods (Pod Security): runAsNonRoot != true");
+        QCOMPARE(story.available("old"), 2);
     }
 
     void aPodAsksTheApiAsItsAccount() {
