@@ -25,8 +25,9 @@ struct Plugin {
 CheckRequest checkNamespace;
 Mutate setDefaultLimits, setServiceAccount, taintNewNode, setPriority, addDefaultTolerations,
     setDefaultStorageClass, addProtectionFinalizer, applyRuntimeClass, setDefaultIngressClass;
-Validate validatePodSecurity, validateLimits, validateDefaultPriority, validateClaimResize,
-    validateCertificateApproval, validateCertificateSigning, validateCertificateSubject;
+Validate validatePodSecurity, validateOverhead, validateLimits, validateDefaultPriority,
+    validateClaimResize, validateCertificateApproval, validateCertificateSigning,
+    validateCertificateSubject;
 Charge chargeQuotas;
 
 inline constexpr std::array plugins{
@@ -40,7 +41,7 @@ inline constexpr std::array plugins{
     Plugin{.name = "DefaultStorageClass", .mutate = setDefaultStorageClass},
     Plugin{.name = "StorageObjectInUseProtection", .mutate = addProtectionFinalizer},
     Plugin{.name = "PersistentVolumeClaimResize", .validate = validateClaimResize},
-    Plugin{.name = "RuntimeClass", .mutate = applyRuntimeClass},
+    Plugin{.name = "RuntimeClass", .mutate = applyRuntimeClass, .validate = validateOverhead},
     Plugin{.name = "CertificateApproval", .validate = validateCertificateApproval},
     Plugin{.name = "CertificateSigning", .validate = validateCertificateSigning},
     Plugin{.name = "CertificateSubjectRestriction", .validate = validateCertificateSubject},

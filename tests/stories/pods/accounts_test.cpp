@@ -123,7 +123,8 @@ metadata: {name: cakes, labels: {rbac.authorization.k8s.io/aggregate-to-view: "t
 rules: [{apiGroups: [shop.test], resources: [cakes], verbs: [get]}]
 )");
         const auto has = [&](const char* role, const char* word) {
-            return stored(story, Kind::ClusterRole, "", role).dump().find(word) != std::string::npos;
+            return stored(story, Kind::ClusterRole, "", role).dump().find(word) !=
+                   std::string::npos;
         };
         QVERIFY(has("view", "cakes") && has("admin", "cakes"));
         QCOMPARE(manifest::objectsToApply(story.world().storeRoot()).size(), 1U);
