@@ -1,5 +1,6 @@
 #include "controllers/workload/stateful_set.h"
 
+#include "api/codec/codec.h"
 #include "base/hash.h"
 #include "controllers/loop/kept.h"
 #include "controllers/loop/requests.h"
@@ -296,7 +297,8 @@ private:
         const base::Ref<Pod> pod = api::mutableCopy(there.as<Pod>());
         if (!identityMatches(set_, *pod, replica.ordinal))
             updateIdentity(set_, *pod, replica.ordinal);
-        if (!storageMatches(set_, spec_, *pod, replica.ordinal)) {
+        const bool lacksVolume = !storageMatches(set_, spec_, *pod, replica.ordinal);
+        if (lacksVolume) {
             updateStorage(set_, spec_, *pod, replica.ordinal);
             const auto errors = claims_.create({replica.ordinal});
             if (!errors) return Next::Waiting;
@@ -304,7 +306,15 @@ private:
         }
         if (replica.wrongOwners && replica.pod->phase != PodPhase::Pending)
             if (const Next next = applyRetentionPolicy(replica); next != Next::Go) return next;
-        const Answer* answer = sync_.ask([&] { return updateRequest(pod, there.resourceVersion); });
+        const Answer* answer = sync_.ask([&] {
+            RequestDraft request = updateRequest(pod, there.resourceVersion);
+            // The API server checks a changed spec only when it comes as JSON.
+            if (lacksVolume) {
+                request->body = nullptr;
+                request->json = base::shareJson(api::encode(*pod, there.resourceVersion));
+            }
+            return request;
+        });
         if (!answer) return Next::Waiting;
         if (answer->conflict()) return Next::Failed; // Kubernetes tries again without a word.
         recordPodEvent("update", there->meta.name, answer->failure.message);
