@@ -63,7 +63,7 @@ void checkWebhookUrl(const Field& url) {
     };
     std::string_view rest = url.text();
     const auto cutAt = [&rest](char mark) {
-        const std::size_t at = std::min(rest.find(mark), rest.size());
+        const auto at = static_cast<std::size_t>(std::ranges::find(rest, mark) - rest.begin());
         const std::string_view behind = rest.substr(std::min(at + 1, rest.size()));
         rest = rest.substr(0, at);
         return behind;
@@ -73,7 +73,7 @@ void checkWebhookUrl(const Field& url) {
     const bool hasScheme = colon < rest.find('/');
     const std::string scheme = hasScheme ? lowerCase(rest.substr(0, colon)) : "";
     if (hasScheme) rest.remove_prefix(colon + 1);
-    rest = rest.starts_with("//") ? rest.substr(2) : "";
+    rest = rest.starts_with("//") ? rest.substr(2) : std::string_view();
     cutAt('/');
     const std::size_t at = rest.rfind('@');
     if (scheme != "https") refuse(scheme, "'https' is the only allowed URL scheme");
