@@ -146,6 +146,9 @@ void writeMore(const PodStatus& status, Json& tree) {
 }
 
 void writeMore(const Node& node, Json& tree) {
+    // A rest is added only to an object that is there.
+    if (node.specRest) tree.emplace("spec", Json::object());
+    if (node.statusRest) tree.emplace("status", Json::object());
     if (node.podCidr.empty() || valueOf(node.specRest).contains("podCIDRs")) return;
     tree["spec"]["podCIDRs"] = Json::array({node.podCidr.view()});
 }

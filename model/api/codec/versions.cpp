@@ -16,6 +16,13 @@ void moveField(Json& tree, const char* from, const char* to) {
 // The one figure that the old version has becomes a metric. Metrics that it could only name in
 // annotations stay there.
 void convertAutoscaler(Json& tree) {
+    constexpr const char* measured = "currentCPUUtilizationPercentage";
+    if (const Json used = at(at(tree, "status"), measured); !used.is_null()) {
+        const Json resource{{"name", "cpu"}, {"current", {{"averageUtilization", used}}}};
+        tree["status"]["currentMetrics"] =
+            Json::array({{{"type", "Resource"}, {"resource", resource}}});
+        tree["status"].erase(measured);
+    }
     constexpr const char* old = "targetCPUUtilizationPercentage";
     const auto spec = tree.find("spec");
     if (spec == tree.end() || !spec->is_object()) return;

@@ -64,11 +64,12 @@ Json columnDefinitions(const Resource& resource) {
     if (resource.kind == Kind::Other) return customColumnDefinitions(customColumnsOf(resource));
     Json columns = Json::array();
     for (const Column& column : columnsOf(resource.kind))
-        columns.push_back({{"name", column.name},
-                           {"type", column.type},
-                           {"format", column.name == "Name" ? "name" : ""},
-                           {"description", ""},
-                           {"priority", column.priority}});
+        columns.push_back(
+            {{"name", column.name},
+             {"type", column.type},
+             {"format", column.name == "Name" || column.name == "Attacher" ? "name" : ""},
+             {"description", ""},
+             {"priority", column.priority}});
     return columns;
 }
 
@@ -155,6 +156,24 @@ Json listJson(const Response& response, const Request& request, const Resource& 
             {"items", std::move(items)}};
 }
 
+Json scaleTable(const Json& scale, const Versioned& object, const AnswerStyle& style) {
+    Json table =
+        tableOf({{"resourceVersion", versionText(object.resourceVersion, style)}}, {}, false);
+    for (const std::string_view name : {"Name", "Desired", "Available", "Age"})
+        table["columnDefinitions"].push_back(
+            {{"name", name},
+             {"type", name == "Name" || name == "Age" ? "string" : "integer"},
+             {"format", name == "Name" ? "name" : ""},
+             {"description", ""},
+             {"priority", 0}});
+    const Json cells = Json::array({object->meta.name.view(),
+                                    codec::numberAt(codec::at(scale, "spec"), "replicas"),
+                                    codec::numberAt(codec::at(scale, "status"), "replicas"),
+                                    humanDuration(style.shown.now - object->meta.creationTime)});
+    table["rows"].push_back({{"cells", cells}, {"object", metadataJson(object, style)}});
+    return table;
+}
+
 Json successJson(int code) {
     Json status = {{"kind", "Status"},
                    {"apiVersion", "v1"},
@@ -225,7 +244,7 @@ Json answerBody(const Response& response, const Request& request, const Resource
         Json scale = scaleOf({object.object, printedVersion(object.resourceVersion, style)},
                              resource.definition ? &resource.customVersion() : nullptr);
         shiftDates(scale, Kind::Other, style.shown.ahead);
-        return scale;
+        return style.accepted.form == Form::Table ? scaleTable(scale, object, style) : scale;
     }
     if (request.sub == Subresource::Binding || request.sub == Subresource::Eviction)
         return successJson(201);

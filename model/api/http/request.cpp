@@ -147,6 +147,16 @@ std::optional<Failure> readDeletion(const Url& url, const Json& body, Request& r
     return std::nullopt;
 }
 
+// The group events.k8s.io has other names for some fields of an Event.
+void nameAsCoreEvents(FieldSelector& selector) {
+    constexpr std::string_view regarding = "regarding.";
+    for (FieldRequirement& each : selector)
+        if (each.path.view().starts_with(regarding))
+            each.path = "involvedObject." + each.path.str().substr(regarding.size());
+        else if (each.path == "reportingController")
+            each.path = "reportingComponent";
+}
+
 std::optional<Failure> readSelectors(const Url& url, ListOptions& list) {
     if (const std::string text = url.value("labelSelector"); !text.empty()) {
         auto selector = parseLabelSelector(text);
@@ -327,6 +337,8 @@ std::variant<base::Ref<Request>, Failure> requestOf(const Call& call, const Url&
     if (!mayDo(call, *request, !route.ns.empty())) return methodNotAllowed();
     setVerb(call.method, *request);
     if (auto why = readOptions(call, url, *request)) return std::move(*why);
+    if (resource.kind == Kind::Event && resource.apiVersion != "v1")
+        nameAsCoreEvents(request->list.fieldSelector);
     if (resource.kind == Kind::Other)
         if (const auto why = custom::unselectableField(resource.customSpec(), resource.apiVersion,
                                                        request->list.fieldSelector))

@@ -91,7 +91,7 @@ Cells quotaCells(const Source& s) {
     return {s.name(), s.age(), quotaText(s.status, false), quotaText(s.status, true)};
 }
 
-constexpr Column createdColumns[] = {{"Name"}, {"Created At"}};
+constexpr Column createdColumns[] = {{"Name"}, {"Created At", "date"}};
 Cells createdCells(const Source& s) {
     return {s.name(), s.created()};
 }
@@ -213,8 +213,8 @@ Cells classCells(const Source& s) {
             s.age()};
 }
 
-constexpr Column attachmentColumns[] = {{"Name"}, {"Attacher"}, {"PV"},
-                                        {"Node"}, {"Attached"}, {"Age"}};
+constexpr Column attachmentColumns[] = {
+    {"Name"}, {"Attacher"}, {"PV"}, {"Node"}, {"Attached", "boolean"}, {"Age"}};
 Cells attachmentCells(const Source& s) {
     return {s.name(),
             textAt(s.spec, "attacher").view(),
@@ -248,7 +248,89 @@ Cells apiServiceCells(const Source& s) {
     const std::string shown = service.is_object()
                                   ? textAt(service, "namespace") + "/" + textAt(service, "name")
                                   : "Local";
-    return {s.name(), shown, hasCondition(s.status, "Available") ? "True" : "False", s.age()};
+    std::string available = "Unknown";
+    for (const Json& condition : at(s.status, "conditions")) {
+        if (textAt(condition, "type") != "Available") continue;
+        available = textAt(condition, "status").str();
+        if (const Text why = textAt(condition, "reason"); available != "True" && !why.empty())
+            available += " (" + why + ")";
+    }
+    return {s.name(), shown, available, s.age()};
+}
+
+constexpr Column csiDriverColumns[] = {{"Name"},
+                                       {"AttachRequired", "boolean"},
+                                       {"PodInfoOnMount", "boolean"},
+                                       {"StorageCapacity", "boolean"},
+                                       {"TokenRequests"},
+                                       {"RequiresRepublish", "boolean"},
+                                       {"Modes"},
+                                       {"Age"}};
+Cells csiDriverCells(const Source& s) {
+    std::vector<std::string> audiences, modes;
+    for (const Json& request : at(s.spec, "tokenRequests"))
+        audiences.push_back(textAt(request, "audience").str());
+    for (const Json& mode : at(s.spec, "volumeLifecycleModes")) modes.push_back(textOf(mode));
+    return {s.name(),
+            at(s.spec, "attachRequired") != false,
+            flag(at(s.spec, "podInfoOnMount")),
+            flag(at(s.spec, "storageCapacity")),
+            audiences.empty() ? "<unset>" : joinedText(audiences, ","),
+            flag(at(s.spec, "requiresRepublish")),
+            modes.empty() ? "Persistent" : joinedText(modes, ","),
+            s.age()};
+}
+
+constexpr Column flowColumns[] = {
+    {"Name"}, {"PriorityLevel"}, {"MatchingPrecedence"}, {"DistinguisherMethod"},
+    {"Age"},  {"MissingPL"}};
+Cells flowCells(const Source& s) {
+    std::string dangling = "?";
+    for (const Json& condition : at(s.status, "conditions"))
+        if (textAt(condition, "type") == "Dangling") dangling = textAt(condition, "status").str();
+    return {s.name(),
+            textAt(at(s.spec, "priorityLevelConfiguration"), "name").view(),
+            count(s.spec, "matchingPrecedence"),
+            textOf(at(at(s.spec, "distinguisherMethod"), "type")),
+            s.age(),
+            dangling};
+}
+
+constexpr Column levelColumns[] = {{"Name"},   {"Type"},     {"NominalConcurrencyShares"},
+                                   {"Queues"}, {"HandSize"}, {"QueueLengthLimit"},
+                                   {"Age"}};
+Cells levelCells(const Source& s) {
+    const Json& limited = at(s.spec, "limited");
+    const Json& queuing = at(at(limited, "limitResponse"), "queuing");
+    const auto orNone = [](const Json& number) {
+        return number.is_null() ? Json(noneText) : number;
+    };
+    return {s.name(),
+            textAt(s.spec, "type").view(),
+            orNone(at(limited, "nominalConcurrencyShares")),
+            orNone(at(queuing, "queues")),
+            orNone(at(queuing, "handSize")),
+            orNone(at(queuing, "queueLengthLimit")),
+            s.age()};
+}
+
+constexpr Column admissionColumns[] = {{"Name"}, {"Validations", numbers}, {"ParamKind"}, {"Age"}};
+Cells admissionCells(const Source& s) {
+    const Json& param = at(s.spec, "paramKind");
+    return {s.name(), at(s.spec, "validations").size(),
+            param.is_null() ? "<unset>" : textAt(param, "apiVersion") + "/" + textAt(param, "kind"),
+            s.age()};
+}
+
+constexpr Column admissionBindingColumns[] = {{"Name"}, {"PolicyName"}, {"ParamRef"}, {"Age"}};
+Cells admissionBindingCells(const Source& s) {
+    const Json& param = at(s.spec, "paramRef");
+    std::string shown = "<unset>";
+    if (param.contains("name"))
+        shown = textOf(at(param, "namespace"), "*") + "/" + textAt(param, "name");
+    else if (param.contains("selector"))
+        shown = selectorText(at(param, "selector"));
+    return {s.name(), textAt(s.spec, "policyName").view(), shown, s.age()};
 }
 
 constexpr Column plainColumns[] = {{"Name"}, {"Age"}};
@@ -283,6 +365,12 @@ constexpr Row rows[] = {
     {Kind::VolumeAttachment, attachmentColumns, attachmentCells},
     {Kind::RuntimeClass, runtimeColumns, runtimeCells},
     {Kind::CSINode, driversColumns, driversCells},
+    {Kind::CSIDriver, csiDriverColumns, csiDriverCells},
+    {Kind::CSIStorageCapacity, createdColumns, createdCells},
+    {Kind::FlowSchema, flowColumns, flowCells},
+    {Kind::PriorityLevelConfiguration, levelColumns, levelCells},
+    {Kind::ValidatingAdmissionPolicy, admissionColumns, admissionCells},
+    {Kind::ValidatingAdmissionPolicyBinding, admissionBindingColumns, admissionBindingCells},
     {Kind::PodTemplate, podTemplateColumns, podTemplateCells},
 };
 

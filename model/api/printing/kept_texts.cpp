@@ -12,11 +12,12 @@ using codec::at;
 using codec::textAt;
 
 // "a,b,c + 2 more...", as the lists of endpoints are cut.
-std::string firstOf(const std::vector<std::string>& parts, std::size_t most) {
+std::string firstOf(const std::vector<std::string>& parts, std::size_t most,
+                    std::string_view separator = ",") {
     if (parts.empty()) return std::string(noneText);
     std::vector<std::string> first(
         parts.begin(), parts.begin() + static_cast<std::ptrdiff_t>(std::min(most, parts.size())));
-    std::string text = joinedText(first, ",");
+    std::string text = joinedText(first, separator);
     if (parts.size() > most) text += " + " + std::to_string(parts.size() - most) + " more...";
     return text;
 }
@@ -147,7 +148,7 @@ std::string metricsText(const Json& autoscaler) {
             text += " (avg)";
         parts.push_back(std::move(text));
     }
-    return firstOf(parts, 2);
+    return firstOf(parts, 2, ", ");
 }
 
 std::string quotaText(const Json& status, bool limits) {

@@ -110,7 +110,7 @@ Cells jobCells(const Source& s) {
 constexpr Column cronJobColumns[] = {{"Name"},
                                      {"Schedule"},
                                      {"Timezone"},
-                                     {"Suspend"},
+                                     {"Suspend", "boolean"},
                                      {"Active", numbers},
                                      {"Last Schedule"},
                                      {"Age"},
@@ -153,7 +153,7 @@ Cells budgetCells(const Source& s) {
 }
 
 constexpr Column priorityColumns[] = {
-    {"Name"}, {"Value"}, {"Global-Default"}, {"Age"}, {"PreemptionPolicy"}};
+    {"Name"}, {"Value", numbers}, {"Global-Default", "boolean"}, {"Age"}, {"PreemptionPolicy"}};
 Cells priorityCells(const Source& s) {
     return {s.name(), count(s.tree, "value"), flag(at(s.tree, "globalDefault")), s.age(),
             textOf(at(s.tree, "preemptionPolicy"), "")};

@@ -31,8 +31,8 @@ constexpr Column podColumns[] = {{"Name"},
                                  {"Readiness Gates", "string", 1}};
 constexpr Column deploymentColumns[] = {{"Name"},
                                         {"Ready"},
-                                        {"Up-to-date", "integer"},
-                                        {"Available", "integer"},
+                                        {"Up-to-date"},
+                                        {"Available"},
                                         {"Age"},
                                         {"Containers", "string", 1},
                                         {"Images", "string", 1},
@@ -170,16 +170,25 @@ Cells cells(const Event& event, sim::Time now) {
     for (char& c : kind)
         if (c >= 'A' && c <= 'Z') c = static_cast<char>(c - 'A' + 'a');
     std::string source = event.component.str();
-    if (!event.host.empty()) source += ", " + event.host;
-    return {since(event.lastTimestamp, now),
+    const Json& rest = codec::valueOf(event.rest);
+    const Text host = event.host.empty() ? codec::textAt(rest, "reportingInstance") : event.host;
+    if (!host.empty()) source += ", " + host;
+    // The rest holds a null for a time that the event came without.
+    const auto seen = [&](const char* field, sim::Time time) {
+        const bool unknown =
+            rest.contains(field) && rest.contains("firstTimestamp") && !rest.contains("eventTime");
+        return unknown ? "<unknown>" : since(time, now);
+    };
+    const Text& about = event.involvedObject.name;
+    return {seen("lastTimestamp", event.lastTimestamp),
             event.type.view(),
             event.reason.view(),
-            kind + "/" + event.involvedObject.name,
+            about.empty() ? kind : kind + "/" + about,
             event.involvedObject.fieldPath.view(),
             source,
             event.message.view(),
-            since(event.firstTimestamp, now),
-            std::to_string(event.count),
+            seen("firstTimestamp", event.firstTimestamp),
+            codec::numberAt(codec::at(rest, "series"), "count", std::max(event.count, 1)),
             event.meta.name.view()};
 }
 

@@ -2,6 +2,9 @@
 
 #include "api/authorization/rbac.h"
 #include "api/codec/parts.h"
+#include "api/registry/body.h"
+
+#include <algorithm>
 
 namespace maqueta::api::registering {
 namespace {
@@ -52,15 +55,14 @@ void nameRequester(const RequestContext& context, Json& spec) {
 
 // Only the subresource "approval" decides, and only the subresource "status" brings a certificate.
 void prepareSigningStatus(Json& status, const Json& old, Subresource sub, sim::Time now) {
-    const auto decides = [](const Json& condition) {
-        return at(condition, "type") == "Approved" || at(condition, "type") == "Denied";
-    };
-    Json conditions = Json::array();
-    if (sub == Subresource::Status)
-        for (const Json& condition : at(old, "conditions"))
-            if (decides(condition)) conditions.push_back(condition);
-    for (const Json& condition : at(status, "conditions"))
-        if (sub == Subresource::Approval || !decides(condition)) conditions.push_back(condition);
+    Json conditions = at(status, "conditions");
+    // A decision stays as it was. Validation refuses one that is added or removed.
+    for (const Json& decision : at(old, "conditions"))
+        for (Json& condition : conditions)
+            if (const Text type = textAt(condition, "type");
+                sub == Subresource::Status && (type == "Approved" || type == "Denied") &&
+                type == textAt(decision, "type"))
+                condition = decision;
     for (Json& condition : conditions) {
         Json since = sim::rfc3339(now);
         condition.emplace("lastUpdateTime", since);
@@ -83,6 +85,24 @@ void prepareSigningRequest(const RequestContext& context, Json& tree, const Json
         prepareSigningStatus(tree["status"], at(*old, "status"), sub, context.now);
 }
 
+// apiserver/pkg/endpoints/handlers/helpers.go, dedupOwnerReferencesAndAddWarning
+void dropRepeatedOwners(const RequestContext& context, Json& tree) {
+    const Json& owners = at(at(tree, "metadata"), "ownerReferences");
+    Json single = Json::array();
+    std::string repeated;
+    for (const Json& owner : owners)
+        if (std::find(single.begin(), single.end(), owner) == single.end())
+            single.push_back(owner);
+        else
+            repeated.append(repeated.empty() ? "" : ", ").append(textAt(owner, "uid").view());
+    if (single.size() == owners.size()) return;
+    tree["metadata"]["ownerReferences"] = std::move(single);
+    addWarnings(context, {".metadata.ownerReferences contains duplicate entries; API server dedups "
+                          "owner references in 1.20+, and may reject such requests as early as "
+                          "1.24; please fix your requests; duplicate UID(s) observed: " +
+                          repeated});
+}
+
 } // namespace
 
 void completeDataSource(Json& claim) {
@@ -98,6 +118,7 @@ void completeDataSource(Json& claim) {
 
 void prepareContent(const RequestContext& context, Kind kind, Json& tree, const Json* old,
                     Subresource sub) {
+    dropRepeatedOwners(context, tree);
     switch (kind) {
     case Kind::PersistentVolumeClaim: return prepareClaim(tree, old);
     case Kind::PersistentVolume:

@@ -261,6 +261,7 @@ void prepareChanged(const Object& before, base::Ref<Object>& now, Subresource su
         as<Namespace>(*now).specFinalizers = as<Namespace>(before).specFinalizers;
     if (now->kind == Kind::DaemonSet) countTemplateAgain(before, *now);
     // A driver counts from 0, and the labels of a slice say whose it is.
+    if (now->kind == Kind::PriorityClass) return; // It stays in its first generation.
     const bool counts = info(now->kind).has(Trait::Generations) || now->kind == Kind::CSIDriver;
     const bool moved = now->kind == Kind::EndpointSlice && now->meta.labels != before.meta.labels;
     if (moved || (counts && !sameSpecs(before, *now))) ++now->meta.generation;

@@ -42,6 +42,7 @@ constexpr std::string_view secretFields[] = {"type"};
 constexpr std::string_view replicasFields[] = {"status.replicas"};
 constexpr std::string_view jobFields[] = {"status.successful"};
 constexpr std::string_view serviceFields[] = {"spec.clusterIP", "spec.type"};
+constexpr std::string_view signingFields[] = {"spec.signerName"};
 
 std::span<const std::string_view> fieldsOf(Kind kind) {
     switch (kind) {
@@ -54,6 +55,7 @@ std::span<const std::string_view> fieldsOf(Kind kind) {
     case Kind::ReplicationController: return replicasFields;
     case Kind::Job: return jobFields;
     case Kind::Service: return serviceFields;
+    case Kind::CertificateSigningRequest: return signingFields;
     default: return {};
     }
 }
@@ -106,8 +108,13 @@ std::optional<std::string> unsupportedField(Kind kind, const FieldSelector& sele
     if (kind == Kind::Other) return std::nullopt;
     const auto own = fieldsOf(kind);
     for (const FieldRequirement& requirement : selector) {
-        if (requirement.path == nameField || requirement.path == namespaceField) continue;
+        // A kind with fields of its own knows the namespace only when it has one.
+        const bool placed = own.empty() || info(kind).namespaced;
+        if (requirement.path == nameField || (placed && requirement.path == namespaceField))
+            continue;
         if (std::find(own.begin(), own.end(), requirement.path.view()) != own.end()) continue;
+        if (kind == Kind::Job)
+            return "field label \"" + requirement.path + "\" not supported for Job";
         if (!own.empty()) return "field label not supported: " + requirement.path;
         return "\"" + requirement.path +
                "\" is not a known field selector: only \"metadata.name\", \"metadata.namespace\"";

@@ -24,6 +24,8 @@ Json judgedTree(const Object& object, const Json& body, const Json* before = nul
     Json written = ofStatus ? *before : body;
     written["metadata"] = std::move(tree["metadata"]);
     if (before) written["status"] = codec::at(ofStatus ? body : *before, "status");
+    if (before && object.kind == Kind::Namespace && sub != Subresource::Finalize)
+        written["spec"] = codec::at(*before, "spec");
     return written;
 }
 

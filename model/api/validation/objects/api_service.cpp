@@ -6,9 +6,9 @@ namespace maqueta::api::validation::objects {
 void apiService(const Field& object) {
     const Field spec = object["spec"], group = spec["group"], version = spec["version"];
     const std::string wanted = version.text() + "." + group.text();
-    if (const Field name = object["metadata"]["name"];
-        name && pathSegmentErrors(name.text()).empty() && !name.is(wanted))
-        name.invalid("must be spec.version+\".\"+spec.group: " + goQuoted(wanted));
+    for (const Field& name : {object["metadata"]["generateName"], object["metadata"]["name"]})
+        if (name && pathSegmentErrors(name.text()).empty() && !name.is(wanted))
+            name.invalid("must be `spec.version+\".\"+spec.group`: " + goQuoted(wanted));
     if (group)
         group.follows(dns1123SubdomainErrors);
     else if (!version.is("v1"))

@@ -16,7 +16,7 @@ std::string shownBytes(std::string_view bytes) {
         if (byte > 15) part += digits[byte >> 4];
         part += digits[byte & 15];
     }
-    return parts.empty() ? "[]byte(nil)" : "[]byte{" + joined(parts, ", ") + "}";
+    return "[]byte{" + joined(parts, ", ") + "}";
 }
 
 void checkSignerName(const Field& signer) {
@@ -71,7 +71,6 @@ Json conditionsOfType(const Field& object, std::string_view type) {
 }
 
 void checkDecisionsStay(const Field& object, const Field& old) {
-    checkSigningConditions(object["status"]["conditions"]);
     for (const char* type : {"Approved", "Denied", "Failed"})
         if (conditionsOfType(object, type).size() < conditionsOfType(old, type).size())
             object["status"]["conditions"].forbidden("updates may not remove a condition of type " +
@@ -120,16 +119,22 @@ void signingStatus(const Field& object, const Field& old) {
     const auto refuse = [&](const std::string& why) {
         certificate.invalidAs("\"<certificate data>\"", why);
     };
-    checkDecisionsStay(object, old);
+    checkSigningConditions(object["status"]["conditions"]);
     if (changed && certificate && blocks.empty())
         refuse("must contain at least one CERTIFICATE PEM block");
     if (changed && other != blocks.end())
         refuse("only CERTIFICATE PEM blocks are allowed, found " + goQuoted(other->type));
+    checkDecisionsStay(object, old);
+    for (const char* type : {"Approved", "Denied"})
+        if (conditionsOfType(object, type).size() > conditionsOfType(old, type).size())
+            object["status"]["conditions"].forbidden("updates may not add a condition of type " +
+                                                     goQuoted(type));
     if (changed && before)
         certificate.forbidden("updates may not modify existing certificate content");
 }
 
 void signingApproval(const Field& object, const Field& old) {
+    checkSigningConditions(object["status"]["conditions"]);
     checkDecisionsStay(object, old);
 }
 

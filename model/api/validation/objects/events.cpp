@@ -63,8 +63,9 @@ void event(const Field& object) {
                                     : timed || own.is(about.text());
     if (!fits) about.invalid("does not match event.namespace");
     if (!timed) return;
-    object["reportingComponent"].need();
-    object["reportingComponent"].follows(qualifiedNameErrors);
+    const Field reporter = object["reportingComponent"].under("reportingController");
+    reporter.need();
+    reporter.follows(qualifiedNameErrors);
     for (const char* field : {"reportingInstance", "action", "reason"})
         if (object[field].need()) checkEventText(object[field], 128);
     checkEventText(object["message"], 1024);

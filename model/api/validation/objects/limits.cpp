@@ -54,16 +54,21 @@ void checkLimitedResource(const Field& limit, const std::string& name) {
                                      " in " + name);
 }
 
+// Go prints the name of a resource without quotes.
+void refuseResourceName(const Field& amount, const std::string& name, const Complaints& wrong) {
+    for (const std::string& why : wrong) amount.invalidAs(name, why);
+}
+
 void checkLimitItem(const Field& limit) {
     const Field type = limit["type"];
     std::set<std::string> names;
     const auto checkNames = [&](const char* part) {
         for (const std::string& name : limit[part].keys()) {
             names.insert(name);
-            limit.checks().invalidText(limit[part].key(name).path(), name,
-                                       type.isOneOf({"Pod", "Container"})
-                                           ? containerResourceNameErrors(name)
-                                           : resourceNameErrors(name));
+            refuseResourceName(limit[part].key(name), name,
+                               type.isOneOf({"Pod", "Container"})
+                                   ? containerResourceNameErrors(name)
+                                   : resourceNameErrors(name));
         }
     };
     checkNames("max");
@@ -97,9 +102,9 @@ void checkQuotaAmounts(const Field& amounts) {
     Checks& checks = amounts.checks();
     for (const std::string& name : amounts.keys()) {
         const Field amount = amounts.key(name);
-        checks.invalidText(amount.path(), name, resourceNameErrors(name));
+        refuseResourceName(amount, name, resourceNameErrors(name));
         if (name.find('/') == std::string::npos && !isStandardQuota(name))
-            checks.invalidText(amount.path(), name, "must be a standard resource for quota");
+            amount.invalidAs(name, "must be a standard resource for quota");
         checkResourceAmount(checks, amount.path(), name, amount.text());
     }
 }

@@ -26,11 +26,12 @@ void checkNodeTaints(const Field& taints) {
 }
 
 // Returns the JSON that an annotation holds, or null after an error.
-Json annotatedJson(const Field& object, const std::string& name, std::string_view goType) {
+Json annotatedJson(const Field& object, const std::string& name, std::string_view goType,
+                   const Path& place) {
     const std::string& text = annotation(object, name).text();
     if (text.empty()) return {};
     const std::string why = jsonErrorOf(text, goType);
-    if (!why.empty()) object.checks().invalidText("metadata.annotations", name, why);
+    if (!why.empty()) object.checks().invalidText(place, name, why);
     const auto read = base::parseJson(text, {});
     return why.empty() && read ? *read : Json();
 }
@@ -38,10 +39,11 @@ Json annotatedJson(const Field& object, const std::string& name, std::string_vie
 // Two annotations of the first schedulers are still checked.
 void checkNodeAnnotations(const Field& object) {
     const std::string taints = "scheduler.alpha.kubernetes.io/taints";
-    const Json listed = annotatedJson(object, taints, "[]core.Taint");
+    const Json listed = annotatedJson(object, taints, "[]core.Taint", "metadata.annotations");
     checkNodeTaints(Field(object.checks(), listed, Path("metadata.annotations").child(taints)));
     const std::string avoids = "scheduler.alpha.kubernetes.io/preferAvoidPods";
-    const Json avoided = annotatedJson(object, avoids, "v1.AvoidPods");
+    const Json avoided =
+        annotatedJson(object, avoids, "v1.AvoidPods", "metadata.annotations.AvoidPods");
     const Path path = Path("metadata.annotations").child(avoids);
     for (const Field& entry : Field(object.checks(), avoided)["preferAvoidPods"].items()) {
         const Field owner = entry["podSignature"]["podController"];
@@ -67,7 +69,18 @@ void checkPodRanges(const Field& ranges) {
         if (const auto block = parseCidr(range.text())) families.insert(block->address.isV4());
     }
     if (ranges.size() < 2) return;
-    if (ranges.size() > 2 || families.size() < 2)
+    const std::vector<Field> all = ranges.items();
+    const auto wrong = std::find_if(all.begin(), all.end(),
+                                    [](const Field& range) { return !parseCidr(range.text()); });
+    if (wrong != all.end())
+        ranges.checks().add(
+            {{FieldError::Type::Internal,
+              ranges.path().text(),
+              {},
+              "invalid PodCIDRs. failed to check with dual stack with error:invalid CIDR[" +
+                  std::to_string(wrong - all.begin()) +
+                  "]: <nil> (invalid CIDR address: " + wrong->text() + ")"}});
+    if (wrong != all.end() || ranges.size() > 2 || families.size() < 2)
         ranges.invalid("may specify no more than one CIDR for each IP family");
     std::set<std::string> seen;
     for (const Field& range : ranges.items()) checkUnique(range, seen);

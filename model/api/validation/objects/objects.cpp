@@ -22,7 +22,7 @@ constexpr KindRules kindRules[] = {
     {Kind::Endpoints, "Mmc", endpoints},
     {Kind::EndpointSlice, "mcC", endpointSlice, sliceChange},
     {Kind::Ingress, "Mmc", ingress, nullptr, ingressStatus},
-    {Kind::IngressClass, "McC", ingressClass, ingressClassChange},
+    {Kind::IngressClass, "mMCc", ingressClass, ingressClassChange},
     {Kind::NetworkPolicy, "mcMc", networkPolicy},
     {Kind::ConfigMap, "MCmc", configMap, configMapChange},
     {Kind::Secret, "MCmc", secret, secretChange},
@@ -31,13 +31,13 @@ constexpr KindRules kindRules[] = {
     {Kind::RuntimeClass, "mcMC", runtimeClass, runtimeClassChange},
     {Kind::Lease, "Mc", lease},
     {Kind::LimitRange, "mc", limitRange},
-    {Kind::ResourceQuota, "mcMcC", quota, quotaChange, quotaStatus},
+    {Kind::ResourceQuota, "McC", quota, quotaChange, quotaStatus},
     {Kind::PersistentVolume, "mcmcC", volume, volumeChange},
     {Kind::PersistentVolumeClaim, "mcMmcC", claim, claimChange, claimStatus},
     {Kind::StorageClass, "mcMC", storageClass, storageClassChange},
     {Kind::VolumeAttachment, "mcmcC", attachment, attachmentChange, attachmentStatus},
     {Kind::CSIDriver, "McC", csiDriver, csiDriverChange},
-    {Kind::CSINode, "mcC", csiNode, csiNodeChange},
+    {Kind::CSINode, "mcmcC", csiNode, csiNodeChange},
     {Kind::CSIStorageCapacity, "mcMC", storageCapacity, storageCapacityChange},
     {Kind::Node, "mcMC", node, nodeChange, nodeChange},
     {Kind::Namespace, "mcM", nameSpace, nullptr, namespaceStatus},
@@ -90,7 +90,10 @@ void checkObjectUpdate(Checks& checks, const ObjectUpdate& update) {
     const objects::KindRules& rules = *objects::rulesOf(kind);
     const Field now(checks, update.tree), old(checks, update.treeBefore);
     const bool whole = update.sub == Subresource::None;
-    for (const char step : whole ? rules.steps : "M") {
+    const std::string_view ofPart = kind == Kind::PodDisruptionBudget         ? ""
+                                    : kind == Kind::CertificateSigningRequest ? "mM"
+                                                                              : "M";
+    for (const char step : whole ? rules.steps : ofPart) {
         if (step == 'm') checkMeta(checks, kind, update.now.meta);
         if (step == 'M') checkOwnMetaUpdate(checks, kind, update.before.meta, update.now.meta);
         if (step == 'c') rules.content(now);

@@ -19,7 +19,7 @@ bool isConditionReason(std::string_view reason) {
 
 void checkPort(const Field& port) {
     if (port.json().is_string()) return port.follows(portNameErrors);
-    checkWithin(port, 1, 65535);
+    if (port.number() < 1 || port.number() > 65535) port.invalidNumber(rangeError(1, 65535));
 }
 
 void checkProtocol(const Field& protocol) {

@@ -123,8 +123,11 @@ void budget(const Field& object) {
     if (spec["minAvailable"] && spec["maxUnavailable"])
         spec.invalidAs("policy.PodDisruptionBudgetSpec{}",
                        "minAvailable and maxUnavailable cannot be both set");
-    for (const char* field : {"minAvailable", "maxUnavailable"})
-        if (spec[field]) checkShare(spec.checks(), spec[field].path(), spec[field].json());
+    for (const Field& share : {spec["minAvailable"], spec["maxUnavailable"]}) {
+        if (share) checkShare(spec.checks(), share.path(), share.json());
+        if (share.json().is_string() && shareAmount(share.json()) > 100)
+            share.invalidAs(goShare(share.json()), "must not be greater than 100%");
+    }
     checkSelector(spec["selector"]);
     if (policy) policy.oneOf({"AlwaysAllow", "IfHealthyBudget"});
 }

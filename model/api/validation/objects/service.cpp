@@ -119,7 +119,7 @@ bool checkEachClusterIp(const Field& ips) {
 
 void checkBalancerPoint(const Field& point) {
     const Field ip = point["ip"], name = point["hostname"], mode = point["ipMode"];
-    if (ip && !parseIp(ip.text())) ip.invalid("must be a valid IP address");
+    if (ip) ip.follows(ipErrors);
     if (mode && !ip)
         mode.forbidden("may not be specified when `ip` is not set");
     else if (mode)

@@ -25,7 +25,7 @@ void checkClassParameters(const Field& parameters) {
 
 void checkTopologies(const Field& terms) {
     using Term = std::map<std::string, std::set<std::string>>;
-    std::set<Term> seen;
+    std::set<Term> seen{Term()}; // Kubernetes takes an empty term for a duplicate.
     for (const Field& each : terms.items()) {
         Term term;
         for (const Field& requirement : each["matchLabelExpressions"].items()) {

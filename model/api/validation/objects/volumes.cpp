@@ -37,9 +37,7 @@ void checkPositiveAmount(const Field& amount) {
 void checkCapacity(const Field& capacity) {
     capacity.need();
     if (!capacity["storage"] || capacity.size() > 1)
-        capacity.checks().notSupported(capacity.path(),
-                                       capacity ? "core.ResourceList{}" : "core.ResourceList(nil)",
-                                       {"storage"});
+        capacity.checks().notSupported(capacity.path(), "core.ResourceList{}", {"storage"});
     for (const std::string& name : capacity.keys()) {
         checkStorageAmount(capacity.key(name));
         checkPositiveAmount(capacity.key(name));
@@ -147,6 +145,14 @@ void checkVolumeSpec(const Field& spec, bool inlined) {
 
 void volume(const Field& object) {
     checkVolumeSpec(object["spec"], false);
+    constexpr const char* options = "volume.beta.kubernetes.io/mount-options";
+    if (!annotation(object, options)) return;
+    for (const char* source : {"gcePersistentDisk", "awsElasticBlockStore", "glusterfs", "nfs",
+                               "rbd", "quobyte", "cephfs", "iscsi", "cinder", "azureFile",
+                               "vsphereVolume", "azureDisk", "photonPersistentDisk"})
+        if (object["spec"][source]) return;
+    object["metadata"]["annotations"][options].forbidden(
+        "may not specify mount options for this volume type");
 }
 
 void volumeChange(const Field& object, const Field& old) {
@@ -165,10 +171,9 @@ void volumeChange(const Field& object, const Field& old) {
             "spec.persistentvolumesource is immutable after creation");
     spec["volumeMode"].under("volumeMode").keeps(before["volumeMode"]);
     const Field affinity = spec["nodeAffinity"].under("nodeAffinity");
-    if (before["nodeAffinity"] && !affinity)
-        object.checks().immutable(affinity.path(), "\"null\"");
-    else if (before["nodeAffinity"])
-        affinity.keeps(before["nodeAffinity"], "core.VolumeNodeAffinity");
+    if (before["nodeAffinity"] && affinity.json() != before["nodeAffinity"].json())
+        affinity.invalidAs(affinity ? "core.VolumeNodeAffinity{}" : "\"null\"",
+                           "field is immutable, except for updating from beta label to GA");
 }
 
 void claim(const Field& object) {

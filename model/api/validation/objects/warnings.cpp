@@ -31,13 +31,16 @@ void warnOfService(Complaints& warnings, const Field& object) {
     ips.push_back(spec["loadBalancerIP"]);
     for (const Field& ip : ips) {
         const auto parts = splitAt(ip.text(), '.');
-        if (parseIp(ip.text()) && parts.size() > 1 &&
-            std::any_of(parts.begin(), parts.end(),
-                        [](std::string_view part) { return part.size() > 1 && part[0] == '0'; }))
+        const bool padded =
+            parts.size() > 1 && std::any_of(parts.begin(), parts.end(), [](std::string_view part) {
+                return part.size() > 1 && part[0] == '0';
+            });
+        if (ip && (padded || !parseIp(ip.text())))
             warnAt(warnings, ip,
                    "IP address was accepted, but will be invalid in a future Kubernetes release: "
                    "ParseAddr(" +
-                       ip.shown() + "): IPv4 field has octet with leading zero");
+                       ip.shown() + "): " +
+                       (padded ? "IPv4 field has octet with leading zero" : "unable to parse IP"));
     }
     const bool named = spec["type"].is("ExternalName");
     if (named && spec["externalIPs"])
