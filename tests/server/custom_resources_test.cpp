@@ -47,6 +47,8 @@ class CustomResourcesTest : public QObject {
                   }}}}}}]}})");
         Json older = definition["spec"]["versions"][0];
         older.update({{"name", "v1beta1"}, {"storage", false}, {"deprecated", true}});
+        older.erase("selectableFields");
+        older["schema"]["openAPIV3Schema"]["description"] = "This is the older version.";
         definition["spec"]["versions"].push_back(older);
         return definition;
     }
@@ -167,7 +169,7 @@ private Q_SLOTS:
     }
 
     void eachKindHasASentenceAndEachSentenceItsField() {
-        std::set<std::string> known{"NodeMetrics", "PodMetrics"};
+        std::set<std::string> known{"ComponentStatus", "NodeMetrics", "PodMetrics"};
         std::vector<const api::schema::Struct*> open{&api::schema::structNamed("Pod")};
         for (const api::KindInfo& kind : api::allKinds())
             if (const auto* type = api::schema::structOf(kind.kind)) {
