@@ -195,7 +195,7 @@ void Acts::fillMachineMenu(QMenu& menu, const Part& part, QPoint at) {
         });
     menu.addSeparator();
     menu.addAction(kubectl(tr("Create a pod on this node (nodeName)")), this,
-                   [=, this] { create(api::Kind::Pod, {}, part.machine); });
+                   [=, this] { create("Pod", {}, part.machine); });
 }
 
 void Acts::fillHardwareMenu(QMenu& menu, const Part& part, QPoint at, const cluster::Picture& now,
