@@ -140,6 +140,11 @@ struct MayDoOnly final : Condition {
         const Right right{first.verbs[0].str(),
                           (onUrl ? first.nonResourceUrls : first.resources)[0].str(),
                           first.resourceNames.empty() ? "" : first.resourceNames[0].str()};
+        if (right.verb == "*" && right.things() == "*")
+            return Sentence{
+                ns.empty() ? MAQUETA_TEXT("Expectations", "it may do anything, in all namespaces")
+                           : MAQUETA_TEXT("Expectations", "it may do anything in {value}"),
+                {{"value", ns}}};
         const auto differsInName = [&](const api::PolicyRule& rule) {
             return rule.verbs == first.verbs && rule.resources == first.resources &&
                    rule.apiGroups == first.apiGroups && right.name.empty();

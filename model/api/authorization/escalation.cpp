@@ -70,9 +70,10 @@ bool isOnlyMutatingGcFields(const Object& before, const Object& now) {
         return codec::at(codec::valueOf(before.rest), field) ==
                codec::at(codec::valueOf(now.rest), field);
     };
+    const bool binds = now.kind == Kind::RoleBinding || now.kind == Kind::ClusterRoleBinding;
     return before.meta.labels == now.meta.labels &&
-           before.meta.annotations == now.meta.annotations && same("rules") &&
-           same("aggregationRule") && same("subjects") && same("roleRef");
+           before.meta.annotations == now.meta.annotations &&
+           (binds ? same("subjects") && same("roleRef") : same("rules") && same("aggregationRule"));
 }
 
 bool mayOnRole(const RequestContext& context, const char* verb, Kind kind, const Text& ns,

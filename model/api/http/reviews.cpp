@@ -5,6 +5,7 @@
 #include "api/codec/typed.h"
 #include "api/schema/tree.h"
 #include "api/serving/failures.h"
+#include "api/validation/field_error.h"
 #include "sim/time.h"
 
 #include <array>
@@ -52,11 +53,13 @@ std::variant<const Object*, Failure> objectNamed(const Review& about, Kind kind,
 // pkg/apis/authentication/validation
 std::optional<Failure> checkLifetime(std::int64_t seconds) {
     if (seconds >= 600 && seconds <= std::int64_t{1} << 32) return std::nullopt;
-    const std::string why = "spec.expirationSeconds: Invalid value: " + std::to_string(seconds) +
-                            ": may not specify a duration " +
-                            (seconds < 600 ? "less than 10 minutes" : "larger than 2^32 seconds");
-    return Failure{
-        422, "Invalid", "TokenRequest.authentication.k8s.io \"\" is invalid: " + why, {}};
+    KindInfo kind;
+    kind.group = "authentication.k8s.io";
+    kind.name = tokenRequest;
+    const std::string limit = seconds < 600 ? "less than 10 minutes" : "larger than 2^32 seconds";
+    return invalidObject(kind, "",
+                         {{FieldError::Type::Invalid, "spec.expirationSeconds",
+                           std::to_string(seconds), "may not specify a duration " + limit}});
 }
 
 std::variant<Json, Failure> answerTokenRequest(const Route& route, Json body, const Review& about) {

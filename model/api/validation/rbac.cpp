@@ -28,8 +28,7 @@ void checkRoleSelectors(const Field& selectors) {
         Checks& checks = selector.checks();
         const std::size_t before = checks.count();
         checkLabelSelector(checks, selector.path(), selector.json());
-        if (checks.count() > before)
-            selector.invalidAs(goSelector(selector.json()), "invalid label selector.");
+        if (checks.count() > before) selector.invalidAs("\"null\"", "invalid label selector.");
     }
 }
 
