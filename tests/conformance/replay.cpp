@@ -5,7 +5,7 @@
 #include "conformance/real_scheduler.h"
 #include "conformance/scripted_kubectl.h"
 #include "conformance/scripted_kubelet.h"
-#include "conformance/sequence_replay.h"
+#include "conformance/sequences/sequence_replay.h"
 
 #include <algorithm>
 #include <regex>

@@ -11,7 +11,7 @@
 // and, where the recording says that they came out the same twice, the objects left at the end
 // (`final`) and the set of events (`event_set`). The response codes of requests always. Times,
 // single writes and the order of events are not compared. A random sequence has a form of its own,
-// which sequence_replay.h replays.
+// which sequences/sequence_replay.h replays.
 #pragma once
 
 #include "base/json.h"

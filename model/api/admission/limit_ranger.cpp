@@ -78,14 +78,14 @@ std::string violationsOf(const LimitRange& range, const Object& object) {
 
 // Fills in what a container does not say, and notes it for the annotation.
 void defaultAmounts(ResourceList& amounts, const ResourceList& defaults, const char* what,
-                    const Container& container, std::vector<std::string>& notes) {
+                    const std::string& container, std::vector<std::string>& notes) {
     std::string set;
     for (const auto& [name, amount] : defaults) {
         if (amounts.find(name)) continue;
         amounts.set(name, amount);
         set += (set.empty() ? "" : ", ") + name.str();
     }
-    if (!set.empty()) notes.push_back(set + " " + what + " for container " + container.name);
+    if (!set.empty()) notes.push_back(set + " " + what + " for " + container);
 }
 
 // Returns whether the pod got a default.
@@ -95,8 +95,11 @@ bool mergePodResourceRequirements(const LimitRangeItem& limit, Pod& pod) {
     PodSpec spec = *pod.spec;
     for (auto* list : {&spec.containers, &spec.initContainers})
         for (Container& container : *list) {
-            defaultAmounts(container.requests, limit.defaultRequest, "request", container, notes);
-            defaultAmounts(container.limits, limit.defaultLimit, "limit", container, notes);
+            const std::string named =
+                (list == &spec.containers ? "container " : "init container ") +
+                container.name.str();
+            defaultAmounts(container.requests, limit.defaultRequest, "request", named, notes);
+            defaultAmounts(container.limits, limit.defaultLimit, "limit", named, notes);
         }
     if (notes.empty()) return false;
     pod.spec = sim::Cow<PodSpec>(std::move(spec));

@@ -142,7 +142,8 @@ def cron_job(stage: Stage) -> Iterator[Change]:
     spec |= stage.some(0.5, successfulJobsHistoryLimit=[0, 1], failedJobsHistoryLimit=[0, 1, 2])
     spec |= stage.some(0.25, startingDeadlineSeconds=[30, 200], timeZone=["Etc/UTC"])
     spec |= stage.some(0.15, suspend=[True])
-    made = create("CronJob", "tick", spec=spec | {"jobTemplate": {"metadata": metadata, "spec": job_spec}})
+    job_template = {"metadata": metadata, "spec": job_spec}
+    made = create("CronJob", "tick", spec=spec | {"jobTemplate": job_template})
     yield stage.begin()
     yield made
     for _ in range(4):

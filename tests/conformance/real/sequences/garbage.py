@@ -39,6 +39,10 @@ def _owners(stage: Stage, but: str = "") -> list[Any]:
     return references
 
 
+def _give_owners(stage: Stage, key: str) -> Change:
+    return patch_metadata(key, ownerReferences=_owners(stage, key))
+
+
 def _object(stage: Stage, number: int) -> Change:
     metadata: dict[str, Any] = stage.some(0.25, finalizers=[[HOLD]])
     metadata |= stage.some(0.06, finalizers=[["orphan"], ["foregroundDeletion"]])
@@ -70,7 +74,7 @@ def garbage(stage: Stage) -> Iterator[Change]:
                 (2, _object(stage, step)),
                 *spread(5, [stage.delete_somehow(key) for key in objects]),
                 *spread(1, [delete(key) for key in objects]),
-                *spread(1.5, [patch_metadata(k, ownerReferences=_owners(stage, k)) for k in objects]),
+                *spread(1.5, [_give_owners(stage, key) for key in objects]),
                 *spread(0.4, [patch_metadata(key, ownerReferences=None) for key in objects]),
                 *spread(3, [patch(key, let_go, "", "application/json-patch+json") for key in held]),
                 *spread(2, [delete(key, gracePeriodSeconds=0) for key in pods]),

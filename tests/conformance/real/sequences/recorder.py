@@ -22,7 +22,8 @@ RUN_NAME = 8
 AT_ONCE = 240
 MOVES_IN_A_ROUND = 32
 CALM_SECONDS = 0.3
-CALM_SHARE = 0.2
+WORK_SHARE = 0.1
+WAIT_SHARE = 0.6
 WATCH = "watch=1&resourceVersion=0&timeoutSeconds=86400"
 
 
@@ -43,10 +44,16 @@ class Mirror:
         Silence alone would not do: on a busy machine a controller can be silent for seconds.
         """
         while True:
-            before = self._busy_seconds()
+            before = self._accounts()
             time.sleep(CALM_SECONDS)
-            busy = self._busy_seconds() - before
-            if not self._take_events() and busy < CALM_SECONDS * CALM_SHARE:
+            spent = [
+                (running - before.get(thread, (0, 0))[0], waiting - before.get(thread, (0, 0))[1])
+                for thread, (running, waiting) in self._accounts().items()
+            ]
+            works = sum(running for running, _ in spent) > CALM_SECONDS * WORK_SHARE
+            # An idle thread waits for a processor, too, but not for most of the time.
+            starves = max(waiting for _, waiting in spent) > CALM_SECONDS * WAIT_SHARE
+            if not self._take_events() and not works and not starves:
                 return
 
     def _follow(self, kind: str) -> None:
@@ -70,15 +77,15 @@ class Mirror:
                 del self.objects[run][metadata["uid"]]
         return some
 
-    def _busy_seconds(self) -> float:
-        """A thread that is still waiting for a processor has no such time on its account yet."""
-        total = 0.0
+    def _accounts(self) -> dict[Path, tuple[float, float]]:
+        """Gives the seconds for which each thread has run, and waited for a processor."""
+        accounts = {}
         for process in self._plane.process_ids():
             for thread in Path(f"/proc/{process}/task").iterdir():
                 with contextlib.suppress(OSError):
                     running, waiting, _ = (thread / "schedstat").read_text().split()
-                    total += (int(running) + int(waiting) / 4) / 1e9
-        return total
+                    accounts[thread] = (int(running) / 1e9, int(waiting) / 1e9)
+        return accounts
 
 
 class Run:
@@ -158,7 +165,8 @@ class Sequence:
 
     def recording(self) -> dict[str, Any]:
         clock = {"clock": round(self._start % 360, 2)} if self.script.by_the_clock else {}
-        return {"id": self.script.name, "runs": 2, "compared": COMPARED, "steps": self.steps} | clock
+        head = {"id": self.script.name, "runs": 2, "compared": COMPARED}
+        return {**head, "steps": self.steps, **clock}
 
     def _quiet(self) -> float:
         return max(self._change.quiet, *(quiet_for(run.state) for run in self.runs))
@@ -213,12 +221,10 @@ def record(plane: ControlPlane, scripts: list[Script]) -> Iterator[dict[str, Any
     mirror = Mirror(plane)
     waiting = collections.deque(Sequence(script, i) for i, script in enumerate(scripts))
     playing: list[Sequence] = []
-    own = threading.local()
 
     def move(sequence: Sequence) -> bool:
-        if not hasattr(own, "client"):
-            own.client = plane.client()
-        return sequence.move(mirror, own.client)
+        # The server would close a connection that is kept through a long wait.
+        return sequence.move(mirror, plane.client())
 
     with concurrent.futures.ThreadPoolExecutor(4) as pool:
         while waiting or playing:

@@ -131,9 +131,9 @@ def container(state: Any, restarts: int = 0) -> list[Any]:
 
 def finish(key: str, code: int) -> Change:
     """The container ended long ago, so a Job has no back-off left to wait for."""
-    ended = {"terminated": {"exitCode": code, "finishedAt": f"${{ago {NEVER}}}"}}
+    ended = container({"terminated": {"exitCode": code, "finishedAt": f"${{ago {NEVER}}}"}})
     phase = "Failed" if code else "Succeeded"
-    return set_status(key, f"exit {code} in", False, phase=phase, containerStatuses=container(ended))
+    return set_status(key, f"exit {code} in", False, phase=phase, containerStatuses=ended)
 
 
 def is_active(pod: Fields) -> bool:
@@ -272,7 +272,7 @@ def quiet_for(state: State) -> float:
         return 17
     if has("PersistentVolume") and (unbound or has("PersistentVolume", lambda v: DELETING in v)):
         return 17
-    # The Job controller gathers the changes of pods for a second. Creation times have whole seconds.
+    # The Job controller gathers changes for a second. Creation times have whole seconds.
     return 2.5 if has("Job") or has("CronJob") else 1.1
 
 

@@ -75,7 +75,7 @@ def volume(stage: Stage) -> Iterator[Change]:
     for step in range(12):
         claims, volumes = stage.all("PersistentVolumeClaim"), stage.all("PersistentVolume")
         pending = [key for key, claim in claims.items() if claim["status.phase"] == "Pending"]
-        released = [key for key, v in volumes.items() if v["status.phase"] in ("Released", "Failed")]
+        released = [k for k, v in volumes.items() if v["status.phase"] in ("Released", "Failed")]
         placed = [key for key, pod in stage.active_pods().items() if "spec.nodeName" in pod]
         users = [
             _user(f"p{step}", {"persistentVolumeClaim": {"claimName": key.partition("/")[2]}})

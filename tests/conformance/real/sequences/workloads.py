@@ -79,7 +79,8 @@ def deployment(stage: Stage) -> Iterator[Change]:
     for _ in range(STEPS):
         paused = stage.state.get(key, {}).get("spec.paused") == "true"
         sets = list(stage.all("ReplicaSet"))
-        cause = {"kubernetes.io/change-cause": stage.one("one", "two"), "team": stage.one("a", None)}
+        why = stage.one("one", "two")
+        cause = {"kubernetes.io/change-cause": why, "team": stage.one("a", None)}
         changes = [
             (4, _image(key, stage.one(1, 2, 3, 4))),
             (3, _scale(stage, key, 6)),

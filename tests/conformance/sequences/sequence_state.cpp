@@ -1,4 +1,4 @@
-#include "conformance/sequence_state.h"
+#include "conformance/sequences/sequence_state.h"
 
 #include "api/codec/codec.h"
 

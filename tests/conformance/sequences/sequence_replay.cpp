@@ -1,8 +1,8 @@
-#include "conformance/sequence_replay.h"
+#include "conformance/sequences/sequence_replay.h"
 
 #include "conformance/http_request.h"
 #include "conformance/real_scheduler.h"
-#include "conformance/sequence_state.h"
+#include "conformance/sequences/sequence_state.h"
 
 namespace maqueta::tests {
 namespace {
