@@ -12,7 +12,7 @@ namespace {
 using api::Kind;
 
 Json contentOf(const api::Versioned& object, const char* part) {
-    return object->rest ? object->rest->value.value(part, Json::object()) : Json::object();
+    return api::encode(object).value(part, Json::object());
 }
 
 // Conditions stand beside the status, without their times.

@@ -284,11 +284,15 @@ private:
         for (int i = 0; i < 1000 && actByItself(); ++i) settle();
     }
 
-    // The recorder took the volumes away at the end, protected or not; no step says so.
+    // The recorder took the volumes away at the end, protected or not; no step says so. Its
+    // last look shows how far it had come.
     void removeVolumes() {
+        const Json left = scenario_["final"].value("PersistentVolume", Json::object());
         for (const api::Versioned& volume : cluster_.list(Kind::PersistentVolume, {})) {
             const std::string name = volume->meta.name.str();
+            if (left.contains(name) && !left[name].contains("deletionTimestamp")) continue;
             cluster_.remove(Kind::PersistentVolume, {}, name);
+            if (left.contains(name)) continue;
             cluster_.patch(Kind::PersistentVolume, {}, name,
                            {{"metadata", {{"finalizers", nullptr}}}}, api::PatchType::Merge);
         }
