@@ -46,7 +46,9 @@ bool isTypeName(std::string_view text) {
 // comparison of two such. The model writes them shorter: what stands in the braces is not compared.
 std::string withoutDumps(std::string_view text) {
     std::string plain;
-    text = text.substr(0, text.find("\n  core."));
+    // Some builds of Kubernetes indent the comparison with spaces that do not break.
+    for (const char* begin : {"\n  core.", "\n\302\240\302\240core."})
+        text = text.substr(0, text.find(begin));
     for (std::size_t i = 0; i < text.size(); ++i) {
         plain += text[i];
         const bool dump = text[i] == '{' && i > 0 && isTypeName(text.substr(0, i));
