@@ -110,7 +110,8 @@ void ApiRecording::beginFamily(const std::string& family) {
     if (family == family_) return;
     family_ = family;
     cluster_.holdManager(false);
-    cluster_.runFor(sim::seconds(3));
+    // It sent all families within the 30 s in which the quota controller finds a definition.
+    cluster_.runFor(sim::seconds(2));
     cluster_.holdManager(true);
 }
 
