@@ -111,6 +111,8 @@ private Q_SLOTS:
             QCOMPARE(read(), first);
         }
         stage.now += 60;
+        QCOMPARE(read(), first);
+        stage.run(sim::seconds(1));
         QVERIFY(read() != first);
     }
 

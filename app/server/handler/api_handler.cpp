@@ -141,7 +141,10 @@ private:
 
     ShownMoment shown() const {
         const sim::Time now = world().now();
-        return {now, clock_.aheadOf(now, cluster_.clientsNow()), epoch_.base()};
+        // While the cluster's clock stands, no date moves.
+        if (!shown_ || shown_->now != now)
+            shown_ = ShownMoment{now, clock_.aheadOf(now, cluster_.clientsNow()), 0};
+        return {now, shown_->ahead, epoch_.base()};
     }
     Watches::Moment momentOf(const api::ApiServer& server, const WorldBackend& backend) const {
         return {server, backend, shown(), cluster_.clientsNow()};
@@ -263,6 +266,7 @@ private:
     std::vector<KubeletPage> streams_;
     ResourceVersionEpoch epoch_;
     ClientsClock clock_;
+    mutable std::optional<ShownMoment> shown_;
     UnstoredLeases leases_;
     std::map<RequestNumber, Write> writes_;
 };

@@ -1,6 +1,7 @@
 #include "app/server/handler/request_info.h"
 
 #include "api/authentication/tokens.h"
+#include "api/codec/parts.h"
 #include "api/http/access.h"
 #include "api/http/discovery_pages.h"
 #include "api/http/reviews.h"
@@ -76,7 +77,19 @@ api::Failure strictFailure(const api::http::Resource& resource, const std::strin
 
 // The body, and what is said about members that stand in it twice.
 std::optional<api::Failure> takeBody(const HttpRequest& http, RequestInfo& asked) {
-    auto body = readBody(http.body, headerText(http, "Content-Type"), asked.resource.kindName);
+    const std::string header = headerText(http, "Content-Type");
+    const std::string type = api::lowerCase(header.substr(0, header.find(';')));
+    const bool readable = type.empty() || type == "application/json" ||
+                          type == "application/yaml" ||
+                          type == "application/vnd.kubernetes.protobuf";
+    if (!readable && !http.body.empty() && http.method != "PATCH" && http.method != "GET")
+        return api::Failure{415,
+                            "UnsupportedMediaType",
+                            "the body of the request was in an unknown format - accepted media "
+                            "types include: application/json, application/yaml, "
+                            "application/vnd.kubernetes.protobuf",
+                            {}};
+    auto body = readBody(http.body, header, asked.resource.kindName);
     if (auto* failure = std::get_if<api::Failure>(&body)) return std::move(*failure);
     Body& read = std::get<Body>(body);
     asked.body = std::move(read.json);
@@ -137,15 +150,17 @@ RequestInfo parseRequest(const HttpRequest& http, const store::Table& objects,
     RequestInfo asked;
     asked.url = api::http::parseUrl(http.target);
     const auto accepted = api::http::acceptedBy(headerText(http, "Accept"));
-    if (!accepted) return page(failureResponse(notAcceptable()));
     const auto route = api::http::routeOf(asked.url);
+    // A page such as /healthz has one form, whatever is asked for.
+    if (!accepted && route) return page(failureResponse(notAcceptable()));
     const auto permitted = userOf(http, objects, unixNow);
     if (const auto* failure = std::get_if<api::Failure>(&permitted))
         return page(failureResponse(*failure));
     const auto& user = std::get<api::authorization::UserInfo>(permitted);
     asked.user = user.name;
     if (http.method == "GET" || http.method == "HEAD") {
-        if (auto found = discoveryPage(asked.url, *accepted, objects))
+        if (auto found =
+                discoveryPage(asked.url, accepted.value_or(api::http::Accepted{}), objects))
             return page(responseOf(*found));
         if (auto found = openApiPage(asked.url, headerText(http, "Accept"), objects))
             return page(*std::move(found));
@@ -155,7 +170,7 @@ RequestInfo parseRequest(const HttpRequest& http, const store::Table& objects,
         return page(reviewPage(http, *route, {user, unixNow, objects}));
     asked.route = *route;
     if (leadsIntoContainers(*route)) return forKubelet(std::move(asked), objects);
-    asked.style.accepted = *accepted;
+    asked.style.accepted = accepted.value_or(api::http::Accepted{});
     asked.style.includeObject = asked.url.value("includeObject");
     const auto resource = api::http::findResource(objects, *route);
     if (!resource) {
@@ -194,6 +209,12 @@ HttpResponse answerTo(const RequestInfo& asked, const api::Response& response,
     HttpResponse http =
         jsonResponse(response.code, answerBody(response, *asked.request, asked.resource, style),
                      style.accepted.yaml);
+    // Only a deletion with the old option orphanDependents=false is told that it goes on.
+    const bool cascades =
+        asked.body ? api::codec::at(asked.body->value, "orphanDependents") == false
+                   : asked.url.find("orphanDependents") && !asked.url.flag("orphanDependents");
+    if (asked.request->verb == api::Verb::Delete && response.ok() && !response.gone && cascades)
+        http.status = 202;
     const sim::Duration wait = response.failure.retryAfter();
     if (wait > sim::Duration{})
         http.headers.emplace_back("Retry-After", std::to_string(wait.wholeSeconds()));

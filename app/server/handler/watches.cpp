@@ -43,10 +43,6 @@ base::Ref<api::WatchOptions> optionsOf(const api::Request& request) {
 } // namespace
 
 void Watches::begin(RequestNumber number, RequestInfo asked, const Moment& moment) {
-    HttpResponse open;
-    open.goesOn = true;
-    writer_.respond(number, std::move(open));
-
     Watch watch;
     watch.options = optionsOf(*asked.request);
     const std::int64_t version = asked.request->resourceVersion;
@@ -59,10 +55,17 @@ void Watches::begin(RequestNumber number, RequestInfo asked, const Moment& momen
     if (seconds > 0) watch.endsAt = moment.clientsNow + seconds;
     const bool initial = asked.url.flag("sendInitialEvents");
     if (initial) watch.options->resourceVersion = 0;
+    if (!initial && version <= 0 && asked.url.find("sendInitialEvents"))
+        watch.options->resourceVersion = moment.server.picture().revision;
     watch.asked = std::move(asked);
 
     watch.told = watch.options->resourceVersion;
     const auto batch = watchNow(moment.server, moment.backend, watch.options);
+    // A selector that cannot be served is refused before the stream begins.
+    if (batch->failure.code == 400) return writer_.respond(number, failureResponse(batch->failure));
+    HttpResponse open;
+    open.goesOn = true;
+    writer_.respond(number, std::move(open));
     const auto [at, added] = watches_.insert_or_assign(number, std::move(watch));
     takeBatch(number, at->second, *batch, moment);
     if (initial && watches_.contains(number))
@@ -75,6 +78,8 @@ void Watches::tell(const Moment& moment) {
         const auto [number, watch] = *next;
         Watch& kept = (next++)->second; // it may end below
         if (kept.endsAt != 0 && moment.clientsNow >= kept.endsAt) {
+            // The client can go on from there, however long ago its last event was.
+            if (kept.marks) mark(number, kept, kept.told, false, moment);
             writer_.end(number);
             watches_.erase(number);
             continue;

@@ -11,15 +11,13 @@ std::optional<Failure> checkNamespace(const Request& request, const store::Table
         (name == "default" || name == "kube-system" || name == "kube-public"))
         return namespaceImmortal(name);
     if (!isCreate(request) && !isApply(request)) return std::nullopt;
-    const bool namespaced = info(request.kind).namespaced;
-    const bool inNamespace = isApply(request)              ? namespaced && !request.ns.empty()
-                             : request.kind == Kind::Other ? !request.ns.empty()
-                                                           : namespaced;
+    const bool inNamespace =
+        request.kind == Kind::Other ? !request.ns.empty() : info(request.kind).namespaced;
     if (!inNamespace) return std::nullopt;
     const store::KeyValue* ns = cache.find(keyOf(Kind::Namespace, {}, request.ns));
     if (!ns) return namespaceNotFound(request.ns);
-    if (isCreate(request) && static_cast<const Object&>(*ns->value).meta.terminating())
-        return namespaceTerminating(request, bodyName(request));
+    if (static_cast<const Object&>(*ns->value).meta.terminating())
+        return namespaceTerminating(request, isApply(request) ? name : Text(bodyName(request)));
     return std::nullopt;
 }
 

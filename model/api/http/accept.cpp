@@ -1,5 +1,6 @@
 #include "api/http/accept.h"
 
+#include <algorithm>
 #include <vector>
 
 namespace maqueta::api::http {
@@ -24,6 +25,12 @@ std::string_view parameter(const std::vector<std::string_view>& parts, std::stri
         if (part.starts_with(name) && part.substr(name.size()).starts_with('='))
             return part.substr(name.size() + 1);
     return {};
+}
+
+// Qualities lie between 0 and 1, so their texts sort as their numbers do.
+std::string_view qualityOf(std::string_view range) {
+    const std::string_view quality = parameter(splitAt(range, ';'), "q");
+    return quality.empty() || quality.starts_with('1') ? "1" : quality;
 }
 
 std::optional<Accepted> readRange(std::string_view range) {
@@ -54,8 +61,11 @@ std::optional<Accepted> readRange(std::string_view range) {
 } // namespace
 
 std::optional<Accepted> acceptedBy(std::string_view header) {
-    const std::vector<std::string_view> ranges = splitAt(header, ',');
+    std::vector<std::string_view> ranges = splitAt(header, ',');
     if (ranges.empty()) return Accepted{};
+    std::stable_sort(ranges.begin(), ranges.end(), [](std::string_view a, std::string_view b) {
+        return qualityOf(a) > qualityOf(b);
+    });
     for (const std::string_view range : ranges)
         if (auto accepted = readRange(range)) return accepted;
     return std::nullopt;

@@ -92,6 +92,12 @@ Json rowOf(const Versioned& object, const Resource& resource, const AnswerStyle&
                                             customColumnsOf(resource), style.shown.now)
                               : cellsOf(*object.object, style.shown.now)},
                 {"object", nullptr}};
+    if (resource.kind != Kind::Other) {
+        const std::span<const Column> columns = columnsOf(resource.kind);
+        for (std::size_t i = 0; i < columns.size(); ++i)
+            if (columns[i].name == "Created At")
+                row["cells"][i] = sim::rfc3339(object->meta.creationTime + style.shown.ahead);
+    }
     if (Json end = endOf(*object.object); !end.is_null()) row["conditions"] = std::move(end);
     if (style.includeObject == "Object")
         row["object"] = objectJson(object, resource, style);
@@ -186,6 +192,10 @@ Json successJson(int code) {
 // Store.ReturnDeletedObject of the kind's registry (pkg/registry/*/storage).
 bool returnsDeleted(Kind kind) {
     switch (kind) {
+    case Kind::CSIDriver:
+    case Kind::CSINode:
+    case Kind::StorageClass:
+    case Kind::VolumeAttachment:
     case Kind::Namespace:
     case Kind::PersistentVolume:
     case Kind::PersistentVolumeClaim:

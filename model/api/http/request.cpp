@@ -17,11 +17,12 @@ using Type = FieldError::Type;
 
 constexpr std::string_view continueVersion = "meta.k8s.io/v1";
 
-Failure invalidOptions(std::string_view options, FieldError error) {
+std::optional<Failure> invalidOptions(std::string_view options, const FieldErrors& errors) {
+    if (errors.empty()) return std::nullopt;
     KindInfo kind;
     kind.group = "meta.k8s.io";
     kind.name = options;
-    return invalidObject(kind, "", {std::move(error)});
+    return invalidObject(kind, "", errors);
 }
 
 bool parseNumber(std::string_view text, std::int64_t& number) {
@@ -36,42 +37,57 @@ std::string quotedText(std::string_view text) {
 std::string_view optionsOf(std::string_view method) {
     if (method == "POST") return "CreateOptions";
     if (method == "PUT") return "UpdateOptions";
-    return method == "PATCH" ? "PatchOptions" : "DeleteOptions";
+    return "PatchOptions";
 }
 
-std::optional<Failure> readDryRun(std::string_view options, std::string_view value, bool& dryRun) {
-    dryRun = value == "All";
-    if (dryRun) return std::nullopt;
-    return invalidOptions(options,
-                          {Type::NotSupported, "dryRun", "[]string{" + quotedText(value) + "}",
-                           "supported values: \"All\""});
+// A parameter that is absent or empty leaves `number` as it is.
+std::optional<Failure> readInteger(const Url& url, std::string_view name, std::int64_t& number) {
+    const std::string text = url.value(name);
+    const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), number);
+    if (text.empty() || (error == std::errc() && end == text.data() + text.size()))
+        return std::nullopt;
+    return badRequest("strconv.ParseInt: parsing " + quotedText(text) + ": invalid syntax");
 }
 
-std::optional<Failure> readFieldValidation(std::string_view options, const std::string& value,
-                                           FieldValidation& out) {
-    if (value.empty() || value == "Warn") return std::nullopt;
-    if (value == "Strict")
-        out = FieldValidation::Strict;
-    else if (value == "Ignore")
-        out = FieldValidation::Ignore;
-    else
-        return invalidOptions(options,
-                              {Type::NotSupported, "fieldValidation", quotedText(value),
-                               "supported values: \"\", \"Ignore\", \"Strict\", \"Warn\""});
-    return std::nullopt;
+Json dryRunsIn(const Url& url) {
+    Json values = Json::array();
+    for (const auto& [name, value] : url.query)
+        if (name == "dryRun") values.push_back(value);
+    return values;
+}
+
+void checkDryRun(const Json& values, FieldErrors& errors) {
+    std::string shown;
+    bool known = true;
+    for (const Json& value : values) {
+        shown += (shown.empty() ? "" : ", ") + value.dump();
+        known = known && value == "All";
+    }
+    if (!known)
+        errors.push_back(
+            {Type::NotSupported, "dryRun", "[]string{" + shown + "}", "supported values: \"All\""});
 }
 
 // What the registry is told by a write's URL.
 std::optional<Failure> readWriteOptions(const Call& call, const Url& url, Request& request) {
-    const std::string_view options = optionsOf(call.method);
-    if (const std::string* dryRun = url.find("dryRun"))
-        if (auto why = readDryRun(options, *dryRun, request.dryRun)) return why;
-    // endpoints/handlers: managerOrUserAgent
+    constexpr std::size_t longestManager = 128;
+    FieldErrors errors;
     request.fieldManager = url.value("fieldManager");
-    if (request.fieldManager.empty() && call.method != "DELETE")
-        request.fieldManager = call.userAgent.substr(0, call.userAgent.find('/'));
-    if (call.method == "DELETE") return std::nullopt;
-    return readFieldValidation(options, url.value("fieldValidation"), request.fieldValidation);
+    if (request.fieldManager.size() > longestManager)
+        errors.push_back({Type::TooLong, "fieldManager", "", "may not be more than 128 bytes"});
+    // endpoints/handlers: managerOrUserAgent
+    if (request.fieldManager.empty()) request.fieldManager = request.userAgent;
+    request.dryRun = url.find("dryRun") != nullptr;
+    checkDryRun(dryRunsIn(url), errors);
+    const std::string validation = url.value("fieldValidation");
+    if (validation == "Strict")
+        request.fieldValidation = FieldValidation::Strict;
+    else if (validation == "Ignore")
+        request.fieldValidation = FieldValidation::Ignore;
+    else if (!validation.empty() && validation != "Warn")
+        errors.push_back({Type::NotSupported, "fieldValidation", quotedText(validation),
+                          R"(supported values: "", "Ignore", "Strict", "Warn")"});
+    return invalidOptions(optionsOf(call.method), errors);
 }
 
 std::optional<Failure> readPatch(const Call& call, const Url& url, Request& request) {
@@ -98,53 +114,59 @@ std::optional<Failure> readPatch(const Call& call, const Url& url, Request& requ
     const bool applies = request.patchType == PatchType::Apply;
     request.force = url.flag("force");
     if (applies && url.value("fieldManager").empty())
-        return invalidOptions("PatchOptions",
-                              {Type::Required, "fieldManager", "", "is required for apply patch"});
+        return invalidOptions(
+            "PatchOptions", {{Type::Required, "fieldManager", "", "is required for apply patch"}});
     if (!applies && url.find("force"))
-        return invalidOptions("PatchOptions", {Type::Forbidden, "force", "",
-                                               "may not be specified for non-apply patch"});
+        return invalidOptions("PatchOptions", {{Type::Forbidden, "force", "",
+                                                "may not be specified for non-apply patch"}});
     return std::nullopt;
 }
 
-std::optional<Failure> readPropagation(const std::string& policy, Propagation& out) {
-    if (policy.empty()) return std::nullopt;
+void readPropagation(const Json& options, Propagation& out, FieldErrors& errors) {
+    const Json& policy = codec::at(options, "propagationPolicy");
+    if (const Json& orphans = codec::at(options, "orphanDependents"); orphans.is_boolean()) {
+        out = orphans.get<bool>() ? Propagation::Orphan : Propagation::Background;
+        if (!policy.is_null())
+            errors.push_back({Type::Invalid, "propagationPolicy", policy.dump(),
+                              "orphanDependents and deletionPropagation cannot be both set"});
+    }
     if (policy == "Background")
         out = Propagation::Background;
     else if (policy == "Foreground")
         out = Propagation::Foreground;
     else if (policy == "Orphan")
         out = Propagation::Orphan;
-    else
-        return invalidOptions("DeleteOptions",
-                              {Type::NotSupported, "propagationPolicy", quotedText(policy),
-                               "supported values: \"Background\", \"Foreground\", \"Orphan\", "
-                               "\"nil\""});
-    return std::nullopt;
+    else if (!policy.is_null())
+        errors.push_back({Type::NotSupported, "propagationPolicy", policy.dump(),
+                          R"(supported values: "Foreground", "Background", "Orphan", "nil")"});
 }
 
-// DeleteOptions come in the body, or as parameters of the URL.
-std::optional<Failure> readDeletion(const Url& url, const Json& body, Request& request) {
+// DeleteOptions come in the body. Without one they are parameters of the URL.
+std::optional<Failure> readDeletion(const Url& url, Json options, Request& request) {
     DeleteOptions& remove = request.remove;
-    std::int64_t seconds = 0;
-    if (parseNumber(url.value("gracePeriodSeconds"), seconds)) remove.graceSeconds = seconds;
-    if (auto why = readPropagation(url.value("propagationPolicy"), remove.propagation)) return why;
-    if (!body.is_object()) return std::nullopt;
-    const Json& grace = codec::at(body, "gracePeriodSeconds");
+    if (!options.is_object()) {
+        options = Json::object();
+        std::int64_t seconds = 0;
+        if (auto why = readInteger(url, "gracePeriodSeconds", seconds)) return why;
+        if (!url.value("gracePeriodSeconds").empty()) options["gracePeriodSeconds"] = seconds;
+        if (const std::string* policy = url.find("propagationPolicy"))
+            options["propagationPolicy"] = *policy;
+        if (url.find("orphanDependents"))
+            options["orphanDependents"] = url.flag("orphanDependents");
+    }
+    const Json& grace = codec::at(options, "gracePeriodSeconds");
     if (grace.is_number_integer()) remove.graceSeconds = grace.get<std::int64_t>();
-    const std::string policy = codec::textAt(body, "propagationPolicy").str();
-    if (auto why = readPropagation(policy, remove.propagation)) return why;
-    const Json& orphans = codec::at(body, "orphanDependents");
-    if (orphans.is_boolean() && policy.empty())
-        remove.propagation = orphans.get<bool>() ? Propagation::Orphan : Propagation::Background;
-    const Json& preconditions = codec::at(body, "preconditions");
+    const Json& preconditions = codec::at(options, "preconditions");
     remove.uid = codec::textAt(preconditions, "uid");
     parseNumber(codec::textAt(preconditions, "resourceVersion").view(), remove.resourceVersion);
-    const Json& dryRun = codec::at(body, "dryRun");
-    if (dryRun.is_array() && !dryRun.empty())
-        return readDryRun("DeleteOptions",
-                          dryRun[0].is_string() ? dryRun[0].get<std::string>() : "",
-                          request.dryRun);
-    return std::nullopt;
+    FieldErrors errors;
+    readPropagation(options, remove.propagation, errors);
+    // Kubernetes overlooks a dry run in the URL when there is a body. Here it deletes nothing.
+    const Json& inBody = codec::at(options, "dryRun");
+    const Json dryRuns = inBody.is_array() && !inBody.empty() ? inBody : dryRunsIn(url);
+    request.dryRun = !dryRuns.empty();
+    checkDryRun(dryRuns, errors);
+    return invalidOptions("DeleteOptions", errors);
 }
 
 // The group events.k8s.io has other names for some fields of an Event.
@@ -171,48 +193,57 @@ std::optional<Failure> readSelectors(const Url& url, ListOptions& list) {
     return std::nullopt;
 }
 
-Failure forbiddenMatch(const char* why) {
-    return invalidOptions("ListOptions", {Type::Forbidden, "resourceVersionMatch", "", why});
-}
-
 // Which versions a list or a watch may be asked for, and how.
 std::optional<Failure> checkMatch(const Url& url, bool watches) {
     const std::string match = url.value("resourceVersionMatch");
     const std::string version = url.value("resourceVersion");
     const bool initial = url.find("sendInitialEvents") != nullptr;
-    if (initial && !watches)
-        return invalidOptions("ListOptions", {Type::Forbidden, "sendInitialEvents", "",
-                                              "sendInitialEvents is forbidden for list"});
-    if (initial && match != "NotOlderThan")
-        return forbiddenMatch(
-            "sendInitialEvents requires setting resourceVersionMatch to NotOlderThan");
-    if (match.empty() || initial) return std::nullopt;
-    if (watches)
-        return forbiddenMatch("resourceVersionMatch is forbidden for watch unless "
-                              "sendInitialEvents is provided");
-    if (version.empty())
-        return forbiddenMatch(
-            "resourceVersionMatch is forbidden unless resourceVersion is provided");
-    if (url.find("continue"))
-        return forbiddenMatch("resourceVersionMatch is forbidden when continue is provided");
-    if (match != "Exact" && match != "NotOlderThan")
-        return invalidOptions("ListOptions",
-                              {Type::NotSupported, "resourceVersionMatch", quotedText(match),
-                               "supported values: \"Exact\", \"NotOlderThan\", \"\""});
-    if (match == "Exact" && version == "0")
-        return forbiddenMatch("resourceVersionMatch \"exact\" is forbidden for resourceVersion "
-                              "\"0\"");
-    return std::nullopt;
+    FieldErrors errors;
+    const auto forbid = [&](bool wrong, const char* why) {
+        if (wrong) errors.push_back({Type::Forbidden, "resourceVersionMatch", "", why});
+    };
+    const auto support = [&](bool known, const char* values) {
+        if (!known && match != "NotOlderThan")
+            errors.push_back(
+                {Type::NotSupported, "resourceVersionMatch", quotedText(match), values});
+    };
+    const bool continues = !match.empty() && !url.value("continue").empty();
+    constexpr const char* notWithContinue =
+        "resourceVersionMatch is forbidden when continue is provided";
+    if (watches) {
+        forbid(initial && match != "NotOlderThan",
+               "sendInitialEvents requires setting resourceVersionMatch to NotOlderThan");
+        forbid(!initial && !match.empty(),
+               "resourceVersionMatch is forbidden for watch unless sendInitialEvents is provided");
+        support(match.empty(), R"(supported values: "NotOlderThan")");
+        forbid(continues, notWithContinue);
+        return invalidOptions("ListOptions", errors);
+    }
+    forbid(!match.empty() && version.empty(),
+           "resourceVersionMatch is forbidden unless resourceVersion is provided");
+    forbid(continues, notWithContinue);
+    support(match.empty() || match == "Exact", R"(supported values: "Exact", "NotOlderThan", "")");
+    forbid(match == "Exact" && version == "0",
+           R"(resourceVersionMatch "exact" is forbidden for resourceVersion "0")");
+    if (initial)
+        errors.push_back(
+            {Type::Forbidden, "sendInitialEvents", "", "sendInitialEvents is forbidden for list"});
+    return invalidOptions("ListOptions", errors);
 }
 
 std::optional<Failure> readList(const Url& url, Request& request) {
-    if (auto why = checkMatch(url, url.flag("watch"))) return why;
+    std::int64_t timeout = 0;
+    if (auto why = readInteger(url, "timeoutSeconds", timeout)) return why;
+    if (auto why = readInteger(url, "limit", request.list.limit)) return why;
+    request.list.limit = std::max<std::int64_t>(request.list.limit, 0);
     if (auto why = readSelectors(url, request.list)) return why;
+    if (auto why = checkMatch(url, url.flag("watch"))) return why;
     request.list.exact = url.value("resourceVersionMatch") == "Exact";
-    parseNumber(url.value("limit"), request.list.limit);
     if (const std::string token = url.value("continue"); !token.empty()) {
         auto plain = parsedContinue(token);
         if (auto* failure = std::get_if<Failure>(&plain)) return std::move(*failure);
+        if (request.resourceVersion > 0)
+            return badRequest("specifying resource version is not allowed when using continue");
         request.list.continueToken = std::get<Text>(std::move(plain));
     }
     return std::nullopt;
@@ -223,9 +254,12 @@ std::optional<Failure> readVersion(const Url& url, Request& request) {
     const std::string version = url.value("resourceVersion");
     request.resourceVersion = -1;
     if (version.empty() || parseNumber(version, request.resourceVersion)) return std::nullopt;
-    return invalidOptions(
-        "ListOptions", {Type::Invalid, "resourceVersion", quotedText(version),
-                        "strconv.ParseUint: parsing " + quotedText(version) + ": invalid syntax"});
+    const std::string why = "resourceVersion: Invalid value: " + quotedText(version) +
+                            ": strconv.ParseUint: parsing " + quotedText(version) +
+                            ": invalid syntax";
+    // A list in pieces goes to etcd. The watch cache, which answers the others, words it otherwise.
+    if (url.find("limit")) return badRequest("invalid resource version: " + why);
+    return Failure{500, {}, why, {}};
 }
 
 bool scales(Kind kind) {
@@ -267,7 +301,10 @@ bool mayDo(const Call& call, const Request& request, bool inNamespace) {
     if (request.sub == Subresource::Finalize) return call.method == "PUT";
     if (request.sub != Subresource::None && call.method == "DELETE") return false;
     if (call.method == "PUT" || call.method == "PATCH") return named;
-    if (call.method == "DELETE") return named || request.kind != Kind::Namespace;
+    if (call.method == "DELETE")
+        return named ||
+               (request.kind != Kind::Namespace &&
+                (inNamespace || !info(request.kind).namespaced || request.kind == Kind::Other));
     return call.method == "GET";
 }
 
@@ -287,12 +324,12 @@ std::optional<Failure> readOptions(const Call& call, const Url& url, Request& re
         if (auto why = readVersion(url, request)) return why;
         return request.verb == Verb::List ? readList(url, request) : std::nullopt;
     }
-    if (auto why = readWriteOptions(call, url, request)) return why;
     if (call.method == "DELETE") {
         if (request.verb == Verb::DeleteCollection)
             if (auto why = readSelectors(url, request.list)) return why;
         return readDeletion(url, body, request);
     }
+    if (auto why = readWriteOptions(call, url, request)) return why;
     request.json = call.body;
     const std::string named = codec::textAt(codec::at(body, "metadata"), "name").str();
     if (call.method == "PUT" && !named.empty() && named != request.name.view())
@@ -333,7 +370,9 @@ std::variant<base::Ref<Request>, Failure> requestOf(const Call& call, const Url&
         request->sub = Subresource::None;
         return notFound(*request, route.name);
     }
-    if (!known) return noSuchResource();
+    const bool misplaced =
+        resource.namespaced ? route.ns.empty() && !route.name.empty() : !route.ns.empty();
+    if (!known || misplaced) return noSuchResource();
     if (!mayDo(call, *request, !route.ns.empty())) return methodNotAllowed();
     setVerb(call.method, *request);
     if (auto why = readOptions(call, url, *request)) return std::move(*why);
@@ -374,8 +413,11 @@ std::variant<Text, Failure> parsedContinue(std::string_view printed) {
         return badRequest(invalid + "invalid character '" + plain->substr(0, 1) +
                           "' looking for beginning of value");
     if (codec::textAt(tree, "v") != continueVersion)
-        return badRequest(invalid + "server does not recognize this encoded version \"" +
-                          codec::textAt(tree, "v") + "\"");
+        return badRequest(invalid + "server does not recognize this encoded version " +
+                          codec::textAt(tree, "v"));
+    if (codec::numberAt(tree, "rv") == 0)
+        return badRequest(invalid +
+                          "incorrect encoded start resourceVersion (version meta.k8s.io/v1)");
     return Text(std::to_string(codec::numberAt(tree, "rv")) + ":" +
                 codec::textAt(tree, "start").str());
 }

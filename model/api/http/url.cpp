@@ -1,5 +1,6 @@
 #include "api/http/url.h"
 
+#include "api/kind.h"
 #include "base/utf8.h"
 
 namespace maqueta::api::http {
@@ -53,7 +54,7 @@ std::string Url::value(std::string_view name) const {
 
 bool Url::flag(std::string_view name) const {
     const std::string* found = find(name);
-    return found && *found != "false" && *found != "0";
+    return found && lowerCase(*found) != "false" && *found != "0";
 }
 
 Url parseUrl(std::string_view target) {

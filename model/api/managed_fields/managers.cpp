@@ -4,6 +4,7 @@
 #include "api/codec/parts.h"
 #include "api/codec/versions.h"
 #include "api/managed_fields/typed_tree.h"
+#include "api/names.h"
 #include "api/patching/patch.h"
 #include "api/schema/tree.h"
 
@@ -185,12 +186,13 @@ void capUpdaters(Managers& managers) {
     }
 }
 
-std::string shownManager(const Json& entry) {
+std::string shownManager(const Json& entry, const Writer& writer) {
     std::string name = Json(textAt(entry, "manager").view()).dump();
     if (const Text sub = textAt(entry, "subresource"); !sub.empty())
         name += " with subresource " + Json(sub.view()).dump();
     if (textAt(entry, "operation") == updateOperation)
-        name += " using " + textAt(entry, "apiVersion");
+        name += " using " + (writer.sub == Subresource::Scale ? Text("autoscaling/v1")
+                                                              : textAt(entry, "apiVersion"));
     return name;
 }
 
@@ -267,7 +269,10 @@ Json managersAfter(const Object* before, const Json& after, const Writer& writer
     if (clears && before) return Json::array();
     Managers managers = mayBring ? managersIn(after) : Managers();
     if (managers.empty()) managers = managersIn(old);
-    const Write write{writer, viewOf(old, writer), viewOf(after, writer)};
+    Write write{writer, viewOf(old, writer), viewOf(after, writer)};
+    // Kubernetes' conversion of a DaemonSet writes this annotation before it compares.
+    if (writer.kind == Kind::DaemonSet)
+        write.after["metadata"]["annotations"].emplace(names::templateGeneration, "0");
     const Changes changes = write.changes();
     for (Manager& manager : managers) {
         const Changes seen = write.changesFor(manager, changes);
@@ -326,12 +331,13 @@ std::variant<Json, Failure> applied(const Object* live, const Json& wanted, cons
         const Changes seen = write.changesFor(manager, changes);
         const FieldSet taken = manager.fields.sharedWith(seen.changed);
         taken.without(free).forEachPath([&](const std::string& path) {
-            conflicts.push_back({shownManager(manager.entry), path});
+            conflicts.push_back({shownManager(manager.entry, writer), path});
         });
         manager.fields = manager.fields.without(taken).without(seen.removed);
     }
     if (!conflicts.empty() && !force) return refusedApply(conflicts);
-    if (writer.manager == "kubectl") renewLastApplied(write.after, wanted);
+    if (writer.manager == "kubectl" && writer.sub == Subresource::None)
+        renewLastApplied(write.after, wanted);
     write.after["metadata"]["managedFields"] = printed(std::move(managers));
     return std::move(write.after);
 }

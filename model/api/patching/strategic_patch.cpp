@@ -233,7 +233,7 @@ Patched applyPatch(PatchType type, Kind kind, const Json& target, const Json& pa
     case PatchType::Json:
         if (!patch.is_array())
             return patchFailure(400, "BadRequest",
-                                "error decoding patch: " + decodeError("[]interface {}"));
+                                "error decoding patch: " + decodeError("[]handlers.jsonPatchOp"));
         return applyJsonPatch(target, patch);
     case PatchType::Merge:
         if (!patch.is_object())

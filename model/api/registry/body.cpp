@@ -22,19 +22,44 @@ std::string strictError(const codec::Body& body, const std::vector<std::string>&
            "\" cannot be handled as a " + body.kindName + ": strict decoding error: " + list;
 }
 
+// A body must be of the version that its URL has.
+std::optional<Failure> checkVersion(const RequestContext& context, const codec::Body& body) {
+    const std::string& given = body.apiVersion;
+    // The cluster's own parts may name a custom object by a version that it does not have.
+    const bool custom = body.kind == Kind::Other;
+    if (context.apiVersion.empty() || given == context.apiVersion.view() ||
+        (custom && context.manager.empty()) || context.fieldValidation == FieldValidation::AsBefore)
+        return std::nullopt;
+    if (custom || given.find('/') != std::string::npos)
+        return refuse(400, "BadRequest",
+                      "the API version in the data (" + given +
+                          ") does not match the expected API version (" + context.apiVersion + ")");
+    return refuse(400, "BadRequest",
+                  body.kindName + " in version \"" + given + "\" cannot be handled as a " +
+                      body.kindName + ": no kind \"" + body.kindName +
+                      "\" is registered for version \"" + given +
+                      R"(" in scheme "pkg/api/legacyscheme/scheme.go:30")");
+}
+
 } // namespace
 
 RequestBody readRequestBody(const RequestContext& context, Kind kind, const base::Json& json) {
     if (auto failure = checkSize(json)) return *std::move(failure);
     std::vector<std::string> unknown;
     const bool lenient = context.fieldValidation == FieldValidation::AsBefore;
+    base::Json whole = json;
+    if (whole.is_object() && kind != Kind::Other && !context.apiVersion.empty() &&
+        codec::at(whole, "apiVersion").is_null())
+        whole["apiVersion"] = context.apiVersion.view();
     auto body =
-        codec::readBody(json, {.expected = kind, .lenient = lenient, .unknownFields = &unknown});
+        codec::readBody(whole, {.expected = kind, .lenient = lenient, .unknownFields = &unknown});
     if (!body) return refuse(400, "BadRequest", body.error().message);
     if (kind == Kind::Other && body->kind != Kind::Other)
         return refuseOtherKind(body->apiVersion, body->kindName);
     if (kind == Kind::Other && !mayBeCustom(body->apiVersion, body->kindName))
         return unknownKind(body->apiVersion, body->kindName);
+    if (auto failure = checkVersion(context, *body)) return *std::move(failure);
+    if (!lenient && body->tree.contains("metadata")) body->tree["metadata"].erase("selfLink");
     if (auto failure = custom::decode(context, *body, unknown)) return *std::move(failure);
     applyDefaults(body->kind, body->tree);
     if (auto failure = checkSize(body->tree)) return *std::move(failure);

@@ -88,7 +88,7 @@ Outcome prepareCreate(const RequestContext& context, Kind kind, const base::Json
     const Text version = codec::textAt(codec::at(tree, "metadata"), "resourceVersion");
     noteManager(context, nullptr, tree, *object, Subresource::None);
     Outcome created = create(context, object, &tree);
-    if (created && !version.empty() && version != "0")
+    if (created && !context.dryRun && !version.empty() && version != "0")
         return refuse(500, "", "resourceVersion should not be set on objects to be created");
     return created;
 }

@@ -233,7 +233,7 @@ void countTemplateAgain(const Object& before, Object& now) {
 void prepareNew(Object& object) {
     object.meta.deletionTime.reset();
     object.meta.deletionGraceSeconds.reset();
-    object.meta.generation = info(object.kind).has(Trait::Generations) ? 1 : 0;
+    if (info(object.kind).has(Trait::Generations)) object.meta.generation = 1;
     asItsKind(object, [](auto& typed) { prepare(typed); });
     // A node brings its status; of other kinds controllers write it.
     if (info(object.kind).has(Trait::Status) && object.kind != Kind::Node)

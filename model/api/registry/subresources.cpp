@@ -6,6 +6,7 @@
 #include "api/kinds/all.h"
 #include "api/kinds/workloads/apps.h"
 #include "api/patching/patch.h"
+#include "api/registry/body.h"
 #include "api/registry/refusals.h"
 #include "api/registry/strategy.h"
 #include "api/registry/update.h"
@@ -93,6 +94,25 @@ Outcome scaleCustom(const RequestContext& context, const Versioned& current,
     return updateToPatched(context, current, tree, Subresource::None);
 }
 
+// The managers of the replicas are those of the object itself.
+Outcome applyScale(const RequestContext& context, const Versioned& current, const Json& scale) {
+    Json wish = Json::object();
+    if (const Json& replicas = codec::at(codec::at(scale, "spec"), "replicas"); !replicas.is_null())
+        wish["spec"]["replicas"] = replicas;
+    const ownership::Writer writer =
+        writerOf(context, current->kind, apiVersionOf(*current.object), Subresource::Scale);
+    const auto made = ownership::applied(current.object.get(), wish, writer, context.force);
+    if (const auto* failure = std::get_if<Failure>(&made)) return *failure;
+    const Json& after = std::get<Json>(made);
+    Json body = scale;
+    body["spec"] = {{"replicas", codec::at(codec::at(after, "spec"), "replicas")}};
+    const Outcome scaled = prepareScale(context, current, body);
+    if (!scaled) return scaled.failure();
+    const base::Ref<Object> now = scaled.object()->copy();
+    ownership::setManagers(*now, codec::at(codec::at(after, "metadata"), "managedFields"));
+    return ObjectRef(now);
+}
+
 } // namespace
 
 std::variant<Text, Failure> bindingTarget(const RequestContext& context, const Json& body) {
@@ -160,10 +180,11 @@ Json scaleOf(const Versioned& object, const Json* customVersion) {
 Outcome prepareScale(const RequestContext& context, const Versioned& current, const Json& body) {
     const Json& meta = codec::at(body, "metadata");
     const Text name = codec::textAt(meta, "name");
-    if (!name.empty() && name != current->meta.name)
-        return refuse(400, "BadRequest",
-                      "the name of the object (" + name + ") does not match the name on the URL (" +
-                          current->meta.name + ")");
+    if (!name.empty() || !context.manager.empty())
+        if (auto failure = checkName(context, name)) return *std::move(failure);
+    if (const Text uid = codec::textAt(meta, "uid"); !uid.empty() && uid != current->meta.uid)
+        return refuseConflict(*current.object, "Precondition failed: UID in precondition: " + uid +
+                                                   ", UID in object meta: " + current->meta.uid);
     const Text version = codec::textAt(meta, "resourceVersion");
     if (!version.empty() && version != "0" && version != std::to_string(current.resourceVersion))
         return refuseModified(*current.object);
@@ -188,6 +209,8 @@ Outcome prepareScale(const RequestContext& context, const Versioned& current, co
 
 Outcome prepareScalePatch(const RequestContext& context, const Versioned& current, PatchType type,
                           const Json& patch) {
+    if (type == PatchType::Apply && current->kind != Kind::Other && patch.is_object())
+        return applyScale(context, current, patch);
     Patched patched =
         applyPatch(type, Kind::ConfigMap, scaleOf(current, context.customVersion), patch);
     if (const auto* failure = std::get_if<Failure>(&patched)) return *failure;

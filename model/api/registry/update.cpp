@@ -30,7 +30,7 @@ namespace {
 using base::Json;
 
 // The resourceVersion that a JSON body builds on; 0 = any.
-std::variant<std::int64_t, FieldError> versionIn(const Json& tree) {
+std::variant<std::int64_t, Failure> versionIn(const Json& tree) {
     const Text text = codec::textAt(codec::at(tree, "metadata"), "resourceVersion");
     std::int64_t version = 0;
     if (text.empty()) return version;
@@ -38,8 +38,7 @@ std::variant<std::int64_t, FieldError> versionIn(const Json& tree) {
     const auto parsed = std::from_chars(view.data(), view.data() + view.size(), version);
     if (parsed.ec == std::errc() && parsed.ptr == view.data() + view.size() && version >= 0)
         return version;
-    return FieldError{FieldError::Type::Invalid, "metadata.resourceVersion", "\"" + text + "\"",
-                      "strconv.ParseUint: parsing \"" + text + "\": invalid syntax"};
+    return refuse(500, "", "strconv.ParseUint: parsing \"" + text + "\": invalid syntax");
 }
 
 // The store refuses this, and it knows the resource but not the kind.
@@ -130,7 +129,7 @@ Outcome updateFromTree(const RequestContext& context, const Versioned& current, 
     if (!patched && !now->meta.uid.empty() && now->meta.uid != current->meta.uid)
         return refuseUid(*current.object, *now);
     const auto version = versionIn(tree);
-    if (const auto* error = std::get_if<FieldError>(&version)) return refuseInvalid(*now, {*error});
+    if (const auto* failure = std::get_if<Failure>(&version)) return *failure;
     const std::int64_t wanted = std::get<std::int64_t>(version);
     if (wanted == 0 && info(kind).has(Trait::Versioned)) return refuseMissingVersion(*now);
     if (wanted != 0 && wanted != current.resourceVersion) return refuseModified(*current.object);
@@ -195,6 +194,8 @@ Outcome preparePatch(const RequestContext& context, const Versioned& current, Pa
     // The patch is about the object as its sender would read it.
     Json target = encode(current);
     codec::convertFromStored(current->kind, context.apiVersion, target);
+    if (current->kind != Kind::Other && !context.apiVersion.empty())
+        target["apiVersion"] = context.apiVersion.view();
     if (const schema::Struct* fields = codec::schemaOf(current->kind, context.apiVersion);
         fields && type != PatchType::Merge)
         schema::addEmpty(target, *fields);
