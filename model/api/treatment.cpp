@@ -350,7 +350,7 @@ private:
 
 // No schema of the model describes the Gateway API, so its fields are looked at by their paths.
 std::vector<Remark> remarksOnGatewayApi(const Json& object) {
-    constexpr char passedOver[] = MAQUETA_TEXT("Treatment", "the Gateway passes over this");
+    static constexpr char passedOver[] = MAQUETA_TEXT("Treatment", "the Gateway passes over this");
     std::vector<Remark> remarks;
     const auto each = [](const Json& tree, const std::string& path, const char* list,
                          const auto& f) {

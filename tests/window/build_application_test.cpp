@@ -171,8 +171,8 @@ private:
         });
     }
     Id drop(const QString& item, const Id& onto = {}) {
-        const api::Kind kind = std::get<views::NewObject>(views::itemNamed(item)).kind;
-        return made(std::string(api::info(kind).name), [&] { dragFromPalette(item, onto); });
+        const std::string_view kind = std::get<views::NewObject>(views::itemNamed(item)).kind;
+        return made(std::string(kind), [&] { dragFromPalette(item, onto); });
     }
     void awaitEdge(EdgeType type, const Id& from, const Id& to) {
         await("an edge from " + from.text() + " to " + to.text(), [&] {

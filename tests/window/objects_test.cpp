@@ -138,7 +138,7 @@ private Q_SLOTS:
                 const views::DragItem item = views::itemNamed(entry.item);
                 const auto* object = std::get_if<views::NewObject>(&item);
                 if (!object) continue;
-                const std::string_view kind = api::info(object->kind).name;
+                const std::string_view kind = object->kind;
                 const std::size_t before = nodesOf(kind).size();
                 stage_.key(Qt::Key_2);
                 QVERIFY(dropItem(entry.item, {3, 3}));
@@ -148,7 +148,7 @@ private Q_SLOTS:
                          views::isWorkload(item) ? Subject::Workloads : Subject::Application);
                 ++kinds;
             }
-        QCOMPARE(kinds, 17);
+        QCOMPARE(kinds, 19);
         QVERIFY(dock()->isOpen(app::DockPages::Page::Edit));
     }
 

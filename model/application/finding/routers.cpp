@@ -69,7 +69,7 @@ void checkIngress(Findings& findings, const Entry& ingress,
         unserved(ingress, MAQUETA_TEXT("Application", "No controller"),
                  asked.empty()
                      ? MAQUETA_TEXT("Application", "It names no class, so it is ignored.")
-                     : MAQUETA_TEXT("Application", "None takes it with the class {name}."),
+                     : MAQUETA_TEXT("Application", "No controller here serves its class {name}."),
                  {{"name", asked}}),
         served.empty() || served == asked
             ? nullptr

@@ -33,6 +33,14 @@ const base::Json& entryWith(const base::Json& list, const char* field, const bas
     return none;
 }
 
+bool hasStatusSubresource(const Seen& seen, const api::Object& object) {
+    const std::string version = api::apiVersionOf(object);
+    const base::Json* spec = api::findCustomSpec(seen.tableOf(api::Kind::CustomResourceDefinition),
+                                                 version, api::kindNameOf(object));
+    return spec && api::custom::hasSubresource(api::custom::versionIn(*spec, version),
+                                               api::Subresource::Status);
+}
+
 class GatewayStatuses {
 public:
     explicit GatewayStatuses(Sync& sync)
@@ -68,12 +76,16 @@ private:
         const char* status = reason == type ? "True" : "False";
         const base::Json& old = entryWith(api::codec::at(was, "conditions"), "type", type);
         const base::Json& since = api::codec::at(old, "lastTransitionTime");
-        return {{"type", type},
-                {"status", status},
-                {"reason", reason},
-                {"message", message},
-                {"observedGeneration", object.meta.generation},
-                {"lastTransitionTime", api::codec::at(old, "status") == status ? since : now_}};
+        base::Json made{
+            {"type", type},
+            {"status", status},
+            {"reason", reason},
+            {"message", message},
+            {"lastTransitionTime", api::codec::at(old, "status") == status ? since : now_}};
+        // Without the subresource each write of the status is a new generation, so none is named.
+        if (hasStatusSubresource(seen_, object))
+            made["observedGeneration"] = object.meta.generation;
+        return made;
     }
 
     base::Json addressesOf(const gateway::Gateway& read) {
@@ -178,14 +190,6 @@ private:
     std::set<std::string> taken_;
 };
 
-bool hasStatusSubresource(const Seen& seen, const api::Object& object) {
-    const std::string version = api::apiVersionOf(object);
-    const base::Json* spec = api::findCustomSpec(seen.tableOf(api::Kind::CustomResourceDefinition),
-                                                 version, api::kindNameOf(object));
-    return spec && api::custom::hasSubresource(api::custom::versionIn(*spec, version),
-                                               api::Subresource::Status);
-}
-
 } // namespace
 
 void onChangeForGateways(Step& step, api::Kind kind, const api::Versioned& before,
@@ -206,10 +210,15 @@ Outcome reconcileGateways(Sync& sync) {
     Outcome outcome = Outcome::Done;
     for (const Kind kind : {Kind::GatewayClass, Kind::Gateway, Kind::HttpRoute})
         for (const api::Versioned& object : statuses.objects().all(kind)) {
-            if (!hasStatusSubresource(sync.seen(), *object.object)) continue;
             base::Json status = statuses.wantedFor(*object.object);
             if (status.is_null()) continue;
-            const Outcome written = writeStatus(sync, object, std::move(status)).outcome;
+            const api::Subresource part = hasStatusSubresource(sync.seen(), *object.object)
+                                              ? api::Subresource::Status
+                                              : api::Subresource::None;
+            const Outcome written =
+                writeKept(sync, object, part, [&](api::ObjectMeta&, base::Json& content) {
+                    content["status"] = std::move(status);
+                }).outcome;
             if (written == Outcome::Waiting) return written;
             if (written == Outcome::Failed) outcome = written;
         }

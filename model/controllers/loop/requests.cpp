@@ -1,5 +1,7 @@
 #include "controllers/loop/requests.h"
 
+#include "api/codec/codec.h"
+
 namespace maqueta::controllers {
 namespace {
 
@@ -37,6 +39,8 @@ RequestDraft updateRequest(api::ObjectRef object, std::int64_t resourceVersion,
                            api::Subresource sub) {
     RequestDraft request =
         draft(api::Verb::Update, object->kind, object->meta.ns, object->meta.name);
+    if (object->kind == api::Kind::Other)
+        withCustomKind(request, api::apiVersionOf(*object), api::kindNameOf(*object));
     request->body = std::move(object);
     request->resourceVersion = resourceVersion;
     request->sub = sub;

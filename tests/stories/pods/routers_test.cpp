@@ -90,7 +90,8 @@ cluster::VisitorsPicture visitsTo(tests::Story& story, const std::string& to) {
 
 // The pod green is silent, so its share is the share that fails.
 void expectOneInTenAtGreen(tests::Story& story, const std::string& to) {
-    story.act(cluster::Misbehave{.pod = "green", .how = cluster::Misbehave::How::Silent});
+    story.act(cluster::Misbehave{
+        .ns = "default", .pod = "green", .how = cluster::Misbehave::How::Silent});
     const cluster::VisitorsPicture seen = visitsTo(story, to);
     const std::int64_t failed = seen.refused + seen.timedOut;
     QVERIFY2(seen.sent > 800 && failed > seen.sent / 20 && failed < seen.sent / 7,
@@ -185,6 +186,22 @@ private Q_SLOTS:
                  R"("BackendNotFound")");
         QCOMPARE(story.live("HTTPRoute", "guest", "/status/parents/0/conditions/0/reason"),
                  R"("NotAllowedByListeners")");
+    }
+
+    void aDefinitionWithoutTheSubresourceGetsOneStatusAndUnknownFiltersARemark() {
+        tests::EditingStory story;
+        cluster::EditObjects act = application::wireNew(story.graph(), "Gateway", {}).act;
+        for (cluster::ObjectEdit& edit : act.edits)
+            if (edit.after["spec"].contains("versions"))
+                for (base::Json& version : edit.after["spec"]["versions"])
+                    version.erase("subresources");
+        QCOMPARE(story.edit(act), "");
+        story.run(sim::seconds(10));
+        QCOMPARE(story.live("Gateway", "edge", "/status/addresses/0/value"), R"("192.0.2.101")");
+        QCOMPARE(story.live("Gateway", "edge", "/metadata/generation"), "2");
+        base::Json route = application::newObject("HTTPRoute", {}, {}).edits.front().after;
+        route["spec"]["rules"][0]["filters"][0]["type"] = "RequestMirror";
+        QCOMPARE(api::remarksOn(route).at(0).says.text(), "the Gateway passes over this");
     }
 
     void aGatewayOnAWorkloadBringsAllThatVisitorsNeedAndASecondArrowMakesACanary() {

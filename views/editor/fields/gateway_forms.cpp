@@ -49,12 +49,12 @@ public:
         const Field backends = rows("/backendRefs", "Service",
             tr("Each Service gets its weight's share of the requests."),
             {line("/name", "Service").offering(namesOf("Service")).needed().wide(3),
-             number("/port", tr("Port")).offering(servicePorts).needed(),
+             number("/port", tr("Port")).offering(servicePorts).needed().wide(3),
              number("/weight", tr("Weight")).hint("1")});
         return {{FormText::tr("Basics"), {
             {2, {rows("/spec/rules", tr("Rules"),
                     tr("A rule leads the requests that it matches to its Services."),
-                    {Field(matches).wide(4), Field(backends).wide(5)})}},
+                    {Field(matches).wide(3), Field(backends).wide(5)})}},
             {1, {line("/spec/hostnames", joined(words()), tr("Hosts"),
                     tr("The route takes the requests for these hosts.")).hint(tr("every host")),
                  rows("/spec/parentRefs", "Gateway",
