@@ -199,8 +199,8 @@ if(TARGET conformance_kit)
     file(GLOB scenarios CONFIGURE_DEPENDS data/controllers/*.json.gz)
     add_test(NAME conformance/controllers COMMAND conformance controllers ${scenarios})
     set_tests_properties(conformance/controllers PROPERTIES TIMEOUT 600)
-    file(GLOB sequences CONFIGURE_DEPENDS data/sequences/*.jsonl.gz)
-    add_test(NAME conformance/sequences COMMAND conformance controllers ${sequences})
+    add_test(NAME conformance/sequences COMMAND ${CMAKE_COMMAND} -DPROGRAM=$<TARGET_FILE:conformance> -DKIND=controllers
+        -DROOT=${CMAKE_SOURCE_DIR} -P ${CMAKE_CURRENT_SOURCE_DIR}/conformance/outside.cmake)
     find_program(MAQUETA_PYTHON python3)
     if(MAQUETA_PYTHON AND CMAKE_SYSTEM_NAME STREQUAL "Linux")
         add_test(NAME conformance/fresh_sequences COMMAND ${MAQUETA_PYTHON} -B

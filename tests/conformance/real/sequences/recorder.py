@@ -135,9 +135,11 @@ class Sequence:
     def has_settled(self, mirror: Mirror, now: float) -> bool:
         if any([run.look(mirror) for run in self.runs]):
             self.last_change = now
+        # A timer that happened to fire early here may fire late in the model.
+        self._not_before = max(self._not_before, self.last_change + self._quiet())
         if self.script.by_the_clock and not (4 <= now % 60 <= 20 or 33 <= now % 60 <= 48):
             return False
-        return now >= self._not_before and now - self.last_change >= self._quiet()
+        return now >= self._not_before
 
     def move(self, mirror: Mirror, client: Client) -> bool:
         """Closes the last step and does the next. Says whether there was one."""
