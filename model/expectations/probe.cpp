@@ -217,8 +217,9 @@ Ways Probe::enterByProxy(network::MachineId node, const traffic::Proxy* proxy,
     Ways ways;
     for (const auto& way : traffic::waysOf(proxy ? proxy->ruleFor(request) : nullptr, rules)) {
         if (!way.service) {
-            ways.add(noWay(MAQUETA_TEXT("Expectations", "no rule leads from {name} to a Service"),
-                           request.host + request.target));
+            ways.add(noWay(
+                MAQUETA_TEXT("Expectations", "no Ingress or route leads from {name} to a Service"),
+                request.host + request.target));
         } else if (controller) {
             const Address next(cluster::callTo(*way.service, way.port));
             ways.add(enter(node, *controller, traffic::httpPortOf(*controller),

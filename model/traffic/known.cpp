@@ -25,9 +25,9 @@ base::Ref<const Known> known(const store::Table& objects, const base::Ref<const 
     now->from = objects;
     now->rules = std::move(rules);
     now->policies = policies ? Policies(objects) : before->policies;
-    std::vector<IngressController> controllers = ingressControllersOf(objects);
+    const std::vector<IngressController> controllers = ingressControllersOf(objects);
     now->proxies = routers || controllers != before->proxies->controllers()
-                       ? std::make_shared<const Proxies>(objects, std::move(controllers))
+                       ? std::make_shared<const Proxies>(objects, controllers)
                        : before->proxies;
     return now;
 }

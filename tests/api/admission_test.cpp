@@ -65,16 +65,16 @@ private Q_SLOTS:
         QCOMPARE(forbidden.failure().message.str(),
                  "pods \"b\" is forbidden: maximum cpu usage per Container is 1, but limit is 2");
     }
-    void aPodGetsTheLowestDefaultPriorityAndKeepsItThroughAnUpdate() {
+    void aPodGetsTheOneDefaultPriorityAndKeepsItThroughAnUpdate() {
         AdmittingCluster cluster;
-        QVERIFY(cluster
-                    .create(Kind::PriorityClass, R"({"metadata": {"name": "high"}, "value": 9,
-            "globalDefault": true})")
-                    .ok());
         QVERIFY(cluster
                     .create(Kind::PriorityClass, R"({"metadata": {"name": "low"}, "value": 3,
             "globalDefault": true, "preemptionPolicy": "Never"})")
                     .ok());
+        QVERIFY(!cluster
+                     .create(Kind::PriorityClass, R"({"metadata": {"name": "high"}, "value": 9,
+            "globalDefault": true})")
+                     .ok());
         const Outcome pod = cluster.create(Kind::Pod, R"({"metadata": {"name": "a"}, "spec":
             {"containers": [{"name": "c", "image": "i"}]}})");
         QVERIFY(pod.ok());

@@ -134,7 +134,7 @@ private Q_SLOTS:
         body["spec"]["holderIdentity"] = "b";
         const Versioned current{lease, someVersion};
         QCOMPARE(messageOf(prepareUpdate(room.context, current, body, Subresource::None)),
-                 "Lease.coordination.k8s.io \"l\" is invalid: metadata.resourceVersion: Invalid "
+                 "leases.coordination.k8s.io \"l\" is invalid: metadata.resourceVersion: Invalid "
                  "value: 0x0: must be specified for an update");
     }
     void podsOfOneTemplateShareOneSpec() {

@@ -150,9 +150,10 @@ private Q_SLOTS:
         QCOMPARE(cluster.status("currentHealthy"), std::int64_t{3});
         QCOMPARE(cluster.status("disruptionsAllowed"), std::int64_t{1});
         const auto events = cluster.eventsAbout("Pod", pod);
-        QVERIFY(std::find(events.begin(), events.end(),
-                          "NotDeleted: Pod was expected by PDB default/two to be deleted but it "
-                          "wasn't") != events.end());
+        QVERIFY(
+            std::find(events.begin(), events.end(),
+                      "NotDeleted: Pod was expected by PDB default/default to be deleted but it "
+                      "wasn't") != events.end());
     }
 
     void aDryRunCostsNothing() {

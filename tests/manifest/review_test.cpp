@@ -31,10 +31,9 @@ apiVersion: v1
 kind: Secret
 metadata: {name: till-key}
 ---
-apiVersion: node.k8s.io/v1
-kind: RuntimeClass
+apiVersion: admissionregistration.k8s.io/v1
+kind: MutatingWebhookConfiguration
 metadata: {name: safe}
-handler: runsc
 )";
 
 std::vector<manifest::ManifestObject> read(const char* text) {
@@ -93,9 +92,11 @@ private Q_SLOTS:
         QVERIFY2(lines[0].startsWith("shop.yaml:12: deployment.apps/till: "
                                      "spec.template.spec.containers[0].resources.limits: "),
                  qPrintable(lines[0]));
-        QVERIFY2(lines[1].startsWith("shop.yaml:19: runtimeclass.node.k8s.io/safe: "
-                                     "stored; "),
-                 qPrintable(lines[1]));
+        QVERIFY2(
+            lines[1].startsWith("shop.yaml:19: "
+                                "mutatingwebhookconfiguration.admissionregistration.k8s.io/safe: "
+                                "stored; "),
+            qPrintable(lines[1]));
     }
 
     void theSameRemarkIsToldOnce() {

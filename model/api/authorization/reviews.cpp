@@ -33,7 +33,8 @@ FieldErrors validateAccessReview(const base::Json& review, std::string_view ns) 
         checks.invalidText("spec.user", "", "at least one of user or group must be specified");
     const base::Json& metadata = codec::at(review, "metadata");
     for (const auto& [field, value] : metadata.items()) {
-        if (value.empty() || value == "" || field == "managedFields" || field == "namespace")
+        if (value.empty() || (value.is_string() && value.get_ref<const std::string&>().empty()) ||
+            field == "managedFields" || field == "namespace")
             continue;
         checks.invalid("metadata", "v1.ObjectMeta{}",
                        local ? "must be empty except for namespace" : "must be empty");

@@ -159,7 +159,7 @@ void Visits::tellDoor(const Visit& visit, const Entrance& entrance,
 void Visits::tellRule(const Visit& visit, const Entrance& entrance) {
     RequestLeg& leg = *legOf(visit);
     const traffic::HttpWay& way = entrance.way;
-    base::SentenceFields facts{{"status", numberText(way.status)}};
+    base::SentenceFields facts{{"status", std::to_string(way.status)}};
     if (const api::ObjectRef& gateway = entrance.proxy->gateway) {
         const auto& addresses = api::gateway::readGateway(*gateway).addresses;
         if (!addresses.empty()) leg.address = addresses.front().value.str();
@@ -184,7 +184,7 @@ void Visits::tellRule(const Visit& visit, const Entrance& entrance) {
     }
     leg.serviceNs = way.service->ns.str();
     leg.service = way.service->name.str();
-    facts.emplace_back("percent", numberText(traffic::percentOf(way.weight, way.allWeights)));
+    facts.emplace_back("percent", std::to_string(traffic::percentOf(way.weight, way.allWeights)));
     plan(visit, Question::Where, true,
          {way.weight == way.allWeights
               ? MAQUETA_TEXT("Interventions", "the route {route} leads to {service}")

@@ -122,7 +122,8 @@ void Composer::rules(std::size_t arch) {
         const ObjectId service = application::serviceOf(rule);
         Piece::Exit exit{.element = arch,
                          .at = {host.box.right(), host.box.y + (plain ? top / 2 : top + row / 2)},
-                         .says = plain ? "/" : path + (share.empty() ? "" : " · " + share)};
+                         .says = plain ? "/" : path};
+        if (!share.empty()) exit.says.append(" · ").append(share);
         for (const std::size_t edge : survey_.from(plan_.main->id, application::EdgeType::Routes))
             if (graph_.edges[edge].to == service &&
                 (!exit.edge || graph_.edges[edge].port == rule.port))

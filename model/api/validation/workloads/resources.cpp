@@ -7,6 +7,19 @@ namespace {
 
 constexpr std::string_view hugePagesPrefix = "hugepages-";
 
+// Go's %#v of a quantity that was read from this text, as far as whole and milli amounts go.
+std::string goQuantity(const std::string& text) {
+    std::string digits = text;
+    std::string scale = "0";
+    if (digits.ends_with("m")) {
+        digits.pop_back();
+        scale = "-3";
+    }
+    return "resource.Quantity{i:resource.int64Amount{value:" + digits + ", scale:" + scale +
+           "}, d:resource.infDecAmount{Dec:(*inf.Dec)(nil)}, s:" + goQuoted(text) +
+           ", Format:\"DecimalSI\"}";
+}
+
 bool isContainerResource(std::string_view name) {
     return name == "cpu" || name == "memory" || name == "ephemeral-storage" ||
            name.starts_with(hugePagesPrefix);
@@ -105,7 +118,7 @@ void checkResourceAmount(Checks& checks, const Path& path, std::string_view name
     if (!quantity) return;
     if (quantity->sign() < 0) checks.invalidText(path, amount, notNegativeDetail);
     if ((isObjectCount(name) || isExtendedResource(name)) && quantity->milliValue() % 1000 != 0)
-        checks.invalid(path, "resource.Quantity{}", "must be an integer");
+        checks.invalid(path, goQuantity(amount), "must be an integer");
 }
 
 void checkResources(const Field& resources) {
