@@ -136,7 +136,7 @@ public:
 private:
     static Id idOf(const Json& manifest) {
         const cluster::EditedObject object = cluster::objectOf(manifest);
-        return {object.kind, object.ns, object.name};
+        return {object.kind, object.ns, object.name, object.group};
     }
 
     api::Outcome write(const Id& id, const cluster::ObjectEdit& edit) {

@@ -90,8 +90,11 @@ cluster::VisitorsPicture visitsTo(tests::Story& story, const std::string& to) {
 
 // The pod green is silent, so its share is the share that fails.
 void expectOneInTenAtGreen(tests::Story& story, const std::string& to) {
-    story.act(cluster::Misbehave{
-        .ns = "default", .pod = "green", .how = cluster::Misbehave::How::Silent});
+    story.act(cluster::Misbehave{.ns = "default",
+                                 .pod = "green",
+                                 .workload = {},
+                                 .container = {},
+                                 .how = cluster::Misbehave::How::Silent});
     const cluster::VisitorsPicture seen = visitsTo(story, to);
     const std::int64_t failed = seen.refused + seen.timedOut;
     QVERIFY2(seen.sent > 800 && failed > seen.sent / 20 && failed < seen.sent / 7,
