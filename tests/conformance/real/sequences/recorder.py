@@ -19,12 +19,11 @@ from .state import COMPARED, PATHS, Masks, State, changed, changes, differences
 
 # The names of a run's namespaces, nodes, classes and volumes begin with eight letters of its own.
 RUN_NAME = 8
-AT_ONCE = 240
+AT_ONCE = 120
 MOVES_IN_A_ROUND = 32
 CALM_SECONDS = 0.3
 WORK_SHARE = 0.1
 WAIT_SHARE = 0.6
-WATCH = "watch=1&resourceVersion=0&timeoutSeconds=86400"
 
 
 class Mirror:
@@ -58,9 +57,14 @@ class Mirror:
 
     def _follow(self, kind: str) -> None:
         path = PATHS[kind].replace("/namespaces/<ns>", "")
+        version = "0"
+        # The server ends a watch that is read too slowly. The next goes on where it ended.
         with contextlib.suppress(OSError, http.client.HTTPException):
-            for event in self._plane.client().watch(f"{path}?{WATCH}"):
-                self._events.put(event)
+            while version:
+                query = f"?watch=1&timeoutSeconds=86400&resourceVersion={version}"
+                for event in self._plane.client().watch(path + query):
+                    version = event["object"]["metadata"].get("resourceVersion", "")
+                    self._events.put(event)
         self._events.put({"type": "ERROR", "object": f"The watch of {path} has ended."})
 
     def _take_events(self) -> bool:
