@@ -231,6 +231,74 @@
         <source>it has no pod</source>
         <translation>no tiene ningún pod</translation>
     </message>
+    <message>
+        <source>{ownKind} {own} loses requests. {why}</source>
+        <translation>{ownKind} {own} pierde peticiones. {why}</translation>
+    </message>
+    <message>
+        <source>No Gateway</source>
+        <translation>Sin Gateway</translation>
+    </message>
+    <message>
+        <source>It names none in parentRefs.</source>
+        <translation>No nombra ninguno en parentRefs.</translation>
+    </message>
+    <message>
+        <source>No controller</source>
+        <translation>Sin controlador</translation>
+    </message>
+    <message>
+        <source>It names no class, so it is ignored.</source>
+        <translation>No nombra ninguna clase, así que se ignora.</translation>
+    </message>
+    <message>
+        <source>No controller here serves its class {name}.</source>
+        <translation>Aquí ningún controlador sirve su clase {name}.</translation>
+    </message>
+    <message>
+        <source>Use the class {name}</source>
+        <translation>Usar la clase {name}</translation>
+    </message>
+    <message>
+        <source>There is no GatewayClass {name}.</source>
+        <translation>No existe la GatewayClass {name}.</translation>
+    </message>
+    <message>
+        <source>{name} has no such listener.</source>
+        <translation>{name} no tiene ese listener.</translation>
+    </message>
+    <message>
+        <source>The allowedRoutes of {name} leave it out.</source>
+        <translation>Las allowedRoutes de {name} la excluyen.</translation>
+    </message>
+    <message>
+        <source>No listener of {name} has its hosts.</source>
+        <translation>Ningún listener de {name} tiene sus hosts.</translation>
+    </message>
+    <message>
+        <source>{name} does not take it</source>
+        <translation>{name} no la acepta</translation>
+    </message>
+    <message>
+        <source>It may not use {name}</source>
+        <translation>No puede usar {name}</translation>
+    </message>
+    <message>
+        <source>The namespace {ns} has no ReferenceGrant for it.</source>
+        <translation>El namespace {ns} no tiene un ReferenceGrant para ella.</translation>
+    </message>
+    <message>
+        <source>No main Ingress</source>
+        <translation>Sin Ingress principal</translation>
+    </message>
+    <message>
+        <source>A canary needs one with its host and path.</source>
+        <translation>Un canario necesita uno con su host y su ruta.</translation>
+    </message>
+    <message>
+        <source>not served</source>
+        <translation>sin servir</translation>
+    </message>
 </context>
 <context>
     <name>Beats</name>
@@ -701,6 +769,10 @@
     <message>
         <source>is stopped, because the API server no longer knows it</source>
         <translation>se para, porque el API server ya no lo conoce</translation>
+    </message>
+    <message>
+        <source>{verb}; the API server warns: {warnings}</source>
+        <translation>{verb}; el API server avisa: {warnings}</translation>
     </message>
 </context>
 <context>
@@ -2870,6 +2942,26 @@
         <source>{address} answers after {seconds}.</source>
         <translation>{address} responde tras {seconds}.</translation>
     </message>
+    <message>
+        <source>{object} is accepted, but the API server warns:</source>
+        <translation>Se acepta {object}, pero el API server avisa:</translation>
+    </message>
+    <message>
+        <source>{warnings}</source>
+        <translation>{warnings}</translation>
+    </message>
+    <message>
+        <source>{name} leads to the Gateway {gateway}.</source>
+        <translation>{name} lleva al Gateway {gateway}.</translation>
+    </message>
+    <message>
+        <source>There {text}.</source>
+        <translation>Allí {text}.</translation>
+    </message>
+    <message>
+        <source>The request for {name} reaches no pod:</source>
+        <translation>La petición para {name} no llega a ningún pod:</translation>
+    </message>
 </context>
 <context>
     <name>ChartFigures</name>
@@ -3288,10 +3380,6 @@
         <translation>Cada marco guarda dentro sus propios objetos</translation>
     </message>
     <message>
-        <source>An arrow starts at a workload, a Service, an Ingress or a rule. Select one first.</source>
-        <translation>Una flecha sale de una carga de trabajo, un Service, un Ingress o una regla. Selecciona uno primero.</translation>
-    </message>
-    <message>
         <source>Nothing on the board can take an arrow from %1.</source>
         <translation>Nada en el tablero admite una flecha de %1.</translation>
     </message>
@@ -3334,6 +3422,10 @@
     <message>
         <source>apply</source>
         <translation>aplicar</translation>
+    </message>
+    <message>
+        <source>An arrow starts at a workload, a Service, a way in or a rule. Select one first.</source>
+        <translation>Una flecha sale de una carga de trabajo, un Service, una entrada o una regla. Selecciona antes uno.</translation>
     </message>
 </context>
 <context>
@@ -3604,10 +3696,6 @@
     <message>
         <source>DNS does not answer: {why}</source>
         <translation>el DNS no responde: {why}</translation>
-    </message>
-    <message>
-        <source>no Ingress leads from {name} to a Service</source>
-        <translation>ningún Ingress lleva de {name} a un Service</translation>
     </message>
     <message>
         <source>{name} is no address for the outside</source>
@@ -3992,6 +4080,38 @@
     <message>
         <source>that is not so</source>
         <translation>no es así</translation>
+    </message>
+    <message>
+        <source>no Ingress or route leads from {name} to a Service</source>
+        <translation>ningún Ingress ni ruta lleva de {name} a un Service</translation>
+    </message>
+    <message>
+        <source>it may do anything, in all namespaces</source>
+        <translation>puede hacer de todo, en todos los namespaces</translation>
+    </message>
+    <message>
+        <source>it may do anything in {value}</source>
+        <translation>puede hacer de todo en {value}</translation>
+    </message>
+    <message>
+        <source>it may {verb} {things} of any name</source>
+        <translation>puede hacer {verb} de {things} con cualquier nombre</translation>
+    </message>
+    <message>
+        <source>it may also {verb} {things}</source>
+        <translation>también puede hacer {verb} de {things}</translation>
+    </message>
+    <message>
+        <source>{who} has no rights</source>
+        <translation>{who} no tiene permisos</translation>
+    </message>
+    <message>
+        <source>{who} may only {things}</source>
+        <translation>{who} solo puede hacer {things}</translation>
+    </message>
+    <message>
+        <source>it has no other right</source>
+        <translation>no tiene ningún otro permiso</translation>
     </message>
 </context>
 <context>
@@ -4806,6 +4926,361 @@
     </message>
 </context>
 <context>
+    <name>Fields</name>
+    <message>
+        <source>Selectors find this object by its labels.</source>
+        <translation>Los selectores encuentran este objeto por sus etiquetas.</translation>
+    </message>
+    <message>
+        <source>Annotations are notes for people and tools, and no selector reads them.</source>
+        <translation>Las anotaciones son notas para personas y herramientas, y ningún selector las lee.</translation>
+    </message>
+    <message>
+        <source>The type says who can reach it: the cluster alone, or also those outside.</source>
+        <translation>El tipo dice quién llega a él: solo el clúster, o también los de fuera.</translation>
+    </message>
+    <message>
+        <source>The Service leads to the ready pods that have all of these labels.</source>
+        <translation>El Service lleva a los pods listos que tienen todas estas etiquetas.</translation>
+    </message>
+    <message>
+        <source>The DNS answers with this name, and no pod is asked.</source>
+        <translation>El DNS responde con este nombre, y no se pregunta a ningún pod.</translation>
+    </message>
+    <message>
+        <source>With session affinity a caller&apos;s address decides which pod answers.</source>
+        <translation>Con afinidad de sesión, la dirección de quien llama decide qué pod responde.</translation>
+    </message>
+    <message>
+        <source>Callers reach the Service at this port.</source>
+        <translation>Quien llama llega al Service por este puerto.</translation>
+    </message>
+    <message>
+        <source>The Service passes connections on to this number or name of a port.</source>
+        <translation>El Service pasa las conexiones a este número o nombre de puerto.</translation>
+    </message>
+    <message>
+        <source>Every node opens this port, and the API chooses one if you do not.</source>
+        <translation>Todos los nodos abren este puerto, y la API elige uno si no lo haces tú.</translation>
+    </message>
+    <message>
+        <source>A rule takes the requests for one host name, or for all if it has none.</source>
+        <translation>Una regla toma las peticiones de un nombre de host, o las de todos si no tiene ninguno.</translation>
+    </message>
+    <message>
+        <source>The class says which ingress controller carries out these rules.</source>
+        <translation>La clase dice qué controlador de ingress aplica estas reglas.</translation>
+    </message>
+    <message>
+        <source>These hosts are served over HTTPS with the certificate in the Secret.</source>
+        <translation>Estos hosts se sirven por HTTPS con el certificado del Secret.</translation>
+    </message>
+    <message>
+        <source>The longest path that matches a request decides which Service gets it.</source>
+        <translation>La ruta más larga que coincide con una petición decide qué Service la recibe.</translation>
+    </message>
+    <message>
+        <source>A prefix also matches every path below it.</source>
+        <translation>Un prefijo coincide también con todas las rutas que hay debajo.</translation>
+    </message>
+    <message>
+        <source>The policy fences in the pods that have all of these labels.</source>
+        <translation>La política cerca los pods que tienen todas estas etiquetas.</translation>
+    </message>
+    <message>
+        <source>In a direction that is judged, whatever no rule allows is refused.</source>
+        <translation>En un sentido controlado se rechaza todo lo que ninguna regla permite.</translation>
+    </message>
+    <message>
+        <source>A connection comes in when one rule allows both its caller and its port.</source>
+        <translation>Una conexión entra cuando una regla permite su origen y su puerto.</translation>
+    </message>
+    <message>
+        <source>A connection goes out when one rule allows both its target and its port.</source>
+        <translation>Una conexión sale cuando una regla permite su destino y su puerto.</translation>
+    </message>
+    <message>
+        <source>These are ports of the pods, and not those of their Service.</source>
+        <translation>Son puertos de los pods, y no los de su Service.</translation>
+    </message>
+    <message>
+        <source>A range such as 10.0.0.0/24 stands for addresses outside the cluster.</source>
+        <translation>Un rango como 10.0.0.0/24 representa direcciones de fuera del clúster.</translation>
+    </message>
+    <message>
+        <source>The type says which keys a Secret must have.</source>
+        <translation>El tipo dice qué claves debe tener un Secret.</translation>
+    </message>
+    <message>
+        <source>A claim is bound only to a volume that allows its kind of access.</source>
+        <translation>Una reclamación solo se vincula a un volumen que permite su tipo de acceso.</translation>
+    </message>
+    <message>
+        <source>A claim and a volume fit together only when they name the same class.</source>
+        <translation>Una reclamación y un volumen solo encajan si indican la misma clase.</translation>
+    </message>
+    <message>
+        <source>The claim asks for a volume of at least this size.</source>
+        <translation>La reclamación pide un volumen de al menos este tamaño.</translation>
+    </message>
+    <message>
+        <source>The volume serves a claim that asks for this much or less.</source>
+        <translation>El volumen sirve a una reclamación que pide esto o menos.</translation>
+    </message>
+    <message>
+        <source>The API refuses whatever would take the namespace beyond one of these limits.</source>
+        <translation>La API rechaza lo que llevaría al namespace más allá de uno de estos límites.</translation>
+    </message>
+    <message>
+        <source>A cordoned node keeps its pods and gets no new ones.</source>
+        <translation>Un nodo acordonado conserva sus pods y no recibe otros.</translation>
+    </message>
+    <message>
+        <source>A taint keeps away every pod that does not tolerate it.</source>
+        <translation>Un taint aparta a todos los pods que no lo toleran.</translation>
+    </message>
+    <message>
+        <source>A volume belongs to the pod, and each container may mount it.</source>
+        <translation>Un volumen pertenece al pod, y cada contenedor puede montarlo.</translation>
+    </message>
+    <message>
+        <source>This says when the kubelet starts a container again that has ended.</source>
+        <translation>Esto dice cuándo vuelve a arrancar el kubelet un contenedor que ha terminado.</translation>
+    </message>
+    <message>
+        <source>A pod that is told to end is killed after this many seconds.</source>
+        <translation>Un pod al que se pide terminar se corta a la fuerza tras estos segundos.</translation>
+    </message>
+    <message>
+        <source>The pods speak to the API as this account, and have its roles.</source>
+        <translation>Los pods hablan con la API como esta cuenta, y tienen sus roles.</translation>
+    </message>
+    <message>
+        <source>The pods run only on nodes that have all of these labels.</source>
+        <translation>Los pods solo se ejecutan en nodos que tienen todas estas etiquetas.</translation>
+    </message>
+    <message>
+        <source>The pods go to this node, and no scheduler is asked.</source>
+        <translation>Los pods van a este nodo, sin preguntar a ningún scheduler.</translation>
+    </message>
+    <message>
+        <source>Only the scheduler of this name places the pods.</source>
+        <translation>Solo el scheduler con este nombre coloca los pods.</translation>
+    </message>
+    <message>
+        <source>A pod of higher priority may push others off a full node.</source>
+        <translation>Un pod de mayor prioridad puede echar a otros de un nodo lleno.</translation>
+    </message>
+    <message>
+        <source>The scheduler keeps the numbers of these pods in all places close together.</source>
+        <translation>El scheduler mantiene parecido el número de estos pods en todos los lugares.</translation>
+    </message>
+    <message>
+        <source>Logs and events call the container by this name.</source>
+        <translation>Los logs y los eventos llaman al contenedor por este nombre.</translation>
+    </message>
+    <message>
+        <source>The container runs this image, and another one replaces the pods.</source>
+        <translation>El contenedor ejecuta esta imagen, y con otra se sustituyen los pods.</translation>
+    </message>
+    <message>
+        <source>This says when the kubelet fetches the image before a start.</source>
+        <translation>Esto dice cuándo descarga el kubelet la imagen antes de arrancar.</translation>
+    </message>
+    <message>
+        <source>The program gets these arguments, and $(NAME) stands for a variable.</source>
+        <translation>El programa recibe estos argumentos, y $(NOMBRE) representa una variable.</translation>
+    </message>
+    <message>
+        <source>A Service or a probe can ask for a port by its number or by its name.</source>
+        <translation>Un Service o una sonda puede pedir un puerto por su número o por su nombre.</translation>
+    </message>
+    <message>
+        <source>The container gets these variables when it starts, and never sees later changes.</source>
+        <translation>El contenedor recibe estas variables al arrancar, y no ve los cambios posteriores.</translation>
+    </message>
+    <message>
+        <source>Each key of these objects becomes a variable of the same name.</source>
+        <translation>Cada clave de estos objetos se convierte en una variable del mismo nombre.</translation>
+    </message>
+    <message>
+        <source>The container sees the files of each volume in this folder.</source>
+        <translation>El contenedor ve los archivos de cada volumen en esta carpeta.</translation>
+    </message>
+    <message>
+        <source>A pod gets traffic only while this readiness probe succeeds.</source>
+        <translation>Un pod solo recibe tráfico mientras esta sonda de readiness tiene éxito.</translation>
+    </message>
+    <message>
+        <source>The kubelet restarts the container when this liveness probe fails.</source>
+        <translation>El kubelet reinicia el contenedor cuando falla esta sonda de liveness.</translation>
+    </message>
+    <message>
+        <source>The other probes wait until this startup probe has succeeded once.</source>
+        <translation>Las otras sondas esperan hasta que esta sonda de arranque tiene éxito una vez.</translation>
+    </message>
+    <message>
+        <source>The kubelet waits this many seconds before the first try.</source>
+        <translation>El kubelet espera estos segundos antes del primer intento.</translation>
+    </message>
+    <message>
+        <source>The kubelet tries again after this many seconds.</source>
+        <translation>El kubelet lo intenta de nuevo tras estos segundos.</translation>
+    </message>
+    <message>
+        <source>A try fails when it has no answer within this many seconds.</source>
+        <translation>Un intento falla si no tiene respuesta en estos segundos.</translation>
+    </message>
+    <message>
+        <source>The probe has failed after this many failed tries in a row.</source>
+        <translation>La sonda ha fallado tras estos intentos fallidos seguidos.</translation>
+    </message>
+    <message>
+        <source>The data lies in this folder of whichever node runs the pod.</source>
+        <translation>Los datos están en esta carpeta del nodo que ejecute el pod.</translation>
+    </message>
+    <message>
+        <source>The pods are evicted this many seconds after the taint has come.</source>
+        <translation>Los pods se desalojan estos segundos después de que llegue el taint.</translation>
+    </message>
+    <message>
+        <source>A wish with a higher weight, from 1 to 100, counts for more.</source>
+        <translation>Una preferencia con más peso, de 1 a 100, cuenta más.</translation>
+    </message>
+    <message>
+        <source>A pod only goes to a place where one of these pods runs.</source>
+        <translation>Un pod solo va a un lugar donde se ejecuta uno de estos pods.</translation>
+    </message>
+    <message>
+        <source>The scheduler prefers places where one of these pods runs.</source>
+        <translation>El scheduler prefiere los lugares donde se ejecuta uno de estos pods.</translation>
+    </message>
+    <message>
+        <source>A pod never goes to a place where one of these pods runs.</source>
+        <translation>Un pod nunca va a un lugar donde se ejecuta uno de estos pods.</translation>
+    </message>
+    <message>
+        <source>The scheduler avoids places where one of these pods runs.</source>
+        <translation>El scheduler evita los lugares donde se ejecuta uno de estos pods.</translation>
+    </message>
+    <message>
+        <source>Nodes with the same value of this label count as one place.</source>
+        <translation>Los nodos con el mismo valor de esta etiqueta cuentan como un lugar.</translation>
+    </message>
+    <message>
+        <source>One place may have this many pods more than another.</source>
+        <translation>Un lugar puede tener estos pods más que otro.</translation>
+    </message>
+    <message>
+        <source>This says what a pod does that would exceed the skew.</source>
+        <translation>Esto dice qué hace un pod que superaría el desvío.</translation>
+    </message>
+    <message>
+        <source>The controller keeps this many pods, unless an autoscaler sets the number.</source>
+        <translation>El controlador mantiene estos pods, salvo que un autoescalador fije el número.</translation>
+    </message>
+    <message>
+        <source>The workload owns the pods that match, so its own pods must have these labels.</source>
+        <translation>La carga de trabajo posee los pods que coinciden, así que los suyos deben tener estas etiquetas.</translation>
+    </message>
+    <message>
+        <source>A new pod counts as available once it has been ready for this many seconds.</source>
+        <translation>Un pod nuevo cuenta como disponible cuando lleva estos segundos listo.</translation>
+    </message>
+    <message>
+        <source>This many old templates are kept, so that an update can be taken back.</source>
+        <translation>Se guardan estas plantillas antiguas, para poder deshacer una actualización.</translation>
+    </message>
+    <message>
+        <source>The strategy says how pods follow a change of the template.</source>
+        <translation>La estrategia dice cómo siguen los pods un cambio de la plantilla.</translation>
+    </message>
+    <message>
+        <source>An update without progress is reported as failed after this many seconds.</source>
+        <translation>Una actualización que no avanza se da por fallida tras estos segundos.</translation>
+    </message>
+    <message>
+        <source>An update may run this number or share of pods more than wanted.</source>
+        <translation>Una actualización puede ejecutar este número o porcentaje de pods de más.</translation>
+    </message>
+    <message>
+        <source>An update may leave this number or share of the wanted pods unavailable.</source>
+        <translation>Una actualización puede dejar no disponible este número o porcentaje de los pods deseados.</translation>
+    </message>
+    <message>
+        <source>Pods with a lower number than this partition keep the old template.</source>
+        <translation>Los pods con un número menor que esta partición conservan la plantilla antigua.</translation>
+    </message>
+    <message>
+        <source>Each pod gets a name of its own in the DNS below this Service.</source>
+        <translation>Cada pod recibe un nombre propio en el DNS bajo este Service.</translation>
+    </message>
+    <message>
+        <source>Each pod gets a claim of its own from each template, and keeps it.</source>
+        <translation>Cada pod recibe su propia reclamación de cada plantilla, y la conserva.</translation>
+    </message>
+    <message>
+        <source>The Job is done when this many pods have succeeded.</source>
+        <translation>El Job termina cuando estos pods han acabado bien.</translation>
+    </message>
+    <message>
+        <source>The Job runs at most this many pods at the same time.</source>
+        <translation>El Job ejecuta como mucho estos pods al mismo tiempo.</translation>
+    </message>
+    <message>
+        <source>The Job gives up after this many failures.</source>
+        <translation>El Job se rinde tras estos fallos.</translation>
+    </message>
+    <message>
+        <source>The Job fails when it has run for this many seconds.</source>
+        <translation>El Job falla cuando lleva estos segundos en marcha.</translation>
+    </message>
+    <message>
+        <source>The Job and its pods are deleted this many seconds after its end.</source>
+        <translation>El Job y sus pods se borran estos segundos después de su final.</translation>
+    </message>
+    <message>
+        <source>The five parts say at which minute, hour, day, month and weekday a Job starts.</source>
+        <translation>Las cinco partes dicen en qué minuto, hora, día, mes y día de la semana empieza un Job.</translation>
+    </message>
+    <message>
+        <source>The schedule is read in this time zone, such as Europe/Madrid.</source>
+        <translation>El horario se lee en esta zona horaria, por ejemplo Europe/Madrid.</translation>
+    </message>
+    <message>
+        <source>This says what happens when the next run is due too early.</source>
+        <translation>Esto dice qué pasa cuando la siguiente ejecución llega demasiado pronto.</translation>
+    </message>
+    <message>
+        <source>This many Jobs that succeeded are kept with their pods.</source>
+        <translation>Se guardan estos Jobs que acabaron bien, con sus pods.</translation>
+    </message>
+    <message>
+        <source>The autoscaler sets the replicas of this workload.</source>
+        <translation>El autoescalador fija las réplicas de esta carga de trabajo.</translation>
+    </message>
+    <message>
+        <source>The autoscaler never asks for fewer pods than this.</source>
+        <translation>El autoescalador nunca pide menos pods que estos.</translation>
+    </message>
+    <message>
+        <source>The autoscaler never asks for more pods than this.</source>
+        <translation>El autoescalador nunca pide más pods que estos.</translation>
+    </message>
+    <message>
+        <source>A drain evicts no pod when fewer than this number or share would stay ready.</source>
+        <translation>Un drain no desaloja ningún pod si quedaran listos menos que este número o porcentaje.</translation>
+    </message>
+    <message>
+        <source>A drain waits while this number or share of the pods is not ready.</source>
+        <translation>Un drain espera mientras este número o porcentaje de los pods no está listo.</translation>
+    </message>
+    <message>
+        <source>The budget counts the pods that have all of these labels.</source>
+        <translation>El presupuesto cuenta los pods que tienen todas estas etiquetas.</translation>
+    </message>
+</context>
+<context>
     <name>FileReader</name>
     <message>
         <source>image %1</source>
@@ -5180,6 +5655,129 @@
     <message>
         <source>Hide</source>
         <translation>Ocultar</translation>
+    </message>
+</context>
+<context>
+    <name>GatewayForms</name>
+    <message>
+        <source>Listeners</source>
+        <translation>Listeners</translation>
+    </message>
+    <message>
+        <source>A listener opens one port, for one host or for all.</source>
+        <translation>Un listener abre un puerto, para un host o para todos.</translation>
+    </message>
+    <message>
+        <source>Name</source>
+        <translation>Nombre</translation>
+    </message>
+    <message>
+        <source>Protocol</source>
+        <translation>Protocolo</translation>
+    </message>
+    <message>
+        <source>Port</source>
+        <translation>Puerto</translation>
+    </message>
+    <message>
+        <source>Host</source>
+        <translation>Host</translation>
+    </message>
+    <message>
+        <source>every host</source>
+        <translation>cualquier host</translation>
+    </message>
+    <message>
+        <source>its namespace</source>
+        <translation>su namespace</translation>
+    </message>
+    <message>
+        <source>everywhere</source>
+        <translation>todas partes</translation>
+    </message>
+    <message>
+        <source>selected ones</source>
+        <translation>los elegidos</translation>
+    </message>
+    <message>
+        <source>Routes from</source>
+        <translation>Rutas de</translation>
+    </message>
+    <message>
+        <source>Only routes of these namespaces may use the listener.</source>
+        <translation>Solo las rutas de estos namespaces pueden usar el listener.</translation>
+    </message>
+    <message>
+        <source>Class</source>
+        <translation>Clase</translation>
+    </message>
+    <message>
+        <source>The class says which controller serves this Gateway.</source>
+        <translation>La clase dice qué controlador sirve este Gateway.</translation>
+    </message>
+    <message>
+        <source>Leads to</source>
+        <translation>Lleva a</translation>
+    </message>
+    <message>
+        <source>These routes name the Gateway.</source>
+        <translation>Estas rutas nombran el Gateway.</translation>
+    </message>
+    <message>
+        <source>Path</source>
+        <translation>Ruta</translation>
+    </message>
+    <message>
+        <source>The rule takes a request that fits one of these, or all if there is none.</source>
+        <translation>La regla acepta las peticiones que encajan con una de estas, o todas si no hay ninguna.</translation>
+    </message>
+    <message>
+        <source>and below</source>
+        <translation>y lo que sigue</translation>
+    </message>
+    <message>
+        <source>exactly</source>
+        <translation>exactamente</translation>
+    </message>
+    <message>
+        <source>as a pattern</source>
+        <translation>como patrón</translation>
+    </message>
+    <message>
+        <source>Match</source>
+        <translation>Coincidencia</translation>
+    </message>
+    <message>
+        <source>A prefix also matches every path below it.</source>
+        <translation>Un prefijo coincide también con todas las rutas que hay debajo.</translation>
+    </message>
+    <message>
+        <source>Each Service gets its weight&apos;s share of the requests.</source>
+        <translation>Cada Service recibe la parte de las peticiones que le da su peso.</translation>
+    </message>
+    <message>
+        <source>Weight</source>
+        <translation>Peso</translation>
+    </message>
+    <message>
+        <source>Rules</source>
+        <translation>Reglas</translation>
+    </message>
+    <message>
+        <source>A rule leads the requests that it matches to its Services.</source>
+        <translation>Una regla lleva a sus Services las peticiones que encajan con ella.</translation>
+    </message>
+    <message>
+        <source>Hosts</source>
+        <translation>Hosts</translation>
+    </message>
+    <message>
+        <source>The route takes the requests for these hosts.</source>
+        <translation>La ruta acepta las peticiones para estos hosts.</translation>
+    </message>
+    <message>
+        <source>The route gets its requests from these Gateways.</source>
+        <translation>La ruta recibe sus peticiones de estos Gateways.</translation>
     </message>
 </context>
 <context>
@@ -6115,6 +6713,22 @@
     <message>
         <source>The container&apos;s command could not even begin, usually because its image has no such program. The kubelet calls this RunContainerError.</source>
         <translation>El comando del contenedor ni siquiera pudo empezar, normalmente porque su imagen no tiene ese programa. El kubelet lo llama RunContainerError.</translation>
+    </message>
+    <message>
+        <source>the newer way in from outside</source>
+        <translation>la nueva entrada desde fuera</translation>
+    </message>
+    <message>
+        <source>It opens ports for visitors, and leaves the rules to its HTTPRoutes. It belongs to the Gateway API, which takes the place of Ingress.</source>
+        <translation>Abre puertos a los visitantes y deja las reglas a sus HTTPRoutes. Pertenece a la Gateway API, que sustituye a Ingress.</translation>
+    </message>
+    <message>
+        <source>the rules behind a Gateway</source>
+        <translation>las reglas tras un Gateway</translation>
+    </message>
+    <message>
+        <source>It says by host, path and header which Services get a request. Weights share the requests among them, as a canary needs it.</source>
+        <translation>Dice por host, ruta y cabecera qué Services reciben una petición. Los pesos reparten las peticiones entre ellos, como necesita un canario.</translation>
     </message>
 </context>
 <context>
@@ -7178,10 +7792,6 @@
         <translation>{from} llama a {address}</translation>
     </message>
     <message>
-        <source>An Ingress is no pod, so its ports open to all.</source>
-        <translation>Un Ingress no es un pod, así que sus puertos se abren a todos.</translation>
-    </message>
-    <message>
         <source>The policy {to} lets {from} in</source>
         <translation>La política {to} deja entrar a {from}</translation>
     </message>
@@ -7396,6 +8006,50 @@
     <message>
         <source>the API server at {address}</source>
         <translation>el servidor de la API en {address}</translation>
+    </message>
+    <message>
+        <source>The Gateway {from} takes the route {to}</source>
+        <translation>El Gateway {from} acepta la ruta {to}</translation>
+    </message>
+    <message>
+        <source>{from} sends its requests to {to}</source>
+        <translation>{from} envía sus peticiones a {to}</translation>
+    </message>
+    <message>
+        <source>{from} gives {to} the weight 10</source>
+        <translation>{from} da a {to} el peso 10</translation>
+    </message>
+    <message>
+        <source>{from} is no pod, so its ports open to all.</source>
+        <translation>{from} no es un pod, así que sus puertos se abren a todos.</translation>
+    </message>
+    <message>
+        <source>The route leaves the Gateway</source>
+        <translation>La ruta deja el Gateway</translation>
+    </message>
+    <message>
+        <source>The cluster gets the Gateway API&apos;s definitions.</source>
+        <translation>El clúster recibe las definiciones de la Gateway API.</translation>
+    </message>
+    <message>
+        <source>{route} sends it elsewhere ({status})</source>
+        <translation>{route} la envía a otro sitio ({status})</translation>
+    </message>
+    <message>
+        <source>no rule takes this path ({status})</source>
+        <translation>ninguna regla acepta esta ruta ({status})</translation>
+    </message>
+    <message>
+        <source>{route} has no Service for it ({status})</source>
+        <translation>{route} no tiene un Service para ella ({status})</translation>
+    </message>
+    <message>
+        <source>the route {route} leads to {service}</source>
+        <translation>la ruta {route} lleva a {service}</translation>
+    </message>
+    <message>
+        <source>the route {route} gives {service} {percent} %</source>
+        <translation>la ruta {route} da a {service} el {percent} %</translation>
     </message>
 </context>
 <context>
@@ -7676,16 +8330,8 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
         <translation>Puerto</translation>
     </message>
     <message>
-        <source>Callers reach the Service at this port.</source>
-        <translation>Quien llama llega al Service por este puerto.</translation>
-    </message>
-    <message>
         <source>Port of the pods</source>
         <translation>Puerto de los pods</translation>
-    </message>
-    <message>
-        <source>The Service passes connections on to this number or name of a port.</source>
-        <translation>El Service pasa las conexiones a este número o nombre de puerto.</translation>
     </message>
     <message>
         <source>the same</source>
@@ -7704,10 +8350,6 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
         <translation>Puerto del nodo</translation>
     </message>
     <message>
-        <source>Every node opens this port, and the API chooses one if you do not.</source>
-        <translation>Todos los nodos abren este puerto, y la API elige uno si no lo haces tú.</translation>
-    </message>
-    <message>
         <source>Ports</source>
         <translation>Puertos</translation>
     </message>
@@ -7720,24 +8362,12 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
         <translation>Tipo</translation>
     </message>
     <message>
-        <source>The type says who can reach it: the cluster alone, or also those outside.</source>
-        <translation>El tipo dice quién llega a él: solo el clúster, o también los de fuera.</translation>
-    </message>
-    <message>
         <source>External name</source>
         <translation>Nombre externo</translation>
     </message>
     <message>
-        <source>The DNS answers with this name, and no pod is asked.</source>
-        <translation>El DNS responde con este nombre, y no se pregunta a ningún pod.</translation>
-    </message>
-    <message>
         <source>Selector</source>
         <translation>Selector</translation>
-    </message>
-    <message>
-        <source>The Service leads to the ready pods that have all of these labels.</source>
-        <translation>El Service lleva a los pods listos que tienen todas estas etiquetas.</translation>
     </message>
     <message>
         <source>Headless</source>
@@ -7768,16 +8398,8 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
         <translation>La siguiente conexión va</translation>
     </message>
     <message>
-        <source>With session affinity a caller&apos;s address decides which pod answers.</source>
-        <translation>Con afinidad de sesión, la dirección de quien llama decide qué pod responde.</translation>
-    </message>
-    <message>
         <source>Path</source>
         <translation>Ruta</translation>
-    </message>
-    <message>
-        <source>The longest path that matches a request decides which Service gets it.</source>
-        <translation>La ruta más larga que coincide con una petición decide qué Service la recibe.</translation>
     </message>
     <message>
         <source>and below</source>
@@ -7796,16 +8418,8 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
         <translation>Coincidencia</translation>
     </message>
     <message>
-        <source>A prefix also matches every path below it.</source>
-        <translation>Un prefijo coincide también con todas las rutas que hay debajo.</translation>
-    </message>
-    <message>
         <source>Rules</source>
         <translation>Reglas</translation>
-    </message>
-    <message>
-        <source>A rule takes the requests for one host name, or for all if it has none.</source>
-        <translation>Una regla toma las peticiones de un nombre de host, o las de todos si no tiene ninguno.</translation>
     </message>
     <message>
         <source>Host</source>
@@ -7820,14 +8434,6 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
         <translation>Clase</translation>
     </message>
     <message>
-        <source>The class says which ingress controller carries out these rules.</source>
-        <translation>La clase dice qué controlador de ingress aplica estas reglas.</translation>
-    </message>
-    <message>
-        <source>These hosts are served over HTTPS with the certificate in the Secret.</source>
-        <translation>Estos hosts se sirven por HTTPS con el certificado del Secret.</translation>
-    </message>
-    <message>
         <source>Hosts</source>
         <translation>Hosts</translation>
     </message>
@@ -7840,10 +8446,6 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
         <translation>Deja entrar</translation>
     </message>
     <message>
-        <source>A connection comes in when one rule allows both its caller and its port.</source>
-        <translation>Una conexión entra cuando una regla permite su origen y su puerto.</translation>
-    </message>
-    <message>
         <source>Caller</source>
         <translation>Origen</translation>
     </message>
@@ -7852,16 +8454,8 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
         <translation>Deja salir</translation>
     </message>
     <message>
-        <source>A connection goes out when one rule allows both its target and its port.</source>
-        <translation>Una conexión sale cuando una regla permite su destino y su puerto.</translation>
-    </message>
-    <message>
         <source>Destination</source>
         <translation>Destino</translation>
-    </message>
-    <message>
-        <source>The policy fences in the pods that have all of these labels.</source>
-        <translation>La política cerca los pods que tienen todas estas etiquetas.</translation>
     </message>
     <message>
         <source>all pods</source>
@@ -7882,10 +8476,6 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
     <message>
         <source>Judges</source>
         <translation>Controla</translation>
-    </message>
-    <message>
-        <source>In a direction that is judged, whatever no rule allows is refused.</source>
-        <translation>En un sentido controlado se rechaza todo lo que ninguna regla permite.</translation>
     </message>
     <message>
         <source>Protects</source>
@@ -7912,16 +8502,8 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
         <translation>O direcciones</translation>
     </message>
     <message>
-        <source>A range such as 10.0.0.0/24 stands for addresses outside the cluster.</source>
-        <translation>Un rango como 10.0.0.0/24 representa direcciones de fuera del clúster.</translation>
-    </message>
-    <message>
         <source>anybody</source>
         <translation>cualquiera</translation>
-    </message>
-    <message>
-        <source>These are ports of the pods, and not those of their Service.</source>
-        <translation>Son puertos de los pods, y no los de su Service.</translation>
     </message>
     <message>
         <source>any</source>
@@ -8341,6 +8923,22 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
         <source>A page, and its database as a StatefulSet with disks</source>
         <translation>Una página y su base de datos, un StatefulSet con discos</translation>
     </message>
+    <message>
+        <source>Gateway</source>
+        <translation>Gateway</translation>
+    </message>
+    <message>
+        <source>Takes visitors in for its routes. Drop it on a Service</source>
+        <translation>Deja entrar visitantes para sus rutas. Suéltalo sobre un Service</translation>
+    </message>
+    <message>
+        <source>HTTPRoute</source>
+        <translation>HTTPRoute</translation>
+    </message>
+    <message>
+        <source>Leads a Gateway&apos;s visitors to Services, by path or weight</source>
+        <translation>Lleva los visitantes de un Gateway a Services, por ruta o por peso</translation>
+    </message>
 </context>
 <context>
     <name>PlacementForm</name>
@@ -8353,16 +8951,8 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
         <translation>Peso</translation>
     </message>
     <message>
-        <source>A wish with a higher weight, from 1 to 100, counts for more.</source>
-        <translation>Una preferencia con más peso, de 1 a 100, cuenta más.</translation>
-    </message>
-    <message>
         <source>Place</source>
         <translation>Lugar</translation>
-    </message>
-    <message>
-        <source>Nodes with the same value of this label count as one place.</source>
-        <translation>Los nodos con el mismo valor de esta etiqueta cuentan como un lugar.</translation>
     </message>
     <message>
         <source>a node</source>
@@ -8379,10 +8969,6 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
     <message>
         <source>Node selector</source>
         <translation>Selector de nodos</translation>
-    </message>
-    <message>
-        <source>The pods run only on nodes that have all of these labels.</source>
-        <translation>Los pods solo se ejecutan en nodos que tienen todas estas etiquetas.</translation>
     </message>
     <message>
         <source>any node</source>
@@ -8417,10 +9003,6 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
         <translation>Por (s)</translation>
     </message>
     <message>
-        <source>The pods are evicted this many seconds after the taint has come.</source>
-        <translation>Los pods se desalojan estos segundos después de que llegue el taint.</translation>
-    </message>
-    <message>
         <source>Node affinity, required</source>
         <translation>Afinidad de nodo, obligatoria</translation>
     </message>
@@ -8441,40 +9023,20 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
         <translation>Scheduler</translation>
     </message>
     <message>
-        <source>Only the scheduler of this name places the pods.</source>
-        <translation>Solo el scheduler con este nombre coloca los pods.</translation>
-    </message>
-    <message>
         <source>Fixed node</source>
         <translation>Nodo fijo</translation>
-    </message>
-    <message>
-        <source>The pods go to this node, and no scheduler is asked.</source>
-        <translation>Los pods van a este nodo, sin preguntar a ningún scheduler.</translation>
     </message>
     <message>
         <source>Priority class</source>
         <translation>Clase de prioridad</translation>
     </message>
     <message>
-        <source>A pod of higher priority may push others off a full node.</source>
-        <translation>Un pod de mayor prioridad puede echar a otros de un nodo lleno.</translation>
-    </message>
-    <message>
         <source>Spread</source>
         <translation>Reparto</translation>
     </message>
     <message>
-        <source>The scheduler keeps the numbers of these pods in all places close together.</source>
-        <translation>El scheduler mantiene parecido el número de estos pods en todos los lugares.</translation>
-    </message>
-    <message>
         <source>Skew</source>
         <translation>Desvío</translation>
-    </message>
-    <message>
-        <source>One place may have this many pods more than another.</source>
-        <translation>Un lugar puede tener estos pods más que otro.</translation>
     </message>
     <message>
         <source>wait</source>
@@ -8489,40 +9051,20 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
         <translation>Si no</translation>
     </message>
     <message>
-        <source>This says what a pod does that would exceed the skew.</source>
-        <translation>Esto dice qué hace un pod que superaría el desvío.</translation>
-    </message>
-    <message>
         <source>Pod anti-affinity, required</source>
         <translation>Antiafinidad de pod, obligatoria</translation>
-    </message>
-    <message>
-        <source>A pod never goes to a place where one of these pods runs.</source>
-        <translation>Un pod nunca va a un lugar donde se ejecuta uno de estos pods.</translation>
     </message>
     <message>
         <source>Pod anti-affinity, preferred</source>
         <translation>Antiafinidad de pod, preferida</translation>
     </message>
     <message>
-        <source>The scheduler avoids places where one of these pods runs.</source>
-        <translation>El scheduler evita los lugares donde se ejecuta uno de estos pods.</translation>
-    </message>
-    <message>
         <source>Pod affinity, required</source>
         <translation>Afinidad de pod, obligatoria</translation>
     </message>
     <message>
-        <source>A pod only goes to a place where one of these pods runs.</source>
-        <translation>Un pod solo va a un lugar donde se ejecuta uno de estos pods.</translation>
-    </message>
-    <message>
         <source>Pod affinity, preferred</source>
         <translation>Afinidad de pod, preferida</translation>
-    </message>
-    <message>
-        <source>The scheduler prefers places where one of these pods runs.</source>
-        <translation>El scheduler prefiere los lugares donde se ejecuta uno de estos pods.</translation>
     </message>
 </context>
 <context>
@@ -8937,6 +9479,14 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
     <message>
         <source>it waits for the key {key} of the {kind} {name}</source>
         <translation>espera la clave {key} del {kind} {name}</translation>
+    </message>
+    <message>
+        <source>its namespace allows only {level} pods (Pod Security): {why}</source>
+        <translation>su namespace solo admite pods {level} (Pod Security): {why}</translation>
+    </message>
+    <message>
+        <source>its RuntimeClass does not exist</source>
+        <translation>su RuntimeClass no existe</translation>
     </message>
 </context>
 <context>
@@ -11121,6 +11671,14 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
         <source>Windows does not allow this name for a file</source>
         <translation>Windows no admite este nombre para un archivo</translation>
     </message>
+    <message>
+        <source>A Gateway reaches a Service only through an HTTPRoute</source>
+        <translation>Un Gateway solo llega a un Service a través de una HTTPRoute</translation>
+    </message>
+    <message>
+        <source>a right is a verb and a resource, and may end with a name: &quot;get configmaps plan&quot;</source>
+        <translation>un permiso es un verbo y un recurso, y puede acabar con un nombre: &quot;get configmaps plan&quot;</translation>
+    </message>
 </context>
 <context>
     <name>ResultsText</name>
@@ -12257,6 +12815,14 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
         <source>Pending: it gets no node</source>
         <translation>Pending: no recibe nodo</translation>
     </message>
+    <message>
+        <source>It takes requests from outside, and hands them to its routes.</source>
+        <translation>Recibe peticiones de fuera y las entrega a sus rutas.</translation>
+    </message>
+    <message>
+        <source>It picks a Service by host, path and weight.</source>
+        <translation>Elige un Service por host, ruta y peso.</translation>
+    </message>
 </context>
 <context>
     <name>SmallForms</name>
@@ -12265,16 +12831,8 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
         <translation>Etiquetas</translation>
     </message>
     <message>
-        <source>Selectors find this object by its labels.</source>
-        <translation>Los selectores encuentran este objeto por sus etiquetas.</translation>
-    </message>
-    <message>
         <source>Annotations</source>
         <translation>Anotaciones</translation>
-    </message>
-    <message>
-        <source>Annotations are notes for people and tools, and no selector reads them.</source>
-        <translation>Las anotaciones son notas para personas y herramientas, y ningún selector las lee.</translation>
     </message>
     <message>
         <source>In the cluster</source>
@@ -12317,16 +12875,8 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
         <translation>Acceso</translation>
     </message>
     <message>
-        <source>A claim is bound only to a volume that allows its kind of access.</source>
-        <translation>Una reclamación solo se vincula a un volumen que permite su tipo de acceso.</translation>
-    </message>
-    <message>
         <source>Storage class</source>
         <translation>Clase de almacenamiento</translation>
-    </message>
-    <message>
-        <source>A claim and a volume fit together only when they name the same class.</source>
-        <translation>Una reclamación y un volumen solo encajan si indican la misma clase.</translation>
     </message>
     <message>
         <source>Data</source>
@@ -12345,16 +12895,8 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
         <translation>Tipo</translation>
     </message>
     <message>
-        <source>The type says which keys a Secret must have.</source>
-        <translation>El tipo dice qué claves debe tener un Secret.</translation>
-    </message>
-    <message>
         <source>Size</source>
         <translation>Tamaño</translation>
-    </message>
-    <message>
-        <source>The claim asks for a volume of at least this size.</source>
-        <translation>La reclamación pide un volumen de al menos este tamaño.</translation>
     </message>
     <message>
         <source>Volume</source>
@@ -12363,10 +12905,6 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
     <message>
         <source>The data of the claim is kept on this volume.</source>
         <translation>Los datos de la reclamación se guardan en este volumen.</translation>
-    </message>
-    <message>
-        <source>The volume serves a claim that asks for this much or less.</source>
-        <translation>El volumen sirve a una reclamación que pide esto o menos.</translation>
     </message>
     <message>
         <source>keep the data</source>
@@ -12389,10 +12927,6 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
         <translation>Carpeta en el nodo</translation>
     </message>
     <message>
-        <source>The data lies in this folder of whichever node runs the pod.</source>
-        <translation>Los datos están en esta carpeta del nodo que ejecute el pod.</translation>
-    </message>
-    <message>
         <source>Reachable from</source>
         <translation>Accesible desde</translation>
     </message>
@@ -12405,16 +12939,8 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
         <translation>Mínimo de pods</translation>
     </message>
     <message>
-        <source>The autoscaler never asks for fewer pods than this.</source>
-        <translation>El autoescalador nunca pide menos pods que estos.</translation>
-    </message>
-    <message>
         <source>Most pods</source>
         <translation>Máximo de pods</translation>
-    </message>
-    <message>
-        <source>The autoscaler never asks for more pods than this.</source>
-        <translation>El autoescalador nunca pide más pods que estos.</translation>
     </message>
     <message>
         <source>Seconds before it shrinks</source>
@@ -12445,32 +12971,16 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
         <translation>Escala</translation>
     </message>
     <message>
-        <source>The autoscaler sets the replicas of this workload.</source>
-        <translation>El autoescalador fija las réplicas de esta carga de trabajo.</translation>
-    </message>
-    <message>
         <source>Keep at least</source>
         <translation>Mantener al menos</translation>
-    </message>
-    <message>
-        <source>A drain evicts no pod when fewer than this number or share would stay ready.</source>
-        <translation>Un drain no desaloja ningún pod si quedaran listos menos que este número o porcentaje.</translation>
     </message>
     <message>
         <source>Or take at most</source>
         <translation>O quitar como mucho</translation>
     </message>
     <message>
-        <source>A drain waits while this number or share of the pods is not ready.</source>
-        <translation>Un drain espera mientras este número o porcentaje de los pods no está listo.</translation>
-    </message>
-    <message>
         <source>Selector</source>
         <translation>Selector</translation>
-    </message>
-    <message>
-        <source>The budget counts the pods that have all of these labels.</source>
-        <translation>El presupuesto cuenta los pods que tienen todas estas etiquetas.</translation>
     </message>
     <message>
         <source>Protects</source>
@@ -12483,10 +12993,6 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
     <message>
         <source>All limits</source>
         <translation>Todos los límites</translation>
-    </message>
-    <message>
-        <source>The API refuses whatever would take the namespace beyond one of these limits.</source>
-        <translation>La API rechaza lo que llevaría al namespace más allá de uno de estos límites.</translation>
     </message>
     <message>
         <source>At most</source>
@@ -12545,16 +13051,8 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
         <translation>Cordon</translation>
     </message>
     <message>
-        <source>A cordoned node keeps its pods and gets no new ones.</source>
-        <translation>Un nodo acordonado conserva sus pods y no recibe otros.</translation>
-    </message>
-    <message>
         <source>Taints</source>
         <translation>Taints</translation>
-    </message>
-    <message>
-        <source>A taint keeps away every pod that does not tolerate it.</source>
-        <translation>Un taint aparta a todos los pods que no lo toleran.</translation>
     </message>
     <message>
         <source>Key</source>
@@ -12694,28 +13192,12 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
         <translation>nadie la firma</translation>
     </message>
     <message>
-        <source>the pod is Ready without these conditions</source>
-        <translation>el pod está Ready sin estas condiciones</translation>
-    </message>
-    <message>
         <source>the pod starts without these devices</source>
         <translation>el pod arranca sin estos dispositivos</translation>
     </message>
     <message>
-        <source>all containers have the same runtime: the class adds no overhead and no nodes</source>
-        <translation>todos los contenedores tienen el mismo runtime: la clase no añade consumo ni nodos</translation>
-    </message>
-    <message>
         <source>every node runs Linux: a real kubelet refuses this pod</source>
         <translation>todos los nodos corren Linux: un kubelet real rechaza este pod</translation>
-    </message>
-    <message>
-        <source>volumes do not grow</source>
-        <translation>los volúmenes no crecen</translation>
-    </message>
-    <message>
-        <source>no pod is refused for its security level</source>
-        <translation>ningún pod se rechaza por su nivel de seguridad</translation>
     </message>
     <message>
         <source>stored; nothing acts on it in this model: {why}</source>
@@ -12734,10 +13216,6 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
         <translation>solo se mide lo que usan los pods: ninguna API sirve otras métricas</translation>
     </message>
     <message>
-        <source>one controller serves all Ingresses, whatever their class</source>
-        <translation>un controlador atiende todos los Ingress, sea cual sea su clase</translation>
-    </message>
-    <message>
         <source>storage drivers never run out of room</source>
         <translation>a los drivers de almacenamiento nunca les falta espacio</translation>
     </message>
@@ -12750,24 +13228,12 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
         <translation>sus reglas en CEL no se comprueban</translation>
     </message>
     <message>
-        <source>failures are counted for the whole Job, against backoffLimit</source>
-        <translation>los fallos se cuentan para todo el Job, frente a backoffLimit</translation>
-    </message>
-    <message>
-        <source>the Job controller runs this Job all the same</source>
-        <translation>el controlador de Jobs ejecuta este Job de todos modos</translation>
-    </message>
-    <message>
         <source>the Service is not reached at this address</source>
         <translation>al Service no se llega por esta dirección</translation>
     </message>
     <message>
         <source>the load balancer lets every client in</source>
         <translation>el balanceador de carga deja entrar a todos los clientes</translation>
-    </message>
-    <message>
-        <source>endpoints are chosen whatever their zone</source>
-        <translation>los endpoints se eligen sin mirar su zona</translation>
     </message>
     <message>
         <source>no connection is encrypted, and no certificate is needed</source>
@@ -12808,6 +13274,38 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
     <message>
         <source>nothing listens on port {port}: {image} listens on {its}</source>
         <translation>nada escucha en el puerto {port}: {image} escucha en el {its}</translation>
+    </message>
+    <message>
+        <source>a regular expression cannot look ahead or back here, so this one matches nothing</source>
+        <translation>aquí una expresión regular no puede mirar adelante ni atrás, así que esta no encaja con nada</translation>
+    </message>
+    <message>
+        <source>no webhook is called: between versions only the apiVersion changes</source>
+        <translation>no se llama a ningún webhook: entre versiones solo cambia apiVersion</translation>
+    </message>
+    <message>
+        <source>there is no audit log: only the labels enforce and warn act</source>
+        <translation>no hay registro de auditoría: solo actúan las etiquetas enforce y warn</translation>
+    </message>
+    <message>
+        <source>no controller of this name runs, so the Job gets no pods</source>
+        <translation>no se ejecuta ningún controlador con este nombre, así que el Job no recibe pods</translation>
+    </message>
+    <message>
+        <source>only ingress-nginx&apos;s annotations for regular expressions, rewrites, redirects and canaries have an effect</source>
+        <translation>de las anotaciones de ingress-nginx solo tienen efecto las de expresiones regulares, reescrituras, redirecciones y canarios</translation>
+    </message>
+    <message>
+        <source>this hook is applied with the rest of its chart, and stays</source>
+        <translation>este hook se aplica con el resto de su chart, y se queda</translation>
+    </message>
+    <message>
+        <source>the controller does not read these parameters</source>
+        <translation>el controlador no lee estos parámetros</translation>
+    </message>
+    <message>
+        <source>the Gateway passes over this</source>
+        <translation>el Gateway pasa esto por alto</translation>
     </message>
 </context>
 <context>
@@ -13235,10 +13733,6 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
         <translation>Imagen</translation>
     </message>
     <message>
-        <source>The container runs this image, and another one replaces the pods.</source>
-        <translation>El contenedor ejecuta esta imagen, y con otra se sustituyen los pods.</translation>
-    </message>
-    <message>
         <source>Labels</source>
         <translation>Etiquetas</translation>
     </message>
@@ -13271,10 +13765,6 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
         <translation>Réplicas</translation>
     </message>
     <message>
-        <source>The controller keeps this many pods, unless an autoscaler sets the number.</source>
-        <translation>El controlador mantiene estos pods, salvo que un autoescalador fije el número.</translation>
-    </message>
-    <message>
         <source>Port</source>
         <translation>Puerto</translation>
     </message>
@@ -13295,24 +13785,12 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
         <translation>Sugerencias</translation>
     </message>
     <message>
-        <source>The Job is done when this many pods have succeeded.</source>
-        <translation>El Job termina cuando estos pods han acabado bien.</translation>
-    </message>
-    <message>
         <source>At once</source>
         <translation>A la vez</translation>
     </message>
     <message>
-        <source>The Job runs at most this many pods at the same time.</source>
-        <translation>El Job ejecuta como mucho estos pods al mismo tiempo.</translation>
-    </message>
-    <message>
         <source>Schedule</source>
         <translation>Horario</translation>
-    </message>
-    <message>
-        <source>The five parts say at which minute, hour, day, month and weekday a Job starts.</source>
-        <translation>Las cinco partes dicen en qué minuto, hora, día, mes y día de la semana empieza un Job.</translation>
     </message>
     <message>
         <source>every minute</source>
@@ -13367,16 +13845,8 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
         <translation>Argumentos</translation>
     </message>
     <message>
-        <source>The program gets these arguments, and $(NAME) stands for a variable.</source>
-        <translation>El programa recibe estos argumentos, y $(NOMBRE) representa una variable.</translation>
-    </message>
-    <message>
         <source>Name</source>
         <translation>Nombre</translation>
-    </message>
-    <message>
-        <source>Logs and events call the container by this name.</source>
-        <translation>Los logs y los eventos llaman al contenedor por este nombre.</translation>
     </message>
     <message>
         <source>if missing</source>
@@ -13393,10 +13863,6 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
     <message>
         <source>Pull the image</source>
         <translation>Descargar la imagen</translation>
-    </message>
-    <message>
-        <source>This says when the kubelet fetches the image before a start.</source>
-        <translation>Esto dice cuándo descarga el kubelet la imagen antes de arrancar.</translation>
     </message>
     <message>
         <source>CPU limit</source>
@@ -13419,10 +13885,6 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
         <translation>Puertos</translation>
     </message>
     <message>
-        <source>A Service or a probe can ask for a port by its number or by its name.</source>
-        <translation>Un Service o una sonda puede pedir un puerto por su número o por su nombre.</translation>
-    </message>
-    <message>
         <source>Number</source>
         <translation>Número</translation>
     </message>
@@ -13437,10 +13899,6 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
     <message>
         <source>Variables</source>
         <translation>Variables</translation>
-    </message>
-    <message>
-        <source>The container gets these variables when it starts, and never sees later changes.</source>
-        <translation>El contenedor recibe estas variables al arrancar, y no ve los cambios posteriores.</translation>
     </message>
     <message>
         <source>a value</source>
@@ -13467,10 +13925,6 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
         <translation>Todas las claves como variables</translation>
     </message>
     <message>
-        <source>Each key of these objects becomes a variable of the same name.</source>
-        <translation>Cada clave de estos objetos se convierte en una variable del mismo nombre.</translation>
-    </message>
-    <message>
         <source>no probe</source>
         <translation>sin sonda</translation>
     </message>
@@ -13479,40 +13933,20 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
         <translation>Listo cuando</translation>
     </message>
     <message>
-        <source>A pod gets traffic only while this readiness probe succeeds.</source>
-        <translation>Un pod solo recibe tráfico mientras esta sonda de readiness tiene éxito.</translation>
-    </message>
-    <message>
         <source>First after (s)</source>
         <translation>Primera tras (s)</translation>
-    </message>
-    <message>
-        <source>The kubelet waits this many seconds before the first try.</source>
-        <translation>El kubelet espera estos segundos antes del primer intento.</translation>
     </message>
     <message>
         <source>Every (s)</source>
         <translation>Cada (s)</translation>
     </message>
     <message>
-        <source>The kubelet tries again after this many seconds.</source>
-        <translation>El kubelet lo intenta de nuevo tras estos segundos.</translation>
-    </message>
-    <message>
         <source>Timeout (s)</source>
         <translation>Espera (s)</translation>
     </message>
     <message>
-        <source>A try fails when it has no answer within this many seconds.</source>
-        <translation>Un intento falla si no tiene respuesta en estos segundos.</translation>
-    </message>
-    <message>
         <source>Failures</source>
         <translation>Fallos</translation>
-    </message>
-    <message>
-        <source>The probe has failed after this many failed tries in a row.</source>
-        <translation>La sonda ha fallado tras estos intentos fallidos seguidos.</translation>
     </message>
     <message>
         <source>Probes</source>
@@ -13523,16 +13957,8 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
         <translation>Vivo cuando</translation>
     </message>
     <message>
-        <source>The kubelet restarts the container when this liveness probe fails.</source>
-        <translation>El kubelet reinicia el contenedor cuando falla esta sonda de liveness.</translation>
-    </message>
-    <message>
         <source>Started when</source>
         <translation>Arrancado cuando</translation>
-    </message>
-    <message>
-        <source>The other probes wait until this startup probe has succeeded once.</source>
-        <translation>Las otras sondas esperan hasta que esta sonda de arranque tiene éxito una vez.</translation>
     </message>
     <message>
         <source>Object</source>
@@ -13547,10 +13973,6 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
         <translation>Volúmenes</translation>
     </message>
     <message>
-        <source>A volume belongs to the pod, and each container may mount it.</source>
-        <translation>Un volumen pertenece al pod, y cada contenedor puede montarlo.</translation>
-    </message>
-    <message>
         <source>an empty folder</source>
         <translation>una carpeta vacía</translation>
     </message>
@@ -13561,10 +13983,6 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
     <message>
         <source>Mounts</source>
         <translation>Montajes</translation>
-    </message>
-    <message>
-        <source>The container sees the files of each volume in this folder.</source>
-        <translation>El contenedor ve los archivos de cada volumen en esta carpeta.</translation>
     </message>
     <message>
         <source>Volume</source>
@@ -13583,10 +14001,6 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
         <translation>Plantillas de reclamación</translation>
     </message>
     <message>
-        <source>Each pod gets a claim of its own from each template, and keeps it.</source>
-        <translation>Cada pod recibe su propia reclamación de cada plantilla, y la conserva.</translation>
-    </message>
-    <message>
         <source>Size</source>
         <translation>Tamaño</translation>
     </message>
@@ -13603,48 +14017,24 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
         <translation>Sustituir los pods</translation>
     </message>
     <message>
-        <source>The strategy says how pods follow a change of the template.</source>
-        <translation>La estrategia dice cómo siguen los pods un cambio de la plantilla.</translation>
-    </message>
-    <message>
         <source>Surge</source>
         <translation>Excedente</translation>
-    </message>
-    <message>
-        <source>An update may run this number or share of pods more than wanted.</source>
-        <translation>Una actualización puede ejecutar este número o porcentaje de pods de más.</translation>
     </message>
     <message>
         <source>Unavailable</source>
         <translation>No disponibles</translation>
     </message>
     <message>
-        <source>An update may leave this number or share of the wanted pods unavailable.</source>
-        <translation>Una actualización puede dejar no disponible este número o porcentaje de los pods deseados.</translation>
-    </message>
-    <message>
         <source>Ready for at least (s)</source>
         <translation>Listo al menos (s)</translation>
-    </message>
-    <message>
-        <source>A new pod counts as available once it has been ready for this many seconds.</source>
-        <translation>Un pod nuevo cuenta como disponible cuando lleva estos segundos listo.</translation>
     </message>
     <message>
         <source>Time to end (s)</source>
         <translation>Tiempo para terminar (s)</translation>
     </message>
     <message>
-        <source>A pod that is told to end is killed after this many seconds.</source>
-        <translation>Un pod al que se pide terminar se corta a la fuerza tras estos segundos.</translation>
-    </message>
-    <message>
         <source>Revisions kept</source>
         <translation>Revisiones guardadas</translation>
-    </message>
-    <message>
-        <source>This many old templates are kept, so that an update can be taken back.</source>
-        <translation>Se guardan estas plantillas antiguas, para poder deshacer una actualización.</translation>
     </message>
     <message>
         <source>Updates</source>
@@ -13657,10 +14047,6 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
     <message>
         <source>Deadline (s)</source>
         <translation>Plazo (s)</translation>
-    </message>
-    <message>
-        <source>An update without progress is reported as failed after this many seconds.</source>
-        <translation>Una actualización que no avanza se da por fallida tras estos segundos.</translation>
     </message>
     <message>
         <source>Paused</source>
@@ -13677,10 +14063,6 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
     <message>
         <source>From pod number</source>
         <translation>Desde el pod número</translation>
-    </message>
-    <message>
-        <source>Pods with a lower number than this partition keep the old template.</source>
-        <translation>Los pods con un número menor que esta partición conservan la plantilla antigua.</translation>
     </message>
     <message>
         <source>one after another</source>
@@ -13703,20 +14085,12 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
         <translation>Reiniciar los contenedores</translation>
     </message>
     <message>
-        <source>This says when the kubelet starts a container again that has ended.</source>
-        <translation>Esto dice cuándo vuelve a arrancar el kubelet un contenedor que ha terminado.</translation>
-    </message>
-    <message>
         <source>Runs</source>
         <translation>Corre</translation>
     </message>
     <message>
         <source>Retries</source>
         <translation>Reintentos</translation>
-    </message>
-    <message>
-        <source>The Job gives up after this many failures.</source>
-        <translation>El Job se rinde tras estos fallos.</translation>
     </message>
     <message>
         <source>Suspended</source>
@@ -13727,16 +14101,8 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
         <translation>No se arranca nada nuevo mientras esto está activado.</translation>
     </message>
     <message>
-        <source>The Job fails when it has run for this many seconds.</source>
-        <translation>El Job falla cuando lleva estos segundos en marcha.</translation>
-    </message>
-    <message>
         <source>Deleted after (s)</source>
         <translation>Borrar tras (s)</translation>
-    </message>
-    <message>
-        <source>The Job and its pods are deleted this many seconds after its end.</source>
-        <translation>El Job y sus pods se borran estos segundos después de su final.</translation>
     </message>
     <message>
         <source>start another</source>
@@ -13755,48 +14121,24 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
         <translation>Mientras un Job sigue en marcha</translation>
     </message>
     <message>
-        <source>This says what happens when the next run is due too early.</source>
-        <translation>Esto dice qué pasa cuando la siguiente ejecución llega demasiado pronto.</translation>
-    </message>
-    <message>
         <source>Time zone</source>
         <translation>Zona horaria</translation>
-    </message>
-    <message>
-        <source>The schedule is read in this time zone, such as Europe/Madrid.</source>
-        <translation>El horario se lee en esta zona horaria, por ejemplo Europe/Madrid.</translation>
     </message>
     <message>
         <source>Jobs kept</source>
         <translation>Jobs guardados</translation>
     </message>
     <message>
-        <source>This many Jobs that succeeded are kept with their pods.</source>
-        <translation>Se guardan estos Jobs que acabaron bien, con sus pods.</translation>
-    </message>
-    <message>
         <source>Selector</source>
         <translation>Selector</translation>
-    </message>
-    <message>
-        <source>The workload owns the pods that match, so its own pods must have these labels.</source>
-        <translation>La carga de trabajo posee los pods que coinciden, así que los suyos deben tener estas etiquetas.</translation>
     </message>
     <message>
         <source>Headless Service</source>
         <translation>Service headless</translation>
     </message>
     <message>
-        <source>Each pod gets a name of its own in the DNS below this Service.</source>
-        <translation>Cada pod recibe un nombre propio en el DNS bajo este Service.</translation>
-    </message>
-    <message>
         <source>Service account</source>
         <translation>Cuenta de servicio</translation>
-    </message>
-    <message>
-        <source>The pods speak to the API as this account, and have its roles.</source>
-        <translation>Los pods hablan con la API como esta cuenta, y tienen sus roles.</translation>
     </message>
 </context>
 <context>

@@ -37,15 +37,15 @@ private Q_SLOTS:
     void initTestCase() { story_.boot(); }
 
     void theAnswerSaysThatNothingWillCome() {
-        QCOMPARE(apply("apiVersion: node.k8s.io/v1\nkind: RuntimeClass\n"
-                       "metadata: {name: safe}\nhandler: runsc"),
-                 QStringList({"runtimeclass.node.k8s.io/safe created; stored, nothing acts "
-                              "on it in this model"}));
+        QCOMPARE(apply("apiVersion: admissionregistration.k8s.io/v1\n"
+                       "kind: MutatingWebhookConfiguration\nmetadata: {name: safe}"),
+                 QStringList({"mutatingwebhookconfiguration.admissionregistration.k8s.io/safe "
+                              "created; stored, nothing acts on it in this model"}));
         const auto* rule = diagram::captionRule(lastAnswer());
         QVERIFY(rule);
         QCOMPARE(diagram::fillCaption(rule->rest, lastAnswer(), {}),
-                 std::string("all containers have the same runtime."));
-        QVERIFY(said("describe runtimeclass safe").contains("the same runtime"));
+                 std::string("no webhook is called."));
+        QVERIFY(said("describe mutatingwebhookconfiguration safe").contains("no webhook"));
         QVERIFY(!story_.picture().keptKinds.empty());
     }
 

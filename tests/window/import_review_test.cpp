@@ -15,8 +15,8 @@ namespace {
 
 constexpr const char* clean = "apiVersion: v1\nkind: Pod\nmetadata: {name: plain}\n"
                               "spec: {containers: [{name: c, image: \"plain:1\"}]}\n";
-constexpr const char* stored = "apiVersion: node.k8s.io/v1\nkind: RuntimeClass\n"
-                               "metadata: {name: reader}\nhandler: runsc\n";
+constexpr const char* stored = "apiVersion: admissionregistration.k8s.io/v1\n"
+                               "kind: MutatingWebhookConfiguration\nmetadata: {name: reader}\n";
 constexpr const char* wrong = "apiVersion: v1\nkind: Pod\nmetadata: {name: wrong}\n"
                               "spec:\n  containers: []\n";
 
@@ -68,7 +68,8 @@ private Q_SLOTS:
     void whatIsOnlyKeptIsToldFirst() {
         dropFile(write("reader.yaml", stored));
         QTRY_VERIFY_WITH_TIMEOUT(isOpen(), waitMs);
-        QVERIFY2(text().contains("RuntimeClass reader") && text().contains("the same runtime"),
+        QVERIFY2(text().contains("MutatingWebhookConfiguration reader") &&
+                     text().contains("no webhook"),
                  qPrintable(text()));
         QVERIFY(!applied().join(' ').contains("reader.yaml"));
         QTest::keyClick(box(), Qt::Key_Return);
