@@ -38,7 +38,8 @@ _NODE_PORTS = ("nodePort", "healthCheckNodePort")
 def _placeholder(field: str, value: Any) -> Any:
     if field == "resourceVersion" and isinstance(value, str) and len(value) < 9 and value.isdigit():
         return "<rv>"
-    if field in _NODE_PORTS and value in range(30000, 32768) and value != 30080:
+    # A dry run gets ports that lie just above the range.
+    if field in _NODE_PORTS and value in range(30000, 32800) and value != 30080:
         return "<port>"
     if isinstance(value, str):
         for name, pattern in _BY_CHANCE.items():
@@ -103,7 +104,7 @@ class Recorder:
         return answer
 
     def read(self, path: str) -> Tree | None:
-        """Gives the object with placeholders, which a replay fills with the values that it reads."""
+        """Gives the object with placeholders, which a replay fills with its own values."""
         answer = self.ask("GET", path, None, JSON)
         if answer.code != 200:
             return None
@@ -125,10 +126,14 @@ class Recorder:
         return thing
 
     def wait_until_settled(self, path: str) -> None:
-        before, now = None, self.real.ask("GET", path)
-        while now != before:
+        """Gives up after five seconds, so that an object which never rests cannot hang the test."""
+        before = self.real.ask("GET", path)
+        for _ in range(20):
             time.sleep(0.25)
-            before, now = now, self.real.ask("GET", path)
+            now = self.real.ask("GET", path)
+            if now == before:
+                return
+            before = now
 
 
 class Story:
@@ -257,7 +262,8 @@ class Story:
 
     def _scale(self, _: Tree) -> None:
         start = {"apiVersion": "autoscaling/v1", "kind": "Scale", "metadata": {"name": self._name}}
-        scale = self._changer.changed(start, self._changer.schemas.of_kind("autoscaling/v1", "Scale"))
+        schema = self._changer.schemas.of_kind("autoscaling/v1", "Scale")
+        scale = self._changer.changed(start, schema)
         how = self._changer.chance.random()
         if how < 0.4:
             self._write("scale", "PUT", "/scale", scale)
