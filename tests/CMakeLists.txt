@@ -196,11 +196,11 @@ if(TARGET conformance_kit)
     maqueta_kit(conformance)
     set_target_properties(conformance PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR})
     target_link_libraries(conformance PRIVATE conformance_kit maqueta_manifest maqueta_server)
-    file(GLOB scenarios CONFIGURE_DEPENDS data/controllers/*.json.gz)
-    add_test(NAME conformance/controllers COMMAND conformance controllers ${scenarios})
-    set_tests_properties(conformance/controllers PROPERTIES TIMEOUT 600)
-    add_test(NAME conformance/sequences COMMAND ${CMAKE_COMMAND} -DPROGRAM=$<TARGET_FILE:conformance> -DKIND=controllers
-        -DROOT=${CMAKE_SOURCE_DIR} -P ${CMAKE_CURRENT_SOURCE_DIR}/conformance/outside.cmake)
+    foreach(folder controllers sequences)
+        add_test(NAME conformance/${folder} COMMAND ${CMAKE_COMMAND} -DPROGRAM=$<TARGET_FILE:conformance> -DKIND=controllers
+            -DFOLDER=${folder} -DROOT=${CMAKE_SOURCE_DIR} -P ${CMAKE_CURRENT_SOURCE_DIR}/conformance/outside.cmake)
+        set_tests_properties(conformance/${folder} PROPERTIES TIMEOUT 600)
+    endforeach()
     find_program(MAQUETA_PYTHON python3)
     if(MAQUETA_PYTHON AND CMAKE_SYSTEM_NAME STREQUAL "Linux")
         add_test(NAME conformance/fresh_sequences COMMAND ${MAQUETA_PYTHON} -B
