@@ -46,6 +46,7 @@ void stampPhase(Json& status, const Json& old, sim::Time now) {
 void nameRequester(const RequestContext& context, Json& spec) {
     const authorization::UserInfo user =
         context.user ? *context.user : authorization::administrator();
+    if (spec.is_null()) spec = Json::object();
     for (const char* field : {"uid", "groups", "extra"}) spec.erase(field);
     spec["username"] = user.name;
     if (!user.uid.empty()) spec["uid"] = user.uid;

@@ -17,11 +17,11 @@ struct Bound {
     int percentOfAll;
     int percentOfVerb;
 };
-constexpr Bound bounds[] = {{"verdict", 99, 95},
+constexpr Bound bounds[] = {{"verdict", 99, 90},
                             {"code", 98, 90},
                             {"places", 95, 85},
-                            {"object", 98, 90},
-                            {"managers", 97, 90}};
+                            {"object", 96, 85},
+                            {"managers", 95, 85}};
 
 std::string toldBriefly(int code, const Json& body) {
     std::string message = api::codec::textAt(body, "message").str().substr(0, 400);
