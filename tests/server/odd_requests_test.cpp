@@ -253,6 +253,7 @@ private Q_SLOTS:
                    targetCPUUtilizationPercentage: 30
                    scaleTargetRef: {kind: Deployment, name: d})")}};
         for (auto [url, object] : objects) {
+            object["metadata"]["name"] = url.substr(url.rfind('/') + 1);
             url += "?fieldManager=helm&fieldValidation=Strict";
             QCOMPARE(client.patch(url, applyPatch, object).status, 201);
             QCOMPARE(client.patch(url, applyPatch, object).status, 200);
@@ -276,6 +277,7 @@ private Q_SLOTS:
         const Json policy = fromYaml(R"(
             apiVersion: networking.k8s.io/v1
             kind: NetworkPolicy
+            metadata: {name: p}
             spec: {podSelector: {}, ingress: [{ports: [{port: 80}]}]})");
         const auto apply = [&] {
             client.run(sim::seconds(2));
