@@ -35,7 +35,8 @@ private Q_SLOTS:
     void initTestCase() {
         write("three.maqueta", document(3, 2));
         write("one.maqueta", document(1, 2));
-        write("web.yaml", "apiVersion: v1\nkind: PodTemplate\nmetadata: {name: web}\n");
+        write("web.yaml", "apiVersion: v1\nkind: PodTemplate\nmetadata: {name: web}\n"
+                          "template: {spec: {containers: [{name: c, image: nginx}]}}\n");
         const Ending saved = start({"snapshot", "save", "three.maqueta", "--apply", "web.yaml",
                                     "--at", "30s", "--out", "a.snapshot"});
         QVERIFY(saved.errors.startsWith("web.yaml:1: podtemplate/web: stored; nothing acts on it"));

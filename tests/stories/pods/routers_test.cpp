@@ -252,7 +252,8 @@ private Q_SLOTS:
  spec: {selector: {app: all}, ports: [{port: 80}]}}
 ---
 {apiVersion: v1, kind: Service, metadata: {name: local}, spec: {type: LoadBalancer,
- externalTrafficPolicy: Local, externalIPs: [10.0.0.21], selector: {app: blue}, ports: [{port: 80}]}}
+ externalTrafficPolicy: Local, externalIPs: [10.0.0.21], selector: {app: blue},
+ ports: [{port: 80}]}}
 ---
 {apiVersion: v1, kind: Service, metadata: {name: each},
  spec: {clusterIP: None, selector: {app: blue}, ports: [{port: 80}]}})");
