@@ -189,7 +189,10 @@ items:
 - apiVersion: admissionregistration.k8s.io/v1
   kind: ValidatingAdmissionPolicy
   metadata: {name: sample}
-  spec: {validations: [{expression: "true"}]}
+  spec:
+    validations: [{expression: "true"}]
+    matchConstraints:
+      resourceRules: [{apiGroups: [""], apiVersions: [v1], operations: [CREATE], resources: [pods]}]
 - apiVersion: admissionregistration.k8s.io/v1
   kind: ValidatingAdmissionPolicyBinding
   metadata: {name: sample}
@@ -202,7 +205,14 @@ items:
 - apiVersion: certificates.k8s.io/v1
   kind: CertificateSigningRequest
   metadata: {name: sample}
-  spec: {request: YQ==, signerName: toys.example/a, usages: [client auth]}
+  spec:
+    signerName: toys.example/a
+    usages: [client auth]
+    request: "LS0tLS1CRUdJTiBDRVJUSUZJQ0FURSBSRVFVRVNULS0tLS0KTUlHUU1FUUNBUUF3RVRFUE1BMEdBMVVF\
+      QXd3R2MyRnRjR3hsTUNvd0JRWURLMlZ3QXlFQXdSaXREWW5rSVlRSQpURXZGSGFsS2xjSHNCamduQXV6\
+      Vy9uNlJuRHFYZUp5Z0FEQUZCZ01yWlhBRFFRQ1VqZml4VGxML3IyMTRGU0tDCnJTbUdjS3NnMTg5cTFF\
+      OFdPZUhSYk9tK0RaMitjOXdjdHdiQjJkRm50cUxjMzd1RlViSEJkNUwxY0FsMWJwOXUKWTBzSAotLS0t\
+      LUVORCBDRVJUSUZJQ0FURSBSRVFVRVNULS0tLS0K"
 - apiVersion: flowcontrol.apiserver.k8s.io/v1
   kind: FlowSchema
   metadata: {name: sample}
@@ -210,4 +220,4 @@ items:
 - apiVersion: flowcontrol.apiserver.k8s.io/v1
   kind: PriorityLevelConfiguration
   metadata: {name: sample}
-  spec: {type: Exempt}
+  spec: {type: Limited, limited: {limitResponse: {type: Reject}}}

@@ -110,6 +110,18 @@ api::Kind kindOfSample(const Json& sample) {
                          sample["kind"].get<std::string>());
 }
 
+// The name of a definition or of an APIService has to end in its group.
+void renameSample(Json& sample, const std::string& word) {
+    Json& name = sample["metadata"]["name"];
+    if (!sample.contains("spec") || !sample["spec"].contains("group")) {
+        name = word;
+        return;
+    }
+    const auto old = name.get<std::string>();
+    sample["spec"]["group"] = word + ".example";
+    name = old.substr(0, old.find('.') + 1) + word + ".example";
+}
+
 std::string collectionUrl(const Json& sample) {
     const api::KindInfo& kind = api::info(kindOfSample(sample));
     const auto version = sample["apiVersion"].get<std::string>();
@@ -217,7 +229,7 @@ private Q_SLOTS:
             for (const Json& values : valuesByType()) {
                 const Json& value = values[rng.below(values.size())];
                 Json object = sample;
-                object["metadata"]["name"] = "odd-" + std::to_string(accepted.size());
+                renameSample(object, "odd-" + std::to_string(accepted.size()));
                 object[place.pointer] = value;
                 const std::string what =
                     place.pointer.to_string().append(" = ").append(value.dump());
