@@ -135,6 +135,7 @@ class PicturesTest : public QObject {
         stage_.settle();
         stage_.canvas()->select({views::objectPart("Deployment", "default", "web")});
         stage_.window().registry().action("editObject")->trigger();
+        stage_.settle(); // The form takes the focus when its object has come.
     }
     void showAnExercise() {
         session().openLesson(QStringLiteral("empty-a-worker"));
