@@ -46,8 +46,7 @@ Part partNamed(const std::string& text) {
             return {.kind = Part::Kind::Process, .machine = words.value(1), .process = *process};
     const auto object = [](const QString& ofKind, const QString& path) {
         if (!path.contains('/')) return objectPart({ofKind, {}, path});
-        return objectPart(ofKind.toStdString(), path.section('/', 0, 0).toStdString(),
-                          path.section('/', 1).toStdString());
+        return objectPart({ofKind, path.section('/', 0, 0), path.section('/', 1)});
     };
     if (kind == QLatin1String("pod")) return object(QStringLiteral("Pod"), words.value(1));
     if (kind == QLatin1String("workload") || kind == QLatin1String("object")) {
