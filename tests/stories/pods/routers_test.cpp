@@ -43,14 +43,12 @@ constexpr const char* nginxDoor = R"(
 
 std::string ingressTo(const char* service, const char* host, const char* path, QString notes = {},
                       const char* className = "nginx") {
-    static int count = 0;
     return QStringLiteral(R"(
 ---
-{apiVersion: networking.k8s.io/v1, kind: Ingress, metadata: {name: i%1, annotations: {%2}},
- spec: {ingressClassName: %3, rules: [{host: %4, http: {paths: [{path: "%5",
-   pathType: ImplementationSpecific, backend: {service: {name: %6, port: {name: web}}}}]}}]}})")
-        .arg(QString::number(++count), notes.replace('@', "nginx.ingress.kubernetes.io/"),
-             className, host, path, service)
+{apiVersion: networking.k8s.io/v1, kind: Ingress, metadata: {name: %5.%3, annotations: {%1}},
+ spec: {ingressClassName: %2, rules: [{host: %3, http: {paths: [{path: "%4",
+   pathType: ImplementationSpecific, backend: {service: {name: %5, port: {name: web}}}}]}}]}})")
+        .arg(notes.replace('@', "nginx.ingress.kubernetes.io/"), className, host, path, service)
         .toStdString();
 }
 
@@ -101,11 +99,11 @@ void expectOneInTenAtGreen(tests::Story& story, const std::string& to) {
              qPrintable(QStringLiteral("%1 of %2").arg(failed).arg(seen.sent)));
 }
 
-std::string problemsOf(const tests::Story& story) {
+QString problemsOf(const tests::Story& story) {
     std::string all;
     const auto graph = application::GraphMaker().make(story.world().storeRoot(), {});
     for (const application::Problem& problem : graph->problems) all += problem.title.text() + ';';
-    return all;
+    return QString::fromStdString(all);
 }
 
 } // namespace
@@ -136,7 +134,7 @@ private Q_SLOTS:
             {"-H 'Host: other.test' door", " 404 "}};
         for (const auto& [asked, answer] : rows)
             story.expect(std::string("curl -si ") + asked, answer);
-        QCOMPARE(problemsOf(story), "No main Ingress;No controller;No controller;");
+        QCOMPARE(problemsOf(story), "No controller;No controller;No main Ingress;");
         expectOneInTenAtGreen(story, "ingress/shop.test/");
     }
 
