@@ -99,21 +99,27 @@ private Q_SLOTS:
         QVERIFY(std::abs(sim::unixSeconds(made) - stage.now) < 5);
     }
 
-    void datesStayWhileBothClocksGoAtOnePace() {
+    void datesNeverMoveAndKeepTheirOrderAtAnySpeed() {
         HandlerStage stage;
-        stage.ask("POST", maps, configMap("a", "1"));
-        const auto read = [&] { return dumped(stage.json(std::string(maps) + "/a")); };
-        const std::string first = read();
-        for (int second = 0; second < 3; ++second) {
-            ++stage.now;
-            QCOMPARE(read(), first);
-            stage.run(sim::seconds(1));
-            QCOMPARE(read(), first);
+        std::vector<std::string> dates;
+        const auto dateOf = [&](std::size_t i) -> std::string {
+            return stage.json(maps + ("/m" + std::to_string(i)))["metadata"]["creationTimestamp"];
+        };
+        // So many seconds pass for the clients and for the cluster: one pace, a pause, a hurry.
+        const std::pair<int, int> paces[] = {{1, 1}, {1, 0},   {60, 0}, {1, 1}, {1, 3},
+                                             {1, 3}, {2, 300}, {9, 1},  {1, 1}};
+        for (const auto& [clients, cluster] : paces) {
+            stage.now += clients;
+            stage.run(sim::seconds(cluster));
+            stage.ask("POST", maps, configMap(("m" + std::to_string(dates.size())).c_str(), "1"));
+            dates.push_back(dateOf(dates.size()));
+            for (std::size_t i = 0; i < dates.size(); ++i) QCOMPARE(dateOf(i), dates[i]);
+            sim::Time made;
+            QVERIFY(sim::parseRfc3339(dates.back(), made));
+            QVERIFY(sim::unixSeconds(made) <= stage.now + 1);
+            QVERIFY(cluster == 0 || sim::unixSeconds(made) >= stage.now - 2);
         }
-        stage.now += 60;
-        QCOMPARE(read(), first);
-        stage.run(sim::seconds(1));
-        QVERIFY(read() != first);
+        QVERIFY(std::ranges::is_sorted(dates));
     }
 
     void aWatchTellsWhatChangesAndEndsWithAJump() {

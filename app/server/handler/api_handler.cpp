@@ -5,7 +5,6 @@
 #include "api/serving/failures.h"
 #include "app/server/forward/port_forwards.h"
 #include "app/server/forward/proxies.h"
-#include "app/server/handler/clients_clock.h"
 #include "app/server/handler/component_page.h"
 #include "app/server/handler/leases.h"
 #include "app/server/handler/request_info.h"
@@ -141,10 +140,8 @@ private:
 
     ShownMoment shown() const {
         const sim::Time now = world().now();
-        // While the cluster's clock stands, no date moves.
-        if (!shown_ || shown_->now != now)
-            shown_ = ShownMoment{now, clock_.aheadOf(now, cluster_.clientsNow()), 0};
-        return {now, shown_->ahead, epoch_.base()};
+        clock_.follow(now, cluster_.clientsNow());
+        return {now, &clock_, epoch_.base()};
     }
     Watches::Moment momentOf(const api::ApiServer& server, const WorldBackend& backend) const {
         return {server, backend, shown(), cluster_.clientsNow()};
@@ -199,7 +196,7 @@ private:
         if (asked.body) {
             base::Json body = asked.body->value;
             epoch_.take(body);
-            api::http::shiftDates(body, asked.resource.kind, sim::Duration{} - shown().ahead);
+            api::http::datesToCluster(body, asked.resource.kind, *shown().clock);
             act.body = std::make_shared<const base::Json>(std::move(body));
         }
         if (forbade(number, act) || answeredLease(number, asked, act)) return;
@@ -265,8 +262,7 @@ private:
     Watches watches_;
     std::vector<KubeletPage> streams_;
     ResourceVersionEpoch epoch_;
-    ClientsClock clock_;
-    mutable std::optional<ShownMoment> shown_;
+    mutable api::http::ClientsClock clock_;
     UnstoredLeases leases_;
     std::map<RequestNumber, Write> writes_;
 };

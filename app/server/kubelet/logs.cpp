@@ -125,7 +125,7 @@ std::vector<Logs::Line> Logs::read(Reader& reader, const cluster::World& world) 
 std::string Logs::spell(std::span<const Line> lines, Reader& reader, const ShownMoment& shown) {
     std::string text;
     for (const Line& line : lines) {
-        if (reader.timestamps && !reader.inLine) text += timestampOf(line.at + shown.ahead) + " ";
+        if (reader.timestamps && !reader.inLine) text += timestampOf(line.at + shown.ahead()) + " ";
         text.append(line.text).append(line.ends ? "\n" : "");
         reader.inLine = !line.ends;
     }
@@ -147,7 +147,7 @@ void Logs::begin(RequestNumber number, const HttpRequest& /*http*/, const Reques
         return writer_.respond(number, failureResponse(noLog(reader.of, previous)));
     if (const auto most = countIn(url, "limitBytes")) reader.bytesLeft = *most;
     sim::Time since;
-    if (sim::parseRfc3339(url.value("sinceTime"), since)) since = since - shown.ahead;
+    if (sim::parseRfc3339(url.value("sinceTime"), since)) since = since - shown.ahead();
     if (const auto seconds = countIn(url, "sinceSeconds"))
         since = world.now() - sim::seconds(*seconds);
 

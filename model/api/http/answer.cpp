@@ -5,7 +5,6 @@
 #include "api/custom/definitions.h"
 #include "api/custom/versions.h"
 #include "api/http/custom_columns.h"
-#include "api/http/dates.h"
 #include "api/http/request.h"
 #include "api/kinds/pod.h"
 #include "api/printing/print.h"
@@ -32,13 +31,17 @@ std::string versionText(std::int64_t version, const AnswerStyle& style) {
     return std::to_string(printedVersion(version, style));
 }
 
+void showDates(Json& object, Kind kind, const AnswerStyle& style) {
+    if (style.shown.clock) datesToClients(object, kind, *style.shown.clock);
+}
+
 Json metadataJson(const Versioned& object, const AnswerStyle& style) {
     Json metadata =
         encodeForApi(*object.object, printedVersion(object.resourceVersion, style))["metadata"];
     Json partial = {{"kind", "PartialObjectMetadata"},
                     {"apiVersion", metaVersion},
                     {"metadata", std::move(metadata)}};
-    shiftDates(partial, Kind::Other, style.shown.ahead);
+    showDates(partial, Kind::Other, style);
     return partial;
 }
 
@@ -55,7 +58,7 @@ Versioned inVersionOf(const Resource& resource, const Versioned& object) {
 Json objectJson(const Versioned& stored, const Resource& resource, const AnswerStyle& style) {
     const Versioned object = inVersionOf(resource, stored);
     Json tree = encodeForApi(*object.object, printedVersion(object.resourceVersion, style));
-    shiftDates(tree, object->kind, style.shown.ahead);
+    showDates(tree, object->kind, style);
     codec::convertFromStored(object->kind, resource.apiVersion, tree);
     return tree;
 }
@@ -94,9 +97,10 @@ Json rowOf(const Versioned& object, const Resource& resource, const AnswerStyle&
                 {"object", nullptr}};
     if (resource.kind != Kind::Other) {
         const std::span<const Column> columns = columnsOf(resource.kind);
+        const ClientsClock* clock = style.shown.clock;
         for (std::size_t i = 0; i < columns.size(); ++i)
-            if (columns[i].name == "Created At")
-                row["cells"][i] = sim::rfc3339(object->meta.creationTime + style.shown.ahead);
+            if (clock && columns[i].name == "Created At")
+                row["cells"][i] = sim::rfc3339(clock->toClients(object->meta.creationTime));
     }
     if (Json end = endOf(*object.object); !end.is_null()) row["conditions"] = std::move(end);
     if (style.includeObject == "Object")
@@ -253,7 +257,7 @@ Json answerBody(const Response& response, const Request& request, const Resource
         const Versioned& object = response.object;
         Json scale = scaleOf({object.object, printedVersion(object.resourceVersion, style)},
                              resource.definition ? &resource.customVersion() : nullptr);
-        shiftDates(scale, Kind::Other, style.shown.ahead);
+        showDates(scale, Kind::Other, style);
         return style.accepted.form == Form::Table ? scaleTable(scale, object, style) : scale;
     }
     if (request.sub == Subresource::Binding || request.sub == Subresource::Eviction)

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "api/http/accept.h"
+#include "api/http/dates.h"
 #include "api/http/route.h"
 #include "api/protocol.h"
 
@@ -11,9 +12,11 @@ namespace maqueta::api::http {
 
 // The moment that is shown, and how it looks to clients.
 struct ShownMoment {
-    sim::Time now;             // that ages are counted to
-    sim::Duration ahead;       // how far the clients' clocks are ahead of the cluster's
+    sim::Time now;                       // that ages are counted to
+    const ClientsClock* clock = nullptr; // Without one, dates are the cluster's own.
     std::int64_t versions = 0; // is added to every resourceVersion
+
+    sim::Duration ahead() const { return clock ? clock->ahead() : sim::Duration{}; }
 };
 
 // What the answer's form depends on, besides what the model says.

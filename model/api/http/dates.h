@@ -1,16 +1,43 @@
-// Clients live in their own time: what they read of the shown moment has to look as if it were now.
+// Clients live in their own time, so the dates that they read and write are translated.
 #pragma once
 
 #include "api/schema/schema.h"
 #include "base/json.h"
 #include "sim/time.h"
 
+#include <cstdint>
+#include <vector>
+
 namespace maqueta::api::http {
 
-// Moves every time in an object that many nanoseconds; whole seconds, so that what was printed
-// without a fraction stays so.
-void shiftDates(base::Json& tree, const schema::Struct& type, sim::Duration by);
-// Of an object of that kind; of custom resources only the metadata are known.
-void shiftDates(base::Json& object, Kind kind, sim::Duration by);
+// The cluster's clock pauses and hurries, and the clients' does not. A date that has passed keeps
+// the distance between the two clocks that it was first seen with, so it never moves again.
+class ClientsClock {
+public:
+    // The cluster is at `now`, and the clients are at that second of Unix time. A step back in time
+    // shows another cluster, and forgets all distances.
+    void follow(sim::Time now, std::int64_t clientsNow);
+
+    // Says how far the clients' clock is ahead at present, in whole seconds.
+    sim::Duration ahead() const { return spans_.back().ahead; }
+    // The order of dates is kept, and none that has passed lies in the clients' future.
+    sim::Time toClients(sim::Time time) const;
+    sim::Time toCluster(sim::Time time) const;
+
+private:
+    struct Span {
+        sim::Time after;    // It begins behind this time of the cluster,
+        sim::Time earliest; // which is this time of the clients.
+        sim::Duration ahead;
+    };
+
+    std::vector<Span> spans_ = {Span{}}; // The first one also has all earlier times.
+    sim::MaybeTime seen_;
+};
+
+// Of a custom object only the dates of its metadata are known. People read the dates of an Event as
+// ages, so these keep their distance from the present, as the ages in tables do.
+void datesToClients(base::Json& object, Kind kind, const ClientsClock& clock);
+void datesToCluster(base::Json& object, Kind kind, const ClientsClock& clock);
 
 } // namespace maqueta::api::http

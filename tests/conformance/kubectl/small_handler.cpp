@@ -47,7 +47,8 @@ void forgetMetrics(app::HttpResponse& page) {
 
 app::ShownMoment SmallHandler::shown() const {
     const sim::Time now = cluster_.now();
-    return {now, clock_.aheadOf(now, std::time(nullptr)), 0};
+    clock_.follow(now, std::time(nullptr));
+    return {now, &clock_, 0};
 }
 
 void SmallHandler::ask(app::RequestNumber number, const app::HttpRequest& http) {

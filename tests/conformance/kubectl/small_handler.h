@@ -1,7 +1,6 @@
 // Answers clients before the smallest cluster, as app::ApiHandler does before a whole one.
 #pragma once
 
-#include "app/server/handler/clients_clock.h"
 #include "app/server/handler/watches.h"
 #include "conformance/small_cluster.h"
 
@@ -25,7 +24,7 @@ private:
     SmallCluster& cluster_;
     app::ResponseWriter& writer_;
     app::Watches watches_;
-    app::ClientsClock clock_;
+    mutable api::http::ClientsClock clock_;
 };
 
 } // namespace maqueta::tests
