@@ -64,7 +64,7 @@ double FrameBuilder::lowest() const {
     if (options.room.empty()) return 0;
     const double legend = legendHeight();
     const double below = belowCards() + (legend > 0 ? legend + belowLegend : 0);
-    return frameTop - frameMargin + options.room.h / layout.fit.scale - below - paperSigns_;
+    return frameTop - frameMargin + options.room.h / layout.fit.scale - below - signsBelow_;
 }
 
 Fitting FrameBuilder::fitting() const {
@@ -160,16 +160,18 @@ double FrameBuilder::placeCards(const Band& band) {
     return bottom;
 }
 
-bool FrameBuilder::hasPaperSigns() const {
-    return options.onPaper && !onPage() && !layout.as<TrafficLayout>() &&
-           (!picture.services.empty() || !picture.routers.empty());
+bool FrameBuilder::hasSignsBelow() const {
+    if (onPage() || layout.as<TrafficLayout>()) return false;
+    if (options.onPaper) return !picture.services.empty() || !picture.routers.empty();
+    return std::ranges::any_of(picture.routers,
+                               [](const auto& it) { return it.kind == "Gateway"; });
 }
 
 void FrameBuilder::placeWorkers() {
-    if (hasPaperSigns()) {
+    if (hasSignsBelow()) {
         FrameBuilder trial = *this;
         trial.measuring = true;
-        paperSigns_ = placeSigns(trial, bandAt(rampHeight)).bottom;
+        signsBelow_ = placeSigns(trial, bandAt(rampHeight)).bottom;
     }
     const double y = layout.highway.bottom() + (asTiles() ? rampHeight / 2 : rampHeight);
     const double free = options.room.empty() ? 0 : std::max(1.0, lowest() - y);
@@ -235,10 +237,10 @@ void FrameBuilder::finish() {
         layout.bounds = all;
         return;
     }
-    if (hasPaperSigns()) {
-        paperSigns_ = 0; // They get the band in which they were measured.
-        layout.paperSigns = placeSigns(*this, bandAt(all.bottom() + rampHeight));
-        all.h = layout.paperSigns->bottom - all.y;
+    if (hasSignsBelow()) {
+        signsBelow_ = 0; // They get the band in which they were measured.
+        layout.signsBelow = placeSigns(*this, bandAt(all.bottom() + rampHeight));
+        all.h = layout.signsBelow->bottom - all.y;
     }
     // It stands below all that somebody put farther down, too.
     if (!layout.legend.empty())

@@ -83,7 +83,7 @@ public:
 private:
     double belowCards() const { return words + 5; } // A named wait hangs there.
     bool asTiles() const;
-    bool hasPaperSigns() const;
+    bool hasSignsBelow() const;
     const CardContents& contents() const;
     double legendHeight() const;
     double placeCards(const Band& band);
@@ -92,7 +92,7 @@ private:
     std::vector<std::uint32_t> workers_;
     WorkerRows rows_;
     double width_;
-    double paperSigns_ = 0; // The signs below the workers need so much height.
+    double signsBelow_ = 0; // The signs below the workers need so much height.
     Fitting cards_ = Fitting::Whole;
     double bottom_ = 0; // The workers end here, unless somebody moved them.
 };

@@ -67,7 +67,7 @@ const Tray* Layout::tray() const {
 
 const SignBand* Layout::signs() const {
     if (const auto* shown = as<TrafficLayout>()) return &shown->band;
-    return paperSigns ? &*paperSigns : nullptr;
+    return signsBelow ? &*signsBelow : nullptr;
 }
 
 std::span<const ControlPlaneCard> Layout::controlPlanes() const {

@@ -89,7 +89,7 @@ struct Layout {
     std::vector<WorkerCard> workers;
     std::optional<Fleet> fleet;         // It is there when the workers are tiles.
     std::vector<ZoneArea> zones;        // There are two at least, or none.
-    std::optional<SignBand> paperSigns; // Paper shows them below a subject that has no signs.
+    std::optional<SignBand> signsBelow; // They stand below a subject that has no signs.
     std::vector<MoreNote> more;
     Box legend; // It stands below everything else, and may be empty.
 

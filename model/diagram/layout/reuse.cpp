@@ -87,8 +87,8 @@ LayoutReuse reuseOf(const Layout& layout, const Picture& before, const Picture& 
         before.pods, [&](std::size_t i) { same = same && stands(before.pods[i], now.pods[i]); });
     if (same && asMany && sameWorkloads(before, now)) return LayoutReuse::All;
     // Tiles keep their places whatever their pods do, and the control plane shows no workloads.
-    return layout.fleet && layout.as<ControlPlaneLayout>() &&
-                   gaugeOf(before).has_value() == gaugeOf(now).has_value()
+    return layout.fleet && layout.as<ControlPlaneLayout>() && before.routers == now.routers &&
+                   !layout.signs() && gaugeOf(before).has_value() == gaugeOf(now).has_value()
                ? LayoutReuse::AllButPods
                : LayoutReuse::None;
 }

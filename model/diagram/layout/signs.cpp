@@ -343,7 +343,12 @@ SignList signsThatFit(const FrameBuilder& frame, const Band& band, const SignLis
 }
 
 const SignList& keptSignList(FrameBuilder& frame) {
-    return frame.counted.once<SignList>([&] { return signListOf(frame.picture, frame.graph); });
+    return frame.counted.once<SignList>([&] {
+        SignList all = signListOf(frame.picture, frame.graph);
+        const bool whole =
+            frame.options.onPaper || frame.onPage() || frame.layout.as<TrafficLayout>();
+        return whole ? std::move(all) : all.behindGateways();
+    });
 }
 
 } // namespace

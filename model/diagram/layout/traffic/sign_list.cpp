@@ -6,6 +6,7 @@
 
 #include <algorithm>
 #include <numeric>
+#include <set>
 
 namespace maqueta::diagram {
 namespace {
@@ -138,7 +139,35 @@ void addCallEdges(const Asking& asking, SignList& list) {
     }
 }
 
+// Returns these signs of the list, and the calls between them.
+SignList keeping(const SignList& list, const SignOrder& kept) {
+    SignList out;
+    std::vector<std::optional<std::size_t>> place(list.signs.size());
+    for (const std::size_t i : kept) {
+        place[i] = out.signs.size();
+        out.signs.push_back(list.signs[i]);
+        out.urgency.push_back(list.urgency[i]);
+    }
+    for (const CallEdge& call : list.calls)
+        if (place[call.from] && place[call.to])
+            out.calls.push_back({*place[call.from], *place[call.to], call.refused, call.percent});
+    return out;
+}
+
 } // namespace
+
+SignList SignList::behindGateways() const {
+    std::set<std::size_t> kept;
+    for (std::size_t i = pills; i < signs.size(); ++i)
+        if (signs[i].routerKind == "Gateway" || signs[i].routerKind == "HTTPRoute") kept.insert(i);
+    for (const CallEdge& call : calls)
+        if (signs[call.from].routerKind == "HTTPRoute") kept.insert(call.to);
+    SignList out = keeping(*this, {kept.begin(), kept.end()});
+    std::set<std::string_view> spaces;
+    for (const Sign& sign : out.signs) spaces.insert(sign.ns);
+    out.namespaces = spaces.size();
+    return out;
+}
 
 SignList SignList::only(std::size_t mostPills, std::size_t mostSigns,
                         std::size_t mostPolicies) const {
@@ -150,18 +179,9 @@ SignList SignList::only(std::size_t mostPills, std::size_t mostSigns,
     std::erase_if(kept, [&](std::size_t i) { return i >= mostPills && i < pills; });
     std::sort(kept.begin(), kept.end());
 
-    SignList out;
+    SignList out = keeping(*this, kept);
     out.pills = std::min(pills, mostPills);
     out.namespaces = namespaces;
-    std::vector<std::optional<std::size_t>> place(signs.size());
-    for (const std::size_t i : kept) {
-        place[i] = out.signs.size();
-        out.signs.push_back(signs[i]);
-        out.urgency.push_back(urgency[i]);
-    }
-    for (const CallEdge& call : calls)
-        if (place[call.from] && place[call.to])
-            out.calls.push_back({*place[call.from], *place[call.to], call.refused, call.percent});
     for (std::size_t i = 0; i < std::min(policies.size(), mostPolicies); ++i)
         out.policies.push_back(policies[i]);
     out.leftOut = leftOut + signs.size() - kept.size() + policies.size() - out.policies.size();

@@ -26,6 +26,8 @@ struct SignList {
 
     // Keeps at most so many visitors, other signs and policies, and counts the rest.
     SignList only(std::size_t mostPills, std::size_t mostSigns, std::size_t mostPolicies) const;
+    // Keeps the Gateways, their routes and the Services that these lead to.
+    SignList behindGateways() const;
 };
 
 // Without a graph there are no policies, and only the calls that the pods know.
