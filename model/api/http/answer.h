@@ -14,7 +14,7 @@ namespace maqueta::api::http {
 struct ShownMoment {
     sim::Time now;                       // that ages are counted to
     const ClientsClock* clock = nullptr; // Without one, dates are the cluster's own.
-    std::int64_t versions = 0; // is added to every resourceVersion
+    std::int64_t versions = 0;           // is added to every resourceVersion
 
     sim::Duration ahead() const { return clock ? clock->ahead() : sim::Duration{}; }
 };
