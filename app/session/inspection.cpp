@@ -312,7 +312,8 @@ private:
         const cluster::PodPicture* p = picture_.pod(ns, name);
         if (!p) return;
         const QString why = views::sentenceText(picture_.why(*p));
-        trouble(picture_.troubleOf(*p), why);
+        const cluster::Trouble found = picture_.troubleOf(*p);
+        trouble(found, why == views::sentenceText(found.plain) ? QString() : why);
         row(tr("Phase"), p->onlyRunning ? tr("unknown to the API, still running") : q(p->phase));
         if (!why.isEmpty() && out_.problems.isEmpty()) row(tr("Why"), why);
         if (const std::int64_t version = picture_.versionOf(*p); version > 0)

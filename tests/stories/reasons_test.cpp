@@ -88,6 +88,18 @@ private Q_SLOTS:
         QCOMPARE(story.picture().podCounts().running, std::size_t(1));
     }
 
+    void aPodThatHasFailedSaysHowItEnded() {
+        Story story;
+        story.boot();
+        Json pod = plainPod("once");
+        pod["spec"]["restartPolicy"] = "Never";
+        pod["spec"]["containers"][0].update(
+            {{"image", "busybox"}, {"command", {"sh", "-c", "exit 3"}}});
+        apply(story, {pod});
+        story.run(sim::seconds(30));
+        QCOMPARE(whyPod(story, "once"), std::string("it crashed with exit code 3"));
+    }
+
     void aPodThatWaitsForAVolumeNamesItsClaim() {
         Story story;
         story.boot();

@@ -114,7 +114,12 @@ Sentence Picture::why(const MachinePicture& node) const {
 
 Sentence Picture::why(const PodPicture& pod) const {
     if (pod.onlyRunning || pod.phase == "Succeeded") return {};
-    if (pod.phase == "Failed") return theirWords(pod.reason, pod.message);
+    // A pod's status has no words for a container that has ended, or whose probe fails.
+    const auto ofContainers = [&] {
+        return pod.reason.empty() && pod.message.empty() ? troubleOf(pod).plain
+                                                         : theirWords(pod.reason, pod.message);
+    };
+    if (pod.phase == "Failed") return ofContainers();
     const bool pending = pod.phase == "Pending";
     if (pod.machine < 0) return pending ? whyWithoutNode(*this, pod) : Sentence{};
     const MachinePicture& node = machines[static_cast<std::size_t>(pod.machine)];
@@ -125,8 +130,7 @@ Sentence Picture::why(const PodPicture& pod) const {
         return {MAQUETA_TEXT("Reasons", "{node} is out of reach: {why}"),
                 {{"node", node.spec.name}},
                 {{"why", std::move(lost)}}};
-    if (pending) return whyNotStarted(pod, node.spec.name);
-    return theirWords(pod.reason, pod.message); // of a container that does not stay up
+    return pending ? whyNotStarted(pod, node.spec.name) : ofContainers();
 }
 
 Trouble Picture::troubleOf(const PodPicture& pod) const {
