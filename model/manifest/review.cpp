@@ -16,12 +16,36 @@ namespace {
 using api::Kind;
 using base::Json;
 
+// The Job that comes with ingress-nginx and other webhooks writes the Secret that their pods mount.
+// Returns its key, or nothing for any other object.
+std::string keyOfSecretMadeBy(const Json& object) {
+    using api::codec::at;
+    using api::codec::textAt;
+    constexpr std::string_view flag = "--secret-name=";
+    const base::Text ns = textAt(at(object, "metadata"), "namespace");
+    for (const Json& container : at(at(at(at(object, "spec"), "template"), "spec"), "containers")) {
+        const std::vector<base::Text> args = api::codec::textsAt(container, "args");
+        if (textAt(container, "image").view().find("kube-webhook-certgen") == std::string::npos ||
+            args.empty() || args.front() != "create")
+            continue;
+        for (const base::Text& arg : args)
+            if (arg.view().starts_with(flag))
+                return api::keyOf(Kind::Secret, ns.empty() ? "default" : ns.view(),
+                                  arg.view().substr(flag.size()))
+                    .str();
+    }
+    return {};
+}
+
 // What is in the cluster, and what is in the files.
 class Present final : public api::StoredObjects {
 public:
     Present(const store::Root& cluster, const std::vector<ReviewedObject>& objects)
         : StoredObjects(cluster.table), objects_(objects) {
-        for (const ReviewedObject& object : objects) keys_.insert(object.key);
+        for (const ReviewedObject& object : objects) {
+            keys_.insert(object.key);
+            if (object.kind == Kind::Job) keys_.insert(keyOfSecretMadeBy(object.manifest.json));
+        }
     }
     bool has(Kind kind, std::string_view ns, std::string_view name) const override {
         return keys_.contains(api::keyOf(kind, ns, name).str()) ||

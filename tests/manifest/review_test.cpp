@@ -195,6 +195,21 @@ private Q_SLOTS:
         }
     }
 
+    void aSecretThatAJobWillWriteIsNotMissed() {
+        for (const std::string name : {"tls", "other"}) {
+            const std::string text =
+                "{apiVersion: v1, kind: Pod, metadata: {name: a}, spec: {containers: [{name: c, "
+                "image: nginx}], volumes: [{name: v, secret: {secretName: tls}}]}}\n---\n"
+                "{apiVersion: batch/v1, kind: Job, metadata: {name: b}, spec: {template: {spec: "
+                "{restartPolicy: Never, containers: [{name: c, image: "
+                "jettech/kube-webhook-certgen, args: [create, --secret-name=" +
+                name + "]}]}}}}\n";
+            const Review review = manifest::review(read(text.c_str()), nullptr);
+            QCOMPARE(review.accepted.size(), std::size_t{2});
+            QCOMPARE(review.remarks().empty(), name == "tls");
+        }
+    }
+
     void whatTheClusterHasIsNotMissed() {
         Review review = manifest::review(
             read("{apiVersion: v1, kind: Pod, metadata: {name: a}, spec: {containers: [{name: c,"
