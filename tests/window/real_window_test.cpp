@@ -317,6 +317,10 @@ private Q_SLOTS:
         xdotool({"key", "--delay", "50", "m", "dead_acute", "a", "s", "dead_circumflex", "space",
                  "dead_grave", "space", "dead_diaeresis", "u", "ntilde"});
         QTRY_COMPARE(QString::fromUtf8(typed), QString("más^`üñ"));
+        // The program gets the function keys that the window has no use for.
+        typed.clear();
+        xdotool({"key", "--delay", "50", "F6", "F5"});
+        QTRY_COMPARE(typed, QByteArray("\x1b[15~"));
     }
 };
 

@@ -28,7 +28,9 @@ bool isOfWindow(const QKeyEvent& event) {
     const Qt::KeyboardModifiers held =
         event.modifiers() & (controlKey | Qt::ShiftModifier | Qt::AltModifier);
     const bool control = held & controlKey;
-    const bool function = event.key() >= Qt::Key_F1 && event.key() <= Qt::Key_F35;
+    // These list the keys, go to the next panel or problem, and present.
+    const bool function = event.key() == Qt::Key_F1 || event.key() == Qt::Key_F6 ||
+                          event.key() == Qt::Key_F8 || event.key() == Qt::Key_F11;
     const bool subject = held == subjectKey && event.key() >= Qt::Key_1 && event.key() <= Qt::Key_4;
     return subject || (control && event.key() == Qt::Key_QuoteLeft) || (function && !control) ||
            (control && (held & Qt::ShiftModifier));
