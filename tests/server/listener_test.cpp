@@ -128,6 +128,7 @@ private Q_SLOTS:
         const std::string first = client.readAnswer();
         QVERIFY2(first.starts_with("HTTP/1.1 200 OK\r\n"), first.c_str());
         QVERIFY2(first.ends_with("GET /api?x=1 0"), first.c_str());
+        QVERIFY2(first.find("\r\nDate: ") != std::string::npos, first.c_str());
         // A value of a header cannot begin another one.
         QCOMPARE(first.find("\r\nX-Injected"), std::string::npos);
 

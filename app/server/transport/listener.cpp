@@ -5,6 +5,7 @@
 #include "app/platform/sockets.h"
 #include "app/server/transport/gate.h"
 #include "app/server/transport/web_socket.h"
+#include "shell/applets/words.h"
 
 #include <boost/asio.hpp>
 #include <boost/asio/ssl.hpp>
@@ -12,6 +13,7 @@
 #include <boost/beast/http.hpp>
 
 #include <array>
+#include <ctime>
 #include <map>
 #include <optional>
 #include <set>
@@ -137,6 +139,8 @@ public:
         head.result(static_cast<unsigned>(response.status));
         head.set(http::field::content_type, inOneLine(std::move(response.contentType)));
         head.set(http::field::cache_control, plain() ? "no-store" : "no-cache, private");
+        head.set(http::field::date,
+                 shell::tools::formatDate(std::time(nullptr), "%a, %d %b %Y %H:%M:%S GMT"));
         for (auto& [name, value] : response.headers) head.insert(name, inOneLine(std::move(value)));
         head.keep_alive(keepAlive_);
         goesOn_ = response.goesOn;
