@@ -1,7 +1,9 @@
 #include "app/server/handler/body.h"
 
+#include "api/codec/parts.h"
 #include "api/schema/protobuf.h"
 #include "api/serving/failures.h"
+#include "api/validation/checks.h"
 #include "base/utf8.h"
 #include "manifest/yaml.h"
 
@@ -127,17 +129,48 @@ std::string asGoReads(std::string_view bytes) {
     return text;
 }
 
-api::Failure unreadable(std::string_view bytes, std::string_view kind, const std::string& why) {
-    return api::badRequest(
-        "the object provided is unrecognized (must be of type " + std::string(kind) +
-        "): couldn't get version/kind; json parse error: " + why + " (" + summaryOf(bytes) + ")");
+api::Failure unrecognized(std::string_view bytes, std::string_view kind, const std::string& why) {
+    return api::badRequest("the object provided is unrecognized (must be of type " +
+                           std::string(kind) + "): " + why + " (" + summaryOf(bytes) + ")");
 }
 
-std::variant<Body, api::Failure> readJson(std::string_view bytes, std::string_view kind) {
+api::Failure unreadable(std::string_view bytes, std::string_view kind, const std::string& why) {
+    return unrecognized(bytes, kind, "couldn't get version/kind; json parse error: " + why);
+}
+
+// Kubernetes reads these two members of an object before all others.
+std::optional<api::Failure> checkKindAndVersion(const Json& tree, std::string_view bytes,
+                                                std::string_view kind) {
+    for (const char* field : {"apiVersion", "kind"})
+        if (const Json& value = api::codec::at(tree, field); !value.is_null() && !value.is_string())
+            return unreadable(bytes, kind,
+                              std::string("json: cannot unmarshal ") +
+                                  (value.is_boolean() ? "bool" : value.type_name()) +
+                                  " into Go struct field ." + field + " of type string");
+    const std::string version = api::codec::textAt(tree, "apiVersion").str();
+    if (version.find('/') == version.rfind('/')) return std::nullopt;
+    return unrecognized(bytes, kind, "unexpected GroupVersion string: " + version);
+}
+
+std::variant<Body, api::Failure> readJson(std::string_view bytes, std::string_view contentType,
+                                          std::string_view kind) {
     const std::string text = asGoReads(bytes);
     JsonScan scan(text);
-    if (!Json::sax_parse(text, &scan)) return unreadable(bytes, kind, scan.error);
-    return Body{base::shareJson(Json::parse(text)), std::move(scan.duplicates)};
+    const bool patch = contentType.find("-patch+") != contentType.npos;
+    if (!Json::sax_parse(text, &scan)) {
+        const std::string syntax = api::validation::jsonErrorOf(text, "");
+        const std::string& why = syntax.starts_with("invalid character") ? syntax : scan.error;
+        if (!patch) return unreadable(bytes, kind, why);
+        if (contentType.find("yaml") != contentType.npos)
+            return api::badRequest("error decoding YAML: " + why);
+        return api::badRequest(contentType.find("strategic") != contentType.npos
+                                   ? why
+                                   : "error decoding patch: " + why);
+    }
+    Json tree = Json::parse(text);
+    if (!patch)
+        if (auto failure = checkKindAndVersion(tree, bytes, kind)) return *std::move(failure);
+    return Body{base::shareJson(std::move(tree)), std::move(scan.duplicates)};
 }
 
 std::variant<Body, api::Failure> readYaml(std::string_view bytes, std::string_view kind) {
@@ -151,7 +184,9 @@ std::variant<Body, api::Failure> readYaml(std::string_view bytes, std::string_vi
 
 std::variant<Body, api::Failure> readBody(std::string_view bytes, std::string_view contentType,
                                           std::string_view kind) {
-    if (bytes.empty()) return Body{};
+    // An empty text is a YAML document, but no JSON.
+    const bool yaml = contentType.find("yaml") != std::string_view::npos;
+    if (bytes.empty() && yaml) return Body{base::shareJson(Json::object()), {}};
     if (bytes.starts_with(api::schema::protobufMark)) {
         auto tree = api::schema::readProtobuf(bytes);
         if (tree) return Body{base::shareJson(*std::move(tree)), {}};
@@ -162,8 +197,8 @@ std::variant<Body, api::Failure> readBody(std::string_view bytes, std::string_vi
                             {}};
     }
     // JSON is YAML, too, and most of what is applied comes as JSON.
-    const bool yaml = contentType.find("yaml") != std::string_view::npos && bytes.front() != '{';
-    return yaml ? readYaml(bytes, kind) : readJson(bytes, kind);
+    return yaml && bytes.front() != '{' ? readYaml(bytes, kind)
+                                        : readJson(bytes, contentType, kind);
 }
 
 } // namespace maqueta::app

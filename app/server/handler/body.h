@@ -11,7 +11,7 @@
 namespace maqueta::app {
 
 struct Body {
-    base::JsonRef json; // empty = there was none
+    base::JsonRef json;
     // Members that stood twice, in the words of Kubernetes: `duplicate field "metadata.name"`.
     std::vector<std::string> duplicates;
 };

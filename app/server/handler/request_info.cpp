@@ -5,10 +5,14 @@
 #include "api/http/access.h"
 #include "api/http/discovery_pages.h"
 #include "api/http/reviews.h"
+#include "api/managed_fields/typed_tree.h"
+#include "api/schema/schema.h"
 #include "api/serving/failures.h"
 #include "app/server/discovery/open_api.h"
 #include "app/server/handler/body.h"
 #include "app/server/transport/account_key.h"
+
+#include <algorithm>
 
 namespace maqueta::app {
 namespace {
@@ -19,12 +23,64 @@ RequestInfo page(HttpResponse response) {
     return result;
 }
 
-api::Failure notAcceptable() {
-    return {406, "NotAcceptable",
-            "406: Not Acceptable\n\nAvailable representations: application/json, "
-            "application/yaml, application/vnd.kubernetes.protobuf, "
-            "application/json;stream=watch, application/vnd.kubernetes.protobuf;stream=watch",
+// The router refuses an unknown media type, and the handler an unknown form of a known one.
+api::Failure notAcceptable(std::string_view header, const api::http::Route& route) {
+    std::string types = "application/json, application/yaml, application/vnd.kubernetes.protobuf";
+    if (header.find("as=") != header.npos)
+        return {406, "NotAcceptable", "only the following media types are accepted: " + types, {}};
+    if (route.name.empty())
+        types +=
+            ", application/json;stream=watch, application/vnd.kubernetes.protobuf;stream=watch";
+    return {406, "NotAcceptable", "406: Not Acceptable\n\nAvailable representations: " + types,
             base::shareJson(base::Json::object())};
+}
+
+// Says why a read cannot be answered in the form that it asks for.
+std::optional<api::Failure> checkForm(std::string_view header, const RequestInfo& asked) {
+    using Form = api::http::Accepted::Form;
+    const std::string& include = asked.style.includeObject;
+    if (asked.style.accepted.form == Form::Table && !include.empty() && include != "Metadata" &&
+        include != "Object" && include != "None")
+        return api::badRequest(
+            "Unable to convert to Table as requested: includeObject: Invalid value: \"" + include +
+            "\": must be 'Metadata', 'Object', 'None', or empty");
+    const bool list = asked.request->verb == api::Verb::List;
+    const bool wantsList = header.find("as=PartialObjectMetadataList") != header.npos;
+    if (asked.style.accepted.form != Form::Metadata || list == wantsList) return std::nullopt;
+    const std::string& group = asked.route.group;
+    const std::string type =
+        (group.empty() ? "core" : group.substr(0, group.find('.'))) + "." + asked.resource.kindName;
+    return api::Failure{
+        406,
+        "NotAcceptable",
+        list
+            ? "you requested PartialObjectMetadata, but the requested object is a list (*" + type +
+                  "List)"
+            : "you requested PartialObjectMetadataList, but the requested object is not a list (*" +
+                  type + ")",
+        {}};
+}
+
+// Go's durations are numbers with units, and a lone 0.
+std::optional<api::Failure> checkTimeout(const std::string& given) {
+    std::string_view rest = given;
+    if (rest.starts_with('-') || rest.starts_with('+')) rest.remove_prefix(1);
+    if (given.empty() || rest == "0") return std::nullopt;
+    do {
+        const std::size_t digits = std::min(rest.find_first_not_of("0123456789."), rest.size());
+        rest.remove_prefix(digits);
+        const std::string unit(rest.substr(0, rest.find_first_of("0123456789.")));
+        rest.remove_prefix(unit.size());
+        constexpr std::string_view units[] = {"ns", "us", "\xc2\xb5s", "ms", "s", "m", "h"};
+        if (digits > 0 && std::find(std::begin(units), std::end(units), unit) != std::end(units))
+            continue;
+        const std::string why = digits == 0    ? "invalid"
+                                : unit.empty() ? "missing unit in"
+                                               : "unknown unit \"" + unit + "\" in";
+        return api::badRequest("invalid timeout specified in the request URL - time: " + why +
+                               " duration \"" + given + "\"");
+    } while (!rest.empty());
+    return std::nullopt;
 }
 
 HttpResponse noSuchPage() {
@@ -68,6 +124,12 @@ bool servesGroup(const api::http::Route& route, const store::Table& definitions)
     return discoveryPage(url, {}, definitions).has_value();
 }
 
+bool isBuiltIn(const std::string& group) {
+    api::http::Url url;
+    url.path = {"apis", group};
+    return group.empty() || discoveryPage(url, {}, store::Table()).has_value();
+}
+
 api::Failure strictFailure(const api::http::Resource& resource, const std::string& why) {
     const std::string version = resource.apiVersion.substr(resource.apiVersion.find('/') + 1);
     return api::badRequest(resource.kindName + " in version \"" + version +
@@ -90,7 +152,13 @@ std::optional<api::Failure> takeBody(const HttpRequest& http, RequestInfo& asked
                             "application/vnd.kubernetes.protobuf",
                             {}};
     auto body = readBody(http.body, header, asked.resource.kindName);
-    if (auto* failure = std::get_if<api::Failure>(&body)) return std::move(*failure);
+    if (auto* failure = std::get_if<api::Failure>(&body)) {
+        if (http.method != "DELETE" || failure->code != 400) return std::move(*failure);
+        // The handler of deletions passes on the decoder's error as it is.
+        const std::string said = failure->message.str();
+        const std::size_t begin = said.find("): ") + 3;
+        return api::Failure{500, {}, said.substr(begin, said.rfind(" (") - begin), {}};
+    }
     Body& read = std::get<Body>(body);
     asked.body = std::move(read.json);
     const std::string validation = asked.url.value("fieldValidation");
@@ -104,6 +172,26 @@ std::optional<api::Failure> takeBody(const HttpRequest& http, RequestInfo& asked
     return strictFailure(asked.resource, list);
 }
 
+// An answer that repeats its question names the sender as the manager of that question.
+void noteAsker(base::Json& review, const std::string& manager, std::int64_t unixNow) {
+    using base::Json;
+    const std::string kind = review["kind"];
+    if (manager.empty() || !(kind == "TokenReview" || kind.ends_with("AccessReview"))) return;
+    const Json before = {{"metadata", Json::object()}, {"spec", Json::object()}};
+    Json sent = before;
+    sent["spec"] = review["spec"];
+    for (const auto& [field, value] : review["metadata"].items())
+        if (value.is_structured() && field != "managedFields") sent["metadata"][field] = value;
+    const auto place = api::ownership::Place::ofStruct(api::schema::structNamed(kind));
+    const Json entry = {{"manager", manager},
+                        {"operation", "Update"},
+                        {"apiVersion", review["apiVersion"]},
+                        {"time", sim::rfc3339(sim::fromUnixSeconds(unixNow))},
+                        {"fieldsType", "FieldsV1"},
+                        {"fieldsV1", changesBetween(before, sent, place).changed.toJson()}};
+    review["metadata"]["managedFields"] = Json::array({entry});
+}
+
 HttpResponse reviewPage(const HttpRequest& http, const api::http::Route& route,
                         api::http::Review about) {
     if (!http.accountKey.empty())
@@ -114,9 +202,13 @@ HttpResponse reviewPage(const HttpRequest& http, const api::http::Route& route,
     auto body = readBody(http.body, headerText(http, "Content-Type"), reviewKind(route));
     if (const auto* failure = std::get_if<api::Failure>(&body)) return failureResponse(*failure);
     const base::JsonRef& json = std::get<Body>(body).json;
-    auto answer = answerReview(route, json ? json->value : base::Json(), about);
+    auto answer = answerReview(route, json->value, about);
     if (const auto* failure = std::get_if<api::Failure>(&answer)) return failureResponse(*failure);
-    return jsonResponse(201, std::get<base::Json>(answer));
+    base::Json& review = std::get<base::Json>(answer);
+    const std::string agent = headerText(http, "User-Agent");
+    const std::string manager = api::http::parseUrl(http.target).value("fieldManager");
+    noteAsker(review, manager.empty() ? agent.substr(0, agent.find('/')) : manager, about.unixNow);
+    return jsonResponse(201, review);
 }
 
 bool leadsIntoContainers(const api::http::Route& route) {
@@ -152,7 +244,8 @@ RequestInfo parseRequest(const HttpRequest& http, const store::Table& objects,
     const auto accepted = api::http::acceptedBy(headerText(http, "Accept"));
     const auto route = api::http::routeOf(asked.url);
     // A page such as /healthz has one form, whatever is asked for.
-    if (!accepted && route) return page(failureResponse(notAcceptable()));
+    if (!accepted && route)
+        return page(failureResponse(notAcceptable(headerText(http, "Accept"), *route)));
     const auto permitted = userOf(http, objects, unixNow);
     if (const auto* failure = std::get_if<api::Failure>(&permitted))
         return page(failureResponse(*failure));
@@ -165,7 +258,10 @@ RequestInfo parseRequest(const HttpRequest& http, const store::Table& objects,
         if (auto found = openApiPage(asked.url, headerText(http, "Accept"), objects))
             return page(*std::move(found));
     }
-    if (!route || !servesGroup(*route, objects)) return page(noSuchPage());
+    if (!route) return page(noSuchPage());
+    if (!servesGroup(*route, objects))
+        return page(isBuiltIn(route->group) ? failureResponse(withDetails(api::noSuchResource()))
+                                            : noSuchPage());
     if (!reviewKind(*route).empty())
         return page(reviewPage(http, *route, {user, unixNow, objects}));
     asked.route = *route;
@@ -181,7 +277,8 @@ RequestInfo parseRequest(const HttpRequest& http, const store::Table& objects,
         return asked;
     }
     asked.resource = *resource;
-    if (auto failure = takeBody(http, asked)) return page(failureResponse(*failure));
+    if (!http.body.empty())
+        if (auto failure = takeBody(http, asked)) return page(failureResponse(*failure));
 
     const api::http::Call call{.method = http.method,
                                .contentType = headerText(http, "Content-Type"),
@@ -193,12 +290,23 @@ RequestInfo parseRequest(const HttpRequest& http, const store::Table& objects,
         return page(failureResponse(lost ? withDetails(*failure) : *failure));
     }
     asked.request = std::get<base::Ref<api::Request>>(std::move(made));
+    // A missing body counts only where the URL and the method are right.
+    if (http.body.empty() && http.method != "GET" && http.method != "DELETE") {
+        if (auto failure = takeBody(http, asked)) return page(failureResponse(*failure));
+        asked.request->json = asked.body;
+    }
     if (user != api::authorization::administrator())
         asked.request->user = std::make_shared<const api::authorization::UserInfo>(user);
     const bool watches = route->watch || asked.url.flag("watch");
     asked.what = http.method != "GET" ? RequestInfo::What::Write
                  : watches            ? RequestInfo::What::Watch
                                       : RequestInfo::What::Read;
+    if (asked.what != RequestInfo::What::Watch)
+        if (auto failure = checkTimeout(asked.url.value("timeout")))
+            return page(failureResponse(*failure));
+    if (asked.what == RequestInfo::What::Read)
+        if (auto failure = checkForm(headerText(http, "Accept"), asked))
+            return page(failureResponse(*failure));
     return asked;
 }
 

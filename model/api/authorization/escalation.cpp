@@ -7,6 +7,7 @@
 #include "api/serving/failures.h"
 #include "api/validation/name_rules.h"
 
+#include <algorithm>
 #include <map>
 #include <set>
 
@@ -124,6 +125,8 @@ std::optional<Failure> confirmBinding(const RequestContext& context, const Objec
 std::optional<Failure> confirmNoEscalation(const RequestContext& context, const Object& object,
                                            const Object* before) {
     if (!context.user || info(object.kind).group != rbacApiGroup) return std::nullopt;
+    const auto& groups = context.user->groups;
+    if (std::count(groups.begin(), groups.end(), "system:masters") > 0) return std::nullopt;
     if (before && isOnlyMutatingGcFields(*before, object)) return std::nullopt;
     return object.kind == Kind::Role || object.kind == Kind::ClusterRole
                ? confirmRole(context, object, before)

@@ -63,6 +63,25 @@ std::string unrecognized(const Json& json, const std::string& wanted) {
            " (" + hexOf(json.dump()) + ")";
 }
 
+std::string otherKindError(const Body& body, const KindInfo& expected) {
+    const std::string wanted(expected.name), version = versionOf(body.apiVersion);
+    // The server still knows the structs of the beta versions that it does not serve.
+    if (body.kindName == wanted && version.find("beta") != std::string::npos)
+        return "the API version in the data (" + body.apiVersion +
+               ") does not match the expected API version (" + expected.apiVersion() + ")";
+    std::string_view item = body.kindName;
+    if (item.ends_with("List")) item.remove_suffix(4);
+    const std::string package(
+        expected.group.empty() ? "core" : expected.group.substr(0, expected.group.find('.')));
+    return cannotBeHandled(body.apiVersion, body.kindName, wanted,
+                           findKind(body.apiVersion, item) == Kind::Other
+                               ? "no kind \"" + body.kindName + "\" is registered for version \"" +
+                                     body.apiVersion +
+                                     R"(" in scheme "pkg/api/legacyscheme/scheme.go:30")"
+                               : "converting (" + version + "." + body.kindName + ") to (" +
+                                     package + "." + wanted + "): unknown conversion");
+}
+
 // This is the one place where a body is checked and brought into its normal form. Behind it every
 // field that the schema knows has the schema's type, or is absent.
 base::Result<Json> readTree(const Body& body, const Json& json, const DecodeOptions& options) {
@@ -135,10 +154,7 @@ base::Result<Body> readBody(const Json& json, const DecodeOptions& options) {
     }
     body.kind = findKind(body.apiVersion, body.kindName);
     if (!free && body.kind != options.expected)
-        return failed(cannotBeHandled(body.apiVersion, body.kindName, wanted,
-                                      "converting (" + versionOf(body.apiVersion) + "." +
-                                          body.kindName + ") to (core." + wanted +
-                                          "): unknown conversion"));
+        return failed(otherKindError(body, info(options.expected)));
     auto tree = readTree(body, json, options);
     if (!tree)
         return failed(

@@ -46,6 +46,8 @@ std::optional<Accepted> readRange(std::string_view range) {
     const std::string_view as = parameter(parts, "as");
     const std::string_view version = parameter(parts, "v");
     if (as.empty()) return accepted;
+    if (as != "APIGroupDiscoveryList" && parameter(parts, "g") != "meta.k8s.io")
+        return std::nullopt;
     if (as == "Table")
         accepted.form = Accepted::Form::Table;
     else if (as.starts_with("PartialObjectMetadata"))

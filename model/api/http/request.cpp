@@ -4,6 +4,7 @@
 #include "api/custom/versions.h"
 #include "api/serving/failures.h"
 #include "api/validation/field_error.h"
+#include "api/validation/name_rules.h"
 #include "base/base64.h"
 
 #include <algorithm>
@@ -75,6 +76,15 @@ std::optional<Failure> readWriteOptions(const Call& call, const Url& url, Reques
     request.fieldManager = url.value("fieldManager");
     if (request.fieldManager.size() > longestManager)
         errors.push_back({Type::TooLong, "fieldManager", "", "may not be more than 128 bytes"});
+    const std::string_view manager = request.fieldManager;
+    for (std::size_t i = 0; i < manager.size(); ++i) {
+        constexpr char digits[] = "0123456789ABCDEF";
+        const auto c = static_cast<unsigned char>(manager[i]);
+        if (c < ' ' || c == 127)
+            errors.push_back({Type::Invalid, "fieldManager", goQuoted(manager),
+                              std::string("invalid character U+00") + digits[c / 16] +
+                                  digits[c % 16] + " (at position " + std::to_string(i) + ")"});
+    }
     // endpoints/handlers: managerOrUserAgent
     if (request.fieldManager.empty()) request.fieldManager = request.userAgent;
     request.dryRun = url.find("dryRun") != nullptr;
@@ -101,14 +111,15 @@ std::optional<Failure> readPatch(const Call& call, const Url& url, Request& requ
         request.patchType = PatchType::StrategicMerge;
     } else if (type == "application/apply-patch+yaml") {
         request.patchType = PatchType::Apply;
+    } else if (!custom) {
+        return Failure{415, "UnsupportedMediaType", "415: Unsupported Media Type",
+                       base::shareJson(Json::object())};
     } else {
-        std::string accepted = "application/json-patch+json, application/merge-patch+json, ";
-        if (!custom) accepted += "application/strategic-merge-patch+json, ";
         return Failure{415,
                        "UnsupportedMediaType",
                        "the body of the request was in an unknown format - accepted media types "
-                       "include: " +
-                           accepted + "application/apply-patch+yaml",
+                       "include: application/json-patch+json, application/merge-patch+json, "
+                       "application/apply-patch+yaml",
                        {}};
     }
     const bool applies = request.patchType == PatchType::Apply;
@@ -155,10 +166,31 @@ std::optional<Failure> readDeletion(const Url& url, Json options, Request& reque
             options["orphanDependents"] = url.flag("orphanDependents");
     }
     const Json& grace = codec::at(options, "gracePeriodSeconds");
-    if (grace.is_number_integer()) remove.graceSeconds = grace.get<std::int64_t>();
+    if (grace.is_number_integer())
+        remove.graceSeconds = grace.get<std::int64_t>();
+    else if (!grace.is_null())
+        return Failure{500,
+                       {},
+                       std::string("json: cannot unmarshal ") +
+                           (grace.is_boolean() ? "bool" : grace.type_name()) +
+                           " into Go struct field DeleteOptions.gracePeriodSeconds of type int64",
+                       {}};
+    if (const Text kind = codec::textAt(options, "kind"); !kind.empty() && kind != "DeleteOptions")
+        return Failure{500,
+                       {},
+                       "no kind " + quotedText(kind) + " is registered for version " +
+                           quotedText(codec::textAt(options, "apiVersion")) +
+                           R"( in scheme "pkg/apis/meta/internalversion/scheme/register.go:27")",
+                       {}};
+    // An empty uid and a version of 0 stand for no precondition, so one that nothing can meet gets
+    // a value that no object has.
     const Json& preconditions = codec::at(options, "preconditions");
     remove.uid = codec::textAt(preconditions, "uid");
-    parseNumber(codec::textAt(preconditions, "resourceVersion").view(), remove.resourceVersion);
+    if (codec::at(preconditions, "uid") == "") remove.uid = quotedText("");
+    if (const Json& version = codec::at(preconditions, "resourceVersion"); version.is_string())
+        if (!parseNumber(version.get<std::string>(), remove.resourceVersion) ||
+            remove.resourceVersion == 0)
+            remove.resourceVersion = -1;
     FieldErrors errors;
     readPropagation(options, remove.propagation, errors);
     // Kubernetes overlooks a dry run in the URL when there is a body. Here it deletes nothing.
@@ -376,6 +408,10 @@ std::variant<base::Ref<Request>, Failure> requestOf(const Call& call, const Url&
     if (!mayDo(call, *request, !route.ns.empty())) return methodNotAllowed();
     setVerb(call.method, *request);
     if (auto why = readOptions(call, url, *request)) return std::move(*why);
+    for (const char c : {'/', '%'})
+        if (request->name.view().find(c) != std::string_view::npos)
+            return badRequest("Name parameter invalid: " + goQuoted(request->name) +
+                              ": may not contain '" + c + "'");
     if (resource.kind == Kind::Event && resource.apiVersion != "v1")
         nameAsCoreEvents(request->list.fieldSelector);
     if (resource.kind == Kind::Other)
@@ -418,6 +454,8 @@ std::variant<Text, Failure> parsedContinue(std::string_view printed) {
     if (codec::numberAt(tree, "rv") == 0)
         return badRequest(invalid +
                           "incorrect encoded start resourceVersion (version meta.k8s.io/v1)");
+    if (codec::textAt(tree, "start").empty())
+        return badRequest(invalid + "encoded start key empty (version meta.k8s.io/v1)");
     return Text(std::to_string(codec::numberAt(tree, "rv")) + ":" +
                 codec::textAt(tree, "start").str());
 }

@@ -123,6 +123,10 @@ std::variant<Json, Failure> answerReview(const Route& route, Json body, const Re
         return badRequest(std::string(kind) + " in version \"v1\" cannot be handled as a " +
                           std::string(kind) + ": " + read.error().message);
     body = *read;
+    if (body.contains("metadata"))
+        for (const char* field :
+             {"uid", "selfLink", "deletionTimestamp", "deletionGracePeriodSeconds"})
+            body["metadata"].erase(field);
     // The answers to these two are new objects, which repeat nothing of the question.
     const Json spec = at(body, "spec");
     if (kind == "SelfSubjectReview")
@@ -131,7 +135,7 @@ std::variant<Json, Failure> answerReview(const Route& route, Json body, const Re
     body["kind"] = kind;
     body["apiVersion"] = kind == tokenRequest ? "authentication.k8s.io/v1" : route.apiVersion();
     if (kind == tokenRequest) return answerTokenRequest(route, std::move(body), about);
-    body["metadata"].emplace("creationTimestamp", nullptr);
+    if (kind != "SelfSubjectReview") body["metadata"]["creationTimestamp"] = nullptr;
     if (kind == "SelfSubjectReview") {
         body["status"] = {{"userInfo", userInfo(about.user)}};
     } else if (kind == "TokenReview") {

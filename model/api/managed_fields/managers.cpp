@@ -90,6 +90,7 @@ FieldSet resetFields(const Writer& writer) {
     const bool statusApart =
         writer.customVersion ? at(at(*writer.customVersion, "subresources"), "status").is_object()
                              : info(writer.kind).has(Trait::Status);
+    if (writer.kind == Kind::CertificateSigningRequest) set.at("f:spec").insert();
     if (writer.sub != Subresource::Status) {
         if (statusApart) set.at("f:status").insert();
         return set;
@@ -230,7 +231,8 @@ Failure refusedApply(const std::vector<Conflict>& conflicts) {
 // since (lastappliedmanager.go).
 FieldSet freeForKubectl(const Json& live, const Writer& writer) {
     const Json last = lastAppliedOf(live);
-    if (writer.manager != "kubectl" || textAt(last, "apiVersion") != writer.apiVersion ||
+    if (writer.manager != "kubectl" || writer.sub == Subresource::Scale ||
+        textAt(last, "apiVersion") != writer.apiVersion ||
         !typeErrors(last, writer.place()).empty())
         return {};
     const Changes since = changesBetween(last, live, writer.place());
@@ -278,7 +280,9 @@ Json managersAfter(const Object* before, const Json& after, const Writer& writer
         const Changes seen = write.changesFor(manager, changes);
         manager.fields = manager.fields.without(seen.changed).without(seen.removed);
     }
-    if (!changes.changed.empty()) {
+    // A Scale leaves out replicas of 0, so nobody owns them afterwards.
+    const bool toZero = writer.sub == Subresource::Scale && at(at(after, "spec"), "replicas") == 0;
+    if (!changes.changed.empty() && !toZero) {
         Manager& self = managerFor(managers, entryOf(writer, updateOperation));
         self.fields = self.fields.with(changes.changed);
         // managedfields/scalehandler.go notes no time.

@@ -58,14 +58,13 @@ public:
     explicit JsonPatcher(Json document) : document_(std::move(document)) {}
 
     bool apply(const Json& operation) {
-        if (!operation.is_object()) return false;
         const Text op = codec::textAt(operation, "op");
         const auto path = tokensOf(at(operation, "path"));
         if (!path) return false;
         if (op == "remove") return remove(*path);
         if (op == "add" || op == "replace") {
             const Json& value = at(operation, "value");
-            if (!fits(*path, value)) return false;
+            if (!fits(*path, value) || (op == "add" && path->empty())) return false;
             return op == "add" ? add(*path, value) : replace(*path, value);
         }
         if (op == "test") return test(*path, at(operation, "value"));

@@ -219,11 +219,11 @@ Patched applyStrategicPatch(Kind kind, const Json& target, const Json& patch) {
 }
 
 Patched applyPatch(PatchType type, Kind kind, const Json& target, const Json& patch) {
-    const auto decodeError = [&patch](std::string_view wanted) {
-        const char* found = patch.is_array()    ? "array"
-                            : patch.is_object() ? "object"
-                            : patch.is_string() ? "string"
-                            : patch.is_number() ? "number"
+    const auto decodeError = [](const Json& value, std::string_view wanted) {
+        const char* found = value.is_array()    ? "array"
+                            : value.is_object() ? "object"
+                            : value.is_string() ? "string"
+                            : value.is_number() ? "number"
                                                 : "bool";
         return std::string("json: cannot unmarshal ") + found + " into Go value of type " +
                std::string(wanted);
@@ -233,11 +233,19 @@ Patched applyPatch(PatchType type, Kind kind, const Json& target, const Json& pa
     case PatchType::Json:
         if (!patch.is_array())
             return patchFailure(400, "BadRequest",
-                                "error decoding patch: " + decodeError("[]handlers.jsonPatchOp"));
+                                "error decoding patch: " +
+                                    decodeError(patch, "[]handlers.jsonPatchOp"));
+        for (const Json& operation : patch)
+            if (!operation.is_object() && !operation.is_null())
+                return patchFailure(400, "BadRequest",
+                                    "error decoding patch: " +
+                                        decodeError(operation, "handlers.jsonPatchOp"));
         return applyJsonPatch(target, patch);
     case PatchType::Merge:
+        if (patch.is_null()) return patchFailure(400, "BadRequest", "Invalid JSON Patch");
         if (!patch.is_object())
-            return patchFailure(400, "BadRequest", "error decoding patch: " + decodeError(mapType));
+            return patchFailure(400, "BadRequest",
+                                "error decoding patch: " + decodeError(patch, mapType));
         return applyMergePatch(target, patch);
     case PatchType::Apply: // the registry merges it
     case PatchType::StrategicMerge: break;
@@ -247,7 +255,7 @@ Patched applyPatch(PatchType type, Kind kind, const Json& target, const Json& pa
                             "the body of the request was in an unknown format - accepted media "
                             "types include: application/json-patch+json, "
                             "application/merge-patch+json, application/apply-patch+yaml");
-    if (!patch.is_object()) return patchFailure(400, "BadRequest", decodeError(mapType));
+    if (!patch.is_object()) return patchFailure(400, "BadRequest", decodeError(patch, mapType));
     return applyStrategicPatch(kind, target, patch);
 }
 

@@ -39,6 +39,10 @@ std::string typeErrorsIn(const Json& wanted, const ownership::Writer& writer) {
 
 std::optional<Failure> refusedWish(const RequestContext& context, const ownership::Writer& writer,
                                    const Versioned& current, const Json& wanted) {
+    if (wanted.is_array())
+        return refuse(400, "BadRequest",
+                      "error decoding YAML: error unmarshaling JSON: while decoding JSON: json: "
+                      "cannot unmarshal array into Go value of type map[string]interface {}");
     const Kind kind = writer.kind;
     const Json& meta = codec::at(wanted, "metadata");
     const Text kindName = codec::textAt(wanted, "kind");

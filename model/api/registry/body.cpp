@@ -47,7 +47,7 @@ RequestBody readRequestBody(const RequestContext& context, Kind kind, const base
     if (auto failure = checkSize(json)) return *std::move(failure);
     std::vector<std::string> unknown;
     const bool lenient = context.fieldValidation == FieldValidation::AsBefore;
-    base::Json whole = json;
+    base::Json whole = json.is_null() ? base::Json::object() : json;
     if (whole.is_object() && kind != Kind::Other && !context.apiVersion.empty() &&
         codec::at(whole, "apiVersion").is_null())
         whole["apiVersion"] = context.apiVersion.view();

@@ -81,12 +81,21 @@ Outcome prepareCreate(const RequestContext& context, Kind kind, const base::Json
     auto body = readRequestBody(context, kind, json);
     if (!body.ok()) return body.failure();
     base::Json& tree = body.tree();
+    // A manager owns what it has sent, also where the strategy of the kind drops that.
+    base::Json sent = context.manager.empty() ? base::Json() : tree;
+    if (codec::at(sent, "metadata").is_object())
+        for (const char* field : {"deletionTimestamp", "deletionGracePeriodSeconds"})
+            sent["metadata"].erase(field);
     dropGatedPodFields(body.kind(), tree, nullptr);
     prepareContent(context, body.kind(), tree, nullptr, Subresource::None);
     const base::Ref<Object> object = codec::fromTree(body.kind(), tree)->copy();
     if (object->kind == Kind::Other) static_cast<Kept&>(*object).plural = context.plural;
     const Text version = codec::textAt(codec::at(tree, "metadata"), "resourceVersion");
-    noteManager(context, nullptr, tree, *object, Subresource::None);
+    noteManager(context, nullptr, sent, *object, Subresource::None);
+    // Labels that a Job has only by default are those of its template, which is not complete yet.
+    if (object->kind == Kind::Job && codec::at(codec::at(json, "metadata"), "labels").empty() &&
+        !codec::flagAt(codec::at(tree, "spec"), "manualSelector"))
+        object->meta.labels = {};
     Outcome created = create(context, object, &tree);
     if (created && !context.dryRun && !version.empty() && version != "0")
         return refuse(500, "", "resourceVersion should not be set on objects to be created");

@@ -199,18 +199,16 @@ void selectByUid(Object& job) {
     if (codec::flagAt(spec, "manualSelector")) return;
     // A Job without labels takes those of its template. Where the template has none either, that
     // happens after validation, so a name that is no label's value is refused only once.
-    const bool sameLabels = job.meta.labels.empty()
-                                ? labelValueErrors(job.meta.name).empty()
-                                : codec::at(codec::at(codec::at(spec, "template"), "metadata"),
-                                            "labels") == codec::treeOf(job.meta.labels);
     Json& labels = spec["template"]["metadata"]["labels"];
+    const bool takesLabels =
+        job.meta.labels.empty() && (!labels.empty() || labelValueErrors(job.meta.name).empty());
     const std::string name = job.meta.name.str(), uid = job.meta.uid.str();
     for (const char* prefix : {"batch.kubernetes.io/", ""}) {
         labels.emplace(std::string(prefix) + "controller-uid", uid);
         labels.emplace(std::string(prefix) + "job-name", name);
     }
     spec["selector"]["matchLabels"].emplace("batch.kubernetes.io/controller-uid", uid);
-    if (sameLabels) codec::readInto(labels, job.meta.labels);
+    if (takesLabels) codec::readInto(labels, job.meta.labels);
     job.rest = base::shareJson(std::move(content));
 }
 

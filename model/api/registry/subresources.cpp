@@ -178,6 +178,10 @@ Json scaleOf(const Versioned& object, const Json* customVersion) {
 }
 
 Outcome prepareScale(const RequestContext& context, const Versioned& current, const Json& body) {
+    if (const Text kind = codec::textAt(body, "kind"); !kind.empty() && kind != "Scale")
+        return refuse(400, "BadRequest",
+                      kind + " in version \"v1\" cannot be handled as a Scale: converting (v1." +
+                          kind + ") to (autoscaling.Scale): unknown conversion");
     const Json& meta = codec::at(body, "metadata");
     const Text name = codec::textAt(meta, "name");
     if (!name.empty() || !context.manager.empty())

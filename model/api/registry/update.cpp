@@ -17,6 +17,7 @@
 #include "api/registry/strategy.h"
 #include "api/registry/update.h"
 #include "api/schema/tree.h"
+#include "api/validation/name_rules.h"
 #include "api/validation/validation.h"
 
 #include <charconv>
@@ -117,6 +118,8 @@ Outcome updateFromTree(const RequestContext& context, const Versioned& current, 
     const Json treeBefore = storedTree(current);
     if (sub == Subresource::EphemeralContainers && kind == Kind::Pod)
         tree = withEphemeralContainers(treeBefore, tree);
+    // A manager owns what it has sent, also where the strategy of the kind drops that.
+    const Json sent = context.manager.empty() ? Json() : tree;
     dropGatedPodFields(kind, tree, &treeBefore);
     prepareContent(context, kind, tree, &treeBefore, sub);
     base::Ref<Object> now = codec::fromTree(kind, tree)->copy();
@@ -133,7 +136,7 @@ Outcome updateFromTree(const RequestContext& context, const Versioned& current, 
     const std::int64_t wanted = std::get<std::int64_t>(version);
     if (wanted == 0 && info(kind).has(Trait::Versioned)) return refuseMissingVersion(*now);
     if (wanted != 0 && wanted != current.resourceVersion) return refuseModified(*current.object);
-    noteManager(context, current.object.get(), tree, *now, sub);
+    noteManager(context, current.object.get(), sent, *now, sub);
     return settle(context, current, std::move(now), sub, &treeBefore, &tree);
 }
 
@@ -160,9 +163,11 @@ std::string conversionError(const std::string& error) {
 Failure refusePatched(const Json& patched, const Json* strategic, const Failure& why) {
     const KindInfo nothing;
     const std::string value = strategic ? printedByGo(*strategic) : patched.dump();
-    const std::string detail = strategic ? conversionError(why.message.str()) : why.message.str();
+    std::string detail = strategic ? conversionError(why.message.str()) : why.message.str();
+    if (const std::size_t strict = detail.find("strict decoding error: "); strict != detail.npos)
+        detail.erase(0, strict);
     return invalidObject(nothing, "",
-                         {{FieldError::Type::Invalid, "patch", "\"" + value + "\"", detail}});
+                         {{FieldError::Type::Invalid, "patch", goQuoted(value), detail}});
 }
 
 } // namespace
@@ -201,6 +206,9 @@ Outcome preparePatch(const RequestContext& context, const Versioned& current, Pa
         schema::addEmpty(target, *fields);
     Patched patched = applyPatch(type, current->kind, target, patch);
     if (const auto* failure = std::get_if<Failure>(&patched)) return *failure;
+    // Kubernetes reads the result of a strategic patch into the struct that it has already.
+    if (Json& result = std::get<Json>(patched); type == PatchType::StrategicMerge)
+        for (const char* field : {"apiVersion", "kind"}) result[field] = target[field];
     return updateToPatched(context, current, std::get<Json>(patched), sub,
                            type == PatchType::StrategicMerge ? &patch : nullptr);
 }
@@ -210,9 +218,11 @@ Outcome updateToPatched(const RequestContext& context, const Versioned& current,
     auto body = readRequestBody(context, current->kind, result);
     if (!body.ok()) {
         const bool unreadable = body.failure().code == 400 && !checkSize(result);
-        return unreadable && context.fieldValidation != FieldValidation::Strict
-                   ? refusePatched(result, strategic, body.failure())
-                   : body.failure();
+        // The window's own apply shows no patch, so its refusal does not quote one.
+        const bool plain =
+            context.manager.empty() && context.fieldValidation == FieldValidation::Strict;
+        return unreadable && !plain ? refusePatched(result, strategic, body.failure())
+                                    : body.failure();
     }
     return updateFromTree(context, current, body.kind(), body.tree(), sub, true);
 }

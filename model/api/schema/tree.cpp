@@ -11,6 +11,22 @@ namespace {
 
 using base::Json;
 
+// Names the first part of Go's layout that a time does not have, and the text from there on.
+std::string misfitOfTime(std::string_view text, bool micro) {
+    const auto isDigit = [](char c) { return c >= '0' && c <= '9'; };
+    const auto misfit = [&](std::string_view part) {
+        return "\"" + std::string(text) + "\" as \"" + std::string(part) + "\"";
+    };
+    for (const std::string_view part :
+         {"2006", "-", "01", "-", "02", "T", "15", ":", "04", ":", "05", micro ? ".000000" : ""}) {
+        for (std::size_t i = 0; i < part.size(); ++i)
+            if (i >= text.size() || (isDigit(part[i]) ? !isDigit(text[i]) : part[i] != text[i]))
+                return misfit(part);
+        text.remove_prefix(part.size());
+    }
+    return text.empty() || isDigit(text.front()) ? misfit("Z07:00") : "";
+}
+
 std::string_view goKind(const Json& value) {
     if (value.is_object()) return "object";
     if (value.is_array()) return "array";
@@ -249,12 +265,13 @@ private:
         }
         const auto& text = value.get_ref<const std::string&>();
         sim::Time time;
-        if (text.empty() || text == "0001-01-01T00:00:00Z") return nullptr; // Go's zero time
-        if (!sim::parseRfc3339(text, time)) {
+        if (text == "0001-01-01T00:00:00Z") return nullptr; // Go's zero time
+        const std::string misfit = misfitOfTime(text, micro);
+        if (!misfit.empty() || !sim::parseRfc3339(text, time)) {
             const char* layout =
                 micro ? "2006-01-02T15:04:05.000000Z07:00" : "2006-01-02T15:04:05Z07:00";
-            error_ = "parsing time \"" + text + "\" as \"" + layout + "\": cannot parse \"" + text +
-                     "\" as \"2006\"";
+            error_ = "parsing time \"" + text + "\" as \"" + layout + "\": cannot parse " +
+                     (misfit.empty() ? "\"" + text + R"(" as "2006")" : misfit);
             return value;
         }
         return micro ? rfc3339Micro(time) : sim::rfc3339(time);

@@ -253,14 +253,17 @@ std::string printed(const Requirement& r) {
 }
 
 // Undoes the backslash before a backslash, a comma or an equals sign (fields.UnescapeValue).
-std::optional<std::string> unescaped(std::string_view value) {
+base::Result<std::string> unescaped(std::string_view value) {
+    const auto invalid = [](const std::string& why) {
+        return base::Error{"invalid field selector: " + why, {}, 0, 0};
+    };
     std::string out;
     for (std::size_t i = 0; i < value.size(); ++i) {
         if (value[i] == '\\') {
-            if (++i == value.size() || std::string_view("\\,=").find(value[i]) == value.npos)
-                return std::nullopt;
+            if (value.substr(++i, 1).find_first_of("\\,=") != 0)
+                return invalid("invalid escape sequence: " + std::string(value.substr(i - 1, 2)));
         } else if (value[i] == '=' || value[i] == ',') {
-            return std::nullopt;
+            return invalid("unescaped character in value: " + std::to_string(int{value[i]}));
         }
         out += value[i];
     }
@@ -282,18 +285,22 @@ std::vector<std::string_view> fieldTerms(std::string_view text) {
     return terms;
 }
 
-std::optional<FieldRequirement> fieldTerm(std::string_view term) {
+base::Result<FieldRequirement> fieldTerm(std::string_view term, std::string_view whole) {
     constexpr std::pair<std::string_view, bool> operators[] = {
         {"!=", false}, {"==", true}, {"=", true}};
     for (std::size_t i = 0; i < term.size(); ++i) {
         for (const auto& [op, equal] : operators) {
             if (!term.substr(i).starts_with(op)) continue;
             const auto value = unescaped(term.substr(i + op.size()));
-            if (!value) return std::nullopt;
+            if (!value) return value.error();
             return FieldRequirement{term.substr(0, i), equal, *value};
         }
     }
-    return std::nullopt;
+    return base::Error{"invalid selector: '" + std::string(whole) + "'; can't understand '" +
+                           std::string(term) + "'",
+                       {},
+                       0,
+                       0};
 }
 
 } // namespace
@@ -345,13 +352,8 @@ base::Result<FieldSelector> parseFieldSelector(std::string_view text) {
     FieldSelector selector;
     for (const std::string_view term : fieldTerms(text)) {
         if (term.empty()) continue;
-        auto requirement = fieldTerm(term);
-        if (!requirement)
-            return base::Error{"invalid selector: '" + std::string(text) + "'; can't understand '" +
-                                   std::string(term) + "'",
-                               {},
-                               0,
-                               0};
+        auto requirement = fieldTerm(term, text);
+        if (!requirement) return requirement.error();
         selector.push_back(std::move(*requirement));
     }
     return selector;

@@ -12,6 +12,7 @@
 #include "api/kinds/kept.h"
 #include "api/managed_fields/managers.h"
 #include "api/patching/patch.h"
+#include "api/registry/body.h"
 #include "api/registry/limits.h"
 #include "api/registry/node_ports.h"
 #include "api/serving/deletion.h"
@@ -23,6 +24,20 @@
 
 namespace maqueta::api {
 namespace {
+
+// Kubernetes reads the body of an update or of a binding before it looks for the object.
+std::optional<Failure> refusedBody(const Request& request, const RequestContext& about) {
+    if (!request.json) return std::nullopt;
+    if (request.sub == Subresource::Binding) {
+        const auto target = bindingTarget(about, request.json->value);
+        if (const auto* failure = std::get_if<Failure>(&target)) return *failure;
+    } else if (request.verb == Verb::Update && request.sub == Subresource::None &&
+               request.kind != Kind::Other) {
+        const auto body = registering::readRequestBody(about, request.kind, request.json->value);
+        if (!body.ok()) return body.failure();
+    }
+    return std::nullopt;
+}
 
 constexpr std::uint32_t generatedNameAttempts = 8; // registry/generic/registry/store.go
 // Each write that takes a node port writes this key, too, as Kubernetes writes its bitmap of ports.
@@ -289,6 +304,8 @@ WritePlan ApiServer::plan(const Operation& op, sim::Time now) {
     const Request& request = *op.request;
     const bool create = isCreate(request);
     if (makesNew(op) == static_cast<bool>(op.before) && !bringsItsOwn(op)) {
+        if (auto failure = refusedBody(request, context(op, now)); failure && !create)
+            return WritePlan::refuse(*failure);
         const Text& name = create ? op.before->meta.name : request.name;
         return WritePlan::refuse(create ? alreadyExists(request, name) : notFound(request, name));
     }

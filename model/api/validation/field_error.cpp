@@ -60,7 +60,7 @@ Failure invalidObject(const KindInfo& kind, std::string_view name, const FieldEr
     base::Json details = base::Json::object();
     if (!name.empty()) details["name"] = name;
     if (!kind.group.empty()) details["group"] = kind.group;
-    details["kind"] = kind.name;
+    if (!kind.name.empty()) details["kind"] = kind.name;
     details["causes"] = std::move(causes);
 
     Failure failure;

@@ -83,6 +83,14 @@ FieldErrors errorsOfUpdate(const Object& before, const Object& now, const Json* 
     return checks.take();
 }
 
+// The group events.k8s.io has another name for one field of an Event.
+FieldErrors inWordsOf(std::string_view apiVersion, FieldErrors errors) {
+    for (FieldError& error : errors)
+        if (apiVersion == strictEventVersion && error.path == "reportingComponent")
+            error.path = "reportingController";
+    return errors;
+}
+
 } // namespace
 
 FieldErrors validateCreate(const Object& object, const Json* tree, std::string_view apiVersion) {
@@ -93,7 +101,7 @@ FieldErrors validateCreate(const Object& object, const Json* tree, std::string_v
         checkMeta(checks, object.kind, object.meta);
         checkOtherKind(checks, object, tree);
     }
-    return checks.take();
+    return inWordsOf(apiVersion, checks.take());
 }
 
 FieldErrors validateUpdate(const Object& before, const Object& now, const Json* treeBefore,
@@ -110,7 +118,7 @@ FieldErrors validateUpdate(const Object& before, const Object& now, const Json* 
     // does not keep it from being changed.
     for (const FieldError& old : errorsOfUpdate(before, before, treeBefore, treeBefore, sub))
         std::erase_if(errors, [&](const FieldError& error) { return error.text() == old.text(); });
-    return errors;
+    return inWordsOf(apiVersion, std::move(errors));
 }
 
 std::vector<std::string> warningsOf(const Object& object, const Object* before, const Json& tree) {

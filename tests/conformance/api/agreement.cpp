@@ -62,7 +62,11 @@ void forgetWhatSettles(Json& object) {
 void ApiAgreement::replay(std::istream& rows) {
     ApiRecording recording;
     for (std::string line; std::getline(rows, line);) {
-        const Json row = Json::parse(line);
+        Json row = Json::parse(line);
+        // The recorder's user has a uid, which the model's administrator lacks.
+        row["request"]["headers"].update({{"Impersonate-User", "kubernetes-admin"},
+                                          {"Impersonate-Uid", "1"},
+                                          {"Impersonate-Group", "system:masters"}});
         const app::HttpResponse response = recording.answer(row);
         if (!row.contains("verb")) continue;
         const bool applies = row["request"]["contentType"] == "application/apply-patch+yaml";

@@ -49,7 +49,7 @@ void checkEventStays(const Field& now, const Field& old) {
         checks.immutable("related", "\"null\"");
     else
         now["related"].keeps(old["related"], "core.ObjectReference");
-    now["reportingComponent"].under("reportingController").keeps(old["reportingComponent"]);
+    now["reportingComponent"].keeps(old["reportingComponent"]);
     now["reportingInstance"].keeps(old["reportingInstance"]);
 }
 
@@ -63,7 +63,7 @@ void event(const Field& object) {
                                     : timed || own.is(about.text());
     if (!fits) about.invalid("does not match event.namespace");
     if (!timed) return;
-    const Field reporter = object["reportingComponent"].under("reportingController");
+    const Field reporter = object["reportingComponent"];
     reporter.need();
     reporter.follows(qualifiedNameErrors);
     for (const char* field : {"reportingInstance", "action", "reason"})
