@@ -104,6 +104,18 @@ private Q_SLOTS:
         }
     }
 
+    void aClientIsWarnedThatRulesInCelAreNotChecked() {
+        Json definition = boatDefinition();
+        definition[Json::json_pointer("/spec/versions/0/schema/openAPIV3Schema/properties/spec/"
+                                      "x-kubernetes-validations")] =
+            jsonFrom("[{'rule': 'self.oars < 5'}]");
+        const std::string boats = "/apis/sea.example/v1/boats", warning = "are not checked in this";
+        tests::HandlerStage stage;
+        play(stage, {{"POST", definitions, definition, 201, warning},
+                     {"POST", boats, boat("{'oars': 6}"), 201, warning},
+                     {"PATCH", boats + "/ark", jsonFrom("{'spec': {'oars': 7}}"), 200, warning}});
+    }
+
     void anObjectFollowsItsDefinitionInEveryVersion() {
         const std::string boats = "/apis/sea.example/v1/boats", ark = boats + "/ark";
         const std::string older = "/apis/sea.example/v1beta1/boats";

@@ -2,6 +2,7 @@
 
 #include "api/authentication/tokens.h"
 #include "api/codec/parts.h"
+#include "api/custom/values.h"
 #include "api/http/access.h"
 #include "api/http/discovery_pages.h"
 #include "api/http/reviews.h"
@@ -235,6 +236,22 @@ RequestInfo forKubelet(RequestInfo asked, const store::Table& objects) {
     return asked;
 }
 
+// A real server might have refused what such a write has stored. Controllers write the subresources
+// again and again, and the warning would fill their logs.
+bool skipsRulesInCel(const RequestInfo& asked, const api::Response& response) {
+    namespace custom = api::custom;
+    if (asked.what != RequestInfo::What::Write || asked.request->verb == api::Verb::Delete ||
+        !asked.route.sub.empty() || !response.ok() || !response.object)
+        return false;
+    const base::Json& content = api::codec::valueOf(response.object->rest);
+    if (asked.resource.kind != api::Kind::CustomResourceDefinition)
+        return asked.resource.definition &&
+               custom::meetsRules(content, custom::schemaIn(asked.resource.customVersion()));
+    for (const base::Json& version : custom::at(custom::at(content, "spec"), "versions"))
+        if (custom::usesKeyword(custom::schemaIn(version), custom::celRules)) return true;
+    return false;
+}
+
 } // namespace
 
 RequestInfo parseRequest(const HttpRequest& http, const store::Table& objects,
@@ -331,6 +348,8 @@ HttpResponse answerTo(const RequestInfo& asked, const api::Response& response,
     };
     for (const std::string& text : asked.warnings) warn(text);
     for (const base::Text& text : response.warnings) warn(text.view());
+    if (skipsRulesInCel(asked, response))
+        warn("the rules in CEL (x-kubernetes-validations) are not checked in this model");
     return http;
 }
 
