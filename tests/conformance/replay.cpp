@@ -1,5 +1,6 @@
 #include "conformance/replay.h"
 
+#include "api/codec/codec.h"
 #include "conformance/canonical.h"
 #include "conformance/http_request.h"
 #include "conformance/real_scheduler.h"
@@ -285,14 +286,19 @@ private:
     }
 
     // The recorder took the volumes away at the end, protected or not; no step says so. Its
-    // last look shows how far it had come.
+    // last look shows how far it had come. Chance gives a claim one of several equal volumes, so
+    // a bound volume is known by its claim.
     void removeVolumes() {
         const Json left = scenario_["final"].value("PersistentVolume", Json::object());
         for (const api::Versioned& volume : cluster_.list(Kind::PersistentVolume, {})) {
             const std::string name = volume->meta.name.str();
-            if (left.contains(name) && !left[name].contains("deletionTimestamp")) continue;
+            const Json claim = api::encode(volume).value("/spec/claimRef/name"_json_pointer, Json());
+            Json seen = left.value(name, Json());
+            for (const Json& each : left)
+                if (!claim.is_null() && each.value("claimRef", Json()) == claim) seen = each;
+            if (!seen.is_null() && !seen.contains("deletionTimestamp")) continue;
             cluster_.remove(Kind::PersistentVolume, {}, name);
-            if (left.contains(name)) continue;
+            if (!seen.is_null()) continue;
             cluster_.patch(Kind::PersistentVolume, {}, name,
                            {{"metadata", {{"finalizers", nullptr}}}}, api::PatchType::Merge);
         }

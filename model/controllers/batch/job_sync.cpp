@@ -284,7 +284,7 @@ private:
         if (finished_)
             status_.setCondition(finished_->success ? "SuccessCriteriaMet" : "FailureTarget", true,
                                  finished_->reason, finished_->message, sync_.now());
-        const Written first = writeStatus(sync_, object_, api::codec::structToJson(status_));
+        const Written first = flush(object_);
         if (first.outcome != Outcome::Done) return first.outcome;
         flushed_ = first.object.resourceVersion != object_.resourceVersion;
         if (ended.empty() && !finished_) return Outcome::Done;
@@ -293,10 +293,22 @@ private:
         if (removed == Outcome::Waiting) return removed;
         cleanUncountedPodsWithoutFinalizers();
         const bool over = removed == Outcome::Done && !more && enactJobFinished();
-        const Written last = writeStatus(sync_, first.object, api::codec::structToJson(status_));
+        const Written last = flush(first.object);
         if (last.outcome != Outcome::Done) return last.outcome;
         if (over) recordJobFinished();
         return removed;
+    }
+
+    // The start time is written together with other changes, and never alone.
+    Written flush(const Versioned& current) {
+        base::Json status = api::codec::structToJson(status_);
+        const base::Json& before = api::codec::at(current->rest->value, "status");
+        if (!before.contains("startTime")) {
+            base::Json rest = status;
+            rest.erase("startTime");
+            if (rest == before) return {Outcome::Done, current};
+        }
+        return writeStatus(sync_, current, std::move(status));
     }
 
     bool canRemoveFinalizer(const Pod& pod) const {
