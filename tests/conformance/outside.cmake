@@ -2,19 +2,13 @@
 #
 # Replays the recordings that hold other people's texts and therefore lie beside the checkout, in ../shared/data. It
 # says "skipped" when they are missing, or kubectl is. It fails when a case fails that is not a known difference.
-# The recordings of the controllers lie in the checkout. They are here because they have known differences, too.
+# The recordings of the controllers lie in the checkout, and have no known differences.
 cmake_minimum_required(VERSION 3.25)
 
 if(KIND STREQUAL "raft")
     file(GLOB files ${ROOT}/../shared/data/raft/*/*.txt)
 elseif(KIND STREQUAL "controllers")
     file(GLOB files ${ROOT}/tests/data/${FOLDER}/*.gz)
-    set(known
-        08-history-2 # Which reason of Progressing is written last depends on how two controllers' writes fall.
-        10-sts-pvc # Chance gives a claim one of three equal volumes, and the replay's end takes ours away from it.
-        daemonset-16 # The real collector of pods came early in its period, and the step ends before ours comes.
-        daemonset-30 # A step names one of two pods that look alike, but share their nodes with different pods.
-        statefulset-29) # Scaling to the same size wakes the real controller, and not ours.
 else()
     file(GLOB files ${ROOT}/../shared/data/kubectl/transcript.jsonl)
     set(known

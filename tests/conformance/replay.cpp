@@ -265,8 +265,20 @@ private:
         options.withNodes = recorded.contains("Node");
         options.withNamespace = recorded.contains("Namespace");
         const Json ours = stateOf(cluster_, names_, ns_, options);
-        return firstDifference(canonicalState(recorded, maskNodes()),
+        return firstDifference(canonicalState(withoutRace(recorded), maskNodes()),
                                canonicalState(ours, maskNodes()));
+    }
+
+    // A real Deployment keeps the reason NewReplicaSetCreated when the ReplicaSet reports its pods
+    // before the Deployment has counted none. Real runs of one script differ in this.
+    static Json withoutRace(Json state) {
+        if (!state.contains("Deployment")) return state;
+        for (Json& deployment : state["Deployment"])
+            if (deployment.contains("updatedReplicas") && deployment.contains("conditions"))
+                for (Json& condition : deployment["conditions"])
+                    if (condition == "Progressing=True:NewReplicaSetCreated")
+                        condition = "Progressing=True:ReplicaSetUpdated";
+        return state;
     }
 
     // The kubelet does the first thing that there is to do, if there is any.
@@ -292,7 +304,8 @@ private:
         const Json left = scenario_["final"].value("PersistentVolume", Json::object());
         for (const api::Versioned& volume : cluster_.list(Kind::PersistentVolume, {})) {
             const std::string name = volume->meta.name.str();
-            const Json claim = api::encode(volume).value("/spec/claimRef/name"_json_pointer, Json());
+            const Json claim =
+                api::encode(volume).value("/spec/claimRef/name"_json_pointer, Json());
             Json seen = left.value(name, Json());
             for (const Json& each : left)
                 if (!claim.is_null() && each.value("claimRef", Json()) == claim) seen = each;

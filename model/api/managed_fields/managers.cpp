@@ -279,6 +279,14 @@ Json managersAfter(const Object* before, const Json& after, const Writer& writer
     for (Manager& manager : managers) {
         const Changes seen = write.changesFor(manager, changes);
         manager.fields = manager.fields.without(seen.changed).without(seen.removed);
+        // managedfields/scalehandler.go does not recognize who has updated the object itself, so
+        // they lose the replicas even when the number stays.
+        if (writer.sub == Subresource::Scale && !writer.customVersion && !manager.applies() &&
+            textAt(manager.entry, "subresource").empty()) {
+            FieldSet replicas;
+            replicas.at("f:spec").at("f:replicas").insert();
+            manager.fields = manager.fields.without(replicas);
+        }
     }
     // A Scale leaves out replicas of 0, so nobody owns them afterwards.
     const bool toZero = writer.sub == Subresource::Scale && at(at(after, "spec"), "replicas") == 0;

@@ -121,13 +121,15 @@ ObjectRef withManagers(const Operation& op, const ObjectRef& now, const RequestC
     const bool tracked = op.before && ownership::isTracked(*op.before.object);
     const bool noted = isApply(request) || request.sub == Subresource::Binding ||
                        (named && request.json && request.sub != Subresource::Scale);
-    if (noted || now == op.before.object || (!named && !tracked)) return now;
+    // A Scale can change the managers while it changes nothing else.
+    const bool idle = now == op.before.object && !(tracked && request.sub == Subresource::Scale);
+    if (noted || idle || (!named && !tracked)) return now;
     const ownership::Writer writer{managerOf(request),  now->kind,   apiVersionOf(*now),
                                    about.customVersion, request.sub, about.now};
     const base::Ref<Object> next = now->copy();
     ownership::setManagers(
         *next, ownership::managersAfter(op.before.object.get(), encode(*now, 0), writer));
-    return next;
+    return next->digest() == now->digest() ? now : ObjectRef(next);
 }
 
 } // namespace

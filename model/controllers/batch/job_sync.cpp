@@ -1,4 +1,5 @@
 // This is one reconcile of one Job (pkg/controller/job/job_controller.go, syncJob).
+#include "api/codec/parts.h"
 #include "controllers/batch/job.h"
 #include "controllers/batch/job_failures.h"
 #include "controllers/batch/job_pods.h"

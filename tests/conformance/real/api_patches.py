@@ -96,7 +96,7 @@ def _strategic_list(
         order = [{key: each[key]} for each in new]
         patch[name] = []
         for after in new:
-            before = next((each for each in old if each[key] == after[key]), {})
+            before: Tree = next((each for each in old if each[key] == after[key]), {})
             if change := _strategic_record(changer, before, after, field["items"]):
                 patch[name].append(change | {key: after[key]})
         missing = [{key: each[key]} for each in old if {key: each[key]} not in order]

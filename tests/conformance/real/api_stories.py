@@ -155,8 +155,8 @@ class Story:
         if not self._resource.stored:
             return
         self._begin()
-        steps = [self._update, self._update, self._json, self._merge, self._strategic]
-        steps += [self._apply, self._apply, self._apply]
+        steps: list[Callable[[Tree], None]] = [self._update, self._update, self._json, self._merge]
+        steps += [self._strategic, self._apply, self._apply, self._apply]
         if "status" in self._resource.subresources and self._sample["kind"] not in _SETTLING:
             steps.append(self._write_status)
         if "scale" in self._resource.subresources:

@@ -28,7 +28,7 @@ from .stage import (
 
 def _failure_rules(stage: Stage, per_index: bool) -> list[Any]:
     actions = ["FailJob", "Ignore", "Count", *(["FailIndex"] * 2 if per_index else [])]
-    conditions = [
+    conditions: list[dict[str, Any]] = [
         {"onExitCodes": {"operator": "In", "values": [42]}},
         {"onExitCodes": {"containerName": "c", "operator": "NotIn", "values": [1, 42]}},
         {"onPodConditions": [{"type": "DisruptionTarget"}]},

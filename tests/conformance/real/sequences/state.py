@@ -77,6 +77,8 @@ OWN_NODE = (
 HASH_LABELS = ("pod-template-hash", "controller.kubernetes.io/hash", "controller-revision-hash")
 TIME = re.compile(r"\d{4}-\d\d-\d\dT")
 UID = re.compile(r"[0-9a-f]{8}-[0-9a-f-]{27}$")
+# Kubernetes lists rival autoscalers from a Go map, and the model lists them by their names.
+RIVALS = re.compile(r"(?<=multiple HPAs: \[)[^\]]*")
 
 
 def _flatten(value: Any, path: str, wanted: list[str], into: Fields) -> None:
@@ -111,6 +113,7 @@ class Masks:
             return "<time>"
         if UID.match(text):
             return "<uid>"
+        text = RIVALS.sub(lambda rivals: " ".join(sorted(rivals[0].split())), text)
         for masks in (self._pods, self._hashes, self._minutes):
             for name, mask in masks.items():
                 text = text.replace(name, mask)

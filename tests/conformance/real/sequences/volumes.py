@@ -59,7 +59,7 @@ def _claim(stage: Stage, step: int) -> Change:
 
 
 def _user(name: str, source: dict[str, Any]) -> Change:
-    placed = {"schedulerName": "default-scheduler", "nodeSelector": {"run": "<ns>"}}
+    placed: dict[str, Any] = {"schedulerName": "default-scheduler", "nodeSelector": {"run": "<ns>"}}
     return create("Pod", name, spec=pod_spec(volumes=[{"name": "data"} | source], **placed))
 
 
