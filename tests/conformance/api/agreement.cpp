@@ -12,16 +12,19 @@ namespace {
 
 using base::Json;
 
+// The sample in tests/data is held to just what it reaches. Other seeds scatter around that.
+constexpr std::string_view storiesOfSample = "s102-";
 struct Bound {
     const char* measure;
-    int percentOfAll;
-    int percentOfVerb;
+    int permilleOfSample;
+    int permilleOfAll;
+    int permilleOfVerb;
 };
-constexpr Bound bounds[] = {{"verdict", 99, 90},
-                            {"code", 98, 90},
-                            {"places", 95, 85},
-                            {"object", 96, 85},
-                            {"managers", 95, 85}};
+constexpr Bound bounds[] = {{"verdict", 996, 990, 900},
+                            {"code", 1000, 990, 900},
+                            {"places", 1000, 990, 900},
+                            {"object", 995, 975, 850},
+                            {"managers", 996, 985, 900}};
 
 std::string toldBriefly(int code, const Json& body) {
     std::string message = api::codec::textAt(body, "message").str().substr(0, 400);
@@ -69,6 +72,7 @@ void ApiAgreement::replay(std::istream& rows) {
                                           {"Impersonate-Group", "system:masters"}});
         const app::HttpResponse response = recording.answer(row);
         if (!row.contains("verb")) continue;
+        onlySample_ = onlySample_ && row.value("story", "").starts_with(storiesOfSample);
         const bool applies = row["request"]["contentType"] == "application/apply-patch+yaml";
         if (row["story"] == partedStory_ || (applies && row["story"] == storyOfOtherManagers_))
             ++leftOut_;
@@ -124,9 +128,10 @@ bool ApiAgreement::report() const {
         std::printf("\n%-16s", verb.c_str());
         for (std::size_t i = 0; i < shares.size(); ++i) {
             const auto [equal, tried] = shares[i];
-            const int least = verb == "(all)" ? bounds[i].percentOfAll : bounds[i].percentOfVerb;
+            const int ofAll = onlySample_ ? bounds[i].permilleOfSample : bounds[i].permilleOfAll;
+            const int least = verb == "(all)" ? ofAll : bounds[i].permilleOfVerb;
             // Among a few requests, one difference says little.
-            const bool low = equal * 100 < tried * least && tried - equal > 1;
+            const bool low = equal * 1000 < tried * least && tried - equal > 1;
             reached = reached && !low;
             std::printf("%c%5.1f %% of %6d", low ? '!' : ' ',
                         tried == 0 ? 100.0 : 100.0 * equal / tried, tried);

@@ -33,6 +33,7 @@ private:
     // Once the two servers have stored different objects, the rest of that story says nothing.
     std::string partedStory_;
     std::string storyOfOtherManagers_; // Its plain writes can still be compared.
+    bool onlySample_ = true;
     int leftOut_ = 0;
 };
 
