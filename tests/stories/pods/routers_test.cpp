@@ -1,6 +1,7 @@
 // Requests find their Service through Ingress controllers, Gateways, load balancers and zones.
 #include "application/editing/new_object.h"
 #include "application/wiring/wire.h"
+#include "diagram/layout/layout.h"
 #include "stories/editing/editing_story.h"
 #include "stories/pods/street.h"
 #include "test_program.h"
@@ -164,6 +165,16 @@ private Q_SLOTS:
         story.expect("curl -siH 'Host: a.b.wild.test' 192.0.2.101:8080/a", "Hostname: green");
         story.expect("curl -siH 'Host: guest.test' 192.0.2.101", " 404 ");
         QCOMPARE(problemsOf(story), "It may not use red;edge does not take it;");
+        for (const auto subject : {cluster::Subject::ControlPlane, cluster::Subject::Workloads}) {
+            diagram::LayoutOptions options;
+            options.subject = subject;
+            const diagram::Layout layout = diagram::layoutOf(story.picture(), options);
+            QVERIFY(layout.signs());
+            QStringList names;
+            for (const diagram::Sign& sign : layout.signs()->signs) names << sign.name.c_str();
+            names.sort();
+            QCOMPARE(names.join(' '), "blue edge green guest red shop");
+        }
 
         story.apply(R"({apiVersion: gateway.networking.k8s.io/v1beta1, kind: ReferenceGrant,
             metadata: {name: shop, namespace: far}, spec: {to: [{group: "", kind: Service}],
