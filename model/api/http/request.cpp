@@ -186,7 +186,8 @@ std::optional<Failure> readDeletion(const Url& url, Json options, Request& reque
     // a value that no object has.
     const Json& preconditions = codec::at(options, "preconditions");
     remove.uid = codec::textAt(preconditions, "uid");
-    if (codec::at(preconditions, "uid") == "") remove.uid = quotedText("");
+    if (codec::at(preconditions, "uid").is_string() && remove.uid.empty())
+        remove.uid = quotedText("");
     if (const Json& version = codec::at(preconditions, "resourceVersion"); version.is_string())
         if (!parseNumber(version.get<std::string>(), remove.resourceVersion) ||
             remove.resourceVersion == 0)
