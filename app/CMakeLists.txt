@@ -6,7 +6,7 @@ elseif(APPLE)
 else()
     set(system linux)
 endif()
-set(headless console cli course input desktop/${system})
+set(headless console cli course import input whatif desktop/${system})
 set(gui playback kubectl session picture window window_bench)
 
 function(maqueta_app_part name)
@@ -57,7 +57,8 @@ set_source_files_properties(server/transport/listener.cpp PROPERTIES SKIP_UNITY_
 maqueta_app_part(maqueta_cli ${headless})
 target_sources(maqueta_cli PRIVATE desktop/desktop_command.cpp desktop/menu_entry.h)
 target_compile_definitions(maqueta_cli PUBLIC MAQUETA_VERSION="${PROJECT_VERSION}")
-target_link_libraries(maqueta_cli PUBLIC maqueta_server maqueta_storage maqueta_lessons)
+target_link_libraries(maqueta_cli PUBLIC maqueta_server maqueta_storage maqueta_lessons
+    $<TARGET_NAME_IF_EXISTS:maqueta_dump> $<TARGET_NAME_IF_EXISTS:maqueta_whatif>)
 maqueta_precompiled(maqueta_cli maqueta_base)
 file(GLOB examples CONFIGURE_DEPENDS ${CMAKE_SOURCE_DIR}/resources/examples/*.yaml)
 maqueta_embed(maqueta_cli maqueta::app exampleFiles ${examples})

@@ -134,6 +134,13 @@ foreach(layer cluster expectations history lessons application diagram manifest 
         maqueta_tests(${layer} test_base_cluster maqueta_${layer} ${kit_of_${layer}})
     endif()
 endforeach()
+# These two try clusters that come from dumps.
+foreach(layer dump whatif)
+    file(GLOB_RECURSE found CONFIGURE_DEPENDS ${layer}/*_test.cpp)
+    if(found)
+        maqueta_tests(${layer} test_base_cluster maqueta_bench)
+    endif()
+endforeach()
 add_dependencies(history_tests maqueta_document)
 # These tests replace files on full disks and in programs that are killed.
 maqueta_tests(platform test_base_cluster maqueta_storage $<TARGET_NAME_IF_EXISTS:maqueta_windows_resources>)
