@@ -94,6 +94,12 @@ constexpr std::array settingTable{
         "podNetwork.grows", controllers.clusterCidrGrows, "", 0, 1,
         "not Kubernetes': 1 = the range becomes larger when the nodes need it; 0 = it is "
         "fixed, and nodes beyond it have no network"),
+    MAQUETA_NUMBER("serviceNetwork.address", apiServer.serviceRange.first.value, "", 1, UINT32_MAX,
+                   "kubeadm's --service-cidr: 10.96.0.0, as one number"),
+    MAQUETA_NUMBER("serviceNetwork.maskSize", apiServer.serviceRange.bits, "", 8, 24,
+                   "kubeadm's --service-cidr"),
+    MAQUETA_NUMBER("serviceNetwork.dnsAddress", kubelet.clusterDns.value, "", 0, UINT32_MAX,
+                   "kubelet: --cluster-dns, as one number; 0 = that of the add-ons"),
     MAQUETA_SECONDS("podGc.period", controllers.podGcPeriod, "pkg/controller/podgc"),
     MAQUETA_SECONDS("podGc.quarantine", controllers.podGcQuarantine, "pkg/controller/podgc"),
     MAQUETA_NUMBER("podGc.terminatedPodThreshold", controllers.terminatedPodThreshold, "", 0,

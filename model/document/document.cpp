@@ -7,6 +7,7 @@
 #include "cluster/etcd/snapshot_bytes.h"
 #include "cluster/model_number.h"
 #include "document/notes_json.h"
+#include "document/origin.h"
 #include "document/picture_file.h"
 #include "document/save_point_text.h"
 #include "document/saved_states.h"
@@ -199,6 +200,7 @@ Json toJson(const Document& d) {
     if (!d.fleet.rows.empty()) json["nodeRows"] = d.fleet.rows;
     if (!d.handIn.is_null()) json["handIn"] = d.handIn;
     if (!d.recording.is_null()) json["recording"] = d.recording;
+    if (d.origin) json["origin"] = originToJson(*d.origin);
     return json;
 }
 
@@ -273,6 +275,12 @@ base::Result<Document> fromJson(const Json& json, const std::string& file) {
     d.fleet = {f.text("nodeColumns"), f.text("nodeRows")};
     if (const Json* handIn = f.find("handIn")) d.handIn = *handIn;
     if (const Json* recording = f.find("recording")) d.recording = *recording;
+    if (const Json* saved = f.find("origin")) {
+        if (auto origin = originFromJson(*saved))
+            d.origin = std::make_shared<const Origin>(*std::move(origin));
+        else
+            f.fail({MAQUETA_TEXT("Refusals", "origin is damaged")});
+    }
     f.nothingElse();
     if (f.error()) return refuse(*f.error());
     return d;

@@ -16,6 +16,7 @@
 #include "history/journal.h"
 
 #include <map>
+#include <memory>
 #include <optional>
 #include <string>
 
@@ -24,6 +25,8 @@ class History;
 }
 
 namespace maqueta::document {
+
+struct Origin;
 
 // The format's version: a reader refuses files of a newer one. README.md says what each has.
 inline constexpr int formatVersion = 3;
@@ -49,6 +52,7 @@ struct Document {
     // A student's work on an exercise, and a teacher's on a lesson. model/lessons reads them.
     base::Json handIn = nullptr;
     base::Json recording = nullptr;
+    std::shared_ptr<const Origin> origin = {}; // Only an imported cluster has one (origin.h).
 
     friend bool operator==(const Document&, const Document&) = default;
 };

@@ -197,7 +197,8 @@ SavedState stateIn(const Json& json, std::string_view stores) {
 }
 
 // In the order of BeginReason.
-constexpr std::array<std::string_view, 4> reasonNames{"model", "fingerprint", "secrets", "setting"};
+constexpr std::array<std::string_view, 5> reasonNames{"model", "fingerprint", "secrets", "setting",
+                                                      "import"};
 
 history::BeginReason reasonNamed(const std::string& name) {
     const auto* found = std::find(reasonNames.begin(), reasonNames.end(), name);

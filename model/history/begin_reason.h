@@ -10,7 +10,8 @@ enum class BeginReason : std::uint8_t {
     OtherModel,
     OtherFingerprint, // the journal was replayed, and did not lead to the save point
     WithoutSecrets,   // placeholders stand for the values of Secrets, also in the journal
-    OtherSetting      // a person has changed a setting of the document there
+    OtherSetting,     // a person has changed a setting of the document there
+    Imported          // a real cluster was in that state
 };
 
 } // namespace maqueta::history

@@ -65,6 +65,9 @@ struct KubeletOptions {
     sim::Duration leastGrace = sim::seconds(2);
     sim::Duration defaultGrace = sim::seconds(30); // core/v1/types.go
 
+    // An imported cluster has its DNS Service at this address (--cluster-dns).
+    network::Ip clusterDns;
+
     // Without this the model assumes what every container does, as it does for an unknown image.
     bool readsCommands = true;
     // Where the image of an assumed container says nothing of its own (ImageTable), a program that

@@ -11,6 +11,7 @@
 #include "api/admission/options.h"
 #include "api/protocol.h"
 #include "api/registry/object_source.h"
+#include "network/ip_range.h"
 #include "sim/rng.h"
 
 #include <string>
@@ -18,6 +19,9 @@
 #include <vector>
 
 namespace maqueta::api {
+
+// kubeadm gives --service-cluster-ip-range this value.
+inline constexpr network::IpRange usualServiceRange{network::ip(10, 96, 0, 0), 12};
 
 struct RequestContext {
     sim::Time now;
@@ -46,6 +50,7 @@ struct RequestContext {
     // Whoever may not do everything is named here, and `objects` has the roles that judge them.
     const authorization::UserInfo* user = nullptr;
     const store::Table* objects = nullptr;
+    network::IpRange serviceRange = usualServiceRange;
 };
 
 // The object to be stored, or the refusal.

@@ -16,14 +16,6 @@ using base::Json;
 using codec::at;
 using codec::textAt;
 
-constexpr std::uint32_t rangeStart = 10U << 24 | 96U << 16;
-constexpr std::uint32_t rangeSize = 1U << 20;
-
-std::string ipText(std::uint32_t ip) {
-    return std::to_string(ip >> 24) + "." + std::to_string(ip >> 16 & 255) + "." +
-           std::to_string(ip >> 8 & 255) + "." + std::to_string(ip & 255);
-}
-
 TakenAddresses takenBy(const ObjectSource* source, const Object& but) {
     if (!source) return {};
     TakenAddresses taken = source->takenAddresses();
@@ -87,25 +79,35 @@ FieldErrors completeFamilies(Json& spec, const Json& old) {
     return checks.take();
 }
 
-FieldErrors allocateAddress(Json& spec, const TakenAddresses& taken, sim::Rng& rng) {
+FieldErrors allocateAddress(Json& spec, const TakenAddresses& taken,
+                            const RequestContext& context) {
+    const std::uint32_t size = 1U << (32 - context.serviceRange.bits);
+    const std::uint32_t start = context.serviceRange.first.value & ~(size - 1);
     Text address = textAt(spec, "clusterIP");
-    if (const auto wanted = parseIp(address)) {
+    if (parseIp(address)) {
         const auto refuse = [&](const std::string& why) -> FieldErrors {
             return {{FieldError::Type::Invalid, "spec.clusterIPs", "[]string{\"" + address + "\"}",
                      "failed to allocate IP " + address + ": " + why}};
         };
-        const auto range = parseCidr(serviceRange);
         // The first and the last address of a range are nobody's.
-        if (!range || !range->contains(*wanted) || address == ipText(rangeStart) ||
-            address == ipText(rangeStart + rangeSize - 1))
+        if (const network::Ip wanted = network::readIp(address);
+            wanted.value <= start || wanted.value >= start + (size - 1))
             return refuse("the provided IP (" + address +
                           ") is not in the valid range. The range of valid IPs is " +
-                          std::string(serviceRange));
+                          network::Ip{start}.text() + "/" +
+                          std::to_string(context.serviceRange.bits));
         if (taken.contains(address)) return refuse("provided IP is already allocated");
     }
-    while (address.empty()) {
-        const Text drawn =
-            ipText(rangeStart + 1 + static_cast<std::uint32_t>(rng.below(rangeSize - 2)));
+    // The search for a free address goes on from a drawn one, so it also ends in a full range.
+    constexpr std::uint32_t draws = 100;
+    std::uint32_t offset = 0;
+    for (std::uint32_t tries = 0; address.empty(); ++tries) {
+        if (tries == draws + size)
+            return {{FieldError::Type::Invalid, "spec.clusterIPs", "[]string(nil)",
+                     "failed to allocate a serviceIP: range is full"}};
+        offset = tries < draws ? static_cast<std::uint32_t>(context.rng->below(size - 2))
+                               : (offset + 1) % (size - 2);
+        const Text drawn = network::Ip{start + 1 + offset}.text();
         if (!taken.contains(drawn)) address = drawn;
     }
     spec["clusterIP"] = address.view();
@@ -142,7 +144,7 @@ std::optional<Failure> giveAddress(Object& service, const Object* before,
     if (needsClusterIp(spec)) {
         FieldErrors errors = completeFamilies(spec, old);
         if (errors.empty() && !(needsClusterIp(old) && old.contains("clusterIP")))
-            errors = allocateAddress(spec, taken, *context.rng);
+            errors = allocateAddress(spec, taken, context);
         if (!errors.empty()) return registering::refuseInvalid(service, errors);
     } else if (const Text policy = textAt(spec, "internalTrafficPolicy");
                policy == "Cluster" || policy == "Local") {

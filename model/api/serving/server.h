@@ -65,6 +65,7 @@ struct ServerOptions {
     // And what kubeadm puts into kube-system: CoreDNS and kube-proxy (system_objects.h).
     bool addOns = true;
     admission::Options admissionOptions = {};
+    network::IpRange serviceRange = usualServiceRange;
 };
 
 class ApiServer {

@@ -287,6 +287,7 @@ RequestContext ApiServer::context(const Operation& op, sim::Time now) {
     context.now = now;
     context.rng = &rng_;
     context.admissionOptions = options_.admissionOptions;
+    context.serviceRange = options_.serviceRange;
     context.podSpecCache = &podSpecCache_;
     context.ns = op.request->ns;
     context.name = op.request->name;
