@@ -1,6 +1,7 @@
 // maqueta bench: measures and prints the figures.
 #include "app/bench/bench.h"
 
+#include "app/bench/made_cluster.h"
 #include "app/console/arguments.h"
 #include "app/console/commands.h"
 #include "app/platform/folders.h"
@@ -19,11 +20,13 @@ using base::Json;
 
 constexpr const char* benchHelp =
     R"(Usage: maqueta bench [--only NAME]... [--format text|json]
+       maqueta bench --dump NODES,PODS > FILE
 
 Measures how fast the program is on this machine, on the code that people run.
 Each figure is a median where one run is short. Without --only, all of them;
 those of the full size (5,000 nodes, 150,000 pods) share one cluster, which
-takes minutes to fill.
+takes minutes to fill. --dump measures nothing: it prints the made-up cluster
+that the figures of dumps read, in any size, for `maqueta import`.
 
   kernel_1k, kernel_100k, kernel_1m   events a second, with that many pending
   schedule_plain, schedule_spread, schedule_anti_affinity
@@ -198,6 +201,17 @@ void printFigure(std::string_view name, const Figure& figure) {
     std::fflush(stdout);
 }
 
+int printMadeCluster(const std::string& size) {
+    int nodes = 0;
+    int pods = 0;
+    char rest = 0;
+    if (std::sscanf(size.c_str(), "%7d,%7d%c", &nodes, &pods, &rest) != 2 || nodes < 1 ||
+        nodes > FullCluster::nodes || pods < 0 || pods > FullCluster::pods)
+        return complainUsage("bench", "--dump is NODES,PODS, from 1,0 to 5000,150000");
+    writeMadeCluster(nodes, pods, stdout);
+    return success;
+}
+
 constexpr auto benches = std::to_array<Bench>({
     {"kernel_1k", [](Lab&) { return std::optional(kernel(1'000)); }},
     {"kernel_100k", [](Lab&) { return std::optional(kernel(100'000)); }},
@@ -275,7 +289,8 @@ int benchCommand(const std::vector<std::string>& words) {
 }
 
 int benchCommand(const std::vector<std::string>& words, std::span<const Bench> ofTheWindow) {
-    auto arguments = Arguments::parse(words, {{"--only"}, {"--format"}, {"--help", false}});
+    auto arguments =
+        Arguments::parse(words, {{"--only"}, {"--format"}, {"--dump"}, {"--help", false}});
     if (!arguments) return complainUsage("bench", arguments.error().message);
     if (arguments->has("--help")) {
         std::fputs(benchHelp, stdout);
@@ -283,6 +298,7 @@ int benchCommand(const std::vector<std::string>& words, std::span<const Bench> o
     }
     if (!arguments->positional().empty())
         return complainUsage("bench", "it takes no FILE: " + arguments->positional().front());
+    if (const auto size = arguments->value("--dump")) return printMadeCluster(*size);
     const std::string format = arguments->value("--format").value_or("text");
     if (format != "text" && format != "json")
         return complainUsage("bench", "--format is text or json, not \"" + format + "\"");
