@@ -39,6 +39,7 @@ struct SavedState {
     shell::Volumes volumes = {};
     std::vector<std::string> publishedImages = {};
     std::string fingerprint = {}; // The run that led here had it. Empty means unknown.
+    std::shared_ptr<const node::Imported> imported = {}; // It is null unless a dump began the run.
 };
 
 } // namespace maqueta::cluster

@@ -23,6 +23,13 @@ struct MachineSpec {
     std::int64_t cpuMilli = 4000;
     std::int64_t memoryBytes = 16LL << 30;
     std::int64_t diskBytes = 100LL << 30;
+    // This names the Node of a dump whose labels, taints and resources the machine has. An imported
+    // machine has its own name here, so its spec with another name adds a copy of it.
+    std::string like = {};
+    // A provider runs this control plane. It has no kubelet, and so it is no Node.
+    bool managed = false;
+
+    bool isNode() const { return role == Role::Worker || (role == Role::ControlPlane && !managed); }
     friend bool operator==(const MachineSpec&, const MachineSpec&) = default;
 };
 

@@ -27,6 +27,8 @@ struct Image {
     // A program that ends by itself does so after this time with this code; absent: never.
     std::optional<sim::Duration> runsFor;
     std::int32_t exitCode = 0;
+    // A dump names it. Its containers are assumed to run, and to have all that they need.
+    bool imported = false;
 };
 
 // Why a text cannot name an image (distribution/reference); empty when it can.

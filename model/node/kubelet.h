@@ -150,6 +150,7 @@ private:
     void finishOperation(PodState& p, Work& s);
     void count(PodState& p, bool in);
     void countIfRunning(PodState& p, Work& s);
+    std::optional<Rejection> rejectionFor(std::uint32_t number, const PodState& p) const;
 
     void watchProbes(PodState& p, const PodRecord* record, sim::Time passBefore, Work& s);
 
@@ -170,7 +171,9 @@ private:
     void pulled(PodState& p, const PullJob& job, Work& s);
     void pullFailed(PodState& p, const PullJob& job, Work& s);
     void beginStart(PodState& p, Work& s);
-    ProgramEnd programEnd(const api::PodSpec& spec, std::size_t index, sim::Time now) const;
+    bool waitsAsInDump(PodState& p, std::size_t index);
+    void resumeTrouble(PodState& p, const PodRecord& record) const;
+    ProgramEnd programEnd(const api::Pod& pod, std::size_t index, sim::Time now) const;
     void started(PodState& p, Work& s);
     void fail(PodState& p, std::size_t index, std::string_view reason, std::string message);
 
@@ -191,12 +194,14 @@ private:
 
     // static_pods.cpp
     void syncMirrors(Work& s);
+    void renewMirror(const api::Pod& gone, Work& s);
     void onMirrorReply(std::uint32_t number, const api::Response& response, Work& s);
 
     // kubelet_eviction.cpp: memory pressure
     void checkMemory(Work& s);
     void onEvictionTimer(Work& s);
     std::int64_t availableMemory(const Work& s) const;
+    bool hasOnlyUsualUse(const Work& s) const;
     std::uint32_t chooseVictim(const Work& s) const;
     void evict(std::uint32_t number, std::int64_t available, Work& s);
 

@@ -9,10 +9,13 @@
 #include "sim/time.h"
 
 #include <cstdint>
+#include <memory>
 
 namespace maqueta::node {
 
 using api::Text;
+
+struct Imported; // imported.h
 
 struct KubeletOptions {
     // Node status: computed this often, posted when it changed or when reportPeriod has passed
@@ -88,6 +91,7 @@ struct KubeletOptions {
     sim::Duration registryRoundTrip = sim::milliseconds(600);
     std::int64_t pullBytesPerSecond = 25'000'000;
     ImageTable images;
+    std::shared_ptr<const Imported> imported; // It is null unless the cluster came from a dump.
 
     // Hard eviction (pkg/kubelet/eviction/defaults_linux.go): memory.available below this. The same
     // amount, and a tenth of the ephemeral storage, are kept back from allocatable.
@@ -112,6 +116,8 @@ struct NodeConfig {
     Text zone; // topology.kubernetes.io/zone; empty = no label
     bool controlPlane = false;
     api::StringMap labels; // further ones
+    // An imported machine, or a copy of one, reports what this Node of the dump did.
+    base::Ref<const api::Node> like;
     std::int64_t cpuMilli = 4000;
     std::int64_t memoryBytes = 16LL << 30;
     std::int64_t storageBytes = 100LL << 30;

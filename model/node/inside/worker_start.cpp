@@ -39,7 +39,7 @@ std::string Kubelet::InsideWorker::configError(std::size_t index) const {
 
 std::optional<std::string> Kubelet::InsideWorker::start(std::size_t index, ContainerRecord made) {
     const api::Container& container = containerAt(*p_.object().spec, index);
-    ProgramEnd end = k_.programEnd(*p_.object().spec, index, s_.now);
+    ProgramEnd end = k_.programEnd(p_.object(), index, s_.now);
     const bool read = isRead(container, *k_.options_);
     if (!read && !hasSandbox()) {
         s_.runtime.startContainer(p_.uid, made, end, s_.now);

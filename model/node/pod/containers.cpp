@@ -232,7 +232,8 @@ void Kubelet::beginStart(PodState& p, Work& s) {
                         (isRead(c, *options_) ? sim::Duration() : postStartTime(c));
 }
 
-ProgramEnd Kubelet::programEnd(const api::PodSpec& spec, std::size_t index, sim::Time now) const {
+ProgramEnd Kubelet::programEnd(const api::Pod& pod, std::size_t index, sim::Time now) const {
+    const api::PodSpec& spec = *pod.spec;
     const api::Container& c = containerAt(spec, index);
     const Image& image = options_->images.find(c.image);
     if (image.runsFor) return {.at = now + *image.runsFor, .exitCode = image.exitCode};
