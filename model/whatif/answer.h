@@ -30,7 +30,7 @@ struct Outage {
         Terminating, // A StatefulSet waits until somebody confirms that the pod has ended.
         NoOwner,     // Nothing that the model runs makes the pod again.
         NotEvicted,  // It tolerates the loss, or Kubernetes has stopped evicting.
-        Preempted,   // It made room for pods of a higher priority.
+        Preempted,   // The scheduler or the kubelet ended its pods to make room.
         NotReady     // Its new pods have a node, and they do not get ready.
     };
     Workload workload;
@@ -78,9 +78,10 @@ struct Unplaced {
     std::string pod;
     std::string reason; // It is the scheduler's own message.
     Workload workload = {};
+    bool tiedByDisk = false;
 };
 
-// It sums up the unplaced pods of one workload.
+// It sums up the unplaced pods of one workload that no disk ties.
 struct Shortage {
     Workload workload;
     std::size_t pods = 0;
@@ -157,6 +158,8 @@ struct Answer {
     sim::Time struck = {}; // The losses, drains and upgrades began at this moment.
     sim::Time ended = {};
     bool settled = true; // It is false when the run was given up while things still moved.
+    bool controlPlaneStops = false;
+    std::string refused = {}; // The cluster refused a change with these words, and the run ended.
 
     std::vector<Outage> down = {}; // The longest comes first.
     Hiccup hiccup = {};

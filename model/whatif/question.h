@@ -2,7 +2,7 @@
 #pragma once
 
 #include "base/sentence.h"
-#include "cluster/acts/edit_objects.h"
+#include "cluster/acts/intervention.h"
 
 #include <compare>
 #include <cstdint>
@@ -65,8 +65,14 @@ struct Edit {
     cluster::EditObjects edit;
     friend bool operator==(const Edit&, const Edit&) = default;
 };
+// The acts make the pods of a node use up its memory.
+struct Fill {
+    std::string node;
+    std::vector<cluster::Intervention> acts = {};
+    friend bool operator==(const Fill&, const Fill&) = default;
+};
 
-using Change = std::variant<Lose, Drain, Upgrade, Scale, AddNodes, Edit>;
+using Change = std::variant<Lose, Drain, Upgrade, Scale, AddNodes, Edit, Fill>;
 
 // Nodes are added, objects are edited and workloads are scaled first. When the cluster has settled,
 // all losses and drains begin at one moment. Upgrades follow them.
