@@ -36,7 +36,7 @@ CanvasScene::CanvasScene(QObject* parent) : QGraphicsScene(parent) {
 
 void CanvasScene::setFrame(const Frame& frame) {
     const std::shared_ptr<const cluster::Picture> before = frame_.picture;
-    const bool arranged = frame.layout != frame_.layout ||
+    const bool arranged = frame.layout != frame_.layout || frame.whatIf != frame_.whatIf ||
                           ((board() || layout_.signs()) && frame.application != frame_.application);
     frame_ = frame;
     if (empty()) return;
@@ -98,6 +98,7 @@ void CanvasScene::takePose() {
 
 diagram::LayoutOptions CanvasScene::layoutOptions() const {
     diagram::LayoutOptions options = frame_.options();
+    options.whatIf = frame_.whatIf;
     options.wider *= wider_;
     if (!room_.empty()) options.room = room_;
     if (!options.local) options.local = modelText;

@@ -40,8 +40,9 @@ struct Frame {
     // that opened waits which still run; more does no harm.
     std::shared_ptr<const std::vector<cluster::Transit>> transits;
     std::shared_ptr<const std::vector<cluster::Beat>> beats;
-    std::shared_ptr<const diagram::MovieMap> film; // none: nothing moves
-    std::shared_ptr<const diagram::Cast> cast;     // whose colour is which; may be none
+    std::shared_ptr<const diagram::MovieMap> film;      // none: nothing moves
+    std::shared_ptr<const diagram::Cast> cast;          // whose colour is which; may be none
+    std::shared_ptr<const diagram::WhatIfMarks> whatIf; // It is null outside a what-if.
     double movieMs = 0;
     Caption caption;
     Invitation invitation;

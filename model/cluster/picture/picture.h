@@ -28,6 +28,8 @@
 
 namespace maqueta::cluster {
 
+class PodTable;
+
 struct ProcessPicture {
     network::ProcessId id;
     ProcessKind kind = ProcessKind::Kubelet;
@@ -139,6 +141,7 @@ struct Picture {
     QueuePicture queue; // of the scheduler in charge
     // Indices of the machines, by name; where it does not fit them they are looked through.
     std::shared_ptr<const std::vector<std::uint32_t>> machineOrder;
+    std::shared_ptr<const PodTable> podTable; // podTableOf() reads it.
 
     // Where somebody of that name stands; -1 when nobody does.
     std::int32_t machineIndex(std::string_view name) const;

@@ -18,14 +18,10 @@
 namespace maqueta::cluster {
 namespace {
 
-const NodeLabels& labelsOf(const api::Node& node, LabelledNode& last) {
+const LabelsPicture& labelsOf(const api::Node& node, LabelledNode& last) {
     if (last.node.get() == &node) return last.labels;
-    if (!last.node || !(last.node->meta.labels == node.meta.labels)) {
-        std::vector<NodeLabels::Label> labels;
-        for (const auto& label : node.meta.labels)
-            labels.emplace_back(label.first.str(), label.second.str());
-        last.labels = NodeLabels(std::move(labels));
-    }
+    if (!last.node || !(last.node->meta.labels == node.meta.labels))
+        last.labels = LabelsPicture::of(node.meta.labels);
     last.node = api::ObjectRef(&node);
     return last.labels;
 }
@@ -47,7 +43,7 @@ public:
         machines();
         processes();
         nodes(labelled);
-        picture_.pods = pods.paint(w_, root_, picture_.machines, byName_, known, scope);
+        pods.paint(w_, root_, byName_, known, picture_);
         order();
         paintWorkloads(root_, picture_);
         paintTraffic(signs, known->rules, *w_.traffic(), picture_);
@@ -247,6 +243,11 @@ private:
             m.allocatableCpuMilli = node.allocatable.milliCpu();
             m.allocatableMemory = node.allocatable.value(api::names::memory);
             m.allocatablePods = static_cast<std::int32_t>(node.allocatable.value(api::names::pods));
+            for (const auto& resource : node.allocatable) {
+                if (!m.device.empty() || !isDevice(resource.first.view())) continue;
+                m.allocatableDevices = node.allocatable.value(resource.first.view());
+                if (m.allocatableDevices > 0) m.device = resource.first.str();
+            }
         });
         each<api::Deployment>([&](const api::Deployment& deployment) {
             const auto flags = controllers::scalingFlagsOf(deployment);
@@ -353,13 +354,13 @@ private:
 
 } // namespace
 
-std::string_view NodeLabels::valueOf(std::string_view key) const {
+std::string_view LabelsPicture::valueOf(std::string_view key) const {
     for (const Label& label : *this)
         if (label.first == key) return label.second;
     return {};
 }
 
-bool NodeLabels::operator==(const NodeLabels& other) const {
+bool LabelsPicture::operator==(const LabelsPicture& other) const {
     return labels_ == other.labels_ || std::equal(begin(), end(), other.begin(), other.end());
 }
 

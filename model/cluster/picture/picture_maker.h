@@ -13,7 +13,7 @@ namespace maqueta::cluster {
 // The labels were copied from this version of a Node.
 struct LabelledNode {
     api::ObjectRef node;
-    NodeLabels labels;
+    LabelsPicture labels;
 };
 
 class PictureMaker {

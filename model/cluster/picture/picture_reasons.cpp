@@ -2,7 +2,7 @@
 //
 // What is comes first: a machine without power explains more than the condition that the API shows
 // of it a minute later. Where nothing is broken, Kubernetes' own message says it best.
-#include "cluster/picture/picture.h"
+#include "cluster/picture/pod_table.h"
 
 #include <algorithm>
 
@@ -162,9 +162,12 @@ std::string_view Picture::phaseOf(const PodPicture& pod) const {
 
 PodCounts Picture::podCounts() const {
     PodCounts counts;
-    for (const PodPicture& pod : pods) {
+    std::vector<char> unpowered; // It is small enough for the cache, which the machines are not.
+    for (const MachinePicture& each : machines) unpowered.push_back(each.on ? 0 : 1);
+    const auto table = podTableOf(*this);
+    for (const PodRow& pod : table->rows()) {
         if (pod.onlyRunning) continue;
-        const bool dark = pod.machine >= 0 && !machines[static_cast<std::size_t>(pod.machine)].on;
+        const bool dark = pod.machine >= 0 && unpowered[static_cast<std::size_t>(pod.machine)] != 0;
         switch (pod.look) {
         case PodLook::Waiting: ++counts.waiting; break;
         case PodLook::Assigned:

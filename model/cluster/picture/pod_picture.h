@@ -2,6 +2,7 @@
 #pragma once
 
 #include "base/sentence.h"
+#include "cluster/picture/labels_picture.h"
 #include "sim/time.h"
 
 #include <cstdint>
@@ -79,11 +80,13 @@ struct PodPicture {
     std::int32_t restarts = 0;
     std::int64_t cpuMilli = 0; // requested
     std::int64_t memory = 0;
+    std::int64_t devices = 0; // It asks for so many of its extended resources, such as GPUs.
     sim::Time created;
     std::string calls;                        // whom it asks for an answer: "db:5432, cart"
     std::vector<std::string> policies;        // NetworkPolicies that judge what it gets or sends
     std::vector<ContainerPicture> containers; // They stand in the order in which they start.
     std::vector<std::string> claims;
+    LabelsPicture labels;
     // Neighbours with the same tolerations share one list. It is null when there are none.
     std::shared_ptr<const std::vector<TolerationPicture>> tolerations;
     // This is what the pod's own status tells, or null. Picture::troubleOf adds what others do.

@@ -178,6 +178,8 @@ PodPicture pictureOf(const store::Root& root, const api::Pod& pod, std::int32_t 
     const api::ResourceList requests = api::podRequests(*pod.spec);
     out.cpuMilli = requests.milliCpu();
     out.memory = requests.value(api::names::memory);
+    for (const auto& request : requests)
+        if (isDevice(request.first.view())) out.devices += requests.value(request.first.view());
     if (const base::Text* calls = pod.meta.annotations.find(callsNote)) out.calls = calls->str();
     out.containers = containersOf(pod);
     for (const api::Text& claim : api::claimsOf(pod)) out.claims.push_back(claim.str());
@@ -292,6 +294,11 @@ void PodPictures::readPod(const World& world, const store::Root& root, const Nam
             if (std::find(policies.begin(), policies.end(), policy.view()) == policies.end())
                 policies.push_back(policy.str());
     shareTolerations(*object.spec, *picture);
+    if (!(labelled_ == object.meta.labels)) {
+        labelled_ = object.meta.labels;
+        labels_ = LabelsPicture::of(labelled_);
+    }
+    picture->labels = labels_;
     TimedTrouble found = ownTroubleOf(root, object, *picture);
     pod.since = {};
     pod.until = sim::Time::never();
@@ -304,6 +311,8 @@ void PodPictures::readPod(const World& world, const store::Root& root, const Nam
     pod.waitsForOthers = object.nodeName.empty() && !api::claimsOf(object).empty();
     pod.cpuMilli = pod.picture->cpuMilli;
     pod.memory = pod.picture->memory;
+    pod.devices = pod.picture->devices;
+    pod.row = PodRow::of(*pod.picture);
 }
 
 // Containers that run although the API has no such pod.
@@ -353,11 +362,30 @@ void PodPictures::findStrangers(const World& world) {
     }
 }
 
-SharedList<PodPicture> PodPictures::paint(const World& world, const store::Root& root,
-                                          std::vector<MachinePicture>& machines,
-                                          const NamesOfMachines& names,
-                                          const base::Ref<const traffic::Known>& rules,
-                                          const PictureScope& scope) {
+void PodPictures::list(Picture& picture) {
+    std::vector<std::uint32_t> shown;
+    shown.reserve(pods_.size());
+    for (std::uint32_t i = 0; i < pods_.size(); ++i)
+        if (pods_[i].shown) shown.push_back(i);
+    const auto element = [&](std::size_t i) -> const SharedList<PodPicture>::Element& {
+        return i < shown.size() ? pods_[shown[i]].picture : strangers_[i - shown.size()];
+    };
+    last_ = SharedList<PodPicture>(shown.size() + strangers_.size(), element, last_);
+    picture.pods = last_;
+    if (!table_ || !table_->describes(picture)) {
+        std::vector<PodRow> rows;
+        rows.reserve(last_.size());
+        for (const std::uint32_t i : shown) rows.push_back(pods_[i].row);
+        for (const auto& stranger : strangers_) rows.push_back(PodRow::of(*stranger));
+        table_ = std::make_shared<const PodTable>(last_, std::move(rows), picture.machines.size());
+    }
+    picture.podTable = table_;
+}
+
+void PodPictures::paint(const World& world, const store::Root& root, const NamesOfMachines& names,
+                        const base::Ref<const traffic::Known>& rules, Picture& picture) {
+    std::vector<MachinePicture>& machines = picture.machines;
+    const bool rescoped = std::exchange(scope_, picture.scope) != picture.scope;
     judged_ = known_.get() != rules.get() &&
               (!rules->policies.none() || (known_.get() && !known_->policies.none()));
     known_ = rules;
@@ -383,25 +411,19 @@ SharedList<PodPicture> PodPictures::paint(const World& world, const store::Root&
         Pod& pod = now.back();
         if (!same) pod.object = api::ObjectRef(object);
         readPod(world, root, names, same, pod);
+        if (!known || rescoped) pod.shown = scope_.shows(pod.picture->ns, pod.picture->name);
         if (pod.machine < 0) continue;
         const auto machine = static_cast<std::size_t>(pod.machine);
         hosts_[machine].recorded += pod.recorded ? 1 : 0;
         if (pod.finished) continue;
         machines[machine].requestedCpuMilli += pod.cpuMilli;
         machines[machine].requestedMemory += pod.memory;
+        machines[machine].requestedDevices += pod.devices;
         ++machines[machine].pods;
     }
     pods_ = std::move(now);
     findStrangers(world);
-    std::vector<std::uint32_t> shown;
-    shown.reserve(pods_.size());
-    for (std::uint32_t i = 0; i < pods_.size(); ++i)
-        if (scope.shows(pods_[i].picture->ns, pods_[i].picture->name)) shown.push_back(i);
-    const auto element = [&](std::size_t i) -> const SharedList<PodPicture>::Element& {
-        return i < shown.size() ? pods_[shown[i]].picture : strangers_[i - shown.size()];
-    };
-    last_ = SharedList<PodPicture>(shown.size() + strangers_.size(), element, last_);
-    return last_;
+    list(picture);
 }
 
 } // namespace maqueta::cluster

@@ -8,7 +8,7 @@
 
 #include "api/kinds/pod.h"
 #include "api/object.h"
-#include "cluster/picture/picture.h"
+#include "cluster/picture/pod_table.h"
 #include "node/runtime.h"
 #include "store/value.h"
 #include "traffic/known.h"
@@ -24,14 +24,17 @@ class World;
 
 using NamesOfMachines = std::map<std::string, std::int32_t, std::less<>>;
 
+// An extended resource has a domain in its name. Those of AWS count a node's network cards.
+inline bool isDevice(std::string_view resource) {
+    return resource.find('/') != std::string_view::npos &&
+           !resource.starts_with("vpc.amazonaws.com/");
+}
+
 class PodPictures {
 public:
-    // `machines` tell everything but what their pods request and use; that is filled in.
-    SharedList<PodPicture> paint(const World& world, const store::Root& root,
-                                 std::vector<MachinePicture>& machines,
-                                 const NamesOfMachines& names,
-                                 const base::Ref<const traffic::Known>& known,
-                                 const PictureScope& scope);
+    // Gives the picture its pods and their table, and its machines what these request and use.
+    void paint(const World& world, const store::Root& root, const NamesOfMachines& names,
+               const base::Ref<const traffic::Known>& known, Picture& picture);
 
 private:
     struct Host {
@@ -62,11 +65,15 @@ private:
         sim::Time until = sim::Time::never();
         std::int64_t cpuMilli = 0;
         std::int64_t memory = 0;
+        std::int64_t devices = 0;
+        bool shown = false; // The scope shows it.
+        PodRow row = {};
         SharedList<PodPicture>::Element picture;
     };
     void readHosts(const World& world, std::vector<MachinePicture>& machines);
     void readPod(const World& world, const store::Root& root, const NamesOfMachines& names,
                  bool same, Pod& pod);
+    void list(Picture& picture);
     void findStrangers(const World& world);
     void shareTolerations(const api::PodSpec& spec, PodPicture& out);
 
@@ -77,6 +84,10 @@ private:
     std::vector<Pod> pods_;
     std::vector<SharedList<PodPicture>::Element> strangers_;
     SharedList<PodPicture> last_;
+    std::shared_ptr<const PodTable> table_; // It describes `last_`.
+    PictureScope scope_;
+    api::StringMap labelled_; // The pod that was painted last has these.
+    LabelsPicture labels_;
     std::vector<api::Toleration> tolerated_; // The pod that was painted last has these.
     std::shared_ptr<const std::vector<TolerationPicture>> tolerations_;
 };

@@ -131,6 +131,10 @@ public:
         while (size_ < size) push_back(filling);
     }
 
+    // Returns whether one is a copy of the other, through which nobody has written.
+    bool shares(const SharedList& other) const {
+        return size_ == other.size_ && chunks_ == other.chunks_;
+    }
     // Calls f(i) for each place where the two differ, as far as both go; false when they are not of
     // one length.
     template <class F>

@@ -1,6 +1,7 @@
 #include "diagram/layout/frame_builder.h"
 
 #include "diagram/layout/areas.h"
+#include "diagram/layout/fleet/what_if_marks.h"
 #include "diagram/layout/gaps.h"
 #include "diagram/layout/word_width.h"
 #include "diagram/layout/workers/card_words.h"
@@ -178,8 +179,10 @@ void FrameBuilder::placeWorkers() {
     const Band band{left, y, width_, words, onPage(), layout.fit.workers, free};
     measured = {width_, y};
     if (asTiles()) {
-        const auto& groups =
-            counted.once<FleetGroups>([&] { return groupsOf(picture, workers_, options.fleet); });
+        const auto& groups = counted.once<FleetGroups>([&] {
+            return groupsOf(picture, workers_, options.fleet,
+                            options.whatIf ? options.whatIf->today.get() : nullptr);
+        });
         layout.fleet = placeFleet(groups, band, options.legend);
         if (!measuring)
             layout.workers = tilesOf(picture, groups, *layout.fleet, layout.highway.bottom());

@@ -32,6 +32,8 @@ struct Graph;
 
 namespace maqueta::diagram {
 
+struct WhatIfMarks;
+
 // Returns the pattern of a sentence in the reader's language.
 using LocalPattern = std::function<std::string(const char*)>;
 
@@ -42,6 +44,7 @@ struct LayoutOptions {
     std::vector<Note> notes;
     std::string groupBy; // This label groups the application. Namespaces do when it is empty.
     FleetLabels fleet;
+    std::shared_ptr<const WhatIfMarks> whatIf; // A scene takes it from its frame.
     // These Deployments, as "namespace/name", show their ReplicaSets although no rollout runs.
     std::set<std::string> opened;
     Room room;
@@ -105,6 +108,8 @@ struct Layout {
     std::span<const ControlPlaneCard> controlPlanes() const;
     const ControlPlaneCard* controlPlane(std::uint32_t machine) const;
     const WorkerCard* worker(std::uint32_t machine) const;
+    // The zones and pools of a large cluster have the picture to themselves, without a network.
+    bool fleetAlone() const { return fleet && highway.empty(); }
     // Returns the card, pill or tile of a machine, or an empty box when it has none.
     Box boxOf(std::uint32_t machine) const;
 };

@@ -19,7 +19,7 @@ class FleetTest : public QObject, tests::OpenCanvas {
     using Pools = std::vector<std::pair<std::string, int>>; // Each zone has so many of its nodes.
 
     static cluster::MachinePicture node(const std::string& name, const std::string& zone,
-                                        cluster::NodeLabels labels) {
+                                        cluster::LabelsPicture labels) {
         cluster::MachinePicture m;
         m.spec.name = name;
         m.spec.zone = zone;
@@ -116,7 +116,7 @@ private Q_SLOTS:
         const cluster::Picture before = maker.make(story.world());
         story.run(sim::seconds(2));
         const cluster::Picture later = maker.make(story.world());
-        const cluster::NodeLabels& labels = later.machine("worker-30")->labels;
+        const cluster::LabelsPicture& labels = later.machine("worker-30")->labels;
         QCOMPARE(labels.valueOf("kubernetes.io/hostname"), "worker-30");
         QCOMPARE(labels.begin(), before.machine("worker-30")->labels.begin());
     }

@@ -104,7 +104,17 @@ void FleetTool::toggle(std::size_t zone) {
         if (const cluster::MachinePicture& m = scene().picture().machines[tiles[i].machine];
             fleet()->zoneOf[i] == zone && m.exists && m.on != on)
             machines << toQString(m.spec.name);
-    if (!machines.isEmpty()) Q_EMIT powerWanted(machines, on);
+    if (machines.isEmpty()) return;
+    if (on || !asksWhatIf_) {
+        Q_EMIT powerWanted(machines, on);
+        return;
+    }
+    const auto [label, value] = diagram::columnLabelOf(
+        *scene().picture().machine(machines.first().toStdString()), fleet()->labels);
+    // A column that stands for several zones has no one value.
+    Q_EMIT lossWanted(toQString(label),
+                      fleet()->zones[zone].group.merged > 0 ? QString() : toQString(value),
+                      machines);
 }
 
 bool FleetTool::press(const QMouseEvent& event) {
@@ -133,6 +143,7 @@ QString FleetTool::tipAt(QPoint at) const {
     if (!fleet()) return {};
     if (const auto zone = switchAt(at))
         return (census().zones[*zone].dark() ? tr("A click switches %1 on.")
+                : asksWhatIf_                ? tr("A click shows what happens without %1.")
                                              : tr("A click cuts the power of %1."))
             .arg(namesOfZone(*fleet(), *zone).first());
     if (const auto bar = barAt(at))
@@ -161,8 +172,9 @@ void FleetTool::fillMenu(QMenu& menu, const Part& part) {
     const diagram::WorkerCard* tile = tileOf(scene(), part);
     if (!tile) return;
     const std::size_t zone = fleet()->zoneOf[std::size_t(tile - scene().layout().workers.data())];
-    const QString text =
-        census().zones[zone].dark() ? tr("Switch %1 on") : tr("Cut the power of %1");
+    const QString text = census().zones[zone].dark() ? tr("Switch %1 on")
+                         : asksWhatIf_               ? tr("What if %1 is lost?")
+                                                     : tr("Cut the power of %1");
     menu.addAction(text.arg(namesOfZone(*fleet(), zone).first()), this,
                    [this, zone] { toggle(zone); });
 }

@@ -16,6 +16,9 @@ class FleetTool final : public CanvasTool {
 public:
     explicit FleetTool(CanvasView& canvas);
 
+    // With true, the switch of a zone that has power emits lossWanted() and not powerWanted().
+    void setAsksWhatIf(bool asks) { asksWhatIf_ = asks; }
+
     bool press(const QMouseEvent& event) override;
     bool release(const QMouseEvent& event) override;
     bool doubleClick(const QMouseEvent& event) override;
@@ -27,6 +30,9 @@ public:
 
 Q_SIGNALS:
     void powerWanted(const QStringList& machines, bool on);
+    // The column has the nodes with that value of that label. The value is empty for those without
+    // it.
+    void lossWanted(const QString& label, const QString& value, const QStringList& machines);
     void labelsChosen(const maqueta::diagram::FleetLabels& labels);
 
 private:
@@ -39,6 +45,7 @@ private:
     void fillLabels(QMenu& menu);
 
     QToolButton* button_;
+    bool asksWhatIf_ = false;
     std::optional<std::size_t> pressed_; // The switch of this zone is held down.
 };
 

@@ -1,10 +1,10 @@
 #include "diagram/layout/fleet/groups.h"
 
 #include "api/names.h"
+#include "api/selectors/node_place.h"
 #include "diagram/layout/fleet/census.h"
 
 #include <algorithm>
-#include <cmath>
 #include <map>
 #include <numeric>
 
@@ -13,36 +13,19 @@ namespace {
 
 using cluster::MachinePicture;
 
-constexpr std::string_view poolLabels[] = {"cloud.google.com/gke-nodepool",
-                                           "eks.amazonaws.com/nodegroup",
-                                           "alpha.eksctl.io/nodegroup-name",
-                                           "kubernetes.azure.com/agentpool",
-                                           "agentpool",
-                                           "karpenter.sh/nodepool",
-                                           "karpenter.sh/provisioner-name",
-                                           "kops.k8s.io/instancegroup"};
-constexpr std::string_view typeLabels[] = {"node.kubernetes.io/instance-type",
-                                           "beta.kubernetes.io/instance-type"};
-
-std::string_view firstLabelOf(const MachinePicture& node, std::span<const std::string_view> keys) {
-    for (const std::string_view key : keys)
-        if (const std::string_view value = node.labels.valueOf(key); !value.empty()) return value;
-    return {};
+api::NodePlace placeOfMachine(const MachinePicture& node) {
+    api::NodePlace place;
+    for (const auto& [key, value] : node.labels) place.read(key, value);
+    return place;
 }
 
-std::string_view usualPoolOf(const MachinePicture& node) {
-    if (const std::string_view pool = firstLabelOf(node, poolLabels); !pool.empty()) return pool;
-    return node.nodeGroup.empty() ? firstLabelOf(node, typeLabels) : node.nodeGroup;
+std::string_view usualPoolOf(const MachinePicture& node, const api::NodePlace& place) {
+    return place.pool.name.empty() && !node.nodeGroup.empty() ? node.nodeGroup
+                                                              : place.poolOrType().name;
 }
 
-std::string_view usualZoneOf(const MachinePicture& node) {
-    const std::string_view zone = node.labels.valueOf(api::names::labelZone);
-    return zone.empty() ? node.spec.zone : zone;
-}
-
-std::string inTenths(std::int64_t amount, std::int64_t unit) {
-    const std::int64_t tenths = std::llround(10 * static_cast<double>(amount) / double(unit));
-    return std::to_string(tenths / 10) + (tenths % 10 ? "." + std::to_string(tenths % 10) : "");
+std::string_view usualZoneOf(const MachinePicture& node, const api::NodePlace& place) {
+    return place.zone.name.empty() ? node.spec.zone : place.zone.name;
 }
 
 // Thousands of nodes have a few sizes, so each is written once.
@@ -52,8 +35,7 @@ public:
         const auto size = node.exists ? std::pair(node.spec.cpuMilli, node.spec.memoryBytes)
                                       : std::pair(node.allocatableCpuMilli, node.allocatableMemory);
         std::string& text = texts_[size];
-        if (text.empty())
-            text = inTenths(size.first, 1000) + " CPU · " + inTenths(size.second, 1 << 30) + " GiB";
+        if (text.empty()) text = api::nodeSizeText(size.first, size.second);
         return text;
     }
 
@@ -65,6 +47,7 @@ struct GroupMember {
     std::string_view group;
     std::string_view size;
     bool urgent = false;
+    bool added = false;
 };
 
 // "zone-2" comes before "zone-10", "8 CPU" before "16 CPU", and those without a name come last.
@@ -85,12 +68,13 @@ FleetAxis axisOf(const std::vector<GroupMember>& members, bool largestFirst) {
             group = {std::string(member.group), std::string(member.size), 1, true};
         if (group.size != member.size) group.size.clear();
         group.urgent = group.urgent && member.urgent;
+        group.added += member.added;
     }
     FleetAxis axis;
     for (auto& [name, group] : byName) axis.groups.push_back(std::move(group));
     std::sort(axis.groups.begin(), axis.groups.end(), [&](const auto& a, const auto& b) {
-        return largestFirst && a.nodes != b.nodes ? a.nodes > b.nodes
-                                                  : beforeByName(a.name, b.name);
+        const std::size_t first = a.nodes - a.added, second = b.nodes - b.added;
+        return largestFirst && first != second ? first > second : beforeByName(a.name, b.name);
     });
     std::map<std::string_view, std::uint32_t> places;
     for (std::uint32_t i = 0; i < axis.groups.size(); ++i) places[axis.groups[i].name] = i;
@@ -123,16 +107,27 @@ FleetAxis FleetAxis::atMost(std::size_t count) const {
     return fewer;
 }
 
+cluster::LabelsPicture::Label columnLabelOf(const MachinePicture& node, const FleetLabels& labels) {
+    if (!labels.columns.empty())
+        return {labels.columns, std::string(node.labels.valueOf(labels.columns))};
+    const api::NodePlace place = placeOfMachine(node);
+    return {std::string(place.zone.key.empty() ? api::names::labelZone : place.zone.key),
+            std::string(usualZoneOf(node, place))};
+}
+
 FleetGroups groupsOf(const cluster::Picture& picture, std::span<const std::uint32_t> workers,
-                     const FleetLabels& labels) {
+                     const FleetLabels& labels, const cluster::Picture* today) {
     NodeSizes sizes;
     std::vector<GroupMember> zones, pools;
     std::map<std::string_view, std::string_view> poolOfSize;
     for (const std::uint32_t worker : workers) {
-        const MachinePicture& node = picture.machines[worker];
+        const MachinePicture& now = picture.machines[worker];
+        const MachinePicture* before = today ? today->machine(now.spec.name) : nullptr;
+        const MachinePicture& node = before ? *before : now;
+        const api::NodePlace place = placeOfMachine(node);
         const std::string_view size = sizes.of(node);
         std::string_view pool =
-            labels.rows.empty() ? usualPoolOf(node) : node.labels.valueOf(labels.rows);
+            labels.rows.empty() ? usualPoolOf(node, place) : node.labels.valueOf(labels.rows);
         if (pool.empty() && labels.rows.empty()) pool = size;
         // A machine that joins has no labels yet. It must not open a row for those few seconds.
         if (node.registered)
@@ -140,10 +135,10 @@ FleetGroups groupsOf(const cluster::Picture& picture, std::span<const std::uint3
         else if (const auto like = poolOfSize.find(size);
                  like != poolOfSize.end() && node.nodeGroup.empty())
             pool = like->second;
-        pools.push_back({pool, size, isFull(node)});
-        zones.push_back(
-            {labels.columns.empty() ? usualZoneOf(node) : node.labels.valueOf(labels.columns), size,
-             isSilent(node)});
+        pools.push_back({pool, size, isFull(now), today && !before});
+        zones.push_back({labels.columns.empty() ? usualZoneOf(node, place)
+                                                : node.labels.valueOf(labels.columns),
+                         size, isSilent(now)});
     }
     return {labels, {workers.begin(), workers.end()}, axisOf(zones, false), axisOf(pools, true)};
 }

@@ -13,6 +13,7 @@ struct FleetGroup {
     std::string size = {}; // All its nodes have this size, "16 CPU · 64 GiB", or it is empty.
     std::size_t nodes = 0;
     bool urgent = false;    // A silent zone and a full pool are the last to give way.
+    std::size_t added = 0;  // A what-if has added so many of its nodes.
     std::size_t merged = 0; // It stands for so many groups that found no room.
 };
 
@@ -32,7 +33,12 @@ struct FleetGroups {
     FleetAxis pools;                    // The largest comes first.
 };
 
+// Returns the label by which the node stands in its column, or nothing.
+cluster::LabelsPicture::Label columnLabelOf(const cluster::MachinePicture& node,
+                                            const FleetLabels& labels);
+
+// A node that `today` has stays in the zone and the pool that it has there. It may be null.
 FleetGroups groupsOf(const cluster::Picture& picture, std::span<const std::uint32_t> workers,
-                     const FleetLabels& labels);
+                     const FleetLabels& labels, const cluster::Picture* today = nullptr);
 
 } // namespace maqueta::diagram

@@ -1,0 +1,41 @@
+// Labels seldom change, and neighbours often have the same ones, so pictures share them.
+#pragma once
+
+#include <initializer_list>
+#include <memory>
+#include <string>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+namespace maqueta::cluster {
+
+class LabelsPicture {
+public:
+    using Label = std::pair<std::string, std::string>;
+
+    LabelsPicture() = default;
+    LabelsPicture(std::initializer_list<Label> labels)
+        : LabelsPicture(std::vector<Label>(labels)) {}
+    explicit LabelsPicture(std::vector<Label> labels)
+        : labels_(std::make_shared<const std::vector<Label>>(std::move(labels))) {}
+    // Copies an api::StringMap.
+    template <class Map>
+    static LabelsPicture of(const Map& map) {
+        std::vector<Label> labels;
+        for (const auto& label : map) labels.emplace_back(label.first.str(), label.second.str());
+        return LabelsPicture(std::move(labels));
+    }
+
+    // Two that share their labels begin at the same address.
+    const Label* begin() const { return labels_ ? labels_->data() : nullptr; }
+    const Label* end() const { return labels_ ? labels_->data() + labels_->size() : nullptr; }
+    // Returns nothing for a label that is not there.
+    std::string_view valueOf(std::string_view key) const;
+    bool operator==(const LabelsPicture& other) const;
+
+private:
+    std::shared_ptr<const std::vector<Label>> labels_;
+};
+
+} // namespace maqueta::cluster

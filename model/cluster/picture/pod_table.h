@@ -1,0 +1,50 @@
+// The table has what a frame asks of all pods at once. Each PodPicture lies elsewhere in memory, so
+// a walk over 150,000 of them takes longer than a frame may. The maker of a picture fills the table
+// on its own thread.
+#pragma once
+
+#include "cluster/picture/picture.h"
+
+#include <span>
+
+namespace maqueta::cluster {
+
+struct PodRow {
+    std::size_t kin = 0; // It is a hash of namespace, workload, revision and image.
+    std::int32_t machine = -1;
+    PodLook look = PodLook::Waiting;
+    bool running = false;
+    bool onlyRunning = false;
+
+    static PodRow of(const PodPicture& pod);
+};
+
+// These neighbours in Picture::pods are of one kin, so the first one speaks for all.
+struct PodRun {
+    std::uint32_t first = 0, end = 0;
+};
+
+// All its numbers of pods are indices into Picture::pods, in ascending order.
+class PodTable {
+public:
+    PodTable(const SharedList<PodPicture>& pods, std::vector<PodRow> rows, std::size_t machines);
+
+    const std::vector<PodRow>& rows() const { return rows_; }
+    const std::vector<PodRun>& runs() const { return runs_; }
+    const std::vector<std::uint32_t>& notReady() const { return notReady_; }
+    std::span<const std::uint32_t> on(std::size_t machine) const;
+    bool describes(const Picture& picture) const;
+
+private:
+    SharedList<PodPicture> pods_;
+    std::vector<PodRow> rows_;
+    std::vector<PodRun> runs_;
+    std::vector<std::uint32_t> notReady_;
+    std::vector<std::uint32_t> byMachine_;
+    std::vector<std::uint32_t> starts_; // The pods of each machine begin here in `byMachine_`.
+};
+
+// Returns the picture's own table. A picture whose pods somebody has changed gets a fresh one.
+std::shared_ptr<const PodTable> podTableOf(const Picture& picture);
+
+} // namespace maqueta::cluster
