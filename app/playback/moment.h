@@ -14,9 +14,13 @@
 #include <string>
 #include <vector>
 
+namespace maqueta::document {
+struct Origin;
+}
 namespace maqueta::views {
 struct ExerciseState;
-}
+struct WhatIfState;
+} // namespace maqueta::views
 
 namespace maqueta::app {
 
@@ -65,6 +69,10 @@ struct Moment {
     std::shared_ptr<const views::ExerciseState> exercise;
     // It is the document's `recording`, or null. The pointer changes only with it.
     std::shared_ptr<const base::Json> recording;
+    // It is null unless the cluster was imported. The pointer changes only with the document.
+    std::shared_ptr<const document::Origin> origin;
+    // The session sets it (views/whatif/whatif_state.h). The pointer changes only with it.
+    std::shared_ptr<const views::WhatIfState> whatIf;
     // Every beat of the branch that was ever shown, the newest 20,000 of them.
     std::shared_ptr<const std::vector<cluster::Beat>> beats;
     // What the strip said about them, by the record that it was said at.

@@ -67,6 +67,7 @@ public:
     void pause();
     bool playing() const { return playing_; }
     void setSpeed(diagram::Pacing pacing, double rate);
+    std::pair<diagram::Pacing, double> speed() const { return {pacing_, rate_}; }
     void changeSpeed(bool faster);
     void stepForward();
     void stepBack();
@@ -80,6 +81,7 @@ public:
     // "Run until…": the cluster runs ahead while the picture waits, in ticks; then the film goes
     // there at full speed. Cancelled, by whatever else moves time, the picture stays where it is.
     void runUntil(const Goal& goal);
+    bool runsToGoal() const { return run_.has_value(); }
     void cancelRun();
     // What is to be said about a run that ended without its goal, once.
     std::optional<Reply> takeNews();
@@ -129,6 +131,14 @@ public:
     void renameBranch(std::uint32_t branch, std::string name);
     Reply removeBranch(std::uint32_t branch);
 
+    // These serve what-ifs. The film stops, a lesson ends, and the world is ready for an act.
+    void holdForQuestion();
+    // A branch with these acts grows out of the displayed moment. They are undone in one step.
+    std::uint32_t addBranch(std::string name, std::vector<history::Act> acts);
+    // Shows that moment of the branch. What was never shown is run as "Run until…" runs it.
+    void visit(std::uint32_t branch, sim::Time at);
+    void playUntil(sim::Time end);
+
     // Shows another branch beside this one, in step with it; not saved, and gone when it is
     // switched to, deleted, or left.
     Reply compareWith(std::uint32_t branch);
@@ -157,7 +167,7 @@ public:
     // Grows with everything that a document would keep.
     std::uint64_t changes() const { return changes_; }
     const history::History& history() const { return history_; }
-    std::shared_ptr<const Moment> moment();
+    std::shared_ptr<Moment> moment();
     void languageChanged() { lists_.forgetWords(), edits_.forgetWords(); }
 
 private:

@@ -276,6 +276,42 @@ Reply Player::removeBranch(std::uint32_t branch) {
                         .toStdString()};
 }
 
+// --- what-ifs
+
+void Player::holdForQuestion() {
+    pause();
+    endLesson();
+    history_.advance(history_.now()); // An act comes after every event of its moment.
+}
+
+std::uint32_t Player::addBranch(std::string name, std::vector<history::Act> acts) {
+    const std::uint32_t branch =
+        history_.fork(history_.actsDone(), history_.now(), std::move(acts));
+    history_.renameBranch(branch, std::move(name));
+    const std::vector<history::Act>& own = history_.journal().branches()[branch].acts;
+    for (const history::Act& act : own)
+        &act == &own.front() ? edits_.add({.act = act.number}) : edits_.joinAct(act.number);
+    touched_ = true;
+    setChanged();
+    return branch;
+}
+
+void Player::visit(std::uint32_t branch, sim::Time at) {
+    pause();
+    if (branch != history_.journal().current()) {
+        sim::Time known = history_.journal().branches()[branch].forkedAt;
+        if (const auto left = branchFilms_.find(branch); left != branchFilms_.end())
+            known = left->second.director.film().simulatedAt(left->second.shown);
+        showBranch(branch, std::min(at, known));
+    }
+    if (history_.now() != at) runUntil({.kind = Goal::Kind::Moment, .at = at});
+}
+
+void Player::playUntil(sim::Time end) {
+    play();
+    if (end <= lookahead_.reached() || end <= history_.end()) pauseAt_ = film().movieAt(end);
+}
+
 // --- two branches in step
 
 Reply Player::compareWith(std::uint32_t branch) {

@@ -116,7 +116,7 @@ void Player::closeRequest() {
     if (playing_ && !inLesson() && history_.now() < told) seek(told);
 }
 
-std::shared_ptr<const Moment> Player::moment() {
+std::shared_ptr<Moment> Player::moment() {
     auto out = std::make_shared<Moment>();
     auto picture = std::make_shared<cluster::Picture>(pictures_.make(history_.world()));
     if (picture->now < closedRequest_) closedRequest_ = sim::Time::never();
@@ -176,6 +176,7 @@ std::shared_ptr<const Moment> Player::moment() {
     if (out->comparison && comparedVeil_) comparedVeil_->drawOver(out->comparison->frame);
     out->memoryUsed = memoryUsed();
     out->recording = recording_;
+    out->origin = document_.origin;
     out->changed = changed_;
     out->fingerprint = history_.world().fingerprint().text();
     return out;

@@ -41,6 +41,7 @@ class EmbeddedServer;
 struct Opening;
 class Player;
 struct Resumed;
+class WhatIfDesk;
 namespace kubectl {
 class Prompt;
 }
@@ -182,6 +183,8 @@ public:
     void review(const QStringList& files);
     // Who may talk to whom at the displayed moment; answered by talkKnown().
     void askWhoTalks();
+    // The desk of what-ifs hears this on the session's thread. Moment::whatIf tells what it knows.
+    void whatIf(std::function<void(WhatIfDesk&)> wish);
     // What leaves as a picture, of the displayed moment; answered by pictureReady().
     void askPicture();
     // A snapshot of the shelf as a file; and a file's comes to the shelf, at the displayed moment.
@@ -287,6 +290,7 @@ private:
 
     std::unique_ptr<EmbeddedServer> server_;  // for clients; null = closed
     std::unique_ptr<kubectl::Prompt> prompt_; // It reads the history of player_.
+    std::shared_ptr<WhatIfDesk> whatIfs_;     // It works on player_, and goes with it.
     std::unique_ptr<ContainerDesk> containers_;
     std::map<QString, std::unique_ptr<BrowserPort>> browserPorts_;
 

@@ -253,6 +253,16 @@ std::optional<Act> History::redo() {
     return again;
 }
 
+// Coming back to the end needs the last two checkpoints. The others shorten a seek into the middle.
+History::Trail History::leaveTrail() const {
+    constexpr std::size_t spread = 4;
+    Trail trail{beats_, series_, end_, {}};
+    const std::size_t count = checkpoints_.size(), stride = count / (spread + 1) + 1;
+    for (std::size_t i = 0; i < count; ++i)
+        if (i + 2 >= count || (i + 1) % stride == 0) trail.checkpoints.push_back(checkpoints_[i]);
+    return trail;
+}
+
 void History::switchTo(std::uint32_t branch, sim::Time to) {
     if (branch == journal_.current()) return seek(to);
     const std::optional<sim::Time> parting = journal_.parting(journal_.current(), branch);
@@ -279,6 +289,8 @@ void History::switchTo(std::uint32_t branch, sim::Time to) {
         beats_ = std::move(kept->second.beats);
         series_ = std::move(kept->second.series);
         end_ = kept->second.end;
+        for (const Checkpoint& own : kept->second.checkpoints)
+            if (own.at() > checkpoints_.back().at()) checkpoints_.push_back(own);
         trails_.erase(kept);
         countBeats();
     } else {
@@ -339,7 +351,7 @@ SavePoint History::savePoint(std::uint32_t branch) const {
         other.switchTo(branch, path.empty() ? sim::Time{} : path.back()->at);
         return other.savePoint(branch);
     }
-    const Checkpoint& newest = trail->second.newest;
+    const Checkpoint& newest = trail->second.checkpoints.back();
     cluster::World world = *newest.world;
     out.acts = runOn(world, path, newest.acts, trail->second.end);
     out.state = world.save();

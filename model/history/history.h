@@ -68,10 +68,12 @@ public:
         assert(at >= end_);
         journal_.forgetAfter(at);
     }
-    // Goes to that moment of another branch. What is left behind keeps its beats and its journal;
-    // everything else is computed again when somebody comes back.
+    // Goes to that moment of another branch. What is left behind keeps its beats, its journal and a
+    // few checkpoints; everything else is computed again when somebody comes back.
     void switchTo(std::uint32_t branch, sim::Time to);
-    std::uint32_t fork(std::size_t acts, sim::Time at) { return journal_.fork(acts, at); }
+    std::uint32_t fork(std::size_t acts, sim::Time at, std::vector<Act> own = {}) {
+        return journal_.fork(acts, at, std::move(own));
+    }
     void renameBranch(std::uint32_t branch, std::string name) {
         journal_.rename(branch, std::move(name));
     }
@@ -142,9 +144,9 @@ private:
         std::vector<cluster::Beat> beats;
         Series series;
         sim::Time end;
-        Checkpoint newest;
+        std::vector<Checkpoint> checkpoints; // They are few, and the newest is the last.
     };
-    Trail leaveTrail() const { return {beats_, series_, end_, checkpoints_.back()}; }
+    Trail leaveTrail() const;
     void beginAnew();
     bool step(sim::Time until, Recorder& recorder);
     // history_memory.cpp defines these.

@@ -111,7 +111,8 @@ std::size_t History::memoryUsed() const {
     std::size_t bytes = beatBytes_ + transits_.size() * sizeof(cluster::Transit) + pastBytes();
     bytes = std::max(bytes, std::min(bytes + log, options_.memoryBudget / 4 * 3));
     for (const Checkpoint& c : checkpoints_) bytes += c.extent.ownBytes;
-    for (const auto& [branch, trail] : trails_) bytes += trail.newest.extent.ownBytes;
+    for (const auto& [branch, trail] : trails_)
+        for (const Checkpoint& c : trail.checkpoints) bytes += c.extent.ownBytes;
     return bytes;
 }
 

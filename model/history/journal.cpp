@@ -68,12 +68,13 @@ bool Journal::forksAt(sim::Time at) const {
     return length > 0 && pathAct(length - 1)->at > at;
 }
 
-std::uint32_t Journal::fork(std::size_t acts, sim::Time at) {
+std::uint32_t Journal::fork(std::size_t acts, sim::Time at, std::vector<Act> own) {
+    for (Act& act : own) act.number = nextNumber_++;
     branches_.push_back({.name = freeName(),
                          .parent = current_,
                          .inherited = acts,
                          .forkedAt = at,
-                         .acts = {},
+                         .acts = std::move(own),
                          .begin = branches_[current_].begin});
     return static_cast<std::uint32_t>(branches_.size() - 1);
 }

@@ -76,9 +76,9 @@ public:
     // Adds an act at the end of the current path. When the path has later acts, or undone ones,
     // they stay where they are and a new branch begins. Returns the act's number.
     std::uint64_t add(sim::Time at, cluster::Intervention what);
-    // Adds a branch that has the first acts of the current path, and none of its own yet. It is not
-    // switched to.
-    std::uint32_t fork(std::size_t acts, sim::Time at);
+    // Adds a branch that has the first acts of the current path, and then its own, which get their
+    // numbers here. It is not switched to.
+    std::uint32_t fork(std::size_t acts, sim::Time at, std::vector<Act> own = {});
     // Takes the last act of the path back; nullptr when there is none that this branch may take
     // back.
     const Act* undo();
