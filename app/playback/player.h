@@ -148,6 +148,7 @@ public:
     // them.
     void setMemoryBudget(std::size_t bytes);
     void setScope(const cluster::PictureScope& scope) { pictures_.setScope(scope); }
+    cluster::Picture wholePicture() { return pictures_.makeWhole(history_.world()); }
     // Pictures do without the request that is followed, until time goes back to before it.
     void closeRequest();
     std::size_t memoryUsed() const;

@@ -11,6 +11,7 @@
 #include "app/session/member_facts.h"
 #include "app/session/pod_facts.h"
 #include "application/graph.h"
+#include "cluster/picture/pod_table.h"
 #include "cluster/picture/workload_trouble.h"
 #include "diagram/layout/workers/card_content.h"
 #include "document/manifests.h"
@@ -66,13 +67,9 @@ class Inspector {
 
 public:
     Inspector(const history::History& history, ReasonsDesk& desk, const Part& part,
-              const application::Graph* graph, bool hidesCauses)
-        : history_(history)
-        , desk_(desk)
-        , graph_(graph)
-        , picture_(history.world().picture({.system = true})) {
+              const application::Graph* graph, cluster::Picture whole)
+        : history_(history), desk_(desk), graph_(graph), picture_(std::move(whole)) {
         out_.part = part;
-        if (hidesCauses) keepSymptoms(picture_);
     }
 
     Inspection run() {
@@ -344,8 +341,8 @@ private:
             complaint = w.complaint.message;
             rowsOf(w);
         }
-        for (const cluster::PodPicture& p : picture_.pods)
-            if (p.workloadKind == kind && p.ns == ns && p.workload == name && !picture_.isOld(p)) {
+        for (const std::uint32_t pod : cluster::podsOfWorkload(picture_, kind, ns, name))
+            if (const cluster::PodPicture& p = picture_.pods[pod]; !picture_.isOld(p)) {
                 trafficRowsOf(p);
                 break;
             }
@@ -461,15 +458,18 @@ private:
     const history::History& history_;
     ReasonsDesk& desk_;
     const application::Graph* graph_;
-    cluster::Picture picture_;
+    const cluster::Picture picture_;
     Inspection out_;
 };
 
 } // namespace
 
 Inspection inspect(const history::History& history, ReasonsDesk& desk, const Part& part,
-                   const application::Graph* graph, bool hidesCauses) {
-    Inspection facts = Inspector(history, desk, part, graph, hidesCauses).run();
+                   const application::Graph* graph, bool hidesCauses,
+                   std::optional<cluster::Picture> whole) {
+    if (!whole) whole = history.world().picture({.system = true});
+    if (hidesCauses) keepSymptoms(*whole);
+    Inspection facts = Inspector(history, desk, part, graph, *std::move(whole)).run();
     if (!hidesCauses) return facts;
     for (QString& problem : facts.problems) problem = problem.section('\n', 0, 0);
     facts.missing.clear();

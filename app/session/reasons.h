@@ -18,11 +18,12 @@ class ReasonsDesk {
 public:
     views::Reasons reasonsFor(const history::History& history, const std::string& ns,
                               const std::string& name);
-    void forget() { seq_ = 0; }
+    void forget() { seq_ = asked_ = 0; }
 
 private:
     std::string object_;
-    std::uint64_t seq_ = 0; // of the beat that told the binding; 0 = nothing is remembered
+    std::uint64_t seq_ = 0;   // of the beat that told the binding; 0 = nothing is remembered
+    std::uint64_t asked_ = 0; // It was asked so often since it forgot.
     std::uint32_t branch_ = 0;
     views::Reasons last_;
 };

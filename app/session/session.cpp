@@ -164,9 +164,9 @@ void Session::inspectAgain() {
     tellFiles();
     if (!inspected_) return;
     const auto moment = latest();
-    Inspection inspection =
-        app::inspect(player_->history(), reasons_, inspected_,
-                     moment ? moment->frame.application.get() : nullptr, player_->hidesCauses());
+    Inspection inspection = app::inspect(player_->history(), reasons_, inspected_,
+                                         moment ? moment->frame.application.get() : nullptr,
+                                         player_->hidesCauses(), player_->wholePicture());
     const sim::Time begin = player_->begin();
     std::erase_if(inspection.events, [&](const cluster::Beat& beat) { return beat.at < begin; });
     std::erase_if(inspection.because,

@@ -50,8 +50,7 @@ FindAction::FindAction(std::vector<Findable> all, QWidget* parent)
     layout->setContentsMargins(10, 10, 10, 10);
     layout->addWidget(letters_);
     layout->addWidget(list_);
-    letters_->setPlaceholderText(tr("Find an action or a part"));
-    letters_->setAccessibleName(letters_->placeholderText());
+    setPrompt(tr("Find an action or a part"));
     list_->setAccessibleName(tr("What was found"));
     list_->setFocusPolicy(Qt::NoFocus);
     list_->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff); // what is long is elided
@@ -60,6 +59,11 @@ FindAction::FindAction(std::vector<Findable> all, QWidget* parent)
     connect(letters_, &QLineEdit::returnPressed, this, &FindAction::run);
     connect(list_, &QListWidget::itemClicked, this, &FindAction::run);
     match({});
+}
+
+void FindAction::setPrompt(const QString& prompt) {
+    letters_->setPlaceholderText(prompt);
+    letters_->setAccessibleName(prompt);
 }
 
 void FindAction::openOver(QWidget* window) {

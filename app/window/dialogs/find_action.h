@@ -21,6 +21,7 @@ class FindAction : public QFrame {
 
 public:
     FindAction(std::vector<Findable> all, QWidget* parent);
+    void setPrompt(const QString& prompt);
     void openOver(QWidget* window);
 
 protected:

@@ -364,11 +364,11 @@ bool LabelsPicture::operator==(const LabelsPicture& other) const {
     return labels_ == other.labels_ || std::equal(begin(), end(), other.begin(), other.end());
 }
 
-Picture PictureMaker::make(const World& world) {
+Picture PictureMaker::make(const World& world, const PictureScope& scope) {
     const store::Root root = world.storeRoot();
     const auto before = std::exchange(traffic_, traffic::known(root.table, traffic_));
     if (before.get() != traffic_.get()) signs_ = signsOf(traffic_->rules, root);
-    return Painter(world, root).paint(pods_, labelled_, traffic_, signs_, scope_);
+    return Painter(world, root).paint(pods_, labelled_, traffic_, signs_, scope);
 }
 
 Picture World::picture(const PictureScope& scope) const {

@@ -19,9 +19,13 @@ struct LabelledNode {
 class PictureMaker {
 public:
     void setScope(PictureScope scope) { scope_ = std::move(scope); }
-    Picture make(const World& world);
+    Picture make(const World& world) { return make(world, scope_); }
+    // It has all that there is, whatever the scope shows, and shares its pods with the others.
+    Picture makeWhole(const World& world) { return make(world, {.system = true}); }
 
 private:
+    Picture make(const World& world, const PictureScope& scope);
+
     PictureScope scope_;
     PodPictures pods_;
     std::vector<LabelledNode> labelled_;      // It is indexed like the machines.

@@ -10,6 +10,7 @@
 #include "cluster/world.h"
 #include "node/pod/needs.h"
 #include "scheduler/framework/registry.h"
+#include "store/difference.h"
 
 #include <algorithm>
 #include <utility>
@@ -232,7 +233,6 @@ void PodPictures::readHosts(const World& world, std::vector<MachinePicture>& mac
     for (std::size_t i = 0; i < machines.size(); ++i) {
         MachinePicture& m = machines[i];
         Host& host = hosts_[i];
-        host.recorded = 0;
         host.turned = host.ready != m.ready;
         host.ready = m.ready;
         host.changed = host.name != m.spec.name || host.id != m.id || host.on != m.on;
@@ -265,11 +265,12 @@ void PodPictures::readHosts(const World& world, std::vector<MachinePicture>& mac
 // `same`: its object is the one that it was painted from.
 void PodPictures::readPod(const World& world, const store::Root& root, const NamesOfMachines& names,
                           bool same, Pod& pod) {
-    const auto& object = api::objectAs<api::Pod>(*pod.object);
+    // Most pods need no look at their object, which is seldom in the cache.
+    const auto read = [&]() -> const api::Pod& { return api::objectAs<api::Pod>(*pod.object); };
     const sim::Time now = world.now();
     bool fresh = !same || pod.waitsForOthers || judged_ || now < pod.since || now >= pod.until;
     if (!same || renumbered_) {
-        const auto at = names.find(object.nodeName.view());
+        const auto at = names.find(read().nodeName.view());
         const std::int32_t machine = at == names.end() ? -1 : at->second;
         fresh = fresh || machine != pod.machine;
         pod.machine = machine;
@@ -278,13 +279,14 @@ void PodPictures::readPod(const World& world, const store::Root& root, const Nam
     fresh = fresh || (host && host->turned);
     if (fresh || renumbered_ || (host && host->changed)) {
         const node::PodRecord* record =
-            host && host->on ? host->runtime.find(object.meta.uid) : nullptr;
+            host && host->on ? host->runtime.find(read().meta.uid) : nullptr;
         const bool running = record && record->anyRunning(world.localTime(host->id));
         fresh = fresh || running != pod.running;
         pod.recorded = record != nullptr;
         pod.running = running;
     }
     if (!fresh) return;
+    const api::Pod& object = read();
     const auto picture = std::make_shared<PodPicture>(
         pictureOf(root, object, pod.machine, host && host->ready, pod.running,
                   world.configuration().kubelet.readsCommands));
@@ -362,34 +364,27 @@ void PodPictures::findStrangers(const World& world) {
     }
 }
 
-void PodPictures::list(Picture& picture) {
-    std::vector<std::uint32_t> shown;
-    shown.reserve(pods_.size());
-    for (std::uint32_t i = 0; i < pods_.size(); ++i)
-        if (pods_[i].shown) shown.push_back(i);
-    const auto element = [&](std::size_t i) -> const SharedList<PodPicture>::Element& {
-        return i < shown.size() ? pods_[shown[i]].picture : strangers_[i - shown.size()];
-    };
-    last_ = SharedList<PodPicture>(shown.size() + strangers_.size(), element, last_);
-    picture.pods = last_;
-    if (!table_ || !table_->describes(picture)) {
-        std::vector<PodRow> rows;
-        rows.reserve(last_.size());
-        for (const std::uint32_t i : shown) rows.push_back(pods_[i].row);
-        for (const auto& stranger : strangers_) rows.push_back(PodRow::of(*stranger));
-        table_ = std::make_shared<const PodTable>(last_, std::move(rows), picture.machines.size());
-    }
-    picture.podTable = table_;
+bool PodPictures::podsMayDiffer(const store::Table& table, sim::Time now) const {
+    if (judged_ || renumbered_ || now < since_ || now >= until_ ||
+        (waitsForOthers_ && !table_.shares(table)) ||
+        std::ranges::any_of(hosts_, [](const Host& host) { return host.changed || host.turned; }))
+        return true;
+    const base::Text prefix = api::prefixOf(api::Kind::Pod);
+    bool differs = false;
+    store::forEachDifference(table_, table, prefix, api::prefixEnd(prefix),
+                             [&](const store::Value*, const store::Value*) { differs = true; });
+    return differs;
 }
 
-void PodPictures::paint(const World& world, const store::Root& root, const NamesOfMachines& names,
-                        const base::Ref<const traffic::Known>& rules, Picture& picture) {
-    std::vector<MachinePicture>& machines = picture.machines;
-    const bool rescoped = std::exchange(scope_, picture.scope) != picture.scope;
-    judged_ = known_.get() != rules.get() &&
-              (!rules->policies.none() || (known_.get() && !known_->policies.none()));
-    known_ = rules;
-    readHosts(world, machines);
+void PodPictures::readPods(const World& world, const store::Root& root,
+                           const NamesOfMachines& names) {
+    for (Host& host : hosts_) {
+        host.cpuMilli = host.memory = host.devices = host.pods = 0;
+        host.recorded = 0;
+    }
+    since_ = {};
+    until_ = sim::Time::never();
+    waitsForOthers_ = false;
     const base::Text prefix = api::prefixOf(api::Kind::Pod);
     const std::size_t count = root.table.rank(api::prefixEnd(prefix)) - root.table.rank(prefix);
     std::vector<Pod> now;
@@ -399,9 +394,10 @@ void PodPictures::paint(const World& world, const store::Root& root, const Names
     auto at = root.table.lowerBound(prefix);
     for (std::size_t i = 0; i < count; ++i, ++at) {
         const auto* object = static_cast<const api::Object*>(at.value().value.get());
-        if (!api::objectCast<api::Pod>(object)) continue;
-        if (old != pods_.end() && old->object.get() != object)
+        if (old == pods_.end() || old->object.get() != object) {
+            if (!api::objectCast<api::Pod>(object)) continue;
             while (old != pods_.end() && old->key < at.key()) ++old;
+        }
         const bool same = old != pods_.end() && old->object.get() == object;
         const bool known = same || (old != pods_.end() && old->key == at.key());
         if (known)
@@ -411,18 +407,71 @@ void PodPictures::paint(const World& world, const store::Root& root, const Names
         Pod& pod = now.back();
         if (!same) pod.object = api::ObjectRef(object);
         readPod(world, root, names, same, pod);
-        if (!known || rescoped) pod.shown = scope_.shows(pod.picture->ns, pod.picture->name);
+        if (!known) pod.shown = scope_.shows(pod.picture->ns, pod.picture->name);
+        since_ = std::max(since_, pod.since);
+        until_ = std::min(until_, pod.until);
+        waitsForOthers_ = waitsForOthers_ || pod.waitsForOthers;
         if (pod.machine < 0) continue;
-        const auto machine = static_cast<std::size_t>(pod.machine);
-        hosts_[machine].recorded += pod.recorded ? 1 : 0;
+        Host& host = hosts_[static_cast<std::size_t>(pod.machine)];
+        host.recorded += pod.recorded ? 1 : 0;
         if (pod.finished) continue;
-        machines[machine].requestedCpuMilli += pod.cpuMilli;
-        machines[machine].requestedMemory += pod.memory;
-        machines[machine].requestedDevices += pod.devices;
-        ++machines[machine].pods;
+        host.cpuMilli += pod.cpuMilli;
+        host.memory += pod.memory;
+        host.devices += pod.devices;
+        ++host.pods;
     }
     pods_ = std::move(now);
     findStrangers(world);
+    scoped_.stale = whole_.stale = true;
+}
+
+void PodPictures::list(Picture& picture) {
+    const bool whole = picture.scope == PictureScope{.system = true};
+    if (!whole && std::exchange(scope_, picture.scope) != picture.scope) {
+        for (Pod& pod : pods_) pod.shown = scope_.shows(pod.picture->ns, pod.picture->name);
+        scoped_.stale = true;
+    }
+    Listing& listing = whole ? whole_ : scoped_;
+    if (std::exchange(listing.stale, false)) {
+        std::vector<const SharedList<PodPicture>::Element*> elements;
+        std::vector<PodRow> rows;
+        elements.reserve(pods_.size());
+        rows.reserve(pods_.size());
+        for (const Pod& pod : pods_) {
+            if (!whole && !pod.shown) continue;
+            elements.push_back(&pod.picture);
+            rows.push_back(pod.row);
+        }
+        for (const auto& stranger : strangers_) {
+            elements.push_back(&stranger);
+            rows.push_back(PodRow::of(*stranger));
+        }
+        const auto element = [&](std::size_t i) -> const auto& {
+            return *elements[i];
+        };
+        listing.pods = SharedList<PodPicture>(elements.size(), element, listing.pods);
+        listing.table =
+            std::make_shared<const PodTable>(listing.pods, std::move(rows), hosts_.size());
+    }
+    picture.pods = listing.pods;
+    picture.podTable = listing.table;
+}
+
+void PodPictures::paint(const World& world, const store::Root& root, const NamesOfMachines& names,
+                        const base::Ref<const traffic::Known>& rules, Picture& picture) {
+    judged_ = known_.get() != rules.get() &&
+              (!rules->policies.none() || (known_.get() && !known_->policies.none()));
+    known_ = rules;
+    readHosts(world, picture.machines);
+    if (podsMayDiffer(root.table, world.now())) readPods(world, root, names);
+    table_ = root.table;
+    for (std::size_t i = 0; i < hosts_.size(); ++i) {
+        MachinePicture& machine = picture.machines[i];
+        machine.requestedCpuMilli = hosts_[i].cpuMilli;
+        machine.requestedMemory = hosts_[i].memory;
+        machine.requestedDevices = hosts_[i].devices;
+        machine.pods = hosts_[i].pods;
+    }
     list(picture);
 }
 

@@ -48,6 +48,8 @@ private:
         sim::Time until;
         std::int64_t usedCpuMilli = 0;
         std::int64_t usedMemory = 0;
+        std::int64_t cpuMilli = 0, memory = 0, devices = 0; // Its pods request so much.
+        std::int32_t pods = 0;
         bool changed = true;      // what runs there, since the last picture
         bool turned = true;       // the node's readiness
         std::size_t recorded = 0; // pods of the API that it has a record of
@@ -66,10 +68,17 @@ private:
         std::int64_t cpuMilli = 0;
         std::int64_t memory = 0;
         std::int64_t devices = 0;
-        bool shown = false; // The scope shows it.
+        bool shown = false; // The scope of `scoped_` shows it.
         PodRow row = {};
         SharedList<PodPicture>::Element picture;
     };
+    struct Listing {
+        SharedList<PodPicture> pods;
+        std::shared_ptr<const PodTable> table;
+        bool stale = true;
+    };
+    bool podsMayDiffer(const store::Table& table, sim::Time now) const;
+    void readPods(const World& world, const store::Root& root, const NamesOfMachines& names);
     void readHosts(const World& world, std::vector<MachinePicture>& machines);
     void readPod(const World& world, const store::Root& root, const NamesOfMachines& names,
                  bool same, Pod& pod);
@@ -83,9 +92,13 @@ private:
     bool renumbered_ = true; // machines stand at other places than in the last picture
     std::vector<Pod> pods_;
     std::vector<SharedList<PodPicture>::Element> strangers_;
-    SharedList<PodPicture> last_;
-    std::shared_ptr<const PodTable> table_; // It describes `last_`.
+    store::Table table_; // The pods were read from it.
+    // All pictures of pods hold in this span.
+    sim::Time since_ = {};
+    sim::Time until_ = {};
+    bool waitsForOthers_ = false; // Some pod does.
     PictureScope scope_;
+    Listing scoped_, whole_;
     api::StringMap labelled_; // The pod that was painted last has these.
     LabelsPicture labels_;
     std::vector<api::Toleration> tolerated_; // The pod that was painted last has these.

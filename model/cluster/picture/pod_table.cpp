@@ -38,6 +38,17 @@ bool PodTable::describes(const Picture& picture) const {
     return starts_.size() == picture.machines.size() + 1 && pods_.shares(picture.pods);
 }
 
+std::vector<std::uint32_t> podsOfWorkload(const Picture& picture, std::string_view kind,
+                                          std::string_view ns, std::string_view name) {
+    std::vector<std::uint32_t> pods;
+    const auto table = podTableOf(picture);
+    for (const PodRun& run : table->runs())
+        if (const PodPicture& pod = picture.pods[run.first];
+            pod.workload == name && pod.ns == ns && pod.workloadKind == kind)
+            for (std::uint32_t i = run.first; i < run.end; ++i) pods.push_back(i);
+    return pods;
+}
+
 std::shared_ptr<const PodTable> podTableOf(const Picture& picture) {
     if (picture.podTable && picture.podTable->describes(picture)) return picture.podTable;
     std::vector<PodRow> rows;

@@ -44,6 +44,10 @@ private:
     std::vector<std::uint32_t> starts_; // The pods of each machine begin here in `byMachine_`.
 };
 
+// Returns the pods of a workload. That of the kind "Pod" is the pod that nobody owns.
+std::vector<std::uint32_t> podsOfWorkload(const Picture& picture, std::string_view kind,
+                                          std::string_view ns, std::string_view name);
+
 // Returns the picture's own table. A picture whose pods somebody has changed gets a fresh one.
 std::shared_ptr<const PodTable> podTableOf(const Picture& picture);
 

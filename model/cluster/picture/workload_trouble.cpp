@@ -1,5 +1,6 @@
 #include "cluster/picture/workload_trouble.h"
 
+#include "cluster/picture/pod_table.h"
 namespace maqueta::cluster {
 namespace {
 
@@ -103,11 +104,7 @@ Trouble troubleOfWorkload(const Picture& picture, const WorkloadPicture& of, Pod
 
 Trouble troubleOfWorkload(const Picture& picture, std::string_view kind, std::string_view ns,
                           std::string_view name) {
-    std::vector<std::uint32_t> pods;
-    for (std::uint32_t i = 0; i < picture.pods.size(); ++i)
-        if (const PodPicture& pod = picture.pods[i];
-            pod.workload == name && pod.ns == ns && pod.workloadKind == kind)
-            pods.push_back(i);
+    const std::vector<std::uint32_t> pods = podsOfWorkload(picture, kind, ns, name);
     for (const DeploymentPicture& d : picture.deployments)
         if (kind == "Deployment" && d.ns == ns && d.name == name)
             return troubleOfWorkload(picture, d, pods);
