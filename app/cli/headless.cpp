@@ -32,11 +32,8 @@ constexpr std::size_t mostToldLines = 10;
 
 bool everyNodeReady(const cluster::World& world) {
     const cluster::Picture picture = world.picture();
-    return std::all_of(picture.machines.begin(), picture.machines.end(), [](const auto& m) {
-        const bool node =
-            m.spec.role == cluster::Role::ControlPlane || m.spec.role == cluster::Role::Worker;
-        return !node || !m.on || m.ready;
-    });
+    return std::all_of(picture.machines.begin(), picture.machines.end(),
+                       [](const auto& m) { return !m.spec.isNode() || !m.on || m.ready; });
 }
 
 // The line of the script that an act came from; 0 when it came from elsewhere.

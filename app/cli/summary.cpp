@@ -17,10 +17,6 @@ namespace {
 
 using base::Json;
 
-bool isNode(const cluster::MachinePicture& m) {
-    return m.spec.role == cluster::Role::ControlPlane || m.spec.role == cluster::Role::Worker;
-}
-
 Json jsonOf(const cluster::WorkloadPicture& w) {
     Json out = {{"kind", w.kind}, {"namespace", w.ns}, {"name", w.name}};
     if (w.kind == "CronJob") {
@@ -82,7 +78,7 @@ struct Counts {
 Json placementOf(const cluster::Picture& picture) {
     std::map<std::string, std::vector<std::string>> placement;
     for (const cluster::MachinePicture& m : picture.machines)
-        if (isNode(m)) placement[m.spec.name];
+        if (m.spec.isNode()) placement[m.spec.name];
     for (const cluster::PodPicture& p : picture.pods) {
         const bool finished = p.phase == "Succeeded" || p.phase == "Failed";
         if (p.machine < 0 || p.onlyRunning || finished) continue;
@@ -140,7 +136,7 @@ Json summaryOf(const history::History& history, const RunFacts& run) {
     const cluster::Picture picture = world.picture({.system = true, .ns = {}});
     Json nodes = Json::array();
     for (const cluster::MachinePicture& m : picture.machines) {
-        if (!isNode(m)) continue;
+        if (!m.spec.isNode()) continue;
         nodes.push_back({{"name", m.spec.name},
                          {"role", text(m.spec.role)},
                          {"ready", m.ready},
@@ -228,6 +224,18 @@ std::string stateOf(const Json& workload) {
     return out;
 }
 
+std::string pathOf(const Json& object) {
+    const std::string name = object["name"];
+    return object.contains("namespace") ? object["namespace"].get<std::string>() + "/" + name
+                                        : name;
+}
+
+// A column is as wide as its longest name.
+int widthOfNames(const Json& objects, std::size_t least) {
+    for (const Json& object : objects) least = std::max(least, pathOf(object).size());
+    return static_cast<int>(least);
+}
+
 // A line break in a name must not begin a line of the summary.
 void keepWithinLines(Json& json) {
     if (json.is_string()) json = oneLine(json.get_ref<const std::string&>());
@@ -246,8 +254,9 @@ void printSummary(const Json& summary) {
           static_cast<unsigned long long>(s["events"].get<std::uint64_t>()),
           s["fingerprint"].get<std::string>().c_str());
     print(stdout, "\nNodes\n");
+    int width = widthOfNames(s["nodes"], 24);
     for (const Json& n : s["nodes"])
-        print(stdout, "  %-24s %-14s %s%s\n", n["name"].get<std::string>().c_str(),
+        print(stdout, "  %-*s %-14s %s%s\n", width, pathOf(n).c_str(),
               n["role"].get<std::string>().c_str(), n["status"].get<std::string>().c_str(),
               inBrackets(n.value("reason", "")).c_str());
     const Json& etcd = s["etcd"];
@@ -260,15 +269,15 @@ void printSummary(const Json& summary) {
           orNobody(s["working"]["kube-scheduler"]).c_str(),
           orNobody(s["working"]["kube-controller-manager"]).c_str());
     if (!s["deployments"].empty()) print(stdout, "\nDeployments (ready, available of wanted)\n");
+    width = widthOfNames(s["deployments"], 40);
     for (const Json& d : s["deployments"])
-        print(stdout, "  %-40s %d, %d of %d\n",
-              (d["namespace"].get<std::string>() + "/" + d["name"].get<std::string>()).c_str(),
-              d["ready"].get<int>(), d["available"].get<int>(), d["replicas"].get<int>());
+        print(stdout, "  %-*s %d, %d of %d\n", width, pathOf(d).c_str(), d["ready"].get<int>(),
+              d["available"].get<int>(), d["replicas"].get<int>());
     if (!s["workloads"].empty()) print(stdout, "\nOther workloads\n");
+    width = widthOfNames(s["workloads"], 27);
     for (const Json& w : s["workloads"])
-        print(stdout, "  %-12s %-27s %s\n", w["kind"].get<std::string>().c_str(),
-              (w["namespace"].get<std::string>() + "/" + w["name"].get<std::string>()).c_str(),
-              stateOf(w).c_str());
+        print(stdout, "  %-12s %-*s %s\n", w["kind"].get<std::string>().c_str(), width,
+              pathOf(w).c_str(), stateOf(w).c_str());
     for (const Json& v : s["visitors"])
         print(stdout, "\nVisitors %s: %lld sent, %lld answered, %lld not in time, %lld refused\n",
               v["name"].get<std::string>().c_str(), v["sent"].get<long long>(),

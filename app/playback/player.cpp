@@ -18,11 +18,8 @@ constexpr sim::Duration lessonAhead = sim::minutes(20); // longer than any wait 
 constexpr sim::Duration longestBoot = sim::seconds(60);
 
 bool everyNodeReady(const cluster::Picture& picture) {
-    return std::all_of(picture.machines.begin(), picture.machines.end(), [](const auto& m) {
-        const bool node =
-            m.spec.role == cluster::Role::ControlPlane || m.spec.role == cluster::Role::Worker;
-        return !node || !m.on || m.ready;
-    });
+    return std::all_of(picture.machines.begin(), picture.machines.end(),
+                       [](const auto& m) { return !m.spec.isNode() || !m.on || m.ready; });
 }
 
 // The history of an opened document, where its run begins.

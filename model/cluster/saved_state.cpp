@@ -6,11 +6,29 @@
 #include "cluster/etcd/etcd_operator.h"
 #include "cluster/load/visits.h"
 #include "cluster/machines/supervisor.h"
+#include "node/imported.h"
 #include "node/kubelet.h"
 
 #include <algorithm>
 
 namespace maqueta::cluster {
+namespace {
+
+void useImported(const std::shared_ptr<const node::Imported>& imported,
+                 node::KubeletOptions& kubelet, controllers::Options& controllers) {
+    kubelet.imported = imported;
+    for (const base::Text& name : imported->images) {
+        node::Image image = kubelet.images.other();
+        image.name = name;
+        image.imported = true;
+        image.startUp = {}; // No probe may give up a program that nobody has timed.
+        kubelet.images.set(std::move(image));
+    }
+    controllers.clusterCidr = imported->rangeOfAddedPods();
+    controllers.clusterCidrGrows = false;
+}
+
+} // namespace
 
 // The data of the member that has applied most, running or not.
 store::Snapshot World::newestStore() const {
@@ -38,7 +56,8 @@ SavedState World::save() const {
                    .store = newestStore(),
                    .shelf = {},
                    .volumes = volumes_,
-                   .fingerprint = fingerprint_.text()};
+                   .fingerprint = fingerprint_.text(),
+                   .imported = kubeletOptions_->imported};
     for (const base::Text& image : kubeletOptions_->images.published())
         out.publishedImages.push_back(image.str());
     for (const VisitorGroup& group : traffic_->groups)
@@ -77,6 +96,8 @@ World::World(const SavedState& state, Configuration configuration, std::uint64_t
     , kubeletOptions_(configuration_.kubelet)
     , etcdClusterIds_(state.etcdClusterIds) {
     volumes_ = state.volumes;
+    if (state.imported)
+        useImported(state.imported, kubeletOptions_.write(), configuration_.controllers);
     for (const std::string& image : state.publishedImages)
         kubeletOptions_.write().images.publish(image);
     Topology all;

@@ -8,6 +8,7 @@
 #include "cluster/load/visits.h"
 #include "cluster/machines/supervisor.h"
 #include "cluster/transport/carrier.h"
+#include "node/imported.h"
 #include "node/kubelet.h"
 
 #include <algorithm>
@@ -84,8 +85,10 @@ network::MachineId World::addMachine(const MachineSpec& spec) {
     const network::MachineId id{static_cast<std::uint32_t>(machines_.size())};
     std::size_t nth = 0;
     for (std::size_t i = 0; i < machines_.size(); ++i) nth += machines_[i].spec.role == spec.role;
+    const node::Imported* imported = kubeletOptions_->imported.get();
     machines_.push_back({.spec = spec,
-                         .ip = addressFor(spec.role, nth, machines_.size()),
+                         .ip = imported ? imported->addressOfMachine(id.value)
+                                        : addressFor(spec.role, nth, id.value),
                          .raftId = id.value + 1ULL,
                          .clock = {},
                          .diskBusyUntil = {},
@@ -94,11 +97,11 @@ network::MachineId World::addMachine(const MachineSpec& spec) {
     byName_.set(spec.name, id);
     fabric_.addMachine(id, configuration_.machines.cable);
     runtimes_.push_back({});
-    if (configuration_.apiServer.addOns &&
-        (spec.role == Role::Worker || spec.role == Role::ControlPlane))
+    if (configuration_.apiServer.addOns && spec.isNode())
         for (const api::SystemImage& image : api::systemImages())
             runtimes_.write(id.value).write().addImage({image.name, image.bytes, {}});
     for (const ProcessKind kind : processesOf(spec.role, etcdRole_)) {
+        if (kind == ProcessKind::Kubelet && !spec.isNode()) continue;
         const network::ProcessId process = addProcess(id, kind);
         machines_.write(id.value).processes.push_back(process);
     }

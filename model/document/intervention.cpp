@@ -43,6 +43,9 @@ void machineFields(auto& io, auto& spec) {
               INT64_MAX);
     io.number({"diskBytes", "its disk", false, "bytes"}, spec.diskBytes, usual.diskBytes, 1,
               INT64_MAX);
+    io.text({"like", "an imported node, whose labels, taints, zone and size it gets", true},
+            spec.like);
+    io.flag({"managed", "of a control plane: it is no node", true}, spec.managed, false);
 }
 
 void targetFields(auto& io, auto& act) {

@@ -193,6 +193,7 @@ SavedState stateIn(const Json& json, std::string_view stores) {
     checkMachines(state);
     if (json.contains("volumes")) state.volumes = volumesIn(json.at("volumes"), stores);
     state.publishedImages = json.value("publishedImages", std::vector<std::string>());
+    if (json.contains("imported")) state.imported = importedIn(json.at("imported"));
     return state;
 }
 
@@ -270,6 +271,7 @@ std::string textOf(const history::SavePoint& savePoint) {
                  {"told", beatsToJson(savePoint.told)}};
     json["volumes"] = volumesToJson(state.volumes, {}, bytes);
     json["publishedImages"] = state.publishedImages;
+    if (state.imported) json["imported"] = importedToJson(*state.imported);
     if (!state.fingerprint.empty()) json["fingerprint"] = state.fingerprint;
     if (savePoint.reason != history::BeginReason::OtherModel)
         json["reason"] = reasonNames.at(static_cast<std::size_t>(savePoint.reason));

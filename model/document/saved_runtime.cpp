@@ -1,6 +1,8 @@
 #include "document/saved_runtime.h"
 
+#include "api/codec/codec.h"
 #include "document/saved_values.h"
+#include "node/imported.h"
 
 #include <algorithm>
 #include <array>
@@ -15,6 +17,11 @@ constexpr std::array exitReasons{node::ExitReason::Completed, node::ExitReason::
                                  node::ExitReason::OomKilled, node::ExitReason::Unknown,
                                  node::ExitReason::StartError};
 
+// The containers of a dump have run before the model's first moment.
+sim::Time pastTimeIn(const Json& json) {
+    return sim::Time{numberIn<std::int64_t>(json, -sim::longestRun.ns)};
+}
+
 Json runToJson(const node::Run& run) {
     if (!run.happened()) return nullptr;
     return Json::array({run.id, run.startedAt.ns, run.endsAt.ns, run.exitCode, text(run.reason),
@@ -25,8 +32,8 @@ node::Run runIn(const Json& json) {
     node::Run run;
     if (json.is_null()) return run;
     run.id = numberIn<std::uint64_t>(json.at(0), 1, INT64_MAX);
-    run.startedAt = timeIn(json.at(1));
-    run.endsAt = timeIn(json.at(2));
+    run.startedAt = pastTimeIn(json.at(1));
+    run.endsAt = pastTimeIn(json.at(2));
     run.exitCode = numberIn<std::int32_t>(json.at(3));
     for (const node::ExitReason reason : exitReasons)
         if (text(reason) == json.at(4).get<std::string>()) run.reason = reason;
@@ -131,6 +138,32 @@ node::PodRecord podIn(const Json& json) {
     return pod;
 }
 
+// The names stand in the order of Habit::Kind.
+constexpr std::array<std::string_view, 5> habitNames{"runs", "not-started", "not-ready", "crashes",
+                                                     "waits"};
+
+Json textsToJson(const std::set<base::Text>& texts) {
+    Json out = Json::array();
+    for (const base::Text& each : texts) out.push_back(each.str());
+    return out;
+}
+
+std::set<base::Text> textSetIn(const Json& json) {
+    std::set<base::Text> out;
+    for (const Json& each : json) out.insert(each.get<std::string>());
+    return out;
+}
+
+node::Habit habitIn(const Json& json) {
+    const auto* kind = std::ranges::find(habitNames, json.at(1).get<std::string>());
+    expect(kind != habitNames.end());
+    return {.kind = static_cast<node::Habit::Kind>(kind - habitNames.begin()),
+            .reason = json.at(2).get<std::string>(),
+            .message = json.at(3).get<std::string>(),
+            .exitCode = numberIn<std::int32_t>(json.at(4)),
+            .runsFor = sim::nanoseconds(numberIn<std::int64_t>(json.at(5), 0, sim::longestRun.ns))};
+}
+
 } // namespace
 
 Json runtimeToJson(const node::Runtime& runtime, std::string& contents) {
@@ -169,6 +202,39 @@ node::Runtime runtimeIn(const Json& json, std::string_view& contents) {
             runtime.addInside(pod.at("uid").get<std::string>(),
                               sandboxIn(pod.at("inside"), contents));
     return runtime;
+}
+
+Json importedToJson(const node::Imported& imported) {
+    Json nodes = Json::array();
+    for (const auto& [name, node] : imported.nodes) nodes.push_back(api::encode(*node, 0));
+    Json habits = Json::array();
+    for (const auto& [key, habit] : imported.habits)
+        habits.push_back(Json::array({key, habitNames.at(static_cast<std::size_t>(habit.kind)),
+                                      habit.reason.str(), habit.message.str(), habit.exitCode,
+                                      habit.runsFor.ns}));
+    return {{"atNs", imported.at.ns},
+            {"nodes", std::move(nodes)},
+            {"images", textsToJson(imported.images)},
+            {"habits", std::move(habits)},
+            {"assumedThere", textsToJson(imported.assumedThere)},
+            {"spare", imported.spare.value}};
+}
+
+std::shared_ptr<const node::Imported> importedIn(const Json& json) {
+    auto imported = std::make_shared<node::Imported>();
+    imported->at = timeIn(json.at("atNs"));
+    for (const Json& each : json.at("nodes")) {
+        const auto object = api::decode(each, {.expected = api::Kind::Node});
+        const api::Node* like = object ? api::objectCast<api::Node>(*object) : nullptr;
+        expect(like != nullptr);
+        imported->nodes.emplace(like->meta.name, base::Ref<const api::Node>(like));
+    }
+    imported->images = textSetIn(json.at("images"));
+    for (const Json& each : json.at("habits"))
+        imported->habits.emplace(each.at(0).get<std::string>(), habitIn(each));
+    imported->assumedThere = textSetIn(json.at("assumedThere"));
+    imported->spare.value = numberIn<std::uint32_t>(json.at("spare"));
+    return imported;
 }
 
 } // namespace maqueta::document

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "base/json.h"
+#include "node/options.h"
 #include "node/runtime.h"
 
 namespace maqueta::document {
@@ -9,6 +10,10 @@ namespace maqueta::document {
 // saved_values.h says what `contents` are. The readers throw at what is damaged.
 base::Json runtimeToJson(const node::Runtime& runtime, std::string& contents);
 node::Runtime runtimeIn(const base::Json& json, std::string_view& contents);
+
+// The machines of an imported cluster know this of its dump.
+base::Json importedToJson(const node::Imported& imported);
+std::shared_ptr<const node::Imported> importedIn(const base::Json& json);
 
 // These are in saved_sandbox.cpp.
 base::Json volumesToJson(const shell::Volumes& volumes, std::string_view prefix,

@@ -57,8 +57,7 @@ struct NodeIsReady final : Condition {
         };
         for (std::uint32_t i = 0; i < w.machineCount(); ++i) {
             const World::Machine& m = w.machine(network::MachineId{i});
-            const bool node = m.spec.role == Role::ControlPlane || m.spec.role == Role::Worker;
-            if (m.exists && node) add(m.spec.name, storedNode(root, m.spec.name));
+            if (m.exists && m.spec.isNode()) add(m.spec.name, storedNode(root, m.spec.name));
         }
         eachObject<api::Node>(root, {}, [&](const api::Node& node) {
             if (!w.findMachine(node.meta.name.view()).valid()) add(node.meta.name.str(), &node);

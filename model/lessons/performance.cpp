@@ -98,8 +98,7 @@ private:
     Status bringUp() {
         const auto up = [](const cluster::Picture& p) {
             const auto ready = [](const cluster::MachinePicture& m) {
-                return m.ready || (m.spec.role != cluster::Role::ControlPlane &&
-                                   m.spec.role != cluster::Role::Worker);
+                return m.ready || !m.spec.isNode();
             };
             return std::all_of(p.machines.begin(), p.machines.end(), ready) &&
                    !p.schedulerHolder.empty() && !p.controllerManagerHolder.empty();

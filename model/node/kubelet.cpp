@@ -1,5 +1,6 @@
 #include "node/kubelet.h"
 
+#include "node/imported.h"
 #include "node/inside/worker.h"
 #include "node/pod/status.h"
 #include "node/tokens.h"
@@ -61,7 +62,13 @@ void Kubelet::start(Runtime& runtime, Outbox& out) {
     client_ = api::Client(
         {kubeletAgent(), options_->requestsPerSecond, options_->requestBurst, sim::seconds(60)},
         sim::Rng(rng_.next()));
-    nodeEvent("Normal", "Starting", "Starting kubelet.", s);
+    // The kubelet of the dump has been running all along, and has told of its node.
+    if (isOriginal(*config_) && runtime.boots() == 1) {
+        announced_ = true;
+        lastReport_ = s.now;
+    } else {
+        nodeEvent("Normal", "Starting", "Starting kubelet.", s);
+    }
     lease_.start(*options_, config_->name, tokenOf(Token::Lease), sim::Rng(rng_.next()), out);
     client_.inform(api::Kind::Node, fieldEquals("metadata.name", config_->name), out);
     client_.inform(api::Kind::Pod, fieldEquals("spec.nodeName", config_->name), out);
@@ -138,9 +145,12 @@ void Kubelet::onReply(std::uint64_t cookie, const api::Response& response, Work&
 
 // A pod of the informer appeared, changed or went.
 void Kubelet::onPod(const api::Versioned& before, const api::Versioned& now, Work& s) {
-    if (isMirror((now ? now : before).as<api::Pod>())) return syncMirrors(s);
+    // Nothing but its mirror is known of a static pod of a dump, so that runs as any other pod.
+    const bool mirror = isMirror((now ? now : before).as<api::Pod>());
+    if (mirror && !config_->like) return syncMirrors(s);
     if (before && (!now || now->meta.uid != before->meta.uid))
         if (PodEntry* entry = findByUid(before->meta.uid)) {
+            if (mirror && !now && !entry->state->settled) renewMirror(before.as<api::Pod>(), s);
             entry->state.write().gone = true;
             advance(entry->number, s);
         }

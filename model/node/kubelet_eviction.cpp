@@ -4,6 +4,7 @@
 
 #include "api/names.h"
 #include "node/pod/status.h"
+#include "node/pod/usual_use.h"
 #include "node/tokens.h"
 
 #include <algorithm>
@@ -24,7 +25,27 @@ std::int64_t memoryOf(const PodRecord& record, sim::Time now) {
 } // namespace
 
 std::int64_t Kubelet::availableMemory(const Work& s) const {
-    return config_->memoryBytes - options_->systemMemoryBytes - s.runtime.usedMemoryBytes(s.now);
+    const std::int64_t available =
+        config_->memoryBytes - options_->systemMemoryBytes - s.runtime.usedMemoryBytes(s.now);
+    // The real machine has borne its pods, so a use that the model made up evicts none of them.
+    const std::int64_t reserve = options_->memoryReserveBytes;
+    return available < reserve && config_->like && hasOnlyUsualUse(s) ? reserve : available;
+}
+
+bool Kubelet::hasOnlyUsualUse(const Work& s) const {
+    for (const PodEntry& entry : *pods_) {
+        const PodRecord* record = s.runtime.find(entry.uid);
+        if (!record || !entry.state->pod) continue;
+        const api::PodSpec& spec = *entry.state->object().spec;
+        for (std::size_t i = 0; i < containerCount(spec); ++i) {
+            const api::Container& c = containerAt(spec, i);
+            const ContainerRecord* r = record->find(c.name);
+            if (r && r->current.running(s.now) &&
+                r->memoryBytes > recordWithUsualUse(c, *options_).memoryBytes)
+                return false;
+        }
+    }
+    return true;
 }
 
 // The use of memory has changed: plans the eviction manager's next look when there is something for

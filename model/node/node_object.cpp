@@ -2,6 +2,7 @@
 
 #include "api/names.h"
 #include "base/hash.h"
+#include "node/imported.h"
 
 #include <algorithm>
 #include <cstdio>
@@ -28,6 +29,10 @@ base::JsonRef info(const api::Node& node, const NodeConfig& config, std::uint32_
     const Text boot = bootId(config, boots);
     if (reportedBootId(node) == boot) return node.statusRest;
     base::Json rest = node.statusRest ? node.statusRest->value : base::Json::object();
+    if (config.like) {
+        rest["nodeInfo"]["bootID"] = boot.str();
+        return base::shareJson(std::move(rest));
+    }
     std::string machine = uuid(config.name, 1);
     rest["nodeInfo"] = {{"systemUUID", uuid(config.name, 2)},
                         {"bootID", boot.str()},
@@ -78,6 +83,63 @@ void setConditions(api::Node& node, const NodeFacts& facts) {
                          facts.now);
 }
 
+// The conditions of the dump stand, and none is added but for the model's own memory pressure.
+void setConditionsAsInDump(api::Node& node, const api::Node& like, const NodeFacts& facts) {
+    api::Node usual;
+    setConditions(usual, facts);
+    for (api::Condition c : *usual.conditions) {
+        const bool pressed = facts.memoryPressure && c.type == "MemoryPressure";
+        if (const api::Condition* its = api::findCondition(like.conditions, c.type);
+            its && !pressed) {
+            c.status = its->status;
+            c.reason = its->reason;
+            c.message = its->message;
+        } else if (!pressed && c.type != "Ready" && !api::findCondition(node.conditions, c.type)) {
+            continue;
+        }
+        api::setCondition(node.conditions, std::move(c));
+    }
+}
+
+// A machine that a person has resized keeps back as much as it did in the dump.
+void setResourcesAsInDump(api::Node& node, const NodeConfig& config) {
+    const api::Node& like = *config.like;
+    const auto resize = [&](std::string_view name, base::Quantity more) {
+        const auto set = [&](api::ResourceList& list, const api::ResourceList& from) {
+            const base::Quantity* was = from.find(name);
+            const base::Quantity amount = std::max(was ? *was + more : more, base::Quantity());
+            if (const base::Quantity* old = list.find(name); !old || *old != amount)
+                list.set(name, amount);
+        };
+        set(node.capacity, like.capacity);
+        set(node.allocatable, like.allocatable);
+    };
+    resize(names::cpu, base::Quantity::fromMilli(config.cpuMilli - like.capacity.milliCpu()));
+    resize(names::memory,
+           base::Quantity::fromBytes(config.memoryBytes - like.capacity.value(names::memory)));
+}
+
+// A copy has its own name in the labels that named the original, and is a control plane only if
+// its machine is one.
+void takeAfter(api::Node& node, const NodeConfig& config) {
+    const api::Node& like = *config.like;
+    const Text* hostname = like.meta.labels.find(names::labelHostname);
+    const bool original = isOriginal(config);
+    const auto stays = [&](const Text& key, const Text& value) {
+        return original || config.controlPlane || !marksControlPlane(key, value);
+    };
+    for (const auto& [key, value] : like.meta.labels) {
+        const bool named = value == like.meta.name || (hostname && value == *hostname);
+        if (stays(key, value)) node.meta.labels.set(key, named && !original ? config.name : value);
+    }
+    for (const api::Taint& taint : *like.taints)
+        if (stays(taint.key, taint.value)) node.taints.write().push_back(taint);
+    node.capacity = like.capacity;
+    node.allocatable = like.allocatable;
+    node.statusRest = like.statusRest;
+    if (original) node.addresses = like.addresses;
+}
+
 void setResources(api::Node& node, const NodeConfig& config, const KubeletOptions& options) {
     const std::int64_t kept = config.storageBytes / 100 * options.storageReservePercent;
     const auto bytes = [](std::int64_t n) { return base::Quantity::fromBytes(n); };
@@ -110,6 +172,7 @@ void setImages(api::Node& node, const KubeletOptions& options, const Runtime& ru
 } // namespace
 
 Text bootId(const NodeConfig& config, std::uint32_t boots) {
+    if (isOriginal(config) && boots == 1) return reportedBootId(*config.like);
     return uuid(config.name, 1000 + std::uint64_t{boots});
 }
 
@@ -127,7 +190,9 @@ base::Ref<api::Node> makeNode(const NodeConfig& config, const KubeletOptions& op
     const base::Ref<api::Node> node(new api::Node);
     node->meta.name = config.name;
     for (const auto& [key, value] : config.labels) node->meta.labels.set(key, value);
-    if (config.controlPlane) {
+    if (config.like) {
+        takeAfter(*node, config);
+    } else if (config.controlPlane) {
         node->meta.labels.set(names::labelControlPlane, {});
         node->taints.write().push_back({names::taintControlPlane, {}, "NoSchedule", {}});
     }
@@ -144,6 +209,15 @@ bool setDefaultLabels(api::Node& node, const NodeConfig& config) {
         node.meta.labels.set(key, value);
         changed = true;
     };
+    if (config.like) {
+        // Clouds and their drivers repeat the zone in labels of their own.
+        const Text* zone = config.like->meta.labels.find(names::labelZone);
+        if (config.zone.empty()) return false;
+        for (const auto& [key, value] : config.like->meta.labels)
+            if (zone && value == *zone && key.view().ends_with("zone")) set(key, config.zone);
+        set(names::labelZone, config.zone);
+        return changed;
+    }
     set(names::labelArch, "amd64");
     set("beta.kubernetes.io/arch", "amd64");
     set("beta.kubernetes.io/os", "linux");
@@ -155,11 +229,15 @@ bool setDefaultLabels(api::Node& node, const NodeConfig& config) {
 
 void setStatus(api::Node& node, const NodeConfig& config, const KubeletOptions& options,
                const Runtime& runtime, const NodeFacts& facts) {
-    setResources(node, config, options);
+    if (config.like)
+        setResourcesAsInDump(node, config);
+    else
+        setResources(node, config, options);
+    node.statusRest = info(node, config, facts.boots);
+    if (isOriginal(config)) return setConditionsAsInDump(node, *config.like, facts);
     const std::vector<api::NodeAddress> addresses{{"InternalIP", config.ip.text()},
                                                   {"Hostname", config.name}};
     if (*node.addresses != addresses) node.addresses.write() = addresses;
-    node.statusRest = info(node, config, facts.boots);
     setImages(node, options, runtime);
     setConditions(node, facts);
 }

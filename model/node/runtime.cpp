@@ -188,6 +188,7 @@ void Runtime::startContainer(std::string_view uid, const ContainerRecord& contai
                        .reason = end.exitCode == 0 ? ExitReason::Completed : ExitReason::Error,
                        .assumed = end.assumed,
                        .read = end.read};
+    if (end.outOfMemory) record->current.reason = ExitReason::OomKilled;
     pod->changedAt = now;
 }
 

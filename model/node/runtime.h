@@ -31,6 +31,7 @@ struct ProgramEnd {
     std::int32_t exitCode = 0;
     bool assumed = false; // the model says so, because it does not know the program
     bool read = false;    // Its command decides.
+    bool outOfMemory = false;
 };
 
 inline constexpr std::int32_t killedExitCode = 137; // 128 + SIGKILL

@@ -165,6 +165,23 @@ void Kubelet::syncMirrors(Work& s) {
     }
 }
 
+void Kubelet::renewMirror(const api::Pod& gone, Work& s) {
+    const base::Ref<api::Pod> body(new api::Pod);
+    body->meta.ns = gone.meta.ns;
+    body->meta.name = gone.meta.name;
+    body->meta.labels = gone.meta.labels;
+    body->meta.annotations = gone.meta.annotations;
+    body->spec = gone.spec;
+    body->nodeName = gone.nodeName;
+    const base::Ref<api::Request> request(new api::Request);
+    request->verb = api::Verb::Create;
+    request->kind = api::Kind::Pod;
+    request->ns = gone.meta.ns;
+    request->userAgent = "kubelet";
+    request->body = body;
+    call(request, tokenOf(Cookie::Event), s); // Nobody waits for the answer.
+}
+
 // What was done is heard of like any change, before the answer or after it; what failed is tried
 // again.
 void Kubelet::onMirrorReply(std::uint32_t number, const api::Response& response, Work& s) {

@@ -61,8 +61,7 @@ RunUntilForm::RunUntilForm(const views::Frame& frame, QWidget* parent)
 void RunUntilForm::collectNames(const views::Frame& frame) {
     const auto text = [](const std::string& s) { return QString::fromStdString(s); };
     for (const cluster::MachinePicture& m : frame.picture->machines) {
-        if (m.spec.role != cluster::Role::Worker && m.spec.role != cluster::Role::ControlPlane)
-            continue;
+        if (!m.spec.isNode()) continue;
         nodes_.push_back({text(m.spec.name), {{"node", m.spec.name}}});
         objects_ << text("Node/" + m.spec.name);
     }

@@ -3,8 +3,10 @@
 #include "base/recover.h"
 #include "cluster/containers/exchanges.h"
 #include "cluster/load/visits.h"
+#include "cluster/machines/imported_spec.h"
 #include "cluster/outboxes.h"
 #include "cluster/parts.h"
+#include "node/imported.h"
 
 namespace maqueta::cluster {
 namespace {
@@ -33,6 +35,9 @@ public:
             return refusal({MAQUETA_TEXT(
                 "Refusals", "etcd runs on the control-plane machines of this cluster: machines of "
                             "its own are chosen when a cluster is new")});
+        if (!spec.like.empty() && !takeAfterImported(spec))
+            return refusal({MAQUETA_TEXT("Refusals", "no imported node is called {machine}"),
+                            {{"machine", spec.like}}});
         if (spec.cpuMilli <= 0 || spec.memoryBytes <= 0)
             return refusal({MAQUETA_TEXT("Refusals", "a machine needs CPU and memory")});
         step_.hands().addMachine(spec);
@@ -261,6 +266,18 @@ private:
                 w_.viewOf(electorate, m.raftId).membership == Membership::Voter)
                 return false;
         }
+        return true;
+    }
+    // What is not given of a copy is as in the original. Returns false when there is no original.
+    bool takeAfterImported(MachineSpec& spec) const {
+        const node::Imported* imported = w_.kubeletOptions().imported.get();
+        if (!imported || !imported->nodes.contains(spec.like)) return false;
+        const MachineSpec usual;
+        const MachineSpec its = specOf(*imported->nodes.find(spec.like)->second);
+        if (spec.zone.empty()) spec.zone = its.zone;
+        if (spec.cpuMilli == usual.cpuMilli) spec.cpuMilli = its.cpuMilli;
+        if (spec.memoryBytes == usual.memoryBytes) spec.memoryBytes = its.memoryBytes;
+        if (spec.diskBytes == usual.diskBytes) spec.diskBytes = its.diskBytes;
         return true;
     }
     std::string freeName(Role role) const {

@@ -1,5 +1,6 @@
 // Builds the parts: what each is told when its process starts.
 #include "cluster/parts.h"
+#include "node/imported.h"
 
 #include <algorithm>
 #include <string>
@@ -52,7 +53,8 @@ std::string labelOfZone(std::string_view zone) {
     return label;
 }
 
-sim::Cow<node::NodeConfig> nodeConfig(const World::Machine& machine) {
+sim::Cow<node::NodeConfig> nodeConfig(const World::Machine& machine,
+                                      const node::Imported* imported) {
     node::NodeConfig config;
     config.name = machine.spec.name;
     config.ip = machine.ip;
@@ -61,6 +63,10 @@ sim::Cow<node::NodeConfig> nodeConfig(const World::Machine& machine) {
     config.cpuMilli = machine.spec.cpuMilli;
     config.memoryBytes = machine.spec.memoryBytes;
     config.storageBytes = machine.spec.diskBytes;
+    if (imported)
+        if (const auto like = imported->nodes.find(machine.spec.like);
+            like != imported->nodes.end())
+            config.like = like->second;
     return sim::Cow<node::NodeConfig>(std::move(config));
 }
 
@@ -94,7 +100,8 @@ void Supervisor::buildPart(network::ProcessId id) {
     }
     case ProcessKind::Kubelet:
         w_.kubelets_.write(p.index) = sim::Cow<node::Kubelet>(
-            node::Kubelet(nodeConfig(w_.machine(p.machine)), w_.kubeletOptions_, rng));
+            node::Kubelet(nodeConfig(w_.machine(p.machine), w_.kubeletOptions_->imported.get()),
+                          w_.kubeletOptions_, rng));
         break;
     case ProcessKind::LoadBalancer: {
         LoadBalancer balancer;

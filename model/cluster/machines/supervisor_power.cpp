@@ -110,6 +110,7 @@ void Supervisor::startProcess(network::ProcessId id) {
 void Supervisor::tellStaticPods(network::MachineId id) {
     const World::Machine& machine = w_.machine(id);
     if (machine.spec.role != Role::ControlPlane || !w_.configuration_.apiServer.addOns) return;
+    if (!machine.spec.like.empty()) return; // It has the mirrors of its dump.
     std::vector<node::StaticPod> pods;
     for (const network::ProcessId each : machine.processes) {
         const World::Process& p = w_.process(each);

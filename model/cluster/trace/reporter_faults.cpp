@@ -71,8 +71,7 @@ Names Reporter::silencedBy(const CutNetwork& cut) const {
     for (const std::string& name : a ? cut.sideB : cut.sideA)
         for (std::uint32_t i = 0; i < w_.machines_.size(); ++i) {
             const World::Machine& m = w_.machines_[i];
-            const bool node = m.spec.role == Role::Worker || m.spec.role == Role::ControlPlane;
-            if (node && m.exists && m.on && m.spec.name == name) out.push_back(name);
+            if (m.spec.isNode() && m.exists && m.on && m.spec.name == name) out.push_back(name);
         }
     return out;
 }

@@ -92,7 +92,8 @@ shell::Words commandOf(const api::ContainerRest& rest, const images::ImageConfig
 } // namespace
 
 bool isRead(const api::Container& container, const KubeletOptions& options) {
-    return options.readsCommands && !options.images.find(container.image).runsFor &&
+    const Image& image = options.images.find(container.image);
+    return options.readsCommands && !image.runsFor && !image.imported &&
            images::isKnown(container.image);
 }
 

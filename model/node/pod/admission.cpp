@@ -76,6 +76,23 @@ std::optional<Rejection> rejectionOf(const api::Pod& pod, const Amounts& asked, 
     return std::nullopt;
 }
 
+std::optional<Rejection> lackOfExtended(const api::PodSpec& spec,
+                                        const std::vector<const api::PodSpec*>& admitted,
+                                        const api::Node& node) {
+    const api::ResourceList requests = api::podRequests(spec);
+    for (const auto& [name, amount] : requests) {
+        const base::Quantity* room = node.allocatable.find(name);
+        if (!room || amount.isZero() || name == names::cpu || name == names::memory ||
+            name == names::ephemeralStorage)
+            continue;
+        std::int64_t used = 0;
+        for (const api::PodSpec* other : admitted) used += api::podRequests(*other).value(name);
+        if (amount.value() > room->value() - used)
+            return outOf(name, amount.value(), used, room->value());
+    }
+    return std::nullopt;
+}
+
 bool hostPortsClash(const api::PodSpec& a, const api::PodSpec& b) {
     const auto any = [](const Text& ip) { return ip.empty() || ip == "0.0.0.0" || ip == "::"; };
     for (const api::Container& ours : a.containers)

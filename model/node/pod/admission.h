@@ -30,6 +30,10 @@ struct Rejection {
 // nullopt = admitted. `portsTaken`: another pod here has one of the host ports it wants.
 std::optional<Rejection> rejectionOf(const api::Pod& pod, const Amounts& asked, const Amounts& used,
                                      const api::Node& node, bool memoryPressure, bool portsTaken);
+// Checks the other resources that the node has, such as GPUs, beside the admitted pods.
+std::optional<Rejection> lackOfExtended(const api::PodSpec& spec,
+                                        const std::vector<const api::PodSpec*>& admitted,
+                                        const api::Node& node);
 bool hostPortsClash(const api::PodSpec& a, const api::PodSpec& b);
 // Guaranteed, Burstable, BestEffort (pkg/apis/core/v1/helper/qos).
 std::string_view qosClass(const api::PodSpec& spec);

@@ -2,11 +2,12 @@
 // pkg/kubelet/images/image_manager.go).
 #include "node/kubelet.h"
 
-#include "api/names.h"
 #include "images/catalogue.h"
+#include "node/imported.h"
 #include "node/inside/worker.h"
 #include "node/pod/hooks.h"
 #include "node/pod/status.h"
+#include "node/pod/usual_use.h"
 #include "node/pod/words.h"
 #include "node/tokens.h"
 
@@ -46,8 +47,43 @@ bool Kubelet::startNext(std::uint32_t number, PodState& p, Work& s) {
     p.container = static_cast<std::uint8_t>(index);
     if (killChanged(p, index, s)) return true;
     p.plan &= p.plan - 1;
-    if (!crashBackoff(p, index, s) && !needImage(number, p, index, s)) beginStart(p, s);
+    if (!waitsAsInDump(p, index) && !crashBackoff(p, index, s) && !needImage(number, p, index, s))
+        beginStart(p, s);
     return true;
+}
+
+// Whether the dump shows that the container cannot be created. Publishing its image mends a pull.
+bool Kubelet::waitsAsInDump(PodState& p, std::size_t index) {
+    const api::Container& c = containerAt(*p.object().spec, index);
+    const Habit* habit = habitOf(p.object(), c, *options_);
+    if (!habit || habit->kind != Habit::Kind::Waits) return false;
+    if (habit->reason.view().find("Image") != std::string_view::npos &&
+        std::ranges::count(options_->images.published(), Text(fullImageName(c.image))) > 0)
+        return false;
+    fail(p, index, habit->reason, habit->message.str());
+    return true;
+}
+
+// A kubelet that starts has forgotten why containers wait. An imported one reads it in their
+// status, so that they do not seem to recover for a moment.
+void Kubelet::resumeTrouble(PodState& p, const PodRecord& record) const {
+    constexpr std::int32_t mostDoublings = 16;
+    const api::Pod& pod = p.object();
+    for (std::size_t i = 0; i < containerCount(*pod.spec); ++i) {
+        const api::Container& c = containerAt(*pod.spec, i);
+        const api::ContainerStatus* status = statusOf(pod.status, c.name);
+        if (!status || status->state.type != api::ContainerState::Type::Waiting ||
+            !habitOf(pod, c, *options_))
+            continue;
+        Trouble& trouble = p.containers[i].trouble.write();
+        trouble.reason = status->state.reason;
+        trouble.message = status->state.message;
+        const ContainerRecord* r = record.find(c.name);
+        if (!r || r->current.endsAt == sim::Time::never()) continue;
+        for (std::int32_t n = 0; n <= std::min(r->attempt, mostDoublings); ++n)
+            nextBackoff(trouble.crashBackoff, trouble.crashUpdatedAt, r->current.endsAt,
+                        r->current.endsAt, options_->crashFirstBackoff, options_->crashLastBackoff);
+    }
 }
 
 void Kubelet::fail(PodState& p, std::size_t index, std::string_view reason, std::string message) {
@@ -122,8 +158,9 @@ bool Kubelet::invalidName(PodState& p, std::size_t index, Work& s) {
 // False when the image is here; otherwise its pull was asked for, or cannot be.
 bool Kubelet::needImage(std::uint32_t number, PodState& p, std::size_t index, Work& s) {
     const api::Container& c = containerAt(*p.object().spec, index);
-    if (invalidName(p, index, s)) return true;
-    const bool present = s.runtime.hasImage(c.image);
+    const bool imported = options_->images.find(c.image).imported;
+    if (!imported && invalidName(p, index, s)) return true;
+    const bool present = s.runtime.hasImage(c.image) || (imported && c.imagePullPolicy == "Never");
     if (present && c.imagePullPolicy != "Always") {
         podEvent(p, &c, "Normal", "Pulled",
                  "Container image " + inQuotes(c.image) + " already present on machine", s);
@@ -237,6 +274,13 @@ ProgramEnd Kubelet::programEnd(const api::Pod& pod, std::size_t index, sim::Time
     const api::Container& c = containerAt(spec, index);
     const Image& image = options_->images.find(c.image);
     if (image.runsFor) return {.at = now + *image.runsFor, .exitCode = image.exitCode};
+    if (const Habit* habit = habitOf(pod, c, *options_);
+        habit && habit->kind != Habit::Kind::Waits) {
+        if (habit->kind != Habit::Kind::Crashes) return {};
+        return {.at = now + habit->runsFor,
+                .exitCode = habit->exitCode,
+                .outOfMemory = habit->reason == text(ExitReason::OomKilled)};
+    }
     if (isSidecar(c) || isEphemeral(spec, index)) return {};
     const bool job = spec.restartPolicy == "OnFailure" || spec.restartPolicy == "Never";
     if (isInit(spec, index)) return {.at = now + options_->initContainerRun, .assumed = true};
@@ -247,22 +291,9 @@ ProgramEnd Kubelet::programEnd(const api::Pod& pod, std::size_t index, sim::Time
 
 void Kubelet::started(PodState& p, Work& s) {
     const api::Container& c = containerAt(*p.object().spec, p.container);
-    const auto share = [](std::int64_t whole, int percent, std::int64_t least) {
-        return whole > 0 ? std::max<std::int64_t>(whole / 100 * percent, 1) : least;
-    };
-    ContainerRecord record;
-    record.name = c.name;
-    record.image = c.image;
-    record.memoryLimitBytes = c.limits.value(api::names::memory);
-    record.cpuMilli = static_cast<std::int32_t>(
-        share(c.requests.milliCpu() * 100, options_->cpuUsePercent, 0) / 100);
-    record.cpuMilli = std::max(record.cpuMilli, options_->bareCpuMilli);
-    record.memoryBytes = share(c.requests.value(api::names::memory), options_->memoryUsePercent,
-                               options_->bareMemoryBytes);
-    if (record.memoryLimitBytes > 0)
-        record.memoryBytes = std::min(record.memoryBytes, record.memoryLimitBytes);
     InsideWorker inside(*this, p, s);
-    const std::optional<std::string> error = inside.start(p.container, std::move(record));
+    const std::optional<std::string> error =
+        inside.start(p.container, recordWithUsualUse(c, *options_));
     if (!p.containers[p.container].trouble->reason.empty()) {
         Trouble& trouble = p.containers[p.container].trouble.write();
         trouble.reason = {};

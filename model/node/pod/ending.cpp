@@ -2,6 +2,7 @@
 // SyncTerminatingPod, SyncTerminatedPod; pkg/kubelet/status/status_manager.go).
 #include "node/kubelet.h"
 
+#include "node/imported.h"
 #include "node/inside/worker.h"
 #include "node/pod/status.h"
 #include "node/tokens.h"
@@ -20,6 +21,10 @@ base::Ref<api::Request> podRequest(api::Verb verb, const api::Pod& pod) {
     request->name = pod.meta.name;
     request->userAgent = agent;
     return request;
+}
+
+bool isIll(const api::Node& node) {
+    return api::findCondition(node.conditions, "Ready") && !node.ready();
 }
 
 const api::Container* named(const api::PodSpec& spec, const Text& name) {
@@ -141,7 +146,13 @@ void Kubelet::refreshStatus(std::uint32_t number, PodState& p, Work& s) {
         s.out.record(PodReady{{p.object().meta.ns, p.object().meta.name, p.uid}});
     p.wasReady = ready;
     if (!p.reported) p.reported = p.pod.object;
-    if (sameStatus(status, api::objectCast<api::Pod>(p.reported)->status)) return;
+    const api::Pod& told = *api::objectCast<api::Pod>(p.reported);
+    if (sameStatus(status, told.status)) return;
+    // The status of the dump stays until there is news. On a node that the dump shows as not ready,
+    // the node controller has the last word on readiness.
+    if (isOriginal(*config_) && !ending && told.meta.creationTime <= options_->imported->at &&
+        sameInEssence(status, told.status) && (ready == told.ready() || isIll(*config_->like)))
+        return;
     const base::Ref<api::Pod> body = api::mutableCopy(p.object());
     body->status = std::move(status);
     p.reported = body;

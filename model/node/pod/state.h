@@ -63,6 +63,8 @@ struct PodState {
     PodOperation operation = PodOperation::None;
     bool gone = false;    // the object is no longer in the API
     bool counted = false; // its requests are among those admitted
+    // Controllers that the model lacks are assumed to open its readiness gates.
+    bool gatesAssumed = false;
     // The sync pass.
     bool inPass = false;
     bool failed = false;        // something in the pass did not work

@@ -273,7 +273,7 @@ void Maker::conditions(api::PodStatus& status) const {
     const Condition all = containersReady(status);
     Condition ready = all;
     ready.type = conditionWords().ready;
-    if (const std::string closed = closedGates(pod_);
+    if (const std::string closed = closedGates(pod_, state_.gatesAssumed);
         all.status == ConditionStatus::True && !closed.empty())
         ready = conditionOf(ready.type, false, "ReadinessGatesNotReady", closed);
     const Condition* scheduled = api::findCondition(pod_.status.conditions, "PodScheduled");
@@ -413,11 +413,11 @@ api::PodStatus makePodStatus(const PodState& state, const PodRecord* record, con
     return status;
 }
 
-std::string closedGates(const api::Pod& pod) {
+std::string closedGates(const api::Pod& pod, bool assumed) {
     std::string words;
     for (const api::PodReadinessGate& gate : api::readRest(*pod.spec).readinessGates) {
         const Condition* condition = api::findCondition(pod.status.conditions, gate.conditionType);
-        if (condition && condition->status == ConditionStatus::True) continue;
+        if (condition ? condition->status == ConditionStatus::True : assumed) continue;
         if (!words.empty()) words += ", ";
         words += condition ? "the status of" : "corresponding condition of";
         words.append(" pod readiness gate \"").append(gate.conditionType.view());
@@ -427,6 +427,30 @@ std::string closedGates(const api::Pod& pod) {
             words += "\" does not exist.";
     }
     return words;
+}
+
+const ContainerStatus* statusOf(const api::PodStatus& status, std::string_view container) {
+    for (const auto* list : {&status.initContainerStatuses, &status.containerStatuses})
+        for (const ContainerStatus& c : **list)
+            if (c.name == container) return &c;
+    return nullptr;
+}
+
+bool sameInEssence(const api::PodStatus& a, const api::PodStatus& b) {
+    const auto alike = [](const ContainerStatus& x, const ContainerStatus& y) {
+        return x.name == y.name && x.ready == y.ready && x.restartCount == y.restartCount &&
+               x.state.type == y.state.type &&
+               (x.state.type != ContainerState::Type::Waiting || x.state.reason == y.state.reason);
+    };
+    // A real kubelet sorts the containers by name.
+    const auto same = [&](const std::vector<ContainerStatus>& x,
+                          const std::vector<ContainerStatus>& y) {
+        return std::is_permutation(x.begin(), x.end(), y.begin(), y.end(), alike);
+    };
+    return a.phase == b.phase && a.reason == b.reason && a.podIp == b.podIp &&
+           same(*a.containerStatuses, *b.containerStatuses) &&
+           same(*a.initContainerStatuses, *b.initContainerStatuses) &&
+           (a.rest == b.rest || same(*api::ephemeralStatusesOf(a), *api::ephemeralStatusesOf(b)));
 }
 
 bool sameStatus(const api::PodStatus& a, const api::PodStatus& b) {

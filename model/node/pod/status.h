@@ -36,7 +36,12 @@ const Run* visibleRun(const ContainerRecord* record, sim::Time seen);
 api::PodStatus makePodStatus(const PodState& state, const PodRecord* record, const Text& hostIp,
                              sim::Time now, bool ending, bool readsCommands);
 // Says which readiness gates keep the pod from being Ready. The text is empty when none does.
-std::string closedGates(const api::Pod& pod);
+// With `assumed` a gate is open until a condition says otherwise.
+std::string closedGates(const api::Pod& pod, bool assumed = false);
+// Returns nullptr when the status does not tell of an init container or a container of that name.
+const api::ContainerStatus* statusOf(const api::PodStatus& status, std::string_view container);
+// Whether both tell the same of what runs. A real kubelet says more, and in other words.
+bool sameInEssence(const api::PodStatus& a, const api::PodStatus& b);
 // Equal except for the times of transitions.
 bool sameStatus(const api::PodStatus& a, const api::PodStatus& b);
 

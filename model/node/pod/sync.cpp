@@ -7,6 +7,7 @@
 #include "node/kubelet.h"
 
 #include "api/kinds/volumes.h"
+#include "node/imported.h"
 #include "node/inside/worker.h"
 #include "node/pod/probes.h"
 #include "node/pod/status.h"
@@ -37,6 +38,19 @@ const ContainerRecord* inSandbox(const PodRecord& pod, const api::Container& con
 bool mayLastLong(PodOperation operation) {
     return operation == PodOperation::Pull || operation == PodOperation::PostStart ||
            operation == PodOperation::Kill;
+}
+
+// An ill container does not become ready, and one that was ready in the dump need not prove it.
+void probeAsInDump(ProbeTimes& probes, const api::Pod& pod, const api::Container& container,
+                   const ContainerRecord& record, sim::Time seen, const KubeletOptions& options) {
+    const Habit* habit = habitOf(pod, container, options);
+    const Habit::Kind kind = habit ? habit->kind : Habit::Kind::Runs;
+    if (kind == Habit::Kind::NotStarted)
+        probes = {};
+    else if (kind == Habit::Kind::NotReady || kind == Habit::Kind::Crashes)
+        probes = {.startedAt = seen};
+    else if (record.current.startedAt <= options.imported->at && record.silence == Silence())
+        probes = {.startedAt = seen, .readyAt = seen};
 }
 
 } // namespace
@@ -97,8 +111,21 @@ bool Kubelet::admit(std::uint32_t number, PodState& p, Work& s) {
     const api::Pod& pod = p.object();
     const PodRecord* record = s.runtime.find(p.uid);
     p.containers.resize(countWithEphemeral(*pod.spec));
-    if (std::vector<Need> needs = needsOf(*pod.spec, options_->readsCommands); !needs.empty())
+    const bool adopted = record && config_->like;
+    std::vector<Need> needs = needsOf(*pod.spec, options_->readsCommands);
+    if (const Imported* imported = options_->imported.get()) {
+        std::erase_if(needs, [&](const Need& need) {
+            return imported->assumedThere.contains(api::keyOf(need.kind, pod.meta.ns, need.name));
+        });
+        p.gatesAssumed = pod.meta.creationTime > imported->at &&
+                         std::ranges::any_of(pod.spec->containers, [&](const api::Container& c) {
+                             return options_->images.find(c.image).imported;
+                         });
+    }
+    if (!needs.empty()) {
         p.needs.write().all = std::move(needs);
+        p.needs.write().met = adopted && record->anyRunning(s.now);
+    }
     if (std::vector<Text> claims = api::claimsOf(pod); !claims.empty() && !record)
         p.needs.write().claims = std::move(claims);
     p.stage = PodStage::Syncing;
@@ -111,12 +138,8 @@ bool Kubelet::admit(std::uint32_t number, PodState& p, Work& s) {
         return true;
     }
     p.asks = amountsOf(*pod.spec);
-    const bool portsTaken = std::any_of(pods_->begin(), pods_->end(), [&](const PodEntry& other) {
-        return other.number != number && other.state->counted &&
-               hostPortsClash(*pod.spec, *other.state->object().spec);
-    });
-    const auto rejection =
-        rejectionOf(pod, p.asks, admitted_, node_.as<api::Node>(), memoryPressure_, portsTaken);
+    // The real kubelet has admitted what runs in the dump, by rules that may be other ones.
+    const auto rejection = adopted ? std::nullopt : rejectionFor(number, p);
     const PodName name{pod.meta.ns, pod.meta.name, pod.meta.uid};
     if (rejection) {
         podEvent(p, nullptr, "Warning", rejection->reason, rejection->message, s);
@@ -125,11 +148,25 @@ bool Kubelet::admit(std::uint32_t number, PodState& p, Work& s) {
         return true;
     }
     count(p, true);
+    if (adopted) resumeTrouble(p, *record);
     if (record)
         InsideWorker(*this, p, s).adopt();
     else
         s.out.record(PodAdmitted{name});
     return true;
+}
+
+std::optional<Rejection> Kubelet::rejectionFor(std::uint32_t number, const PodState& p) const {
+    const api::Pod& pod = p.object();
+    const api::Node& node = node_.as<api::Node>();
+    std::vector<const api::PodSpec*> others;
+    for (const PodEntry& other : *pods_)
+        if (other.number != number && other.state->counted)
+            others.push_back(&*other.state->object().spec);
+    const bool portsTaken = std::ranges::any_of(
+        others, [&](const api::PodSpec* other) { return hostPortsClash(*pod.spec, *other); });
+    const auto first = rejectionOf(pod, p.asks, admitted_, node, memoryPressure_, portsTaken);
+    return first ? first : lackOfExtended(*pod.spec, others, node);
 }
 
 // The pod has failed for this reason, whatever its containers do.
@@ -242,6 +279,8 @@ void Kubelet::lookAtContainers(PodState& p, const PodRecord* record, sim::Time s
         const sim::Time seen = std::max(relistFrom(run.startedAt), startedAt_);
         work.probes = probeTimes(c, options_->images.find(c.image), run, r->silence,
                                  std::min(seen, s.now), p.heardAt);
+        if (options_->imported)
+            probeAsInDump(work.probes, pod, c, *r, std::min(seen, s.now), *options_);
         work.runId = run.id;
         work.silence = r->silence;
     }

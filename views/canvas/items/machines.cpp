@@ -41,9 +41,7 @@ QString MachineItem::spoken() const {
     else
         facts << (m.on ? CanvasText::tr("has power") : CanvasText::tr("has no power"));
     if (m.exists && !m.plugged) facts << CanvasText::tr("its cable is out");
-    const bool node =
-        m.spec.role == cluster::Role::Worker || m.spec.role == cluster::Role::ControlPlane;
-    if (node)
+    if (m.spec.isNode())
         facts << (!m.registered ? CanvasText::tr("not a Node yet")
                   : m.ready     ? saysReady()
                                 : CanvasText::tr("the API says NotReady"));

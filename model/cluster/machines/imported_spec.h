@@ -1,0 +1,23 @@
+// An imported machine has the name, the zone and the size that its Node says.
+#pragma once
+
+#include "api/kinds/node.h"
+#include "api/names.h"
+#include "cluster/topology.h"
+
+namespace maqueta::cluster {
+
+// The Node has CPU and memory. The role is that of a worker.
+inline MachineSpec specOf(const api::Node& node) {
+    const api::Text* zone = node.meta.labels.find(api::names::labelZone);
+    MachineSpec spec{.name = node.meta.name.str(),
+                     .zone = zone ? zone->str() : std::string(),
+                     .cpuMilli = node.capacity.milliCpu(),
+                     .memoryBytes = node.capacity.value(api::names::memory),
+                     .like = node.meta.name.str()};
+    if (const std::int64_t disk = node.capacity.value(api::names::ephemeralStorage); disk > 0)
+        spec.diskBytes = disk;
+    return spec;
+}
+
+} // namespace maqueta::cluster

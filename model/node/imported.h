@@ -1,0 +1,64 @@
+// The machines of an imported cluster know this of its dump. It never changes, and all copies of a
+// world share it. model/dump/machines makes it, and its README gives the reasons.
+#pragma once
+
+#include "api/kinds/node.h"
+#include "api/kinds/pod.h"
+#include "node/options.h"
+
+#include <array>
+#include <map>
+#include <set>
+#include <string>
+
+namespace maqueta::node {
+
+// A container did this in the dump, and goes on doing it.
+struct Habit {
+    enum class Kind : std::uint8_t {
+        Runs,       // It does not end, although its like is assumed to.
+        NotStarted, // It runs, and its startup probe never succeeds.
+        NotReady,   // It runs, and is never ready.
+        Crashes,    // It is never ready, and ends after `runsFor` with `exitCode`.
+        Waits       // It is never created, and its status has `reason` and `message`.
+    };
+    Kind kind = Kind::Runs;
+    Text reason = {};
+    Text message = {};
+    std::int32_t exitCode = 0;
+    sim::Duration runsFor = {};
+};
+
+struct Imported {
+    sim::Time at; // The dump shows this moment.
+    // Each Node has here what its kubelet would report again, and what a copy of it gets.
+    std::map<Text, base::Ref<const api::Node>, std::less<>> nodes;
+    std::set<Text> images;
+    std::map<std::string, Habit> habits; // habitKeys() makes the keys.
+    // The dump's pods use these ConfigMaps and Secrets, which it lacks. api::keyOf() names them.
+    std::set<Text> assumedThere;
+    // No address of the dump lies in the block of `spareBits` that begins here. Its lower half is
+    // for machines, and its upper half for the pods of added nodes.
+    network::Ip spare;
+    static constexpr int spareBits = 12;
+
+    network::Ip addressOfMachine(std::size_t number) const;
+    std::string rangeOfAddedPods() const;
+};
+
+// A habit belongs to one pod, to the pods of one template, or to those of a whole workload. The
+// keys come in that order, and another image has other keys.
+std::array<std::string, 3> habitKeys(const api::Pod& pod, const api::Container& container);
+// Returns nullptr for a container that is as the model assumes.
+const Habit* habitOf(const api::Pod& pod, const api::Container& container,
+                     const KubeletOptions& options);
+
+// Whether a label or a taint of this name marks a control plane, in any distribution.
+bool marksControlPlane(std::string_view key, std::string_view value);
+
+// Whether the machine is the one that the dump shows, and not a copy of it.
+inline bool isOriginal(const NodeConfig& config) {
+    return config.like && config.like->meta.name == config.name;
+}
+
+} // namespace maqueta::node
