@@ -5,11 +5,20 @@
 
 namespace maqueta::app {
 
-HttpResponse jsonResponse(int status, const base::Json& body, bool yaml) {
+HttpResponse jsonTextResponse(int status, std::string text) {
     HttpResponse response;
     response.status = status;
-    response.contentType = yaml ? "application/yaml" : "application/json";
-    response.body = yaml ? manifest::writeYaml(body) : base::jsonText(body) + "\n";
+    response.contentType = "application/json";
+    response.body = std::move(text) + "\n";
+    return response;
+}
+
+HttpResponse jsonResponse(int status, const base::Json& body, bool yaml) {
+    if (!yaml) return jsonTextResponse(status, base::jsonText(body));
+    HttpResponse response;
+    response.status = status;
+    response.contentType = "application/yaml";
+    response.body = manifest::writeYaml(body);
     return response;
 }
 

@@ -10,6 +10,7 @@ using api::http::Accepted;
 using api::http::AnswerStyle;
 using api::http::ShownMoment;
 
+HttpResponse jsonTextResponse(int status, std::string text);
 HttpResponse jsonResponse(int status, const base::Json& body, bool yaml = false);
 HttpResponse failureResponse(const api::Failure& failure);
 

@@ -7,6 +7,7 @@
 #include "app/server/forward/proxies.h"
 #include "app/server/handler/component_page.h"
 #include "app/server/handler/leases.h"
+#include "app/server/handler/list_writer.h"
 #include "app/server/handler/request_info.h"
 #include "app/server/handler/resource_version_epoch.h"
 #include "app/server/handler/watches.h"
@@ -71,7 +72,7 @@ public:
         const Watches::Moment moment = momentOf(*server, backend);
         if (asked.what == What::Watch) return watches_.begin(number, std::move(asked), moment);
         const api::ResponseRef answer = askNow(*server, backend, asked.request);
-        writer_.respond(number, answerTo(asked, *answer, moment.shown));
+        writer_.respond(number, answerTo(asked, *answer, moment.shown, &lists_));
     }
 
     void hear(RequestNumber number, std::string_view message) {
@@ -264,6 +265,7 @@ private:
     ResourceVersionEpoch epoch_;
     mutable api::http::ClientsClock clock_;
     UnstoredLeases leases_;
+    ListWriter lists_;
     std::map<RequestNumber, Write> writes_;
 };
 

@@ -11,6 +11,7 @@
 #include "api/serving/failures.h"
 #include "app/server/discovery/open_api.h"
 #include "app/server/handler/body.h"
+#include "app/server/handler/list_writer.h"
 #include "app/server/transport/account_key.h"
 
 #include <algorithm>
@@ -328,17 +329,23 @@ RequestInfo parseRequest(const HttpRequest& http, const store::Table& objects,
 }
 
 HttpResponse answerTo(const RequestInfo& asked, const api::Response& response,
-                      const ShownMoment& shown) {
+                      const ShownMoment& shown, ListWriter* lists) {
     AnswerStyle style = asked.style;
     style.shown = shown;
+    const api::Request& request = *asked.request;
+    ListWriter once;
     HttpResponse http =
-        jsonResponse(response.code, answerBody(response, *asked.request, asked.resource, style),
-                     style.accepted.yaml);
+        request.verb == api::Verb::List && response.ok() && !style.accepted.yaml
+            ? jsonTextResponse(
+                  response.code,
+                  (lists ? *lists : once).write(response, request, asked.resource, style))
+            : jsonResponse(response.code, answerBody(response, request, asked.resource, style),
+                           style.accepted.yaml);
     // Only a deletion with the old option orphanDependents=false is told that it goes on.
     const bool cascades =
         asked.body ? api::codec::at(asked.body->value, "orphanDependents") == false
                    : asked.url.find("orphanDependents") && !asked.url.flag("orphanDependents");
-    if (asked.request->verb == api::Verb::Delete && response.ok() && !response.gone && cascades)
+    if (request.verb == api::Verb::Delete && response.ok() && !response.gone && cascades)
         http.status = 202;
     const sim::Duration wait = response.failure.retryAfter();
     if (wait > sim::Duration{})

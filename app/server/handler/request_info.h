@@ -38,8 +38,9 @@ struct RequestInfo {
 RequestInfo parseRequest(const HttpRequest& http, const store::Table& objects,
                          std::int64_t unixNow = 0);
 
-// The answer to a read or a write.
+class ListWriter;
+// Answers a read or a write. Whoever answers often brings a writer of lists, which keeps texts.
 HttpResponse answerTo(const RequestInfo& asked, const api::Response& response,
-                      const ShownMoment& shown);
+                      const ShownMoment& shown, ListWriter* lists = nullptr);
 
 } // namespace maqueta::app

@@ -32,7 +32,7 @@ std::string versionText(std::int64_t version, const AnswerStyle& style) {
 }
 
 void showDates(Json& object, Kind kind, const AnswerStyle& style) {
-    if (style.shown.clock) datesToClients(object, kind, *style.shown.clock);
+    if (style.shown.clock) datesToClients(object, kind, *style.shown.clock, style.dates);
 }
 
 Json metadataJson(const Versioned& object, const AnswerStyle& style) {
@@ -89,27 +89,6 @@ Json endOf(const Object& object) {
           {"message", failed ? "The pod failed." : "The pod has completed successfully."}}});
 }
 
-Json rowOf(const Versioned& object, const Resource& resource, const AnswerStyle& style) {
-    Json row = {{"cells", resource.kind == Kind::Other
-                              ? customCells(encode(inVersionOf(resource, object)),
-                                            customColumnsOf(resource), style.shown.now)
-                              : cellsOf(*object.object, style.shown.now)},
-                {"object", nullptr}};
-    if (resource.kind != Kind::Other) {
-        const std::span<const Column> columns = columnsOf(resource.kind);
-        const ClientsClock* clock = style.shown.clock;
-        for (std::size_t i = 0; i < columns.size(); ++i)
-            if (clock && columns[i].name == "Created At")
-                row["cells"][i] = sim::rfc3339(clock->toClients(object->meta.creationTime));
-    }
-    if (Json end = endOf(*object.object); !end.is_null()) row["conditions"] = std::move(end);
-    if (style.includeObject == "Object")
-        row["object"] = objectJson(object, resource, style);
-    else if (style.includeObject != "None")
-        row["object"] = metadataJson(object, style);
-    return row;
-}
-
 Json listMetadata(const Response& response, const AnswerStyle& style) {
     Json metadata = {{"resourceVersion", versionText(response.resourceVersion, style)}};
     if (!response.continueToken.empty())
@@ -117,17 +96,6 @@ Json listMetadata(const Response& response, const AnswerStyle& style) {
             printedContinue(movedToken(response.continueToken, style.shown.versions));
     if (response.remainingItems > 0) metadata["remainingItemCount"] = response.remainingItems;
     return metadata;
-}
-
-template <class F>
-void forEachItem(const Response& response, const Request& request, F&& f) {
-    for (const Versioned& item : response.items) f(item);
-    if (response.filtered) return;
-    forEachKey(response.root.table, storagePrefix(request),
-               [&](const base::Text&, const store::KeyValue& entry) {
-                   f(Versioned{ObjectRef(static_cast<const Object*>(entry.value.get())),
-                               entry.modRevision});
-               });
 }
 
 Json tableOf(Json metadata, const Resource& resource, bool withColumns) {
@@ -138,32 +106,21 @@ Json tableOf(Json metadata, const Resource& resource, bool withColumns) {
             {"rows", Json::array()}};
 }
 
+Json rowOf(const Versioned& object, const Resource& resource, const AnswerStyle& style) {
+    Json row = rowWithoutObject(object, resource, style);
+    row["object"] = listedObject(object, resource, style);
+    return row;
+}
+
 Json listJson(const Response& response, const Request& request, const Resource& resource,
               const AnswerStyle& style) {
-    if (style.accepted.form == Form::Table) {
-        Json table = tableOf(listMetadata(response, style), resource, true);
-        forEachItem(response, request, [&](const Versioned& item) {
-            table["rows"].push_back(rowOf(item, resource, style));
-        });
-        return table;
-    }
-    const bool partial = style.accepted.form == Form::Metadata;
-    Json items = Json::array();
-    forEachItem(response, request, [&](const Versioned& item) {
-        items.push_back(partial ? metadataJson(item, style) : objectJson(item, resource, style));
-        // A list of a built-in kind names that kind once, and its items do not repeat it.
-        if (partial || resource.kind == Kind::Other) return;
-        items.back().erase("kind");
-        items.back().erase("apiVersion");
+    const bool table = style.accepted.form == Form::Table;
+    Json list = listFrame(response, resource, style);
+    Json& items = list[table ? "rows" : "items"];
+    forEachListed(response, request, [&](const Versioned& item) {
+        items.push_back(table ? rowOf(item, resource, style) : listedObject(item, resource, style));
     });
-    std::string kind = codec::textAt(codec::at(resource.customSpec(), "names"), "listKind").str();
-    if (kind.empty()) kind = resource.kindName + "List";
-    Json metadata = listMetadata(response, style);
-    if (resource.definition && !partial) metadata.emplace("continue", "");
-    return {{"kind", partial ? "PartialObjectMetadataList" : kind},
-            {"apiVersion", partial ? metaVersion : resource.apiVersion},
-            {"metadata", std::move(metadata)},
-            {"items", std::move(items)}};
+    return list;
 }
 
 Json scaleTable(const Json& scale, const Versioned& object, const AnswerStyle& style) {
@@ -240,6 +197,61 @@ Json styledObject(const Versioned& object, const Resource& resource, const Answe
         tableOf({{"resourceVersion", versionText(object.resourceVersion, style)}}, resource, true);
     table["rows"].push_back(rowOf(object, resource, style));
     return table;
+}
+
+Json listFrame(const Response& response, const Resource& resource, const AnswerStyle& style) {
+    Json metadata = listMetadata(response, style);
+    if (style.accepted.form == Form::Table) return tableOf(std::move(metadata), resource, true);
+    const bool partial = style.accepted.form == Form::Metadata;
+    std::string kind = codec::textAt(codec::at(resource.customSpec(), "names"), "listKind").str();
+    if (kind.empty()) kind = resource.kindName + "List";
+    if (resource.definition && !partial) metadata.emplace("continue", "");
+    return {{"kind", partial ? "PartialObjectMetadataList" : kind},
+            {"apiVersion", partial ? metaVersion : resource.apiVersion},
+            {"metadata", std::move(metadata)},
+            {"items", Json::array()}};
+}
+
+void forEachListed(const Response& response, const Request& request,
+                   const std::function<void(const Versioned&)>& f) {
+    for (const Versioned& item : response.items) f(item);
+    if (response.filtered) return;
+    forEachKey(response.root.table, storagePrefix(request),
+               [&](const base::Text&, const store::KeyValue& entry) {
+                   f(Versioned{ObjectRef(static_cast<const Object*>(entry.value.get())),
+                               entry.modRevision});
+               });
+}
+
+Json listedObject(const Versioned& object, const Resource& resource, const AnswerStyle& style) {
+    if (style.accepted.form == Form::Table) {
+        if (style.includeObject == "Object") return objectJson(object, resource, style);
+        return style.includeObject == "None" ? Json() : metadataJson(object, style);
+    }
+    if (style.accepted.form == Form::Metadata) return metadataJson(object, style);
+    Json item = objectJson(object, resource, style);
+    // A list of a built-in kind names that kind once, and its items do not repeat it.
+    if (resource.kind == Kind::Other) return item;
+    item.erase("kind");
+    item.erase("apiVersion");
+    return item;
+}
+
+Json rowWithoutObject(const Versioned& object, const Resource& resource, const AnswerStyle& style) {
+    Json row;
+    row["cells"] = resource.kind == Kind::Other
+                       ? customCells(encode(inVersionOf(resource, object)),
+                                     customColumnsOf(resource), style.shown.now)
+                       : cellsOf(*object.object, style.shown.now);
+    if (resource.kind != Kind::Other) {
+        const std::span<const Column> columns = columnsOf(resource.kind);
+        const ClientsClock* clock = style.shown.clock;
+        for (std::size_t i = 0; i < columns.size(); ++i)
+            if (clock && columns[i].name == "Created At")
+                row["cells"][i] = sim::rfc3339(clock->toClients(object->meta.creationTime));
+    }
+    if (Json end = endOf(*object.object); !end.is_null()) row["conditions"] = std::move(end);
+    return row;
 }
 
 Json answerBody(const Response& response, const Request& request, const Resource& resource,

@@ -6,6 +6,7 @@
 #include "api/http/route.h"
 #include "api/protocol.h"
 
+#include <functional>
 #include <string>
 
 namespace maqueta::api::http {
@@ -24,6 +25,7 @@ struct AnswerStyle {
     Accepted accepted;
     std::string includeObject; // of a Table's rows: "None", "Metadata", "Object"; empty = Metadata
     ShownMoment shown;
+    ShownDates* dates = nullptr; // Each date that is translated is noted here.
 };
 
 // One object as the client wants it.
@@ -32,6 +34,16 @@ base::Json styledObject(const Versioned& object, const Resource& resource,
 // The whole answer to a request: the status line's code and the body.
 base::Json answerBody(const Response& response, const Request& request, const Resource& resource,
                       const AnswerStyle& style);
+
+// answerBody() puts a list together from these parts. The frame has no items and no rows yet, and
+// the listed object is an item, or the object of a row.
+base::Json listFrame(const Response& response, const Resource& resource, const AnswerStyle& style);
+void forEachListed(const Response& response, const Request& request,
+                   const std::function<void(const Versioned&)>& f);
+base::Json listedObject(const Versioned& object, const Resource& resource,
+                        const AnswerStyle& style);
+base::Json rowWithoutObject(const Versioned& object, const Resource& resource,
+                            const AnswerStyle& style);
 
 // Returns a list's continuation ("REVISION:KEY") with another revision.
 Text movedToken(std::string_view token, std::int64_t by);

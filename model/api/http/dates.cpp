@@ -68,10 +68,15 @@ sim::Time ClientsClock::toCluster(sim::Time time) const {
     return next == spans_.begin() + 1 ? moved : std::max(moved, span.after);
 }
 
-void datesToClients(Json& object, Kind kind, const ClientsClock& clock) {
+void datesToClients(Json& object, Kind kind, const ClientsClock& clock, ShownDates* noted) {
+    const auto show = [&](sim::Time time, bool isAge) {
+        const sim::Time shown = clock.shown(time, isAge);
+        if (noted) noted->push_back({time, shown, isAge});
+        return shown;
+    };
     shiftDates(
-        object, kind, [&](sim::Time time) { return clock.toClients(time); },
-        [&](sim::Time time) { return time + clock.ahead(); });
+        object, kind, [&](sim::Time time) { return show(time, false); },
+        [&](sim::Time time) { return show(time, true); });
 }
 
 void datesToCluster(Json& object, Kind kind, const ClientsClock& clock) {

@@ -23,6 +23,10 @@ public:
     // The order of dates is kept, and none that has passed lies in the clients' future.
     sim::Time toClients(sim::Time time) const;
     sim::Time toCluster(sim::Time time) const;
+    // A date that is read as an age keeps its distance from the present.
+    sim::Time shown(sim::Time time, bool isAge) const {
+        return isAge ? time + ahead() : toClients(time);
+    }
 
 private:
     struct Span {
@@ -35,9 +39,17 @@ private:
     sim::MaybeTime seen_;
 };
 
+struct ShownDate {
+    sim::Time ofCluster;
+    sim::Time ofClients;
+    bool isAge = false;
+};
+using ShownDates = std::vector<ShownDate>;
+
 // Of a custom object only the dates of its metadata are known. People read the dates of an Event as
 // ages, so these keep their distance from the present, as the ages in tables do.
-void datesToClients(base::Json& object, Kind kind, const ClientsClock& clock);
+void datesToClients(base::Json& object, Kind kind, const ClientsClock& clock,
+                    ShownDates* noted = nullptr);
 void datesToCluster(base::Json& object, Kind kind, const ClientsClock& clock);
 
 } // namespace maqueta::api::http

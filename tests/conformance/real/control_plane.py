@@ -72,6 +72,11 @@ class Client:
         except ValueError:
             return Answer(response.status, text, warnings)
 
+    def fetch(self, path: str, accept: str) -> bytes:
+        """Gives the body of a GET as it came, for those who measure the time."""
+        self._connection.request("GET", path, headers={**self._headers, "Accept": accept})
+        return self._connection.getresponse().read()
+
     def watch(self, path: str) -> Iterator[Any]:
         """Yields the events of a watch until the server ends it."""
         self._connection.timeout = None
