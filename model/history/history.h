@@ -127,6 +127,7 @@ private:
         sim::Time at;
         std::size_t ownBytes = 0;
         std::int64_t keys = 0;
+        std::int64_t createdKeys = 0;    // since the first checkpoint
         std::int64_t oldestRevision = 0; // that etcd has not compacted away
         std::int64_t revision = 0;
         std::int64_t firstEntry = 0; // The Raft log begins at this index.
@@ -151,7 +152,7 @@ private:
     bool step(sim::Time until, Recorder& recorder);
     // history_memory.cpp defines these.
     void takeCheckpoint();
-    static Extent extentOf(const cluster::World& world);
+    Extent extentOf(const cluster::World& world) const;
     std::size_t pastBytes() const;
     void thinOut();
     std::size_t leastMissed() const;

@@ -3,7 +3,6 @@
 #include "history/log_bytes.h"
 
 #include <algorithm>
-#include <cstdlib>
 
 namespace maqueta::history {
 namespace {
@@ -32,6 +31,14 @@ const store::Member* anyMember(const cluster::World& world) {
     return nullptr;
 }
 
+// What etcd has compacted away since that revision is not counted.
+std::int64_t keysCreatedAfter(const store::Mvcc& store, std::int64_t revision) {
+    std::int64_t created = 0;
+    for (auto r = std::max(revision + 1, store.firstChange()); r <= store.revision(); ++r)
+        for (const store::Change& change : store.changes(r)) created += !change.previous.value;
+    return created;
+}
+
 } // namespace
 
 std::size_t History::bytesOfBeat(const cluster::Beat& beat) {
@@ -57,14 +64,17 @@ void History::takeCheckpoint() {
     thinOut();
 }
 
-History::Extent History::extentOf(const cluster::World& world) {
+History::Extent History::extentOf(const cluster::World& world) const {
     const store::Root root = world.storeRoot();
     Extent extent{.at = world.now(),
                   .ownBytes = bytesPerCopy + world.pending() * sizeof(sim::Event) +
                               world.processCount() * bytesPerProcess,
                   .keys = static_cast<std::int64_t>(root.table.size()),
                   .revision = root.revision};
+    const Extent last = checkpoints_.empty() ? extent : checkpoints_.back().extent;
+    extent.createdKeys = last.createdKeys;
     if (const store::Member* member = anyMember(world)) {
+        extent.createdKeys += keysCreatedAfter(member->store(), last.revision);
         extent.oldestRevision = member->store().firstChange();
         extent.firstEntry = static_cast<std::int64_t>(member->raft().log().firstIndex());
         extent.lastEntry = static_cast<std::int64_t>(member->lastIndex());
@@ -85,7 +95,11 @@ std::size_t History::pastBytes() const {
     for (std::size_t i = 0; i < checkpoints_.size(); ++i) {
         const Extent& its = checkpoints_[i].extent;
         const Extent& next = i + 1 < checkpoints_.size() ? checkpoints_[i + 1].extent : present;
-        const std::int64_t keys = std::min(std::abs(next.keys - its.keys), its.keys);
+        // Where events expire as fast as others come, the number of keys alone would show nothing.
+        const std::int64_t created =
+            std::max(next.createdKeys - its.createdKeys, next.keys - its.keys);
+        const std::int64_t deleted = created - (next.keys - its.keys);
+        const std::int64_t keys = std::min(std::max(created, deleted), its.keys);
         bytes += dropped(its.oldestRevision, its.revision, next.oldestRevision) * bytesPerRevision +
                  static_cast<std::size_t>(keys) * bytesPerKey;
         if (its.at < recent)
@@ -124,11 +138,11 @@ void History::setMemoryBudget(std::size_t bytes) {
 
 // Beats get a third of the budget: the oldest of the current branch go, a tenth at a time.
 void History::forgetOldBeats() {
-    while (!beats_.empty() && beatBytes_ > options_.memoryBudget / 3) {
-        const std::size_t tenth = beats_.size() / 10 + 1;
-        beats_.erase(beats_.begin(), beats_.begin() + static_cast<std::ptrdiff_t>(tenth));
-        countBeats();
-    }
+    std::size_t gone = 0;
+    while (gone < beats_.size() && beatBytes_ > options_.memoryBudget / 3)
+        for (const std::size_t end = gone + (beats_.size() - gone) / 10 + 1; gone < end; ++gone)
+            beatBytes_ -= std::min(beatBytes_, bytesOfBeat(beats_[gone]));
+    beats_.erase(beats_.begin(), beats_.begin() + static_cast<std::ptrdiff_t>(gone));
 }
 
 // The first and the newest checkpoint stay. Old revisions and log entries that only checkpoints

@@ -106,6 +106,19 @@ Seen::Controlled Seen::controlledKey(const api::Object& object) {
     return key;
 }
 
+// It counts what enters and leaves the index. After a restore of etcd, a change may name an earlier
+// version that the index never had.
+void Seen::tally(const Controlled& key, const Owned& owned, int sign) {
+    if (key.kind != Kind::Pod || owned.controller.empty() || !owned.claimable) return;
+    const Key owner{key.ns, owned.controller};
+    PodTally& counted = tallies_.write(owner);
+    if (counted.active == 0) counted.labels = owned.labels;
+    counted.active += sign;
+    if (owned.ready) counted.ready += sign;
+    if (owned.labels != counted.labels) counted.labeledOtherwise += sign;
+    if (counted.active == 0) tallies_.erase(owner);
+}
+
 void Seen::onChange(Kind kind, const Versioned& before, const Versioned& now) {
     changed_.set(static_cast<std::size_t>(kind));
     noteReferences(kind, before, now);
@@ -113,9 +126,16 @@ void Seen::onChange(Kind kind, const Versioned& before, const Versioned& now) {
     const Controlled key = controlledKey(now ? *now.object : *before.object);
     const bool listed = now && !(kind == Kind::Pod && isCountedSuccess(now.as<api::Pod>()));
     if (before)
-        if (const Controlled old = controlledKey(*before.object); !listed || old != key)
+        if (const Controlled old = controlledKey(*before.object); !listed || old != key) {
+            if (const Owned* was = controlled_.find(old)) tally(old, *was, -1);
             controlled_.erase(old);
-    if (listed) controlled_.set(key, Owned(now));
+        }
+    if (listed) {
+        Owned& owned = controlled_.write(key);
+        const Owned was = std::exchange(owned, Owned(now));
+        tally(key, owned, 1);
+        tally(key, was, -1);
+    }
 
     if (kind != Kind::Pod) return;
     const auto nodeOf = [](const Versioned& v) { return v ? v.as<api::Pod>().nodeName : Text(); };

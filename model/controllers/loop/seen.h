@@ -43,6 +43,15 @@ struct Owned {
     explicit Owned(const api::Versioned& v);
 };
 
+// The active pods of one controller are counted as they change, so that a ReplicaSet of a thousand
+// need not walk through them each time that one has changed.
+struct PodTally {
+    api::StringMap labels; // They are those of the first pod that was counted.
+    std::int32_t active = 0;
+    std::int32_t ready = 0;
+    std::int32_t labeledOtherwise = 0;
+};
+
 // The kinds that the controller manager watches: what can be owned and deleted, and so all but
 // events (pkg/controller/garbagecollector/garbagecollector.go, GetDeletableResources), and but for
 // kinds that own nothing in the model. Custom objects join them with the first definition.
@@ -88,6 +97,10 @@ public:
              !it.atEnd() && it.key().owner == owner && it.key().kind == kind && it.key().ns == ns;
              ++it)
             if (it.value().controller == uid) f(it.value());
+    }
+    // Returns nullptr when the controller with that uid has no active pod.
+    const PodTally* tallyOf(const Text& uid, const Text& ns) const {
+        return tallies_.find(Key{ns, uid});
     }
     // The objects of a kind that refer to something, in order of name:
     // - pods, by each claim that they mount;
@@ -165,11 +178,13 @@ private:
     static std::uint64_t hashOf(std::string_view uid);
     static Controlled controlledKey(const api::Object& object);
     void noteReferences(api::Kind kind, const api::Versioned& before, const api::Versioned& now);
+    void tally(const Controlled& key, const Owned& owned, int sign);
 
     static constexpr auto kinds = static_cast<std::size_t>(api::Kind::Count);
     sim::CowVector<store::Table, 8> tables_; // by kind
     std::bitset<kinds> changed_;             // since the last refresh
     sim::PersistentMap<Controlled, Owned> controlled_;
+    sim::PersistentMap<Key, PodTally> tallies_; // by namespace and uid of the controller
     sim::PersistentMap<OnNode, api::Versioned> onNode_;
     sim::PersistentMap<Reference, Nothing> references_;
     Expectations expectations_;

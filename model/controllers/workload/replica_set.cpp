@@ -85,9 +85,11 @@ std::vector<const Pod*> podsToDelete(const Sync& sync, const api::Object& owner,
     return chosen;
 }
 
-Managed manageReplicas(Sync& sync, const Replicated& set, const std::vector<const Owned*>& pods) {
+// `pods` is read only when there are too many.
+Managed manageReplicas(Sync& sync, const Replicated& set, int active,
+                       const std::vector<const Owned*>& pods) {
     const api::Object& owner = *set.object.object;
-    const int diff = static_cast<int>(pods.size()) - set.replicas;
+    const int diff = active - set.replicas;
     const Key awaited = awaitedKey(owner.kind, sync.key());
     if (diff < 0) {
         const int count = std::min(-diff, burstReplicas);
@@ -114,8 +116,27 @@ bool hasLabelsOf(const api::PodTemplate& podTemplate, const api::StringMap& labe
     });
 }
 
-SetStatus newStatus(const Sync& sync, const Replicated& set, const std::vector<const Owned*>& pods,
-                    const Managed& managed) {
+// Gives nothing when the pods must be looked at one by one: when some may have to be adopted,
+// released or deleted, or when it matters for how long they have been ready.
+std::optional<SetStatus> countsFromTally(const Seen& seen, const Replicated& set) {
+    const api::ObjectMeta& meta = set.object->meta;
+    const PodTally* tally = seen.tallyOf(meta.uid, meta.ns);
+    if (!tally || tally->labeledOtherwise > 0 || tally->active > set.replicas ||
+        set.minReadySeconds != 0 || !set.selector.matches(tally->labels))
+        return std::nullopt;
+    bool adopts = false;
+    seen.forEachControlledBy({}, Kind::Pod, meta.ns, [&](const Owned& orphan) {
+        adopts = adopts || (orphan.claimable && set.selector.matches(orphan.labels));
+    });
+    if (adopts) return std::nullopt;
+    SetStatus status = set.status;
+    status.replicas = tally->active;
+    status.fullyLabeledReplicas = hasLabelsOf(*set.podTemplate, tally->labels) ? tally->active : 0;
+    status.readyReplicas = status.availableReplicas = tally->ready;
+    return status;
+}
+
+SetStatus countsOf(const Sync& sync, const Replicated& set, const std::vector<const Owned*>& pods) {
     SetStatus status = set.status;
     status.replicas = static_cast<std::int32_t>(pods.size());
     status.fullyLabeledReplicas = status.readyReplicas = status.availableReplicas = 0;
@@ -130,6 +151,10 @@ SetStatus newStatus(const Sync& sync, const Replicated& set, const std::vector<c
         status.readyReplicas += pod->ready;
         status.availableReplicas += pod->ready && available(*pod);
     }
+    return status;
+}
+
+void noteFailure(const Sync& sync, const Managed& managed, SetStatus& status) {
     const bool failed = managed.work.failed;
     const bool hadFailure = api::findCondition(status.conditions, "ReplicaFailure");
     if (failed && !hadFailure)
@@ -138,7 +163,6 @@ SetStatus newStatus(const Sync& sync, const Replicated& set, const std::vector<c
             managed.creating ? "FailedCreate" : "FailedDelete", managed.work.error, sync.now()));
     else if (!failed && hadFailure)
         api::removeCondition(status.conditions, "ReplicaFailure");
-    return status;
 }
 
 bool sameStatus(const SetStatus& a, const SetStatus& b) {
@@ -194,15 +218,20 @@ Outcome reconcile(Sync& sync, const PodOwners& kind) {
     const bool mayManage = sync.seen().expectations().satisfied(awaited, sync.now());
 
     Claimed claimed;
-    if (const Outcome o = claim(sync, *found.object, set.selector, Kind::Pod, claimed);
-        o != Outcome::Done)
-        return o;
-    const std::vector<const Owned*>& pods = claimed.all();
+    std::optional<SetStatus> counts = countsFromTally(sync.seen(), set);
+    if (!counts) {
+        if (const Outcome o = claim(sync, *found.object, set.selector, Kind::Pod, claimed);
+            o != Outcome::Done)
+            return o;
+        counts = countsOf(sync, set, claimed.all());
+    }
+    SetStatus& status = *counts;
     Managed managed;
-    if (mayManage && !found->meta.terminating()) managed = manageReplicas(sync, set, pods);
+    if (mayManage && !found->meta.terminating())
+        managed = manageReplicas(sync, set, status.replicas, claimed.all());
     if (managed.work.waiting) return Outcome::Waiting;
 
-    const SetStatus status = newStatus(sync, set, pods, managed);
+    noteFailure(sync, managed, status);
     const Outcome updated = updateStatus(sync, set, status);
     if (updated != Outcome::Done) return updated;
     // Ready, and not for long enough: nothing will be heard when it is.
