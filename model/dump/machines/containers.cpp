@@ -1,0 +1,191 @@
+#include "dump/machines/containers.h"
+
+#include "api/kinds/pod_rest.h"
+#include "dump/machines/nodes.h"
+#include "node/pod/status.h"
+#include "node/pod/usual_use.h"
+
+#include <algorithm>
+
+namespace maqueta::dump {
+namespace {
+
+using node::Habit;
+using StateType = api::ContainerState::Type;
+
+// A container that is still being created after this time is stuck.
+constexpr sim::Duration longestCreation = sim::minutes(5);
+
+bool isPlainInit(const api::PodSpec& spec, std::size_t index) {
+    return node::isInit(spec, index) && !node::isSidecar(spec.initContainers[index]);
+}
+
+bool isMeantToEnd(const api::PodSpec& spec) {
+    return spec.restartPolicy == "Never" || spec.restartPolicy == "OnFailure";
+}
+
+// A dump may say that a pod runs, and nothing of its containers.
+api::ContainerStatus statusIn(const api::Pod& pod, std::size_t index) {
+    const api::Text& name = node::containerAt(*pod.spec, index).name;
+    if (const api::ContainerStatus* given = node::statusOf(pod.status, name);
+        given && given->state.type != StateType::None)
+        return *given;
+    for (const api::ContainerStatus& given : *api::ephemeralStatusesOf(pod.status))
+        if (given.name == name) return given;
+    api::ContainerStatus status;
+    if (pod.status.phase == api::PodPhase::Pending) return status;
+    status.state.type = isPlainInit(*pod.spec, index) ? StateType::Terminated : StateType::Running;
+    status.state.startedAt = status.state.finishedAt =
+        pod.status.startTime.value_or(pod.meta.creationTime);
+    status.ready = status.started =
+        pod.ready() || !api::findCondition(pod.status.conditions, "Ready");
+    return status;
+}
+
+bool hasRun(const api::ContainerStatus& status) {
+    return status.state.type == StateType::Running || status.state.type == StateType::Terminated ||
+           status.lastState.type == StateType::Terminated;
+}
+
+Habit crashingAs(const api::ContainerState& end) {
+    constexpr sim::Duration shortest = sim::seconds(1), longest = sim::minutes(1);
+    const sim::Duration ran =
+        end.startedAt && end.finishedAt && *end.startedAt > sim::Time() - sim::longestRun
+            ? *end.finishedAt - *end.startedAt
+            : shortest;
+    return {.kind = Habit::Kind::Crashes,
+            .reason = end.reason,
+            .exitCode = end.exitCode,
+            .runsFor = std::clamp(ran, shortest, longest)};
+}
+
+} // namespace
+
+// `isNext` says that the container does not wait for an init container.
+std::optional<Habit> ContainerReader::habitIn(const api::Pod& pod, std::size_t index,
+                                              const api::ContainerStatus& status,
+                                              bool isNext) const {
+    const api::PodSpec& spec = *pod.spec;
+    const api::ContainerState& state = status.state;
+    switch (state.type) {
+    case StateType::Running:
+        if (isPlainInit(spec, index)) return Habit();
+        if (status.ready) return isMeantToEnd(spec) ? std::optional(Habit()) : std::nullopt;
+        return Habit{.kind = !status.started && node::containerAt(spec, index).startupProbe
+                                 ? Habit::Kind::NotStarted
+                                 : Habit::Kind::NotReady};
+    case StateType::Terminated:
+        if (!node::startsAgain(spec, index, state.exitCode)) break;
+        return crashingAs(state);
+    case StateType::Waiting:
+        if (state.reason == "CrashLoopBackOff" || state.reason == "RunContainerError")
+            return crashingAs(status.lastState);
+        if (state.reason.empty()) break;
+        if (state.reason == "ContainerCreating" || state.reason == "PodInitializing")
+            if (!isNext || hasRun(status) ||
+                pod.status.startTime.value_or(pod.meta.creationTime) > now_ - longestCreation)
+                break;
+        return Habit{.kind = Habit::Kind::Waits, .reason = state.reason, .message = state.message};
+    case StateType::None: break;
+    }
+    return std::nullopt;
+}
+
+// A template or a workload gets the mildest habit of its pods, and none if one pod has none.
+void ContainerReader::vote(const api::Pod& pod, const api::Container& container,
+                           const std::optional<Habit>& habit, bool forOthers) {
+    const auto keys = node::habitKeys(pod, container);
+    if (habit) mildest_[keys.front()] = habit;
+    if (!forOthers || !pod.meta.controller()) return;
+    for (std::size_t i = 1; i < keys.size(); ++i) {
+        std::optional<Habit>& known = mildest_.try_emplace(keys[i], habit).first->second;
+        if (known && (!habit || habit->kind < known->kind)) known = habit;
+    }
+}
+
+std::map<std::string, Habit> ContainerReader::habits() const {
+    std::map<std::string, Habit> out;
+    for (const auto& [key, habit] : mildest_)
+        if (habit) out.emplace_hint(out.end(), key, *habit);
+    return out;
+}
+
+node::Run ContainerReader::runOf(const api::ContainerState& state, std::uint64_t& nextId) const {
+    const auto past = [&](sim::MaybeTime time) {
+        return std::clamp(time.value_or(now_), sim::Time() - sim::longestRun, now_);
+    };
+    if (state.type != StateType::Running && state.type != StateType::Terminated) return {};
+    node::Run run{.id = nextId++, .startedAt = past(state.startedAt)};
+    if (state.type == StateType::Running) return run;
+    run.endsAt = past(state.finishedAt);
+    run.startedAt = std::min(run.startedAt, run.endsAt);
+    run.exitCode = state.exitCode;
+    using node::ExitReason;
+    run.reason = state.exitCode == 0 ? ExitReason::Completed : ExitReason::Error;
+    for (const auto reason : {ExitReason::OomKilled, ExitReason::Unknown, ExitReason::StartError})
+        if (state.reason == text(reason)) run.reason = reason;
+    return run;
+}
+
+std::optional<node::PodRecord> ContainerReader::read(const api::Pod& pod, const api::Node& itsNode,
+                                                     std::uint64_t& nextId) {
+    const api::PodSpec& spec = *pod.spec;
+    if (pod.finished()) {
+        // It shows that its like comes to an end.
+        if (pod.status.phase == api::PodPhase::Succeeded && isMeantToEnd(spec))
+            for (std::size_t i = 0; i < node::containerCount(spec); ++i)
+                vote(pod, node::containerAt(spec, i), std::nullopt, true);
+        return std::nullopt;
+    }
+    std::vector<api::ContainerStatus> statuses;
+    bool initialized = false;
+    for (std::size_t i = 0; i < node::countWithEphemeral(spec); ++i) {
+        statuses.push_back(statusIn(pod, i));
+        if (!node::isInit(spec, i) && !node::isEphemeral(spec, i) && hasRun(statuses.back()))
+            initialized = true;
+    }
+    node::PodRecord record;
+    bool blocked = false, ill = false, endless = false;
+    for (std::size_t i = 0; i < statuses.size(); ++i) {
+        const api::Container& container = node::containerAt(spec, i);
+        api::ContainerStatus& status = statuses[i];
+        if (status.state.reason == "CrashLoopBackOff" && !hasRun(status)) {
+            status.lastState.type = StateType::Terminated;
+            status.lastState.exitCode = 1;
+        }
+        const bool passed = initialized && isPlainInit(spec, i);
+        // What a pod shows on a node that is not ready may be the node's fault.
+        if (!node::isEphemeral(spec, i) && !pod.meta.terminating() && !isDead(itsNode)) {
+            const auto habit = passed ? std::nullopt : habitIn(pod, i, status, !blocked);
+            if (habit || passed || hasRun(status)) vote(pod, container, habit, itsNode.ready());
+            const bool well = habit && habit->kind == Habit::Kind::Runs && !isPlainInit(spec, i);
+            endless = endless || well;
+            ill = ill || (habit && !well);
+        }
+        if (node::isInit(spec, i) && !initialized)
+            blocked =
+                blocked || !(isPlainInit(spec, i) ? status.state.type == StateType::Terminated &&
+                                                        status.state.exitCode == 0
+                                                  : status.started);
+        if (!hasRun(status)) continue;
+        node::ContainerRecord& its =
+            record.containers.emplace_back(node::recordWithUsualUse(container, options_));
+        its.attempt = std::clamp(status.restartCount, 0, INT32_MAX / 2);
+        its.last = runOf(status.lastState, nextId);
+        its.current = runOf(status.state, nextId);
+        if (!its.current.happened()) std::swap(its.current, its.last);
+    }
+    illPods_ += ill;
+    endlessPods_ += endless && !ill;
+    if (record.containers.empty() && !ill && pod.status.podIp.empty()) return std::nullopt;
+    record.uid = pod.meta.uid;
+    record.ns = pod.meta.ns;
+    record.name = pod.meta.name;
+    record.workload = api::workloadName(pod);
+    record.hostNetwork = spec.hostNetwork;
+    record.sandboxReady = true;
+    record.sandboxAttempt = 0;
+    return record;
+}
+
+} // namespace maqueta::dump
