@@ -149,18 +149,29 @@ Kind findKindByWord(std::string_view word) {
     return Kind::Other;
 }
 
-base::Text prefixOf(Kind kind, std::string_view ns) {
-    std::string key(registryPrefix);
+namespace {
+
+base::Text keyIn(Kind kind, std::string_view ns, std::string_view name) {
+    constexpr std::size_t forPlural = 40;
+    std::string key;
+    key.reserve(registryPrefix.size() + forPlural + ns.size() + name.size());
+    key += registryPrefix;
     // Kubernetes stores nodes and leases under names of their own
     // (kubeapiserver/default_storage_factory_builder.go).
     key += kind == Kind::Node ? "minions" : info(kind).plural;
     key += '/';
     if (!ns.empty()) key.append(ns).append("/");
-    return key;
+    return key.append(name);
+}
+
+} // namespace
+
+base::Text prefixOf(Kind kind, std::string_view ns) {
+    return keyIn(kind, ns, {});
 }
 
 base::Text keyOf(Kind kind, std::string_view ns, std::string_view name) {
-    return prefixOf(kind, info(kind).namespaced ? ns : std::string_view()) + name;
+    return keyIn(kind, info(kind).namespaced ? ns : std::string_view(), name);
 }
 
 std::string lowerCase(std::string_view text) {

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "api/object.h"
+#include "base/prefetch.h"
 #include "store/difference.h"
 
 namespace maqueta::api {
@@ -10,14 +11,29 @@ namespace maqueta::api {
 template <class F>
 void forEachKey(const store::Table& table, const Text& prefix, F&& f) {
     const Text end = prefixEnd(prefix);
-    for (auto it = table.lowerBound(prefix); !it.atEnd() && it.key() < end; ++it)
-        f(it.key(), it.value());
+    auto it = table.lowerBound(prefix);
+    if (it.atEnd() || it.key() >= end) return;
+    // Comparing each key with the end would fetch its text from memory.
+    for (const auto last = table.lowerBound(end); it != last; ++it) f(it.key(), it.value());
+}
+
+// Calls f(entry) a few entries behind the walk, so that the objects are on their way meanwhile.
+template <class F>
+void forEachFetched(const store::Table& table, const Text& prefix, F&& f) {
+    std::array<const store::KeyValue*, 8> waiting{};
+    std::size_t count = 0;
+    forEachKey(table, prefix, [&](const Text&, const store::KeyValue& entry) {
+        base::prefetch(entry.value.get(), 2 * sizeof(Object));
+        if (const auto* due = std::exchange(waiting[count++ % waiting.size()], &entry)) f(*due);
+    });
+    for (std::size_t i = 0; i < waiting.size(); ++i)
+        if (const auto* due = waiting[(count + i) % waiting.size()]) f(*due);
 }
 
 // Calls f(object) for every object of a kind, of one namespace or of all.
 template <class F>
 void forEachObject(const store::Table& table, Kind kind, std::string_view ns, F&& f) {
-    forEachKey(table, prefixOf(kind, ns), [&](const Text&, const store::KeyValue& entry) {
+    forEachFetched(table, prefixOf(kind, ns), [&](const store::KeyValue& entry) {
         f(static_cast<const Object&>(*entry.value));
     });
 }
@@ -25,7 +41,7 @@ void forEachObject(const store::Table& table, Kind kind, std::string_view ns, F&
 // The same with the revision of each object's last write.
 template <class F>
 void forEach(const store::Table& table, Kind kind, std::string_view ns, F&& f) {
-    forEachKey(table, prefixOf(kind, ns), [&](const Text&, const store::KeyValue& entry) {
+    forEachFetched(table, prefixOf(kind, ns), [&](const store::KeyValue& entry) {
         f(Versioned{ObjectRef(static_cast<const Object*>(entry.value.get())), entry.modRevision});
     });
 }

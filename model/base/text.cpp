@@ -1,6 +1,7 @@
 #include "base/text.h"
 
 #include <cstring>
+#include <memory>
 #include <mutex>
 #include <new>
 #include <set>
@@ -9,7 +10,7 @@ namespace maqueta::base {
 
 Text::Text(std::string_view s) {
     if (s.empty()) return;
-    void* memory = ::operator new(sizeof(Rep) + s.size());
+    void* memory = std::allocator<char>().allocate(sizeof(Rep) + s.size());
     rep_ = new (memory) Rep{1, static_cast<std::uint32_t>(s.size())};
     std::memcpy(rep_ + 1, s.data(), s.size());
 }
@@ -28,7 +29,7 @@ Text Text::constant(std::string_view s) {
 }
 
 void Text::destroy(Rep* rep) noexcept {
-    ::operator delete(rep);
+    std::allocator<char>().deallocate(reinterpret_cast<char*>(rep), sizeof(Rep) + rep->size);
 }
 
 } // namespace maqueta::base

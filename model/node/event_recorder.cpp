@@ -27,6 +27,7 @@ bool EventRecorder::allowed(std::uint64_t object, sim::Time now) {
                            [&](const Budget& b) { return b.object == object; });
     if (at == budgets.end()) {
         if (budgets.size() == remembered) budgets.erase(budgets.begin());
+        budgets.reserve(budgets.size() + 1); // Each checkpoint keeps its list, with all spare room.
         budgets.push_back({object, spamBurst, now});
         at = budgets.end() - 1;
     }
@@ -57,6 +58,7 @@ void EventRecorder::record(const api::ObjectReference& about, std::string_view t
                                        [&](const Seen& s) { return s.message == message; });
         Text text = same != seen.end() ? same->message : Text(message);
         if (seen.size() == remembered) seen.erase(seen.begin());
+        seen.reserve(seen.size() + 1);
         seen.push_back({hash, 0, out.now(), std::move(text)});
         at = seen.end() - 1;
     }

@@ -110,7 +110,7 @@ Volumes& Sandbox::editVolumes() {
 }
 
 sim::Time Sandbox::run(const Host& host, std::vector<Effect>& effects) {
-    prefetch(&read(), sizeof(SandboxState));
+    base::prefetch(&read(), sizeof(SandboxState));
     SandboxState& state = edit();
     const sim::Time next = Kernel(state, host).run();
     std::ranges::move(state.effects, std::back_inserter(effects));

@@ -2,21 +2,14 @@
 // for each piece in turn. So it notes where the pieces are, and next time asks for all at once.
 #pragma once
 
+#include "base/prefetch.h"
+
 #include <algorithm>
 #include <array>
-#include <atomic>
 #include <cstddef>
 #include <cstdint>
 
 namespace maqueta::shell {
-
-inline void prefetch(const void* begin, std::size_t bytes) {
-    constexpr std::size_t line = 64;
-    for (std::size_t at = 0; at < bytes + line - 1; at += line)
-        __builtin_prefetch(static_cast<const char*>(begin) + std::min(at, bytes - 1));
-    // Without this, g++ takes a function that only prefetches for one that does nothing.
-    std::atomic_signal_fence(std::memory_order_seq_cst);
-}
 
 // Nothing is ever read through it, so a place that has gone stale does no harm.
 class PrefetchList {
@@ -34,7 +27,7 @@ public:
         add(all.data(), all.size() * sizeof(*all.data()));
     }
     void fetch() const {
-        for (std::size_t i = 0; i < count_; ++i) prefetch(places_[i], sizes_[i]);
+        for (std::size_t i = 0; i < count_; ++i) base::prefetch(places_[i], sizes_[i]);
     }
 
 private:

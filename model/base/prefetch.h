@@ -1,0 +1,19 @@
+// Asks for memory that is about to be read. Several requests are under way at once, where reading
+// would wait for each in turn.
+#pragma once
+
+#include <algorithm>
+#include <atomic>
+#include <cstddef>
+
+namespace maqueta::base {
+
+inline void prefetch(const void* begin, std::size_t bytes = 1) {
+    constexpr std::size_t line = 64;
+    for (std::size_t at = 0; at < bytes + line - 1; at += line)
+        __builtin_prefetch(static_cast<const char*>(begin) + std::min(at, bytes - 1));
+    // Without this, g++ takes a function that only prefetches for one that does nothing.
+    std::atomic_signal_fence(std::memory_order_seq_cst);
+}
+
+} // namespace maqueta::base
