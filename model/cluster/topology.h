@@ -30,6 +30,8 @@ struct MachineSpec {
     bool managed = false;
 
     bool isNode() const { return role == Role::Worker || (role == Role::ControlPlane && !managed); }
+    // An imported control plane may run everything, as the only node of minikube does.
+    bool servesPods() const { return role == Role::Worker || (isNode() && !like.empty()); }
     friend bool operator==(const MachineSpec&, const MachineSpec&) = default;
 };
 

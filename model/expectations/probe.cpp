@@ -276,7 +276,7 @@ Ways Probe::fromOutside(const Address& to, bool every) const {
     for (std::uint32_t i = 0; i < w_.machineCount(); ++i) {
         const network::MachineId node{i};
         const cluster::World::Machine& m = w_.machine(node);
-        if (m.exists && m.spec.role == cluster::Role::Worker &&
+        if (m.exists && m.spec.servesPods() &&
             linked(balancer.valid() ? w_.process(balancer).machine : node, node))
             ways.add(enterAt(node, to));
         if (ways.anyArrives && !every) break;

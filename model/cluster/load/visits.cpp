@@ -187,7 +187,7 @@ void Visits::lookAtNodes() {
     const network::ProcessId balancer = w_.balancerProcess();
     for (std::uint32_t i = 0; i < w_.machines_.size(); ++i) {
         const World::Machine& m = w_.machines_[i];
-        if (!m.exists || m.spec.role != Role::Worker) continue;
+        if (!m.exists || !m.spec.servesPods()) continue;
         const network::MachineId from =
             balancer.valid() ? w_.process(balancer).machine : network::MachineId{i};
         const bool reached = reaches(from, {i});

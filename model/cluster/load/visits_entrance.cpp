@@ -116,7 +116,7 @@ network::MachineId Visits::entryNode(const traffic::Service* service) {
     const auto& stale = w_.traffic_->stale;
     for (std::uint32_t i = 0; i < w_.machines_.size(); ++i) {
         const World::Machine& m = w_.machines_[i];
-        if (!m.exists || m.spec.role != Role::Worker) continue;
+        if (!m.exists || !m.spec.servesPods()) continue;
         const auto found = stale.find(i);
         if (found == stale.end() || found->second.silentSince == sim::Time::never() ||
             now() < found->second.silentSince + nodeCheck)
