@@ -64,6 +64,7 @@ struct FateCount {
     std::size_t pods = 0;
     base::Sentence says = {}; // It follows the number: "run again in zones a and c".
     Evidence why = {};
+    std::vector<std::string> names = {}; // These are the pods.
 };
 
 struct Move {

@@ -17,16 +17,26 @@ base::Result<Workload> findWorkload(const store::Table& table, Workload named);
 // Pods of a DaemonSet and mirror pods have no use on another node.
 bool belongsToItsNode(const api::Pod& pod);
 std::string nameOf(const api::Pod& pod); // It gives "namespace/name".
+const api::Pod* podNamed(const store::Table& table, std::string_view ns, std::string_view name);
+// The object must be of a kind that makes pods.
+sim::Cow<api::PodTemplate> templateOf(const api::Object& object);
+// It is the next pod that the workload would make, before admission. It is null when there is
+// nothing to make one from.
+base::Ref<api::Pod> nextPodOf(const store::Table& table, const Workload& workload);
 Load loadOf(const api::ResourceList& amounts);
 
+std::string zoneOf(const api::Node& node);
 const api::Node* nodeNamed(const store::Table& table, std::string_view name);
+std::vector<const api::Node*> allNodes(const store::Table& table);
 // They are sorted by name. A choice of no node is refused.
 base::Result<std::vector<const api::Node*>> findNodes(const store::Table& table,
                                                       const Nodes& nodes);
 // It is true for "zone" and for the labels that name one.
 bool namesZone(const Nodes& nodes);
-// It is empty when the pod has no bound claim, or when one of these nodes reaches all its volumes.
-std::string diskOutOfReach(const store::Table& table, const api::Pod& pod,
-                           const std::vector<const api::Node*>& nodes);
+// It is another node of the same sort, which is well and takes pods.
+base::Ref<api::Node> copyOf(const api::Node& node, const std::string& name);
+// Returns those of the nodes that reach all the volumes to which the pod's claims are bound.
+std::vector<const api::Node*> reachingDisks(const store::Table& table, const api::Pod& pod,
+                                            std::vector<const api::Node*> nodes);
 
 } // namespace maqueta::whatif

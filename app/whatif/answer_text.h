@@ -1,0 +1,22 @@
+// These functions give the answer of `maqueta whatif` as text and as JSON.
+#pragma once
+
+#include "base/json.h"
+#include "whatif/answer.h"
+
+namespace maqueta::document {
+struct Origin;
+}
+
+namespace maqueta::app {
+
+// It lists what a run has assumed, and then what an import has. The origin may be null.
+std::vector<std::string> assumptionsOf(const std::vector<base::Sentence>& ofRun,
+                                       const document::Origin* origin);
+void printAssumptions(const std::vector<std::string>& assumed);
+
+// Both leave out the assumptions.
+void printAnswer(const whatif::Answer& answer);
+base::Json answerJson(const whatif::Answer& answer);
+
+} // namespace maqueta::app

@@ -1,0 +1,11 @@
+// `maqueta whatif` asks a question of a copy of a document's cluster.
+#pragma once
+
+#include <string>
+#include <vector>
+
+namespace maqueta::app {
+
+int whatIfCommand(const std::vector<std::string>& words);
+
+} // namespace maqueta::app

@@ -1,0 +1,398 @@
+#include "whatif/findings.h"
+
+#include "api/kinds/pod_disruption_budget.h"
+#include "api/kinds/volumes.h"
+#include "api/kinds/workloads/batch.h"
+#include "api/walk.h"
+#include "cluster/world.h"
+#include "expectations/objects.h"
+#include "scheduler/framework/registry.h"
+#include "whatif/words.h"
+
+#include <algorithm>
+
+namespace maqueta::whatif {
+namespace {
+
+using base::Sentence;
+using Seat = Witness::Seat;
+using Cause = Outage::Cause;
+
+bool controlPlaneWorks(const cluster::World& world) {
+    using cluster::ProcessKind;
+    std::set<ProcessKind> running;
+    for (std::uint32_t i = 0; i < world.processCount(); ++i)
+        if (world.process({i}).running) running.insert(world.process({i}).kind);
+    return running.contains(ProcessKind::ApiServer) && running.contains(ProcessKind::Scheduler) &&
+           running.contains(ProcessKind::ControllerManager) &&
+           world.quorum(world.electorate()).holds();
+}
+
+// It gives "in zones a and c" or "on worker-2", or nothing where that would be a long list.
+Sentence whereAre(const store::Table& table, const std::set<std::string>& nodes, bool byZone) {
+    std::set<std::string> zones;
+    for (const std::string& name : nodes) {
+        const api::Node* node = nodeNamed(table, name);
+        zones.insert(node ? zoneOf(*node) : std::string());
+    }
+    if (byZone && !zones.contains("")) {
+        std::vector<Sentence> names;
+        for (const std::string& zone : zones) names.push_back(base::verbatim(zone));
+        return {MAQUETA_TEXT("WhatIf", "in {n|zone|zones} {zones}"),
+                {{"n", std::to_string(zones.size())}},
+                {{"zones", listOf(names)}}};
+    }
+    if (nodes.size() == 1) return {MAQUETA_TEXT("WhatIf", "on {node}"), {{"node", *nodes.begin()}}};
+    return {MAQUETA_TEXT("WhatIf", "on {n} nodes"), {{"n", std::to_string(nodes.size())}}};
+}
+
+class Finder {
+public:
+    Finder(const Aftermath& run, Answer& answer)
+        : run_(run)
+        , witness_(run.witness)
+        , table_(run.witness.table())
+        , answer_(answer)
+        , nodes_(allNodes(table_))
+        , usable_(nodes_) {
+        std::erase_if(usable_, [&](const api::Node* node) {
+            return node->unschedulable || !expectations::isOn(run_.after, node->meta.name);
+        });
+    }
+
+    void find() {
+        answer_.controlPlaneStops = !run_.plan.lost.empty() && !controlPlaneWorks(run_.after);
+        answer_.moves = witness_.moves();
+        if (!witness_.hiccup().services.empty()) answer_.hiccup = witness_.hiccup();
+        for (const Seat& seat : witness_.seats()) {
+            verdicts_.push_back(judge(seat));
+            if (const std::string message = refusalOf(seat); !message.empty())
+                answer_.unplaced.push_back({nameOf(*seat.pod), message, seat.workload(),
+                                            verdicts_.back().fate == Fate::TiedByDisk});
+            if (std::optional<Blocked> blocked = blockOf(seat))
+                answer_.blocked.push_back(*std::move(blocked));
+        }
+        countFates();
+        for (const auto& [workload, track] : witness_.tracks())
+            // A CronJob has no pod most of the time.
+            if (track.firstDown && workload.kind != "CronJob")
+                answer_.down.push_back(outageOf(workload, track));
+        std::ranges::stable_sort(answer_.down, std::greater(), [](const Outage& outage) {
+            return outage.length.value_or(sim::longestRun);
+        });
+        listMilestones();
+    }
+
+private:
+    // The last three say why the pod does not run again.
+    struct Verdict {
+        Fate fate = Fate::RunsAgain;
+        Cause cause = Cause::OnlyPod;
+        Sentence reason = {};
+        Sentence until = {};
+    };
+
+    bool byZone() const { return !run_.plan.zonesLeft.empty(); }
+
+    const api::Pod* stillThere(const api::Pod& pod) const {
+        const api::Pod* now = podNamed(table_, pod.meta.ns, pod.meta.name);
+        return now && now->meta.uid == pod.meta.uid ? now : nullptr;
+    }
+
+    Evidence evidenceOf(const Seat& seat) const {
+        const bool atTheEnd = seat.open() && stillThere(*seat.pod);
+        const bool gone = seat.state == Seat::State::Vacant;
+        return {"Pod " + nameOf(*seat.pod), atTheEnd ? answer_.ended
+                                            : gone   ? seat.since - sim::milliseconds(250)
+                                                     : seat.since};
+    }
+
+    static std::string refusalOf(const Seat& seat) {
+        if (seat.state != Seat::State::Filling || !seat.pod->nodeName.empty()) return {};
+        const api::Condition* tried =
+            api::findCondition(seat.pod->status.conditions, "PodScheduled");
+        return tried ? tried->message.str() : std::string();
+    }
+
+    Sentence untilBack(const Seat& seat) const {
+        const bool drained = seat.placed && !witness_.onDeadMachine(*seat.placed);
+        return {drained    ? MAQUETA_TEXT("WhatIf", "until the node is uncordoned")
+                : byZone() ? MAQUETA_TEXT("WhatIf", "until the zone is back")
+                           : MAQUETA_TEXT("WhatIf", "until the node is back")};
+    }
+
+    std::optional<Verdict> tieOf(const Seat& seat) const {
+        const api::Pod& pod = *seat.pod;
+        if (usable_.empty() || api::claimsOf(pod).empty() ||
+            !reachingDisks(table_, pod, usable_).empty())
+            return std::nullopt;
+        const std::vector<const api::Node*> reaching = reachingDisks(table_, pod, nodes_);
+        if (reaching.empty()) return std::nullopt;
+        std::set<std::string> names;
+        for (const api::Node* node : reaching) names.insert(node->meta.name.str());
+        const base::Ref<api::Node> neighbour = copyOf(*reaching.front(), "neighbour");
+        const bool zonal = !reachingDisks(table_, pod, {neighbour.get()}).empty();
+        return Verdict{Fate::TiedByDisk,
+                       Cause::Disk,
+                       {MAQUETA_TEXT("WhatIf", "Its disk is {where}."),
+                        {},
+                        {{"where", whereAre(table_, names, zonal)}}},
+                       untilBack(seat)};
+    }
+
+    Verdict judgeDoomed(const Seat& seat) const {
+        Verdict verdict{Fate::Stuck, Cause::NotEvicted, {}, untilBack(seat)};
+        const api::Node* node = nodeNamed(table_, seat.pod->nodeName);
+        const bool tainted = node && std::ranges::any_of(*node->taints, [](const api::Taint& t) {
+                                 return t.effect == "NoExecute";
+                             });
+        const std::optional<sim::Duration> tolerance = witness_.toleranceOf(*seat.pod);
+        verdict.reason = {
+            tolerance ? MAQUETA_TEXT("WhatIf", "Its pod tolerates a dead node for {length}.")
+            : tainted ? MAQUETA_TEXT("WhatIf", "Its pod tolerates a dead node for ever.")
+            : answer_.settled
+                ? MAQUETA_TEXT("WhatIf", "So many nodes are lost that Kubernetes evicts no pod.")
+                : MAQUETA_TEXT("WhatIf", "Its node still waits for its turn to be emptied."),
+            {{"length", lengthText(tolerance.value_or(sim::Duration{}))}}};
+        if (tolerance) verdict.until = {MAQUETA_TEXT("WhatIf", "until its pod is evicted")};
+        return verdict;
+    }
+
+    Verdict judgeVacant(const Seat& seat) const {
+        const Workload& workload = seat.workload();
+        const api::Object* object = objectOf(table_, workload);
+        const api::OwnerReference* owner = seat.pod->meta.controller();
+        Verdict verdict{Fate::Stuck,
+                        Cause::NoOwner,
+                        {},
+                        {MAQUETA_TEXT("WhatIf", "until somebody makes it again")}};
+        if (!owner) {
+            verdict.reason = {
+                MAQUETA_TEXT("WhatIf", "Its pod has no controller that replaces it.")};
+        } else if (!object) {
+            verdict.reason = {MAQUETA_TEXT("WhatIf", "Its {kind} is not modelled, and may well "
+                                                     "replace the pod in the real cluster."),
+                              {{"kind", workload.kind}}};
+            verdict.until = {MAQUETA_TEXT("WhatIf", "until its operator acts")};
+        } else if (object->kind == api::Kind::Job && api::readJob(*object).status.finished()) {
+            verdict.reason = {MAQUETA_TEXT("WhatIf", "The Job fails with its pod.")};
+        } else if (owner->kind == "ReplicaSet" || owner->kind == "ReplicationController") {
+            verdict = {Fate::NoRoom,
+                       Cause::NoRoom,
+                       limitSentence("admission", {}),
+                       {MAQUETA_TEXT("WhatIf", "until there is room")}};
+        } else {
+            verdict = {Fate::Stuck,
+                       Cause::Terminating,
+                       {stillThere(*seat.pod)
+                            ? MAQUETA_TEXT("WhatIf", "Its pod stays Terminating, and a {kind} "
+                                                     "replaces only a pod that has ended.")
+                            : MAQUETA_TEXT("WhatIf", "The {kind} waits for another of its pods."),
+                        {{"kind", owner->kind.str()}}},
+                       untilBack(seat)};
+        }
+        return verdict;
+    }
+
+    Verdict judge(const Seat& seat) const {
+        if (seat.state == Seat::State::Settled) return {};
+        const bool vacant = seat.state == Seat::State::Vacant;
+        if (!seat.open() || (vacant && !witness_.wanted(seat))) return {Fate::NotNeeded};
+        const api::Pod& pod = *seat.pod;
+        const bool doomed = seat.state == Seat::State::Doomed;
+        if (doomed && !witness_.onDeadMachine(pod)) return {Fate::Stuck, Cause::NotEvicted};
+        if (answer_.controlPlaneStops)
+            return {Fate::Stuck,
+                    Cause::NotEvicted,
+                    {MAQUETA_TEXT("WhatIf", "Without a control plane no pod is replaced.")},
+                    {MAQUETA_TEXT("WhatIf", "until the control plane is back")}};
+        if (std::optional<Verdict> tie = tieOf(seat)) return *std::move(tie);
+        if (doomed) return judgeDoomed(seat);
+        if (vacant) return judgeVacant(seat);
+        if (!refusalOf(seat).empty())
+            return {Fate::NoRoom,
+                    Cause::NoRoom,
+                    {MAQUETA_TEXT("WhatIf", "No node takes its pods.")},
+                    {MAQUETA_TEXT("WhatIf", "until there is room")}};
+        return {Fate::Stuck,
+                Cause::NotReady,
+                {scheduler::profileOf(pod)
+                     ? MAQUETA_TEXT("WhatIf", "The pod that replaces it does not get ready.")
+                     : MAQUETA_TEXT("WhatIf", "Its scheduler {name} is not modelled."),
+                 {{"name", pod.spec->schedulerName.str()}}},
+                {MAQUETA_TEXT("WhatIf", "until its pod is ready")}};
+    }
+
+    std::optional<Blocked> blockOf(const Seat& seat) const {
+        if (!seat.lost || !seat.placed) return std::nullopt;
+        const api::Pod* pod = stillThere(*seat.placed);
+        const auto drain = pod ? run_.drains.find(pod->nodeName.str()) : run_.drains.end();
+        if (drain == run_.drains.end() || (!pod->meta.terminating() && !seat.open()) ||
+            (!pod->meta.terminating() && seat.state != Seat::State::Doomed))
+            return std::nullopt;
+        Blocked blocked{nameOf(*pod), base::verbatim(drain->second), drain->first, seat.workload()};
+        blocked.why = {"Pod " + blocked.pod, answer_.ended};
+        std::vector<const api::PodDisruptionBudget*> budgets;
+        api::forEachObject(table_, api::Kind::PodDisruptionBudget, pod->meta.ns,
+                           [&](const api::Object& object) {
+                               const auto& budget = api::objectAs<api::PodDisruptionBudget>(object);
+                               if (budget.covers(pod->meta.labels)) budgets.push_back(&budget);
+                           });
+        if (pod->meta.terminating()) {
+            blocked.reason = {
+                witness_.onDeadMachine(*pod)
+                    ? MAQUETA_TEXT("WhatIf", "It stays Terminating, because its node is dead.")
+                    : MAQUETA_TEXT("WhatIf", "It stays Terminating.")};
+        } else if (drain->second.find("declare no controller") != std::string::npos) {
+            if (pod->meta.controller()) return std::nullopt;
+            blocked.reason = {MAQUETA_TEXT(
+                "WhatIf", "It has no controller, so kubectl drains its node only with --force.")};
+        } else if (budgets.size() > 1) {
+            blocked.reason = {MAQUETA_TEXT(
+                "WhatIf", "More than one PodDisruptionBudget covers it, so it cannot be evicted.")};
+        } else if (budgets.size() == 1 && !answer_.controlPlaneStops) {
+            const api::BudgetStatus status = budgets[0]->status.value_or(api::BudgetStatus());
+            blocked.budget = budgets[0]->meta.name.str();
+            blocked.reason = {MAQUETA_TEXT("WhatIf", "The disruption budget {budget} needs {n} "
+                                                     "healthy {n|pod|pods} and has {has}."),
+                              {{"budget", blocked.budget},
+                               {"n", std::to_string(status.desiredHealthy)},
+                               {"has", std::to_string(status.currentHealthy)}}};
+        } else if (drain->second.empty()) {
+            blocked.reason = {MAQUETA_TEXT("WhatIf", "Its eviction gets no answer.")};
+        }
+        return blocked;
+    }
+
+    void countFates() {
+        std::map<Fate, FateCount> counts;
+        const auto count = [&](Fate fate, const api::Pod& pod, Evidence why) {
+            FateCount& entry = counts[fate];
+            if (entry.pods++ == 0) entry.why = std::move(why);
+            entry.fate = fate;
+            entry.names.push_back(nameOf(pod));
+            ++answer_.lostPods;
+        };
+        std::set<std::string> homes, origins;
+        const bool filled = !run_.plan.fills.empty();
+        for (std::size_t i = 0; i < verdicts_.size(); ++i) {
+            const Seat& seat = witness_.seats()[i];
+            if (!seat.lost && !(filled && seat.first)) continue;
+            count(verdicts_[i].fate, *seat.first, evidenceOf(seat));
+            if (verdicts_[i].fate == Fate::RunsAgain) homes.insert(seat.pod->nodeName.str());
+            if (verdicts_[i].fate == Fate::TiedByDisk) origins.insert(seat.first->nodeName.str());
+        }
+        bool daemons = !counts.contains(Fate::NotNeeded);
+        for (const PodRef& pod : witness_.leftWithNodes()) {
+            count(Fate::NotNeeded, *pod, {"Pod " + nameOf(*pod), answer_.struck});
+            const api::OwnerReference* owner = pod->meta.controller();
+            daemons = daemons && owner && owner->kind == "DaemonSet";
+        }
+        for (auto& [fate, entry] : counts) {
+            const char* const patterns[] = {
+                MAQUETA_TEXT("WhatIf", "{n|runs|run} again {where}"),
+                MAQUETA_TEXT("WhatIf", "{n|finds|find} no room"),
+                MAQUETA_TEXT("WhatIf", "{n|is|are} tied by a disk {where}"),
+                daemons ? MAQUETA_TEXT("WhatIf", "{n|belongs to a DaemonSet and is|belong to "
+                                                 "DaemonSets and are} not needed")
+                        : MAQUETA_TEXT("WhatIf", "{n|is|are} not needed on another node"),
+                answer_.blocked.empty() ? MAQUETA_TEXT("WhatIf", "{n|is|are} not replaced")
+                                        : MAQUETA_TEXT("WhatIf", "{n|does|do} not move")};
+            entry.says = {
+                patterns[static_cast<std::size_t>(fate)],
+                {{"n", std::to_string(entry.pods)}},
+                {{"where", whereAre(table_, fate == Fate::RunsAgain ? homes : origins, byZone())}}};
+            answer_.fates.push_back(std::move(entry));
+        }
+    }
+
+    Outage outageOf(const Workload& workload, const Witness::Track& track) const {
+        Outage outage{workload, *track.firstDown};
+        std::set<std::string> nodes;
+        std::optional<std::size_t> telling; // This seat came back first, or says why none does.
+        std::size_t served = 0;
+        bool lost = false;
+        const auto rank = [&](std::size_t i) {
+            const Seat& seat = witness_.seats()[i];
+            const bool fits = track.downSince ? !verdicts_[i].reason.empty() : !seat.open();
+            return std::tuple(!fits, !seat.served, verdicts_[i].cause, seat.since);
+        };
+        for (const std::size_t i : track.seats) {
+            const Seat& seat = witness_.seats()[i];
+            if (!seat.first) continue;
+            if (!telling || rank(i) < rank(*telling)) telling = i;
+            if (!seat.served) continue;
+            ++served;
+            lost = lost || seat.lost;
+            nodes.insert(seat.first->nodeName.str());
+        }
+        const Seat& seat = witness_.seats()[*telling];
+        outage.nodes.assign(nodes.begin(), nodes.end());
+        outage.why = evidenceOf(seat);
+        if (const Verdict& verdict = verdicts_[*telling];
+            track.downSince && !verdict.reason.empty()) {
+            outage.cause = verdict.cause;
+            outage.reason = verdict.reason;
+            outage.until = verdict.until;
+            return outage;
+        }
+        outage.length = track.downFor + (answer_.ended - track.downSince.value_or(answer_.ended));
+        outage.cause = !lost ? Cause::Preempted : served == 1 ? Cause::OnlyPod : Cause::AllPods;
+        const bool only = outage.cause == Cause::OnlyPod;
+        if (only) nodes = {seat.placed->nodeName.str()};
+        outage.reason = {
+            !lost  ? MAQUETA_TEXT("WhatIf", "It has to make room for other pods.")
+            : only ? MAQUETA_TEXT("WhatIf", "Its only pod is replaced {where}.")
+            : nodes.size() > 1 && !run_.plan.upgraded.empty()
+                ? MAQUETA_TEXT("WhatIf", "Its last pod is evicted before another is ready.")
+            : served == 2 ? MAQUETA_TEXT("WhatIf", "Both pods were {where}.")
+                          : MAQUETA_TEXT("WhatIf", "All {n} pods were {where}."),
+            {{"n", std::to_string(served)}},
+            {{"where", whereAre(table_, nodes, byZone())}}};
+        return outage;
+    }
+
+    void listMilestones() {
+        const auto add = [&](const Witness::Span& span, sim::Time to, Sentence says) {
+            if (!span.nodes.empty())
+                answer_.milestones.push_back(
+                    {span.from, to, std::move(says), {span.about, span.from}});
+        };
+        add(witness_.notReady(), witness_.notReady().from, base::verbatim("NotReady"));
+        const Witness::Span& evictions = witness_.evictions();
+        const std::int64_t gaps = std::max<std::int64_t>(1, std::ssize(evictions.nodes) - 1);
+        const std::int64_t pace =
+            ((evictions.to - evictions.from) / gaps + sim::milliseconds(500)).wholeSeconds();
+        add(evictions, evictions.to,
+            {evictions.nodes.size() > 2 && pace > 0
+                 ? MAQUETA_TEXT("WhatIf", "pods are evicted, one node every {length}")
+                 : MAQUETA_TEXT("WhatIf", "pods are evicted"),
+             {{"length", lengthText(sim::seconds(pace))}}});
+        const Seat* last = nullptr;
+        for (const Seat& seat : witness_.seats())
+            if (seat.state == Seat::State::Settled && (!last || seat.since > last->since))
+                last = &seat;
+        if (last)
+            answer_.milestones.push_back({last->since,
+                                          last->since,
+                                          {MAQUETA_TEXT("WhatIf", "the last pod has started")},
+                                          evidenceOf(*last)});
+        std::ranges::stable_sort(answer_.milestones, {}, &Milestone::from);
+    }
+
+    const Aftermath& run_;
+    const Witness& witness_;
+    const store::Table& table_;
+    Answer& answer_;
+    const std::vector<const api::Node*> nodes_;
+    std::vector<const api::Node*> usable_; // These are on and not cordoned.
+    std::vector<Verdict> verdicts_;        // Each seat has one.
+};
+
+} // namespace
+
+void findOutcomes(const Aftermath& run, Answer& answer) {
+    Finder(run, answer).find();
+}
+
+} // namespace maqueta::whatif

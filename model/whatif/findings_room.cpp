@@ -1,0 +1,210 @@
+#include "api/kinds/deployment.h"
+#include "api/names.h"
+#include "api/selectors/node_place.h"
+#include "api/walk.h"
+#include "cluster/world.h"
+#include "expectations/objects.h"
+#include "whatif/findings.h"
+#include "whatif/placer.h"
+#include "whatif/words.h"
+
+#include <algorithm>
+
+namespace maqueta::whatif {
+namespace {
+
+NodeLoad* loadNamed(std::vector<NodeLoad>& nodes, std::string_view name) {
+    const auto it = std::ranges::lower_bound(nodes, name, {}, &NodeLoad::name);
+    return it != nodes.end() && it->name == name ? &*it : nullptr;
+}
+
+void sumRequests(const store::Table& table, std::vector<NodeLoad>& nodes, Load NodeLoad::*when) {
+    api::forEachObject(table, api::Kind::Pod, {}, [&](const api::Object& object) {
+        const auto& pod = api::objectAs<api::Pod>(object);
+        NodeLoad* node = pod.finished() ? nullptr : loadNamed(nodes, pod.nodeName);
+        if (!node || (when == &NodeLoad::after && node->state == NodeLoad::State::Lost)) return;
+        // No sum of absurd requests may overflow.
+        constexpr std::int64_t most = INT64_MAX / 2;
+        const Load asked = loadOf(api::podRequests(*pod.spec));
+        Load& sum = node->*when;
+        sum.cpuMilli = std::min(most, sum.cpuMilli + std::min(most, asked.cpuMilli));
+        sum.memoryBytes = std::min(most, sum.memoryBytes + std::min(most, asked.memoryBytes));
+        ++sum.pods;
+    });
+}
+
+std::vector<NodeLoad> nodeLoads(const Aftermath& run) {
+    using enum NodeLoad::State;
+    const store::Table before = run.before.storeRoot().table;
+    std::vector<NodeLoad> nodes;
+    for (const api::Node* node : allNodes(run.witness.table())) {
+        const std::string name = node->meta.name.str();
+        nodes.push_back({name, zoneOf(*node), api::poolNameOf(*node),
+                         run.plan.lost.contains(name)            ? Lost
+                         : !nodeNamed(before, name)              ? Added
+                         : !expectations::isOn(run.before, name) ? WasDown
+                         : run.plan.drained.contains(name)       ? Drained
+                                                                 : Stays,
+                         loadOf(node->allocatable)});
+    }
+    sumRequests(before, nodes, &NodeLoad::before);
+    sumRequests(run.witness.table(), nodes, &NodeLoad::after);
+    return nodes;
+}
+
+// It finds out how many nodes of which pool would hold the pods that are left over. All workloads
+// share the added nodes, as they would in the cluster.
+class Grower {
+public:
+    Grower(const Aftermath& run, Placer placer)
+        : table_(run.before.storeRoot().table), placer_(std::move(placer)) {
+        std::map<std::string, std::vector<const api::Node*>> pools;
+        for (const api::Node* node : allNodes(table_))
+            pools[api::poolNameOf(*node)].push_back(node);
+        for (const auto& [name, nodes] : pools)
+            pools_[name].models = modelsAmong(run.before, run.plan, nodes);
+    }
+
+    // Returns the pool that has to grow for them. It is empty when none can hold them all.
+    std::string hold(const std::vector<const api::Pod*>& pods, const std::string& likeliest) {
+        if (pools_.contains(likeliest) && grow(likeliest, pods)) return likeliest;
+        for (const auto& [name, pool] : pools_)
+            if (name != likeliest && grow(name, pods)) return name;
+        return {};
+    }
+    std::int32_t addedTo(const std::string& pool) const {
+        return static_cast<std::int32_t>(pools_.at(pool).added);
+    }
+
+private:
+    struct Pool {
+        std::vector<const api::Node*> models = {};
+        std::size_t added = 0;
+    };
+
+    bool grow(const std::string& name, const std::vector<const api::Pod*>& pods) {
+        Pool& pool = pools_.at(name);
+        Placer placer = placer_;
+        std::size_t added = pool.added;
+        for (const api::Pod* pod : pods)
+            // A pod that fits on a fresh node in no zone will never fit.
+            for (std::size_t tries = 0; !placer.place(*pod); ++tries) {
+                if (tries == pool.models.size()) return false;
+                placer.addCopyOf(*pool.models[added++ % pool.models.size()], table_);
+            }
+        if (added == 0) return false;
+        placer_ = std::move(placer);
+        pool.added = added;
+        return true;
+    }
+
+    const store::Table table_;
+    Placer placer_;
+    std::map<std::string, Pool> pools_;
+};
+
+Shortage shortageOf(const Workload& workload, std::size_t pods) {
+    return {workload,
+            pods,
+            {MAQUETA_TEXT("WhatIf", "{n} {n|pod|pods} of {name} {n|finds|find} no room."),
+             {{"n", std::to_string(pods)}, {"name", workload.name}}}};
+}
+
+void describe(Shortage& shortage, const api::Pod& pod, const Placer::Refusal& refusal,
+              bool namesPool) {
+    const api::ResourceList requests = api::podRequests(*pod.spec);
+    const base::Quantity* asked = refusal.resource ? requests.find(refusal.limit) : nullptr;
+    shortage.pool = refusal.pool;
+    shortage.rest = limitSentence(refusal.limit, namesPool ? refusal.pool : std::string());
+    if (refusal.resource && !asked)
+        shortage.poolSays = {MAQUETA_TEXT("WhatIf", "No node takes another pod.")};
+    if (!asked) return;
+    const base::SentenceFields fields{{"amount", amountText(refusal.limit, *asked)},
+                                      {"pool", refusal.pool},
+                                      {"n", std::to_string(shortage.pods)}};
+    shortage.poolSays = {MAQUETA_TEXT("WhatIf", "No node has {amount} left."), fields};
+    shortage.rest = {
+        namesPool ? MAQUETA_TEXT("WhatIf", "{n|It|Each} asks for {amount} in the pool “{pool}”.")
+                  : MAQUETA_TEXT("WhatIf", "{n|It|Each} asks for {amount}."),
+        fields};
+}
+
+void findUnscheduled(const Aftermath& run, Answer& answer) {
+    const store::Table& table = run.witness.table();
+    std::map<Workload, std::vector<const api::Pod*>> waiting;
+    for (const Unplaced& unplaced : answer.unplaced)
+        if (!unplaced.tiedByDisk)
+            waiting[unplaced.workload].push_back(
+                podNamed(table, unplaced.workload.ns,
+                         std::string_view(unplaced.pod).substr(unplaced.workload.ns.size() + 1)));
+    if (waiting.empty()) return;
+    const Placer placer(run.after);
+    const bool namesPool = hasSeveralPools(table);
+    Grower grower(run, placer);
+    for (const auto& [workload, pods] : waiting) {
+        const api::Pod& pod = *pods.front();
+        const Placer::Refusal refusal = placer.whyNot(pod);
+        Shortage shortage = shortageOf(workload, pods.size());
+        shortage.message = api::findCondition(pod.status.conditions, "PodScheduled")->message.str();
+        shortage.why = {"Pod " + nameOf(pod), answer.ended};
+        describe(shortage, pod, refusal, namesPool);
+        for (const std::string& name : refusal.full)
+            if (NodeLoad* node = loadNamed(answer.nodes, name)) node->full = true;
+        if (const std::string pool = grower.hold(pods, refusal.pool); !pool.empty())
+            shortage.remedy = AddNodes{{"pool", pool}};
+        answer.shortages.push_back(std::move(shortage));
+    }
+    for (Shortage& shortage : answer.shortages) {
+        base::Sentence remedy{MAQUETA_TEXT("WhatIf", "More nodes would not help.")};
+        if (shortage.remedy) {
+            const std::string& pool = shortage.remedy->like.value;
+            shortage.remedy->count = grower.addedTo(pool);
+            remedy = {pool == shortage.pool || !namesPool
+                          ? MAQUETA_TEXT("WhatIf", "{more} more {more|node|nodes} would hold "
+                                                   "{n|it|them}.")
+                          : MAQUETA_TEXT("WhatIf", "{more} more {more|node|nodes} of the pool "
+                                                   "“{pool}” would hold {n|it|them}."),
+                      {{"more", std::to_string(shortage.remedy->count)},
+                       {"pool", pool},
+                       {"n", std::to_string(shortage.pods)}}};
+        }
+        shortage.rest = inARow({shortage.rest, remedy});
+    }
+}
+
+// A pod that a quota or another rule of admission refuses never comes to the scheduler.
+void findUnmade(const Aftermath& run, Answer& answer) {
+    const store::Table before = run.before.storeRoot().table;
+    const auto missingIn = [](const api::Object* object) {
+        const auto* set = api::objectCast<api::Deployment>(object);
+        const bool refused = set && api::isTrue(set->status.conditions, "ReplicaFailure");
+        return refused ? set->replicas - set->status.replicas : 0;
+    };
+    for (const auto& [workload, track] : run.witness.tracks()) {
+        if (!track.followed) continue;
+        const api::Object* object = objectOf(run.witness.table(), workload);
+        const int missing = missingIn(object) - std::max(0, missingIn(objectOf(before, workload)));
+        if (missing <= 0) continue;
+        Shortage shortage = shortageOf(workload, static_cast<std::size_t>(missing));
+        const api::Conditions& conditions =
+            api::objectAs<api::Deployment>(object).status.conditions;
+        shortage.message = api::findCondition(conditions, "ReplicaFailure")->message.str();
+        const bool quota = shortage.message.find("quota") != std::string::npos;
+        shortage.rest = limitSentence(quota ? "quota" : "admission", {});
+        shortage.why = {"Deployment " + workload.ns + "/" + workload.name, answer.ended};
+        answer.unplaced.push_back(
+            {workload.ns + "/" + workload.name + "-*", shortage.message, workload});
+        answer.shortages.push_back(std::move(shortage));
+    }
+}
+
+} // namespace
+
+void findShortages(const Aftermath& run, Answer& answer) {
+    answer.nodes = nodeLoads(run);
+    findUnscheduled(run, answer);
+    findUnmade(run, answer);
+    std::ranges::stable_sort(answer.shortages, std::greater(), &Shortage::pods);
+}
+
+} // namespace maqueta::whatif

@@ -1,0 +1,145 @@
+#include "whatif/fitting.h"
+
+#include "api/admission/plugins.h"
+#include "api/kinds/pod_rest.h"
+#include "api/registry/registry.h"
+#include "api/walk.h"
+#include "cluster/world.h"
+#include "controllers/workload/stateful_identity.h"
+#include "whatif/words.h"
+
+namespace maqueta::whatif {
+namespace {
+
+// Kubernetes supports no more pods in a cluster.
+constexpr std::int64_t mostFitted = 150'000;
+
+class StoredObjects final : public api::ObjectSource {
+public:
+    explicit StoredObjects(const store::Table& table) : table_(table) {}
+
+    api::Versioned find(api::Kind kind, std::string_view ns, std::string_view name) const override {
+        const store::KeyValue* found = table_.find(api::keyOf(kind, ns, name));
+        if (!found) return {};
+        return {api::ObjectRef(static_cast<const api::Object*>(found->value.get())),
+                found->modRevision};
+    }
+    void forEach(api::Kind kind, std::string_view ns,
+                 const std::function<void(const api::Versioned&)>& f) const override {
+        api::forEach(table_, kind, ns, f);
+    }
+
+private:
+    const store::Table& table_;
+};
+
+} // namespace
+
+Fitting::Fitting(const cluster::World& world, const Workload& workload)
+    : table_(world.storeRoot().table)
+    , admission_(world.configuration().apiServer.admission)
+    , placer_(world)
+    , owner_(objectOf(table_, workload)) {
+    const base::Ref<api::Pod> pod = nextPodOf(table_, workload);
+    if (!pod) {
+        stop("admission", workload.text() + " not found");
+        return;
+    }
+    if (owner_ && owner_->kind == api::Kind::StatefulSet) {
+        const api::StatefulSetSpec spec = api::readStatefulSet(*owner_).spec;
+        firstOrdinal_ = spec.ordinalsStart + spec.replicas;
+        controllers::updateStorage(*owner_, spec, *pod, firstOrdinal_);
+    }
+    // The copy of a pod without a template has passed admission before.
+    model_ = owner_ ? admit(pod) : api::ObjectRef(pod);
+    each_ = loadOf(api::podRequests(*(model_ ? api::objectAs<api::Pod>(*model_) : *pod).spec));
+    each_.pods = 1;
+}
+
+void Fitting::stop(std::string limit, std::string message, const std::string& pool) {
+    room_.says = limitSentence(limit, hasSeveralPools(table_) ? pool : std::string());
+    room_.limit = std::move(limit);
+    room_.message = std::move(message);
+}
+
+api::ObjectRef Fitting::admit(const api::ObjectRef& pod, const base::Json& claim) {
+    const StoredObjects source(table_);
+    sim::Rng rng(1);
+    api::RequestContext context;
+    context.rng = &rng;
+    context.admissionOptions = admission_;
+    context.source = &source;
+    context.ns = pod->meta.ns;
+    const api::Outcome outcome =
+        claim.is_null() ? api::prepareCreate(context, pod)
+                        : api::prepareCreate(context, api::Kind::PersistentVolumeClaim, claim);
+    if (!outcome) stop("admission", outcome.failure().message.str());
+    return outcome.object();
+}
+
+bool Fitting::payQuotas(const api::ObjectRef& object) {
+    api::Operation operation;
+    operation.request = base::makeRef<api::Request>();
+    while (true) {
+        const api::WritePlan plan = api::admission::chargeQuotas(operation, object, table_);
+        if (plan.act == api::WritePlan::Act::Refuse) stop("quota", plan.failure.message.str());
+        if (plan.act != api::WritePlan::Act::Spend) return plan.act == api::WritePlan::Act::Put;
+        table_.write(plan.object->key()).value = plan.object;
+        operation.paid.write().push_back(plan.object->meta.name);
+    }
+}
+
+bool Fitting::makeClaim(const api::Pod& pod, const std::string& name, base::Json claim) {
+    if (placer_.hasClaim(pod.meta.ns, name)) return true;
+    claim["apiVersion"] = "v1";
+    claim["kind"] = "PersistentVolumeClaim";
+    claim["metadata"]["name"] = name;
+    const api::ObjectRef made = admit(model_, claim);
+    if (!made || !payQuotas(made)) return false;
+    placer_.addClaim(made);
+    return true;
+}
+
+bool Fitting::makeClaims(api::Pod& pod, std::int64_t ordinal) {
+    if (owner_ && owner_->kind == api::Kind::StatefulSet) {
+        const api::StatefulSetSpec spec = api::readStatefulSet(*owner_).spec;
+        controllers::updateIdentity(*owner_, pod, ordinal);
+        controllers::updateStorage(*owner_, spec, pod, ordinal);
+        for (const api::ClaimTemplate& claim : spec.volumeClaimTemplates)
+            if (!makeClaim(pod, claim.name + "-" + pod.meta.name, *claim.json)) return false;
+    }
+    for (const api::Volume& volume : api::readRest(*pod.spec).volumes) {
+        if (!volume.ephemeral || !volume.ephemeral->spec) continue;
+        const base::Json owner{{"apiVersion", "v1"},
+                               {"kind", "Pod"},
+                               {"name", pod.meta.name.view()},
+                               {"uid", pod.meta.uid.view()},
+                               {"controller", true}};
+        if (!makeClaim(pod, volume.claimIn(pod)->str(),
+                       {{"metadata", {{"ownerReferences", base::Json::array({owner})}}},
+                        {"spec", volume.ephemeral->spec->value}}))
+            return false;
+    }
+    return true;
+}
+
+bool Fitting::placeOne() {
+    if (!room_.limit.empty()) return false;
+    if (room_.fits == mostFitted) {
+        stop("pods", "a cluster holds at most " + std::to_string(mostFitted) + " pods");
+        return false;
+    }
+    const base::Ref<api::Pod> pod = api::mutableCopy(api::objectAs<api::Pod>(*model_));
+    pod->meta.name = pod->meta.name + "-" + std::to_string(room_.fits);
+    pod->meta.uid = pod->meta.name;
+    if (!makeClaims(*pod, firstOrdinal_ + room_.fits) || !payQuotas(pod)) return false;
+    if (!placer_.place(*pod)) {
+        Placer::Refusal refusal = placer_.whyNot(*pod);
+        stop(std::move(refusal.limit), std::move(refusal.message), refusal.pool);
+        return false;
+    }
+    ++room_.fits;
+    return true;
+}
+
+} // namespace maqueta::whatif

@@ -1,0 +1,158 @@
+#include "whatif/placer.h"
+
+#include "api/codec/codec.h"
+#include "api/names.h"
+#include "api/registry/registry.h"
+#include "api/selectors/node_place.h"
+#include "cluster/world.h"
+#include "expectations/objects.h"
+#include "scheduler/framework/pod_volumes.h"
+
+#include <algorithm>
+
+namespace maqueta::whatif {
+namespace {
+
+std::string limitOf(std::string_view plugin, std::string_view reason) {
+    constexpr std::string_view lacks = "Insufficient ";
+    if (plugin == "NodeResourcesFit")
+        return std::string(reason.starts_with(lacks) ? reason.substr(lacks.size()) : "pods");
+    if (plugin == "NodeUnschedulable") return "unschedulable";
+    if (plugin == "TaintToleration") return "taint";
+    if (plugin == "NodePorts") return "ports";
+    if (plugin == "PodTopologySpread") return "spread";
+    if (plugin == "InterPodAffinity")
+        return reason.find("anti-affinity") == std::string_view::npos ? "pod-affinity"
+                                                                      : "anti-affinity";
+    return plugin.find("Volume") == std::string_view::npos ? "node-affinity" : "volume";
+}
+
+// A node that the pod could never use says little about what has run out.
+int weightOf(const std::string& limit, const scheduler::Status& status) {
+    if (limit == "unschedulable") return 0;
+    if (limit == "taint") return 1;
+    if (limit == "node-affinity") return 2;
+    const bool never = status.code == scheduler::Code::UnschedulableAndUnresolvable;
+    return never && status.plugin != "NodeResourcesFit" ? 3 : 4;
+}
+
+} // namespace
+
+Placer::Placer(const cluster::World& world) {
+    const store::Table table = world.storeRoot().table;
+    for (const api::Kind kind : scheduler::Listers::kinds) listers_.set(kind, table);
+    for (const api::Node* node : allNodes(table)) {
+        base::Ref<const api::Node> kept(node);
+        // No pod fits on a dead machine, whatever the API says and the pod tolerates.
+        if (!expectations::isOn(world, node->meta.name)) {
+            const base::Ref<api::Node> dead = api::mutableCopy(*node);
+            dead->allocatable.erase(api::names::pods);
+            kept = dead;
+        }
+        cache_.setNode(kept);
+    }
+    api::forEachObject(table, api::Kind::Pod, {}, [&](const api::Object& object) {
+        const base::Ref<const api::Pod> pod(&api::objectAs<api::Pod>(object));
+        if (pod->finished()) return;
+        if (!pod->nodeName.empty())
+            cache_.addPod(pod);
+        else if (!pod->status.nominatedNodeName.empty())
+            nominated_.push_back({{pod, cache_.facts(*pod)}, pod->status.nominatedNodeName});
+    });
+}
+
+bool Placer::place(const api::Pod& pod) {
+    const scheduler::Choice choice =
+        scheduler::choose(cache_, listers_, nominated_, pod, turn_, rng_);
+    if (!choice.node) return false;
+    const base::Ref<const api::Node> node = choice.node->node;
+    const scheduler::PodFactsRef facts = cache_.facts(pod);
+    if (scheduler::PodVolumes volumes; volumes.read({cache_, listers_, pod, *facts}).ok()) {
+        // A volume that was free is taken, and the claim needs no other.
+        const scheduler::VolumeChoice chosen = volumes.on(*node);
+        for (const scheduler::VolumeChoice::Binding& binding : chosen.bindings) {
+            base::Json volume =
+                api::encode(*listers_.get(api::Kind::PersistentVolume, {}, binding.volume), 0);
+            volume["spec"]["claimRef"] = {{"namespace", pod.meta.ns.view()},
+                                          {"name", binding.claim.view()}};
+            if (const auto taken = api::readKept(volume)) keep(*taken);
+        }
+    }
+    const base::Ref<api::Pod> placed = api::mutableCopy(pod);
+    placed->nodeName = node->meta.name;
+    cache_.addPod(placed);
+    return true;
+}
+
+Placer::Refusal Placer::whyNot(const api::Pod& pod) const {
+    const scheduler::PodFactsRef facts = scheduler::readPodFacts(pod);
+    scheduler::Framework framework({cache_, listers_, pod, *facts}, nominated_);
+    const scheduler::Search found = scheduler::search(framework);
+    Refusal refusal{found.message(), "unschedulable"};
+    if (!found.absent.ok()) refusal.limit = limitOf(found.absent.plugin, found.absent.message());
+
+    struct Tally {
+        int weight = 0;
+        std::vector<const api::Node*> nodes;
+        bool resource = false;
+    };
+    std::map<std::string, Tally> tallies;
+    for (const auto& [node, status] : found.rejected) {
+        if (node->allowedPods == 0) continue;
+        const bool resource = status.plugin == "NodeResourcesFit";
+        if (resource) refusal.full.emplace_back(node->name());
+        for (const std::string& reason : status.reasons) {
+            const std::string limit = limitOf(status.plugin, reason);
+            Tally& tally = tallies[limit];
+            tally.weight = std::max(tally.weight, weightOf(limit, status));
+            tally.nodes.push_back(node->node.get());
+            tally.resource = resource;
+        }
+    }
+    const auto most = std::ranges::max_element(tallies, {}, [](const auto& entry) {
+        return std::tuple(entry.second.weight, entry.second.nodes.size(), entry.second.resource);
+    });
+    if (most == tallies.end()) return refusal;
+    refusal.limit = most->first;
+    refusal.resource = most->second.resource;
+    std::map<std::string, std::size_t> pools;
+    for (const api::Node* node : most->second.nodes) ++pools[api::poolNameOf(*node)];
+    refusal.pool =
+        std::ranges::max_element(pools, {}, [](const auto& entry) { return entry.second; })->first;
+    return refusal;
+}
+
+void Placer::addCopyOf(const api::Node& model, const store::Table& table) {
+    const std::string name = "copy " + std::to_string(++copies_);
+    cache_.setNode(copyOf(model, name));
+    api::forEachObject(table, api::Kind::Pod, {}, [&](const api::Object& object) {
+        const auto& pod = api::objectAs<api::Pod>(object);
+        if (pod.nodeName != model.meta.name || pod.finished() || !belongsToItsNode(pod)) return;
+        const base::Ref<api::Pod> copy = api::mutableCopy(pod);
+        copy->meta.name = pod.meta.name.str() + name;
+        copy->nodeName = name;
+        cache_.addPod(copy);
+    });
+}
+
+void Placer::keep(const api::ObjectRef& object) {
+    store::Table table = listers_.table(object->kind);
+    table.set(object->key(), {.value = object});
+    listers_.set(object->kind, std::move(table));
+}
+
+void Placer::addClaim(const api::ObjectRef& claim) {
+    keep(claim);
+    const api::Object* stored =
+        listers_.get(api::Kind::StorageClass, {}, api::readClaim(*claim).className);
+    if (!stored || api::readStorageClass(*stored).waitsForConsumer()) return;
+    base::Json storageClass = api::encode(*stored, 0);
+    storageClass["volumeBindingMode"] = "WaitForFirstConsumer";
+    if (const auto waiting = api::readKept(storageClass)) keep(*waiting);
+}
+
+bool Placer::hasClaim(std::string_view ns, std::string_view name) const {
+    return listers_.get(api::Kind::PersistentVolumeClaim, ns, name) != nullptr;
+}
+
+} // namespace maqueta::whatif

@@ -1,0 +1,189 @@
+#include "whatif/plan.h"
+
+#include "api/codec/codec.h"
+#include "api/codec/parts.h"
+#include "cluster/world.h"
+#include "expectations/objects.h"
+
+#include <algorithm>
+#include <map>
+
+namespace maqueta::whatif {
+namespace {
+
+// Kubernetes supports no larger cluster.
+constexpr std::int32_t mostPlannedNodes = 5'000;
+constexpr std::int32_t mostPlannedReplicas = 150'000;
+
+class Planner {
+public:
+    Planner(const cluster::World& world, Plan& plan)
+        : world_(world), table_(world.storeRoot().table), plan_(plan) {}
+
+    base::Status operator()(const Lose& lose) {
+        if (base::Status status = take(lose.nodes, plan_.lost); !status) return status;
+        std::erase_if(plan_.lost,
+                      [&](const std::string& name) { return !expectations::isOn(world_, name); });
+        if (!namesZone(lose.nodes)) return {};
+        for (const cluster::MachineSpec& spec : world_.topology().machines)
+            if (spec.role == cluster::Role::Etcd && spec.zone == lose.nodes.value &&
+                expectations::isOn(world_, spec.name))
+                plan_.lost.insert(spec.name);
+        return {};
+    }
+    base::Status operator()(const Drain& drain) { return take(drain.nodes, plan_.drained); }
+    base::Status operator()(const Upgrade& upgrade) {
+        const auto nodes = findNodes(table_, upgrade.nodes);
+        if (!nodes) return nodes.error();
+        for (const api::Node* node : *nodes)
+            if (expectations::isOn(world_, node->meta.name))
+                upgraded_.insert(node->meta.name.str());
+        return {};
+    }
+    base::Status operator()(Scale& scale) {
+        const auto found = findWorkload(table_, scale.workload);
+        if (!found) return found.error();
+        const Workload& w = scale.workload = *found;
+        const bool scalable = w.kind == "Deployment" || w.kind == "StatefulSet" ||
+                              w.kind == "ReplicaSet" || w.kind == "ReplicationController";
+        if (!scalable || !objectOf(table_, w))
+            return base::refusal(
+                {MAQUETA_TEXT("WhatIf", "{name} cannot be scaled"), {{"name", w.text()}}});
+        if (scale.replicas < 0 || scale.replicas > mostPlannedReplicas)
+            return base::refusal({MAQUETA_TEXT("WhatIf", "a workload can have 0 to {most} pods"),
+                                  {{"most", std::to_string(mostPlannedReplicas)}}});
+        plan_.edits.emplace_back(cluster::ScaleObject{w.kind, w.ns, w.name, scale.replicas});
+        plan_.edited.push_back(w);
+        return {};
+    }
+    base::Status operator()(const AddNodes& add) {
+        additions_.push_back(add);
+        return {};
+    }
+    base::Status operator()(const Edit& edit) {
+        using api::codec::textAt;
+        plan_.edits.emplace_back(edit.edit);
+        for (const cluster::ObjectEdit& each : edit.edit.edits) {
+            const base::Json& meta = api::codec::at(each.after, "metadata");
+            const api::Text ns = textAt(meta, "namespace");
+            plan_.edited.push_back({textAt(each.after, "kind").str(),
+                                    ns.empty() ? "default" : ns.str(), textAt(meta, "name").str()});
+        }
+        return {};
+    }
+    base::Status operator()(const Fill& fill) {
+        if (const auto nodes = findNodes(table_, {"node", fill.node}); !nodes) return nodes.error();
+        plan_.fills.insert(plan_.fills.end(), fill.acts.begin(), fill.acts.end());
+        return {};
+    }
+
+    // This part depends on what is lost, wherever that stands in the question.
+    base::Status finish() {
+        std::erase_if(plan_.drained,
+                      [&](const std::string& name) { return plan_.lost.contains(name); });
+        for (const std::string& name : upgraded_)
+            if (!plan_.lost.contains(name)) plan_.upgraded.push_back(name);
+        // The control plane is upgraded first, because no kubelet may be newer than it.
+        std::stable_partition(plan_.upgraded.begin(), plan_.upgraded.end(), [&](const std::string& name) {
+            return specOf(name).role == cluster::Role::ControlPlane;
+        });
+        for (const AddNodes& add : additions_)
+            if (base::Status status = addNodes(add); !status) return status;
+        if (!plan_.question.fit) return {};
+        const auto found = findWorkload(table_, *plan_.question.fit);
+        if (!found) return found.error();
+        plan_.question.fit = *found;
+        if (found->kind != "DaemonSet" && found->kind != "Node") return {};
+        return base::refusal(
+            {MAQUETA_TEXT("WhatIf", "{name} has one pod on each of its nodes, and never more"),
+             {{"name", found->text()}}});
+    }
+
+private:
+    const cluster::MachineSpec& specOf(std::string_view name) const {
+        return world_.machine(world_.findMachine(name)).spec;
+    }
+    base::Status take(const Nodes& chosen, std::set<std::string>& names) {
+        const auto nodes = findNodes(table_, chosen);
+        if (!nodes) return nodes.error();
+        for (const api::Node* node : *nodes) names.insert(node->meta.name.str());
+        if (namesZone(chosen)) plan_.zonesLeft.insert(chosen.value);
+        return {};
+    }
+    base::Status addNodes(const AddNodes& add) {
+        const auto nodes = findNodes(table_, add.like);
+        if (!nodes) return nodes.error();
+        const auto room = mostPlannedNodes - std::ssize(allNodes(table_)) - std::ssize(plan_.added);
+        if (add.count < 1 || add.count > room)
+            return base::refusal(
+                {MAQUETA_TEXT("WhatIf", "add at least one node, and at most {most} in all"),
+                 {{"most", std::to_string(mostPlannedNodes)}}});
+        const std::vector<const api::Node*> models = modelsAmong(world_, plan_, *nodes);
+        if (models.empty())
+            return base::refusal(
+                {MAQUETA_TEXT("WhatIf", "no worker like {nodes} stands in a zone that is left"),
+                 {},
+                 {{"nodes", sentenceOf(add.like)}}});
+        for (std::size_t i = 0; i < static_cast<std::size_t>(add.count); ++i) {
+            const api::Node& model = *models[i % models.size()];
+            cluster::MachineSpec spec = specOf(model.meta.name);
+            spec.role = cluster::Role::Worker;
+            do spec.name = "added-" + std::to_string(++lastNumber_);
+            while (world_.findMachine(spec.name).valid() || nodeNamed(table_, spec.name));
+            plan_.added.push_back({spec, copyOf(model, spec.name)});
+        }
+        return {};
+    }
+
+    const cluster::World& world_;
+    const store::Table table_;
+    Plan& plan_;
+    std::set<std::string> upgraded_;
+    std::vector<AddNodes> additions_;
+    int lastNumber_ = 0;
+};
+
+} // namespace
+
+bool Plan::strikes() const {
+    return !lost.empty() || !drained.empty() || !upgraded.empty() || !fills.empty();
+}
+
+base::Result<Plan> planOf(const cluster::World& world, Question question) {
+    if (question.changes.empty() && !question.fit)
+        return base::refusal({MAQUETA_TEXT("WhatIf", "the question asks nothing")});
+    Plan plan{std::move(question)};
+    Planner planner(world, plan);
+    for (Change& change : plan.question.changes)
+        if (const base::Status status = std::visit(planner, change); !status) return status.error();
+    if (const base::Status status = planner.finish(); !status) return status.error();
+    return plan;
+}
+
+std::vector<const api::Node*> modelsAmong(const cluster::World& world, const Plan& plan,
+                                          const std::vector<const api::Node*>& nodes) {
+    std::map<std::string, const api::Node*> byZone;
+    for (const api::Node* node : nodes) {
+        const network::MachineId id = world.findMachine(node->meta.name);
+        if (!id.valid() || plan.zonesLeft.contains(zoneOf(*node))) continue;
+        const cluster::MachineSpec& spec = world.machine(id).spec;
+        if (spec.role == cluster::Role::Worker || !spec.like.empty())
+            byZone.emplace(zoneOf(*node), node);
+    }
+    std::vector<const api::Node*> models;
+    for (const auto& [zone, node] : byZone) models.push_back(node);
+    return models;
+}
+
+std::optional<cluster::Intervention> editToMatch(const api::Node& node, const api::Node& wanted) {
+    const base::Ref<api::Node> edited = api::mutableCopy(node);
+    for (const auto& [key, value] : wanted.meta.labels) edited->meta.labels.set(key, value);
+    for (const api::Taint& taint : *wanted.taints)
+        if (std::ranges::find(*node.taints, taint.key, &api::Taint::key) == node.taints->end())
+            edited->taints.write().push_back(taint);
+    if (edited->meta.labels == node.meta.labels && *edited->taints == *node.taints)
+        return std::nullopt;
+    return cluster::EditObjects{{{api::encode(node, 0), api::encode(*edited, 0)}}};
+}
+
+} // namespace maqueta::whatif

@@ -1,0 +1,365 @@
+#include "whatif/witness.h"
+
+#include "api/kinds/network/service.h"
+#include "api/kinds/workloads/apps.h"
+#include "api/kinds/workloads/batch.h"
+#include "api/selectors/matching.h"
+#include "api/walk.h"
+#include "cluster/world.h"
+#include "expectations/objects.h"
+
+#include <algorithm>
+
+namespace maqueta::whatif {
+namespace {
+
+using SeatState = Witness::Seat::State;
+
+// The scheduler backs off for 10 s at most, and a drain asks again after 5 s.
+constexpr sim::Duration calmOfOpenSeat = sim::seconds(30);
+// A disk is taken from a dead node after 6 minutes, and a Job backs off for as long.
+constexpr sim::Duration longestStart = sim::minutes(11);
+// A leader may have to wait for a dead connection before it even begins to miss the node.
+constexpr sim::Duration changeOfLeaders = sim::seconds(60);
+
+bool evictsPods(const api::Node* node) {
+    return node && std::ranges::any_of(*node->taints, [](const api::Taint& taint) {
+               return taint.effect == "NoExecute" &&
+                      taint.key.view().starts_with("node.kubernetes.io/");
+           });
+}
+
+void extend(Witness::Span& span, sim::Time now, std::string about, std::string node) {
+    if (span.nodes.empty()) span = {now, now, std::move(about)};
+    span.to = now;
+    span.nodes.insert(std::move(node));
+}
+
+// A pod of a StatefulSet is replaced under its own name, and one of a Job within that Job.
+bool inheritsFrom(const api::Pod& heir, const api::Pod& gone) {
+    const api::OwnerReference *mine = heir.meta.controller(), *its = gone.meta.controller();
+    if (!mine || !its || mine->kind == "StatefulSet") return heir.meta.name == gone.meta.name;
+    return mine->kind == "ReplicaSet" || mine->uid == its->uid;
+}
+
+} // namespace
+
+Witness::Witness(const cluster::World& world)
+    : world_(world), table_(world.storeRoot().table), news_(world.now()), nodeNews_(world.now()) {
+    api::forEachObject(table_, api::Kind::Pod, {},
+                       [&](const api::Object& pod) { meet(api::objectAs<api::Pod>(pod)); });
+    for (auto& [workload, track] : tracks_) track.served = track.serving > 0;
+}
+
+bool Witness::onDeadMachine(const api::Pod& pod) const {
+    return !pod.nodeName.empty() && !expectations::isOn(world_, pod.nodeName);
+}
+
+bool Witness::serves(const api::Pod& pod) const {
+    return pod.ready() && !pod.meta.terminating() && !pod.finished() && !onDeadMachine(pod);
+}
+
+Witness::Known& Witness::meet(const api::Pod& pod) {
+    Known& known = pods_[nameOf(pod)];
+    known = {.pod = PodRef(&pod),
+             .track = &*tracks_.try_emplace(workloadOf(table_, pod)).first,
+             .serves = serves(pod)};
+    if (known.serves) ++known.track->second.serving;
+    return known;
+}
+
+void Witness::follow(const Workload& workload) {
+    tracks_[workload].followed = true;
+}
+
+void Witness::expectNews() {
+    news_ = world_.now();
+}
+
+void Witness::enter(Seat& seat, SeatState state) {
+    Track& track = seat.track->second;
+    const bool wasOpen = seat.open();
+    seat.state = state;
+    seat.since = news_ = world_.now();
+    if (seat.first && wasOpen != seat.open())
+        track.owed = wasOpen ? track.owed - 1 : track.owed + 1;
+    changed_.push_back(&track);
+}
+
+Witness::Seat& Witness::seatOf(Known& known) {
+    if (!known.seat) {
+        known.seat = seats_.size();
+        known.track->second.seats.push_back(seats_.size());
+        seats_.push_back({known.track, {}, known.pod, {}});
+    }
+    return seats_[*known.seat];
+}
+
+void Witness::doom(Known& known) {
+    Track& track = known.track->second;
+    Seat& seat = seatOf(known);
+    if (!seat.first) {
+        seat.first = known.pod;
+        seat.placed = known.pod;
+        if (seat.open()) ++track.owed;
+    }
+    seat.served = seat.served || known.serves;
+    track.served = track.served || known.serves;
+    track.followed = true;
+    enter(seat, SeatState::Doomed);
+}
+
+void Witness::strike(const std::set<std::string>& nodes) {
+    expectNews();
+    std::vector<const api::Pod*> ghosts;
+    for (auto& [name, known] : pods_) {
+        const api::Pod& pod = *known.pod;
+        if (pod.finished() || !nodes.contains(pod.nodeName.str())) continue;
+        if (belongsToItsNode(pod) || pod.meta.terminating()) {
+            // A pod that an earlier drain has evicted is counted with its seat.
+            if (!ending_.contains(name)) leftWithNodes_.push_back(known.pod);
+        } else {
+            doom(known);
+            seats_[*known.seat].lost = true;
+        }
+        if (!known.serves || !onDeadMachine(pod)) continue;
+        known.serves = false;
+        known.ghost = true;
+        --known.track->second.serving;
+        ghosts.push_back(&pod);
+    }
+    for (const std::string& name : nodes) {
+        if (expectations::isOn(world_, name)) continue;
+        lostAt_ = world_.now();
+        if (const api::Node* node = nodeNamed(table_, name); node && node->ready())
+            unnoticed_.insert(name);
+    }
+    findHiccup(ghosts);
+    countOutages();
+}
+
+void Witness::findHiccup(const std::vector<const api::Pod*>& ghosts) {
+    if (ghosts.empty()) return;
+    ghosts_ += ghosts.size();
+    // Each Service looks only at the pods that have the first label of its selector.
+    struct Labelled {
+        std::vector<const api::Pod*> dead, alive;
+    };
+    std::map<std::tuple<api::Text, api::Text, api::Text>, Labelled> byLabel;
+    for (const api::Pod* pod : ghosts)
+        for (const auto& [key, value] : pod->meta.labels)
+            byLabel[{pod->meta.ns, key, value}].dead.push_back(pod);
+    for (const auto& [name, known] : pods_)
+        for (const auto& [key, value] : known.pod->meta.labels)
+            if (const auto it = byLabel.find({known.pod->meta.ns, key, value});
+                known.serves && it != byLabel.end())
+                it->second.alive.push_back(known.pod.get());
+    api::forEachObject(table_, api::Kind::Service, {}, [&](const api::Object& object) {
+        const api::Service& service = api::readService(object);
+        if (!service.hasSelector()) return;
+        const auto& [key, value] = *service.selector.begin();
+        const auto it = byLabel.find({object.meta.ns, key, value});
+        if (it == byLabel.end()) return;
+        const auto selected = [&](const api::Pod* pod) {
+            return service.selects(pod->meta.labels);
+        };
+        const auto dead = std::ranges::find_if(it->second.dead, selected);
+        if (dead == it->second.dead.end() || std::ranges::none_of(it->second.alive, selected))
+            return;
+        if (hiccup_.services.empty()) hiccup_.why.object = "Node " + (*dead)->nodeName;
+        hiccup_.services.push_back(object.meta.ns + "/" + object.meta.name);
+    });
+}
+
+void Witness::displace(std::string_view name) {
+    const auto it = pods_.find(name);
+    if (it == pods_.end()) return;
+    const api::Pod& pod = *it->second.pod;
+    if (!pod.meta.terminating() && !onDeadMachine(pod) && !belongsToItsNode(pod)) doom(it->second);
+}
+
+void Witness::look() {
+    const store::Table before = std::exchange(table_, world_.storeRoot().table);
+    if (ghosts_ > 0) {
+        hiccup_.length = world_.now() - lostAt_;
+        hiccup_.why.at = world_.now();
+    }
+    api::forEachChanged(before, table_, api::Kind::Node, [&](const auto* was, const auto* is) {
+        lookAtNode(api::objectCast<api::Node>(was), api::objectCast<api::Node>(is));
+    });
+    // Seats must be vacant before the pods come that inherit them.
+    std::vector<const api::Pod*> newcomers;
+    api::forEachChanged(before, table_, api::Kind::Pod, [&](const auto* old, const auto* now) {
+        const api::Pod *was = api::objectCast<api::Pod>(old), *is = api::objectCast<api::Pod>(now);
+        const bool same = was && is && was->meta.uid == is->meta.uid;
+        if (is && !same) newcomers.push_back(is);
+        if (!was) return;
+        const auto it = pods_.find(api::Text(nameOf(*was)));
+        update(it->second, same ? is : nullptr);
+        if (!same) pods_.erase(it);
+    });
+    for (const api::Pod* pod : newcomers) welcome(*pod);
+    countOutages();
+}
+
+void Witness::lookAtNode(const api::Node* was, const api::Node* is) {
+    const sim::Time now = world_.now();
+    const std::string name = (is ? is : was)->meta.name.str();
+    if (!was || (is && is->ready() && !was->ready())) news_ = now;
+    if ((!is || !is->ready()) && unnoticed_.erase(name) > 0) {
+        extend(notReady_, now, "Node " + name, name);
+        nodeNews_ = news_ = now;
+    }
+    if (evictsPods(is) && !evictsPods(was)) tainted_[name] = nodeNews_ = now;
+}
+
+void Witness::welcome(const api::Pod& pod) {
+    Known& known = meet(pod);
+    Track& track = known.track->second;
+    if (!track.followed || pod.meta.terminating()) return;
+    const auto vacant = std::ranges::find_if(
+        track.vacant, [&](std::size_t seat) { return inheritsFrom(pod, *seats_[seat].pod); });
+    if (vacant != track.vacant.end()) {
+        known.seat = *vacant;
+        track.vacant.erase(vacant);
+    } else if (known.track->first.kind == "CronJob") {
+        return; // Its next Job would come without the question, too.
+    }
+    enter(seatOf(known), SeatState::Filling);
+    advance(known);
+}
+
+void Witness::update(Known& known, const api::Pod* pod) {
+    Track& track = known.track->second;
+    if (const bool now = pod && serves(*pod); now != known.serves) {
+        known.serves = now;
+        track.serving = now ? track.serving + 1 : track.serving - 1;
+        changed_.push_back(&track);
+    }
+    if (known.ghost && (!pod || !pod->ready() || pod->meta.terminating())) {
+        known.ghost = false;
+        --ghosts_;
+    }
+    if (pod) known.pod = PodRef(pod);
+    if (!track.followed) return;
+    const api::Pod& last = *known.pod;
+    const bool dead = onDeadMachine(last);
+    if (!pod && ending_.erase(nameOf(last)) > 0) news_ = world_.now();
+    if (pod && last.meta.terminating() && !dead) ending_[nameOf(last)] = *last.meta.deletionTime;
+    if (!known.seat) return;
+    if (pod && !last.meta.terminating() && last.status.phase != api::PodPhase::Failed)
+        return advance(known);
+    const std::size_t number = *std::exchange(known.seat, std::nullopt);
+    Seat& seat = seats_[number];
+    if (!seat.open()) return;
+    if (!seat.first) return enter(seat, SeatState::Dropped);
+    if (dead) extend(evictions_, world_.now(), "Pod " + nameOf(last), last.nodeName.str());
+    seat.pod = known.pod;
+    enter(seat, SeatState::Vacant);
+    track.vacant.push_back(number);
+}
+
+void Witness::advance(Known& known) {
+    Seat& seat = seats_[*known.seat];
+    const api::Pod& pod = *known.pod;
+    seat.pod = known.pod;
+    if (pod.finished() && seat.state == SeatState::Doomed) return enter(seat, SeatState::Dropped);
+    if (seat.state != SeatState::Filling || pod.nodeName.empty()) return;
+    if (onDeadMachine(pod)) return enter(seat, SeatState::Doomed);
+    if (!seat.placed || seat.placed->meta.uid != pod.meta.uid) {
+        if (seat.placed && seat.placed->nodeName != pod.nodeName)
+            moves_.push_back({nameOf(*seat.placed), seat.placed->nodeName.str(), pod.nodeName.str(),
+                              nameOf(pod), seat.workload()});
+        seat.placed = known.pod;
+        enter(seat, SeatState::Filling);
+    }
+    // Nobody waits for the successor of a pod that was not ready either.
+    if (known.serves || pod.finished() || (seat.first && !seat.served))
+        enter(seat, SeatState::Settled);
+}
+
+void Witness::countOutages() {
+    const sim::Time now = world_.now();
+    for (Track* track : changed_) {
+        const bool down = track->served && track->serving == 0 && track->owed > 0;
+        if (down == track->downSince.has_value()) continue;
+        if (down && !track->firstDown) track->firstDown = now;
+        if (!down) track->downFor = track->downFor + (now - *track->downSince);
+        track->downSince = down ? std::optional(now) : std::nullopt;
+    }
+    changed_.clear();
+}
+
+bool Witness::wanted(const Seat& seat) const {
+    const api::OwnerReference* owner = seat.pod->meta.controller();
+    if (owner && owner->kind == "Job") {
+        const api::Object* job = objectOf(table_, {"Job", seat.workload().ns, owner->name.str()});
+        return !job || !api::readJob(*job).status.condition("Complete");
+    }
+    const api::Object* object = objectOf(table_, seat.workload());
+    return !object || static_cast<std::int64_t>(seat.track->second.serving) <
+                          api::readWorkload(*object).replicas;
+}
+
+std::optional<sim::Duration> Witness::toleranceOf(const api::Pod& pod) const {
+    const api::Node* node = nodeNamed(table_, pod.nodeName);
+    if (!evictsPods(node)) return std::nullopt;
+    std::optional<sim::Duration> least;
+    for (const api::Taint& taint : *node->taints) {
+        if (taint.effect != "NoExecute") continue;
+        const auto it = std::ranges::find_if(pod.spec->tolerations, [&](const api::Toleration& t) {
+            return api::tolerates(t, taint);
+        });
+        if (it == pod.spec->tolerations.end()) return sim::Duration{};
+        if (it->tolerationSeconds && (!least || sim::seconds(*it->tolerationSeconds) < *least))
+            least = sim::seconds(*it->tolerationSeconds);
+    }
+    return least;
+}
+
+sim::Time Witness::patienceFor(const Seat& seat) const {
+    const api::Pod& pod = *seat.pod;
+    if (seat.state == SeatState::Filling)
+        return pod.nodeName.empty() ? seat.since : seat.since + longestStart;
+    if (seat.state == SeatState::Vacant) {
+        const api::OwnerReference* owner = pod.meta.controller();
+        const bool backsOff = owner && owner->kind != "StatefulSet" && wanted(seat) &&
+                              objectOf(table_, seat.workload());
+        return backsOff ? seat.since + longestStart : seat.since;
+    }
+    if (!onDeadMachine(pod)) return seat.since;
+    if (evictsPods(nodeNamed(table_, pod.nodeName))) {
+        const auto tainted = tainted_.find(pod.nodeName.str());
+        const sim::Time from = tainted == tainted_.end() ? seat.since : tainted->second;
+        return std::max(from, seat.since) + toleranceOf(pod).value_or(sim::Duration{});
+    }
+    // The nodes of a zone are tainted one by one. When even the slow rate brings none, it is 0.
+    const controllers::NodeLifecycleOptions& options =
+        world_.configuration().controllers.nodeLifecycle;
+    double slowest = options.evictionRate;
+    if (options.secondaryEvictionRate > 0)
+        slowest = std::min(slowest, options.secondaryEvictionRate);
+    const double pause = slowest > 0 ? std::min(1 / slowest, 1e6) : 0;
+    return std::max(nodeNews_, seat.since) + sim::seconds(static_cast<std::int64_t>(pause));
+}
+
+Witness::Patience Witness::patience(sim::Duration leastCalm, sim::Time horizon) const {
+    Patience patience{news_ + leastCalm};
+    const auto await = [&](sim::Time due) {
+        if (due > horizon)
+            patience.beyond = true;
+        else
+            patience.until = std::max(patience.until, std::max(due, news_) + calmOfOpenSeat);
+    };
+    if (!unnoticed_.empty()) {
+        const cluster::Timeouts timeouts = world_.timeouts();
+        await(lostAt_ + timeouts.nodeGrace + timeouts.controllerManagerLease + changeOfLeaders);
+    }
+    if (ghosts_ > 0) await(nodeNews_);
+    for (const auto& [name, due] : ending_) await(due);
+    for (const Seat& seat : seats_)
+        if (seat.open()) await(patienceFor(seat));
+    return patience;
+}
+
+} // namespace maqueta::whatif
