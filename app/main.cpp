@@ -4,6 +4,7 @@
 #include "app/course/lesson_command.h"
 #include "app/platform/process.h"
 #include "app/platform/shell.h"
+#include "app/whatif/whatif_command.h"
 #include "base/recover.h"
 #ifdef MAQUETA_GUI
 #include "app/picture/lesson_page.h"
@@ -27,6 +28,7 @@ constexpr const char* help =
        maqueta run [FILE] [OPTION]...      simulate without a window, print a summary
        maqueta serve [FILE] [OPTION]...    let kubectl and other clients in
        maqueta export [FILE] [OPTION]...   draw a picture of it, without a window
+       maqueta whatif FILE QUESTION...     lose a zone, drain a node, see how much more fits
        maqueta explain CASES | --cluster DUMP... --pod POD
                                            why the scheduler puts a pod where it does
        maqueta snapshot save|status|restore ...
@@ -47,6 +49,7 @@ struct Command {
 constexpr Command commands[] = {
     {"run", runCommand},
     {"serve", serveCommand},
+    {"whatif", whatIfCommand},
     {"explain", explainCommand},
     {"snapshot", snapshotCommand},
     {"desktop", desktopCommand},

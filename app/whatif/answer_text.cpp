@@ -70,9 +70,9 @@ void printAnswer(const whatif::Answer& answer) {
         print(stdout, "\n%zu %s some requests for %s, until the dead pods are taken out.\n", n,
               n == 1 ? "Service loses" : "Services lose",
               whatif::lengthText(answer.hiccup.length).c_str());
-    const std::string fates = answer.lostPods == 1
-                                  ? "What becomes of the pod"
-                                  : "What becomes of the " + std::to_string(answer.lostPods) + " pods";
+    const std::string fates =
+        answer.lostPods == 1 ? "What becomes of the pod"
+                             : "What becomes of the " + std::to_string(answer.lostPods) + " pods";
     printAnswerRows(fates.c_str(), answer.fates, [](const whatif::FateCount& count) {
         print(stdout, "  %6zu %s\n", count.pods, oneLine(count.says.text()).c_str());
     });
@@ -98,7 +98,8 @@ void printAnswer(const whatif::Answer& answer) {
 base::Json answerJson(const whatif::Answer& answer) {
     base::Json json{{"question", sentenceOf(answer.question).text()}, {"ok", answer.ok}};
     if (answer.fit) {
-        const whatif::Room& room = answer.fit->afterwards ? *answer.fit->afterwards : answer.fit->today;
+        const whatif::Room& room =
+            answer.fit->afterwards ? *answer.fit->afterwards : answer.fit->today;
         json["fits"] = room.fits;
         json["limit"] = room.limit;
         if (answer.fit->afterwards) json["fits_today"] = answer.fit->today.fits;

@@ -37,7 +37,7 @@ private:
 
 Fitting::Fitting(const cluster::World& world, const Workload& workload)
     : table_(world.storeRoot().table)
-    , admission_(world.configuration().apiServer.admission)
+    , admission_(world.configuration().apiServer.admissionOptions)
     , placer_(world)
     , owner_(objectOf(table_, workload)) {
     const base::Ref<api::Pod> pod = nextPodOf(table_, workload);

@@ -84,9 +84,10 @@ public:
         for (const std::string& name : upgraded_)
             if (!plan_.lost.contains(name)) plan_.upgraded.push_back(name);
         // The control plane is upgraded first, because no kubelet may be newer than it.
-        std::stable_partition(plan_.upgraded.begin(), plan_.upgraded.end(), [&](const std::string& name) {
-            return specOf(name).role == cluster::Role::ControlPlane;
-        });
+        std::stable_partition(plan_.upgraded.begin(), plan_.upgraded.end(),
+                              [&](const std::string& name) {
+                                  return specOf(name).role == cluster::Role::ControlPlane;
+                              });
         for (const AddNodes& add : additions_)
             if (base::Status status = addNodes(add); !status) return status;
         if (!plan_.question.fit) return {};

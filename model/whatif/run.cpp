@@ -297,8 +297,9 @@ struct Run::State final : cluster::Observer {
         };
         const bool grew = std::ranges::count(answer.nodes, NodeLoad::State::Added,
                                              &NodeLoad::state) > std::ssize(plan.added);
-        assume(!answer.settled, MAQUETA_TEXT("WhatIf", "What is down at the end of the run counts "
-                                                       "as down for good, though it may come back."));
+        assume(!answer.settled,
+               MAQUETA_TEXT("WhatIf", "What is down at the end of the run counts "
+                                      "as down for good, though it may come back."));
         assume(!grew, MAQUETA_TEXT("WhatIf", "No autoscaler adds a node."));
         assume(!plan.lost.empty(),
                MAQUETA_TEXT("WhatIf", "Lost machines stay off, and nobody deletes their Nodes."));

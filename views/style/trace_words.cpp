@@ -26,7 +26,7 @@ QString aboutObject(const cluster::Beat& beat, const QString& pattern,
 std::string modelText(const char* pattern) {
     for (const char* context :
          {"Refusals", "Warnings", "Reasons", "Trouble", "Treatment", "Drains", "Application",
-          "Board", "Findings", "Recording", "Expectations", "Import"})
+          "Board", "Findings", "Recording", "Expectations", "Import", "WhatIf"})
         if (std::string text = translatedPattern(context, pattern); text != pattern) return text;
     return translatedPattern("Interventions", pattern);
 }
