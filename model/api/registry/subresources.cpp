@@ -148,7 +148,8 @@ Outcome prepareBinding(const RequestContext& context, const Versioned& current,
     pod->nodeName = node;
     for (const auto& [key, value] : annotations) pod->meta.annotations.set(key, value);
     Condition scheduled;
-    scheduled.type = "PodScheduled";
+    static const Text type = Text::constant("PodScheduled");
+    scheduled.type = type;
     scheduled.status = ConditionStatus::True;
     scheduled.lastTransitionTime = context.now;
     setCondition(pod->status.conditions, std::move(scheduled));

@@ -94,9 +94,9 @@ Managed manageReplicas(Sync& sync, const Replicated& set, int active,
     if (diff < 0) {
         const int count = std::min(-diff, burstReplicas);
         if (sync.live()) sync.step().expectations().expectCreations(awaited, count, sync.now());
-        return {createPods(sync, owner, count,
-                           [&](int) { return podFromTemplate(*set.podTemplate, owner); }),
-                true};
+        // Copies of one pod share its texts and lists.
+        const base::Ref<Pod> pod = podFromTemplate(*set.podTemplate, owner);
+        return {createPods(sync, owner, count, [&](int) { return api::mutableCopy(*pod); }), true};
     }
     if (diff == 0) return {};
     const std::vector<const Pod*> chosen =

@@ -1,6 +1,7 @@
 #include "scheduler/framework/cache.h"
 
 #include "api/names.h"
+#include "base/hash.h"
 
 #include <algorithm>
 
@@ -18,6 +19,15 @@ Text zoneKey(const api::Node& node) {
     if (!region && !zone) return {};
     return Text((region ? region->str() : std::string()) + '\n' +
                 (zone ? zone->str() : std::string()));
+}
+
+std::uint64_t labelDigest(const api::StringMap::Entry& label) {
+    return base::hashBytes(label.second, base::hashBytes(label.first));
+}
+
+std::uint64_t demandedLabel(const PodQuery& query) {
+    const api::StringMap& labels = query.selector.matchLabels;
+    return labels.empty() ? 0 : labelDigest(*std::prev(labels.end()));
 }
 
 bool sameImages(const api::Node& a, const api::Node& b) {
@@ -102,9 +112,16 @@ TopologySums Cache::sumUp(const PodCounts& counts, const TopologyColumn& column)
     return sums;
 }
 
+std::size_t Cache::placeOf(const PodQuery& query) const {
+    const std::uint64_t label = demandedLabel(query);
+    std::size_t i = 0;
+    while (i < matching_.size() && !(matching_[i].label == label && matching_[i].query == query))
+        ++i;
+    return i;
+}
+
 TopologySums Cache::sums(const PodQuery& query, const TopologyColumn& column) const {
-    for (std::size_t i = 0; i < matching_.size(); ++i) {
-        if (!(matching_[i].query == query)) continue;
+    if (const std::size_t i = placeOf(query); i < matching_.size()) {
         for (const TopologySums& each : matching_[i].sums)
             if (each.key == column.key && each.version == column.version) return each;
         return sumUp(matching_[i].counts, column);
@@ -125,8 +142,7 @@ bool PodQuery::matches(const api::Pod& pod) const {
 }
 
 PodCounts Cache::matching(const PodQuery& query) const {
-    for (std::size_t i = 0; i < matching_.size(); ++i)
-        if (matching_[i].query == query) return matching_[i].counts;
+    if (const std::size_t i = placeOf(query); i < matching_.size()) return matching_[i].counts;
     PodCounts counts;
     for (std::uint32_t slot = 0; slot < infos_.size(); ++slot)
         for (const PodInfo& info : *infos_[slot].pods)
@@ -265,8 +281,12 @@ void Cache::updatePod(const base::Ref<const api::Pod>& before,
 }
 
 void Cache::count(const PodInfo& info, std::uint32_t slot, int sign) {
+    std::vector<std::uint64_t> labels{0};
+    for (const auto& label : info.pod->meta.labels) labels.push_back(labelDigest(label));
     for (std::size_t i = 0; i < matching_.size(); ++i) {
-        if (!matching_[i].query.matches(*info.pod)) continue;
+        if (std::find(labels.begin(), labels.end(), matching_[i].label) == labels.end() ||
+            !matching_[i].query.matches(*info.pod))
+            continue;
         Matching& matching = matching_.write(i);
         if ((matching.counts.write(slot) += sign) == 0) matching.counts.erase(slot);
         for (TopologySums& each : matching.sums) addTo(each, slot, sign);
@@ -319,17 +339,16 @@ void Cache::trackTopology(const Text& key) {
 
 void Cache::trackMatching(const PodQuery& query) {
     ++uses_;
-    std::size_t oldest = 0;
-    for (std::size_t i = 0; i < matching_.size(); ++i) {
-        if (matching_[i].query == query) {
-            // The time of use is not written each time, because a write copies the chunk after each
-            // checkpoint.
-            if (matching_[i].used + mostMatching < uses_) matching_.write(i).used = uses_;
-            return;
-        }
-        if (matching_[i].used < matching_[oldest].used) oldest = i;
+    if (const std::size_t i = placeOf(query); i < matching_.size()) {
+        // The time of use is not written each time, because a write copies the chunk after each
+        // checkpoint.
+        if (matching_[i].used + mostMatching < uses_) matching_.write(i).used = uses_;
+        return;
     }
-    Matching fresh{query, matching(query), {}, uses_};
+    std::size_t oldest = 0;
+    for (std::size_t i = 0; i < matching_.size(); ++i)
+        if (matching_[i].used < matching_[oldest].used) oldest = i;
+    Matching fresh{demandedLabel(query), query, matching(query), {}, uses_};
     if (matching_.size() < mostMatching)
         matching_.push_back(std::move(fresh));
     else
@@ -340,19 +359,16 @@ void Cache::trackSums(const PodQuery& query, const Text& key) {
     trackTopology(key);
     trackMatching(query);
     const TopologyColumn& column = *findColumn(key);
-    for (std::size_t i = 0; i < matching_.size(); ++i) {
-        if (!(matching_[i].query == query)) continue;
-        const auto& list = matching_[i].sums;
-        for (std::size_t k = 0; k < list.size(); ++k) {
-            if (list[k].key != key) continue;
-            if (list[k].version != column.version)
-                matching_.write(i).sums[k] = sumUp(matching_[i].counts, column);
-            return;
-        }
-        TopologySums fresh = sumUp(matching_[i].counts, column);
-        matching_.write(i).sums.push_back(std::move(fresh));
+    const std::size_t i = placeOf(query);
+    const auto& list = matching_[i].sums;
+    for (std::size_t k = 0; k < list.size(); ++k) {
+        if (list[k].key != key) continue;
+        if (list[k].version != column.version)
+            matching_.write(i).sums[k] = sumUp(matching_[i].counts, column);
         return;
     }
+    TopologySums fresh = sumUp(matching_[i].counts, column);
+    matching_.write(i).sums.push_back(std::move(fresh));
 }
 
 PodFactsRef Cache::facts(const api::Pod& pod) {

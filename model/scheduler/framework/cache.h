@@ -121,6 +121,9 @@ private:
         std::vector<std::uint32_t> slots;
     };
     struct Matching {
+        // It is the digest of one label that the query demands, or 0. Most queries are passed over
+        // by it, without reading them.
+        std::uint64_t label = 0;
         PodQuery query;
         PodCounts counts;
         std::vector<TopologySums> sums;
@@ -135,6 +138,8 @@ private:
     void leaveZone(const api::Node& node, std::uint32_t slot);
     void place(TopologyColumn& column, const NodeInfo& info);
     const TopologyColumn* findColumn(const Text& key) const;
+    // Returns the number of tracked queries when this one is not among them.
+    std::size_t placeOf(const PodQuery& query) const;
     static TopologySums sumUp(const PodCounts& counts, const TopologyColumn& column);
     void countImages(const api::Node& node, std::uint32_t slot, bool here);
     void addTo(TopologySums& sums, std::uint32_t slot, int sign) const;

@@ -1,5 +1,6 @@
 #include "scheduler/framework/framework.h"
 
+#include "base/prefetch.h"
 #include "scheduler/framework/registry.h"
 
 #include <algorithm>
@@ -183,6 +184,9 @@ Search search(Framework& framework, SearchOptions options) {
     found.candidates = order.size();
     const std::size_t wanted = options.wanted == 0 ? order.size() : options.wanted;
     for (std::size_t i = 0; i < order.size() && found.feasible.size() < wanted; ++i) {
+        constexpr std::size_t ahead = 8;
+        base::prefetch(&cache.node(order[(options.start + i + ahead) % order.size()]),
+                       sizeof(NodeInfo));
         const NodeInfo& node = cache.node(order[(options.start + i) % order.size()]);
         ++found.evaluated;
         status = framework.filter(node);
