@@ -28,7 +28,8 @@ void takePluralOutOfKind(Kept& object) {
 
 } // namespace
 
-Packer::Packer() : writer_(std::make_unique<Writer>()) {}
+Packer::Packer(std::string head, std::size_t objects)
+    : writer_(std::make_unique<Writer>(std::move(head), objects)) {}
 Packer::~Packer() = default;
 
 void Packer::put(const Object& object) {
@@ -51,8 +52,16 @@ void Packer::put(const Object& object) {
     });
 }
 
-void Packer::put(const Text& text) {
-    writer_->put(text);
+void Packer::expect(const Object& object) const {
+    packing::Lookahead ahead = writer_->lookahead();
+    ahead(hidden, object.meta);
+    asItsKind(object, [&]<class T>(const T& typed) {
+        if constexpr (storedByField<T>) fields(ahead, const_cast<T&>(typed));
+    });
+}
+
+void Packer::put(std::string_view text) {
+    writer_->putOnce(text);
 }
 
 void Packer::put(std::int64_t number) {

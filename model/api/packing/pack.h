@@ -22,11 +22,14 @@ class Reader;
 
 class Packer {
 public:
-    Packer();
+    // The stream begins with `head`, and will have about so many objects.
+    explicit Packer(std::string head = {}, std::size_t objects = 0);
     ~Packer();
     // Everything that was put must live until take().
     void put(const Object& object);
-    void put(const Text& text);
+    // An object is written faster when it was announced a few objects earlier.
+    void expect(const Object& object) const;
+    void put(std::string_view text);
     void put(std::int64_t number);
     std::string take();
 

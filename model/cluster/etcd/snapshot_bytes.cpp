@@ -4,6 +4,7 @@
 #include "base/fields.h"
 #include "base/hash.h"
 #include "base/json.h"
+#include "base/prefetch.h"
 
 #include <charconv>
 
@@ -112,10 +113,31 @@ std::string hexText(std::uint64_t value) {
 
 std::string packSnapshot(const ShelfSnapshot& snapshot) {
     const store::Snapshot& content = snapshot.content;
-    api::Packer out;
-    for (auto it = content.root.table.begin(); !it.atEnd(); ++it) {
+    const store::Table& table = content.root.table;
+    api::Packer out(std::string(magic) + std::to_string(snapshotFormat) + "\n" +
+                        headerOf(snapshot).dump() + "\n",
+                    table.size());
+    // The objects lie all over the memory. So one walk runs ahead and asks for them, and a second
+    // one asks for what they point to.
+    constexpr int lead = 2;
+    auto first = table.begin();
+    auto second = table.begin();
+    for (int i = 0; i < 2 * lead && !first.atEnd(); ++i) {
+        ++first;
+        if (i < lead) ++second;
+    }
+    for (auto it = table.begin(); !it.atEnd(); ++it) {
+        if (!first.atEnd()) {
+            base::prefetch(first.key().identity());
+            base::prefetch(first.value().value.get(), 2 * sizeof(api::Object));
+            ++first;
+        }
+        if (!second.atEnd()) {
+            out.expect(static_cast<const api::Object&>(*second.value().value));
+            ++second;
+        }
         const store::KeyValue& kv = it.value();
-        out.put(it.key());
+        out.put(it.key().view());
         for (const std::int64_t n : {kv.createRevision, kv.modRevision, kv.version, kv.lease})
             out.put(n);
         out.put(static_cast<const api::Object&>(*kv.value));
@@ -124,10 +146,9 @@ std::string packSnapshot(const ShelfSnapshot& snapshot) {
         out.put(it.key());
         out.put(it.value().ttl.ns);
     }
-    std::string file = std::string(magic) + std::to_string(snapshotFormat) + "\n" +
-                       headerOf(snapshot).dump() + "\n";
-    file += out.take();
-    return file += hexText(base::hashBytes(file, snapshotChecksumSeed)) + "\n";
+    std::string file = out.take();
+    file += hexText(base::hashBytes(file, snapshotChecksumSeed)) + "\n";
+    return file;
 }
 
 base::Result<ShelfSnapshot> unpackSnapshot(std::string_view bytes, const std::string& file) {
