@@ -55,6 +55,17 @@ class SeenTest : public QObject {
         });
         return said;
     }
+    static bool tallyIsRight(const Seen& seen, const Text& uid) {
+        const PodTally* found = seen.tallyOf(uid, "default");
+        PodTally left = found ? *found : PodTally();
+        seen.forEachControlledBy(uid, api::Kind::Pod, "default", [&](const Owned& pod) {
+            if (!pod.claimable) return;
+            --left.active;
+            left.ready -= pod.ready;
+            left.labeledOtherwise -= pod.labels != left.labels;
+        });
+        return left.active == 0 && left.ready == 0 && left.labeledOtherwise == 0;
+    }
 
 private Q_SLOTS:
     void theIndexSaysWhatTheObjectsSay() {
@@ -74,6 +85,7 @@ private Q_SLOTS:
                 pods.erase(name);
             for (const char* uid : {"", "uid-1", "uid-2", "uid-3"})
                 QCOMPARE(byIndex(seen, uid), plainly(pods, uid));
+            for (const char* uid : {"uid-1", "uid-2", "uid-3"}) QVERIFY(tallyIsRight(seen, uid));
         }
         QVERIFY(!byIndex(seen, "uid-1").empty());
     }

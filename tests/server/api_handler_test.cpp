@@ -122,6 +122,39 @@ private Q_SLOTS:
         QVERIFY(std::ranges::is_sorted(dates));
     }
 
+    // The handler keeps the texts of listed objects, and single reads do not use them.
+    void aListSaysWhatSingleReadsSayWhateverHappenedSinceTheLastOne() {
+        HandlerStage stage;
+        const std::string events = "/api/v1/namespaces/default/events";
+        const app::Headers table = {{"Accept", "application/json;as=Table;v=v1;g=meta.k8s.io"}};
+        const std::function<void()> happenings[] = {
+            [&] { stage.ask("POST", deployments, web()); },
+            [&] { stage.ask("POST", maps, configMap("a", "1")); },
+            [&] { stage.ask("PUT", std::string(maps) + "/a", configMap("a", "2")); },
+            [&] { stage.now += 600; },
+            [&] { stage.undo(); },
+            [&] { stage.ask("DELETE", std::string(maps) + "/a"); }};
+        int compared = 0;
+        for (const auto& happen : happenings) {
+            happen();
+            stage.run(sim::seconds(1));
+            for (const std::string& path : {std::string(maps), events}) {
+                const Json items = stage.json(path)["items"];
+                const Json rows = stage.json(path, table)["rows"];
+                QCOMPARE(rows.size(), items.size());
+                for (std::size_t i = 0; i < items.size(); ++i, ++compared) {
+                    const std::string one = path + "/" + items[i]["metadata"].value("name", "");
+                    Json read = stage.json(one);
+                    read.erase("kind");
+                    read.erase("apiVersion");
+                    QCOMPARE(dumped(items[i]), dumped(read));
+                    QCOMPARE(dumped(rows[i]), dumped(stage.json(one, table)["rows"][0]));
+                }
+            }
+        }
+        QVERIFY(compared > 12);
+    }
+
     void aWatchTellsWhatChangesAndEndsWithAJump() {
         HandlerStage stage;
         stage.ask("POST", maps, configMap("a", "1"));
