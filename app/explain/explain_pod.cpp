@@ -2,6 +2,7 @@
 #include "app/console/output.h"
 #include "app/explain/explain.h"
 #include "app/explain/explain_text.h"
+#include "app/import/dump_files.h"
 #include "app/input/manifests.h"
 #include "manifest/manifest.h"
 #include "scheduler/explain/cluster_input.h"
@@ -17,15 +18,19 @@ using scheduler::Explanation;
 using scheduler::NodeVerdict;
 using PodRef = base::Ref<const api::Pod>;
 
-base::Result<scheduler::ClusterInput> readCluster(const std::vector<std::string>& files) {
-    base::Warnings warnings;
-    const auto objects = manifest::readDump({files.begin(), files.end()}, &warnings);
-    printWarnings(warnings);
-    if (!objects) return objects.error();
+// One missing pod may change the answer, so a dump with a flaw is refused.
+base::Result<scheduler::ClusterInput> clusterInDump(const std::vector<std::string>& files) {
+    const auto reading = readDumpFiles(files);
+    if (!reading) return reading.error();
+    printWarnings(reading->warnings);
+    if (!reading->flaws.empty()) return reading->flaws.front();
     scheduler::ClusterInput cluster;
-    for (const manifest::ManifestObject& object : *objects)
-        if (const base::Status status = cluster.add(object.json); !status)
-            return object.errorAt("", base::verbatim(status.error().message));
+    for (std::size_t i = 0; i < reading->sources.size(); ++i) {
+        const auto& [file, place] = reading->sources[i];
+        if (const base::Status status = cluster.add(reading->dump.objects[i]); !status)
+            return base::Error{status.error().message, reading->files[file], place.line,
+                               place.column};
+    }
     if (cluster.cache().nodeCount() == 0)
         return base::Error{"there is no Node in the dump", files.front()};
     return cluster;
@@ -102,7 +107,7 @@ void printAnswerAsJson(const Explanation& verdict, const api::Pod& pod,
 } // namespace
 
 base::Result<PodAnswer> answerAbout(const PodQuestion& question) {
-    auto cluster = readCluster(question.dump);
+    auto cluster = clusterInDump(question.dump);
     if (!cluster) return cluster.error();
     const auto asked = readPod(question.pod, *cluster);
     if (!asked) return asked.error();

@@ -2,9 +2,8 @@
 
 #include "app/console/output.h"
 #include "app/input/built_in_files.h"
-#include "app/platform/child.h"
+#include "app/input/programs.h"
 #include "app/platform/paths.h"
-#include "base/utf8.h"
 #include "manifest/chart_hooks.h"
 #include "manifest/folder.h"
 
@@ -42,21 +41,6 @@ Builder builderFor(FolderKind kind) {
                                       "\"kubectl kustomize\" prints elsewhere")}};
 }
 
-// What a program said, on one line and no longer than a person reads.
-std::string inShort(const std::string& said) {
-    constexpr std::size_t most = 600;
-    std::string out;
-    for (const char c : base::validUtf8(base::utf8Prefix(said, most))) {
-        const bool isSpace = static_cast<unsigned char>(c) <= ' ';
-        if (!isSpace)
-            out += c;
-        else if (!out.empty() && out.back() != ' ')
-            out += ' ';
-    }
-    while (!out.empty() && out.back() == ' ') out.pop_back();
-    return said.size() > most ? out + "..." : out;
-}
-
 base::Result<std::string> build(const fs::path& folder, FolderKind kind, std::stop_token stop,
                                 std::chrono::milliseconds longest) {
     Builder builder = builderFor(kind);
@@ -71,26 +55,9 @@ base::Result<std::string> build(const fs::path& folder, FolderKind kind, std::st
     base::Result<platform::ChildOutput> child =
         platform::runChild(builder.words, longest, std::move(stop));
     if (!child) return child.error();
-    switch (child->end) {
-    case platform::ChildOutput::End::NotInstalled: return refused(builder.missing);
-    case platform::ChildOutput::End::TooLong:
-        return refused(
-            {MAQUETA_TEXT("Refusals", "{program} did not end within {seconds} s and was stopped"),
-             {{"program", program}, {"seconds", std::to_string(longest.count() / 1000)}}});
-    case platform::ChildOutput::End::TooMuch:
-        return refused({MAQUETA_TEXT("Refusals", "{program} printed more than 256 MiB"),
-                        {{"program", program}}});
-    case platform::ChildOutput::End::Stopped:
-        return refused({MAQUETA_TEXT("Refusals", "{program} was stopped"), {{"program", program}}});
-    case platform::ChildOutput::End::Ended: break;
-    }
-    if (child->status == 0) return std::move(child->out);
-    const std::string said = inShort(child->errors);
-    if (said.empty())
-        return refused({MAQUETA_TEXT("Refusals", "{program} failed with exit status {status}"),
-                        {{"program", program}, {"status", std::to_string(child->status)}}});
-    return refused({MAQUETA_TEXT("Refusals", "{program} failed: {said}"),
-                    {{"program", program}, {"said", said}}});
+    if (auto failure = failureOf(*child, program, builder.missing, longest))
+        return refused(*std::move(failure));
+    return std::move(child->out);
 }
 
 // The folder that a path means, when another program has to build it: the folder itself, or the

@@ -2,6 +2,7 @@
 
 #include "app/platform/files.h"
 #include "cluster/etcd/snapshot_bytes.h"
+#include "dump/read/etcd_file.h"
 
 namespace maqueta::app {
 
@@ -10,7 +11,13 @@ base::Status saveSnapshotFile(const cluster::ShelfSnapshot& snapshot, const std:
 }
 
 base::Result<std::string> readSnapshotFile(const std::string& path) {
-    return platform::readPlainFile(path, largestSnapshotFile);
+    auto bytes = platform::readPlainFile(path, largestSnapshotFile);
+    if (!bytes || !dump::reading::isEtcdFile(*bytes)) return bytes;
+    return base::refusal(
+        {MAQUETA_TEXT("Refusals", "is a snapshot of a real etcd, not one of Maqueta's. It opens as "
+                                  "a cluster of its own: maqueta import {file} --out FILE"),
+         {{"file", path}}},
+        path);
 }
 
 base::Result<cluster::ShelfSnapshot> loadSnapshotFile(const std::string& path) {

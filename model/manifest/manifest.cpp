@@ -266,21 +266,6 @@ void remarkOnDump(const Objects& objects, Warnings& warnings) {
                         {{"file", node->file}}}));
 }
 
-// `nodes "worker-1" already exists`, with where the first one stands.
-Error alreadyThere(const ManifestObject& object, const ManifestObject& first) {
-    std::string what = object.json["kind"];
-    for (char& c : what)
-        if (c >= 'A' && c <= 'Z') c = static_cast<char>(c - 'A' + 'a');
-    const std::string name = object.json["metadata"]["name"];
-    const TextPlace place = first.lines.find("/metadata/name");
-    return object.errorAt(
-        "/metadata/name",
-        {MAQUETA_TEXT("Refusals", "{kind}s \"{name}\" already exists, at {place}"),
-         {{"kind", what},
-          {"name", name},
-          {"place", first.file + ":" + std::to_string(place.line)}}});
-}
-
 } // namespace
 
 Error ManifestObject::errorAt(std::string_view pointer, base::Sentence what) const {
@@ -316,26 +301,6 @@ Result<Objects> readManifests(const std::vector<fs::path>& paths, Warnings* warn
     if (!objects) return objects;
     remarkOnDump(*objects, found);
     return withoutReplaced(*std::move(objects));
-}
-
-Result<Objects> readDump(const std::vector<fs::path>& paths, Warnings* warnings) {
-    Warnings unheard;
-    Result<Objects> objects = readAll(paths, warnings ? *warnings : unheard);
-    if (!objects) return objects;
-    std::map<Identity, std::size_t> places;
-    Objects out;
-    for (ManifestObject& object : *objects) {
-        const auto [at, isNew] = places.emplace(identityOf(object.json), out.size());
-        if (isNew) {
-            out.push_back(std::move(object));
-            continue;
-        }
-        // Files of one cluster may overlap; a list that names an object twice is damaged.
-        const ManifestObject& first = out[at->second];
-        if (first.file == object.file || first.json != object.json)
-            return alreadyThere(object, first);
-    }
-    return out;
 }
 
 Result<Objects> readManifests(const fs::path& path, Warnings* warnings) {

@@ -42,12 +42,6 @@ readManifests(const std::vector<std::filesystem::path>& paths, base::Warnings* w
 base::Result<std::vector<ManifestObject>> readManifests(const std::filesystem::path& path,
                                                         base::Warnings* warnings = nullptr);
 
-// Reads what `kubectl get KIND,... -A -o json` printed of a real cluster, in one file or many,
-// plain or compressed by gzip. Two objects of one name are refused: a cluster has one. Files may
-// overlap: what stands alike in two of them is one object.
-base::Result<std::vector<ManifestObject>> readDump(const std::vector<std::filesystem::path>& paths,
-                                                   base::Warnings* warnings = nullptr);
-
 // Reads one text. `file` is its name for messages; JSON or YAML is told by the content.
 base::Result<std::vector<ManifestObject>> readManifestText(std::string_view text,
                                                            const std::string& file,

@@ -1,0 +1,148 @@
+#include "app/import/context.h"
+
+#include "app/input/programs.h"
+
+#include <algorithm>
+
+namespace maqueta::app {
+namespace {
+
+using AskedKinds = std::vector<std::string>;
+
+constexpr std::string_view askedKinds =
+    "nodes,namespaces,pods,deployments,replicasets,statefulsets,daemonsets,controllerrevisions,"
+    "replicationcontrollers,jobs,cronjobs,horizontalpodautoscalers,poddisruptionbudgets,"
+    "priorityclasses,runtimeclasses,resourcequotas,limitranges,services,endpoints,endpointslices,"
+    "ingresses,ingressclasses,networkpolicies,persistentvolumes,persistentvolumeclaims,"
+    "storageclasses,csidrivers,csinodes,serviceaccounts,configmaps,customresourcedefinitions,"
+    "validatingwebhookconfigurations,mutatingwebhookconfigurations";
+
+// kubectl may wait for a person who signs in.
+constexpr std::chrono::minutes longestGet{10};
+
+constexpr const char* kubectlIsMissing =
+    MAQUETA_TEXT("Import", "kubectl is not installed: install it (kubernetes.io/docs/tasks/tools), "
+                           "or open a dump that was made elsewhere");
+
+std::vector<std::string> wordsBetween(std::string_view text, std::string_view separators) {
+    std::vector<std::string> words;
+    while (!text.empty()) {
+        const std::string_view word = text.substr(0, text.find_first_of(separators));
+        if (!word.empty()) words.emplace_back(word);
+        text.remove_prefix(std::min(word.size() + 1, text.size()));
+    }
+    return words;
+}
+
+std::string joinedBy(const std::vector<std::string>& words, const char* separator) {
+    std::string text;
+    for (const std::string& word : words) text.append(text.empty() ? "" : separator).append(word);
+    return text;
+}
+
+std::vector<std::string> wordsOfGet(const std::string& context, const std::string& kinds) {
+    return {"kubectl", "--context", context, "get", kinds, "-A", "-o", "json"};
+}
+
+class ContextReader {
+public:
+    ContextReader(std::string context, const dump::DumpReader::Progress& progress,
+                  std::stop_token stop)
+        : context_(std::move(context)), stop_(std::move(stop)), reader_(progress) {}
+
+    base::Result<dump::Reading> read() && {
+        if (const base::Status got = get(wordsBetween(askedKinds, ",")); !got) return got.error();
+        dump::Reading reading = std::move(reader_).finish();
+        if (reading.dump.objects.empty() && failure_) return *failure_;
+        const auto remark = [&](const char* pattern, const AskedKinds& kinds) {
+            if (kinds.empty()) return;
+            reading.dump.remarks.insert(reading.dump.remarks.begin(),
+                                        {pattern, {{"list", joinedBy(kinds, ", ")}}});
+        };
+        remark(MAQUETA_TEXT("Import", "The cluster does not have these kinds: {list}."), missing_);
+        remark(MAQUETA_TEXT("Import", "kubectl could not list these kinds, so they are missing: "
+                                      "{list}."),
+               refused_);
+        if (!failure_) return reading;
+        // kubectl's own words name the person's account, so they stay out of the document.
+        reading.warnings.push_back(*failure_);
+        if (refused_.empty())
+            reading.dump.remarks.insert(
+                reading.dump.remarks.begin(),
+                {MAQUETA_TEXT("Import", "kubectl failed in part, so objects may be missing.")});
+        return reading;
+    }
+
+private:
+    base::Status get(AskedKinds kinds) {
+        if (kinds.empty()) return {};
+        const auto child =
+            platform::runChild(wordsOfGet(context_, joinedBy(kinds, ",")), longestGet, stop_);
+        if (!child) return child.error();
+        if (child->end == platform::ChildOutput::End::TooMuch && kinds.size() > 1)
+            return getEach(kinds);
+        const auto failure = failureOf(*child, "kubectl get", {kubectlIsMissing}, longestGet);
+        if (!failure) return reader_.add(context_, child->out);
+        const base::Error error = base::refusal(*failure, context_);
+        if (child->end != platform::ChildOutput::End::Ended) return error;
+        // kubectl prints nothing when one kind is missing, and all the others when one is refused.
+        const auto says = [&](const std::string& words) {
+            return child->errors.find(words) != std::string::npos;
+        };
+        const auto missing = std::find_if(kinds.begin(), kinds.end(), [&](const std::string& kind) {
+            return says("have a resource type \"" + kind + "\"");
+        });
+        if (missing != kinds.end()) {
+            if (*missing == "nodes") return error;
+            missing_.push_back(*missing);
+            kinds.erase(missing);
+            return get(std::move(kinds));
+        }
+        const std::size_t before = refused_.size();
+        for (const std::string& kind : kinds)
+            if (says("resource \"" + kind + "\"") || says("(get " + kind + ")") ||
+                says("(get " + kind + "."))
+                refused_.push_back(kind);
+        if (refused_.size() == before && child->out.find("\"name\"") == std::string::npos)
+            return error;
+        failure_ = error;
+        return reader_.add(context_, child->out);
+    }
+
+    base::Status getEach(const AskedKinds& kinds) {
+        for (const std::string& kind : kinds)
+            if (base::Status got = get({kind}); !got) return got;
+        return {};
+    }
+
+    std::string context_;
+    std::stop_token stop_;
+    dump::DumpReader reader_;
+    AskedKinds missing_;
+    AskedKinds refused_;
+    std::optional<base::Error> failure_;
+};
+
+} // namespace
+
+std::string contextCommand(const std::string& context) {
+    return joinedBy(wordsOfGet(context, std::string(askedKinds)), " ");
+}
+
+base::Result<dump::Reading> readContext(const std::string& context,
+                                        const dump::DumpReader::Progress& progress,
+                                        const std::stop_token& stop) {
+    return ContextReader(context, progress, stop).read();
+}
+
+base::Result<std::vector<std::string>> knownContexts(const std::stop_token& stop) {
+    constexpr std::chrono::seconds longest{20};
+    const auto child =
+        platform::runChild({"kubectl", "config", "get-contexts", "-o", "name"}, longest, stop);
+    if (!child) return child.error();
+    if (const auto failure = failureOf(*child, "kubectl config", {kubectlIsMissing}, longest))
+        return base::refusal(*failure);
+    return wordsBetween(child->out, "\r\n");
+}
+
+} // namespace maqueta::app

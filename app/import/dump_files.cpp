@@ -1,0 +1,122 @@
+#include "app/import/dump_files.h"
+
+#include "app/platform/paths.h"
+#include "dump/read/members.h"
+
+#include <algorithm>
+#include <cerrno>
+#include <cstdio>
+#include <filesystem>
+
+namespace maqueta::app {
+namespace {
+
+namespace fs = std::filesystem;
+
+struct DumpFile {
+    std::string path;
+    std::uintmax_t size = 0; // A pipe tells none.
+};
+
+DumpFile dumpFileAt(const fs::path& path) {
+    std::error_code unknown;
+    const std::uintmax_t size = fs::file_size(path, unknown);
+    return {path.string(), unknown ? 0 : size};
+}
+
+base::Status listDumpFiles(const std::string& path, std::vector<DumpFile>& files,
+                           const std::function<bool()>& goesOn) {
+    std::error_code failed;
+    if (path != "-" && fs::status(path, failed).type() == fs::file_type::not_found)
+        return base::refusal({MAQUETA_TEXT("Refusals", "no such file or folder")}, path);
+    if (path == "-" || !fs::is_directory(path, failed)) {
+        files.push_back(dumpFileAt(path));
+        return {};
+    }
+    const auto before = std::ssize(files);
+    for (fs::recursive_directory_iterator at(path, fs::directory_options::skip_permission_denied,
+                                             failed);
+         !failed && at != fs::recursive_directory_iterator(); at.increment(failed)) {
+        if (!goesOn()) return dump::readingCancelled();
+        const std::string name = at->path().filename().string();
+        std::error_code ignored;
+        if (platform::isHiddenName(name))
+            at.disable_recursion_pending();
+        else if (dump::mayHoldObjects(name) && at->is_regular_file(ignored))
+            files.push_back(dumpFileAt(at->path()));
+    }
+    if (failed)
+        return base::fileRefusal({MAQUETA_TEXT("Refusals", "cannot read")}, failed.value(), path);
+    std::stable_sort(files.begin() + before, files.end(),
+                     [](const DumpFile& a, const DumpFile& b) { return a.path < b.path; });
+    return {};
+}
+
+base::Result<std::string> bytesOfDump(const DumpFile& file, const std::function<bool()>& goesOn) {
+    const auto close = [](std::FILE* open) {
+        if (open != stdin) std::fclose(open);
+    };
+    const std::unique_ptr<std::FILE, decltype(close)> open(
+        file.path == "-" ? stdin : std::fopen(file.path.c_str(), "rb"), close);
+    if (!open)
+        return base::fileRefusal({MAQUETA_TEXT("Refusals", "cannot open")}, errno, file.path);
+    std::string bytes;
+    bytes.reserve(static_cast<std::size_t>(file.size));
+    std::vector<char> chunk(std::size_t{64} << 10);
+    while (const std::size_t size = std::fread(chunk.data(), 1, chunk.size(), open.get())) {
+        if (bytes.size() + size > dump::mostDumpBytes) return dump::dumpTooLarge(file.path);
+        if (!goesOn()) return dump::readingCancelled();
+        bytes.append(chunk.data(), size);
+    }
+    if (std::ferror(open.get()))
+        return base::fileRefusal({MAQUETA_TEXT("Refusals", "cannot read")}, errno, file.path);
+    return bytes;
+}
+
+} // namespace
+
+base::Result<dump::Reading> readDumpFiles(const std::vector<std::string>& paths,
+                                          const dump::DumpReader::Progress& progress) {
+    std::uintmax_t all = 0;
+    std::uintmax_t done = 0;
+    std::uintmax_t present = 0;
+    const auto tell = [&](double part) {
+        const double bytes = static_cast<double>(done) + part * static_cast<double>(present);
+        return !progress || progress(all == 0 ? part : bytes / static_cast<double>(all));
+    };
+    const auto goesOn = [&] { return tell(0); };
+    std::vector<DumpFile> files;
+    for (const std::string& path : paths)
+        if (const base::Status listed = listDumpFiles(path, files, goesOn); !listed)
+            return listed.error();
+    for (const DumpFile& file : files)
+        if ((all += file.size) > dump::mostDumpBytes) return dump::dumpTooLarge(file.path);
+    dump::DumpReader reader(tell);
+    for (const DumpFile& file : files) {
+        done += std::exchange(present, file.size);
+        const auto bytes = bytesOfDump(file, goesOn);
+        if (!bytes) return bytes.error();
+        if (const base::Status added = reader.add(file.path, *bytes); !added) return added.error();
+    }
+    return std::move(reader).finish();
+}
+
+bool isNode(const base::Json& object) {
+    return object["kind"] == "Node" && object["apiVersion"] == "v1";
+}
+
+bool holdsCluster(const dump::Dump& dump) {
+    return std::any_of(dump.objects.begin(), dump.objects.end(), [](const base::Json& object) {
+        const base::Json* status = dump::reading::memberAt(object, {"status"});
+        return isNode(object) && status && !status->empty();
+    });
+}
+
+bool isOneOf(const std::string& path, const std::vector<std::string>& files) {
+    return std::any_of(files.begin(), files.end(), [&](const std::string& file) {
+        std::error_code missing;
+        return fs::equivalent(path, file, missing);
+    });
+}
+
+} // namespace maqueta::app

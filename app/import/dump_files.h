@@ -1,0 +1,22 @@
+// These functions feed files to the reader of dumps. They are safe on any thread.
+#pragma once
+
+#include "dump/read/dump_reader.h"
+
+#include <string>
+#include <vector>
+
+namespace maqueta::app {
+
+// A path names a file, a pipe, a folder with all its folders, or standard input ("-").
+base::Result<dump::Reading> readDumpFiles(const std::vector<std::string>& paths,
+                                          const dump::DumpReader::Progress& progress = {});
+
+bool isNode(const base::Json& object);
+// Only a dump has a Node with a status: no manifest does.
+bool holdsCluster(const dump::Dump& dump);
+
+// Returns whether writing to the path would replace a file that was read.
+bool isOneOf(const std::string& path, const std::vector<std::string>& files);
+
+} // namespace maqueta::app

@@ -1,0 +1,44 @@
+// It takes the values that the files of a dump hold, and makes of them what dump.h promises.
+#pragma once
+
+#include "dump/read/cleaning.h"
+#include "dump/read/dump_reader.h"
+
+namespace maqueta::dump::reading {
+
+// A value that does not say what it is has this type.
+struct ItemType {
+    std::string apiVersion = {};
+    std::string kind = {};
+};
+// The items of a NodeList are Nodes.
+ItemType typeOfItems(const base::Json& list);
+// The items of "nodes.json", "core_v1_nodes.json" and "pods/default.json" are told by that name.
+ItemType typeOfFile(std::string_view name);
+
+class Collector {
+public:
+    void beginFile(const std::string& name);
+    // The value may be an object, a list of them, or something else.
+    void take(base::Json value, base::TextPlace place, const ItemType& type);
+    // Something could not be read. The remark names only the place: the reason may quote a Secret.
+    void takeFlaw(base::Error flaw);
+    void warn(base::Error warning) { base::warn(out_.warnings, std::move(warning)); }
+    void remark(base::Sentence sentence) { out_.dump.remarks.push_back(std::move(sentence)); }
+    Reading finish() &&;
+
+private:
+    void takeObject(base::Json object, base::TextPlace place);
+    void keepOnce(api::Kind kind, base::Json object, base::TextPlace place);
+    void addRemarks();
+
+    Reading out_;
+    std::map<std::string, std::size_t> indexes_; // It finds objects by their identity.
+    std::vector<bool> isUseful_;                 // It has an entry for each file.
+    Tally damaged_, leftOut_, converted_, unknownFields_;
+    std::size_t secrets_ = 0;
+    std::size_t hidden_ = 0;
+    std::size_t differing_ = 0;
+};
+
+} // namespace maqueta::dump::reading

@@ -1,0 +1,165 @@
+#include "dump/read/etcd_file.h"
+
+#include "base/sha256.h"
+
+#include <map>
+#include <set>
+#include <utility>
+
+namespace maqueta::dump::reading {
+namespace {
+
+constexpr std::size_t boltHeader = 16; // A page's header is as long as an element and a bucket's.
+
+std::string_view bytesFrom(std::string_view bytes, std::uint64_t at) {
+    return at < bytes.size() ? bytes.substr(static_cast<std::size_t>(at)) : std::string_view();
+}
+
+// What lies behind the end counts as zeros.
+std::uint64_t littleEndian(std::string_view bytes, std::size_t at, std::size_t size) {
+    std::uint64_t number = 0;
+    int shift = 0;
+    for (const char c : bytesFrom(bytes, at).substr(0, size))
+        number |= std::uint64_t{static_cast<unsigned char>(c)} << std::exchange(shift, shift + 8);
+    return number;
+}
+
+std::uint64_t takeVarint(std::string_view& bytes) {
+    std::uint64_t number = 0;
+    for (int shift = 0; shift < 64 && !bytes.empty(); shift += 7) {
+        const auto byte = static_cast<unsigned char>(bytes.front());
+        bytes.remove_prefix(1);
+        number |= std::uint64_t{byte & 0x7fU} << shift;
+        if (byte < 0x80) break;
+    }
+    return number;
+}
+
+// The message is etcd's mvccpb.KeyValue.
+EtcdKey readKeyValue(std::string_view message) {
+    EtcdKey entry;
+    while (!message.empty()) {
+        const std::uint64_t tag = takeVarint(message);
+        const std::uint64_t number = takeVarint(message);
+        if (tag == (3 << 3)) entry.revision = number;
+        if ((tag & 7) != 2) continue;
+        if (number > message.size()) return {};
+        const std::string_view bytes = message.substr(0, static_cast<std::size_t>(number));
+        message.remove_prefix(bytes.size());
+        if (tag >> 3 == 1) entry.key = bytes;
+        if (tag >> 3 == 5) entry.value = bytes;
+    }
+    return entry;
+}
+
+// A meta page ends in the FNV-1a of what it says.
+bool isSoundMeta(std::string_view page) {
+    std::uint64_t sum = 0xcbf29ce484222325;
+    for (const char c : bytesFrom(page, boltHeader).substr(0, 56))
+        sum = (sum ^ static_cast<unsigned char>(c)) * 0x100000001b3;
+    return isEtcdFile(page) && sum == littleEndian(page, 72, 8);
+}
+
+class BoltReader {
+public:
+    explicit BoltReader(std::string_view file)
+        : file_(file), pageSize_(littleEndian(file, 24, 4)), budget_(2 * file.size()) {}
+
+    EtcdFile read() && {
+        std::string_view meta;
+        for (const std::string_view each : {file_, bytesFrom(file_, pageSize_)})
+            if (isSoundMeta(each) &&
+                (meta.empty() || littleEndian(each, 64, 8) > littleEndian(meta, 64, 8)))
+                meta = each;
+        if (meta.empty() || pageSize_ < 512) return {.isDamaged = true};
+        std::string_view history;
+        walk(page(littleEndian(meta, 32, 8)), [&](std::string_view name, std::string_view bucket) {
+            if (name == "key") history = bucket;
+        });
+        // A small bucket lies inside its value.
+        const std::uint64_t root = littleEndian(history, 0, 8);
+        std::map<std::string_view, EtcdKey> living;
+        // The entries stand in the order of their revisions, and a deletion has one byte more.
+        walk(root == 0 ? bytesFrom(history, boltHeader) : page(root),
+             [&](std::string_view revision, std::string_view message) {
+                 const EtcdKey entry = readKeyValue(message);
+                 if (entry.key.empty())
+                     out_.isDamaged = true;
+                 else if (revision.size() > 17)
+                     living.erase(entry.key);
+                 else
+                     living[entry.key] = entry;
+             });
+        for (const auto& [key, entry] : living) out_.keys.push_back(entry);
+        // A snapshot has a digest behind its pages; the file of a member has none.
+        constexpr std::size_t digest = 32;
+        const std::size_t pages = file_.size() - digest;
+        if (file_.size() % 512 == digest &&
+            base::sha256(file_.substr(0, pages)) != file_.substr(pages))
+            out_.isDamaged = true;
+        return std::move(out_);
+    }
+
+private:
+    // It gives each page once, so no walk goes in a circle.
+    std::string_view page(std::uint64_t id) {
+        if (id < 2 || id > file_.size() / pageSize_ || !seen_.insert(id).second) return {};
+        return bytesFrom(file_, id * pageSize_);
+    }
+
+    // Parts of a sound file do not overlap, so together they are no longer than the file.
+    bool spend(std::uint64_t bytes) {
+        if (bytes > budget_) return false;
+        budget_ -= bytes;
+        return true;
+    }
+
+    template <class F>
+    void walk(std::string_view root, const F& f) {
+        for (std::vector<std::string_view> open{root}; !open.empty();) {
+            const std::string_view at = open.back();
+            open.pop_back();
+            const std::uint64_t flags = littleEndian(at, 8, 2);
+            const std::uint64_t count = littleEndian(at, 10, 2);
+            const std::uint64_t size = boltHeader * (count + 1);
+            if ((flags != 1 && flags != 2) || size > at.size() || !spend(size)) {
+                out_.isDamaged = true;
+                continue;
+            }
+            for (std::uint64_t i = 0; i < count; ++i) {
+                if (flags == 1) // The first child of a branch is to come off the stack first.
+                    open.push_back(
+                        page(littleEndian(bytesFrom(at, boltHeader * (count - i)), 8, 8)));
+                else
+                    readLeaf(bytesFrom(at, boltHeader * (i + 1)), f);
+            }
+        }
+    }
+
+    template <class F>
+    void readLeaf(std::string_view element, const F& f) {
+        const std::string_view both = bytesFrom(element, littleEndian(element, 4, 4));
+        const std::uint64_t key = littleEndian(element, 8, 4);
+        const std::uint64_t value = littleEndian(element, 12, 4);
+        if (key + value > both.size() || !spend(key + value))
+            out_.isDamaged = true;
+        else
+            f(both.substr(0, static_cast<std::size_t>(key)),
+              bytesFrom(both, key).substr(0, static_cast<std::size_t>(value)));
+    }
+
+    std::string_view file_;
+    std::uint64_t pageSize_;
+    std::uint64_t budget_;
+    std::set<std::uint64_t> seen_;
+    EtcdFile out_;
+};
+
+} // namespace
+
+std::optional<EtcdFile> readEtcdFile(std::string_view bytes) {
+    if (!isEtcdFile(bytes)) return {};
+    return BoltReader(bytes).read();
+}
+
+} // namespace maqueta::dump::reading

@@ -1,0 +1,46 @@
+// Nothing has checked the JSON of a dump, so these functions take a value of any type.
+#pragma once
+
+#include "base/json.h"
+
+#include <initializer_list>
+#include <string_view>
+
+namespace maqueta::dump::reading {
+
+using base::Json;
+using MemberPath = std::initializer_list<const char*>;
+
+// Returns nullptr when nothing stands there.
+template <class Tree>
+Tree* memberAt(Tree& tree, MemberPath path) {
+    Tree* at = &tree;
+    for (const char* key : path) {
+        const auto found = at->find(key);
+        if (found == at->end() || found->is_null()) return nullptr;
+        at = &*found;
+    }
+    return at;
+}
+
+inline Json* mapAt(Json& tree, MemberPath path) {
+    Json* found = memberAt(tree, path);
+    return found && found->is_object() ? found : nullptr;
+}
+
+inline std::string_view stringAt(const Json& tree, MemberPath path) {
+    const Json* found = memberAt(tree, path);
+    if (!found || !found->is_string()) return {};
+    return found->get_ref<const std::string&>();
+}
+
+// Calls f(map) for each map of the list that stands there.
+template <class F>
+void forEachMapAt(Json& tree, MemberPath path, const F& f) {
+    Json* list = memberAt(tree, path);
+    if (!list || !list->is_array()) return;
+    for (Json& each : *list)
+        if (each.is_object()) f(each);
+}
+
+} // namespace maqueta::dump::reading
