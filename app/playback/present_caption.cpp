@@ -1,5 +1,6 @@
 #include "app/playback/present_caption.h"
 
+#include "cluster/picture/pod_table.h"
 #include "cluster/picture/pod_trouble.h"
 #include "cluster/picture/workload_trouble.h"
 #include "cluster/trace/beat_text.h"
@@ -79,8 +80,10 @@ views::Caption presentCaption(const cluster::Picture& picture) {
         if (!workload.complaint.reason.empty())
             return troubleCaption(workload.name, troubleOfWorkload(picture, workload, {}));
     // A pod that has failed for good is only kept to be read.
-    for (const cluster::PodPicture& pod : picture.pods)
-        if (pod.look != cluster::PodLook::Ready && pod.phase != "Failed")
+    const auto table = cluster::podTableOf(picture);
+    for (const std::uint32_t index : table->unwell())
+        if (const cluster::PodPicture& pod = picture.pods[index];
+            pod.look != cluster::PodLook::Ready && pod.phase != "Failed")
             if (const cluster::Trouble trouble = picture.troubleOf(pod); !trouble.empty())
                 return troubleCaption(pod.workload, trouble);
     return calmCaption(picture);

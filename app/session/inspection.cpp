@@ -450,9 +450,10 @@ private:
 
     void tray() {
         out_.title = tr("Waiting for a node");
-        out_.lists.push_back(podList(picture_, [](const cluster::PodPicture& pod) {
-            return pod.machine < 0 && !pod.onlyRunning;
-        }));
+        const auto table = cluster::podTableOf(picture_);
+        std::vector<std::uint32_t> waiting = table->unwell();
+        std::erase_if(waiting, [&](std::uint32_t pod) { return table->rows()[pod].machine >= 0; });
+        out_.lists.push_back(podList(picture_, std::move(waiting)));
     }
 
     const history::History& history_;

@@ -4,6 +4,7 @@
 #include "api/walk.h"
 #include "application/pod_selector.h"
 #include "cluster/picture/picture.h"
+#include "cluster/picture/pod_table.h"
 #include "views/canvas/object_ids.h"
 
 #include <QCoreApplication>
@@ -15,7 +16,8 @@ namespace {
 
 constexpr std::size_t mostRingedPods = 300;
 
-api::StringMap stringMapOf(const application::Labels& labels) {
+template <class Labels>
+api::StringMap stringMapOf(const Labels& labels) {
     api::StringMap map;
     for (const auto& [key, value] : labels) map.set(api::Text(key), api::Text(value));
     return map;
@@ -29,13 +31,22 @@ public:
                 const application::Graph* graph)
         : facts_(facts)
         , table_(table)
+        , picture_(picture)
         , graph_(graph)
         , large_(picture.pods.size() > mostRingedPods) {
-        for (const cluster::PodPicture& pod : picture.pods)
-            if (const store::KeyValue* kv =
-                    table.find(api::keyOf(api::Kind::Pod, pod.ns, pod.name)))
-                workloads_[{pod.workloadKind, pod.ns, pod.workload}].push_back(
-                    {pod.name, static_cast<const api::Object&>(*kv->value).meta.labels});
+        const auto rows = cluster::podTableOf(picture);
+        for (const cluster::PodRun& run : rows->runs()) {
+            const cluster::PodPicture& first = picture.pods[run.first];
+            if (first.onlyRunning) continue;
+            std::vector<Labelled>& its = workloads_[{first.workloadKind, first.ns, first.workload}];
+            for (std::uint32_t i = run.first; i < run.end; ++i) {
+                if (i > run.first && rows->rows()[i].labels == rows->rows()[i - 1].labels) {
+                    ++its.back().pods.end;
+                    continue;
+                }
+                its.push_back({{i, i + 1}, stringMapOf(picture.pods[i].labels)});
+            }
+        }
         if (!graph) return;
         // A workload without pods is judged by its template.
         for (const application::Node& node : graph->nodes)
@@ -69,7 +80,7 @@ public:
 
 private:
     struct Labelled {
-        std::string pod;
+        cluster::PodRun pods; // These have the same labels.
         api::StringMap labels;
     };
 
@@ -103,8 +114,9 @@ private:
             if (whole) parts << views::partOf(workload);
             if (whole && large_) continue;
             for (const Labelled& each : pods)
-                if (!each.pod.empty() && matches(each))
-                    parts << views::objectPart("Pod", workload.ns, each.pod);
+                if (matches(each))
+                    for (std::uint32_t i = each.pods.first; i < each.pods.end; ++i)
+                        parts << views::objectPart("Pod", workload.ns, picture_.pods[i].name);
         }
         return parts;
     }
@@ -127,6 +139,7 @@ private:
 
     views::Facts& facts_;
     const store::Table& table_;
+    const cluster::Picture& picture_;
     const application::Graph* graph_;
     bool large_;
     std::map<application::ObjectId, std::vector<Labelled>> workloads_;

@@ -2,6 +2,7 @@
 
 #include "api/kinds/event.h"
 #include "api/walk.h"
+#include "cluster/picture/pod_table.h"
 #include "traffic/rules.h"
 #include "views/canvas/words.h"
 #include "views/style/trace_words.h"
@@ -44,9 +45,7 @@ public:
         else if (its.is(api::Kind::Service))
             endpoints();
         else if (its.is(api::Kind::PersistentVolumeClaim))
-            pods([&](const cluster::PodPicture& pod) {
-                return pod.ns == ns_ && std::count(pod.claims.begin(), pod.claims.end(), name_) > 0;
-            });
+            users();
         else if (!its.is(api::Kind::Pod))
             workload(its.kind.toStdString());
         warnings();
@@ -55,9 +54,17 @@ public:
     static QString podsHeading(std::size_t count) { return tr("Pods (%1)").arg(count); }
 
 private:
-    void pods(const std::function<bool(const cluster::PodPicture&)>& belongs,
-              bool withNode = true) {
-        views::EntryList list = podList(picture_, belongs, withNode);
+    void users() {
+        std::vector<std::uint32_t> its;
+        const auto table = cluster::podTableOf(picture_);
+        for (const cluster::PodRun& run : table->runs())
+            for (std::uint32_t i = run.first; i < run.end && picture_.pods[i].ns == ns_; ++i)
+                if (std::ranges::count(picture_.pods[i].claims, name_) > 0) its.push_back(i);
+        pods(std::move(its));
+    }
+
+    void pods(std::vector<std::uint32_t> its, bool withNode = true) {
+        views::EntryList list = podList(picture_, std::move(its), withNode);
         if (!list.entries.empty()) facts_.lists.push_back(std::move(list));
     }
 
@@ -73,7 +80,9 @@ private:
                                        ? tr("Only pods that tolerate it are sent here.")
                                        : tr("Pods that do not tolerate it rather go elsewhere.")});
         if (!taints.entries.empty()) facts_.lists.push_back(std::move(taints));
-        pods([&](const cluster::PodPicture& pod) { return pod.machine == index; }, false);
+        const auto table = cluster::podTableOf(picture_);
+        const auto here = table->on(std::size_t(index));
+        pods({here.begin(), here.end()}, false);
     }
 
     void workload(const std::string& kind) {
@@ -86,14 +95,14 @@ private:
                     {tr("Belongs to"),
                      {{toQString(d.name), QStringLiteral("Deployment"), Mood::Plain,
                        views::objectPart("Deployment", ns_, d.name)}}});
-                return pods([&](const cluster::PodPicture& pod) {
-                    return pod.revision == set.hash && pod.workload == d.name && pod.ns == ns_;
+                auto its = cluster::podsOfWorkload(picture_, "Deployment", ns_, d.name);
+                std::erase_if(its, [&](std::uint32_t pod) {
+                    return picture_.pods[pod].revision != set.hash;
                 });
+                return pods(std::move(its));
             }
         }
-        pods([&](const cluster::PodPicture& pod) {
-            return pod.workload == name_ && pod.workloadKind == kind && pod.ns == ns_;
-        });
+        pods(cluster::podsOfWorkload(picture_, kind, ns_, name_));
     }
 
     void replicaSets(const cluster::DeploymentPicture& deployment) {
@@ -181,18 +190,16 @@ private:
 
 } // namespace
 
-views::EntryList podList(const cluster::Picture& picture,
-                         const std::function<bool(const cluster::PodPicture&)>& belongs,
+views::EntryList podList(const cluster::Picture& picture, std::vector<std::uint32_t> pods,
                          bool withNode) {
-    std::vector<const cluster::PodPicture*> pods;
-    for (const cluster::PodPicture& pod : picture.pods)
-        if (belongs(pod)) pods.push_back(&pod);
-    std::stable_partition(pods.begin(), pods.end(),
-                          [&](const auto* pod) { return !picture.troubleOf(*pod).empty(); });
+    std::stable_partition(pods.begin(), pods.end(), [&](std::uint32_t pod) {
+        return !picture.troubleOf(picture.pods[pod]).empty();
+    });
     views::EntryList list{MemberReader::podsHeading(pods.size())};
     list.more = pods.size() - std::min(pods.size(), mostEntries);
     pods.resize(pods.size() - list.more);
-    for (const cluster::PodPicture* pod : pods) {
+    for (const std::uint32_t index : pods) {
+        const cluster::PodPicture* pod = &picture.pods[index];
         const cluster::Trouble trouble = picture.troubleOf(*pod);
         const std::int64_t version = picture.versionOf(*pod);
         const bool well =

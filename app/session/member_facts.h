@@ -7,16 +7,13 @@
 #include "store/value.h"
 #include "views/inspector/facts.h"
 
-#include <functional>
-
 namespace maqueta::app {
 
 void addMemberFacts(views::Facts& facts, const store::Table& table, const cluster::Picture& picture,
                     const api::Object& object);
 
 // Pods in trouble stand first, so that a list that is cut keeps them.
-views::EntryList podList(const cluster::Picture& picture,
-                         const std::function<bool(const cluster::PodPicture&)>& belongs,
+views::EntryList podList(const cluster::Picture& picture, std::vector<std::uint32_t> pods,
                          bool withNode = true);
 
 } // namespace maqueta::app

@@ -251,7 +251,7 @@ void MainWindow::openInspectorBeside() {
 
 // The part need not be on this subject.
 void MainWindow::goToPart(const views::Part& part) {
-    if (!canvas_->boxOf(part).isNull()) return canvas_->showPart(part);
+    if (canvas_->canShow(part)) return canvas_->showPart(part);
     canvas_->select({});
     select({part});
 }

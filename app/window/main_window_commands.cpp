@@ -4,6 +4,7 @@
 #include "app/window/course/browser/course_connections.h"
 #include "app/window/dialogs/clients_box.h"
 #include "app/window/dialogs/find_action.h"
+#include "app/window/dialogs/find_in_cluster.h"
 #include "app/window/dialogs/glossary_box.h"
 #include "app/window/main_window.h"
 #include "app/window/panels/panels.h"
@@ -56,21 +57,35 @@ void MainWindow::findAction() {
                 all.push_back(line);
         }
     // A Service and its workload often have one name, so the kind is said and searched, too.
+    QSet<QString> listed;
     const auto add = [&](const views::Part& part, const QString& where, Action::Run run) {
+        listed.insert(findKeyOf(part));
         const QString& kind = part.object.kind;
         all.push_back({views::partName(part), kind.isEmpty() ? where : kind + " · " + where,
                        std::move(run), kind});
     };
-    const QVector<views::Part> parts = canvas_->parts();
-    for (const views::Part& part : parts)
-        add(part, tr("on the canvas"), [this, part] {
-            canvas_->setFocus();
-            canvas_->select({part});
+    const auto show = [this](const QVector<views::Part>& parts) {
+        layout_->showBoard();
+        canvas_->setFocus();
+        if (parts.size() != 1) return canvas_->select(parts);
+        const views::Part& part = parts.first();
+        goToPart(part);
+        if (canvas_->boxOf(part).isNull())
+            inspector_->show();
+        else
             canvas_->setFocusedPart(part);
+    };
+    constexpr qsizetype mostParts = 300; // The source finds the nodes and pods of a larger picture.
+    QVector<views::Part> parts = canvas_->parts();
+    if (parts.size() > mostParts)
+        parts.removeIf([](const views::Part& part) {
+            return part.kind == views::Part::Kind::Machine || part.kind == views::Part::Kind::Pod;
         });
+    for (const views::Part& part : std::as_const(parts))
+        add(part, tr("on the canvas"), [show, part] { show({part}); });
     if (const auto graph = canvas_->currentFrame().application)
         for (const application::Node& node : graph->nodes)
-            if (const views::Part part = views::partOf(node.id); !parts.contains(part))
+            if (const views::Part part = views::partOf(node.id); !listed.contains(findKeyOf(part)))
                 add(part, tr("in the cluster"), [this, part] { goToPart(part); });
     const auto openGlossary = [this] {
         showGlossary();
@@ -79,7 +94,13 @@ void MainWindow::findAction() {
     for (Findable& word : GlossaryBox::findables(openGlossary)) all.push_back(std::move(word));
     for (auto line = all.begin() + actions; line != all.end(); ++line)
         line->run = withBoard(std::move(line->run));
-    (new FindAction(std::move(all), this))->openOver(this);
+    auto* search = new FindAction(std::move(all), this);
+    search->setPrompt(tr("Find an action, a name, or a label such as app=web"));
+    search->setSource([this, listed, show](const QString& text) {
+        const auto picture = canvas_->currentFrame().picture;
+        return picture ? findInCluster(*picture, text, listed, show) : std::vector<Findable>();
+    });
+    search->openOver(this);
 }
 
 void MainWindow::focusPanel(bool next) {

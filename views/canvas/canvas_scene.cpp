@@ -149,6 +149,8 @@ void CanvasScene::bringIntoLine() {
         if ((board() || layout_.fleet) && part.kind == Part::Kind::Pod &&
             picture().pod(part.object.ns.toStdString(), part.object.name.toStdString()))
             return false;
+        // A workload has no plate there, and lights the tiles of its pods.
+        if (part.kind == Part::Kind::Object && layout_.fleetAlone()) return false;
         return boxOf(part).isNull();
     };
     marks_.selected.removeIf(gone);
@@ -323,7 +325,8 @@ QString CanvasScene::powerSwitchAt(QPointF at) const {
         return toQt(box).adjusted(-growX, -growY, growX, growY).contains(at);
     };
     if (const auto* tile =
-            layout_.fleet ? dynamic_cast<const TileItem*>(itemOf(partAt(at))) : nullptr)
+            layout_.fleet ? dynamic_cast<const TileItem*>(itemOf(partAt(at))) : nullptr;
+        tile && tile->target().contains(at))
         return tile->power().contains(at) ? tile->part().machine : QString();
     for (const WorkerLine::Pill& pill : workerLine_.pills)
         if (hit({pill.box.x, pill.box.y, pill.box.h + 2 * workerLine_.larger, pill.box.h}))
@@ -395,7 +398,9 @@ QVector<Part> CanvasScene::walk() const {
     for (const Stop& stop : stops) {
         const auto owns = [&](const Stop& s) { return inside(stop, s); };
         if (!isMachine(stop) && std::any_of(stops.cbegin(), stops.cend(), owns)) continue;
-        out.append(stop.part);
+        // A control plane that takes workloads has two cards, and is one stop.
+        if (!isMachine(stop) || layout_.controlPlanes().empty() || boxOf(stop.part) == stop.box)
+            out.append(stop.part);
         for (const Stop& s : others)
             if (inside(s, stop) && !out.contains(s.part)) out.append(s.part);
     }
@@ -405,7 +410,9 @@ QVector<Part> CanvasScene::walk() const {
 // A part of a board may have several items. The smallest one that Tab stops at stands for it.
 const PartItem* CanvasScene::itemOf(const Part& part) const {
     if (part.kind == Part::Kind::Machine)
-        if (const PartItem* tile = items_.value(TileItem::keyOf(part.machine))) return tile;
+        for (const QString& key :
+             {TileItem::keyOf(part.machine), QStringLiteral("machine:") + part.machine})
+            if (const PartItem* item = items_.value(key)) return item;
     const auto rank = [](const PartItem* item) {
         const QRectF box = item->target();
         return std::tuple(!item->walkable(), box.height(), box.y(), box.x());

@@ -7,6 +7,8 @@
 #include "views/canvas/controls/minimap.h"
 #include "views/canvas/controls/plate_opener.h"
 #include "views/canvas/differences.h"
+#include "views/canvas/fleet/fleet_item.h"
+#include "views/canvas/fleet/fleet_painter.h"
 #include "views/canvas/overlay.h"
 #include "views/canvas/wiring/board_edits.h"
 #include "views/canvas/wiring/drop_tool.h"
@@ -356,7 +358,25 @@ void CanvasView::reveal(const QRectF& box) {
 void CanvasView::showPart(const Part& part) {
     setFocusedPart({});
     select({part});
-    reveal(boxOf(part));
+    QRectF box = boxOf(part);
+    const diagram::Layout& layout = scene_->layout();
+    if (const diagram::WorkerCard* tile =
+            box.isNull() || part.kind == Part::Kind::Machine ? tileBelow(*scene_, part) : nullptr) {
+        box = toQt(tile->box);
+        // A bar would hide the tile.
+        if (showsBars(layout.fleet
+                          ->pools[layout.fleet->poolOf[std::size_t(tile - layout.workers.data())]],
+                      zoom())) {
+            zoomBy(2 * diagram::smallestTile / box.width() / zoom());
+            pan(viewport()->rect().center() - mapFromScene(box.center()));
+        }
+    }
+    reveal(box);
+}
+
+bool CanvasView::canShow(const Part& part) const {
+    return !boxOf(part).isNull() || tileBelow(*scene_, part) ||
+           (scene_->layout().fleetAlone() && part.kind == Part::Kind::Object);
 }
 
 // Scrolls it into view, and tells screen readers.

@@ -86,6 +86,8 @@ public:
     Part current() const;
     // Selects a part, and brings it into view.
     void showPart(const Part& part);
+    // Returns whether the part is on the picture, or lights tiles there.
+    bool canShow(const Part& part) const;
     void select(const QVector<Part>& parts);
     // The part under a point of the viewport.
     Part partAt(QPoint viewportPoint) const;

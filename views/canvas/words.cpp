@@ -1,6 +1,7 @@
 #include "views/canvas/words.h"
 
 #include "api/client/client.h"
+#include "cluster/picture/pod_table.h"
 #include "diagram/layout/word_width.h"
 #include "views/style/speaking.h"
 #include "views/style/texts.h"
@@ -126,11 +127,14 @@ QString processState(const cluster::ProcessPicture& process) {
 namespace {
 
 // "worker-1: it has no power", at most so many lines.
-template <class List, class NameOf>
-QString namesAndWhy(const cluster::Picture& picture, const List& list, const NameOf& nameOf) {
+template <class List, class NameOf, class IsWell>
+QString namesAndWhy(const cluster::Picture& picture, const List& list, const NameOf& nameOf,
+                    const IsWell& isWell) {
     constexpr qsizetype most = 8;
     QStringList lines;
-    for (const auto& one : list) {
+    for (std::size_t i = 0; i < list.size(); ++i) {
+        if (isWell(i)) continue;
+        const auto& one = list[i];
         const base::Sentence why = picture.why(one);
         if (why.empty()) continue;
         if (lines.size() == most) {
@@ -145,13 +149,23 @@ QString namesAndWhy(const cluster::Picture& picture, const List& list, const Nam
 } // namespace
 
 QString nodesAndWhy(const cluster::Picture& picture) {
-    return namesAndWhy(picture, picture.machines,
-                       [](const cluster::MachinePicture& m) { return m.spec.name; });
+    return namesAndWhy(
+        picture, picture.machines, [](const cluster::MachinePicture& m) { return m.spec.name; },
+        [&](std::size_t i) { return picture.machines[i].ready; });
 }
 
 QString podsAndWhy(const cluster::Picture& picture) {
-    return namesAndWhy(picture, picture.pods,
-                       [](const cluster::PodPicture& pod) { return pod.ns + "/" + pod.name; });
+    std::vector<char> reached;
+    for (const cluster::MachinePicture& m : picture.machines)
+        reached.push_back(m.on && m.plugged && m.ready ? 1 : 0);
+    const auto table = cluster::podTableOf(picture);
+    const auto isWell = [&](std::size_t i) {
+        const cluster::PodRow& row = table->rows()[i];
+        return row.well && row.machine >= 0 && reached[std::size_t(row.machine)] != 0;
+    };
+    return namesAndWhy(
+        picture, picture.pods,
+        [](const cluster::PodPicture& pod) { return pod.ns + "/" + pod.name; }, isWell);
 }
 
 QString podState(const cluster::Picture& picture, const cluster::PodPicture& pod) {

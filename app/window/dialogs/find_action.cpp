@@ -11,6 +11,7 @@ namespace {
 constexpr int boxWidth = 520;
 constexpr int mostShown = 200;
 constexpr int rowsSeen = 11;
+constexpr int midWord = 100; // Letters that begin no word fit so much worse.
 
 // Without accents: "eleccion" finds "Elección de líder".
 QString withoutAccents(const QString& text) {
@@ -29,7 +30,7 @@ int fitness(const QString& letters, const QString& called) {
         for (qsizetype at = name.indexOf(word, 0, Qt::CaseInsensitive); at >= 0;
              at = name.indexOf(word, at + 1, Qt::CaseInsensitive)) {
             const bool begins = at == 0 || !name[at - 1].isLetterOrNumber();
-            const qsizetype cost = at + (begins ? 0 : 100);
+            const qsizetype cost = at + (begins ? 0 : midWord);
             if (best < 0 || cost < best) best = cost;
         }
         if (best < 0) return -1;
@@ -41,6 +42,7 @@ int fitness(const QString& letters, const QString& called) {
 FindAction::FindAction(std::vector<Findable> all, QWidget* parent)
     : QFrame(parent, Qt::Popup | Qt::FramelessWindowHint)
     , all_(std::move(all))
+    , listed_(all_.size())
     , letters_(new QLineEdit(this))
     , list_(new QListWidget(this)) {
     setObjectName(QStringLiteral("popover"));
@@ -76,6 +78,9 @@ void FindAction::openOver(QWidget* window) {
 
 void FindAction::match(const QString& letters) {
     std::vector<std::pair<int, std::size_t>> found;
+    all_.resize(listed_);
+    if (source_ && !letters.isEmpty())
+        for (Findable& one : source_(letters)) all_.push_back(std::move(one));
     for (std::size_t i = 0; i < all_.size(); ++i) {
         const Findable& one = all_[i];
         const int fit = fitness(letters, one.name + ' ' + one.keywords);
@@ -84,6 +89,8 @@ void FindAction::match(const QString& letters) {
         else if (!letters.isEmpty() &&
                  one.keywords.split(' ').contains(letters, Qt::CaseInsensitive))
             found.emplace_back(-1, i);
+        else if (i >= listed_) // It keeps the source's order, behind the words that begin so.
+            found.emplace_back(midWord - 1, i);
         else if (fit >= 0)
             found.emplace_back(fit, i);
     }
@@ -95,6 +102,7 @@ void FindAction::match(const QString& letters) {
         const QString detail = all_[i].detail.isEmpty() ? QString() : "    " + all_[i].detail;
         auto* item = new QListWidgetItem(all_[i].name + detail, list_);
         item->setData(Qt::UserRole, QVariant::fromValue<qulonglong>(i));
+        if (!all_[i].run) item->setFlags(Qt::NoItemFlags);
     }
     if (found.empty()) {
         auto* none = new QListWidgetItem(tr("Nothing has such a name."), list_);

@@ -21,6 +21,9 @@ class FindAction : public QFrame {
 
 public:
     FindAction(std::vector<Findable> all, QWidget* parent);
+    // It is asked at each change of the letters, for what is too much to be listed beforehand.
+    using Source = std::function<std::vector<Findable>(const QString& letters)>;
+    void setSource(Source source) { source_ = std::move(source); }
     void setPrompt(const QString& prompt);
     void openOver(QWidget* window);
 
@@ -31,7 +34,9 @@ private:
     void match(const QString& letters);
     void run();
 
-    std::vector<Findable> all_;
+    std::vector<Findable> all_; // Behind the first `listed_` it has what the source gave last.
+    std::size_t listed_;
+    Source source_;
     QLineEdit* letters_;
     QListWidget* list_;
 };

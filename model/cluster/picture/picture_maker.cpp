@@ -244,9 +244,11 @@ private:
             m.allocatableMemory = node.allocatable.value(api::names::memory);
             m.allocatablePods = static_cast<std::int32_t>(node.allocatable.value(api::names::pods));
             for (const auto& resource : node.allocatable) {
-                if (!m.device.empty() || !isDevice(resource.first.view())) continue;
-                m.allocatableDevices = node.allocatable.value(resource.first.view());
-                if (m.allocatableDevices > 0) m.device = resource.first.str();
+                const std::string_view name = resource.first.view();
+                if (!isDevice(name) || node.allocatable.value(name) == 0) continue;
+                if (!m.device.empty() && !name.ends_with("gpu")) continue;
+                m.device = name;
+                m.allocatableDevices = node.allocatable.value(name);
             }
         });
         each<api::Deployment>([&](const api::Deployment& deployment) {

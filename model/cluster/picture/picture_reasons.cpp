@@ -88,8 +88,7 @@ std::string MachinePicture::status() const {
 }
 
 Sentence Picture::why(const MachinePicture& node) const {
-    const bool isNode = node.spec.role == Role::ControlPlane || node.spec.role == Role::Worker;
-    if (node.ready || (!isNode && !node.registered)) return {};
+    if (node.ready || (!node.spec.isNode() && !node.registered)) return {};
     if (Sentence outage = outageOf(*this, node); !outage.empty()) return outage;
     if (!anyOf(*this, ProcessKind::ApiServer, [](const ProcessPicture& p) { return p.healthy; }))
         return {MAQUETA_TEXT("Reasons", "no API server is ready to hear of it")};

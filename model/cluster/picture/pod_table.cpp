@@ -10,7 +10,14 @@ PodRow PodRow::of(const PodPicture& pod) {
     for (const std::string* part :
          {&pod.ns, &pod.workload, &pod.workloadKind, &pod.revision, &pod.image})
         kin = 31 * kin + std::hash<std::string>()(*part);
-    return {kin, pod.machine, pod.look, pod.running, pod.onlyRunning};
+    return {kin,
+            pod.created,
+            pod.labels.begin(),
+            pod.machine,
+            pod.look,
+            pod.running,
+            pod.onlyRunning,
+            pod.look == PodLook::Ready && !pod.trouble && !pod.onlyRunning};
 }
 
 PodTable::PodTable(const SharedList<PodPicture>& pods, std::vector<PodRow> rows,
@@ -20,7 +27,7 @@ PodTable::PodTable(const SharedList<PodPicture>& pods, std::vector<PodRow> rows,
     for (std::uint32_t i = 0; i < rows_.size(); ++i) {
         if (i == 0 || rows_[i].kin != rows_[i - 1].kin) runs_.push_back({i, i});
         ++runs_.back().end;
-        if (rows_[i].look != PodLook::Ready) notReady_.push_back(i);
+        if (!rows_[i].well) unwell_.push_back(i);
         if (bound(rows_[i])) ++starts_[std::size_t(rows_[i].machine) + 1];
     }
     std::partial_sum(starts_.begin(), starts_.end(), starts_.begin());

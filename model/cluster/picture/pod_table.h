@@ -11,10 +11,13 @@ namespace maqueta::cluster {
 
 struct PodRow {
     std::size_t kin = 0; // It is a hash of namespace, workload, revision and image.
+    sim::Time created = {};
+    const void* labels = nullptr; // Pods that share their labels have the same address here.
     std::int32_t machine = -1;
     PodLook look = PodLook::Waiting;
     bool running = false;
     bool onlyRunning = false;
+    bool well = false; // It is Ready, and has no trouble.
 
     static PodRow of(const PodPicture& pod);
 };
@@ -31,7 +34,7 @@ public:
 
     const std::vector<PodRow>& rows() const { return rows_; }
     const std::vector<PodRun>& runs() const { return runs_; }
-    const std::vector<std::uint32_t>& notReady() const { return notReady_; }
+    const std::vector<std::uint32_t>& unwell() const { return unwell_; }
     std::span<const std::uint32_t> on(std::size_t machine) const;
     bool describes(const Picture& picture) const;
 
@@ -39,7 +42,7 @@ private:
     SharedList<PodPicture> pods_;
     std::vector<PodRow> rows_;
     std::vector<PodRun> runs_;
-    std::vector<std::uint32_t> notReady_;
+    std::vector<std::uint32_t> unwell_;
     std::vector<std::uint32_t> byMachine_;
     std::vector<std::uint32_t> starts_; // The pods of each machine begin here in `byMachine_`.
 };

@@ -77,7 +77,10 @@ Trouble troubleOfAutoscaler(const AutoscalerPicture* scaler) {
 } // namespace
 
 Trouble troubleAmong(const Picture& picture, PodIndices pods, bool withEnded) {
+    constexpr std::size_t fewPods = 64; // It takes longer to ask for the table than to read these.
+    const auto table = pods.size() > fewPods ? podTableOf(picture) : nullptr;
     for (const std::uint32_t index : pods) {
+        if (table && table->rows()[index].well) continue;
         const PodPicture& pod = picture.pods[index];
         if (pod.look == PodLook::Terminating || (!withEnded && pod.phase == "Failed")) continue;
         if (Trouble trouble = picture.troubleOf(pod); !trouble.empty()) return trouble;

@@ -1,5 +1,6 @@
 #include "diagram/board/survey.h"
 
+#include "cluster/picture/pod_table.h"
 #include "cluster/picture/workload_trouble.h"
 #include "diagram/layout/calls.h"
 
@@ -115,12 +116,13 @@ void Survey::readPicture() {
             tallies_[{w.kind, w.ns, w.name}] = {w.kind == "Job" ? w.succeeded : w.ready, w.wanted};
     // The pods of a workload mostly follow one another, which spares most of the searches.
     auto last = pods_.end();
-    for (std::uint32_t i = 0; i < now.pods.size(); ++i) {
-        const cluster::PodPicture& pod = now.pods[i];
+    const auto table = cluster::podTableOf(now);
+    for (const cluster::PodRun& run : table->runs()) {
+        const cluster::PodPicture& pod = now.pods[run.first];
         if (last == pods_.end() || last->first.name != pod.workload || last->first.ns != pod.ns ||
             last->first.kind != pod.workloadKind)
             last = pods_.try_emplace({pod.workloadKind, pod.ns, pod.workload}).first;
-        last->second.push_back(i);
+        for (std::uint32_t i = run.first; i < run.end; ++i) last->second.push_back(i);
         if (pod.workloadKind == "Pod")
             tallies_[last->first] = {
                 pod.look == cluster::PodLook::Ready || pod.look == cluster::PodLook::Succeeded, 1};
@@ -128,7 +130,7 @@ void Survey::readPicture() {
     for (auto& [workload, pods] : pods_)
         if (workload.kind != "StatefulSet") // Its pods keep the order of their names.
             std::ranges::stable_sort(pods, {},
-                                     [&](std::uint32_t pod) { return now.pods[pod].created; });
+                                     [&](std::uint32_t pod) { return table->rows()[pod].created; });
     findTroubles();
     if (now.visitors.empty() || onPaper()) return;
     for (const std::optional<std::size_t>& sign : whoAsks(now).visitors) {

@@ -46,7 +46,7 @@ public:
 private:
     void machines() {
         countPods();
-        if (only_.empty()) {
+        if (only_.empty() && !layout_.fleetAlone()) {
             zones();
             network_ = add({.id = "network",
                             .kind = ShapeKind::Network,
@@ -368,7 +368,13 @@ private:
     void worker(const WorkerCard& card) {
         const MachinePicture& m = machineAt(card.machine);
         std::optional<std::size_t> at;
-        if (wanted(m.spec.name)) at = add(machineShape(card.machine, card.box));
+        // A control plane that takes workloads has a second card.
+        const std::string second = layout_.controlPlane(card.machine) ? "/workloads" : "";
+        if (wanted(m.spec.name)) {
+            auto shape = machineShape(card.machine, card.box);
+            shape.id += second;
+            at = add(std::move(shape));
+        }
         if (at && card.look == WorkerLook::Cards)
             process(*at, card.machine, ProcessKind::Kubelet, "kubelet",
                     {card.ear.x - 8, card.box.y + 8, kubeletWidth, kubeletHeight});
@@ -379,7 +385,7 @@ private:
             counted(card, *at);
         }
         if (at && m.exists)
-            line("ramp/" + m.spec.name, network_, at, card.ramp, cutOff(card.machine));
+            line("ramp/" + m.spec.name + second, network_, at, card.ramp, cutOff(card.machine));
     }
     // Of many workers: how many pods of which workload, as one note.
     void counted(const WorkerCard& card, std::size_t at) {

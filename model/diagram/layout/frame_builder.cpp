@@ -34,6 +34,17 @@ Road rampFromBeside(const WorkerCard& card, const Box& highway) {
     return {{card.entry, {card.entry.x, y}, {x, y}, {x, highway.centre().y}}};
 }
 
+// A Node object without a machine gets a card, too. That card has no switch and no ramp.
+bool hasWorkerCard(const cluster::MachinePicture& node, WorkerRows rows) {
+    if (!node.exists || node.spec.role == cluster::Role::Worker) return true;
+    // Beside its card as a control plane it needs a second one only where its taints let any pod
+    // in. Those that Kubernetes sets for a while do not count.
+    const auto letsIn = [](std::string_view taint) {
+        return taint.starts_with("node.kubernetes.io/") || taint.ends_with(":PreferNoSchedule");
+    };
+    return node.spec.servesPods() && (!rows.kubelet || std::ranges::all_of(node.taints, letsIn));
+}
+
 } // namespace
 
 FrameBuilder::FrameBuilder(const cluster::Picture& of, const LayoutOptions& with, const Fit& fit,
@@ -81,16 +92,23 @@ const CardContents& FrameBuilder::contents() const {
     return counted.once<CardContents>([&] { return contentsOf(picture, workers_); });
 }
 
+bool FrameBuilder::manyWorkers() const {
+    return workers_.size() > mostCards ||
+           (options.whatIf && options.whatIf->alwaysTiles && !workers_.empty());
+}
+
 bool FrameBuilder::asTiles() const {
     constexpr std::size_t alwaysCards = 8;
-    return workers_.size() > (layout.fit.workers == Fold::Least ? alwaysCards : mostCards);
+    return manyWorkers() || (layout.fit.workers == Fold::Least && workers_.size() > alwaysCards);
 }
 
 void FrameBuilder::sizeWorkers(WorkerRows rows) {
-    // A Node object without a machine gets a card, too. That card has no switch and no ramp.
-    for (std::uint32_t i = 0; i < picture.machines.size(); ++i)
-        if (!picture.machines[i].exists || picture.machines[i].spec.role == cluster::Role::Worker)
-            workers_.push_back(i);
+    workers_ = counted.once<std::vector<std::uint32_t>>([&] {
+        std::vector<std::uint32_t> all;
+        for (std::uint32_t i = 0; i < picture.machines.size(); ++i)
+            if (hasWorkerCard(picture.machines[i], rows)) all.push_back(i);
+        return all;
+    });
     rows_ = rows;
     if (workers_.empty() || asTiles() || onPage() || !options.room.empty()) return;
     const CardGrid usual = workerGridOf(contents(), rows, {left, 0, baseWidth, words});
@@ -128,8 +146,9 @@ std::vector<Box> FrameBuilder::block(const CardGrid& grid, std::size_t n, double
 Box FrameBuilder::placed(Box box, std::uint32_t machine) const {
     const auto at = options.positions.find(picture.machines[machine].spec.name);
     if (at == options.positions.end()) return box;
-    const Point corner =
-        layout.stretch.shown(at->second, std::ranges::binary_search(workers_, machine));
+    const Point corner = layout.stretch.shown(at->second, !picture.machines[machine].exists ||
+                                                              picture.machines[machine].spec.role ==
+                                                                  cluster::Role::Worker);
     return {corner.x, corner.y, box.w, box.h};
 }
 
@@ -144,9 +163,11 @@ double FrameBuilder::placeCards(const Band& band) {
     // On a page the last row keeps to the columns, so that its ramps find their gutters.
     const std::size_t full = grid.rows(workers_.size()) * grid.columns;
     const auto boxes = block(grid, onPage() ? full : workers_.size(), band.y);
-    for (std::size_t i = 0; i < workers_.size(); ++i)
-        layout.workers.push_back(
-            workerCardAt(picture, workers_[i], placed(boxes[i], workers_[i]), rows_, band));
+    for (std::size_t i = 0; i < workers_.size(); ++i) {
+        // A control plane that has two cards is moved by its upper one.
+        const Box box = layout.controlPlane(workers_[i]) ? boxes[i] : placed(boxes[i], workers_[i]);
+        layout.workers.push_back(workerCardAt(picture, workers_[i], box, rows_, band));
+    }
     for (WorkerCard& card : layout.workers) {
         if (!picture.machines[card.machine].exists) continue;
         const bool above = card.box.bottom() <= layout.highway.y;
@@ -162,7 +183,7 @@ double FrameBuilder::placeCards(const Band& band) {
 }
 
 bool FrameBuilder::hasSignsBelow() const {
-    if (onPage() || layout.as<TrafficLayout>()) return false;
+    if (onPage() || layout.as<TrafficLayout>() || roadless()) return false;
     if (options.onPaper) return !picture.services.empty() || !picture.routers.empty();
     return std::ranges::any_of(picture.routers,
                                [](const auto& it) { return it.kind == "Gateway"; });
@@ -174,7 +195,9 @@ void FrameBuilder::placeWorkers() {
         trial.measuring = true;
         signsBelow_ = placeSigns(trial, bandAt(rampHeight)).bottom;
     }
-    const double y = layout.highway.bottom() + (asTiles() ? rampHeight / 2 : rampHeight);
+    const double y = layout.highway.bottom() + (roadless()  ? 0
+                                                : asTiles() ? rampHeight / 2
+                                                            : rampHeight);
     const double free = options.room.empty() ? 0 : std::max(1.0, lowest() - y);
     const Band band{left, y, width_, words, onPage(), layout.fit.workers, free};
     measured = {width_, y};
@@ -228,7 +251,7 @@ Road FrameBuilder::vertical(Point from, double toY, const Box& own) const {
 
 void FrameBuilder::finish() {
     if (measuring) return;
-    layout.gaps = gapsOf(picture, layout);
+    if (!layout.fleetAlone()) layout.gaps = gapsOf(picture, layout);
     placeCardsFor(picture, words, layout);
     if (!workers_.empty() && !layout.fleet) layout.zones = areasOf(picture, layout);
     Box all = united(layout.highway, {left, frameTop, width_, 40});

@@ -36,6 +36,8 @@ public:
                  Counted& kept);
 
     void sizeWorkers(WorkerRows rows);
+    // Returns whether the workers are tiles however little is folded.
+    bool manyWorkers() const;
     // Only a picture that has neither a page nor a room grows.
     void widenTo(double least);
     // A page cannot grow, so what stands beside the cards takes this much of their width.
@@ -81,7 +83,10 @@ public:
     Layout layout;
 
 private:
-    double belowCards() const { return words + 5; } // A named wait hangs there.
+    // A named wait hangs there.
+    double belowCards() const { return roadless() ? 4 : words + 5; }
+    // The highway has its place, and no height.
+    bool roadless() const { return layout.highway.w > 0 && layout.highway.empty(); }
     bool asTiles() const;
     bool hasSignsBelow() const;
     const CardContents& contents() const;

@@ -43,6 +43,14 @@ bool allStand(const std::vector<T>& a, const std::vector<T>& b) {
                       [](const T& x, const T& y) { return stands(x, y); });
 }
 
+bool podsStand(const Picture& before, const Picture& now) {
+    if (before.pods.size() != now.pods.size()) return false;
+    bool same = true;
+    now.pods.compare(before.pods,
+                     [&](std::size_t i) { same = same && stands(before.pods[i], now.pods[i]); });
+    return same;
+}
+
 bool sameWorkloads(const Picture& before, const Picture& now) {
     return before.deployments == now.deployments && before.workloads == now.workloads &&
            before.quotas == now.quotas && before.rollouts == now.rollouts &&
@@ -59,10 +67,7 @@ bool sameWorkloads(const Picture& before, const Picture& now) {
 }
 
 bool sameOnBoard(const Picture& before, const Picture& now) {
-    bool same = true;
-    const bool asMany = now.pods.compare(
-        before.pods, [&](std::size_t i) { same = same && stands(before.pods[i], now.pods[i]); });
-    return same && asMany && before.deployments == now.deployments &&
+    return podsStand(before, now) && before.deployments == now.deployments &&
            before.workloads == now.workloads && before.autoscalers == now.autoscalers &&
            std::ranges::equal(before.machines, now.machines,
                               [](const auto& a, const auto& b) { return stands(a, b); }) &&
@@ -82,10 +87,13 @@ LayoutReuse reuseOf(const Layout& layout, const Picture& before, const Picture& 
         !allStand(before.processes, now.processes) || !allStand(before.snapshots, now.snapshots) ||
         !allStand(before.faults, now.faults))
         return LayoutReuse::None;
-    bool same = true;
-    const bool asMany = now.pods.compare(
-        before.pods, [&](std::size_t i) { same = same && stands(before.pods[i], now.pods[i]); });
-    if (same && asMany && sameWorkloads(before, now)) return LayoutReuse::All;
+    if (layout.fleetAlone()) {
+        if (before.deployments.size() + before.workloads.size() !=
+            now.deployments.size() + now.workloads.size())
+            return LayoutReuse::None;
+        return before.pods.shares(now.pods) ? LayoutReuse::All : LayoutReuse::AllButPods;
+    }
+    if (podsStand(before, now) && sameWorkloads(before, now)) return LayoutReuse::All;
     // Tiles keep their places whatever their pods do, and the control plane shows no workloads.
     return layout.fleet && layout.as<ControlPlaneLayout>() && before.routers == now.routers &&
                    !layout.signs() && gaugeOf(before).has_value() == gaugeOf(now).has_value()

@@ -94,7 +94,9 @@ Box Router::chipOf(const ProcessPicture& process) const {
 
 Road Router::wayOut(const ProcessPicture& process, bool up) const {
     Road road;
-    if (const WorkerCard* card = layout_.worker(process.machine)) {
+    // A control plane that takes workloads has two cards, and its processes are on the upper one.
+    if (const WorkerCard* card = layout_.worker(process.machine);
+        card && !layout_.controlPlane(process.machine)) {
         road.to(card->ear);
         const double beside = card->box.right() - alongEdge; // to an entry below: past the words
         if (card->entry.y > card->ear.y) {
@@ -119,8 +121,8 @@ Road Router::wayOut(const ProcessPicture& process, bool up) const {
 }
 
 Road Router::ramp(std::uint32_t machine) const {
-    if (const WorkerCard* card = layout_.worker(machine)) return card->ramp;
     if (const ControlPlaneCard* card = layout_.controlPlane(machine)) return card->ramp;
+    if (const WorkerCard* card = layout_.worker(machine)) return card->ramp;
     return {};
 }
 
@@ -265,7 +267,8 @@ double Router::reach(const Route& route, network::ProcessId fromId, network::Pro
 Road Router::toSlot(Point from, std::uint32_t machine, Point slot) const {
     Road road;
     road.to(from);
-    const Road rampRoad = ramp(machine);
+    const WorkerCard* card = layout_.worker(machine);
+    const Road rampRoad = card ? card->ramp : Road{};
     if (!rampRoad.points.empty()) {
         const double lane = layout_.machineLane;
         road.to({from.x, lane});

@@ -1,5 +1,7 @@
 #include "diagram/motion/gauge.h"
 
+#include "cluster/picture/pod_table.h"
+
 #include <map>
 #include <string_view>
 #include <utility>
@@ -13,7 +15,7 @@ using cluster::PodLook;
 using cluster::PodPicture;
 
 // An ordinary end takes its grace; this one would go on for ever.
-bool runsUnheard(const cluster::Picture& picture, const PodPicture& pod) {
+bool runsUnheard(const cluster::Picture& picture, const cluster::PodRow& pod) {
     if (pod.onlyRunning) return true;
     return pod.look == PodLook::Terminating && pod.machine >= 0 &&
            !picture.machines[static_cast<std::size_t>(pod.machine)].ready;
@@ -28,24 +30,22 @@ std::vector<Gauge> measured(const cluster::Picture& picture) {
         byName.emplace(std::pair(std::string_view(d.ns), std::string_view(d.name)), index);
         all.push_back({.deployment = index});
     }
-    const PodPicture* before = nullptr;
-    Gauge* its = nullptr;
-    for (const PodPicture& pod : picture.pods) {
-        if (!before || pod.workload != before->workload || pod.ns != before->ns) {
-            const auto at = byName.find({pod.ns, pod.workload});
-            its = at == byName.end() ? nullptr : &all[at->second];
+    const auto table = cluster::podTableOf(picture);
+    for (const cluster::PodRun& run : table->runs()) {
+        const PodPicture& first = picture.pods[run.first];
+        const auto at = byName.find({first.ns, first.workload});
+        if (at == byName.end()) continue;
+        Gauge& out = all[at->second];
+        const bool newer =
+            first.image == picture.deployments[out.deployment].image && !picture.isOld(first);
+        for (std::uint32_t i = run.first; i < run.end; ++i) {
+            const cluster::PodRow& pod = table->rows()[i];
+            out.running += pod.running ? 1 : 0;
+            out.unheard += pod.running && runsUnheard(picture, pod) ? 1 : 0;
+            if (pod.onlyRunning || pod.look == PodLook::Terminating) continue;
+            ++(newer ? out.newer : out.older);
+            if (pod.look == PodLook::Ready) ++(newer ? out.newerReady : out.olderReady);
         }
-        before = &pod;
-        if (!its) continue;
-        Gauge& out = *its;
-        out.running += pod.running ? 1 : 0;
-        out.unheard += pod.running && runsUnheard(picture, pod) ? 1 : 0;
-        if (pod.onlyRunning || pod.look == PodLook::Terminating) continue;
-        const bool ready = pod.look == PodLook::Ready;
-        if (pod.image == picture.deployments[out.deployment].image && !picture.isOld(pod))
-            ++out.newer, out.newerReady += ready ? 1 : 0;
-        else
-            ++out.older, out.olderReady += ready ? 1 : 0;
     }
     return all;
 }

@@ -424,8 +424,10 @@ bool mayBeMissed(const cluster::Picture& picture, const cluster::ProcessPicture&
 }
 
 Pose poseAt(const PoseInput& moment) {
-    // The application has no roads for messages, and no cards of machines.
-    return moment.layout.as<ApplicationLayout>() ? Pose() : Poser(moment).pose();
+    // These have no roads for messages, and no cards of machines.
+    return moment.layout.as<ApplicationLayout>() || moment.layout.fleetAlone()
+               ? Pose()
+               : Poser(moment).pose();
 }
 
 } // namespace maqueta::diagram

@@ -32,6 +32,7 @@ int rank(const Transit& t) {
 struct InFlight {
     const Transit* transit = nullptr;
     Flight flight;
+    std::pair<std::uint32_t, std::uint32_t> ends;
 };
 
 // A message's road, as far as it gets.
@@ -66,11 +67,22 @@ Token tokenOf(const PoseInput& m, const Router& router, const InFlight& s) {
 
 // Machines at a message's two ends, in either order.
 using Pair = std::pair<std::uint32_t, std::uint32_t>;
-Pair ends(const Router& router, const Transit& t) {
+Pair ends(const Layout& layout, const Router& router, const Transit& t) {
     const auto* from = router.process(t.from.process());
     const auto* to = router.process(t.to.process());
     if (!from || !to) return {UINT32_MAX, UINT32_MAX};
-    return std::minmax(from->machine, to->machine);
+    // The tiles of a zone share a road, which has no room for a flow of each of hundreds.
+    const auto end = [&](std::uint32_t machine) {
+        constexpr std::size_t mostOwnFlows = 300;
+        const WorkerCard* tile =
+            layout.workers.size() > mostOwnFlows ? layout.worker(machine) : nullptr;
+        return tile && layout.fleet
+                   ? UINT32_MAX - 1 -
+                         layout.fleet->zoneOf[std::size_t(tile - layout.workers.data())]
+                   : machine;
+    };
+    const std::uint32_t a = end(from->machine), b = end(to->machine);
+    return {std::min(a, b), std::max(a, b)};
 }
 
 // Where on its period a flow is: every pair of machines, and every kind, at another place.
@@ -96,27 +108,27 @@ public:
                 if (m_.film.movieAt(t->sent) > m_.movie) break;
                 continue;
             }
-            if (ends(router_, *t).first == UINT32_MAX) continue;
+            const double tail = t->loss == network::Loss::None ? 0 : burstMs;
+            if (m_.movie >=
+                std::max(flight.end + tail, t->routine ? flight.begin + flowWindowMs : 0))
+                continue;
+            const Pair pair = ends(m_.layout, router_, *t);
+            if (pair.first == UINT32_MAX) continue;
             // A client that hangs up after its answer is not "nobody here".
             if (t->kind == TransitKind::Reset && t->from.process() == t->origin.process() &&
                 router_.process(t->from.process())->kind == cluster::ProcessKind::Client)
                 continue;
-            // Where the control plane is not drawn its messages have no road.
-            if (router_.route(t->from.process(), t->to.process()).road.points.empty()) continue;
-            const double tail = t->loss == network::Loss::None ? 0 : burstMs;
-            if (t->routine) {
-                if (m_.movie < std::max(flight.end + tail, flight.begin + flowWindowMs))
-                    routine_.push_back({&*t, flight});
-            } else if (m_.movie < flight.end + tail) {
-                own_.push_back({&*t, flight});
-            }
+            const auto [known, fresh] = hasRoad_.try_emplace(pair);
+            if (fresh)
+                known->second =
+                    !router_.route(t->from.process(), t->to.process()).road.points.empty();
+            if (known->second) (t->routine ? routine_ : own_).push_back({&*t, flight, pair});
         }
     }
 
     void flows(std::vector<Token>& out) const {
         std::map<std::tuple<TransitKind, Pair>, std::vector<const InFlight*>> groups;
-        for (const InFlight& s : routine_)
-            groups[{s.transit->kind, ends(router_, *s.transit)}].push_back(&s);
+        for (const InFlight& s : routine_) groups[{s.transit->kind, s.ends}].push_back(&s);
         for (const auto& [key, seen] : groups) {
             if (seen.size() == 1) {
                 if (m_.movie >= seen.front()->flight.end + burstMs) continue;
@@ -143,7 +155,7 @@ public:
         const std::size_t alone = std::min(own_.size(), mostMovers);
         std::map<std::tuple<Pair, TransitKind>, std::vector<const InFlight*>> bundles;
         for (std::size_t i = alone; i < own_.size(); ++i)
-            bundles[{ends(router_, *own_[i].transit), own_[i].transit->kind}].push_back(&own_[i]);
+            bundles[{own_[i].ends, own_[i].transit->kind}].push_back(&own_[i]);
         for (const auto& [road, seen] : bundles) {
             Token bundle = tokenOf(m_, router_, *seen.front());
             bundle.count = static_cast<int>(seen.size());
@@ -161,6 +173,7 @@ public:
 private:
     const PoseInput& m_;
     const Router& router_;
+    std::map<Pair, bool> hasRoad_;
     std::vector<InFlight> routine_;
     std::vector<InFlight> own_;
 };
@@ -168,6 +181,8 @@ private:
 } // namespace
 
 void poseTokens(const PoseInput& moment, const Router& router, std::vector<Token>& out) {
+    // Where the control plane is not drawn its messages have no road.
+    if (!moment.layout.as<ControlPlaneLayout>()) return;
     Crowd crowd(moment, router);
     crowd.gather();
     crowd.flows(out);

@@ -71,7 +71,7 @@ void Minimap::paintEvent(QPaintEvent*) {
     if (const diagram::Board* board = scene_.board())
         for (const diagram::Unit& unit : board->units)
             d.box(map.mapRect(toQt(unit.box)), 1.5, d(Tone::Canvas), d(Tone::Border), 0.8);
-    else
+    else if (!layout.fleetAlone())
         d.box(map.mapRect(toQt(layout.highway)), 3, d(Tone::Road), d(Tone::RoadLine), 0.8);
     const auto card = [&](std::uint32_t machine, const diagram::Box& box) {
         const cluster::MachinePicture& m = scene_.picture().machines[machine];
@@ -80,7 +80,12 @@ void Minimap::paintEvent(QPaintEvent*) {
               d(bad ? Tone::NotReady : Tone::Border), bad ? 1.4 : 0.8);
     };
     for (const auto& c : layout.controlPlanes()) card(c.machine, c.box);
-    for (const auto& c : layout.workers) card(c.machine, c.box);
+    constexpr std::size_t mostTiles = 500; // More would be smaller than a pixel here.
+    if (layout.fleet && layout.workers.size() > mostTiles)
+        for (const diagram::FleetZone& zone : layout.fleet->zones)
+            d.box(map.mapRect(toQt(zone.box)), 1.5, d(Tone::Canvas), d(Tone::Border), 0.8);
+    else
+        for (const auto& c : layout.workers) card(c.machine, c.box);
     d.box(map.mapRect(seen_) & QRectF(rect()).adjusted(1, 1, -1, -1), 2, look(Tone::Leader, 0.10),
           d(Tone::Leader), 1.8);
 }

@@ -38,11 +38,31 @@ Line controlPlaneLine(const cluster::Picture& now) {
             serving += p.running && p.healthy;
         }
     if (now.etcdLeader < 0) return {CanvasText::tr("etcd has no leader"), true};
+    if (serving == all &&
+        std::ranges::any_of(now.machines, [](const auto& m) { return m.spec.managed; }))
+        return {CanvasText::tr("a guess")};
     return {CanvasText::tr("%1 of %2").arg(serving).arg(all), serving < all};
+}
+
+// Among many workloads the name of one would hide the others.
+Line manyWorkloadsLine(const cluster::Picture& now) {
+    const auto all = std::ssize(now.deployments) + std::ssize(now.workloads);
+    const auto ready =
+        std::ranges::count_if(now.deployments,
+                              [](const auto& d) { return d.available >= d.replicas; }) +
+        std::ranges::count_if(now.workloads, [](const auto& w) {
+            return w.kind == "Job" || w.kind == "CronJob" || w.ready >= w.wanted;
+        });
+    if (ready == all) return {CanvasText::tr("%1 ready").arg(all)};
+    return {CanvasText::tr("%1 of %2 ready").arg(ready).arg(all),
+            true,
+            {CanvasText::tr("%1 of %2").arg(ready).arg(all)}};
 }
 
 // The first that lacks something; else how many there are.
 Line workloadsLine(const cluster::Picture& now) {
+    if (now.deployments.size() + now.workloads.size() > diagram::mostPlatesAboveFleet)
+        return manyWorkloadsLine(now);
     const auto lacks = [](const std::string& name, int has, int wanted) {
         return Line{CanvasText::tr("%1: %2 of %3").arg(toQString(name)).arg(has).arg(wanted), true};
     };

@@ -1,5 +1,6 @@
 #include "views/canvas/fleet/fleet_item.h"
 
+#include "cluster/picture/pod_table.h"
 #include "views/canvas/canvas_scene.h"
 #include "views/canvas/fleet/fleet_painter.h"
 #include "views/canvas/fleet/fleet_words.h"
@@ -19,12 +20,20 @@ bool markMachinesOf(const cluster::Picture& picture, const ObjectReference& obje
     const cluster::ServicePicture* service =
         object.is(api::Kind::Service) ? picture.service(ns, name) : nullptr;
     bool any = false;
-    for (const cluster::PodPicture& pod : picture.pods) {
-        if (pod.machine < 0 || pod.ns != ns) continue;
-        const bool meant = service         ? service->leadsTo(pod.ns, pod.workload)
-                           : kind == "Pod" ? pod.name == name
-                                           : pod.workload == name && pod.workloadKind == kind;
-        if (meant) machines[static_cast<std::size_t>(pod.machine)] = any = true;
+    const auto table = cluster::podTableOf(picture);
+    const auto mark = [&](std::uint32_t pod) {
+        if (const std::int32_t machine = table->rows()[pod].machine; machine >= 0)
+            machines[static_cast<std::size_t>(machine)] = any = true;
+    };
+    if (kind == "Pod") {
+        if (const std::int32_t pod = picture.podIndex(ns, name); pod >= 0) mark(std::uint32_t(pod));
+        return any;
+    }
+    for (const cluster::PodRun& run : table->runs()) {
+        const cluster::PodPicture& first = picture.pods[run.first];
+        if (first.ns == ns && (service ? service->leadsTo(ns, first.workload)
+                                       : first.workload == name && first.workloadKind == kind))
+            for (std::uint32_t pod = run.first; pod < run.end; ++pod) mark(pod);
     }
     return any;
 }
@@ -35,6 +44,21 @@ const diagram::WorkerCard* tileOf(const CanvasScene& scene, const Part& part) {
     if (!scene.layout().fleet || part.kind != Part::Kind::Machine) return nullptr;
     const std::int32_t machine = scene.picture().machineIndex(part.machine.toStdString());
     return machine < 0 ? nullptr : scene.layout().worker(std::uint32_t(machine));
+}
+
+const diagram::WorkerCard* tileBelow(const CanvasScene& scene, const Part& part) {
+    if (!scene.layout().fleet || part.kind != Part::Kind::Pod) return tileOf(scene, part);
+    const cluster::PodPicture* pod =
+        scene.picture().pod(part.object.ns.toStdString(), part.object.name.toStdString());
+    return pod && pod->machine >= 0 ? scene.layout().worker(std::uint32_t(pod->machine)) : nullptr;
+}
+
+void RanksItem::draw(Drawing& d) {
+    const std::vector<int> ranks =
+        diagram::ranksOfMachines(canvas().picture(), *canvas().frame().whatIf);
+    for (const diagram::WorkerCard& card : canvas().layout().workers)
+        if (ranks[card.machine] > 0)
+            drawRank(d, toQt(card.box).topRight() + QPointF(-2, 2), ranks[card.machine]);
 }
 
 FleetItem::FleetItem(const CanvasScene& scene)
@@ -64,8 +88,7 @@ void FleetItem::drawTiles(FleetPainter& painter) {
     const diagram::Fleet& fleet = *layout.fleet;
     const std::vector<bool> lit = litMachines();
     Drawing& d = painter.drawing();
-    Drawing faint(d.painter(), d.look(), dimmed);
-    const Words words{.px = 12, .weight = medium, .ink = d(Tone::Ink), .align = Qt::AlignHCenter};
+    std::vector<PlacedTile> tiles;
     for (std::size_t i = 0; i < layout.workers.size(); ++i) {
         const diagram::WorkerCard& tile = layout.workers[i];
         if (showsBars(fleet.pools[fleet.poolOf[i]], canvas().look().scale) ||
@@ -84,18 +107,35 @@ void FleetItem::drawTiles(FleetPainter& painter) {
         diagram::TileState state = census_.tiles[i];
         // The head of the zone says that it has no power.
         if (state.silent && census_.zones[fleet.zoneOf[i]].dark()) state.off = false;
-        const bool named = painter.writes() && box.width() > diagram::namedTileWidth - 0.5 &&
-                           box.height() > diagram::namedTileHeight - 0.5;
-        Drawing& onTile = lit.empty() || isLit ? d : faint;
-        drawTile(onTile, box, state, named ? nameLine : 0);
-        if (painter.writes()) drawTilePods(onTile, box, state, named ? nameLine : 0);
-        if (isLit) // It stands outside, so that the tile's own outline still tells its state.
-            d.box(box.adjusted(-0.7, -0.7, 0.7, 0.7), std::min(6.0, box.height() / 4), {},
-                  d(Tone::Leader), 1.4);
-        if (named)
-            d.text({box.center().x(), box.y() + 14},
-                   nameThatFits(d, toQString(machine), words, box.width() - 6), words);
+        tiles.push_back({tile.machine, box, state, !lit.empty() && !isLit});
     }
+    const Words words{.px = 12, .weight = medium, .ink = d(Tone::Ink), .align = Qt::AlignHCenter};
+    const auto headOf = [&](const QRectF& box) {
+        const bool named = box.width() > diagram::namedTileWidth - 0.5 &&
+                           box.height() > diagram::namedTileHeight - 0.5 && painter.writes();
+        return named ? nameLine : 0;
+    };
+    sheet_.draw(d, tiles, [&](QPainter& onto, const PlacedTile& tile) {
+        Drawing on(onto, d.look(), tile.dimmed ? dimmed : 1);
+        const double head = headOf(tile.box);
+        drawTile(on, tile.box, tile.state, head);
+        if (painter.writes()) drawTilePods(on, tile.box, tile.state, head);
+        if (head == 0) return;
+        const QString name = toQString(canvas().picture().machines[tile.machine].spec.name);
+        on.text({tile.box.center().x(), tile.box.y() + 14},
+                nameThatFits(on, name, words, tile.box.width() - 6), words);
+    });
+    // The outline stands outside, so that the tile's own one still tells its state.
+    for (const PlacedTile& tile : tiles)
+        if (!lit.empty() && !tile.dimmed)
+            d.box(tile.box.adjusted(-0.7, -0.7, 0.7, 0.7), std::min(6.0, tile.box.height() / 4), {},
+                  d(Tone::Leader), 1.4);
+    // A rank is larger than a small tile, so the best ones are drawn last.
+    std::erase_if(
+        tiles, [&](const PlacedTile& tile) { return tile.state.rank == 0 || !painter.writes(); });
+    std::ranges::stable_sort(tiles, {}, [](const PlacedTile& tile) { return -tile.state.rank; });
+    for (const PlacedTile& tile : tiles)
+        drawRank(d, tile.box.center() + QPointF(0, headOf(tile.box) / 2), tile.state.rank);
 }
 
 void FleetItem::drawRings(FleetPainter& painter) {
@@ -117,7 +157,8 @@ void FleetItem::drawRings(FleetPainter& painter) {
 void FleetItem::draw(Drawing& d) {
     const diagram::Layout& layout = canvas().layout();
     if (std::exchange(counted_, canvas().frame().picture) != canvas().frame().picture)
-        census_ = diagram::censusOf(canvas().picture(), *layout.fleet, layout.workers);
+        census_ = diagram::censusOf(canvas().picture(), *layout.fleet, layout.workers,
+                                    canvas().frame().whatIf.get());
     {
         FleetPainter painter(d, layout, census_, canvas().seen());
         if (canvas().showsAll()) painter.draw();
@@ -140,13 +181,11 @@ QString TileItem::spoken() const {
     using diagram::NodeResource;
     const cluster::MachinePicture& m = machine();
     const diagram::Fleet& fleet = *canvas().layout().fleet;
-    const auto& pods = canvas().picture().pods;
-    const auto isHere = [&](const auto& pod) { return pod.machine == std::int32_t(index()); };
-    const auto count = std::count_if(pods.begin(), pods.end(), isHere);
+    const auto table = cluster::podTableOf(canvas().picture());
     QStringList lines{MachineItem::spoken(),
                       namesOfZone(fleet, zone_).first() + QStringLiteral(", ") +
                           nameOfPool(fleet, pool_),
-                      podsText(std::size_t(count)) + QStringLiteral(" · ") +
+                      podsText(table->on(index()).size()) + QStringLiteral(" · ") +
                           loadText(diagram::requestedOf(m, NodeResource::Cpu),
                                    diagram::requestedOf(m, NodeResource::Memory))};
     if (diagram::isFull(m)) lines.last() += QStringLiteral(" · ") + CanvasText::tr("full");
@@ -157,8 +196,9 @@ QString TileItem::spoken() const {
         if ((fault.kind || fault.process.valid()) &&
             std::ranges::count(fault.machines, index()) > 0)
             lines << sentenceText(fault.says);
-    for (const cluster::PodPicture& pod : pods) {
-        if (!isHere(pod) || !m.ready || lines.size() >= mostLines) continue;
+    for (const std::uint32_t here : table->on(index())) {
+        if (!m.ready || lines.size() >= mostLines) break;
+        const cluster::PodPicture& pod = canvas().picture().pods[here];
         if (const cluster::Trouble trouble = canvas().picture().troubleOf(pod); !trouble.empty())
             lines << QStringLiteral("%1: %2").arg(toQString(pod.name), toQString(trouble.word));
     }

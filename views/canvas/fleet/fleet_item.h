@@ -4,6 +4,7 @@
 
 #include "diagram/layout/fleet/census.h"
 #include "views/canvas/fleet/close_up.h"
+#include "views/canvas/fleet/tile_sheet.h"
 #include "views/canvas/items/machines.h"
 
 #include <memory>
@@ -14,6 +15,18 @@ class FleetPainter;
 
 // Returns null unless the part is a machine that has a tile.
 const diagram::WorkerCard* tileOf(const CanvasScene& scene, const Part& part);
+// Returns the tile of a machine, or that of a pod's node, or null.
+const diagram::WorkerCard* tileBelow(const CanvasScene& scene, const Part& part);
+
+// It gives cards the ranks of the weak spots that a what-if hits there.
+class RanksItem final : public PartItem {
+public:
+    explicit RanksItem(const CanvasScene& scene) : PartItem(scene, {}, Level::Glyph) {}
+    QString spoken() const override { return {}; }
+
+protected:
+    void draw(Drawing& d) override;
+};
 
 class FleetItem final : public PartItem {
 public:
@@ -36,6 +49,7 @@ private:
     void drawRings(FleetPainter& painter);
 
     CloseUp closeUp_;
+    TileSheet sheet_;
     diagram::FleetCensus census_;
     std::shared_ptr<const cluster::Picture> counted_; // The census is that of this picture.
 };

@@ -126,10 +126,12 @@ void FleetPainter::drawHead(std::size_t zone) {
         below ? at(place.counts) : QRectF({end + 8, title.y()}, title.bottomRight());
     const Qt::AlignmentFlag align = below ? Qt::AlignLeft : Qt::AlignRight;
     const QPointF from(below ? line.x() : line.right(), line.center().y() + toBaseline * 12);
-    const QStringList trouble = troubleOfZone(count);
+    const QStringList trouble = troubleOfZone(count, census_.zoneToday(zone));
     if (trouble.isEmpty()) {
         const Words words = softWords(d_, align);
-        d_.text(from, d_.firstThatFits(countsOfZone(count), words, line.width()), words);
+        d_.text(from,
+                d_.firstThatFits(countsOfZone(count, census_.zoneToday(zone)), words, line.width()),
+                words);
         return;
     }
     const Words words = boldWords(d_, align);
@@ -168,25 +170,57 @@ void FleetPainter::drawCell(std::size_t zone, std::size_t pool) {
     drawRule(body.left(), body.right(), pool);
     const diagram::FleetCount& count = census_.cell(zone, pool);
     if (count.nodes == 0) return;
-    const diagram::NodeResource resource = census_.pools[pool].scarcest();
-    if (showsBars(fleet_.pools[pool], scale_)) drawBar(body, count, count.load(resource));
-    if (!fleet_.captions || !writes()) return;
+    const diagram::FleetCount* today = census_.cellToday(zone, pool);
+    const diagram::NodeResource resource = census_.scarcest[pool];
+    const bool bars = showsBars(fleet_.pools[pool], scale_);
+    if (bars) drawBar(zone, pool);
+    if (!writes()) return;
+    const bool lacks = count.shortage && (bars || !drawShortage(zone, pool));
+    if (!fleet_.captions) return;
     const double line = body.y() - 6;
     const Words soft = softWords(d_), bold = boldWords(d_, Qt::AlignRight);
     if (count.silent == count.nodes) {
-        d_.text({body.x(), line}, d_.firstThatFits({podsText(count.pods)}, soft, body.width()),
-                soft);
+        const QString pods = podsText((today ? *today : count).pods);
+        d_.text({body.x(), line}, d_.firstThatFits({pods}, soft, body.width()), soft);
         return;
     }
-    const double room = besidePercent(body);
-    if (room < 0) return;
-    d_.text({body.x(), line}, d_.firstThatFits(namesOfResource(resource), soft, room), soft);
-    d_.text({body.right(), line}, percentText(count.load(resource)), bold);
+    if (besidePercent(body) < 0) return;
+    const QStringList loads = loadsOf(count, today, resource);
+    const QString load = d_.firstThatFits(loads, bold, body.width());
+    const double room =
+        load == loads.last() ? besidePercent(body) : body.width() - d_.width(load, bold) - 6;
+    const QString lack =
+        lacks ? d_.firstThatFits(shortageTexts(*count.shortage), boldWords(d_), room) : QString();
+    if (lack.isEmpty())
+        d_.text({body.x(), line}, d_.firstThatFits(namesOfResource(resource), soft, room), soft);
+    else
+        d_.text({body.x(), line}, lack, boldWords(d_));
+    d_.text({body.right(), line}, load, bold);
+}
+
+bool FleetPainter::drawShortage(std::size_t zone, std::size_t pool) {
+    constexpr double apart = 8;
+    const diagram::FleetCount& count = census_.cell(zone, pool);
+    const diagram::FleetPool& row = fleet_.pools[pool];
+    const diagram::Box body = fleet_.bodyOf(zone, pool);
+    const std::size_t above = (count.nodes - 1) / row.across;
+    const double taken = double(count.nodes - above * row.across) * (row.tileW + row.gap);
+    const QRectF free = at({body.x + taken, body.y + double(above) * (row.tileH + row.gap),
+                            body.w - taken, row.tileH});
+    const QString says = count.shortage ? shortageTexts(*count.shortage).first() : QString();
+    if (!d_.fits(says, boldWords(d_), free.width() - apart)) return false;
+    d_.text({free.x() + apart, free.center().y() + toBaseline * 12}, says, boldWords(d_));
+    return true;
 }
 
 // The bar is one long tile, of which the silent nodes have their share. The counts follow it.
-void FleetPainter::drawBar(const QRectF& body, const diagram::FleetCount& count, double load) {
-    constexpr double leastBar = 20, apart = 8;
+void FleetPainter::drawBar(std::size_t zone, std::size_t pool) {
+    constexpr double leastBar = 20, apart = 8, rankPitch = 22;
+    const QRectF body = at(fleet_.bodyOf(zone, pool));
+    const diagram::FleetCount &count = census_.cell(zone, pool),
+                              *today = census_.cellToday(zone, pool);
+    const double load = count.load(census_.scarcest[pool]);
+    const double loadToday = today ? today->load(census_.scarcest[pool]) : load;
     const Words words = boldWords(d_, Qt::AlignRight);
     double right = body.right();
     const auto counted = [&](const diagram::TileState& sample, std::size_t nodes) {
@@ -210,10 +244,19 @@ void FleetPainter::drawBar(const QRectF& body, const diagram::FleetCount& count,
                               ? share * bar.width()
                               : std::clamp(share * bar.width(), least, bar.width() - least);
     if (share < 1)
-        drawTile(
-            d_, bar.adjusted(0, 0, share > 0 ? -silent - 2 : 0, 0),
-            {.load = load, .full = count.full + count.silent == count.nodes, .off = count.dark()});
+        drawTile(d_, bar.adjusted(0, 0, share > 0 ? -silent - 2 : 0, 0),
+                 {.load = load,
+                  .loadToday = loadToday,
+                  .tookOver = load > loadToday,
+                  .full = count.full + count.silent == count.nodes,
+                  .off = count.dark()});
     if (share > 0) drawTile(d_, bar.adjusted(bar.width() - silent, 0, 0, 0), {.silent = true});
+    QPointF place(bar.x() + rankPitch / 2 + 2, bar.center().y());
+    for (const int rank : count.ranks) {
+        if (!writes() || place.x() > body.right()) break;
+        drawRank(d_, place, rank);
+        place.rx() += rankPitch;
+    }
 }
 
 void FleetPainter::drawPool(std::size_t pool) {
@@ -226,7 +269,7 @@ void FleetPainter::drawPool(std::size_t pool) {
     name.px = fleet_.captions ? 15 : 13;
     name.widest = side.width();
     double y = side.y() + (fleet_.captions ? 14 : 12);
-    const diagram::NodeResource resource = census_.pools[pool].scarcest();
+    const diagram::NodeResource resource = census_.scarcest[pool];
     if (!fleet_.captions) {
         const QString load = namesOfResource(resource).last() + ' ' +
                              percentText(census_.pools[pool].load(resource));
@@ -245,16 +288,42 @@ void FleetPainter::drawPool(std::size_t pool) {
             d_.text({side.x(), y += line}, text, soft);
 }
 
+// Where one whole zone is lost, the legend names it.
+QString FleetPainter::nameOfSign(const TileSign& sign) const {
+    if (sign.shows != &diagram::TileState::tookOver) return sign.name;
+    QStringList lost;
+    for (std::size_t zone = 0; zone < census_.zones.size(); ++zone) {
+        const diagram::FleetCount& count = census_.zones[zone];
+        if (count.silent == census_.zonesToday[zone].silent) continue;
+        if (count.silent < count.nodes) return sign.name;
+        lost << namesOfZone(fleet_, zone).first();
+    }
+    return lost.size() == 1 ? CanvasText::tr("taken over from %1").arg(lost.first()) : sign.name;
+}
+
 void FleetPainter::drawLegend() {
     constexpr double behindSample = sampleTile + 7, apart = 18;
     const QRectF box = at(fleet_.legend);
     const double line = box.center().y() + toBaseline * 12;
     const Words words = softWords(d_);
     double x = box.x();
+    const auto explain = [&](const QString& name, const auto& drawSample) {
+        if (!d_.fits(name, words, box.right() - x - behindSample)) return false;
+        drawSample(QRectF(x, box.center().y() - sampleTile / 2, sampleTile, sampleTile));
+        x += behindSample + d_.text({x + behindSample, line}, name, words) + apart;
+        return true;
+    };
+    // The rank follows "silent", because the signs behind that have their tips.
+    const auto ranked =
+        std::ranges::find_if(census_.zones, [](const auto& zone) { return !zone.ranks.empty(); });
     for (const TileSign& sign : tileSignsOf(census_)) {
-        if (!d_.fits(sign.name, words, box.right() - x - behindSample)) return;
-        drawTile(d_, {x, box.center().y() - sampleTile / 2, sampleTile, sampleTile}, sign.sample());
-        x += behindSample + d_.text({x + behindSample, line}, sign.name, words) + apart;
+        if (!explain(nameOfSign(sign),
+                     [&](const QRectF& sample) { drawTile(d_, sample, sign.sample()); }))
+            return;
+        if (sign.shows != &diagram::TileState::silent || ranked == census_.zones.end()) continue;
+        explain(CanvasText::tr("weak spot that is hit"), [&](const QRectF& sample) {
+            drawRank(d_, sample.center(), ranked->ranks.front());
+        });
     }
     const auto bars = [&](const diagram::FleetPool& pool) { return showsBars(pool, scale_); };
     const bool counted = std::ranges::any_of(fleet_.pools, bars);

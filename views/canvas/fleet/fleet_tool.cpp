@@ -33,7 +33,8 @@ const diagram::Fleet* FleetTool::fleet() const {
 }
 
 diagram::FleetCensus FleetTool::census() const {
-    return diagram::censusOf(scene().picture(), *fleet(), scene().layout().workers);
+    return diagram::censusOf(scene().picture(), *fleet(), scene().layout().workers,
+                             scene().frame().whatIf.get());
 }
 
 void FleetTool::follow() {

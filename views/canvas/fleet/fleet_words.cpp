@@ -15,6 +15,10 @@ QString joinedFacts(const QString& first, const QString& second) {
     return first + QStringLiteral(" · ") + second;
 }
 
+QString fromTo(const QString& from, const QString& to) {
+    return from + QStringLiteral(" → ") + to;
+}
+
 } // namespace
 
 QStringList namesOfZone(const diagram::Fleet& fleet, std::size_t zone) {
@@ -41,16 +45,23 @@ QStringList namesOfZone(const diagram::Fleet& fleet, std::size_t zone) {
     return names;
 }
 
-QStringList countsOfZone(const diagram::FleetCount& count) {
-    return {joinedFacts(nodesText(count.nodes), podsText(count.pods)), nodesText(count.nodes)};
+QStringList countsOfZone(const diagram::FleetCount& count, const diagram::FleetCount* today) {
+    const auto changed = [](std::size_t from, std::size_t to, const QString& text) {
+        return from == to ? text : fromTo(groupedText(std::int64_t(from)), text);
+    };
+    const diagram::FleetCount& before = today ? *today : count;
+    const QString nodes = changed(before.nodes, count.nodes, nodesText(count.nodes));
+    const QString pods = changed(before.pods, count.pods, podsText(count.pods));
+    return {joinedFacts(nodes, pods), before.pods == count.pods ? nodes : pods,
+            nodesText(count.nodes)};
 }
 
-QStringList troubleOfZone(const diagram::FleetCount& count) {
+QStringList troubleOfZone(const diagram::FleetCount& count, const diagram::FleetCount* today) {
     if (count.silent == 0 && count.off == 0) return {};
     const QString says = count.silent > 0 ? CanvasText::tr("%1 NotReady").arg(count.silent)
                                           : CanvasText::tr("%1 without power").arg(count.off);
     const bool all = std::max(count.silent, count.off) == count.nodes;
-    QStringList ways{joinedFacts(says, podsText(count.pods)), says};
+    QStringList ways{joinedFacts(says, podsText((today ? *today : count).pods)), says};
     if (!all) ways.first() = joinedFacts(nodesText(count.nodes), says);
     return ways;
 }
@@ -61,7 +72,37 @@ QStringList namesOfResource(diagram::NodeResource resource) {
     if (resource == diagram::NodeResource::Memory)
         return {CanvasText::tr("Memory requested"), CanvasText::tr("Memory"),
                 CanvasText::tr("Mem.")};
+    if (resource == diagram::NodeResource::Gpus)
+        return {CanvasText::tr("GPUs requested"), CanvasText::tr("GPUs")};
+    if (resource == diagram::NodeResource::Devices)
+        return {CanvasText::tr("Devices requested"), CanvasText::tr("Devices")};
     return {CanvasText::tr("Places for pods taken"), CanvasText::tr("Pods")};
+}
+
+QStringList loadsOf(const diagram::FleetCount& count, const diagram::FleetCount* today,
+                    diagram::NodeResource resource) {
+    const QString now = percentText(count.load(resource));
+    const QString before = today ? percentText(today->load(resource)) : now;
+    return before == now ? QStringList{now} : QStringList{fromTo(before, now), now};
+}
+
+QStringList shortageTexts(const diagram::Shortage& shortage) {
+    using diagram::NodeResource;
+    const QString full = CanvasText::tr("No room left.");
+    if (shortage.resource == NodeResource::Pods)
+        return {CanvasText::tr("No node takes another pod."), full};
+    const auto in = [&](double unit) {
+        return shownLocale().toString(double(shortage.amount) / unit, 'g', 4);
+    };
+    constexpr double mebi = 1 << 20, gibi = 1 << 30;
+    const QString amount =
+        shortage.resource == NodeResource::Cpu    ? in(1000) + QStringLiteral(" CPU")
+        : shortage.resource == NodeResource::Gpus ? in(1) + QStringLiteral(" GPU")
+        : shortage.resource == NodeResource::Devices
+            ? CanvasText::tr("%n devices", nullptr, int(shortage.amount))
+        : double(shortage.amount) < gibi ? in(mebi) + QStringLiteral(" MiB")
+                                         : in(gibi) + QStringLiteral(" GiB");
+    return {CanvasText::tr("No node has %1 left.").arg(amount), full};
 }
 
 QString nameOfPool(const diagram::Fleet& fleet, std::size_t pool) {
@@ -98,6 +139,7 @@ QString countText(const diagram::FleetCount& count) {
     QStringList lines{countsOfZone(count).first()};
     if (count.silent < count.nodes)
         lines << loadText(count.load(NodeResource::Cpu), count.load(NodeResource::Memory));
+    if (count.shortage) lines << shortageTexts(*count.shortage).first();
     for (const TileSign& sign : tileSigns())
         if (sign.count && count.*sign.count > 0)
             lines << QStringLiteral("%1: %2").arg(sign.name).arg(count.*sign.count);

@@ -9,9 +9,16 @@ namespace maqueta::views {
 
 // These return the ways to say it, from the longest on.
 QStringList namesOfZone(const diagram::Fleet& fleet, std::size_t zone);
-QStringList countsOfZone(const diagram::FleetCount& count);
-QStringList troubleOfZone(const diagram::FleetCount& count); // It is empty when there is none.
+// `today` is null outside a what-if.
+QStringList countsOfZone(const diagram::FleetCount& count,
+                         const diagram::FleetCount* today = nullptr);
+// It is empty when there is none.
+QStringList troubleOfZone(const diagram::FleetCount& count, const diagram::FleetCount* today);
 QStringList namesOfResource(diagram::NodeResource resource);
+// Returns "58 % → 87 %" and "87 %".
+QStringList loadsOf(const diagram::FleetCount& count, const diagram::FleetCount* today,
+                    diagram::NodeResource resource);
+QStringList shortageTexts(const diagram::Shortage& shortage);
 
 QString nameOfPool(const diagram::Fleet& fleet, std::size_t pool);
 QString nodesText(std::size_t nodes);

@@ -95,8 +95,31 @@ bool fillsFromLeft(const QRectF& gauge) {
     return gauge.width() > 1.8 * gauge.height();
 }
 
-void drawTileAnew(Drawing& d, const QRectF& box, const TileState& state, double head,
-                  double filled) {
+QRectF filledPartOf(const QRectF& gauge, double filled) {
+    return fillsFromLeft(gauge) ? gauge.adjusted(0, 0, filled - gauge.width(), 0)
+                                : gauge.adjusted(0, gauge.height() - filled, 0, 0);
+}
+
+// The stripes are cut to the area by reckoning, because not every format of export can clip.
+void hatchTile(Drawing& d, const QRectF& area, double pitch) {
+    QPainterPath stripes;
+    for (double along = 0; along < area.width() + area.height(); along += pitch) {
+        const auto cornersAt = [&](double sum) {
+            sum = std::min(sum, area.width() + area.height());
+            const double x = std::min(sum, area.width()), y = std::min(sum, area.height());
+            return std::pair(area.topLeft() + QPointF(x, sum - x),
+                             area.topLeft() + QPointF(sum - y, y));
+        };
+        const auto [upper, left] = cornersAt(along);
+        const auto [right, lower] = cornersAt(along + 0.55 * pitch);
+        stripes.addPath(pathThrough({upper, right, lower, left, upper}));
+    }
+    d.fill(stripes, d(Tone::Bar));
+}
+
+// `solid` is that part of `filled` which it had today.
+void drawTileAnew(Drawing& d, const QRectF& box, const TileState& state, double head, double filled,
+                  double solid) {
     const double side = std::min(box.width(), box.height()), round = std::min(5.0, side / 5);
     const bool dashed = state.silent || state.joining;
     const double line = state.full ? (side < 20 ? 2 : 2.6) : 1;
@@ -105,9 +128,14 @@ void drawTileAnew(Drawing& d, const QRectF& box, const TileState& state, double 
     const QRectF gauge = gaugeOfTile(box, head);
     if (!dashed && !state.off) {
         if (head > 0) d.box(gauge, round / 2, d(Tone::Line));
-        d.box(fillsFromLeft(gauge) ? gauge.adjusted(0, 0, filled - gauge.width(), 0)
-                                   : gauge.adjusted(0, gauge.height() - filled, 0, 0),
-              std::min(round, filled) / 2, filled > 0 ? d(Tone::Bar) : QColor());
+        const QRectF whole = filledPartOf(gauge, filled), today = filledPartOf(gauge, solid);
+        if (solid < filled)
+            hatchTile(d,
+                      fillsFromLeft(gauge) ? whole.adjusted(solid, 0, 0, 0)
+                                           : whole.adjusted(0, 0, 0, -solid),
+                      side < 20 ? 4 : 5.5);
+        d.box(today, solid < filled ? 0 : std::min(round, solid) / 2,
+              solid > 0 ? d(Tone::Bar) : QColor());
     }
     QPainterPath outline;
     outline.addRoundedRect(edge, round, round);
@@ -122,7 +150,7 @@ void drawTileAnew(Drawing& d, const QRectF& box, const TileState& state, double 
         d.dot(at, radius + 1, d(Tone::Panel));
         drawTaintSign(d, at, radius, {});
     }
-    drawTileMarks(d, head > 0 ? gauge : box, state);
+    if (state.rank == 0) drawTileMarks(d, head > 0 ? gauge : box, state);
 }
 
 } // namespace
@@ -133,20 +161,24 @@ void drawTile(Drawing& d, const QRectF& box, const TileState& state, double head
     const QRectF gauge = gaugeOfTile(box, head);
     const double length = fillsFromLeft(gauge) ? gauge.width() : gauge.height();
     const double filled = std::min(length, std::ceil(state.load * length));
-    qint64 flags = state.full + 2 * state.joining + 4 * state.tainted;
+    const double solid =
+        state.tookOver ? std::clamp(std::round(state.loadToday * length), 0.0, filled) : filled;
+    qint64 flags = state.full + 2 * state.joining + 4 * state.tainted + 8 * (state.rank > 0);
     for (const TileFlag mark : tileMarks) flags = 2 * flags + state.*mark;
     const QRectF around(QPointF(), box.size());
     const auto number = [](double x) { return qint64(std::llround(x * 16)); };
-    d.shape(
-        {ofTile, number(box.width()), number(box.height()), number(head), number(filled), flags},
-        box.topLeft(), around.adjusted(-1, -1, 1, 1),
-        [&](Drawing& inner) { drawTileAnew(inner, around, state, head, filled); });
+    d.shape({ofTile, number(box.width()), number(box.height()), number(head), number(filled),
+             number(solid), flags},
+            box.topLeft(), around.adjusted(-1, -1, 1, 1),
+            [&](Drawing& inner) { drawTileAnew(inner, around, state, head, filled, solid); });
 }
 
 void drawTilePods(Drawing& d, const QRectF& box, const TileState& state, double head) {
     constexpr double lowest = 10, narrowest = 24, line = 15, forTaint = 12, nearlyEmpty = 0.15;
     const QRectF gauge = gaugeOfTile(box, head);
-    if (state.load > nearlyEmpty || box.width() < narrowest || gauge.height() < lowest) return;
+    if (state.rank > 0 || state.load > nearlyEmpty || box.width() < narrowest ||
+        gauge.height() < lowest)
+        return;
     // In a tall tile the number stands above all signs.
     const bool tall = gauge.height() >= 3.4 * line;
     const auto marks = std::ranges::count_if(tileMarks, [&](TileFlag mark) { return state.*mark; });
@@ -160,8 +192,17 @@ void drawTilePods(Drawing& d, const QRectF& box, const TileState& state, double 
     d.text(middle + QPointF(0, 4.3), text, words);
 }
 
+void drawRank(Drawing& d, QPointF at, int rank) {
+    const double px = d.look().px(12);
+    d.dot(at, 0.84 * px, d(Tone::Ink), d(Tone::Panel), px / 9);
+    d.text(at + QPointF(0, 0.36 * px), QString::number(rank),
+           {.px = 12, .weight = semiBold, .ink = d(Tone::Panel), .align = Qt::AlignHCenter});
+}
+
 TileState TileSign::sample() const {
-    TileState state{.load = shows == &TileState::full ? 1 : shows ? 0 : 0.6};
+    TileState state{.load = shows == &TileState::full || shows == &TileState::tookOver ? 1
+                            : shows                                                    ? 0
+                                                                                       : 0.6};
     if (shows) state.*shows = true;
     return state;
 }
@@ -176,7 +217,8 @@ QList<TileSign> tileSigns() {
             {&TileState::troubled, &FleetCount::troubled, CanvasText::tr("a pod is in trouble")},
             {&TileState::cordoned, &FleetCount::cordoned, CanvasText::tr("cordoned")},
             {&TileState::tainted, nullptr, CanvasText::tr("has a taint")},
-            {&TileState::joining, nullptr, CanvasText::tr("joining")}};
+            {&TileState::joining, nullptr, CanvasText::tr("joining")},
+            {&TileState::tookOver, nullptr, CanvasText::tr("taken over")}};
 }
 
 QList<TileSign> tileSignsOf(const diagram::FleetCensus& census) {
@@ -185,6 +227,10 @@ QList<TileSign> tileSignsOf(const diagram::FleetCensus& census) {
     QList<TileSign> signs = all.first(always);
     for (const TileSign& sign : all.sliced(always))
         if (std::ranges::any_of(census.tiles, sign.shows)) signs << sign;
+    if (signs.last().shows == &TileState::tookOver) {
+        signs.move(signs.size() - 1, 1);
+        signs.first().name = CanvasText::tr("requested today");
+    }
     return signs;
 }
 

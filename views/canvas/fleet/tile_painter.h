@@ -15,6 +15,9 @@ void drawTile(Drawing& d, const QRectF& box, const diagram::TileState& state, do
 // Writes the number of its pods into a tile that is nearly empty, where its signs leave room.
 void drawTilePods(Drawing& d, const QRectF& box, const diagram::TileState& state, double head);
 
+// Draws the rank of a weak spot on a disc.
+void drawRank(Drawing& d, QPointF at, int rank);
+
 struct TileSign {
     bool diagram::TileState::*shows = nullptr;         // It is null for the plain tile.
     std::size_t diagram::FleetCount::*count = nullptr; // It is null when nobody counts them.
@@ -25,7 +28,7 @@ struct TileSign {
 };
 // The plain tile comes first, then "full" and "silent".
 QList<TileSign> tileSigns();
-// Returns those three, and the others that some tile has.
+// Returns those three, and the others that some tile has. A what-if has its own second.
 QList<TileSign> tileSignsOf(const diagram::FleetCensus& census);
 
 } // namespace maqueta::views

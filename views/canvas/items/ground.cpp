@@ -218,7 +218,10 @@ double HighwayItem::writeLane(Drawing& d, const QStringList& names, const QVecto
     const Words words{.px = 12, .ink = d(Tone::InkSoft), .mono = true};
     const diagram::Layout& layout = canvas().layout();
     Crossings crossings;
-    const auto crossing = [&](double x, double room) { crossings.append({x - room, x + room}); };
+    const auto crossing = [&](double x, double room) { // The tiles of a zone share their ramp.
+        if (!crossings.contains(qMakePair(x - room, x + room)))
+            crossings.append({x - room, x + room});
+    };
     const auto ramp = [&](const diagram::Road& road) {
         if (!road.points.empty() && (road.points.back().y < layout.highway.centre().y) == above)
             crossing(road.points.back().x, rampRoom);

@@ -41,6 +41,8 @@ QString MachineItem::spoken() const {
     else
         facts << (m.on ? CanvasText::tr("has power") : CanvasText::tr("has no power"));
     if (m.exists && !m.plugged) facts << CanvasText::tr("its cable is out");
+    if (m.spec.managed)
+        facts << CanvasText::tr("a guess: the provider runs it, and the dump does not show it");
     if (m.spec.isNode())
         facts << (!m.registered ? CanvasText::tr("not a Node yet")
                   : m.ready     ? saysReady()
@@ -75,11 +77,11 @@ void MachineItem::drawGround(Drawing& d) {
     const Look& look = d.look();
     const diagram::MachinePose* pose = canvas().poseOf(index());
     if (pose && pose->appear < 1) d.painter().setOpacity(pose->appear);
-    const bool exists = machine().exists;
+    const bool known = machine().exists && !machine().spec.managed;
     const auto side = sideOfCut();
     d.box(box(), corner(), look(machine().on ? Tone::Panel : Tone::DarkMachine),
           border(look, side.value_or(Tone::Border)), look.stroke(side ? 1.8 : 1.2),
-          exists ? Qt::SolidLine : Qt::DashLine);
+          known ? Qt::SolidLine : Qt::DashLine);
     if (side) d.box(box(), corner(), look(*side, 0.09));
     if (pose && pose->flash > 0) d.box(box(), corner(), look(Tone::NotReady, 0.28 * pose->flash));
 }
@@ -104,6 +106,10 @@ QString MachineItem::badge(Tone& tone, bool brief) const {
         return CanvasText::tr("leaving");
     }
     if (m.spec.role == cluster::Role::Etcd) return {};
+    if (m.spec.managed) {
+        tone = Tone::InkSoft;
+        return CanvasText::tr("a guess");
+    }
     if (!m.registered) {
         tone = Tone::Pending;
         return m.on ? CanvasText::tr("joining") : QString();

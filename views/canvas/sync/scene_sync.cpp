@@ -1,6 +1,7 @@
 #include "views/canvas/sync/scene_sync.h"
 
 #include "diagram/board/board.h"
+#include "views/canvas/fleet/fleet_item.h"
 #include "views/canvas/items/ground.h"
 #include "views/canvas/items/legend_item.h"
 #include "views/canvas/items/motion.h"
@@ -29,6 +30,7 @@ void syncSubject(SceneSync& sync, const diagram::ControlPlaneLayout& plane) {
     syncControlPlane(sync, plane);
 }
 void syncSubject(SceneSync& sync, const diagram::WorkloadsLayout& workloads) {
+    if (sync.scene.layout().fleetAlone()) return;
     syncNetwork(sync);
     syncWorkloads(sync, workloads);
 }
@@ -53,7 +55,9 @@ void CanvasScene::syncItems() {
     if (band) syncSigns(sync, *band);
     syncWorkers(sync);
     if (layout_.fleet) syncFleet(sync, *layout_.fleet);
-    syncVisitors(sync);
+    if (frame_.whatIf && !layout_.fleet && !board())
+        sync.single<RanksItem>("ranks", layout_.bounds);
+    if (!layout_.fleetAlone()) syncVisitors(sync);
     if (!board()) syncFaults(sync);
     if (!frame_.options().notes.empty())
         for (diagram::PlacedNote& note : diagram::placeNotes(picture(), layout_, layoutOptions(),

@@ -39,9 +39,9 @@ public:
         return item;
     }
     template <class Item>
-    Item* machine(std::uint32_t index, const diagram::Box& box) {
+    Item* machine(std::uint32_t index, const diagram::Box& box, const char* sort = "machine:") {
         const Part part = machinePart(index);
-        Item* item = keep<Item>(QStringLiteral("machine:") + part.machine, part);
+        Item* item = keep<Item>(QLatin1String(sort) + part.machine, part);
         item->setMachine(index);
         item->place(box);
         stack(item, Level::Card, index);

@@ -62,7 +62,9 @@ void syncFaults(SceneSync& sync) {
             cut ? sync.scene.layout().highway : sync.scene.layout().boxOf(all[i].machines[0]);
         // A tile has a sign instead.
         const diagram::Layout& layout = sync.scene.layout();
-        if (home.empty() || (!cut && layout.fleet && layout.worker(all[i].machines[0]))) continue;
+        if (home.empty() || (!cut && layout.fleet && !layout.controlPlane(all[i].machines[0]) &&
+                             layout.worker(all[i].machines[0])))
+            continue;
         const double edge = cut ? 46 : FaultItem::inset(toQt(home));
         const double width = std::min(
             FaultItem::width(sync.scene.look(), FaultItem::words(all[i], sync.scene.picture())),

@@ -8,7 +8,8 @@ void syncWorkers(SceneSync& sync) {
     const diagram::Layout& layout = sync.scene.layout();
     if (!layout.fleet)
         for (const diagram::WorkerCard& card : layout.workers) {
-            sync.machine<WorkerItem>(card.machine, card.box);
+            // A control plane that takes workloads has a card of each sort.
+            sync.machine<WorkerItem>(card.machine, card.box, "worker:");
             for (const diagram::PodSlot& slot : card.pods) sync.pod(slot, false);
         }
     if (const diagram::Tray* tray = layout.tray()) {

@@ -5,10 +5,14 @@
 #include "diagram/layout/fleet/fleet.h"
 
 #include <array>
+#include <optional>
 
 namespace maqueta::diagram {
 
-enum class NodeResource : std::uint8_t { Cpu, Memory, Pods };
+struct WhatIfMarks;
+
+enum class NodeResource : std::uint8_t { Cpu, Memory, Pods, Gpus, Devices };
+inline constexpr std::size_t nodeResourceCount = 5;
 
 // Returns the part of the resource that the node's pods request.
 double requestedOf(const cluster::MachinePicture& node, NodeResource resource);
@@ -18,7 +22,11 @@ bool isFull(const cluster::MachinePicture& node);
 
 struct TileState {
     double load = 0;      // So much is requested of the resource that runs out first in its pool.
-    std::size_t pods = 0; // It counts those that the picture shows, as the status bar does.
+    double loadToday = 0; // It counts only where the node took over.
+    // It counts those that the picture shows, as the status bar does. A what-if counts all.
+    std::size_t pods = 0;
+    int rank = 0; // A weak spot of this rank is hit here, unless it is 0.
+    bool tookOver = false;
     bool full = false;
     bool silent = false;
     bool joining = false;
@@ -28,6 +36,13 @@ struct TileState {
     bool troubled = false; // Something is wrong with one of its pods.
     bool cordoned = false;
     bool tainted = false; // The taints that follow from the other states do not count.
+    friend bool operator==(const TileState&, const TileState&) = default;
+};
+
+// No node has this much left, and a pod that belongs there waits for it.
+struct Shortage {
+    NodeResource resource = NodeResource::Cpu;
+    std::int64_t amount = 0; // It counts thousandths of a CPU, bytes or pieces.
 };
 
 struct FleetCount {
@@ -35,7 +50,9 @@ struct FleetCount {
     std::size_t full = 0, silent = 0, off = 0, cutOff = 0, faulty = 0, troubled = 0, cordoned = 0;
     std::size_t powered = 0; // A Node without a machine is neither this nor off.
     // Only the nodes that are Ready count here. Both are indexed by NodeResource.
-    std::array<double, 3> requested = {}, allocatable = {};
+    std::array<double, nodeResourceCount> requested = {}, allocatable = {};
+    std::optional<Shortage> shortage = {}; // Only a cell has one.
+    std::vector<int> ranks = {};           // Its tiles wear these. They are sorted.
 
     double load(NodeResource resource) const;
     NodeResource scarcest() const;
@@ -45,13 +62,25 @@ struct FleetCount {
 struct FleetCensus {
     std::vector<TileState> tiles; // It has an entry for each of Layout::workers.
     std::vector<FleetCount> zones, pools, cells;
+    std::vector<NodeResource> scarcest;             // The tiles of each pool fill with it.
+    std::vector<FleetCount> zonesToday, cellsToday; // They are empty outside a what-if.
 
     const FleetCount& cell(std::size_t zone, std::size_t pool) const {
         return cells[pool * zones.size() + zone];
     }
+    // These return null outside a what-if.
+    const FleetCount* zoneToday(std::size_t zone) const {
+        return zonesToday.empty() ? nullptr : &zonesToday[zone];
+    }
+    const FleetCount* cellToday(std::size_t zone, std::size_t pool) const {
+        return cellsToday.empty() ? nullptr : &cellsToday[pool * zones.size() + zone];
+    }
 };
 
 FleetCensus censusOf(const cluster::Picture& picture, const Fleet& fleet,
-                     std::span<const WorkerCard> tiles);
+                     std::span<const WorkerCard> tiles, const WhatIfMarks* whatIf = nullptr);
+
+// Returns for each machine the best rank of the weak spots that are hit there, or 0.
+std::vector<int> ranksOfMachines(const cluster::Picture& picture, const WhatIfMarks& whatIf);
 
 } // namespace maqueta::diagram

@@ -19,12 +19,13 @@ struct FleetStep {
     bool captions;
 };
 constexpr FleetStep fleetSteps[] = {{Fold::None, 26, true, true, true},
-                                    {Fold::None, 18, true, false, true},
+                                    {Fold::None, 18, true, true, true},
+                                    {Fold::None, 18, false, true, true},
                                     {Fold::None, 18, false, false, true},
                                     {Fold::Low, smallestTile, false, false, true},
                                     {Fold::Low, smallestTile, false, false, false},
                                     {Fold::Line, 0, true, true, true},
-                                    {Fold::Line, 0, true, false, true},
+                                    {Fold::Line, 0, false, true, true},
                                     {Fold::Line, 0, false, false, true},
                                     {Fold::Line, 0, false, false, false}};
 

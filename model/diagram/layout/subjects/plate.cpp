@@ -1,6 +1,7 @@
 #include "diagram/layout/subjects/plate.h"
 
 #include "api/system_objects.h"
+#include "cluster/picture/pod_table.h"
 #include "cluster/picture/workload_trouble.h"
 #include "diagram/layout/layout.h"
 #include "diagram/layout/word_width.h"
@@ -93,15 +94,16 @@ std::vector<WorkloadPlate> platesOf(const cluster::Picture& picture) {
         out.push_back({.ns = w.ns, .name = w.name, .kind = w.kind, .workloadIndex = index++});
     }
     auto last = known.end(); // The pods of a workload stand together.
-    for (std::uint32_t i = 0; i < picture.pods.size(); ++i) {
-        const cluster::PodPicture& pod = picture.pods[i];
+    const auto table = cluster::podTableOf(picture);
+    for (const cluster::PodRun& run : table->runs()) {
+        const cluster::PodPicture& pod = picture.pods[run.first];
         const std::string_view name = plateNameOf(picture, pod);
         if (const Key key{pod.workloadKind, pod.ns, name};
             last == known.end() || last->first != key)
             last = known.try_emplace(key, out.size()).first;
         if (last->second == out.size())
             out.push_back({.ns = pod.ns, .name = std::string(name), .kind = pod.workloadKind});
-        out[last->second].pods.push_back(i);
+        for (std::uint32_t i = run.first; i < run.end; ++i) out[last->second].pods.push_back(i);
     }
     for (WorkloadPlate& plate : out) countPods(picture, plate);
     return out;

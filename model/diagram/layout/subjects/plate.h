@@ -10,6 +10,9 @@
 
 namespace maqueta::diagram {
 
+// With more workloads than these, the tiles of a fleet have the subject Workloads to themselves.
+inline constexpr std::size_t mostPlatesAboveFleet = 24;
+
 struct LayoutOptions;
 
 struct ReplicaSetRow {

@@ -190,15 +190,29 @@ private:
     std::size_t elsewhere_ = 0; // So many plates belong to namespaces that are not shown.
 };
 
+// A few of hundreds of plates would tell little, and take the room of the zones. In a what-if
+// plates and pods that wait would move the tiles.
+bool standsAlone(const FrameBuilder& frame) {
+    const std::size_t workloads = frame.picture.deployments.size() + frame.picture.workloads.size();
+    return frame.manyWorkers() && !frame.onPage() &&
+           (frame.options.whatIf || workloads > mostPlatesAboveFleet);
+}
+
 } // namespace
 
 void layOutWorkloads(FrameBuilder& frame) {
     constexpr std::size_t mostInARoom = 120, mostWithoutOne = 60;
     constexpr double titleWords = 15, widest = 1600, emsOfPlate = 16;
     const Room& room = frame.options.room;
+    frame.sizeWorkers({.secondPodRow = true});
+    if (standsAlone(frame)) {
+        frame.layout.subject.emplace<WorkloadsLayout>();
+        frame.placeHighway(frame.across(6, 0));
+        frame.placeWorkers();
+        return frame.finish();
+    }
     const auto& all =
         frame.counted.once<AllPlates>([&] { return allPlatesOf(frame.picture, frame.options); });
-    frame.sizeWorkers({.secondPodRow = true});
     // A wider picture costs less of a screen's scale than one more row does.
     frame.widenTo(
         std::min(widest, emsOfPlate * frame.words * static_cast<double>(all.line.size())));

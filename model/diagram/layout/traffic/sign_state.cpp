@@ -1,6 +1,7 @@
 #include "diagram/layout/traffic/sign_state.h"
 
 #include "application/graph.h"
+#include "cluster/picture/pod_table.h"
 #include "cluster/picture/workload_trouble.h"
 #include "diagram/layout/calls.h"
 
@@ -111,11 +112,17 @@ public:
 private:
     // The pods are looked through once, and only when some Service has no endpoints.
     const std::vector<std::uint32_t>& podsOf(const ObjectId& workload) {
-        if (pods_.empty())
-            for (std::uint32_t i = 0; i < picture_.pods.size(); ++i)
-                if (const cluster::PodPicture& pod = picture_.pods[i];
-                    pod.phase == "Pending" || pod.phase == "Running")
-                    pods_[{pod.workloadKind, pod.ns, pod.workload}].push_back(i);
+        if (pods_.empty()) {
+            const auto table = cluster::podTableOf(picture_);
+            for (const cluster::PodRun& run : table->runs()) {
+                const cluster::PodPicture& first = picture_.pods[run.first];
+                auto& its = pods_[{first.workloadKind, first.ns, first.workload}];
+                for (std::uint32_t i = run.first; i < run.end; ++i)
+                    if (table->rows()[i].well || picture_.pods[i].phase == "Pending" ||
+                        picture_.pods[i].phase == "Running")
+                        its.push_back(i);
+            }
+        }
         return pods_[{workload.kind, workload.ns, workload.name}];
     }
 

@@ -1,5 +1,6 @@
 #include "diagram/layout/workers/card_content.h"
 
+#include "cluster/picture/pod_table.h"
 #include "diagram/layout/word_width.h"
 
 #include <algorithm>
@@ -205,27 +206,34 @@ CardContents contentsOf(const Picture& picture, std::span<const std::uint32_t> w
                               [](const auto& each) { return each.kind == "DaemonSet"; });
     std::map<std::string_view, std::string_view> homes;
     std::set<std::string_view> namesakes;
-    for (const PodPicture& pod : picture.pods)
-        if (pod.machine >= 0 && homes.try_emplace(pod.workload, pod.ns).first->second != pod.ns)
+    const auto table = cluster::podTableOf(picture);
+    const auto isBound = [](const cluster::PodRow& row) { return row.machine >= 0; };
+    for (const cluster::PodRun& run : table->runs()) {
+        if (std::none_of(table->rows().begin() + run.first, table->rows().begin() + run.end,
+                         isBound))
+            continue;
+        const PodPicture& pod = picture.pods[run.first];
+        if (homes.try_emplace(pod.workload, pod.ns).first->second != pod.ns)
             namesakes.insert(pod.workload);
-    std::vector<std::vector<Tenant>> tenants(picture.machines.size());
-    for (std::uint32_t i = 0; i < picture.pods.size(); ++i) {
-        const PodPicture& pod = picture.pods[i];
-        if (pod.machine < 0) continue;
-        out.fences = out.fences || !pod.policies.empty();
-        PodSlot slot;
-        slot.pod = i;
-        slot.version = picture.versionOf(pod);
-        slot.withNamespace = namesakes.contains(pod.workload);
-        const bool visited =
-            !picture.visitors.empty() &&
-            std::any_of(picture.services.begin(), picture.services.end(),
-                        [&](const auto& service) { return service.leadsTo(pod.ns, pod.workload); });
-        tenants[static_cast<std::size_t>(pod.machine)].push_back(
-            {slot, picture.troubleOf(pod), visited});
     }
-    for (const std::uint32_t machine : workers)
-        out.cards.push_back(contentOf(picture, machine, std::move(tenants[machine]), out.daemons));
+    for (const std::uint32_t machine : workers) {
+        std::vector<Tenant> tenants;
+        for (const std::uint32_t i : table->on(machine)) {
+            const PodPicture& pod = picture.pods[i];
+            out.fences = out.fences || !pod.policies.empty();
+            PodSlot slot;
+            slot.pod = i;
+            slot.version = picture.versionOf(pod);
+            slot.withNamespace = namesakes.contains(pod.workload);
+            const bool visited = !picture.visitors.empty() &&
+                                 std::any_of(picture.services.begin(), picture.services.end(),
+                                             [&](const auto& service) {
+                                                 return service.leadsTo(pod.ns, pod.workload);
+                                             });
+            tenants.push_back({slot, picture.troubleOf(pod), visited});
+        }
+        out.cards.push_back(contentOf(picture, machine, std::move(tenants), out.daemons));
+    }
     return out;
 }
 

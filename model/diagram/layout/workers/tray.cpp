@@ -1,5 +1,6 @@
 #include "diagram/layout/workers/tray.h"
 
+#include "cluster/picture/pod_table.h"
 #include "diagram/layout/workers/card_content.h"
 
 #include <algorithm>
@@ -20,7 +21,7 @@ constexpr std::size_t mostStuckGroups = 24;
 
 // A bound pod has its slot, and waits in the tray until its kubelet hears of it. Where nobody can
 // hear, it stands in its slot alone.
-bool waitsInTray(const Picture& picture, const PodPicture& pod) {
+bool waitsInTray(const Picture& picture, const cluster::PodRow& pod) {
     if (pod.machine < 0) return pod.look != PodLook::Succeeded && pod.look != PodLook::Failed;
     const cluster::MachinePicture& node = picture.machines[static_cast<std::size_t>(pod.machine)];
     return pod.look == PodLook::Assigned && node.on && node.plugged;
@@ -59,10 +60,11 @@ std::size_t trayLinesFor(const WaitingPods& waiting, double words, double width)
 
 WaitingPods waitingPodsOf(const Picture& picture) {
     std::vector<std::uint32_t> pods;
-    for (std::uint32_t i = 0; i < picture.pods.size(); ++i)
-        if (waitsInTray(picture, picture.pods[i])) pods.push_back(i);
+    const auto table = cluster::podTableOf(picture);
+    for (const std::uint32_t i : table->unwell())
+        if (waitsInTray(picture, table->rows()[i])) pods.push_back(i);
     std::stable_sort(pods.begin(), pods.end(), [&](std::uint32_t a, std::uint32_t b) {
-        return picture.pods[a].created < picture.pods[b].created;
+        return table->rows()[a].created < table->rows()[b].created;
     });
     WaitingPods out{{}, {}, pods.size()};
     for (const std::uint32_t index : pods) {

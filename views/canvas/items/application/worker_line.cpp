@@ -1,5 +1,6 @@
 #include "views/canvas/items/application/worker_line.h"
 
+#include "cluster/picture/pod_table.h"
 #include "views/canvas/canvas_scene.h"
 #include "views/canvas/items/application/board_items.h"
 #include "views/canvas/items/application/board_painter.h"
@@ -33,16 +34,26 @@ WorkerLine workerLineOf(const CanvasScene& scene, double larger) {
     std::vector<WorkerLine::Pill> all(now.machines.size());
     std::vector<bool> lit(all.size());
     for (std::uint32_t i = 0; i < all.size(); ++i) all[i].machine = i;
-    for (std::uint32_t i = 0; i < now.pods.size(); ++i) {
-        const cluster::PodPicture& pod = now.pods[i];
-        if (pod.machine < 0 || pod.look == cluster::PodLook::Succeeded) continue;
-        const auto machine = static_cast<std::size_t>(pod.machine);
-        all[machine].pods.push_back(i);
-        lit[machine] = lit[machine] || scene.lights(pod, true);
-    }
-    std::erase_if(all, [&](const auto& pill) {
-        return now.machines[pill.machine].spec.role != cluster::Role::Worker;
-    });
+    const auto table = cluster::podTableOf(now);
+    const auto counts = [&](std::uint32_t pod) {
+        return table->rows()[pod].machine >= 0 &&
+               table->rows()[pod].look != cluster::PodLook::Succeeded;
+    };
+    const auto light = [&](std::uint32_t pod) {
+        if (counts(pod)) lit[static_cast<std::size_t>(table->rows()[pod].machine)] = true;
+    };
+    for (const cluster::PodRun& run : table->runs())
+        if (const cluster::PodPicture& first = now.pods[run.first];
+            scene.lights(first, true) &&
+            !scene.marks().selected.contains(objectPart("Pod", first.ns, first.name)))
+            for (std::uint32_t pod = run.first; pod < run.end; ++pod) light(pod);
+    for (const Part& part : scene.marks().selected)
+        if (const std::int32_t pod =
+                now.podIndex(part.object.ns.toStdString(), part.object.name.toStdString());
+            part.kind == Part::Kind::Pod && pod >= 0)
+            light(static_cast<std::uint32_t>(pod));
+    std::erase_if(all,
+                  [&](const auto& pill) { return !now.machines[pill.machine].spec.servesPods(); });
 
     const QRectF seen = scene.seen();
     const double scale = scene.look().scale;
@@ -70,6 +81,8 @@ WorkerLine workerLineOf(const CanvasScene& scene, double larger) {
     const diagram::Point corner{seen.left() + margin * larger,
                                 seen.bottom() - (roadHeight + 7) * larger};
     for (WorkerLine::Pill& pill : all) {
+        for (const std::uint32_t pod : table->on(pill.machine))
+            if (counts(pod)) pill.pods.push_back(pod);
         pill.box = {corner.x + x * larger, corner.y + inset * larger, (pitch - apart) * larger,
                     (roadHeight - 2 * inset) * larger};
         x += pitch;

@@ -1,0 +1,35 @@
+// Thousands of tiles take longer to draw than a frame may. The sheet keeps them as pixels, and a
+// frame draws only those that have changed.
+#pragma once
+
+#include "diagram/layout/fleet/census.h"
+#include "views/style/drawing.h"
+
+#include <QPixmap>
+
+namespace maqueta::views {
+
+// It has all on which the look of a tile depends.
+struct PlacedTile {
+    std::uint32_t machine = 0;
+    QRectF box;
+    diagram::TileState state;
+    bool dimmed = false;
+    friend bool operator==(const PlacedTile&, const PlacedTile&) = default;
+};
+
+class TileSheet {
+public:
+    using Painter = std::function<void(QPainter&, const PlacedTile&)>;
+
+    // A few tiles, and those of an export, are drawn straight away.
+    void draw(Drawing& d, std::vector<PlacedTile> tiles, const Painter& paint);
+
+private:
+    QPixmap pixels_;
+    QTransform world_;
+    Theme theme_ = Theme::Light;
+    std::vector<PlacedTile> drawn_;
+};
+
+} // namespace maqueta::views
