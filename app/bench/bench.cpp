@@ -74,6 +74,9 @@ With a window, at 1920x1080 and drawn by the processor:
   start                               from the start of the program to its first frame
   input_to_paint_p99                  from a press on the timeline to the picture of
                                       that moment
+  frame_full_p95                      a frame of the full size, on its slowest subject
+  select_full, search_full            there, from a selection to the painted inspector,
+                                      and from a name or a label to the painted hits
   frame_drag_p95                      a frame while a unit is moved or an arrow is drawn
                                       among 50 workloads
   export_application                  12 workloads from their manifests to an SVG, in

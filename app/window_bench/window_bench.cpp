@@ -1,23 +1,17 @@
 #include "app/window_bench/window_bench.h"
 
-#include "app/platform/desktop.h"
 #include "app/platform/process.h"
 #include "app/playback/player.h"
 #include "app/storage/document_file.h"
-#include "app/window/main_window.h"
-#include "app/window/window.h"
+#include "app/window_bench/full_window.h"
+#include "app/window_bench/stage.h"
 #include "cluster/defaults.h"
 #include "diagram/visits/visit_dots.h"
 #include "document/document.h"
 #include "views/canvas/canvas_scene.h"
 
-#include <QApplication>
-#include <QDeadlineTimer>
 #include <QMouseEvent>
 #include <QProcess>
-#include <QTemporaryDir>
-#include <QTimer>
-#include <QWindow>
 
 #include <algorithm>
 #include <array>
@@ -30,123 +24,18 @@
 namespace maqueta::app {
 namespace {
 
-using Clock = std::chrono::steady_clock;
-
-constexpr QSize fullHd(1920, 1080);
 constexpr std::size_t frames = 600;
 constexpr int scrubs = 200;
 constexpr int starts = 7;
-constexpr int timeoutMs = 30'000;
-constexpr int openTimeoutMs = 300'000; // the large cluster fills first
 
 // The large cluster of the issue that asked for a smooth window.
 constexpr int largeWorkers = 240;
 constexpr int largePods = 10'000;
 constexpr int largeDeployments = 100;
 
-double msSince(Clock::time_point begin) {
-    return std::chrono::duration<double, std::milli>(Clock::now() - begin).count();
-}
-
-double busyMs() {
-    return platform::threadSeconds() * 1e3;
-}
-
 std::int64_t monotonicNs() {
     return std::chrono::duration_cast<std::chrono::nanoseconds>(Clock::now().time_since_epoch())
         .count();
-}
-
-double quantile(std::vector<double> values, double q) {
-    const auto at = static_cast<std::ptrdiff_t>(q * static_cast<double>(values.size() - 1));
-    std::nth_element(values.begin(), values.begin() + at, values.end());
-    return values[static_cast<std::size_t>(at)];
-}
-
-// Tells how much processor time the window's thread took from one painted frame to the next: with
-// the frame itself, and with everything that was done for it or for anybody's wish before it.
-class TimedApplication final : public QApplication {
-public:
-    TimedApplication(int& argc, char** argv) : QApplication(argc, argv) { dress(*this); }
-
-    bool notify(QObject* receiver, QEvent* event) override {
-        // Often sent from within another event: a timer's, or the window system's.
-        if (event->type() == QEvent::UpdateRequest && window_ &&
-            (receiver == window_ || receiver == window_->windowHandle()))
-            painted_ = true;
-        if (inside_) return QApplication::notify(receiver, event);
-        inside_ = true;
-        const double begin = busyMs();
-        const bool result = QApplication::notify(receiver, event);
-        busy_ += busyMs() - begin;
-        inside_ = false;
-        if (!painted_) return result;
-        painted_ = false;
-        busyFrames.push_back(busy_);
-        busy_ = 0;
-        if (onFrame) onFrame();
-        return result;
-    }
-    void watch(QWidget* window) {
-        window_ = window;
-        busy_ = 0;
-        busyFrames.clear();
-    }
-
-    std::vector<double> busyFrames; // ms
-    std::function<void()> onFrame;
-
-private:
-    QWidget* window_ = nullptr;
-    bool inside_ = false;
-    bool painted_ = false;
-    double busy_ = 0;
-};
-
-// The window, in a place of its own: nobody's settings are read or written.
-struct Stage {
-    // With the document in that file, or as it opens without one.
-    explicit Stage(const QString& file = {}) : app(argc, argv) {
-        preferences = std::make_unique<Preferences>(settings.path());
-        window = std::make_unique<MainWindow>(*preferences, file);
-        window->resize(fullHd);
-    }
-    bool waitFor(const std::function<bool()>& done, int longestMs = timeoutMs) {
-        QDeadlineTimer limit(longestMs);
-        QTimer heartbeat; // so that waiting for an event that does not come ends
-        heartbeat.start(250);
-        while (!done() && !limit.hasExpired())
-            QCoreApplication::processEvents(QEventLoop::WaitForMoreEvents);
-        return done();
-    }
-    std::shared_ptr<const Moment> moment() { return window->session().latest(); }
-    // The window shows a cluster of ten nodes in which something happens.
-    bool ready() {
-        window->show();
-        const auto open = [this] { return moment() && moment()->shown > 0; };
-        if (!waitFor(open)) return false;
-        Session& session = window->session();
-        cluster::MachineSpec worker;
-        worker.role = cluster::Role::Worker;
-        for (int i = 0; i < 3; ++i) session.act(cluster::AddMachine{.spec = worker});
-        session.act(cluster::PowerOff{"control-plane-1"});
-        session.act(cluster::ScaleObject{.name = "web", .replicas = 9});
-        return true;
-    }
-
-    QTemporaryDir settings;
-    int argc = 1;
-    char name[8] = "maqueta";
-    char* argv[2] = {name, nullptr};
-    TimedApplication app;
-    std::unique_ptr<Preferences> preferences;
-    std::unique_ptr<MainWindow> window;
-};
-
-// No display is needed: the raster engine is the same with one.
-void useSoftwareRendering() {
-    if (!platform::hasDisplay() && qEnvironmentVariableIsEmpty("QT_QPA_PLATFORM"))
-        qputenv("QT_QPA_PLATFORM", "offscreen");
 }
 
 std::optional<Figure> frameClass(Lab&) {
@@ -170,36 +59,9 @@ std::optional<Figure> frameClass(Lab&) {
     return Figure{quantile(stage.app.busyFrames, 0.95), "ms", {{"dots", dots()}}};
 }
 
-// 240 workers with 10,000 pods, all of them Running, and one Deployment that grows.
+// 240 workers with 10,000 pods, all of them Running.
 document::Document largeCluster() {
-    document::Document document;
-    document.topology = cluster::makeTopology(3, largeWorkers);
-    // As for a scale test: at the usual limits so many pods take half an hour to come.
-    for (const char* limit :
-         {"controllerManager.qps", "scheduler.qps", "kubelet.requestsPerSecond"})
-        document.settings.values[limit] = 0;
-    cluster::ApplyObjects load{.objects = {}, .title = "load"};
-    for (int i = 0; i < largeDeployments; ++i) {
-        const std::string name = "load-" + std::to_string(i);
-        const base::Json labels{{"app", name}};
-        const base::Json container{
-            {"name", "c"},
-            {"image", "load:v1"},
-            {"resources", {{"requests", {{"cpu", "50m"}, {"memory", "64Mi"}}}}}};
-        load.objects.push_back(
-            {{"apiVersion", "apps/v1"},
-             {"kind", "Deployment"},
-             {"metadata", {{"name", name}}},
-             {"spec",
-              {{"replicas", largePods / largeDeployments},
-               {"selector", {{"matchLabels", labels}}},
-               {"template",
-                {{"metadata", {{"labels", labels}}},
-                 {"spec", {{"containers", base::Json::array({container})}}}}}}}});
-    }
-    document.journal.add(sim::Time{} + sim::seconds(30), std::move(load));
-    document.cursor = sim::Time{} + sim::seconds(90); // all of them run after 60
-    return document;
+    return loadedCluster(largeWorkers, largeDeployments, largePods);
 }
 
 bool isFull(const cluster::Picture& picture) {
@@ -369,7 +231,7 @@ std::optional<Figure> start(Lab&) {
     return Figure{quantile(taken, 0.5), "ms"};
 }
 
-constexpr std::array<Bench, 8> benches{{
+constexpr auto benches = std::to_array<Bench>({
     {"frame_class_p95", frameClass},
     {"frame_large_p95", frameLarge},
     {"pictures_class", picturesClass},
@@ -378,7 +240,10 @@ constexpr std::array<Bench, 8> benches{{
     {"input_to_paint_p99", inputToPaint},
     {"frame_drag_p95", frameDrag},
     {"export_application", exportApplication},
-}};
+    {"frame_full_p95", frameFull},
+    {"select_full", selectFull},
+    {"search_full", searchFull},
+});
 
 } // namespace
 

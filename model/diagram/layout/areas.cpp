@@ -6,7 +6,6 @@
 namespace maqueta::diagram {
 
 using cluster::Picture;
-using cluster::Role;
 
 std::string groupOf(const cluster::MachinePicture& machine, std::string_view label) {
     if (label.empty()) return machine.spec.zone;
@@ -20,7 +19,7 @@ std::vector<std::string> labelsThatTellApart(const Picture& picture) {
     std::map<std::string, std::map<std::string, std::size_t>> values; // of each key
     std::size_t workers = 0;
     for (const cluster::MachinePicture& m : picture.machines) {
-        if (m.exists && m.spec.role != Role::Worker) continue;
+        if (m.exists && !m.spec.servesPods()) continue;
         ++workers;
         for (const auto& [key, value] : m.labels)
             if (key != zone) ++values[key][value];

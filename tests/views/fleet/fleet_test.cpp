@@ -1,5 +1,6 @@
 // Many workers stand as tiles in zones and pools, keep their places, and turn into cards up close.
 #include "cluster/picture/picture_maker.h"
+#include "diagram/layout/fleet/what_if_marks.h"
 #include "test_program.h"
 #include "tests/views/canvas_stage.h"
 #include "views/canvas/fleet/fleet_tool.h"
@@ -59,7 +60,8 @@ class FleetTest : public QObject, tests::OpenCanvas {
         return diagram::placeFleet(groupsIn(picture), {0, 300, 1000, 12, false, fold, height});
     }
 
-    void show(const cluster::Picture& picture, QSize size = {1190, 560}) {
+    void show(const cluster::Picture& picture, QSize size = {1190, 560},
+              std::shared_ptr<const diagram::WhatIfMarks> whatIf = {}) {
         if (!canvas_) {
             canvas_ = std::make_unique<views::CanvasView>();
             tool_ = new views::FleetTool(*canvas_);
@@ -68,6 +70,7 @@ class FleetTest : public QObject, tests::OpenCanvas {
         canvas_->resize(size);
         views::Frame frame;
         frame.picture = std::make_shared<const cluster::Picture>(picture);
+        frame.whatIf = std::move(whatIf);
         canvas_->setFrame(frame);
         canvas_->show();
         QVERIFY(QTest::qWaitForWindowExposed(canvas_.get()));
@@ -174,6 +177,49 @@ private Q_SLOTS:
         show(picture);
         QCOMPARE(canvas_->boxOf(tests::machine("batch-4")), before);
         QVERIFY(!inkOf("12 NotReady").isEmpty() || !inkOf("12 NotReady · 0 pods").isEmpty());
+    }
+
+    void aWhatIfShowsWhatWasTakenOverWhatIsLackingAndWhoIsHit() {
+        cluster::Picture today = clusterOf(3, {{"general", 10}, {"large", 2}});
+        for (auto& m : today.machines) {
+            m.pods = 2;
+            m.allocatableMemory = 64LL << 30;
+        }
+        cluster::PodPicture pod;
+        pod.ns = "search";
+        pod.name = pod.workload = "index";
+        pod.workloadKind = "Deployment";
+        pod.machine = today.machineIndex("large-1");
+        pod.memory = 8LL << 30;
+        today.pods.push_back(pod);
+        show(today, {1190, 560}, std::make_shared<diagram::WhatIfMarks>());
+        const QRectF before = canvas_->boxOf(tests::machine("large-4"));
+
+        cluster::Picture then = today;
+        for (auto& m : then.machines) {
+            m.on = m.ready = m.spec.zone != "eu-west-2";
+            m.pods = m.ready ? 3 : 0;
+            m.requestedCpuMilli = 75;
+            if (m.spec.name.starts_with("large")) m.requestedMemory = 58LL << 30;
+            if (!m.ready) m.labels = {}; // It keeps its pool all the same.
+        }
+        then.pods[0].machine = -1;
+        then.pods[0].reason = "Unschedulable";
+        const auto marks = std::make_shared<diagram::WhatIfMarks>(
+            diagram::WhatIfMarks{std::make_shared<const cluster::Picture>(today),
+                                 {{7, "Deployment", "search", "index"}}});
+        show(then, {1190, 560}, marks);
+        QCOMPARE(canvas_->boxOf(tests::machine("large-4")), before);
+        for (const char* said : {"12 nodes · 24 → 36 pods", "50 % → 75 %", "12 NotReady · 24 pods",
+                                 "No node has 8 GiB left.", "taken over from zone eu-west-2"})
+            QVERIFY2(!inkOf(QString::fromUtf8(said)).isEmpty(), said);
+        QCOMPARE(diagram::ranksOfMachines(then, *marks)[std::size_t(pod.machine)], 7);
+
+        tool_->setAsksWhatIf(true);
+        QSignalSpy asked(tool_, &views::FleetTool::lossWanted);
+        click((inkOf("zone eu-west-3").bottomLeft() - QPointF(30, 6)).toPoint());
+        QCOMPARE(asked.size(), 1);
+        QCOMPARE(asked[0][1].toString(), "eu-west-3");
     }
 
     void aCutMarksTheTilesThatHaveLostTheControlPlane() {
