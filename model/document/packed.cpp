@@ -23,11 +23,13 @@ struct EndInflate {
 } // namespace
 
 std::string packed(std::string_view text) {
+    // The store of a large cluster would take seconds at the best level, and gain a tenth.
+    const int level = text.size() > alwaysUnpacked ? Z_BEST_SPEED : Z_BEST_COMPRESSION;
     uLongf size = compressBound(static_cast<uLong>(text.size()));
     std::string out(size, '\0');
     const int state = compress2(reinterpret_cast<Bytef*>(out.data()), &size,
                                 reinterpret_cast<const Bytef*>(text.data()),
-                                static_cast<uLong>(text.size()), Z_BEST_COMPRESSION);
+                                static_cast<uLong>(text.size()), level);
     if (state != Z_OK) throw std::bad_alloc(); // there is room: only zlib's own memory can lack
     out.resize(size);
     return out;

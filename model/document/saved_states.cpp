@@ -112,8 +112,10 @@ Document kept(Document document, history::History& run) {
 
 std::optional<base::Error> warningOfSave(const Document& document, const std::string& path) {
     const auto& branches = document.journal.branches();
-    if (std::all_of(branches.begin(), branches.end(),
-                    [](const history::Branch& branch) { return branch.left != nullptr; }))
+    if (std::all_of(branches.begin(), branches.end(), [&](const history::Branch& branch) {
+            return branch.left || (branch.begin && branch.acts.empty() &&
+                                   document.cursor <= branch.begin->state.at);
+        }))
         return std::nullopt;
     return base::refusal(
         {MAQUETA_TEXT("Refusals", "it is saved without the state of its cluster, which could not "

@@ -1,5 +1,6 @@
 #include "controllers/autoscaling/cluster_autoscaler.h"
 
+#include "api/import_marks.h"
 #include "api/names.h"
 #include "controllers/autoscaling/node_room.h"
 #include "controllers/loop/requests.h"
@@ -237,7 +238,8 @@ void onChangeForClusterAutoscaler(Step& step, Kind kind, const Versioned& before
     const api::Object& changed = now ? *now.object : *before.object;
     if (changed.meta.ns != api::names::systemNamespace) return;
     ClusterAutoscaler& own = step.state().clusterAutoscaler;
-    const bool runs = now && scalingFlagsOf(now.as<api::Deployment>());
+    const bool runs = now && !now->meta.annotations.contains(api::heldMark) &&
+                      scalingFlagsOf(now.as<api::Deployment>());
     if (runs && own.deployment.empty()) {
         own.deployment = changed.meta.name;
         own.next = step.now();

@@ -1,5 +1,6 @@
 #include "controllers/autoscaling/horizontal.h"
 
+#include "api/import_marks.h"
 #include "controllers/autoscaling/scale_client.h"
 #include "controllers/loop/condition_of.h"
 #include "controllers/loop/kept.h"
@@ -334,7 +335,7 @@ void onChangeForAutoscalers(Step& step, Kind kind, const Versioned& before, cons
 Outcome reconcileAutoscaler(Sync& sync) {
     const Versioned object =
         sync.seen().find(Kind::HorizontalPodAutoscaler, sync.key().ns, sync.key().name);
-    if (!object) return Outcome::Done;
+    if (!object || object->meta.annotations.contains(api::heldMark)) return Outcome::Done;
     const Outcome outcome =
         ScaleSync(sync, object, api::readHorizontalPodAutoscaler(*object.object)).run();
     if (outcome == Outcome::Waiting) return outcome;

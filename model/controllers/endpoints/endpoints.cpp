@@ -1,5 +1,6 @@
 #include "controllers/endpoints/endpoints.h"
 
+#include "api/import_marks.h"
 #include "api/kinds/kept.h"
 #include "controllers/endpoints/service_pods.h"
 #include "controllers/endpoints/slices.h"
@@ -208,6 +209,7 @@ Outcome reconcileEndpoints(Sync& sync) {
         if (!answer) return Outcome::Waiting;
         return answer->ok() || answer->notFound() ? Outcome::Done : Outcome::Failed;
     }
+    if (there && there->meta.annotations.contains(api::heldMark)) return Outcome::Done;
     if (!api::readService(*service.object).hasSelector() && !isServiceOfApi(key))
         return Outcome::Done;
     return putEndpoints(sync, *service.object, there);

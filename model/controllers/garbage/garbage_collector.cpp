@@ -1,6 +1,7 @@
 #include "controllers/garbage/garbage_collector.h"
 
 #include "api/discovery.h"
+#include "api/import_marks.h"
 #include "api/kinds/kept.h"
 #include "api/names.h"
 #include "controllers/loop/step.h"
@@ -53,7 +54,7 @@ void connect(Step& step, const api::Object& object, const OwnerReference& ref) {
         // An unseen owner has the namespace of the first who named it, which may have been none.
         const bool unplaced = owner->isVirtual && owner->ns != object.meta.ns;
         if (elsewhere || misnamed || unplaced) addToDelete(step, object.meta.uid);
-    } else {
+    } else if (!api::isOutside(object.meta, ref)) {
         addVirtual(step, object, ref);
     }
     graphOf(step).connect(object.meta.uid, ref.uid);
@@ -167,6 +168,10 @@ std::optional<bool> isNamespaced(const Seen& seen, const Text& apiVersion, const
 std::optional<Outcome> classify(Sync& sync, const api::Object& object, Classified& result) {
     const Graph& graph = sync.seen().graph();
     for (const OwnerReference& ref : *object.meta.owners) {
+        if (api::isOutside(object.meta, ref)) {
+            result.solid.push_back(ref);
+            continue;
+        }
         const Kind kind = api::findKind(ref.apiVersion, ref.kind);
         if (graph.isAbsent({ref.uid, {}, ref.name, kind}) ||
             graph.isAbsent({ref.uid, object.meta.ns, ref.name, kind})) {

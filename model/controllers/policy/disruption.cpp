@@ -1,5 +1,6 @@
 #include "controllers/policy/disruption.h"
 
+#include "api/import_marks.h"
 #include "api/kinds/pod_disruption_budget.h"
 #include "api/kinds/workloads/apps.h"
 #include "controllers/autoscaling/scale_client.h"
@@ -57,7 +58,8 @@ struct Wanted {
 };
 
 // Adds up what the owners of the pods want. It returns nothing while an answer is missing.
-std::optional<Wanted> expectedScale(Sync& sync, const std::vector<Versioned>& pods) {
+std::optional<Wanted> expectedScale(Sync& sync, const Budget& budget,
+                                    const std::vector<Versioned>& pods) {
     Wanted wanted;
     std::map<Text, std::int64_t> scales;
     std::set<Text> owners;
@@ -65,6 +67,9 @@ std::optional<Wanted> expectedScale(Sync& sync, const std::vector<Versioned>& po
         const api::OwnerReference* owner = pod->meta.controller();
         wanted.unmanaged = wanted.unmanaged || !owner;
         if (!owner || !owners.insert(owner->uid).second) continue;
+        // An owner outside the model cannot be asked, so the count of the real cluster holds.
+        if (api::isOutside(pod->meta, *owner) && budget.status && budget.status->expectedPods > 0)
+            return Wanted{.expected = budget.status->expectedPods};
         std::optional<Scale> scale = seenScaleOf(sync.seen(), *owner, pod->meta.ns);
         if (!scale) {
             const auto [group, version] = groupAndVersion(owner->apiVersion);
@@ -100,7 +105,7 @@ std::optional<Wanted> wantedOf(Sync& sync, const Budget& budget,
     if (!most && budget.minAvailable && !budget.minAvailable->percent)
         return Wanted{static_cast<std::int64_t>(pods.size()), budget.minAvailable->number};
     if (!most && !isSet(budget.minAvailable, "minAvailable")) return Wanted{};
-    std::optional<Wanted> wanted = expectedScale(sync, pods);
+    std::optional<Wanted> wanted = expectedScale(sync, budget, pods);
     if (!wanted || !wanted->failure.empty()) return wanted;
     const auto& limit = most ? budget.maxUnavailable : budget.minAvailable;
     if (!limit) return Wanted{.failure = "invalid value for IntOrString"};

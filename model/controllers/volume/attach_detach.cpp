@@ -39,20 +39,6 @@ std::vector<const api::Pod*> podsThatNeed(const Seen& seen,
     return pods;
 }
 
-Json attachmentFor(const Text& volume, const Text& node, const Text& driver) {
-    std::string finalizer = attacherFinalizer + driver;
-    std::replace(finalizer.begin(), finalizer.end(), '.', '-');
-    return {{"apiVersion", "storage.k8s.io/v1"},
-            {"kind", "VolumeAttachment"},
-            {"metadata",
-             {{"name", api::attachmentName(volume, node).view()},
-              {"finalizers", Json::array({finalizer})}}},
-            {"spec",
-             {{"attacher", driver.view()},
-              {"nodeName", node.view()},
-              {"source", {{"persistentVolumeName", volume.view()}}}}}};
-}
-
 std::string multiAttachError(const Seen& seen, const api::VolumeAttachment& other) {
     std::string users;
     for (const api::Pod* pod : podsThatNeed(seen, other))
@@ -112,6 +98,20 @@ Outcome finishDetach(Sync& sync, const Versioned& object) {
 }
 
 } // namespace
+
+Json attachmentFor(const Text& volume, const Text& node, const Text& driver) {
+    std::string finalizer = attacherFinalizer + driver;
+    std::replace(finalizer.begin(), finalizer.end(), '.', '-');
+    return {{"apiVersion", "storage.k8s.io/v1"},
+            {"kind", "VolumeAttachment"},
+            {"metadata",
+             {{"name", api::attachmentName(volume, node).view()},
+              {"finalizers", Json::array({finalizer})}}},
+            {"spec",
+             {{"attacher", driver.view()},
+              {"nodeName", node.view()},
+              {"source", {{"persistentVolumeName", volume.view()}}}}}};
+}
 
 void onChangeForAttachments(Step& step, Kind kind, const Versioned& before, const Versioned& now) {
     if (!step.state().options.storageDrivers) return;

@@ -25,4 +25,7 @@ Outcome reconcileAttaching(Sync& sync);
 // The key is a VolumeAttachment: completes it, and ends it when no pod needs it.
 Outcome reconcileAttachment(Sync& sync);
 
+// Returns the manifest of the attachment of a volume to a node.
+base::Json attachmentFor(const Text& volume, const Text& node, const Text& driver);
+
 } // namespace maqueta::controllers

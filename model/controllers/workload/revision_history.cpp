@@ -27,13 +27,6 @@ const Json& dataOf(const Versioned& revision) {
     return data ? *data : nothing;
 }
 
-// A patch that puts this template in the place of another.
-Json dataFor(api::UnparsedTemplate podTemplate) {
-    Json data = podTemplate.json ? *podTemplate.json : Json::object();
-    data["$patch"] = "replace";
-    return {{"spec", {{"template", std::move(data)}}}};
-}
-
 std::string hashOf(const Json& data, std::int64_t collisions) {
     std::string bytes = data.dump();
     if (collisions > 0) bytes += std::to_string(collisions);
@@ -41,6 +34,12 @@ std::string hashOf(const Json& data, std::int64_t collisions) {
 }
 
 } // namespace
+
+Json revisionDataOf(api::UnparsedTemplate podTemplate) {
+    Json data = podTemplate.json ? *podTemplate.json : Json::object();
+    data["$patch"] = "replace";
+    return {{"spec", {{"template", std::move(data)}}}};
+}
 
 sim::Cow<api::PodTemplate> templateOfRevision(const Versioned& revision) {
     Json plain = api::codec::follow(dataOf(revision), "spec.template");
@@ -66,7 +65,7 @@ Outcome RevisionHistory::find(const api::LabelSelector& selector) {
         return wholeSeconds(a->meta.creationTime) < wholeSeconds(b->meta.creationTime);
     });
     const std::int64_t next = all_.empty() ? 1 : numberOf(all_.back()) + 1;
-    const Json data = dataFor(template_);
+    const Json data = revisionDataOf(template_);
     auto equal = std::find_if(all_.rbegin(), all_.rend(),
                               [&](const Versioned& r) { return dataOf(r) == data; });
     // Older versions of this program stored a template as it was spelled. It is the same one.

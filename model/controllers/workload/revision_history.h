@@ -55,6 +55,8 @@ private:
     api::Versioned newest_;
 };
 
+// A revision holds a patch that puts this template in the place of another.
+base::Json revisionDataOf(api::UnparsedTemplate podTemplate);
 // The template that a revision holds.
 sim::Cow<api::PodTemplate> templateOfRevision(const api::Versioned& revision);
 

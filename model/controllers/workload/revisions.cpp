@@ -1,6 +1,7 @@
 // The newest ReplicaSet of a Deployment, its revision, and how many old ones are kept
 // (pkg/controller/deployment/sync.go, util/deployment_util.go).
 #include "api/digest.h"
+#include "api/import_marks.h"
 #include "base/hash.h"
 #include "controllers/loop/step.h"
 #include "controllers/workload/pods.h"
@@ -19,7 +20,10 @@ using api::ReplicaSet;
 
 constexpr std::size_t mostHistoryCharacters = 2000;
 
-constexpr std::array<std::string_view, 6> notCopied{
+constexpr std::array<std::string_view, 9> notCopied{
+    api::assumedMark,
+    api::heldMark,
+    api::outsideOwnersMark,
     "kubectl.kubernetes.io/last-applied-configuration",
     revisionAnnotation,
     revisionHistoryAnnotation,

@@ -1,0 +1,64 @@
+// The objects of a cluster while it is imported. Nobody else has them yet, so the steps of the
+// import (steps.h) edit them in place.
+#pragma once
+
+#include "api/kinds/pod.h"
+#include "document/origin.h"
+
+#include <functional>
+#include <map>
+#include <set>
+
+namespace maqueta::dump {
+
+class Objects {
+public:
+    // It replaces an object of the same key.
+    api::Object& put(const api::Object& object);
+    void erase(const api::Object& object) { byKey_.erase(object.key()); }
+    // Makes up an object that the dump lacks. `content` is its JSON without kind and names.
+    api::Object& standIn(api::Kind kind, const base::Text& ns, const base::Text& name,
+                         base::Json content, sim::Time made = {});
+
+    // Returns nullptr when there is none.
+    api::Object* find(api::Kind kind, std::string_view ns, std::string_view name) const;
+    bool hasAny(api::Kind kind, std::string_view ns = {}) const;
+    // These two go by the order of the keys.
+    std::vector<api::Object*> all(api::Kind kind) const;
+    template <class T>
+    std::vector<T*> all() const {
+        std::vector<T*> typed;
+        for (api::Object* object : all(T::kindOf)) typed.push_back(static_cast<T*>(object));
+        return typed;
+    }
+    const std::map<base::Text, base::Ref<api::Object>>& byKey() const { return byKey_; }
+
+private:
+    std::map<base::Text, base::Ref<api::Object>> byKey_;
+};
+
+// The same key and attempt always give the same uid.
+base::Text uidFor(const base::Text& key, std::uint64_t attempt = 0);
+// These two are for kinds that are kept as JSON. An edit ends what was read of the object before.
+const base::Json& contentAt(const api::Object& object, std::string_view path);
+void editContent(api::Object& object, const std::function<void(base::Json&)>& edit);
+// Returns the template of a workload's pods, also of a CronJob's, or nothing for another kind.
+std::optional<sim::Cow<api::PodTemplate>> podTemplateOf(const api::Object& object);
+inline constexpr api::Kind workloadKinds[] = {api::Kind::Deployment,
+                                              api::Kind::ReplicaSet,
+                                              api::Kind::StatefulSet,
+                                              api::Kind::DaemonSet,
+                                              api::Kind::CronJob,
+                                              api::Kind::Job,
+                                              api::Kind::ReplicationController};
+
+// "shop/web"
+std::string qualifiedName(const api::Object& object);
+// These two add a sentence when there is something to say. It gets the fields {count} and {names}.
+// The first names a few things, and the second says how many there are of each kind.
+void tellOf(std::vector<base::Sentence>& list, const char* pattern,
+            const std::set<std::string>& names);
+void tellOf(std::vector<base::Sentence>& list, const char* pattern,
+            const std::map<std::string, std::size_t>& kinds);
+
+} // namespace maqueta::dump

@@ -1,0 +1,248 @@
+#include "api/codec/parts.h"
+#include "api/import_marks.h"
+#include "api/kinds/kept.h"
+#include "api/kinds/workloads/batch.h"
+#include "api/names.h"
+#include "api/schedule.h"
+#include "controllers/batch/job.h"
+#include "controllers/workload/pods.h"
+#include "controllers/workload/revision_history.h"
+#include "controllers/workload/rollout.h"
+#include "dump/objects/owners.h"
+#include "dump/objects/steps.h"
+
+namespace maqueta::dump {
+namespace {
+
+using api::Kind;
+using api::Pod;
+using api::ReplicaSet;
+using base::Json;
+using base::Text;
+
+// A controller that has not seen the latest change of its object is about to act on it.
+bool isBehind(const api::Object& object, std::int64_t observedGeneration) {
+    return observedGeneration > 0 && observedGeneration < object.meta.generation;
+}
+
+// Returns the ReplicaSet that the real controller took for the newest, if the dump has it.
+ReplicaSet* newestSetOf(const api::Deployment& deployment, const std::vector<ReplicaSet*>& sets) {
+    const std::int64_t revision = controllers::revisionOf(deployment.meta);
+    const api::Condition* progress = findCondition(deployment.status.conditions, "Progressing");
+    ReplicaSet* named = nullptr;
+    ReplicaSet* youngest = nullptr;
+    for (ReplicaSet* set : sets) {
+        const std::int64_t its = controllers::revisionOf(set->meta);
+        if (revision > 0 && its == revision) return set;
+        if (progress &&
+            progress->message.view().find("\"" + set->meta.name + "\"") != std::string_view::npos)
+            named = set;
+        if ((its == 0 || revision == 0) && (set->replicas > 0 || deployment.replicas == 0))
+            youngest = set;
+    }
+    if (named) return named;
+    return deployment.status.replicas > 0 && deployment.status.updatedReplicas == 0 ? nullptr
+                                                                                    : youngest;
+}
+
+void giveTemplate(ReplicaSet& set, const api::Deployment& deployment) {
+    const Text* hash = set.podTemplate->labels.find(api::names::labelPodTemplateHash);
+    api::PodTemplate same = *deployment.podTemplate;
+    set.selector = deployment.selector;
+    if (hash) {
+        same.labels.set(api::names::labelPodTemplateHash, *hash);
+        set.selector.matchLabels.set(api::names::labelPodTemplateHash, *hash);
+    }
+    set.meta.labels = same.labels;
+    set.podTemplate = sim::Cow<api::PodTemplate>(std::move(same));
+}
+
+// The controller finds the newest ReplicaSet by its template. That may differ from the Deployment's
+// by the defaults of another version, or because it was rebuilt from a pod.
+void settleDeployment(Objects& objects, const api::Deployment& deployment,
+                      const std::vector<ReplicaSet*>& sets) {
+    const api::Deployment::Status& status = deployment.status;
+    if (isBehind(deployment, status.observedGeneration)) return;
+    // The template of a paused Deployment may have changed without a ReplicaSet for it.
+    if (deployment.paused && status.updatedReplicas == 0) return;
+    const auto matches = [&](const ReplicaSet* set) {
+        return controllers::sameTemplate(*set->podTemplate, *deployment.podTemplate);
+    };
+    ReplicaSet* newest = newestSetOf(deployment, sets);
+    if (!newest && std::ranges::any_of(sets, matches)) return;
+    if (!newest) {
+        const std::string hash = controllers::templateHash(*deployment.podTemplate, std::nullopt);
+        const Text name = deployment.meta.name + "-" + hash;
+        if (objects.find(Kind::ReplicaSet, deployment.meta.ns, name)) return;
+        auto& set = static_cast<ReplicaSet&>(objects.standIn(
+            Kind::ReplicaSet, deployment.meta.ns, name, {}, deployment.meta.creationTime));
+        set.replicas = 0;
+        set.podTemplate.write().labels.set(api::names::labelPodTemplateHash, hash);
+        set.meta.owners.write().push_back(controllers::controllerReference(deployment));
+        newest = &set;
+    }
+    if (!matches(newest)) giveTemplate(*newest, deployment);
+    if (const Text* revision = deployment.meta.annotations.find(controllers::revisionAnnotation))
+        if (!newest->meta.annotations.contains(controllers::revisionAnnotation))
+            newest->meta.annotations.set(controllers::revisionAnnotation, *revision);
+    // Templates that differed only in a field which the model lacks must go on differing.
+    for (ReplicaSet* set : sets)
+        if (set != newest && set->meta.creationTime <= newest->meta.creationTime && matches(set))
+            set->podTemplate.write().annotations.set(api::assumedMark, set->meta.name);
+}
+
+// The pods of a StatefulSet or a DaemonSet name their ControllerRevision. The controller rolls them
+// unless that revision exists and holds the template of the set.
+class Revisions {
+public:
+    Revisions(Objects& objects, const api::Object& set, const std::vector<Pod*>& pods,
+              std::vector<api::Object*> dumped)
+        : objects_(objects), set_(set), pods_(pods), dumped_(std::move(dumped)) {}
+
+    void settle() {
+        const Json& status = contentAt(set_, "status");
+        if (isBehind(set_, api::codec::numberAt(status, "observedGeneration"))) return;
+        const std::int64_t updated =
+            api::codec::numberAt(status, stateful() ? "updatedReplicas" : "updatedNumberScheduled");
+        const std::int64_t all =
+            api::codec::numberAt(status, stateful() ? "replicas" : "currentNumberScheduled");
+        Text newest = api::codec::textAt(status, "updateRevision");
+        if (newest.empty()) newest = guessNewest(updated > 0 || all == 0);
+        // A pod without the label would be rolled, although the real controller has let it be.
+        for (Pod* pod : pods_)
+            if (labelOf(*pod).empty()) pod->meta.labels.set(api::names::labelRevisionHash, newest);
+        // Below a partition, a StatefulSet makes pods of its current revision.
+        const Text current = api::codec::textAt(status, "currentRevision");
+        std::vector<Pod*> old = pods_;
+        std::erase_if(old, [&](const Pod* pod) { return labelOf(*pod) != current; });
+        if (current != newest && !old.empty() && !find(current)) {
+            const Json podTemplate = templateOfPods(set_.kind, old);
+            write(current, podTemplate);
+        }
+        write(newest, contentAt(set_, "spec.template"));
+    }
+
+private:
+    bool stateful() const { return set_.kind == Kind::StatefulSet; }
+    static Text labelOf(const api::Object& object) {
+        const Text* hash = object.meta.labels.find(api::names::labelRevisionHash);
+        return hash ? *hash : Text();
+    }
+    // The pods of a StatefulSet have the name of their revision, those of a DaemonSet its hash.
+    Text idOf(const api::Object& revision) const {
+        return stateful() ? revision.meta.name : labelOf(revision);
+    }
+    static std::int64_t numberOf(const api::Object* revision) {
+        return api::readControllerRevision(*revision).revision;
+    }
+    api::Object* find(const Text& id) const {
+        const auto found = std::ranges::find_if(
+            dumped_, [&](const api::Object* revision) { return idOf(*revision) == id; });
+        return found == dumped_.end() ? nullptr : *found;
+    }
+
+    Text guessNewest(bool hasUpdatedPod) const {
+        if (!dumped_.empty()) return idOf(*std::ranges::max(dumped_, {}, numberOf));
+        const Text* generation = set_.meta.annotations.find(api::names::templateGeneration);
+        Text id;
+        for (const Pod* pod : pods_) {
+            if (labelOf(*pod).empty()) continue;
+            const Text* its = pod->meta.labels.find("pod-template-generation");
+            if (generation && its && *its == *generation) return labelOf(*pod);
+            if (hasUpdatedPod) id = labelOf(*pod);
+        }
+        if (!id.empty()) return id;
+        const std::string hash = controllers::safeEncode(set_.meta.uid.view().substr(0, 8));
+        return stateful() ? set_.meta.name + "-" + hash : hash;
+    }
+
+    void write(const Text& id, const Json& podTemplate) {
+        const Json data = controllers::revisionDataOf({{&podTemplate}});
+        if (api::Object* there = find(id))
+            return editContent(*there, [&](Json& content) { content["data"] = data; });
+        const Text name = stateful() ? id : Text(set_.meta.name + "-" + id);
+        if (objects_.find(Kind::ControllerRevision, set_.meta.ns, name)) return;
+        Json content;
+        content["data"] = data;
+        content["revision"] =
+            dumped_.empty() ? 1 : numberOf(std::ranges::max(dumped_, {}, numberOf)) + 1;
+        api::Object& made = objects_.standIn(Kind::ControllerRevision, set_.meta.ns, name,
+                                             std::move(content), set_.meta.creationTime);
+        made.meta.labels =
+            api::codec::stringMapAt(api::codec::at(podTemplate, "metadata"), "labels");
+        if (!stateful()) made.meta.labels.set(api::names::labelRevisionHash, id);
+        made.meta.owners.write().push_back(controllers::controllerReference(set_));
+        dumped_.push_back(&made);
+    }
+
+    Objects& objects_;
+    const api::Object& set_;
+    const std::vector<Pod*>& pods_;
+    std::vector<api::Object*> dumped_;
+};
+
+// The model's clock shows another time of day than the real one did. A start that lies between the
+// last one and the dump only by that clock was not missed.
+void keepFromCatchingUp(api::Object& object) {
+    const api::CronJob cronJob = api::readCronJob(object);
+    const auto schedule = api::Schedule::parse(cronJob.spec.schedule);
+    const sim::Time last = cronJob.status.lastScheduleTime.value_or(object.meta.creationTime);
+    const std::string zone = cronJob.spec.timeZone.str();
+    if (!schedule || cronJob.spec.suspend || !api::isTimeZone(zone) ||
+        schedule->next(last, zone) > sim::Time())
+        return;
+    editContent(object,
+                [](Json& content) { content["status"]["lastScheduleTime"] = sim::rfc3339({}); });
+}
+
+} // namespace
+
+void settleWorkloads(Objects& objects, document::Origin& origin) {
+    auto pods = byController<Pod>(objects);
+    auto sets = byController<ReplicaSet>(objects);
+    const auto nameOf = [](const api::Object* object) {
+        return ControllerName{object->kind, object->meta.ns, object->meta.name};
+    };
+    std::set<std::string> wanting;
+    for (const api::Deployment* deployment : objects.all<api::Deployment>()) {
+        settleDeployment(objects, *deployment, sets[nameOf(deployment)]);
+        std::int64_t has = 0;
+        for (const ReplicaSet* set : sets[nameOf(deployment)])
+            has += std::ranges::count_if(
+                pods[nameOf(set)], [](const Pod* pod) { return controllers::isActive(*pod); });
+        if (has < deployment->replicas) wanting.insert(qualifiedName(*deployment));
+    }
+    std::map<ControllerName, std::vector<api::Object*>> revisions;
+    for (api::Object* revision : objects.all(Kind::ControllerRevision))
+        if (const api::OwnerReference* owner = revision->meta.controller())
+            revisions[{kindOfOwner(*owner), revision->meta.ns, owner->name}].push_back(revision);
+    for (const Kind kind : {Kind::StatefulSet, Kind::DaemonSet})
+        for (const api::Object* set : objects.all(kind)) {
+            const std::vector<Pod*>& own = pods[nameOf(set)];
+            Revisions(objects, *set, own, revisions[nameOf(set)]).settle();
+            const std::int64_t wanted =
+                kind == Kind::StatefulSet ? api::readStatefulSet(*set).spec.replicas
+                                          : api::readDaemonSet(*set).status.desiredNumberScheduled;
+            if (std::ssize(own) < wanted) wanting.insert(qualifiedName(*set));
+        }
+    // Before Kubernetes 1.26 a Job counted its pods without this finalizer.
+    for (const api::Object* job : objects.all(Kind::Job))
+        if (!api::readJob(*job).status.finished())
+            for (Pod* pod : pods[nameOf(job)])
+                if (controllers::isActive(*pod) &&
+                    !pod->meta.hasFinalizer(controllers::trackingFinalizer))
+                    pod->meta.finalizers.write().emplace_back(controllers::trackingFinalizer);
+    for (api::Object* cronJob : objects.all(Kind::CronJob)) keepFromCatchingUp(*cronJob);
+
+    tellOf(origin.assumed,
+           MAQUETA_TEXT("Import",
+                        "{count} {count|workload wants|workloads want} more pods than the "
+                        "dump has, and the model tries to start them: {names}."),
+           wanting);
+    if (objects.hasAny(Kind::CronJob))
+        origin.assumed.push_back({MAQUETA_TEXT(
+            "Import",
+            "The model's clock begins at midnight, and CronJobs are due by that clock.")});
+}
+
+} // namespace maqueta::dump
