@@ -14,8 +14,7 @@ namespace maqueta::whatif {
 
 class WeakSpotSearch {
 public:
-    // With `only` it makes the trials that concern this workload, and has no row for another.
-    explicit WeakSpotSearch(const cluster::World& world, std::optional<Workload> only = {});
+    explicit WeakSpotSearch(const cluster::World& world);
     WeakSpotSearch(WeakSpotSearch&&) noexcept;
     WeakSpotSearch& operator=(WeakSpotSearch&&) noexcept;
     ~WeakSpotSearch();

@@ -10,6 +10,7 @@ struct Remedy {
     base::Sentence title = {};  // "Spread by zone"
     base::Sentence caveat = {}; // A person must know this before applying it. It may be empty.
     std::vector<Change> changes = {};
+    Workload workload = {}; // It does the work afterwards, and may be one that the remedy makes.
     // `kubectl apply` takes it on the real cluster. It is empty for more nodes, which no manifest
     // can order.
     std::string yaml = {};
@@ -34,11 +35,12 @@ struct WeakSpot {
     Kind kind = Kind::SinglePod;
     base::Sentence weakness = {}; // "All 3 pods are in zone b"
     Harm harm = Harm::DownForATime;
-    base::Sentence cost = {};  // "down for 7 min 10 s"
-    sim::Duration length = {}; // It was down for so long, when it came back.
-    std::size_t callers = 0;   // So many workloads and routers lead to it, also through others.
-    Question question = {};    // The run of this question has shown the cost.
-    base::Sentence see = {};   // It names that question in a few words: "Lose its node".
+    base::Sentence cost = {};   // "down for 7 min 10 s"
+    base::Sentence reason = {}; // The run gives this reason for the cost. It may be empty.
+    sim::Duration length = {};  // It was down for so long, when it came back.
+    std::size_t callers = 0;    // So many workloads and routers lead to it, also through others.
+    Question question = {};     // The run of this question has shown the cost.
+    base::Sentence see = {};    // It names that question in a few words: "Lose its node".
     std::vector<std::string> nodes = {}; // They have the pods that suffered.
     std::optional<Remedy> remedy = {};
 };
@@ -57,6 +59,9 @@ struct TriedRemedy {
     // A branch shows the remedy with it.
     Question question = {};
 };
+
+// It gives "single-pod", which scripts read.
+std::string_view text(WeakSpot::Kind kind);
 
 // It gives the nodes that wear the spot's rank. They are none unless this what-if hits the spot.
 std::vector<std::string> nodesHit(const WeakSpot& spot, const Answer& answer);

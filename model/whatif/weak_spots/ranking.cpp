@@ -1,0 +1,384 @@
+#include "whatif/weak_spots/ranking.h"
+
+#include "application/graph_maker.h"
+#include "cluster/picture/picture.h"
+#include "whatif/weak_spots/fill.h"
+
+#include <algorithm>
+
+namespace maqueta::whatif {
+namespace {
+
+using Harm = WeakSpot::Harm;
+using SpotKind = WeakSpot::Kind;
+
+// It turns the answer of one trial into findings.
+class TrialReader {
+public:
+    TrialReader(const Survey& survey, const Trial& trial, const Answer& answer)
+        : survey_(survey)
+        , trial_(trial)
+        , answer_(answer)
+        , struck_(trial.nodes.begin(), trial.nodes.end())
+        , ofZone_(trial.does == Trial::Does::LoseZone) {}
+
+    std::optional<Finding> of(const Suspect& suspect, const store::Table& afterwards) const {
+        const auto outage = std::ranges::find(answer_.down, suspect.workload, &Outage::workload);
+        const Outage* down = outage == answer_.down.end() ? nullptr : &*outage;
+        if (trial_.does == Trial::Does::DrainNodes) return ofDrain(suspect);
+        if (trial_.does == Trial::Does::FillNodes) return ofFill(suspect, down, afterwards);
+        if (!suspect.serves) return {};
+        if (down) return ofOutage(suspect, *down);
+        if (auto tied = ofTies(suspect)) return tied;
+        return ofShortage(suspect);
+    }
+
+private:
+    // What nodes lack when they only share a trial says nothing of the loss of one.
+    bool isOneLoss() const { return ofZone_ || trial_.nodes.size() == 1; }
+
+    base::Sentence place(const Suspect& suspect) const {
+        return sentenceOf(ofZone_ ? Nodes{"zone", trial_.zone} : Nodes{"node", firstHit(suspect)});
+    }
+
+    std::string firstHit(const Suspect& suspect) const {
+        for (const auto& [node, pods] : suspect.nodes)
+            if (struck_.contains(node)) return node;
+        return trial_.nodes.front();
+    }
+
+    base::Sentence seeing(const Suspect& suspect) const {
+        const base::SentenceFields count{{"count", std::to_string(trial_.nodes.size())}};
+        const bool one = trial_.nodes.size() == 1;
+        if (trial_.does == Trial::Does::DrainNodes)
+            return {one ? MAQUETA_TEXT("WhatIf", "Drain a node")
+                        : MAQUETA_TEXT("WhatIf", "Drain {count} nodes"),
+                    count};
+        if (trial_.does == Trial::Does::FillNodes)
+            return {one ? MAQUETA_TEXT("WhatIf", "Fill a node")
+                        : MAQUETA_TEXT("WhatIf", "Fill {count} nodes"),
+                    count};
+        if (ofZone_) return sentenceOf(answer_.question);
+        if (!one) return {MAQUETA_TEXT("WhatIf", "Lose {count} nodes"), count};
+        return {suspect.nodes.size() == 1 && struck_.contains(suspect.nodes.begin()->first)
+                    ? MAQUETA_TEXT("WhatIf", "Lose its node")
+                    : MAQUETA_TEXT("WhatIf", "Lose a node")};
+    }
+
+    Finding begin(const Suspect& suspect, SpotKind kind, Harm harm) const {
+        Finding finding{.ofZone = ofZone_};
+        finding.spot = {.workload = suspect.workload,
+                        .kind = kind,
+                        .harm = harm,
+                        .question = answer_.question,
+                        .see = seeing(suspect)};
+        for (const auto& [node, pods] : suspect.nodes)
+            if (struck_.contains(node)) finding.spot.nodes.push_back(node);
+        return finding;
+    }
+
+    const Shortage* shortageFor(const Suspect& suspect) const {
+        const auto found =
+            std::ranges::find(answer_.shortages, suspect.workload, &Shortage::workload);
+        return found == answer_.shortages.end() ? nullptr : &*found;
+    }
+
+    // The other workloads that wait in the same pool would take the new nodes as well.
+    std::optional<AddNodes> nodesFor(const Suspect& suspect) const {
+        const Shortage* own = shortageFor(suspect);
+        if (!own || !own->remedy) return {};
+        AddNodes more = *own->remedy;
+        for (const Shortage& other : answer_.shortages)
+            if (&other != own && other.remedy && other.remedy->like == more.like)
+                more.count += other.remedy->count;
+        const auto lost = std::ranges::count_if(trial_.nodes, [&](const std::string& node) {
+            return survey_.sites.at(node).pool == own->pool;
+        });
+        if (lost > 0) more.count = std::min(more.count, static_cast<std::int32_t>(lost));
+        return more;
+    }
+
+    bool canRunElsewhere(const Suspect& suspect) const {
+        return std::ranges::any_of(
+            survey_.sitesFor(*suspect.pods.front()->spec),
+            [&](const Site* site) { return !struck_.contains(site->node->meta.name.str()); });
+    }
+
+    static std::pair<SpotKind, base::Sentence> concentration(const Suspect& suspect) {
+        const base::SentenceFields fields{{"count", std::to_string(suspect.pods.size())},
+                                          {"wanted", std::to_string(suspect.wanted)},
+                                          {"node", suspect.nodes.begin()->first},
+                                          {"zone", suspect.zones.begin()->first}};
+        if (suspect.pods.size() == 1)
+            return {SpotKind::SinglePod,
+                    {suspect.wanted > 1 ? MAQUETA_TEXT("WhatIf", "One ready pod of {wanted}")
+                                        : MAQUETA_TEXT("WhatIf", "One pod"),
+                     fields}};
+        if (suspect.nodes.size() == 1)
+            return {SpotKind::OneNode,
+                    {MAQUETA_TEXT("WhatIf", "All {count} pods are on {node}"), fields}};
+        return {SpotKind::OneZone,
+                {MAQUETA_TEXT("WhatIf", "All {count} pods are in zone {zone}"), fields}};
+    }
+
+    // It says what keeps the workload from coming back, and returns null when it cannot tell.
+    const char* obstacle(const Suspect& suspect, const Outage& outage, SpotKind& kind) const {
+        const auto because = [&](SpotKind graver, const char* pattern) {
+            kind = graver;
+            return pattern;
+        };
+        if (suspect.workload.kind == "Pod")
+            return because(SpotKind::NoOwner,
+                           MAQUETA_TEXT("WhatIf", "{pods}, and nobody replaces it"));
+        if (!suspect.tiedToNode.empty())
+            return because(SpotKind::Disk,
+                           MAQUETA_TEXT("WhatIf", "{pods}, and its disk is on {node}"));
+        if (ofZone_ && !suspect.tiedToZone.empty())
+            return because(SpotKind::Disk,
+                           MAQUETA_TEXT("WhatIf", "{pods}, and its disk is in zone {zone}"));
+        if (survey_.sites.size() == 1)
+            return MAQUETA_TEXT("WhatIf", "{pods}, and there is no other node");
+        if (answer_.controlPlaneStops)
+            return MAQUETA_TEXT("WhatIf", "{pods}, and the control plane is lost with {place}");
+        if (!canRunElsewhere(suspect))
+            return MAQUETA_TEXT("WhatIf", "{pods}, and only {place} takes its pods");
+        if (outage.cause == Outage::Cause::NoRoom)
+            return because(SpotKind::NoRoom,
+                           MAQUETA_TEXT("WhatIf", "{pods}, and no room is left without {place}"));
+        if (outage.cause == Outage::Cause::Terminating)
+            return because(SpotKind::NotReplaced,
+                           MAQUETA_TEXT("WhatIf", "{pods}, and nobody replaces a pod of a "
+                                                  "StatefulSet on a silent node"));
+        return nullptr;
+    }
+
+    std::optional<Finding> ofOutage(const Suspect& suspect, const Outage& outage) const {
+        const bool preempted = outage.cause == Outage::Cause::Preempted;
+        if (preempted ? !isOneLoss() : !ofZone_ && suspect.nodes.size() > 1) return {};
+        const auto [kind, pods] = concentration(suspect);
+        Finding finding =
+            begin(suspect, kind, outage.length ? Harm::DownForATime : Harm::DownForGood);
+        WeakSpot& spot = finding.spot;
+        if (!preempted && spot.nodes.size() < suspect.nodes.size()) return {};
+        spot.weakness = pods;
+        spot.reason = outage.reason;
+        spot.length = outage.length.value_or(sim::Duration());
+        spot.cost = {outage.length ? MAQUETA_TEXT("WhatIf", "down for {length}")
+                                   : MAQUETA_TEXT("WhatIf", "down {until}"),
+                     {{"length", lengthText(spot.length)}},
+                     {{"until", outage.until}}};
+        finding.moreNodes = nodesFor(suspect);
+        if (preempted) {
+            finding.preempted = true;
+            spot.kind = SpotKind::NoRoom;
+            spot.nodes = outage.nodes;
+            spot.weakness = {MAQUETA_TEXT("WhatIf", "Without {place}, other pods take its room"),
+                             {},
+                             {{"place", place(suspect)}}};
+        } else if (!outage.length && !suspect.object) {
+            // On the real cluster its operator may well bring it back.
+            spot.harm = Harm::DownForATime;
+            spot.cost = {
+                MAQUETA_TEXT("WhatIf", "down until its {kind} acts, which is not modelled"),
+                {{"kind", suspect.workload.kind}}};
+        } else if (const char* why =
+                       outage.length ? nullptr : obstacle(suspect, outage, spot.kind)) {
+            spot.weakness = {why, pods.fields, {{"pods", pods}, {"place", place(suspect)}}};
+        }
+        return finding;
+    }
+
+    // A workload whose disks are spread evenly has done what it can, so it takes a majority.
+    std::optional<Finding> ofTies(const Suspect& suspect) const {
+        const Tally& ties = ofZone_ ? suspect.tiedToZone : suspect.tiedToNode;
+        const auto tied = ties.find(ofZone_ ? trial_.zone : firstHit(suspect));
+        if (tied == ties.end() || 2 * tied->second <= suspect.pods.size()) return {};
+        const auto moved = std::ranges::count(answer_.moves, suspect.workload, &Move::workload);
+        if (static_cast<std::size_t>(moved) >= tied->second) return {};
+        Finding finding = begin(suspect, SpotKind::Disk, Harm::LacksPods);
+        const base::SentenceFields fields{
+            {"tied", std::to_string(tied->second)},
+            {"missing", std::to_string(tied->second - static_cast<std::size_t>(moved))},
+            {"count", std::to_string(suspect.pods.size())}};
+        finding.spot.weakness = {
+            MAQUETA_TEXT("WhatIf", "Disks tie {tied} of {count} pods to {place}"),
+            fields,
+            {{"place", place(suspect)}}};
+        finding.spot.cost = {MAQUETA_TEXT("WhatIf", "{missing} of {count} pods stay away"), fields};
+        return finding;
+    }
+
+    std::optional<Finding> ofShortage(const Suspect& suspect) const {
+        const Shortage* shortage = shortageFor(suspect);
+        if (!shortage || !isOneLoss()) return {};
+        Finding finding = begin(suspect, SpotKind::NoRoom, Harm::LacksPods);
+        finding.moreNodes = nodesFor(suspect);
+        finding.spot.weakness = {
+            shortage->remedy
+                ? MAQUETA_TEXT("WhatIf", "No room is left without {place}")
+                : MAQUETA_TEXT("WhatIf", "Its own rules leave no room without {place}"),
+            {},
+            {{"place", place(suspect)}}};
+        finding.spot.cost = {
+            MAQUETA_TEXT("WhatIf", "{waiting} of {count} pods {waiting|finds|find} no node"),
+            {{"waiting", std::to_string(shortage->pods)},
+             {"count", std::to_string(std::max(suspect.pods.size(), shortage->pods))}}};
+        finding.spot.reason = base::verbatim(shortage->message);
+        return finding;
+    }
+
+    std::optional<Finding> ofDrain(const Suspect& suspect) const {
+        const auto blocked = std::ranges::find_if(answer_.blocked, [&](const Blocked& each) {
+            return each.workload == suspect.workload && suspect.guarded.contains(each.node);
+        });
+        if (blocked == answer_.blocked.end()) return {};
+        Finding finding = begin(suspect, SpotKind::Budget, Harm::BlocksDrain);
+        const Guard& guard = suspect.guards.front();
+        finding.spot.weakness = {
+            suspect.guards.size() > 1 ? MAQUETA_TEXT("WhatIf", "{budgets} budgets cover one pod")
+            : guard.ready < guard.pods
+                ? MAQUETA_TEXT("WhatIf", "Its budget keeps {keeps}, with {ready} of {count} ready")
+                : MAQUETA_TEXT("WhatIf", "Its budget keeps {keeps} of {count}"),
+            {{"budgets", std::to_string(suspect.guards.size())},
+             {"keeps", std::to_string(guard.keeps)},
+             {"ready", std::to_string(guard.ready)},
+             {"count", std::to_string(guard.pods)}}};
+        finding.spot.cost = {MAQUETA_TEXT("WhatIf", "blocks the drain of {node}"),
+                             {{"node", blocked->node}}};
+        finding.spot.reason = blocked->reason;
+        return finding;
+    }
+
+    std::optional<Finding> ofFill(const Suspect& suspect, const Outage* outage,
+                                  const store::Table& afterwards) const {
+        const auto wasEvicted = [&](const api::Pod* pod) {
+            if (!struck_.contains(pod->nodeName.str()) || !growsUnasked(*pod)) return false;
+            const store::KeyValue* entry = afterwards.find(pod->key());
+            const auto& later = api::objectAs<api::Pod>(entry ? entry->value.get() : nullptr);
+            return later.meta.uid != pod->meta.uid || later.finished();
+        };
+        if (suspect.unrequested.empty() || std::ranges::none_of(suspect.pods, wasEvicted))
+            return {};
+        Finding finding = begin(suspect, SpotKind::NoRequests, Harm::Evicted);
+        const auto count =
+            std::ranges::count_if(suspect.pods, [](const auto* pod) { return growsUnasked(*pod); });
+        finding.spot.weakness = {
+            MAQUETA_TEXT("WhatIf", "{count} {count|pod requests|pods request} no memory"),
+            {{"count", std::to_string(count)}}};
+        finding.spot.length = outage ? outage->length.value_or(sim::Duration()) : sim::Duration();
+        finding.spot.cost = {
+            outage && outage->length
+                ? MAQUETA_TEXT("WhatIf", "evicted from a full node, and down for {length}")
+                : MAQUETA_TEXT("WhatIf", "evicted from a full node"),
+            {{"length", lengthText(finding.spot.length)}}};
+        return finding;
+    }
+
+    const Survey& survey_;
+    const Trial& trial_;
+    const Answer& answer_;
+    std::set<std::string> struck_;
+    bool ofZone_;
+};
+
+// It counts who leads to a workload, directly or through others.
+class CallerCounter {
+public:
+    explicit CallerCounter(const store::Root& root)
+        : graph_(application::GraphMaker().make(root, {.system = true})) {
+        using enum application::EdgeType;
+        for (const application::Edge& edge : graph_->edges)
+            if (edge.type == Routes || edge.type == Selects || edge.type == Calls)
+                sources_[edge.to].push_back(&edge.from);
+    }
+
+    std::size_t of(const Workload& workload) const {
+        const application::ObjectId own{workload.kind, workload.ns, workload.name};
+        std::set<application::ObjectId> seen{own};
+        std::vector<const application::ObjectId*> open{&own};
+        std::size_t callers = 0;
+        while (!open.empty()) {
+            const auto sources = sources_.find(*open.back());
+            open.pop_back();
+            if (sources == sources_.end()) continue;
+            for (const application::ObjectId* source : sources->second) {
+                if (!seen.insert(*source).second) continue;
+                open.push_back(source);
+                if (source->kind != "Service") ++callers;
+            }
+        }
+        return callers;
+    }
+
+private:
+    std::shared_ptr<const application::Graph> graph_;
+    std::map<application::ObjectId, std::vector<const application::ObjectId*>> sources_;
+};
+
+} // namespace
+
+Concern concernOf(const WeakSpot& spot) {
+    if (spot.kind == SpotKind::Budget) return Concern::Drains;
+    if (spot.kind == SpotKind::NoRequests) return Concern::Memory;
+    return spot.kind == SpotKind::NoRoom && spot.harm == Harm::LacksPods ? Concern::Room
+                                                                         : Concern::Placement;
+}
+
+void Findings::read(const Survey& survey, const Trial& trial, const Answer& answer,
+                    const store::Table& afterwards) {
+    // Of two equal harms, the one that a smaller loss does is the weaker spot.
+    const auto order = [](const Finding& finding) {
+        return std::tuple(finding.spot.harm, finding.spot.kind != SpotKind::Disk, finding.ofZone,
+                          sim::Duration() - finding.spot.length);
+    };
+    const TrialReader reader(survey, trial, answer);
+    for (const auto& [workload, suspect] : survey.suspects)
+        if (const std::optional<Finding> finding = reader.of(suspect, afterwards)) {
+            const auto [at, first] =
+                costliest_.try_emplace({workload, concernOf(finding->spot)}, *finding);
+            if (!first && order(*finding) < order(at->second)) at->second = *finding;
+        }
+}
+
+std::vector<Finding> Findings::ranked(const Survey& survey) const {
+    std::vector<Finding> all;
+    if (costliest_.empty()) return all;
+    const CallerCounter callers(survey.root);
+    for (const auto& [key, finding] : costliest_) {
+        all.push_back(finding);
+        all.back().spot.callers = callers.of(key.first);
+    }
+    std::ranges::stable_sort(all, [](const Finding& a, const Finding& b) {
+        return std::tie(a.spot.harm, b.spot.callers, b.spot.length) <
+               std::tie(b.spot.harm, a.spot.callers, a.spot.length);
+    });
+    return all;
+}
+
+base::Sentence countsOf(const std::vector<WeakSpot>& spots) {
+    constexpr std::pair<SpotKind, const char*> named[] = {
+        {SpotKind::SinglePod, MAQUETA_TEXT("WhatIf", "{count} single {count|pod|pods}")},
+        {SpotKind::OneNode, MAQUETA_TEXT("WhatIf", "{count} on one node")},
+        {SpotKind::OneZone, MAQUETA_TEXT("WhatIf", "{count} in one zone")},
+        {SpotKind::Disk, MAQUETA_TEXT("WhatIf", "{count} tied by a disk")},
+        {SpotKind::Budget,
+         MAQUETA_TEXT("WhatIf", "{count} {count|budget that blocks|budgets that block}")},
+        {SpotKind::NoRoom, MAQUETA_TEXT("WhatIf", "{count} without room")},
+        {SpotKind::NoRequests, MAQUETA_TEXT("WhatIf", "{count} without requests")}};
+    base::Sentence all;
+    const auto add = [&](const char* pattern, std::ptrdiff_t count) {
+        const base::Sentence one{pattern, {{"count", std::to_string(count)}}};
+        if (count == 0) return;
+        all = all.empty() ? one : base::Sentence{"{a} · {b}", {}, {{"a", all}, {"b", one}}};
+    };
+    auto others = std::ssize(spots);
+    for (const auto& [kind, pattern] : named) {
+        const auto count = std::ranges::count(spots, kind, &WeakSpot::kind);
+        add(pattern, count);
+        others -= count;
+    }
+    add(MAQUETA_TEXT("WhatIf", "{count} that nobody replaces"), others);
+    return all;
+}
+
+} // namespace maqueta::whatif

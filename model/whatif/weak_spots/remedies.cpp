@@ -1,0 +1,402 @@
+#include "whatif/weak_spots/remedies.h"
+
+#include "api/kinds/volumes.h"
+#include "api/kinds/workloads/autoscaling.h"
+#include "api/names.h"
+#include "api/selectors/node_place.h"
+#include "api/walk.h"
+#include "application/wiring/trees.h"
+#include "manifest/as_manifest.h"
+#include "whatif/words.h"
+
+#include <algorithm>
+#include <cstdlib>
+#include <list>
+
+namespace maqueta::whatif {
+namespace {
+
+namespace trees = application::wiring;
+using base::Json;
+
+constexpr const char* spreadPath = "spec.template.spec.topologySpreadConstraints";
+constexpr const char* firstRequest = "128Mi";
+// Kubernetes turned matchLabelKeys and nodeTaintsPolicy on with this version.
+constexpr long firstMinorWithSpreadPolicies = 27;
+
+class RemedyDraft {
+public:
+    RemedyDraft(const Survey& survey, const Finding& finding)
+        : survey_(survey), finding_(finding), suspect_(survey.suspects.at(finding.spot.workload)) {
+        remedy_.workload = suspect_.workload;
+    }
+
+    std::optional<Remedy> make() {
+        switch (concernOf(finding_.spot)) {
+        case Concern::Placement: spread(); break;
+        case Concern::Room: makeRoom(); break;
+        case Concern::Drains: loosenBudgets(); break;
+        case Concern::Memory: requestMemory(); break;
+        }
+        edits_.remove_if([](const cluster::ObjectEdit& edit) { return edit.before == edit.after; });
+        if (!edits_.empty()) remedy_.changes.emplace_back(Edit{{{edits_.begin(), edits_.end()}}});
+        if (remedy_.changes.empty()) return {};
+        if (!edits_.empty()) {
+            WeakSpot spot = finding_.spot;
+            spot.remedy = remedy_;
+            remedy_.yaml = remediesAsYaml({spot});
+        }
+        return remedy_;
+    }
+
+private:
+    void warn(const char* pattern, base::SentenceFields fields = {}) {
+        remedy_.caveat = inARow({remedy_.caveat, {pattern, std::move(fields)}});
+    }
+
+    Json& edit(const api::Object& object) {
+        if (const api::OwnerReference* owner = object.meta.controller())
+            warn(MAQUETA_TEXT("WhatIf", "Its {kind} may undo the change."),
+                 {{"kind", owner->kind.str()}});
+        if (object.meta.annotations.contains(assumedAnnotation))
+            warn(MAQUETA_TEXT("WhatIf", "The dump lacks this manifest, which was rebuilt from its "
+                                        "pods. Carry the change over to the real one."));
+        const Json written = manifest::asManifest(object);
+        return edits_.emplace_back(cluster::ObjectEdit{written, written}).after;
+    }
+
+    const api::Object* stored(api::Kind kind, std::string_view name) const {
+        const store::KeyValue* entry =
+            survey_.root.table.find(api::keyOf(kind, suspect_.workload.ns, name));
+        return entry ? static_cast<const api::Object*>(entry->value.get()) : nullptr;
+    }
+
+    bool is(api::Kind kind) const { return suspect_.object && suspect_.object->kind == kind; }
+
+    bool hasSpreadPolicies() const {
+        const api::Node& node = *survey_.sites.at(suspect_.nodes.begin()->first).node;
+        const std::string version =
+            node.statusRest ? trees::textAt(node.statusRest->value, "nodeInfo.kubeletVersion") : "";
+        return !version.starts_with("v1.") ||
+               std::strtol(version.c_str() + 3, nullptr, 10) >= firstMinorWithSpreadPolicies;
+    }
+
+    // It gives the volumes of a pod's spec whose claim a second pod could not use elsewhere.
+    std::vector<std::pair<std::string, const api::Object*>> sharedDisks(const Json& spec) const {
+        const bool tied = !suspect_.tiedToNode.empty() || !suspect_.tiedToZone.empty();
+        std::vector<std::pair<std::string, const api::Object*>> disks;
+        for (const Json& volume : trees::itemsAt(spec, "volumes")) {
+            const api::Object* object =
+                stored(api::Kind::PersistentVolumeClaim,
+                       trees::textAt(volume, "persistentVolumeClaim.claimName"));
+            if (!object) continue;
+            const api::PersistentVolumeClaim claim = api::readClaim(*object);
+            if (tied || !(claim.hasMode("ReadWriteMany") || claim.hasMode("ReadOnlyMany")))
+                disks.emplace_back(trees::textAt(volume, "name"), object);
+        }
+        return disks;
+    }
+
+    static Json writtenTemplateOf(const api::Object& object) {
+        const Json written = manifest::asManifest(object);
+        if (object.kind != api::Kind::Pod) return trees::treeAt(written, "spec.template");
+        Json made{{"spec", trees::treeAt(written, "spec")}};
+        for (const char* field : {"metadata.labels", "metadata.annotations"})
+            if (!trees::treeAt(written, field).empty())
+                trees::fieldAt(made, field) = trees::treeAt(written, field);
+        for (const char* field :
+             {"spec.restartPolicy", "spec.activeDeadlineSeconds", "spec.ephemeralContainers"})
+            trees::eraseAt(made, field);
+        return made;
+    }
+
+    // The old workload stays as it is, because deleting it could lose data.
+    Json& succeed(const char* kind, Json podTemplate) {
+        const Workload& old = suspect_.workload;
+        std::string name = old.name;
+        while (objectOf(survey_.root.table, {kind, old.ns, name})) name += "-2";
+        remedy_.workload = {kind, old.ns, name};
+        // This label keeps the old pods out of the selector, and Services still choose both.
+        trees::fieldAt(podTemplate, "metadata.labels")["managed-as"] = kind;
+        Json made{{"apiVersion", "apps/v1"}, {"kind", kind}};
+        made["metadata"] = {{"name", name}, {"namespace", old.ns}};
+        trees::fieldAt(made, "spec.selector.matchLabels") =
+            trees::treeAt(podTemplate, "metadata.labels");
+        made["spec"]["template"] = std::move(podTemplate);
+        warn(MAQUETA_TEXT("WhatIf", "It runs beside the old {kind}, which you delete afterwards."),
+             {{"kind", old.kind}});
+        return edits_.emplace_back(cluster::ObjectEdit{nullptr, std::move(made)}).after;
+    }
+
+    // It gives the manifest of a workload that can run several pods apart, or null.
+    Json* scalable() {
+        if (!suspect_.object) return nullptr;
+        Json podTemplate = writtenTemplateOf(*suspect_.object);
+        const auto disks = sharedDisks(trees::treeAt(podTemplate, "spec"));
+        if (disks.empty())
+            return is(api::Kind::Pod) ? &succeed("Deployment", podTemplate)
+                                      : &edit(*suspect_.object);
+        Json claims = Json::array();
+        for (const auto& disk : disks) {
+            Json claim = manifest::asManifest(*disk.second);
+            claim = {{"metadata", {{"name", disk.first}}}, {"spec", claim["spec"]}};
+            for (const char* field : {"volumeName", "selector", "dataSource", "dataSourceRef"})
+                claim["spec"].erase(field);
+            claims.push_back(std::move(claim));
+            trees::eraseItems(podTemplate, "spec.volumes", [&](const Json& volume) {
+                return trees::textAt(volume, "name") == disk.first;
+            });
+        }
+        const Json old = manifest::asManifest(*suspect_.object);
+        for (const Json& own : trees::itemsAt(old, "spec.volumeClaimTemplates"))
+            claims.push_back(own);
+        Json& made = succeed("StatefulSet", podTemplate);
+        made["spec"]["serviceName"] = remedy_.workload.name;
+        made["spec"]["volumeClaimTemplates"] = std::move(claims);
+        return &made;
+    }
+
+    void raiseAutoscalers(std::int32_t pods) {
+        api::forEachObject(
+            survey_.root.table, api::Kind::HorizontalPodAutoscaler, suspect_.workload.ns,
+            [&](const api::Object& object) {
+                const api::HpaSpec spec = api::readHorizontalPodAutoscaler(object).spec;
+                if (spec.scaleTargetRef.kind != remedy_.workload.kind ||
+                    spec.scaleTargetRef.name != remedy_.workload.name || spec.minReplicas >= pods)
+                    return;
+                Json& autoscaler = edit(object);
+                autoscaler["spec"]["minReplicas"] = pods;
+                autoscaler["spec"]["maxReplicas"] = std::max(spec.maxReplicas, pods);
+            });
+    }
+
+    // It takes out what names a node or a zone, and returns the spec as the scheduler then reads
+    // it.
+    api::PodSpec unpin(Json& workload) {
+        const auto pins = [](std::string_view key) {
+            return key == api::names::labelHostname || namesZone({std::string(key)});
+        };
+        const Json before = workload;
+        api::PodSpec spec = *suspect_.pods.front()->spec;
+        trees::eraseAt(workload, "spec.template.spec.nodeName");
+        for (const auto& [key, value] : suspect_.pods.front()->spec->nodeSelector) {
+            if (!pins(key)) continue;
+            spec.nodeSelector.erase(key);
+            Json& selector = trees::fieldAt(workload, "spec.template.spec.nodeSelector");
+            if (selector.is_object()) selector.erase(key.str());
+            if (selector.empty()) trees::eraseAt(workload, "spec.template.spec.nodeSelector");
+        }
+        const std::string required = "spec.template.spec.affinity.nodeAffinity."
+                                     "requiredDuringSchedulingIgnoredDuringExecution";
+        const auto isPin = [&](const Json& rule) {
+            return pins(trees::textAt(rule, "key")) && trees::textAt(rule, "operator") == "In" &&
+                   trees::itemsAt(rule, "values").size() == 1;
+        };
+        bool open = false; // A term without rules would match no node.
+        trees::changeEach(workload, required + ".nodeSelectorTerms", [&](Json& term) {
+            trees::eraseItems(term, "matchExpressions", isPin);
+            open = open || term.empty();
+        });
+        if (open) trees::eraseAt(workload, required);
+        if (auto& terms = spec.nodeAffinity.write().required; open)
+            terms.reset();
+        else if (terms)
+            for (api::NodeSelectorTerm& term : *terms)
+                std::erase_if(term.matchExpressions, [&](const api::Requirement& rule) {
+                    return pins(rule.key) && rule.op == api::SelectorOperator::In &&
+                           rule.values.size() == 1;
+                });
+        if (workload != before)
+            warn(MAQUETA_TEXT("WhatIf", "It drops the rule that names one node or zone."));
+        return spec;
+    }
+
+    void constrain(Json& workload, const std::string& key, bool strictly) const {
+        Json selector = trees::treeAt(workload, "spec.selector");
+        if (workload["kind"] == "ReplicationController") selector = {{"matchLabels", selector}};
+        Json rule{{"maxSkew", 1},
+                  {"topologyKey", key},
+                  {"whenUnsatisfiable", strictly ? "DoNotSchedule" : "ScheduleAnyway"},
+                  {"labelSelector", selector}};
+        if (hasSpreadPolicies()) {
+            // Without these a dead zone would keep counting, and so would the pods of a rollout.
+            rule["nodeTaintsPolicy"] = "Honor";
+            if (workload["kind"] == "Deployment")
+                rule["matchLabelKeys"] = Json::array({"pod-template-hash"});
+        }
+        trees::eraseItems(workload, spreadPath, [&](const Json& old) {
+            return trees::textAt(old, "topologyKey") == key;
+        });
+        trees::listAt(workload, spreadPath).push_back(std::move(rule));
+    }
+
+    // Nobody knows which zone will be lost, so each gets its share.
+    std::int32_t addNodes(AddNodes more) {
+        if (finding_.ofZone) {
+            const auto zones = static_cast<std::int32_t>(survey_.zones.size());
+            more.count = (more.count + zones - 2) / (zones - 1) * zones;
+        }
+        remedy_.changes.emplace_back(more);
+        warn(MAQUETA_TEXT("WhatIf", "No manifest adds nodes: order {count} more like {like}."),
+             {{"count", std::to_string(more.count)}, {"like", more.like.value}});
+        return more.count;
+    }
+
+    void spread() {
+        const auto ready = static_cast<std::int32_t>(suspect_.pods.size());
+        if (finding_.preempted) return makeRoom();
+        Json* workload = scalable();
+        if (!workload) return;
+        const bool made = remedy_.workload != suspect_.workload;
+        const bool ownDisks = !trees::itemsAt(*workload, "spec.volumeClaimTemplates").empty();
+        std::int32_t pods = std::max(2, suspect_.wanted);
+        // Pods stay where their disks are, so only further pods can stand elsewhere.
+        const bool stay =
+            !made && ownDisks && !(suspect_.tiedToNode.empty() && suspect_.tiedToZone.empty());
+        if (stay) pods = std::max(pods, 2 * static_cast<std::int32_t>(mostTied()));
+        (*workload)["spec"]["replicas"] = pods;
+        raiseAutoscalers(2);
+
+        std::set<std::string> zones;
+        std::string zoneKey;
+        const std::vector<const Site*> sites = survey_.sitesFor(unpin(*workload));
+        for (const Site* site : sites)
+            if (survey_.zones.contains(site->zone) && zones.insert(site->zone).second)
+                zoneKey = api::placeOf(*site->node).zone.key;
+        const bool byZone = zones.size() > 1;
+        // A strict rule would keep a pod from returning to a disk that has others beside it.
+        constrain(*workload, byZone ? zoneKey : std::string(api::names::labelHostname),
+                  !stay || ready == 1);
+
+        if (ownDisks)
+            warn(MAQUETA_TEXT("WhatIf", "Each further pod begins with an empty disk. The "
+                                        "application itself must copy its data."));
+        else if (suspect_.wanted < 2)
+            warn(MAQUETA_TEXT("WhatIf", "The application must be able to run twice."));
+        if (finding_.ofZone && !byZone)
+            warn(MAQUETA_TEXT("WhatIf", "Only one zone has nodes that take its pods."));
+        const char* title =
+            pods == suspect_.wanted && !made ? (byZone ? MAQUETA_TEXT("WhatIf", "Spread by zone")
+                                                       : MAQUETA_TEXT("WhatIf", "Spread by node"))
+            : made                           ? MAQUETA_TEXT("WhatIf", "Run {count} in a {kind}")
+            : byZone ? (pods == 2 ? MAQUETA_TEXT("WhatIf", "Run 2, in two zones")
+                                  : MAQUETA_TEXT("WhatIf", "Run {count}, spread by zone"))
+                     : MAQUETA_TEXT("WhatIf", "Run {count} pods");
+        remedy_.title = {title, {{"count", std::to_string(pods)}, {"kind", remedy_.workload.kind}}};
+        if (!finding_.moreNodes && sites.size() > 1) return;
+        const std::int32_t added = addNodes(
+            finding_.moreNodes.value_or(AddNodes{{"node", suspect_.nodes.begin()->first}}));
+        remedy_.title = {MAQUETA_TEXT("WhatIf", "{remedy}, with {count} more {count|node|nodes}"),
+                         {{"count", std::to_string(added)}},
+                         {{"remedy", remedy_.title}}};
+    }
+
+    std::size_t mostTied() const {
+        std::size_t most = 0;
+        for (const Tally* ties : {&suspect_.tiedToNode, &suspect_.tiedToZone})
+            for (const auto& [place, pods] : *ties) most = std::max(most, pods);
+        return most;
+    }
+
+    void makeRoom() {
+        if (finding_.moreNodes) {
+            remedy_.title = {MAQUETA_TEXT("WhatIf", "Add {count} {count|node|nodes}"),
+                             {{"count", std::to_string(addNodes(*finding_.moreNodes))}}};
+            return;
+        }
+        if (!suspect_.object || is(api::Kind::Pod)) return;
+        Json& workload = edit(*suspect_.object);
+        remedy_.title = {MAQUETA_TEXT("WhatIf", "Loosen its rules")};
+        trees::changeEach(workload, spreadPath, [&](Json& rule) {
+            if (trees::textAt(rule, "whenUnsatisfiable") != "DoNotSchedule") return;
+            if (hasSpreadPolicies() && !rule.contains("minDomains"))
+                rule["nodeTaintsPolicy"] = "Honor";
+            else
+                rule["whenUnsatisfiable"] = "ScheduleAnyway", rule.erase("minDomains");
+        });
+        const std::string apart = "spec.template.spec.affinity.podAntiAffinity.";
+        const std::string required = apart + "requiredDuringSchedulingIgnoredDuringExecution";
+        for (const Json& term : Json(trees::itemsAt(workload, required)))
+            trees::listAt(workload, apart + "preferredDuringSchedulingIgnoredDuringExecution")
+                .push_back({{"weight", 100}, {"podAffinityTerm", term}});
+        trees::eraseAt(workload, required);
+    }
+
+    // It gives the label of all its pods that the fewest other pods have.
+    Json ruleThatLeavesOut() const {
+        std::pair<std::size_t, Json> best(SIZE_MAX, nullptr);
+        for (const api::StringMap::Entry& label : suspect_.sample->meta.labels) {
+            const auto has = [&](const api::Object* pod) {
+                const api::Text* value = pod->meta.labels.find(label.first);
+                return value && *value == label.second;
+            };
+            // A hash changes with the next rollout.
+            if (label.first.view().ends_with("-hash") || !std::ranges::all_of(suspect_.pods, has))
+                continue;
+            std::size_t bearers = 0;
+            api::forEachObject(survey_.root.table, api::Kind::Pod, suspect_.workload.ns,
+                               [&](const api::Object& pod) { bearers += has(&pod) ? 1U : 0U; });
+            if (bearers < best.first)
+                best = {bearers,
+                        {{"key", label.first.str()},
+                         {"operator", "NotIn"},
+                         {"values", Json::array({label.second.str()})}}};
+        }
+        return best.second;
+    }
+
+    void loosenBudgets() {
+        const Guard& kept = suspect_.guards.front();
+        if (suspect_.guards.size() > 1) {
+            const Json rule = ruleThatLeavesOut();
+            if (rule.is_null()) return;
+            for (std::size_t i = 1; i < suspect_.guards.size(); ++i)
+                trees::listAt(edit(*suspect_.guards[i].budget), "spec.selector.matchExpressions")
+                    .push_back(rule);
+            remedy_.title = {MAQUETA_TEXT("WhatIf", "Leave it one budget")};
+            if (!kept.blocks()) return;
+        } else if (kept.pods == 1 && kept.keeps == 1 && kept.budget->minAvailable &&
+                   !kept.budget->minAvailable->percent && is(api::Kind::Deployment) &&
+                   api::claimsOf(*suspect_.sample).empty()) {
+            return spread();
+        }
+        // The budget keeps its own field, because `kubectl apply` might not remove the other.
+        const std::int32_t keeps = kept.ready - 1;
+        Json& spec = edit(*kept.budget)["spec"];
+        if (kept.budget->maxUnavailable)
+            spec["maxUnavailable"] = kept.pods - keeps;
+        else
+            spec["minAvailable"] = keeps;
+        if (keeps == 0) warn(MAQUETA_TEXT("WhatIf", "A drain then takes it down for a while."));
+        if (remedy_.title.empty())
+            remedy_.title = {keeps == 0 ? MAQUETA_TEXT("WhatIf", "Let it go")
+                                        : MAQUETA_TEXT("WhatIf", "Let it keep {count}"),
+                             {{"count", std::to_string(keeps)}}};
+    }
+
+    void requestMemory() {
+        if (!suspect_.object || is(api::Kind::Pod)) return;
+        trees::changeEach(edit(*suspect_.object), "spec.template.spec.containers", [](Json& each) {
+            trees::fieldAt(each, "resources.requests.memory") = firstRequest;
+        });
+        remedy_.title = {MAQUETA_TEXT("WhatIf", "Set requests")};
+        warn(MAQUETA_TEXT("WhatIf", "{amount} is a guess. Put in what its pods really use."),
+             {{"amount", firstRequest}});
+    }
+
+    static constexpr std::string_view assumedAnnotation = "maqueta.dev/assumed";
+
+    const Survey& survey_;
+    const Finding& finding_;
+    const Suspect& suspect_;
+    Remedy remedy_;
+    std::list<cluster::ObjectEdit> edits_; // References to them stay valid.
+};
+
+} // namespace
+
+std::optional<Remedy> remedyFor(const Survey& survey, const Finding& finding) {
+    return RemedyDraft(survey, finding).make();
+}
+
+} // namespace maqueta::whatif
