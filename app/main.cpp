@@ -8,6 +8,7 @@
 #include "base/recover.h"
 #ifdef MAQUETA_GUI
 #include "app/picture/lesson_page.h"
+#include "app/picture/report_file.h"
 #include "app/window_bench/window_bench.h"
 #endif
 
@@ -49,7 +50,6 @@ struct Command {
 constexpr Command commands[] = {
     {"run", runCommand},
     {"serve", serveCommand},
-    {"whatif", whatIfCommand},
     {"explain", explainCommand},
     {"snapshot", snapshotCommand},
     {"desktop", desktopCommand},
@@ -62,7 +62,10 @@ constexpr Command commands[] = {
     {"export", exportCommand},
     {"lesson",
      [](const std::vector<std::string>& words) { return lessonCommand(words, writeLessonPage); }},
+    {"whatif",
+     [](const std::vector<std::string>& words) { return whatIfCommand(words, writeReportFile); }},
 #else
+    {"whatif", [](const std::vector<std::string>& words) { return whatIfCommand(words); }},
     {"bench", [](const std::vector<std::string>& words) { return benchCommand(words); }},
     {"lesson", [](const std::vector<std::string>& words) { return lessonCommand(words); }},
 #endif

@@ -4,10 +4,13 @@
 #include "app/console/arguments.h"
 #include "app/console/output.h"
 #include "app/console/progress_line.h"
+#include "app/platform/files.h"
 #include "app/whatif/answer_text.h"
+#include "app/whatif/weak_spots_text.h"
 #include "whatif/run.h"
 
 #include <algorithm>
+#include <filesystem>
 
 namespace maqueta::app {
 namespace {
@@ -24,6 +27,11 @@ FILE is a document, such as one from `maqueta import`. It does not change.
   --scale KIND/NS/NAME=N    a workload gets N pods
   --add NODES:N             N more nodes like these
   --fit KIND/NS/NAME        how many more of its pods fit, today and after the changes
+  --weak-spots              try losses, drains and full nodes, and rank what they cost
+  --try-remedies            also apply each remedy to a copy, and say whether it helps
+  --remedies OUT.yaml       save the remedies as manifests; read them before you apply them
+  --report OUT.pdf          write the answer, the board and the assumptions as a report
+  --language en|es          the report is in this language (en)
   --format text|json
 
 NODES is NAME or node=NAME, zone=NAME, pool=NAME, or any LABEL=VALUE.
@@ -96,7 +104,7 @@ base::Result<whatif::Question> questionIn(const Arguments& arguments) {
     return question;
 }
 
-base::Result<whatif::Answer> answerWithProgress(const cluster::World& world,
+base::Result<whatif::Run> runWithProgress(const cluster::World& world,
                                                 const whatif::Question& question) {
     constexpr std::size_t eventsOfOneStep = 20'000;
     auto run = whatif::Run::start(world, question);
@@ -105,13 +113,56 @@ base::Result<whatif::Answer> answerWithProgress(const cluster::World& world,
     while (!run->work(eventsOfOneStep))
         line.count(static_cast<std::size_t>(100 * run->progress()), 100);
     const whatif::Answer& answer = run->answer();
-    if (answer.refused.empty()) return answer;
+    if (answer.refused.empty()) return run;
     return base::Error{"the cluster refuses the change: " + answer.refused};
+}
+
+// It returns nothing when the options of weak spots and of the report are in order.
+std::string faultOfOutputs(const Arguments& arguments, bool canReport) {
+    for (const std::string option : {"--try-remedies", "--remedies"})
+        if (arguments.has(option) && !arguments.has("--weak-spots"))
+            return option + " needs --weak-spots";
+    // An ending also keeps the document from being overwritten by a slip.
+    const std::string remedies = arguments.value("--remedies").value_or(".yaml");
+    if (!remedies.ends_with(".yaml") && !remedies.ends_with(".yml"))
+        return "--remedies takes a file that ends in .yaml";
+    const std::string report = arguments.value("--report").value_or(".pdf");
+    if (!report.ends_with(".pdf") && !report.ends_with(".PDF"))
+        return "--report takes a file that ends in .pdf";
+    const std::string language = arguments.value("--language").value_or("en");
+    if (language != "en" && language != "es") return "--language is en or es";
+    if (arguments.has("--report") && !canReport) return "--report is not part of this build";
+    return {};
+}
+
+// The answer or the weak spots may be null.
+void printFindings(const whatif::Answer* answer, const WeakSpotsResult* weak,
+                   const document::Origin* origin, bool asJson) {
+    std::vector<base::Sentence> ofRuns = answer ? answer->assumed : std::vector<base::Sentence>();
+    if (weak)
+        for (const base::Sentence& sentence : weak->spots.assumed)
+            if (std::ranges::none_of(ofRuns, [&](const base::Sentence& known) {
+                    return known.text() == sentence.text();
+                }))
+                ofRuns.push_back(sentence);
+    const std::vector<std::string> assumed = assumptionsOf(ofRuns, origin);
+    if (asJson) {
+        base::Json json = answer ? answerJson(*answer)
+                                 : base::Json{{"question", "Find weak spots"},
+                                              {"ok", weak->spots.ranked.empty()}};
+        if (weak) json["weak_spots"] = weakSpotsJson(*weak);
+        json["assumed"] = assumed;
+        return printJson(json);
+    }
+    if (answer) printAnswer(*answer);
+    if (answer && weak) print(stdout, "\n");
+    if (weak) printWeakSpots(*weak);
+    printAssumptions(assumed);
 }
 
 } // namespace
 
-int whatIfCommand(const std::vector<std::string>& words) {
+int whatIfCommand(const std::vector<std::string>& words, WriteReport writeReport) {
     const auto arguments = Arguments::parse(words, {{"--lose"},
                                                     {"--drain"},
                                                     {"--upgrade", false},
@@ -119,7 +170,7 @@ int whatIfCommand(const std::vector<std::string>& words) {
                                                     {"--scale"},
                                                     {"--add"},
                                                     {"--fit"},
-                                                    {"--format"},
+                                                    {"--weak-spots", false}, {"--try-remedies", false}, {"--remedies"}, {"--report"}, {"--language"}, {"--format"},
                                                     {"--help", false}});
     if (!arguments) return complainUsage("whatif", arguments.error().message);
     if (arguments->has("--help")) return std::fputs(whatIfHelp, stdout), success;
@@ -130,8 +181,11 @@ int whatIfCommand(const std::vector<std::string>& words) {
     if (!question) return complainUsage("whatif", question.error().message);
     if (arguments->positional().size() != 1 || arguments->positional().front().empty())
         return complainUsage("whatif", "name one document, such as one from maqueta import");
-    if (question->changes.empty() && !question->fit)
-        return complainUsage("whatif", "nothing is asked: try --lose, --drain or --fit");
+    const bool asks = !question->changes.empty() || question->fit;
+    if (!asks && !arguments->has("--weak-spots"))
+        return complainUsage("whatif", "nothing is asked: try --lose, --drain, --fit or --weak-spots");
+    if (const std::string fault = faultOfOutputs(*arguments, writeReport != nullptr); !fault.empty())
+        return complainUsage("whatif", fault);
 
     HeadlessInput input;
     input.file = arguments->positional().front();
@@ -143,18 +197,34 @@ int whatIfCommand(const std::vector<std::string>& words) {
     // An imported cluster has its nodes from the first moment on.
     if (!origin) awaitNodes(*history);
 
-    const auto answer = answerWithProgress(history->world(), *question);
-    if (!answer) return complain(answer.error(), workFailed);
-    const std::vector<std::string> assumed = assumptionsOf(answer->assumed, origin.get());
-    if (format == "json") {
-        base::Json json = answerJson(*answer);
-        json["assumed"] = assumed;
-        printJson(json);
-    } else {
-        printAnswer(*answer);
-        printAssumptions(assumed);
+    const cluster::World& world = history->world();
+    std::optional<whatif::Run> run;
+    if (asks) {
+        auto ran = runWithProgress(world, *question);
+        if (!ran) return complain(ran.error(), workFailed);
+        run.emplace(*std::move(ran));
     }
-    return success;
+    const whatif::Answer* answer = run ? &run->answer() : nullptr;
+    std::optional<WeakSpotsResult> weak;
+    if (arguments->has("--weak-spots"))
+        weak = searchWeakSpots(world, arguments->has("--try-remedies"));
+    printFindings(answer, weak ? &*weak : nullptr, origin.get(), format == "json");
+
+    if (const auto path = arguments->value("--remedies"); path && weak)
+        if (const base::Status written =
+                platform::replaceFile(*path, remediesAsYaml(weak->spots.ranked));
+            !written)
+            return complain(written.error(), workFailed);
+    const auto report = arguments->value("--report");
+    if (!report) return success;
+    return writeReport({.path = *report,
+                        .language = arguments->value("--language").value_or("en"),
+                        .name = std::filesystem::path(input.file).filename().string(),
+                        .origin = origin.get(),
+                        .today = &world,
+                        .afterwards = run ? &run->afterwards() : nullptr,
+                        .answer = answer,
+                        .weakSpots = weak ? &weak->spots : nullptr});
 }
 
 } // namespace maqueta::app

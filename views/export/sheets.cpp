@@ -76,6 +76,9 @@ Sheets::Sheets(const Frame& frame, const PictureOptions& options, const Progress
     }
 }
 
+Sheets::Sheets(QString title, std::vector<std::unique_ptr<Sheet>> pages)
+    : options_{.figure = FigureOptions()}, title_(std::move(title)), pages_(std::move(pages)) {}
+
 void Sheets::keepFirst() {
     if (!pages_.empty()) pages_.resize(1);
 }

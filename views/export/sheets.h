@@ -18,6 +18,8 @@ class Sheets {
 public:
     // Only the first sheets are there when `progress` cancelled the work.
     Sheets(const Frame& frame, const PictureOptions& options, const Progress& progress = {});
+    // These pages are measured in the units of a figure.
+    Sheets(QString title, std::vector<std::unique_ptr<Sheet>> pages);
 
     std::size_t count() const { return pages_.size(); }
     const QString& title() const { return title_; }

@@ -61,7 +61,7 @@ void noteTies(const Survey& survey, Suspect& suspect, const api::Pod& pod, const
         if (&other != &site)
             (survey.zones.empty() || other.zone == site.zone ? near : far).push_back(other.node);
     const auto outOfReach = [&](const std::vector<const api::Node*>& nodes) {
-        return !diskOutOfReach(survey.root.table, pod, nodes).empty();
+        return reachingDisks(survey.root.table, pod, nodes).empty();
     };
     if (!far.empty() && !outOfReach(far)) return;
     if (!near.empty() && outOfReach(near))

@@ -1,0 +1,30 @@
+// `maqueta whatif --report` hands this over. Only a build with the window can draw a report.
+#pragma once
+
+#include "whatif/weak_spots/weak_spots.h"
+
+namespace maqueta::cluster {
+class World;
+}
+namespace maqueta::document {
+struct Origin;
+}
+
+namespace maqueta::app {
+
+// What was not asked for is null.
+struct ReportWish {
+    std::string path;
+    std::string language;
+    std::string name;
+    const document::Origin* origin = nullptr;
+    const cluster::World* today = nullptr;
+    const cluster::World* afterwards = nullptr;
+    const whatif::Answer* answer = nullptr;
+    const whatif::WeakSpots* weakSpots = nullptr;
+};
+
+// It returns the exit status.
+using WriteReport = int (*)(const ReportWish& wish);
+
+} // namespace maqueta::app
