@@ -105,7 +105,7 @@ base::Result<whatif::Question> questionIn(const Arguments& arguments) {
 }
 
 base::Result<whatif::Run> runWithProgress(const cluster::World& world,
-                                                const whatif::Question& question) {
+                                          const whatif::Question& question) {
     constexpr std::size_t eventsOfOneStep = 20'000;
     auto run = whatif::Run::start(world, question);
     if (!run) return run.error();
@@ -170,7 +170,12 @@ int whatIfCommand(const std::vector<std::string>& words, WriteReport writeReport
                                                     {"--scale"},
                                                     {"--add"},
                                                     {"--fit"},
-                                                    {"--weak-spots", false}, {"--try-remedies", false}, {"--remedies"}, {"--report"}, {"--language"}, {"--format"},
+                                                    {"--weak-spots", false},
+                                                    {"--try-remedies", false},
+                                                    {"--remedies"},
+                                                    {"--report"},
+                                                    {"--language"},
+                                                    {"--format"},
                                                     {"--help", false}});
     if (!arguments) return complainUsage("whatif", arguments.error().message);
     if (arguments->has("--help")) return std::fputs(whatIfHelp, stdout), success;
@@ -183,8 +188,10 @@ int whatIfCommand(const std::vector<std::string>& words, WriteReport writeReport
         return complainUsage("whatif", "name one document, such as one from maqueta import");
     const bool asks = !question->changes.empty() || question->fit;
     if (!asks && !arguments->has("--weak-spots"))
-        return complainUsage("whatif", "nothing is asked: try --lose, --drain, --fit or --weak-spots");
-    if (const std::string fault = faultOfOutputs(*arguments, writeReport != nullptr); !fault.empty())
+        return complainUsage("whatif",
+                             "nothing is asked: try --lose, --drain, --fit or --weak-spots");
+    if (const std::string fault = faultOfOutputs(*arguments, writeReport != nullptr);
+        !fault.empty())
         return complainUsage("whatif", fault);
 
     HeadlessInput input;

@@ -28,8 +28,9 @@ public:
 
     QByteArray pdf() {
         const QString title =
-            report_.answer ? tr("What if: %1").arg(sentenceText(sentenceOf(report_.answer->question)))
-                           : tr("Weak spots");
+            report_.answer
+                ? tr("What if: %1").arg(sentenceText(sentenceOf(report_.answer->question)))
+                : tr("Weak spots");
         writeOpening(title);
         writeBoard();
         if (const whatif::Answer* answer = report_.answer) {
@@ -78,9 +79,10 @@ private:
             if (rows.size() < mostRows) rows.push_back(rowOf(item));
         pages_.table(columns, rows);
         if (items.size() > mostRows)
-            pages_.paragraph(tr("The table has %1 of %2 rows. maqueta whatif --format json lists all.")
-                                 .arg(number(mostRows), number(items.size())),
-                             13, regular, Tone::InkSoft);
+            pages_.paragraph(
+                tr("The table has %1 of %2 rows. maqueta whatif --format json lists all.")
+                    .arg(number(mostRows), number(items.size())),
+                13, regular, Tone::InkSoft);
     }
 
     void writeOpening(const QString& title) {
@@ -119,7 +121,8 @@ private:
         still.picture = shown.picture;
         still.settled = true;
         still.whatIf = std::make_shared<const diagram::WhatIfMarks>(std::move(marks));
-        diagram::LayoutOptions layout = screenLayout(shown, {.subject = cluster::Subject::Workloads});
+        diagram::LayoutOptions layout =
+            screenLayout(shown, {.subject = cluster::Subject::Workloads});
         layout.notes.clear();
         still.layout = std::make_shared<const diagram::LayoutOptions>(std::move(layout));
         const auto scene = std::make_shared<CanvasScene>();
@@ -178,13 +181,14 @@ private:
         if (answer.down.empty()) pages_.paragraph(tr("Every workload keeps a ready pod."), 14);
         writeTable({{tr("Workload"), 2.6}, {tr("Down"), 2}, {{}, 1.9}, {tr("Why"), 3.5}},
                    answer.down, [&](const whatif::Outage& outage) {
-                       return Row{cellOf(outage.workload),
-                                  {outage.length ? said(whatif::lengthText(*outage.length))
-                                                 : sentenceText(outage.until),
-                                   {},
-                                   true},
-                                  barCell(outage.length ? 0.8 * outage.length->seconds() / longest : 1),
-                                  {sentenceText(outage.reason)}};
+                       return Row{
+                           cellOf(outage.workload),
+                           {outage.length ? said(whatif::lengthText(*outage.length))
+                                          : sentenceText(outage.until),
+                            {},
+                            true},
+                           barCell(outage.length ? 0.8 * outage.length->seconds() / longest : 1),
+                           {sentenceText(outage.reason)}};
                    });
         if (!answer.hiccup.services.empty())
             pages_.paragraph(tr("%n Service(s) lose some requests for %1, until the dead pods are "
@@ -208,12 +212,14 @@ private:
                 x += length + gap;
             }
         });
-        writeTable({{{}, 0.3}, {{}, 0.8}, {{}, 9}}, answer.fates, [](const whatif::FateCount& count) {
-            const auto swatch = [tone = toneOf(count.fate)](Drawing& d, const QRectF& box) {
-                d.box({box.x(), box.center().y() - 6, 12, 12}, 3, d(tone));
-            };
-            return Row{{.sign = swatch}, {number(count.pods), {}, true}, {sentenceText(count.says)}};
-        });
+        writeTable(
+            {{{}, 0.3}, {{}, 0.8}, {{}, 9}}, answer.fates, [](const whatif::FateCount& count) {
+                const auto swatch = [tone = toneOf(count.fate)](Drawing& d, const QRectF& box) {
+                    d.box({box.x(), box.center().y() - 6, 12, 12}, 3, d(tone));
+                };
+                return Row{
+                    {.sign = swatch}, {number(count.pods), {}, true}, {sentenceText(count.says)}};
+            });
     }
 
     void writeUnplaced(const whatif::Answer& answer) {
@@ -221,22 +227,24 @@ private:
         std::map<whatif::Workload, std::vector<const whatif::Unplaced*>> waiting;
         for (const whatif::Unplaced& pod : answer.unplaced) waiting[pod.workload].push_back(&pod);
         pages_.heading(tr("Pods that find no node"));
-        writeTable({{tr("Workload"), 2.6}, {tr("Pods"), 0.8}, {tr("Why"), 6.6}}, waiting,
-                   [&](const auto& entry) {
-                       const auto shortage = std::ranges::find(answer.shortages, entry.first,
-                                                               &whatif::Shortage::workload);
-                       return Row{cellOf(entry.first),
-                                  {number(entry.second.size())},
-                                  {shortage == answer.shortages.end() ? QString()
-                                                                      : sentenceText(shortage->rest),
-                                   said(entry.second.front()->reason)}};
-                   });
+        writeTable(
+            {{tr("Workload"), 2.6}, {tr("Pods"), 0.8}, {tr("Why"), 6.6}}, waiting,
+            [&](const auto& entry) {
+                const auto shortage =
+                    std::ranges::find(answer.shortages, entry.first, &whatif::Shortage::workload);
+                return Row{
+                    cellOf(entry.first),
+                    {number(entry.second.size())},
+                    {shortage == answer.shortages.end() ? QString() : sentenceText(shortage->rest),
+                     said(entry.second.front()->reason)}};
+            });
     }
 
     void writeFit(const whatif::Fit& fit, const base::Sentence& condition) {
         const auto rowOf = [](const QString& when, const whatif::Room& room) {
-            return Row{
-                {when}, {number(room.fits), {}, true}, {sentenceText(room.says), said(room.message)}};
+            return Row{{when},
+                       {number(room.fits), {}, true},
+                       {sentenceText(room.says), said(room.message)}};
         };
         std::vector<Row> rows{rowOf(tr("Today"), fit.today)};
         if (fit.afterwards) rows.push_back(rowOf(sentenceText(condition), *fit.afterwards));
@@ -262,24 +270,23 @@ private:
         } else if (!spots.ranked.empty()) {
             pages_.heading(tr("The costliest comes first"));
         }
-        writeTable({{{}, 0.5},
-                    {tr("Workload"), 2.1},
-                    {tr("What is weak"), 2.3},
-                    {tr("What it costs"), 2.3},
-                    {tr("Remedy"), 2.8}},
-                   spots.ranked, [&](const whatif::WeakSpot& spot) {
-                       const QString callers =
-                           spot.callers == 0 ? QString()
-                                             : tr("%n caller(s)", nullptr, int(spot.callers));
-                       return Row{
-                           rankCell(&spot - spots.ranked.data() + 1),
+        writeTable(
+            {{{}, 0.5},
+             {tr("Workload"), 2.1},
+             {tr("What is weak"), 2.3},
+             {tr("What it costs"), 2.3},
+             {tr("Remedy"), 2.8}},
+            spots.ranked, [&](const whatif::WeakSpot& spot) {
+                const QString callers =
+                    spot.callers == 0 ? QString() : tr("%n caller(s)", nullptr, int(spot.callers));
+                return Row{rankCell(&spot - spots.ranked.data() + 1),
                            cellOf(spot.workload),
                            {sentenceText(spot.weakness), callers},
                            {sentenceText(spot.cost), tr("Trial: %1").arg(sentenceText(spot.see))},
                            spot.remedy ? Cell{sentenceText(spot.remedy->title),
                                               sentenceText(spot.remedy->caveat)}
                                        : Cell{{}, tr("The model knows none.")}};
-                   });
+            });
         if (!spots.ranked.empty())
             pages_.paragraph(tr("Each cost was measured in its trial. The remedies are proposals, "
                                 "which Maqueta can try and save as YAML."),
@@ -327,7 +334,10 @@ private:
         // Hundreds of pods' names would fill pages that nobody reads.
         std::map<std::string, std::vector<const whatif::Move*>> ofNamespace;
         for (const whatif::Move& move : moves) ofNamespace[move.workload.ns].push_back(&move);
-        writeTable({{tr("Namespace"), 4}, {tr("Pods"), 1.5}, {tr("Workloads"), 1.5}, {tr("From"), 1.5},
+        writeTable({{tr("Namespace"), 4},
+                    {tr("Pods"), 1.5},
+                    {tr("Workloads"), 1.5},
+                    {tr("From"), 1.5},
                     {tr("To"), 1.5}},
                    ofNamespace, [](const auto& entry) {
                        std::set<std::string> workloads, from, to;
