@@ -80,6 +80,13 @@ void printAnswer(const whatif::Answer& answer) {
         printAnswerLine(shortage.headline.text() + " " + shortage.rest.text());
         printAnswerLine(shortage.message, 4);
     });
+    std::vector<std::string> left;
+    for (const whatif::Stranded& stranded : answer.stranded)
+        left.push_back(stranded.pod + ": " + stranded.reason.text());
+    for (const whatif::Unplaced& unplaced : answer.unplaced)
+        if (unplaced.tiedByDisk) left.push_back(unplaced.pod + ": " + unplaced.reason);
+    printAnswerRows("What does not run again", left,
+                    [](const std::string& line) { printAnswerLine(line); });
     printAnswerRows("What moves", answer.moves, [](const whatif::Move& move) {
         printAnswerLine(move.pod + ": " + move.from + " -> " + move.to);
     });
@@ -117,6 +124,8 @@ base::Json answerJson(const whatif::Answer& answer) {
         json["moves"].push_back({{"pod", move.pod}, {"from", move.from}, {"to", move.to}});
     for (const whatif::Unplaced& unplaced : answer.unplaced)
         json["unplaced"].push_back({{"pod", unplaced.pod}, {"reason", unplaced.reason}});
+    for (const whatif::Stranded& stranded : answer.stranded)
+        json["unplaced"].push_back({{"pod", stranded.pod}, {"reason", stranded.reason.text()}});
     if (!asksFor<whatif::Drain, whatif::Upgrade>(answer.question)) return json;
     json["blocked"] = base::Json::array();
     for (const whatif::Blocked& blocked : answer.blocked)

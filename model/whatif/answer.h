@@ -82,6 +82,12 @@ struct Unplaced {
     bool tiedByDisk = false;
 };
 
+// Nothing makes a pod in the place of this one, or the one that is made does not get ready.
+struct Stranded {
+    std::string pod;
+    base::Sentence reason;
+};
+
 // It sums up the unplaced pods of one workload that no disk ties.
 struct Shortage {
     Workload workload;
@@ -168,6 +174,7 @@ struct Answer {
     std::vector<FateCount> fates = {}; // They add up to lostPods, and none is zero.
     std::vector<Move> moves = {};
     std::vector<Unplaced> unplaced = {};
+    std::vector<Stranded> stranded = {};
     std::vector<Shortage> shortages = {}; // The largest comes first.
     std::vector<Blocked> blocked = {};
     std::vector<NodeLoad> nodes = {}; // They are sorted by name.

@@ -66,12 +66,14 @@ public:
         if (!witness_.hiccup().services.empty()) answer_.hiccup = witness_.hiccup();
         for (const Seat& seat : witness_.seats()) {
             verdicts_.push_back(judge(seat));
+            const Verdict& verdict = verdicts_.back();
             if (const std::string message = refusalOf(seat); !message.empty())
                 answer_.unplaced.push_back({nameOf(*seat.pod), message, seat.workload(),
-                                            verdicts_.back().fate == Fate::TiedByDisk});
-            if (std::optional<Blocked> blocked = blockOf(seat))
-                answer_.blocked.push_back(*std::move(blocked));
+                                            verdict.fate == Fate::TiedByDisk});
+            else if (!verdict.reason.empty() && verdict.fate != Fate::NoRoom)
+                answer_.stranded.push_back({nameOf(*seat.pod), verdict.reason});
         }
+        findBlocked();
         countFates();
         for (const auto& [workload, track] : witness_.tracks())
             // A CronJob has no pod most of the time.
@@ -223,28 +225,45 @@ private:
                 {MAQUETA_TEXT("WhatIf", "until its pod is ready")}};
     }
 
-    std::optional<Blocked> blockOf(const Seat& seat) const {
-        if (!seat.lost || !seat.placed) return std::nullopt;
-        const api::Pod* pod = stillThere(*seat.placed);
-        const auto drain = pod ? run_.drains.find(pod->nodeName.str()) : run_.drains.end();
-        if (drain == run_.drains.end() || (!pod->meta.terminating() && !seat.open()) ||
-            (!pod->meta.terminating() && seat.state != Seat::State::Doomed))
-            return std::nullopt;
-        Blocked blocked{nameOf(*pod), base::verbatim(drain->second), drain->first, seat.workload()};
+    void findBlocked() {
+        std::set<std::string> stuck; // The drains of these nodes have failed, or still wait.
+        for (const auto& [node, error] : run_.drains)
+            if (!error.empty()) stuck.insert(node);
+        run_.after.forEachDrain([&](const cluster::Errand& errand, const cluster::DrainProgress*) {
+            if (run_.drains.contains(errand.name.str())) stuck.insert(errand.name.str());
+        });
+        if (stuck.empty()) return;
+        std::set<api::Text> doomed;
+        for (const Seat& seat : witness_.seats())
+            if (seat.state == Seat::State::Doomed) doomed.insert(seat.pod->meta.uid);
+        api::forEachObject(table_, api::Kind::Pod, {}, [&](const api::Object& object) {
+            const auto& pod = api::objectAs<api::Pod>(object);
+            if (!stuck.contains(pod.nodeName.str()) || belongsToItsNode(pod) ||
+                !(pod.meta.terminating() || doomed.contains(pod.meta.uid)))
+                return;
+            if (std::optional<Blocked> blocked = blockOf(pod))
+                answer_.blocked.push_back(*std::move(blocked));
+        });
+    }
+
+    std::optional<Blocked> blockOf(const api::Pod& pod) const {
+        const std::string& error = run_.drains.at(pod.nodeName.str());
+        Blocked blocked{nameOf(pod), base::verbatim(error), pod.nodeName.str(),
+                        workloadOf(table_, pod)};
         blocked.why = {"Pod " + blocked.pod, answer_.ended};
         std::vector<const api::PodDisruptionBudget*> budgets;
-        api::forEachObject(table_, api::Kind::PodDisruptionBudget, pod->meta.ns,
+        api::forEachObject(table_, api::Kind::PodDisruptionBudget, pod.meta.ns,
                            [&](const api::Object& object) {
                                const auto& budget = api::objectAs<api::PodDisruptionBudget>(object);
-                               if (budget.covers(pod->meta.labels)) budgets.push_back(&budget);
+                               if (budget.covers(pod.meta.labels)) budgets.push_back(&budget);
                            });
-        if (pod->meta.terminating()) {
+        if (pod.meta.terminating()) {
             blocked.reason = {
-                witness_.onDeadMachine(*pod)
+                witness_.onDeadMachine(pod)
                     ? MAQUETA_TEXT("WhatIf", "It stays Terminating, because its node is dead.")
                     : MAQUETA_TEXT("WhatIf", "It stays Terminating.")};
-        } else if (drain->second.find("declare no controller") != std::string::npos) {
-            if (pod->meta.controller()) return std::nullopt;
+        } else if (error.find("declare no controller") != std::string::npos) {
+            if (pod.meta.controller()) return std::nullopt;
             blocked.reason = {MAQUETA_TEXT(
                 "WhatIf", "It has no controller, so kubectl drains its node only with --force.")};
         } else if (budgets.size() > 1) {
@@ -258,7 +277,7 @@ private:
                               {{"budget", blocked.budget},
                                {"n", std::to_string(status.desiredHealthy)},
                                {"has", std::to_string(status.currentHealthy)}}};
-        } else if (drain->second.empty()) {
+        } else if (error.empty()) {
             blocked.reason = {MAQUETA_TEXT("WhatIf", "Its eviction gets no answer.")};
         }
         return blocked;

@@ -97,8 +97,8 @@ bool inZoneOfLabel(const api::PersistentVolume& volume, const api::Node& node) {
 Workload workloadOf(const store::Table& table, const api::Pod& pod) {
     const api::OwnerReference* owner = pod.meta.controller();
     if (!owner) return {"Pod", pod.meta.ns.str(), pod.meta.name.str()};
-    const api::Kind kind = api::findKind(owner->apiVersion, owner->kind);
-    if (kind == api::Kind::ReplicaSet || kind == api::Kind::Job) {
+    if (owner->kind == "ReplicaSet" || owner->kind == "Job") {
+        const api::Kind kind = owner->kind == "Job" ? api::Kind::Job : api::Kind::ReplicaSet;
         const api::Object* middle = storedObject(table, kind, pod.meta.ns, owner->name);
         const api::OwnerReference* top = middle ? middle->meta.controller() : nullptr;
         if (top && (top->kind == "Deployment" || top->kind == "CronJob")) owner = top;

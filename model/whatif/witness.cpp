@@ -118,6 +118,8 @@ void Witness::strike(const std::set<std::string>& nodes) {
         if (belongsToItsNode(pod) || pod.meta.terminating()) {
             // A pod that an earlier drain has evicted is counted with its seat.
             if (!ending_.contains(name)) leftWithNodes_.push_back(known.pod);
+            if (pod.meta.terminating() && !onDeadMachine(pod))
+                ending_[name] = *pod.meta.deletionTime;
         } else {
             doom(known);
             seats_[*known.seat].lost = true;
@@ -241,10 +243,10 @@ void Witness::update(Known& known, const api::Pod* pod) {
         --ghosts_;
     }
     if (pod) known.pod = PodRef(pod);
-    if (!track.followed) return;
     const api::Pod& last = *known.pod;
-    const bool dead = onDeadMachine(last);
     if (!pod && ending_.erase(nameOf(last)) > 0) news_ = world_.now();
+    if (!track.followed) return;
+    const bool dead = onDeadMachine(last);
     if (pod && last.meta.terminating() && !dead) ending_[nameOf(last)] = *last.meta.deletionTime;
     if (!known.seat) return;
     if (pod && !last.meta.terminating() && last.status.phase != api::PodPhase::Failed)

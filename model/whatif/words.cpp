@@ -75,13 +75,13 @@ std::vector<Sentence> harmsIn(const Answer& answer) {
     else if (!answer.down.empty())
         harms.push_back(
             counted(MAQUETA_TEXT("WhatIf", "{n} workloads go down"), answer.down.size()));
-    std::size_t homeless = 0, stranded = 0;
+    std::size_t homeless = 0;
     for (const Shortage& shortage : answer.shortages) homeless += shortage.pods;
     if (homeless > 0)
         harms.push_back(
             counted(MAQUETA_TEXT("WhatIf", "{n} {n|pod finds|pods find} no room"), homeless));
-    for (const FateCount& count : answer.fates)
-        if (count.fate == Fate::TiedByDisk || count.fate == Fate::Stuck) stranded += count.pods;
+    const auto stranded = std::ssize(answer.stranded) +
+                          std::ranges::count(answer.unplaced, true, &Unplaced::tiedByDisk);
     if (harms.empty() && stranded > 0)
         harms.push_back(
             counted(MAQUETA_TEXT("WhatIf", "{n} {n|pod does|pods do} not run again"), stranded));
@@ -113,6 +113,11 @@ Sentence detailOf(const Answer& answer) {
         return {"{pod}: {reason}",
                 {{"pod", answer.blocked.front().pod}},
                 {{"reason", answer.blocked.front().reason}}};
+    if (answer.lostPods == 0 &&
+        std::ranges::any_of(answer.question.changes,
+                            [](const Change& c) { return std::holds_alternative<Lose>(c); }) &&
+        answer.ok)
+        return {MAQUETA_TEXT("WhatIf", "No pod runs there.")};
     if (!answer.ok) return {MAQUETA_TEXT("WhatIf", "Nothing goes down.")};
     for (const FateCount& count : answer.fates)
         if (count.fate == Fate::RunsAgain)
