@@ -28,5 +28,5 @@ endif()
 # It also draws the shell inside a pod, so every build needs it.
 pkg_check_modules(VTERM REQUIRED IMPORTED_TARGET vterm)
 target_link_libraries(maqueta_views PUBLIC PkgConfig::VTERM)
-target_link_libraries(maqueta_views PUBLIC maqueta_options Qt6::Widgets Qt6::Svg maqueta_lessons maqueta_document maqueta_diagram maqueta_application maqueta_cluster)
+target_link_libraries(maqueta_views PUBLIC maqueta_options Qt6::Widgets Qt6::Svg maqueta_whatif maqueta_lessons maqueta_document maqueta_diagram maqueta_application maqueta_cluster)
 maqueta_precompiled(maqueta_views maqueta_views <QtWidgets> <nlohmann/json.hpp> <cluster/picture/picture.h> <cluster/trace/trace.h>)

@@ -7,6 +7,7 @@
 #include "app/server/browser/browser_port.h"
 #include "app/session/containers/container_desk.h"
 #include "app/session/embedded_server.h"
+#include "app/session/whatif/whatif_desk.h"
 #include "application/editing/new_object.h"
 #include "base/recover.h"
 #include "cluster/defaults.h"
@@ -118,11 +119,13 @@ void Session::guarded(const Command& command) {
     inspected_ = {};
     containers_->filesWish = {};
     if (prompt_) prompt_->interrupt();
+    if (whatIfs_) whatIfs_->cancelAll();
     Q_EMIT refused(views::errorText(base::internalError(*thrown)));
 }
 
 void Session::tick(double ms) {
     if (player_->tick(ms)) dirty_ = true;
+    if (whatIfs_->work()) dirty_ = true;
     if (const auto news = player_->takeNews()) answer(*news);
     if (player_->history().refusedActs().size() > toldRefused_) tellRefusedActs();
     if (player_->history().replacedPods() > toldReplaced_) tellReplacedPods();
@@ -136,6 +139,7 @@ void Session::publish() {
     dirty_ = false;
     tellScreens();
     auto moment = player_->moment();
+    whatIfs_->addTo(*moment);
     {
         const std::lock_guard lock(mutex_);
         latest_ = std::move(moment);
@@ -200,6 +204,7 @@ void Session::take(std::unique_ptr<Player> player) {
     file_ = {};
     toldRefused_ = toldReplaced_ = 0;
     player_ = std::move(player);
+    whatIfs_ = std::make_shared<WhatIfDesk>(*player_);
     player_->setMemoryBudget(memoryBudget_);
     player_->setScope(scope_);
     player_->setBuilding(building_);
@@ -410,6 +415,12 @@ void Session::languageChanged() {
         containers_->forget();
         dirty_ = true;
         inspectAgain();
+    });
+}
+
+void Session::whatIf(std::function<void(WhatIfDesk&)> wish) {
+    post([this, wish = std::move(wish)] {
+        if (player_) wish(*whatIfs_), showAtOnce();
     });
 }
 

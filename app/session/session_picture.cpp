@@ -2,6 +2,7 @@
 #include "app/picture/picture_document.h"
 #include "app/playback/player.h"
 #include "app/session/session.h"
+#include "app/session/whatif/whatif_desk.h"
 #include "document/manifests.h"
 
 namespace maqueta::app {
@@ -10,7 +11,9 @@ void Session::askPicture() {
     post([this] {
         if (!player_) return;
         auto source = std::make_shared<views::ExportSource>();
-        source->frame = player_->moment()->frame;
+        const std::shared_ptr<Moment> moment = player_->moment();
+        whatIfs_->addTo(*moment);
+        source->frame = moment->frame;
         source->frame.invitation = {};
         source->objects = document::manifestsOf(player_->history()).text;
         putDocument(*source, player_->documentToKeep());

@@ -61,6 +61,7 @@ MainWindow::MainWindow(Preferences& preferences, const QString& file)
     session_.setScope(scope_);
     connectFiles();
     connectCourse();
+    connectWhatIfs();
     connectPaths();
     if (file.isEmpty())
         session_.openDefault();

@@ -39,6 +39,7 @@ class ExerciseConnections;
 class PathSorter;
 class RecordingConnections;
 class ResultsConnections;
+class WhatIfConnections;
 
 class MainWindow : public QMainWindow {
     Q_OBJECT
@@ -75,6 +76,7 @@ private:
     void connectDock();
     void connectContainers();
     void connectCourse();
+    void connectWhatIfs();
     bool readsCommands() const;
     void askAboutCommands();
     void makeTopBar();
@@ -156,6 +158,7 @@ private:
     ExerciseConnections* exercise_ = nullptr;
     RecordingConnections* recording_ = nullptr;
     ResultsConnections* results_ = nullptr;
+    WhatIfConnections* whatIfs_ = nullptr;
     BrowserButton* browserPorts_ = nullptr;
     RecoveryBar* recovery_ = nullptr;
     DocumentFiles* files_ = nullptr;

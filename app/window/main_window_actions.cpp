@@ -11,6 +11,7 @@
 #include "app/window/dialogs/keys_sheet.h"
 #include "app/window/dialogs/signs_sheet.h"
 #include "app/window/main_window.h"
+#include "app/window/whatif/whatif_connections.h"
 #include "views/style/as_is.h"
 #include "views/style/file_names.h"
 #include "views/style/system_keys.h"
@@ -108,6 +109,12 @@ std::vector<Action> MainWindow::actionTable() {
         Action row = Action::handledByView(views::withSystemKeys(keys), text);
         row.menu = "lessons"; // The sheet of keys has it under this heading.
         return row;
+    };
+    using Asked = QuestionMenu::Kind;
+    const auto question = [this](Id id, const QString& text, const std::vector<Asked>& kinds) {
+        return Action{id, "whatIf", text, {}, [=, this] {
+                          whatIfs_->choose(kinds, registry_->action(id)->text());
+                      }};
     };
     const auto note = [this](NoteKind kind) { return [=, this] { editing_->addNote(kind); }; };
     const auto page = [this](Page which) { return [=, this] { dock_->togglePage(which); }; };
@@ -306,6 +313,25 @@ std::vector<Action> MainWindow::actionTable() {
         language("spanish", "Español", "es"),
 
         submenu("cluster", "", tr("&Cluster")),
+        submenu("whatIf", "cluster", tr("What if")),
+        {"whatIfPanel", "whatIf", tr("The panel “What if…”"), {},
+         [this] { whatIfs_->togglePanel(); }, [this] { return whatIfs_ && whatIfs_->isOpen(); }},
+        separator("whatIf"),
+        question("whatIfLost", tr("Lose a zone, a pool or a node…"),
+                 {Asked::LoseZone, Asked::LosePool, Asked::LoseNode}),
+        question("whatIfDrained", tr("Drain nodes…"), {Asked::Drain}),
+        question("whatIfUpgraded", tr("Upgrade node by node…"), {Asked::Upgrade}),
+        question("whatIfScaled", tr("Scale a workload…"), {Asked::Scale}),
+        {"whatIfFit", "whatIf", tr("How many more fit?"), {}, [this] { whatIfs_->chooseFit(); }},
+        {"weakSpots", "whatIf", tr("Weak spots"), {}, [this] { whatIfs_->showWeakSpots(); }},
+        separator("whatIf"),
+        // T is a shortcut only while there is an answer, because Record has it, too.
+        {.id = "todayOrAfterwards", .menu = "whatIf", .text = tr("Today or afterwards"),
+         .run = [this] { whatIfs_->toggleSide(); }, .viewKeys = "T"},
+        {"watchWhatIf", "whatIf", tr("Watch it happen"), {}, [this] { whatIfs_->watch(); }},
+        {.id = "saveReport", .menu = "whatIf", .text = tr("Save as a report…"),
+         .run = [this] { whatIfs_->saveReport(); }, .keywords = "pdf"},
+        separator("cluster"),
         provider("cluster", [this](QMenu& menu) { acts_->fillMenu(menu, {}, centreOfCanvas()); }),
         separator("cluster"),
         {.id = "openInBrowser", .menu = "cluster", .text = tr("Open in my browser"),

@@ -1,5 +1,6 @@
 // What the canvas and the palette ask for, and who does it.
 #include "app/window/main_window.h"
+#include "app/window/whatif/whatif_connections.h"
 #include "views/canvas/words.h"
 
 namespace maqueta::app {
@@ -93,6 +94,7 @@ void MainWindow::fillPartMenu(QMenu& menu, const views::Part& part, QPoint at) {
         part.kind == views::Part::Kind::Edge || part.kind == views::Part::Kind::Problem;
     if (line) canvas_->fillMenu(menu, part);
     acts_->fillMenu(menu, part, at);
+    whatIfs_->fillMenu(menu, part);
     menu.addSeparator();
     if (!line) canvas_->fillMenu(menu, part);
 }

@@ -2,6 +2,8 @@
 #include "app/window/course/recording/recording_connections.h"
 #include "app/window/main_window.h"
 #include "views/style/as_is.h"
+#include "views/style/trace_words.h"
+#include "views/whatif/whatif_state.h"
 
 namespace maqueta::app {
 
@@ -51,6 +53,10 @@ void MainWindow::showTime(const Moment& moment) {
         if (branch.parting)
             state.forks.push_back(
                 {branch.id, QString::fromStdString(branch.name), *branch.parting});
+    if (moment.whatIf && moment.whatIf->afterwards && !moment.run)
+        for (const whatif::Milestone& one : moment.whatIf->answer->milestones)
+            state.milestones.push_back({state.film->movieAt(one.from), state.film->movieAt(one.to),
+                                        views::sentenceText(one.says)});
     timeline_->setState(state);
     compare_->setMoment(moment);
     const auto offer = [this](std::string_view id, const QString& tip, const QString& ofDraft,

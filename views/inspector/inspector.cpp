@@ -130,6 +130,7 @@ void Inspector::setFacts(const Facts& facts) {
         static_cast<QScrollArea*>(tabs_->widget(0))->verticalScrollBar()->setValue(0);
     facts_ = facts;
     showFacts(facts_, !same);
+    if (std::exchange(whyWanted_, false)) tabs_->setCurrentWidget(why_);
 }
 
 void Inspector::showLogs() {

@@ -27,7 +27,8 @@ public:
     void setFacts(const Facts& facts);
     // None or several are selected: nobody in particular is told of.
     void setSelection(const QVector<Part>& parts);
-    void showLogs(); // It takes effect when the facts of a pod are there.
+    void showLogs();                      // It takes effect when the facts of a pod are there.
+    void showWhy() { whyWanted_ = true; } // It takes effect with the next facts.
     void setTheme(Theme theme);
     // It fills the part's context menu, from which the buttons are made.
     void setMenuSource(ActionRow::Source source) { actions_->setSource(std::move(source)); }
@@ -56,6 +57,7 @@ private:
     Facts facts_;
     QVector<Part> several_;
     bool logsWanted_ = false;
+    bool whyWanted_ = false;
     QLabel* title_;
     QLabel* subtitle_;
     QToolButton* close_;

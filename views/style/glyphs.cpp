@@ -76,6 +76,15 @@ QPainterPath cameraGlyph() {
     return path;
 }
 
+QPainterPath boltGlyph() {
+    QPainterPath bolt(QPointF(1, 0));
+    for (const QPointF corner :
+         {QPointF(-5, 9), QPointF(0, 9), QPointF(-2, 17), QPointF(6, 6), QPointF(1, 6)})
+        bolt.lineTo(corner);
+    bolt.closeSubpath();
+    return bolt;
+}
+
 QPainterPath crossGlyph(double radius) {
     QPainterPath path(QPointF(-radius, -radius));
     path.lineTo(radius, radius);

@@ -14,6 +14,7 @@ QPainterPath keyGlyph();                             // 17 x 8, centred; stroked
 QPainterPath powerGlyph();                           // 13 x 15, centred; stroked
 QPainterPath earGlyph();                             // 10 x 14; stroked
 QPainterPath cameraGlyph();                          // 22 x 19, centred; stroked
+QPainterPath boltGlyph();                            // 11 x 17, below its origin
 QPainterPath crossGlyph(double radius);              // stroked
 QPainterPath tickGlyph(double radius);               // stroked
 // 10 x 14, centred: its glass, stroked; and the sand of so much left in the upper half, filled.

@@ -1,6 +1,7 @@
 // How the lane looks. What does not move with the cursor is painted once and kept.
 #include "views/style/drawing.h"
 #include "views/style/fonts.h"
+#include "views/style/glyphs.h"
 #include "views/timeline/timeline_lane.h"
 
 #include <QPainter>
@@ -15,15 +16,6 @@ namespace {
 
 constexpr double pillHeight = 17;
 constexpr sim::Duration worthASign = sim::seconds(10);
-
-QPainterPath boltAt(double x, double top) {
-    QPainterPath bolt(QPointF(x + 1, top));
-    for (const QPointF d :
-         {QPointF(-5, 9), QPointF(0, 9), QPointF(-2, 17), QPointF(6, 6), QPointF(1, 6)})
-        bolt.lineTo(QPointF(x, top) + d);
-    bolt.closeSubpath();
-    return bolt;
-}
 
 // A path that leaves another one.
 QPainterPath forkSign(QPointF at) {
@@ -73,6 +65,7 @@ void TimelineLane::ground() {
     p.scale(enlarged_, enlarged_);
     paintGround(p);
     paintMarks(p);
+    if (!five_) paintMilestones(p);
     paintForks(p);
     paintLabels(p);
 }
@@ -129,7 +122,7 @@ void TimelineLane::paintSign(QPainter& p, const Mark& mark, double x, int y) con
     case MarkStyle::Sign::Act: p.drawEllipse(QPointF(x, y), 4, 4); break;
     case MarkStyle::Sign::Fault:
         p.setPen(QPen(colour(Tone::Panel, theme_), 1));
-        p.drawPath(boltAt(x, y - (five_ ? 9 : 19)));
+        p.drawPath(boltGlyph().translated(x, y - (five_ ? 9 : 19)));
         break;
     case MarkStyle::Sign::Snapshot: {
         const double top = y - (five_ ? 6 : 18);
@@ -165,6 +158,34 @@ void TimelineLane::paintMarks(QPainter& p) const {
     for (const Mark& mark : marks_)
         if (visible(mark) && mark.style.sign != MarkStyle::Sign::Dot)
             paintSign(p, mark, s.x(mark.movie), laneY(mark.style.lane));
+}
+
+// The words of each stand above the lane, as far as the next one leaves them room.
+void TimelineLane::paintMilestones(QPainter& p) const {
+    constexpr double leastWords = 50, besideSigns = 14;
+    const TimeScale s = scale();
+    const auto xAt = [&](double movie) {
+        return std::clamp(s.x(movie), double(s.left), double(s.right()));
+    };
+    const QFontMetricsF metrics(textFont(12));
+    const double y = laneY(Lane::You);
+    double taken = s.left + besideSigns;
+    p.setFont(textFont(12));
+    for (auto one = state_.milestones.begin(); one != state_.milestones.end(); ++one) {
+        if (one->to < s.from || one->from > s.from + s.length) continue;
+        const double from = xAt(one->from), to = xAt(one->to);
+        const Tone tone = to > from ? Tone::Pending : Tone::Ink;
+        p.setPen(QPen(colour(tone, theme_), 6, Qt::SolidLine, Qt::RoundCap));
+        p.drawLine(QPointF(from, y), QPointF(std::max(to, from + 0.1), y));
+        const double end = one + 1 == state_.milestones.end() ? s.right() : xAt(one[1].from) - 8;
+        const double wide = metrics.horizontalAdvance(one->says) + 1;
+        const double left = std::max(taken, std::min(from - 3, end - wide));
+        if (end - left < std::min(leastWords, wide - 1)) continue;
+        p.setPen(colour(Tone::InkSoft, theme_));
+        p.drawText(QPointF(left, y - 10),
+                   metrics.elidedText(one->says, Qt::ElideRight, end - left));
+        taken = std::min(left + wide, end) + 8;
+    }
 }
 
 // Above the lanes, where the cursor's label does not hide one.

@@ -52,7 +52,7 @@ void TimelineLane::setState(const TimelineState& state) {
     const bool marksChanged =
         state.beats != state_.beats || (state_.film && state.film && state.shown < state_.shown);
     const bool moved = state.movieMs != state_.movieMs;
-    stale_ |= marksChanged || state.forks != state_.forks;
+    stale_ |= marksChanged || state.forks != state_.forks || state.milestones != state_.milestones;
     state_ = state;
     window_.follow(state_.movieMs, state_.shown);
     if (marksChanged && state_.film && state_.beats) marks_ = marksOf(*state_.film, *state_.beats);

@@ -19,6 +19,14 @@
 
 namespace maqueta::views {
 
+// A what-if names this moment or stretch of the film.
+struct LaneMilestone {
+    double from = 0;
+    double to = 0;
+    QString says;
+    friend bool operator==(const LaneMilestone&, const LaneMilestone&) = default;
+};
+
 struct TimelineState {
     std::shared_ptr<const diagram::MovieMap> film;
     std::shared_ptr<const std::vector<cluster::Beat>> beats;
@@ -27,7 +35,8 @@ struct TimelineState {
     bool playing = false;
     diagram::Pacing pacing = diagram::Pacing::Story;
     double rate = 1;
-    std::vector<ForkMark> forks = {}; // of other branches
+    std::vector<ForkMark> forks = {};           // of other branches
+    std::vector<LaneMilestone> milestones = {}; // They are sorted by their beginning.
 };
 
 struct TimelineGoal {
@@ -103,6 +112,7 @@ private:
     void paintGoals(QPainter& p) const;
     void paintGround(QPainter& p) const;
     void paintMarks(QPainter& p) const;
+    void paintMilestones(QPainter& p) const;
     void paintForks(QPainter& p) const;
     void paintSign(QPainter& p, const Mark& mark, double x, int y) const;
     void paintLabels(QPainter& p) const;

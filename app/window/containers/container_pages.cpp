@@ -114,9 +114,10 @@ void ContainerPages::openLog(const views::Part& part) {
 }
 
 void ContainerPages::closePage(QWidget* page) {
+    auto* shell = qobject_cast<ContainerShellPage*>(page);
+    if (!shell && page != files_) return;
     dock_->removePage(page);
-    if (page == files_) return files_->setPod({});
-    auto* shell = static_cast<ContainerShellPage*>(page);
+    if (!shell) return files_->setPod({});
     shells_.removeOne(shell);
     session_.closeShell(shell->wish().id);
     shell->deleteLater();

@@ -10,6 +10,7 @@
 #include "views/chrome/caption_strip.h"
 #include "views/editor/form/form.h"
 #include "views/inspector/inspector.h"
+#include "views/whatif/whatif_state.h"
 
 #include <QApplication>
 
@@ -135,10 +136,12 @@ void EditorConnections::setMoment(const Moment& moment) {
     showCaption(moment);
 }
 
-// A lesson keeps the caption for itself, and so does an exercise, which gives no advice.
+// A lesson keeps the caption for itself, and so does an exercise, which gives no advice, and
+// the answer to a what-if.
 void EditorConnections::showCaption(const Moment& moment) {
     const Subject subject = views_.canvas->subject();
-    const SubjectCaption said = moment.lesson.id.isEmpty() && !moment.exercise
+    const bool answers = moment.whatIf && moment.whatIf->speaks;
+    const SubjectCaption said = moment.lesson.id.isEmpty() && !moment.exercise && !answers
                                     ? captionOfSubject(subject, moment, part_)
                                     : SubjectCaption{moment.frame.caption};
     views_.caption->setCaption(said.caption, said.counts);

@@ -15,6 +15,7 @@ constexpr QSize leastPresentedCanvas(760, 420);
 constexpr int canvasBelowCards = 400;
 constexpr int usualDockHeight = 264; // It holds twelve lines of a terminal.
 constexpr int usualFormHeight = 224; // It holds a head and three rows of fields.
+constexpr int lowPageHeight = 168;   // It holds a head, three rows of a table and a foot.
 constexpr int usefulDockHeight = 140;
 constexpr int usefulDockWidth = 320;
 constexpr int highWindow = 780;
@@ -233,10 +234,11 @@ void WindowLayout::shareWidth(int canvasWidth) {
 void WindowLayout::shareHeight(int leastHeight) {
     views::Dock* dock = views_.dock;
     const bool below = !dock->isBeside() && !dock->isHidden();
-    const bool lowForm = dock->pageHasOwnHead() && centre_->height() < highWindow;
+    int usual = usualDockHeight;
+    if (centre_->height() < highWindow && dock->pageHasOwnHead()) usual = usualFormHeight;
+    if (centre_->height() < highWindow && dock->openPage() == lowPage_) usual = lowPageHeight;
     const int chosen = settings_.value(dockHeightKey).toInt();
-    const int wanted =
-        chosen > 0 ? chosen : views::scaled(lowForm ? usualFormHeight : usualDockHeight);
+    const int wanted = chosen > 0 ? chosen : views::scaled(usual);
     const int bottom = roomTakenBy(bottomPanels_).height();
     const int timeline = bottom > 0 ? 0 : roomOf(views_.timeline).height();
     const int cards = roomOf(views_.lessons).height();

@@ -32,6 +32,7 @@ public:
     // It stands in the place of everything else, and keeps plain keys from the window's actions.
     // The layout hides it when another page is shown, and in showBoard().
     void addPage(QWidget* page);
+    void keepDockLowFor(const QWidget* page) { lowPage_ = page; } // It holds in a low window.
     void showBoard();
     QWidget* shownPage() const;
     bool showsSidePanel() const;
@@ -77,6 +78,7 @@ private:
     QBoxLayout* body_ = new QHBoxLayout;
     QBoxLayout* all_ = nullptr;
     QList<QWidget*> sidePanels_, bottomPanels_, bars_, pages_;
+    const QWidget* lowPage_ = nullptr;
     views::Theme theme_ = views::Theme::Light;
     Cards cards_ = Cards::WhereRoomIs;
     bool presenting_ = false;

@@ -1,0 +1,312 @@
+#include "app/session/whatif/whatif_desk.h"
+
+#include "app/playback/player.h"
+#include "diagram/layout/fleet/what_if_marks.h"
+#include "views/style/trace_words.h"
+
+#include <algorithm>
+
+namespace maqueta::app {
+namespace {
+
+constexpr std::size_t eventsInAStep = 500;
+// A film that plays must keep its pace, and a person who waits wants the answer.
+constexpr auto workWhilePlaying = std::chrono::milliseconds(8);
+constexpr auto workWhilePaused = std::chrono::milliseconds(40);
+
+template <class Work>
+bool finishes(Work& work, std::chrono::steady_clock::time_point deadline) {
+    do {
+        if (work.work(eventsInAStep)) return true;
+    } while (std::chrono::steady_clock::now() < deadline);
+    return false;
+}
+
+// Each change of the progress costs a picture, so it goes in steps of two.
+int hundredthsOf(double part) {
+    return static_cast<int>(part * 50) * 2;
+}
+
+std::shared_ptr<const cluster::Picture> pictureInScope(const cluster::World& world,
+                                                       const cluster::PictureScope& scope) {
+    cluster::PictureMaker maker;
+    maker.setScope(scope);
+    return std::make_shared<const cluster::Picture>(maker.make(world));
+}
+
+// Until the person chooses, the largest Deployment that requests anything shows how much fits.
+std::optional<whatif::Workload> largestDeployment(const whatif::Choices& choices) {
+    const whatif::Choices::Scalable* largest = nullptr;
+    for (const whatif::Choices::Scalable& one : choices.workloads)
+        if (one.workload.kind == "Deployment" && one.workload.ns != "kube-system" &&
+            one.each.cpuMilli + one.each.memoryBytes > 0 &&
+            (!largest || one.replicas > largest->replicas))
+            largest = &one;
+    return largest ? std::optional(largest->workload) : std::nullopt;
+}
+
+} // namespace
+
+bool WhatIfDesk::outdated() const {
+    return today_ && (branch_.actsOfToday() != askedAfter_ ||
+                      (known_.answer != nullptr && branch_.isSpoiled()));
+}
+
+const cluster::World& WhatIfDesk::worldOfToday() const {
+    return today_ && branch_.leadsThroughIt() ? *today_ : player_.history().world();
+}
+
+bool WhatIfDesk::forget() {
+    cancelQuestion();
+    cancelFit();
+    known_ = {.fitOf = known_.fitOf, .spots = known_.spots};
+    today_.reset();
+    afterwards_.reset();
+    marksAfterwards_.reset();
+    return !player_.exercise();
+}
+
+void WhatIfDesk::takeToday() {
+    branch_.drop();
+    player_.holdForQuestion();
+    today_ = player_.history().world();
+    askedAfter_ = branch_.actsOfToday();
+}
+
+void WhatIfDesk::ask(whatif::Question question) {
+    if (!forget()) return;
+    takeToday();
+    start(std::move(question));
+}
+
+void WhatIfDesk::tryRemedy(whatif::WeakSpot spot) {
+    if (!forget()) return;
+    takeToday();
+    trial_.emplace(*today_, spot);
+    known_.remedy = std::make_shared<const views::RemedyState>(views::RemedyState{std::move(spot)});
+}
+
+void WhatIfDesk::askAgain() {
+    known_.remedy ? tryRemedy(known_.remedy->spot) : ask(known_.question);
+}
+
+void WhatIfDesk::start(whatif::Question question) {
+    known_.question = question;
+    if (question.changes.empty()) return startFit(*today_);
+    base::Result<whatif::Run> run = whatif::Run::start(*today_, std::move(question));
+    if (run)
+        run_ = *std::move(run);
+    else
+        known_.refusal = std::make_shared<const base::Error>(run.error());
+}
+
+void WhatIfDesk::askFit(whatif::Workload workload) {
+    known_.fitOf = std::move(workload);
+    if (!known_.asked() || outdated()) return askAgain();
+    cancelFit();
+    if (!run_ && !trial_) startFit(*today_); // Otherwise the answer starts it.
+}
+
+void WhatIfDesk::startFit(const cluster::World& world) {
+    if (!known_.fitOf) return;
+    base::Result<whatif::Run> run = whatif::Run::start(world, {.fit = known_.fitOf});
+    if (run)
+        fitRun_ = *std::move(run);
+    else
+        known_.fitRefusal = std::make_shared<const base::Error>(run.error());
+}
+
+void WhatIfDesk::search() {
+    if (player_.exercise()) return;
+    if (!answered()) branch_.showToday();
+    known_.spots.reset();
+    searchedAfter_ = branch_.actsOfToday();
+    search_.emplace(worldOfToday());
+}
+
+void WhatIfDesk::cancelQuestion() {
+    trial_.reset();
+    run_.reset();
+}
+
+void WhatIfDesk::cancelFit() {
+    fitRun_.reset();
+    fitToday_.reset();
+    known_.fit.reset();
+    known_.fitRefusal.reset();
+}
+
+void WhatIfDesk::close() {
+    branch_.leave();
+    forget();
+    known_.fitOf.reset();
+}
+
+void WhatIfDesk::showAfterwards() {
+    if (answered()) branch_.showAt(known_.answer->ended);
+}
+
+void WhatIfDesk::showAt(sim::Time at) {
+    if (answered()) branch_.showAt(std::clamp(at, known_.answer->began, known_.answer->ended));
+}
+
+void WhatIfDesk::watch() {
+    if (answered()) branch_.watch(*known_.answer);
+}
+
+whatif::Choices WhatIfDesk::choices() const {
+    return whatif::choicesIn(worldOfToday());
+}
+
+// --- the work
+
+bool WhatIfDesk::work() {
+    if (!trial_ && !run_ && !fitRun_ && !search_) return false;
+    if (outdated()) {
+        cancelQuestion();
+        fitRun_.reset();
+    }
+    if (search_ && branch_.actsOfToday() != searchedAfter_) search();
+    // The branch is wound to its end first, because the person waits for its picture.
+    if (!player_.runsToGoal() || trial_ || run_)
+        workUntil(std::chrono::steady_clock::now() +
+                  (player_.playing() ? workWhilePlaying : workWhilePaused));
+    views::WhatIfState next = state();
+    next.speaks = told_ && told_->speaks;
+    return !told_ || next != *told_;
+}
+
+void WhatIfDesk::workUntil(Deadline deadline) {
+    if (trial_) {
+        if (!finishes(*trial_, deadline)) return;
+        known_.remedy = std::make_shared<const views::RemedyState>(
+            views::RemedyState{known_.remedy->spot, trial_->tried()});
+        trial_.reset();
+        start(known_.remedy->tried->question);
+    } else if (run_) {
+        if (finishes(*run_, deadline)) takeAnswer();
+    } else if (fitRun_) {
+        if (finishes(*fitRun_, deadline)) takeFit();
+    } else if (search_ && finishes(*search_, deadline)) {
+        known_.spots = std::make_shared<const whatif::WeakSpots>(search_->found());
+        search_.reset();
+        marksAfterwards_.reset();
+    }
+}
+
+void WhatIfDesk::takeAnswer() {
+    known_.answer = std::make_shared<const whatif::Answer>(run_->answer());
+    afterwards_ = run_->afterwards();
+    run_.reset();
+    QString name = views::sentenceText(whatif::sentenceOf(known_.question));
+    if (known_.remedy)
+        name = QString::fromStdString(known_.remedy->spot.workload.name) + QLatin1String(": ") +
+               views::sentenceText(known_.remedy->spot.remedy->title);
+    branch_.make(*known_.answer, name.toStdString());
+    if (!known_.fitOf) known_.fitOf = largestDeployment(choices());
+    startFit(*today_);
+}
+
+void WhatIfDesk::takeFit() {
+    whatif::Answer answer = fitRun_->answer();
+    fitRun_.reset();
+    if (!answer.fit) return;
+    if (!fitToday_) {
+        fitToday_ = std::move(answer);
+        if (afterwards_) return startFit(*afterwards_);
+    } else {
+        fitToday_->fit->afterwards = answer.fit->today;
+    }
+    known_.fit = std::make_shared<const whatif::Fit>(*fitToday_->fit);
+}
+
+// --- what there is to see
+
+views::WhatIfState WhatIfDesk::state() const {
+    views::WhatIfState out = known_;
+    out.outdated = outdated();
+    if (out.outdated) {
+        out.answer.reset();
+        out.fit.reset();
+    }
+    out.spotsOutdated = out.spots && branch_.actsOfToday() != searchedAfter_;
+    if (out.spotsOutdated) out.spots.reset();
+    out.afterwards = out.answer && branch_.isShown();
+    const double ofTrial = known_.remedy ? 0.7 : 0; // A trial is several runs.
+    if (trial_) out.asking = hundredthsOf(ofTrial * trial_->progress());
+    if (run_) out.asking = hundredthsOf(ofTrial + (1 - ofTrial) * run_->progress());
+    if (fitRun_)
+        out.fitting =
+            hundredthsOf((fitRun_->progress() + (fitToday_ ? 1 : 0)) / (afterwards_ ? 2 : 1));
+    if (search_) out.searching = hundredthsOf(search_->progress());
+    return out;
+}
+
+std::shared_ptr<const diagram::WhatIfMarks>
+WhatIfDesk::marksFor(const views::WhatIfState& state, const cluster::PictureScope& scope) {
+    if (!state.asked() || state.outdated) return {};
+    if (!state.afterwards) {
+        if (!marksOfToday_) marksOfToday_ = std::make_shared<const diagram::WhatIfMarks>();
+        return marksOfToday_;
+    }
+    if (marksAfterwards_ && marksAfterwards_->today->scope == scope) return marksAfterwards_;
+    diagram::WhatIfMarks marks{.today = pictureInScope(*today_, scope)};
+    for (std::size_t i = 0; state.spots && i < state.spots->ranked.size(); ++i)
+        if (const whatif::WeakSpot& spot = state.spots->ranked[i];
+            !whatif::nodesHit(spot, *state.answer).empty())
+            marks.ranks.push_back({static_cast<int>(i + 1), spot.workload.kind, spot.workload.ns,
+                                   spot.workload.name});
+    return marksAfterwards_ = std::make_shared<const diagram::WhatIfMarks>(std::move(marks));
+}
+
+// The answer stands at both ends of the branch. Between them the film tells how far it has come.
+std::optional<views::Caption> WhatIfDesk::captionFor(const views::WhatIfState& state) const {
+    const sim::Time now = player_.history().now();
+    const whatif::Answer* answer = state.answer.get();
+    if (!answer && state.fit) answer = &*fitToday_;
+    if (!answer || (!state.afterwards && now != today_->now())) return std::nullopt;
+    const sim::Duration rounding = sim::milliseconds(1);
+    if (!state.afterwards || player_.runsToGoal() || now + rounding >= answer->ended)
+        return views::Caption{views::sentenceText(answer->headline),
+                              views::sentenceText(answer->rest)};
+    views::Caption told{
+        views::sentenceText(whatif::sentenceOf(state.question)) + ':',
+        QString::fromStdString(whatif::lengthText(std::max(now, answer->struck) - answer->struck))};
+    const whatif::Milestone* last = nullptr;
+    for (const whatif::Milestone& one : answer->milestones)
+        if (std::max(one.from, one.why.at) <= now && (!last || one.from >= last->from)) last = &one;
+    if (last) told.rest += QStringLiteral(" · ") + views::sentenceText(last->says);
+    return told;
+}
+
+void WhatIfDesk::addTo(Moment& moment) {
+    views::WhatIfState next = state();
+    moment.frame.whatIf = marksFor(next, moment.frame.picture->scope);
+    if (const std::optional<views::Caption> caption = captionFor(next)) {
+        moment.frame.caption = *caption;
+        moment.frame.invitation = {};
+        next.speaks = true;
+    }
+    if (!told_ || next != *told_)
+        told_ = std::make_shared<const views::WhatIfState>(std::move(next));
+    moment.whatIf = told_;
+}
+
+views::Frame WhatIfDesk::frameForReport() {
+    const views::Frame shown = player_.moment()->frame;
+    const cluster::PictureScope& scope = shown.picture->scope;
+    views::WhatIfState told = state();
+    told.afterwards = told.answer != nullptr;
+    diagram::WhatIfMarks marks;
+    if (told.answer) marks = *marksFor(told, scope);
+    marks.alwaysTiles = true;
+    views::Frame frame;
+    frame.picture = pictureInScope(told.answer ? *afterwards_ : worldOfToday(), scope);
+    frame.whatIf = std::make_shared<const diagram::WhatIfMarks>(std::move(marks));
+    frame.cast = shown.cast;
+    frame.layout = shown.layout;
+    frame.settled = true;
+    return frame;
+}
+
+} // namespace maqueta::app

@@ -1,0 +1,33 @@
+// This class offers the questions that a cluster allows. A short list is a menu, and a long one
+// is searched.
+#pragma once
+
+#include "app/window/actions/action_registry.h"
+#include "whatif/run.h"
+
+namespace maqueta::app {
+
+class QuestionMenu {
+    Q_DECLARE_TR_FUNCTIONS(QuestionMenu)
+
+public:
+    enum class Kind : quint8 { LoseZone, LosePool, LoseNode, Drain, Upgrade, Scale, AddNodes };
+    using Chosen = std::function<void(const whatif::Change&)>;
+
+    QuestionMenu(whatif::Choices choices, Chosen chosen, QWidget* window);
+
+    void popUp(QPoint at) const;
+    void search(const std::vector<Kind>& kinds, const QString& prompt) const;
+    static void searchWorkloads(const whatif::Choices& choices, QWidget* window,
+                                const std::function<void(const whatif::Workload&)>& chosen);
+
+private:
+    std::vector<Findable> offers(Kind kind) const;
+    Findable offer(const whatif::Change& change) const;
+
+    whatif::Choices choices_;
+    Chosen chosen_;
+    QWidget* window_;
+};
+
+} // namespace maqueta::app

@@ -1,0 +1,341 @@
+#include "app/window/whatif/whatif_connections.h"
+
+#include "app/platform/files.h"
+#include "app/session/whatif/whatif_desk.h"
+#include "app/window/files/document_files.h"
+#include "app/window/panels/dock_pages.h"
+#include "app/window/panels/window_layout.h"
+#include "views/canvas/canvas_view.h"
+#include "views/canvas/fleet/fleet_tool.h"
+#include "views/canvas/words.h"
+#include "views/chrome/caption_strip.h"
+#include "views/export/report/report.h"
+#include "views/style/file_names.h"
+#include "views/style/trace_words.h"
+#include "views/whatif/note_box.h"
+#include "views/whatif/weak_spots_page.h"
+#include "views/whatif/whatif_panel.h"
+#include "views/whatif/whatif_words.h"
+
+#include <QFileDialog>
+#include <QMainWindow>
+#include <QPushButton>
+
+namespace maqueta::app {
+namespace {
+
+// The search in a larger cluster takes minutes, so it waits until somebody asks for it.
+constexpr std::int64_t mostNodesSearchedUnasked = 300;
+
+} // namespace
+
+WhatIfConnections::WhatIfConnections(const CourseViews& views, std::function<bool()> keyIsTaken)
+    : QObject(views.window)
+    , views_(views)
+    , keyIsTaken_(std::move(keyIsTaken))
+    , panel_(new views::WhatIfPanel(views.window->centralWidget()))
+    , page_(new views::WeakSpotsPage(views.dock))
+    , fleet_(views.canvas->findChild<views::FleetTool*>())
+    , key_(new QAction(this)) {
+    views.layout->addSidePanel(panel_);
+    views.layout->keepDockLowFor(page_);
+    page_->hide();
+    key_->setAutoRepeat(false);
+    views.window->addAction(key_);
+    const auto restyle = [this] {
+        panel_->setLook(views_.layout->theme(), views_.layout->isPresenting());
+        page_->setTheme(views_.layout->theme());
+    };
+    restyle();
+    connect(views.layout, &WindowLayout::lookChanged, this, restyle);
+    connect(views.session, &Session::changed, this, &WhatIfConnections::showMoment);
+    // The window has chosen its own subject for the document by then.
+    connect(views.files, &DocumentFiles::opened, this, &WhatIfConnections::showOpened,
+            Qt::QueuedConnection);
+    connect(key_, &QAction::triggered, this, &WhatIfConnections::toggleSide);
+    connect(fleet_, &views::FleetTool::lossWanted, this, &WhatIfConnections::loseColumn);
+    connectPanel();
+    connectPage();
+}
+
+void WhatIfConnections::connectPanel() {
+    using views::WhatIfPanel;
+    connect(panel_, &WhatIfPanel::choiceWanted, this, [this](QPoint at, bool also) {
+        withChoices([this, at, also](const whatif::Choices& choices) {
+            const auto chosen = [this, also](const whatif::Change& change) {
+                also ? askAlso(change) : ask({.changes = {change}});
+            };
+            QuestionMenu(choices, chosen, views_.window).popUp(at);
+        });
+    });
+    connect(panel_, &WhatIfPanel::questionWanted, this, &WhatIfConnections::ask);
+    connect(panel_, &WhatIfPanel::askAgainWanted, this, [this] { tell(&WhatIfDesk::askAgain); });
+    connect(panel_, &WhatIfPanel::cancelWanted, this,
+            [this] { tell(&WhatIfDesk::cancelQuestion); });
+    connect(panel_, &WhatIfPanel::fitChoiceWanted, this, &WhatIfConnections::chooseFit);
+    connect(panel_, &WhatIfPanel::fitWanted, this, &WhatIfConnections::askFit);
+    connect(panel_, &WhatIfPanel::cancelFitWanted, this, [this] { tell(&WhatIfDesk::cancelFit); });
+    connect(panel_, &WhatIfPanel::sideWanted, this, [this](bool afterwards) {
+        tell(afterwards ? &WhatIfDesk::showAfterwards : &WhatIfDesk::showToday);
+    });
+    connect(panel_, &WhatIfPanel::whyWanted, this, [this](const whatif::Evidence& evidence) {
+        const views::Part part = views::partOfEvidence(evidence);
+        if (!part) return;
+        views_.session->whatIf([at = evidence.at](WhatIfDesk& desk) { desk.showAt(at); });
+        Q_EMIT whyWanted(part);
+    });
+    connect(panel_, &WhatIfPanel::yamlWanted, this, [this] {
+        if (!state_->remedy) return;
+        const whatif::WeakSpot& spot = state_->remedy->spot;
+        showYaml(views::toQString(spot.workload.name) + ' ' +
+                     views::sentenceText(spot.remedy->title),
+                 whatif::remediesAsYaml({spot}), views::sentenceText(spot.remedy->caveat));
+    });
+    connect(panel_, &WhatIfPanel::watchWanted, this, &WhatIfConnections::watch);
+    connect(panel_, &WhatIfPanel::reportWanted, this, &WhatIfConnections::saveReport);
+    connect(panel_, &WhatIfPanel::closeWanted, this, &WhatIfConnections::close);
+}
+
+void WhatIfConnections::connectPage() {
+    using views::WeakSpotsPage;
+    connect(page_, &WeakSpotsPage::titleChanged, this,
+            [this] { views_.dock->setName(page_, page_->title()); });
+    connect(views_.dock, &views::Dock::closeWanted, this, [this](const QWidget* page) {
+        if (page != page_) return;
+        tell(&WhatIfDesk::cancelSearch);
+        views_.dock->removePage(page_);
+    });
+    connect(page_, &WeakSpotsPage::searchWanted, this, [this] { tell(&WhatIfDesk::search); });
+    connect(page_, &WeakSpotsPage::cancelWanted, this, [this] { tell(&WhatIfDesk::cancelSearch); });
+    connect(page_, &WeakSpotsPage::partWanted, this, &WhatIfConnections::partWanted);
+    connect(page_, &WeakSpotsPage::questionWanted, this, &WhatIfConnections::ask);
+    connect(page_, &WeakSpotsPage::remedyWanted, this, [this](const whatif::WeakSpot& spot) {
+        if (!open()) return;
+        Q_EMIT began();
+        views_.session->whatIf([spot](WhatIfDesk& desk) { desk.tryRemedy(spot); });
+    });
+    connect(page_, &WeakSpotsPage::remediesWanted, this, [this] {
+        if (state_->spots)
+            showYaml(tr("Remedies"), whatif::remediesAsYaml(state_->spots->ranked), {});
+    });
+}
+
+void WhatIfConnections::tell(void (WhatIfDesk::*wish)()) {
+    views_.caption->notify({}, false); // A notice would hide the answer.
+    views_.session->whatIf(wish);
+}
+
+void WhatIfConnections::withChoices(std::function<void(const whatif::Choices&)> then) {
+    views_.session->whatIf([this, then = std::move(then)](const WhatIfDesk& desk) {
+        QMetaObject::invokeMethod(
+            this, [then, choices = desk.choices()] { then(choices); }, Qt::QueuedConnection);
+    });
+}
+
+// --- what is shown
+
+void WhatIfConnections::showOpened() {
+    const auto moment = views_.session->latest();
+    const bool imported = moment && moment->origin && !moment->exercise;
+    panel_->setVisible(imported);
+    views_.dock->removePage(page_);
+    showMoment();
+    if (!imported) return;
+    Q_EMIT began();
+    if (moment->origin->nodes <= mostNodesSearchedUnasked) showWeakSpots();
+}
+
+void WhatIfConnections::showMoment() {
+    const auto moment = views_.session->latest();
+    if (!moment || !moment->whatIf) return;
+    panel_->setOrigin(moment->origin);
+    if (std::exchange(state_, moment->whatIf) != moment->whatIf) {
+        panel_->setState(*state_);
+        page_->setState(*state_);
+    }
+    const bool free = !keyIsTaken_();
+    fleet_->setAsksWhatIf(free && !moment->exercise && (isOpen() || moment->origin));
+    key_->setShortcut(free && state_->answer ? QKeySequence(Qt::Key_T) : QKeySequence());
+}
+
+bool WhatIfConnections::isOpen() const {
+    return !panel_->isHidden();
+}
+
+bool WhatIfConnections::open() {
+    const auto moment = views_.session->latest();
+    if (!moment) return false;
+    if (moment->exercise || moment->lesson.isExercise) {
+        views_.caption->notify(tr("An exercise has no what-ifs."), true);
+        return false;
+    }
+    panel_->show();
+    showMoment();
+    return true;
+}
+
+void WhatIfConnections::close() {
+    if (panel_->isAncestorOf(views_.window->focusWidget())) views_.canvas->setFocus();
+    panel_->hide();
+    tell(&WhatIfDesk::close);
+}
+
+void WhatIfConnections::togglePanel() {
+    if (isOpen()) return close();
+    if (open()) panel_->focusQuestion();
+}
+
+void WhatIfConnections::showWeakSpots() {
+    if (!open()) return;
+    views_.dock->addPassingPage(page_);
+    views_.dock->setName(page_, page_->title());
+    views_.dock->open(page_);
+    if (!state_->spots && !state_->searching) views_.session->whatIf(&WhatIfDesk::search);
+}
+
+// --- questions
+
+void WhatIfConnections::ask(const whatif::Question& question) {
+    if (!open()) return;
+    views_.caption->notify({}, false);
+    Q_EMIT began();
+    views_.session->whatIf([question](WhatIfDesk& desk) { desk.ask(question); });
+}
+
+void WhatIfConnections::askAlso(const whatif::Change& change) {
+    whatif::Question question = state_->question;
+    if (std::ranges::find(question.changes, change) == question.changes.end())
+        question.changes.push_back(change);
+    ask(question);
+}
+
+void WhatIfConnections::askFit(const whatif::Workload& workload) {
+    views_.caption->notify({}, false);
+    views_.session->whatIf([workload](WhatIfDesk& desk) { desk.askFit(workload); });
+}
+
+void WhatIfConnections::choose(const std::vector<QuestionMenu::Kind>& kinds,
+                               const QString& prompt) {
+    if (!open()) return;
+    withChoices([this, kinds, prompt](const whatif::Choices& choices) {
+        const auto chosen = [this](const whatif::Change& change) { ask({.changes = {change}}); };
+        QuestionMenu(choices, chosen, views_.window).search(kinds, prompt);
+    });
+}
+
+void WhatIfConnections::chooseFit() {
+    if (!open()) return;
+    withChoices([this](const whatif::Choices& choices) {
+        QuestionMenu::searchWorkloads(choices, views_.window,
+                                      [this](const whatif::Workload& one) { askFit(one); });
+    });
+}
+
+// No label chooses the nodes that lack one, so these are named one by one.
+void WhatIfConnections::loseColumn(const QString& label, const QString& value,
+                                   const QStringList& machines) {
+    whatif::Question question;
+    const bool zone = label == QLatin1String("topology.kubernetes.io/zone");
+    if (!value.isEmpty())
+        question.changes.emplace_back(
+            whatif::Lose{{zone ? "zone" : label.toStdString(), value.toStdString()}});
+    else
+        for (const QString& machine : machines)
+            question.changes.emplace_back(whatif::Lose{{"node", machine.toStdString()}});
+    ask(question);
+}
+
+void WhatIfConnections::fillMenu(QMenu& menu, const views::Part& part) {
+    const auto moment = views_.session->latest();
+    if (part.kind != views::Part::Kind::Machine || !moment || moment->exercise) return;
+    const whatif::Nodes node{"node", part.machine.toStdString()};
+    const cluster::MachinePicture* machine = moment->frame.picture->machine(node.value);
+    if (!machine || !machine->registered) return;
+    menu.addSeparator();
+    menu.addAction(tr("What if it is lost?"), this,
+                   [this, node] { ask({.changes = {whatif::Lose{node}}}); });
+    menu.addAction(tr("What if it is drained?"), this,
+                   [this, node] { ask({.changes = {whatif::Drain{node}}}); });
+}
+
+bool WhatIfConnections::needsAnswer() {
+    if (!state_->answer) views_.caption->notify(tr("Ask a question in “What if…” first."), true);
+    return !state_->answer;
+}
+
+void WhatIfConnections::toggleSide() {
+    if (!needsAnswer()) tell(&WhatIfDesk::toggle);
+}
+
+void WhatIfConnections::watch() {
+    if (!needsAnswer()) tell(&WhatIfDesk::watch);
+}
+
+// --- files
+
+QString WhatIfConnections::askPath(const QString& title, const QString& filter,
+                                   const QString& name) {
+    QFileDialog dialog(views_.window, title, {}, filter);
+    dialog.setAcceptMode(QFileDialog::AcceptSave);
+    dialog.setDefaultSuffix(QFileInfo(name).suffix());
+    if (const QString& own = views_.files->path(); !own.isEmpty())
+        dialog.setDirectory(QFileInfo(own).dir());
+    dialog.selectFile(name);
+    return dialog.exec() == QDialog::Accepted ? dialog.selectedFiles().constFirst() : QString();
+}
+
+void WhatIfConnections::showYaml(const QString& title, const std::string& yaml,
+                                 const QString& caveat) {
+    auto* box = new views::NoteBox(title, views_.window);
+    box->addWords({}, caveat);
+    box->addCode(views::toQString(yaml));
+    connect(
+        box->addButton(tr("Save as YAML…")), &QPushButton::clicked, this,
+        [=, this] {
+            box->close();
+            const QString path = askPath(tr("Save as YAML"), tr("Manifests (*.yaml *.yml)"),
+                                         views::portableFileName(title, QStringLiteral(".yaml")));
+            if (path.isEmpty()) return;
+            const views::ExportOutcome outcome =
+                views::writeFile(path, QByteArray::fromStdString(yaml), platform::replaceFile);
+            tellSaved(outcome, path);
+        },
+        Qt::QueuedConnection);
+    box->show();
+}
+
+void WhatIfConnections::tellSaved(const views::ExportOutcome& outcome, const QString& path) {
+    const bool failed = outcome.kind == views::ExportOutcome::Kind::Failed;
+    views_.caption->notify(failed ? outcome.why : tr("Saved: %1").arg(views::shownPath(path)),
+                           failed);
+}
+
+void WhatIfConnections::saveReport() {
+    if (!state_->spots && needsAnswer()) return;
+    const QString about = state_->answer ? views::sentenceText(whatif::sentenceOf(state_->question))
+                                         : tr("Weak spots");
+    const QString path = askPath(tr("Save as a report"), tr("Reports (*.pdf)"),
+                                 views::portableFileName(about, QStringLiteral(".pdf")));
+    if (path.isEmpty()) return;
+    views_.session->whatIf([this, path](WhatIfDesk& desk) {
+        QMetaObject::invokeMethod(
+            this, [this, path, frame = desk.frameForReport()] { writeReport(frame, path); },
+            Qt::QueuedConnection);
+    });
+}
+
+void WhatIfConnections::writeReport(const views::Frame& frame, const QString& path) {
+    const auto moment = views_.session->latest();
+    const auto state = state_;
+    std::optional<whatif::Answer> answer;
+    if (state->answer) answer = *state->answer;
+    if (answer && state->fit) answer->fit = *state->fit;
+    const views::Report report{.frame = frame,
+                               .name = QFileInfo(views_.files->path()).completeBaseName(),
+                               .origin = moment->origin.get(),
+                               .answer = answer ? &*answer : nullptr,
+                               .weakSpots = state->spots.get()};
+    tellSaved(views::saveReport(report, path, platform::replaceFile), path);
+}
+
+} // namespace maqueta::app

@@ -1,0 +1,73 @@
+// These connections join the panel "What if…" and the table of weak spots to the session's desk.
+// The window owns them, and its session ends before they do.
+#pragma once
+
+#include "app/window/course/course_views.h"
+#include "app/window/whatif/question_menu.h"
+#include "views/canvas/part.h"
+#include "views/whatif/whatif_state.h"
+
+namespace maqueta::views {
+struct ExportOutcome;
+class FleetTool;
+struct Frame;
+class WeakSpotsPage;
+class WhatIfPanel;
+} // namespace maqueta::views
+
+namespace maqueta::app {
+
+class WhatIfDesk;
+
+class WhatIfConnections final : public QObject {
+    Q_OBJECT
+
+public:
+    // `keyIsTaken` says whether something else needs the key T.
+    WhatIfConnections(const CourseViews& views, std::function<bool()> keyIsTaken);
+
+    // The window's actions call these.
+    bool isOpen() const;
+    void togglePanel();
+    void choose(const std::vector<QuestionMenu::Kind>& kinds, const QString& prompt);
+    void chooseFit();
+    void showWeakSpots();
+    void toggleSide();
+    void watch();
+    void saveReport();
+    void fillMenu(QMenu& menu, const views::Part& part);
+
+Q_SIGNALS:
+    void began(); // The board is to show the nodes and their pods.
+    void partWanted(const maqueta::views::Part& part);
+    void whyWanted(const maqueta::views::Part& part);
+
+private:
+    void connectPanel();
+    void connectPage();
+    void showOpened();
+    void showMoment();
+    bool open(); // In an exercise it refuses, and says so.
+    void close();
+    bool needsAnswer();
+    void ask(const whatif::Question& question);
+    void askAlso(const whatif::Change& change);
+    void askFit(const whatif::Workload& workload);
+    void loseColumn(const QString& label, const QString& value, const QStringList& machines);
+    void tell(void (WhatIfDesk::*wish)());
+    void withChoices(std::function<void(const whatif::Choices&)> then);
+    void showYaml(const QString& title, const std::string& yaml, const QString& caveat);
+    QString askPath(const QString& title, const QString& filter, const QString& name);
+    void tellSaved(const views::ExportOutcome& outcome, const QString& path);
+    void writeReport(const views::Frame& frame, const QString& path);
+
+    CourseViews views_;
+    std::function<bool()> keyIsTaken_;
+    views::WhatIfPanel* panel_;
+    views::WeakSpotsPage* page_;
+    views::FleetTool* fleet_;
+    QAction* key_;
+    std::shared_ptr<const views::WhatIfState> state_ = std::make_shared<views::WhatIfState>();
+};
+
+} // namespace maqueta::app

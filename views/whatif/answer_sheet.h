@@ -1,0 +1,47 @@
+// The sheet tells one answer in a fixed order: the remedy that it tries, what goes down, what
+// blocks a drain, and what becomes of the pods. The panel makes another one for another answer.
+#pragma once
+
+#include "views/whatif/figures.h"
+#include "views/whatif/whatif_state.h"
+
+class QBoxLayout;
+class QLabel;
+
+namespace maqueta::views {
+
+class AnswerSheet final : public QWidget {
+    Q_OBJECT
+
+public:
+    AnswerSheet(const WhatIfState& state, const FigureLook& look);
+
+Q_SIGNALS:
+    void whyWanted(const maqueta::whatif::Evidence& evidence);
+    void nodesWanted(const maqueta::whatif::AddNodes& nodes);
+    void yamlWanted();
+
+private:
+    void addRemedy(const RemedyState& remedy);
+    void addOutages();
+    void addBlocked();
+    void addFates();
+    void addShortages();
+
+    void addHeading(const QString& text, const QString& aside = {});
+    QWidget* figure(const FigureButton::Content& content, const whatif::Evidence& why,
+                    const QStringList& more = {});
+    // A long list shows its first rows, and a link brings more.
+    void addRows(std::size_t count, std::size_t first,
+                 const std::function<QWidget*(std::size_t)>& make);
+
+    std::shared_ptr<const whatif::Answer> answer_;
+    FigureLook look_;
+    QBoxLayout* column_;
+};
+
+// These make the plain parts of the panel. A label takes no HTML unless it is told to.
+QLabel* whatIfLabel(const char* name, const QString& text = {});
+QToolButton* whatIfLink(const QString& text = {});
+
+} // namespace maqueta::views

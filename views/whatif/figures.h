@@ -1,0 +1,97 @@
+// These buttons of the panel "What if…" draw themselves, so that long names elide, sentences wrap
+// and people's text stays text.
+#pragma once
+
+#include "views/style/colours.h"
+
+#include <QToolButton>
+
+#include <vector>
+
+namespace maqueta::views {
+
+struct FigureLook {
+    Theme theme = Theme::Light;
+    double larger = 1; // A class sees larger letters.
+
+    QFont font(double px, int weight) const;
+    int length(int px) const;
+};
+
+// It shows one figure of an answer, and a click opens its Why?.
+class FigureButton final : public QToolButton {
+public:
+    enum class Shape : quint8 {
+        Outage, // The name and the value stand above a bar, if it has a share, and the note below.
+        Fate,   // A swatch and the value stand before the name.
+        Fit     // The bar stands between the name and the value.
+    };
+    struct Content {
+        Shape shape = Shape::Outage;
+        QString name = {};
+        QString value = {};
+        QString note = {};
+        Tone tone = Tone::Failed;
+        double share = -1;    // The bar is so long, from 0 to 1. A negative one has no bar.
+        bool endless = false; // The bar ends in an arrow.
+        int column = 0;       // Rows line up after so many pixels of names, or of a Fate's values.
+    };
+    FigureButton(Content content, const FigureLook& look);
+
+    const Content& content() const { return content_; }
+    bool hasHeightForWidth() const override { return true; }
+    int heightForWidth(int width) const override;
+    QSize sizeHint() const override { return {1, heightForWidth(width())}; }
+    QSize minimumSizeHint() const override { return {1, 1}; }
+
+protected:
+    void paintEvent(QPaintEvent* event) override;
+
+private:
+    int lineHeight() const;
+    int wrappedHeight(const QString& text, double px, int width) const;
+    int fateIndent() const;
+    void paintOutage(QPainter& p, const QRect& room) const;
+    void paintFate(QPainter& p, const QRect& room) const;
+    void paintFit(QPainter& p, const QRect& room) const;
+
+    Content content_;
+    FigureLook look_;
+};
+
+// Its parts lie side by side, and the smallest one can still be seen.
+class ShareBar final : public QWidget {
+public:
+    ShareBar(std::vector<std::pair<Tone, std::size_t>> parts, const FigureLook& look);
+
+protected:
+    void paintEvent(QPaintEvent* event) override;
+
+private:
+    std::vector<std::pair<Tone, std::size_t>> parts_;
+    FigureLook look_;
+};
+
+// It looks like a combo box, and its owner offers the choices.
+class ChoiceButton final : public QToolButton {
+public:
+    enum class Sign : quint8 { Bolt, Workload, Remove };
+    explicit ChoiceButton(Sign sign);
+
+    void setWords(const QString& bold, const QString& soft = {});
+    void setLook(const FigureLook& look);
+
+protected:
+    void paintEvent(QPaintEvent* event) override;
+
+private:
+    Sign sign_;
+    QString bold_, soft_;
+    FigureLook look_;
+};
+
+// It writes the bold words and then the soft ones, which give way first.
+void drawBoldAndSoft(QPainter& p, QRect room, const QString& bold, const QString& soft,
+                     const QFont& font, Theme theme);
+
+} // namespace maqueta::views

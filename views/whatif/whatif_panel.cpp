@@ -1,0 +1,466 @@
+#include "views/whatif/whatif_panel.h"
+
+#include "views/canvas/words.h"
+#include "views/style/as_is.h"
+#include "views/style/fonts.h"
+#include "views/style/trace_words.h"
+#include "views/whatif/answer_sheet.h"
+#include "views/whatif/note_box.h"
+#include "views/whatif/whatif_words.h"
+#include "views/whatif/work_line.h"
+
+#include <QBoxLayout>
+#include <QEvent>
+#include <QLabel>
+#include <QPointer>
+#include <QPushButton>
+#include <QScreen>
+#include <QScrollArea>
+#include <QScrollBar>
+
+#include <algorithm>
+
+namespace maqueta::views {
+namespace {
+
+constexpr int whatIfPanelWidth = 372;
+constexpr int whatIfMargin = 16;
+constexpr int whatIfInset = 6; // What scrolls has so much of the margin inside its own rows.
+
+QString whatIfSheet(const FigureLook& look) {
+    QString sheet = QStringLiteral(R"(
+QLabel { color: @ink; font-size: @13px; }
+QLabel#title { font-size: @19px; font-weight: 700; }
+QLabel#head { font-size: @12px; font-weight: 700; }
+QLabel#scale, QLabel#note, QLabel#assumed { color: @soft; font-size: @12px; }
+QLabel#note { margin: 2px 3px; }
+QLabel#cardWords { font-size: @12px; }
+QFrame#card { background: @canvas; border: 1px solid @line; border-radius: 9px; margin: 4px 6px; }
+QFrame#card[helps="true"] { border-color: @good; }
+QFrame#card[helps="false"] { border-color: @bad; }
+QFrame#card QPushButton { font-size: @12px; padding: 4px 10px; }
+QFrame#rule { background: @line; border: 0; }
+QToolButton#segment { font-size: @12px; padding: 4px 8px; }
+QToolButton#underlined { font-size: @12px; }
+QPushButton { font-size: @13px; font-weight: 500; padding: 7px 10px; }
+QPushButton#report:enabled { background: @ink; color: @canvas; border-color: @ink; }
+)");
+    for (const int px : {12, 13, 19})
+        sheet.replace('@' + QString::number(px),
+                      QString::number(qRound(panelPixels(px * look.larger))));
+    for (const auto& [word, tone] :
+         {std::pair("@ink", Tone::Ink), std::pair("@soft", Tone::InkSoft),
+          std::pair("@canvas", Tone::Canvas), std::pair("@line", Tone::Line),
+          std::pair("@good", Tone::Running), std::pair("@bad", Tone::Failed)})
+        sheet.replace(QLatin1String(word), colour(tone, look.theme).name());
+    return sheet;
+}
+
+template <class Button>
+Button* whatIfButton(const char* name) {
+    auto* button = new Button;
+    button->setObjectName(QLatin1String(name));
+    button->setFocusPolicy(Qt::TabFocus); // A click leaves the focus on the canvas.
+    return button;
+}
+
+// One of the widgets may be the button whose click is being handled.
+void removeWidgetsOf(QBoxLayout* layout) {
+    while (QLayoutItem* item = layout->takeAt(0)) {
+        item->widget()->hide();
+        item->widget()->deleteLater();
+        delete item;
+    }
+}
+
+QStringList textsOfSentences(const std::vector<base::Sentence>& sentences) {
+    QStringList texts;
+    for (const base::Sentence& one : sentences) texts << sentenceText(one);
+    return texts;
+}
+
+// A loss, a drain or an upgrade heads a question, although the other changes come before it.
+std::size_t leadingChange(const whatif::Question& question) {
+    const auto strikes = std::ranges::find_if(question.changes, [](const whatif::Change& change) {
+        return std::holds_alternative<whatif::Lose>(change) ||
+               std::holds_alternative<whatif::Drain>(change) ||
+               std::holds_alternative<whatif::Upgrade>(change);
+    });
+    return strikes == question.changes.end() ? 0 : std::size_t(strikes - question.changes.begin());
+}
+
+} // namespace
+
+WhatIfPanel::WhatIfPanel(QWidget* parent) : QWidget(parent) {
+    setObjectName(QStringLiteral("side"));
+    setAttribute(Qt::WA_StyledBackground);
+    setSizePolicy(QSizePolicy::Fixed, QSizePolicy::Ignored);
+    auto* all = new QVBoxLayout(this);
+    all->setContentsMargins(1, 0, 0, 0);
+    all->setSpacing(0);
+    all->addLayout(makeHead());
+    all->addWidget(makeMiddle(), 1);
+    all->addLayout(makeFoot());
+    setLook(Theme::Light, false);
+}
+
+QBoxLayout* WhatIfPanel::makeHead() {
+    auto* sides = new QFrame;
+    sides->setObjectName(QStringLiteral("segments"));
+    auto* both = new QHBoxLayout(sides);
+    both->setContentsMargins(0, 0, 0, 0);
+    both->setSpacing(0);
+    for (QToolButton** side : {&today_, &afterwards_}) {
+        both->addWidget(*side = whatIfButton<QToolButton>("segment"));
+        (*side)->setCheckable(true);
+        connect(*side, &QToolButton::clicked, this, [this, afterwards = side == &afterwards_] {
+            fillWork(); // The session says which one is shown.
+            Q_EMIT sideWanted(afterwards);
+        });
+    }
+    auto* top = new QHBoxLayout;
+    top->setSpacing(6);
+    top->addWidget(title_ = whatIfLabel("title"), 1);
+    top->addWidget(sides);
+    top->addWidget(close_ = whatIfButton<QToolButton>("cross"));
+    close_->setText(QStringLiteral("×"));
+    auto* question = new QHBoxLayout;
+    question->setSpacing(8);
+    question->addWidget(choose_ = new ChoiceButton(ChoiceButton::Sign::Bolt), 1);
+    question->addWidget(also_ = whatIfButton<QPushButton>("also"));
+    choose_->setObjectName(QStringLiteral("chooseQuestion"));
+    for (QAbstractButton* button : std::initializer_list<QAbstractButton*>{choose_, also_})
+        connect(button, &QAbstractButton::clicked, this, [this, button] {
+            Q_EMIT choiceWanted(choose_->mapToGlobal(QPoint(0, choose_->height() + 2)),
+                                button == also_);
+        });
+    connect(close_, &QToolButton::clicked, this, &WhatIfPanel::closeWanted);
+    auto* head = new QVBoxLayout;
+    head->setContentsMargins(whatIfMargin, 10, whatIfMargin, 2);
+    head->setSpacing(8);
+    head->addLayout(top);
+    head->addLayout(question);
+    return head;
+}
+
+QWidget* WhatIfPanel::makeMiddle() {
+    auto* content = new QWidget;
+    auto* column = new QVBoxLayout(content);
+    column->setContentsMargins(whatIfMargin - whatIfInset, 0, whatIfMargin - whatIfInset, 4);
+    column->setSpacing(0);
+    column->addLayout(changes_ = new QVBoxLayout);
+    changes_->setContentsMargins(whatIfInset, 2, whatIfInset, 0);
+    changes_->setSpacing(4);
+    column->addWidget(asking_ = new WorkLine("asking"));
+    column->addLayout(answer_ = new QVBoxLayout);
+    auto* fitQuestion = new QVBoxLayout;
+    fitQuestion->setContentsMargins(whatIfInset, 10, whatIfInset, 4);
+    fitQuestion->setSpacing(4);
+    fitQuestion->addWidget(fitHead_ = whatIfLabel("head"));
+    fitQuestion->addWidget(chooseFit_ = new ChoiceButton(ChoiceButton::Sign::Workload));
+    chooseFit_->setObjectName(QStringLiteral("chooseFit"));
+    column->addLayout(fitQuestion);
+    column->addWidget(fitting_ = new WorkLine("fitting"));
+    column->addLayout(fits_ = new QVBoxLayout);
+    column->addStretch(1);
+    connect(asking_, &WorkLine::cancelled, this, &WhatIfPanel::cancelWanted);
+    connect(asking_, &WorkLine::offerTaken, this, &WhatIfPanel::askAgainWanted);
+    connect(chooseFit_, &QToolButton::clicked, this, &WhatIfPanel::fitChoiceWanted);
+    connect(fitting_, &WorkLine::cancelled, this, &WhatIfPanel::cancelFitWanted);
+    connect(fitting_, &WorkLine::offerTaken, this, [this] {
+        if (state_.fitOf) Q_EMIT fitWanted(*state_.fitOf);
+    });
+    scroll_ = new QScrollArea;
+    scroll_->setWidget(content);
+    scroll_->setWidgetResizable(true);
+    scroll_->setFrameShape(QFrame::NoFrame);
+    scroll_->setFocusPolicy(Qt::NoFocus);
+    scroll_->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
+    scroll_->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Ignored);
+    return scroll_;
+}
+
+QBoxLayout* WhatIfPanel::makeFoot() {
+    auto* rule = new QFrame;
+    rule->setObjectName(QStringLiteral("rule"));
+    rule->setFixedHeight(1);
+    for (QLabel** label : {&assumed_, &notModelled_}) {
+        *label = whatIfLabel("assumed");
+        (*label)->setTextFormat(Qt::RichText);
+        (*label)->setWordWrap(false);
+    }
+    auto* second = new QHBoxLayout;
+    second->addWidget(notModelled_, 1);
+    second->addWidget(showAll_ = whatIfLink());
+    buttons_ = new QHBoxLayout;
+    buttons_->setSpacing(8);
+    buttons_->addWidget(watch_ = whatIfButton<QPushButton>("watch"));
+    buttons_->addWidget(report_ = whatIfButton<QPushButton>("report"), 1);
+    connect(showAll_, &QToolButton::clicked, this, &WhatIfPanel::showAssumptions);
+    connect(watch_, &QPushButton::clicked, this, &WhatIfPanel::watchWanted);
+    connect(report_, &QPushButton::clicked, this, &WhatIfPanel::reportWanted);
+    auto* foot = new QVBoxLayout;
+    foot->setContentsMargins(whatIfMargin, 0, whatIfMargin, 10);
+    foot->addWidget(rule);
+    foot->addSpacing(6);
+    foot->addWidget(assumed_);
+    foot->addLayout(second);
+    foot->addSpacing(4);
+    foot->addLayout(buttons_);
+    return foot;
+}
+
+void WhatIfPanel::setLook(Theme theme, bool presenting) {
+    look_ = {theme, presenting ? 1.25 : 1};
+    setStyleSheet(whatIfSheet(look_));
+    // Large letters must leave the board and the timeline their room on a small screen.
+    const int widest = std::max(whatIfPanelWidth, screen()->availableGeometry().width() / 3);
+    setFixedWidth(std::min(look_.length(whatIfPanelWidth), widest));
+    choose_->setLook(look_);
+    chooseFit_->setLook(look_);
+    fillAll();
+}
+
+void WhatIfPanel::changeEvent(QEvent* event) {
+    if (event->type() == QEvent::LanguageChange) fillAll();
+    QWidget::changeEvent(event);
+}
+
+void WhatIfPanel::setOrigin(std::shared_ptr<const document::Origin> origin) {
+    if (std::exchange(origin_, origin) != origin) fillFoot();
+}
+
+// Progress comes often, and must neither move the rows nor take the focus from one.
+void WhatIfPanel::setState(const WhatIfState& state) {
+    const WhatIfState before = std::exchange(state_, state);
+    const bool focused = isAncestorOf(window()->focusWidget());
+    const QPointer<QWidget> focus = window()->focusWidget();
+    const bool question = before.question != state.question || before.remedy != state.remedy;
+    const bool answer =
+        question || before.answer != state.answer || before.outdated != state.outdated;
+    const bool fit = answer || before.fitOf != state.fitOf || before.fit != state.fit;
+    if (question) fillQuestion();
+    if (answer) fillAnswer();
+    if (fit) fillFit();
+    if (answer || before.spots != state.spots) fillFoot();
+    fillWork();
+    if (fit) orderTabs();
+    if (focused && (!focus || !focus->isVisible() || !focus->isEnabled())) focusQuestion();
+}
+
+void WhatIfPanel::fillAll() {
+    setAccessibleName(tr("What if…"));
+    title_->setText(tr("What if…"));
+    today_->setText(tr("Today"));
+    afterwards_->setText(tr("Afterwards"));
+    for (QToolButton* side : {today_, afterwards_})
+        side->setToolTip(tr("The key T changes between today and afterwards."));
+    close_->setToolTip(tr("Close"));
+    close_->setAccessibleName(tr("Close"));
+    also_->setText(tr("and also…"));
+    fitHead_->setText(tr("How many more fit?"));
+    showAll_->setText(tr("Show all"));
+    watch_->setText(tr("Watch it happen"));
+    report_->setText(tr("Save as a report…"));
+    for (const QPushButton* button : {watch_, report_}) button->ensurePolished();
+    const bool beside = watch_->sizeHint().width() + report_->sizeHint().width() +
+                            buttons_->spacing() + 2 * whatIfMargin <
+                        width();
+    buttons_->setDirection(beside ? QBoxLayout::LeftToRight : QBoxLayout::TopToBottom);
+    buttons_->setStretch(1, beside ? 1 : 0);
+    fillQuestion();
+    fillAnswer();
+    fillFit();
+    fillFoot();
+    fillWork();
+    orderTabs();
+}
+
+void WhatIfPanel::fillQuestion() {
+    removeWidgetsOf(changes_);
+    const std::vector<whatif::Change>& changes = state_.question.changes;
+    const std::size_t leading = leadingChange(state_.question);
+    if (!changes.empty())
+        choose_->setWords(sentenceText(whatif::sentenceOf(changes[leading])));
+    else
+        choose_->setWords(state_.remedy ? sentenceText(state_.remedy->spot.remedy->title)
+                                        : tr("Choose a question"));
+    choose_->setAccessibleName(tr("Question: %1").arg(choose_->text()));
+    // A remedy's card tells its changes.
+    for (std::size_t i = 0; i < changes.size() && !state_.remedy; ++i) {
+        if (i == leading) continue;
+        auto* further = new ChoiceButton(ChoiceButton::Sign::Remove);
+        const QString words = sentenceText(whatif::sentenceOf(changes[i]));
+        further->setObjectName(QStringLiteral("furtherChange"));
+        further->setWords(words);
+        further->setAccessibleName(tr("Take out of the question: %1").arg(words));
+        further->setLook(look_);
+        changes_->addWidget(further);
+        connect(further, &QToolButton::clicked, this, [this, i] {
+            whatif::Question rest = state_.question;
+            rest.changes.erase(rest.changes.begin() + std::ptrdiff_t(i));
+            Q_EMIT questionWanted(rest);
+        });
+    }
+}
+
+void WhatIfPanel::fillAnswer() {
+    removeWidgetsOf(answer_);
+    auto* sheet = new AnswerSheet(state_, look_);
+    answer_->addWidget(sheet);
+    scroll_->verticalScrollBar()->setValue(0);
+    connect(sheet, &AnswerSheet::whyWanted, this, &WhatIfPanel::whyWanted);
+    connect(sheet, &AnswerSheet::yamlWanted, this, &WhatIfPanel::yamlWanted);
+    connect(sheet, &AnswerSheet::nodesWanted, this, &WhatIfPanel::addNodes);
+}
+
+void WhatIfPanel::addNodes(const whatif::AddNodes& nodes) {
+    whatif::Question question = state_.question;
+    for (whatif::Change& change : question.changes)
+        if (auto* added = std::get_if<whatif::AddNodes>(&change);
+            added && added->like == nodes.like) {
+            added->count += nodes.count;
+            return Q_EMIT questionWanted(question);
+        }
+    question.changes.emplace_back(nodes);
+    Q_EMIT questionWanted(question);
+}
+
+void WhatIfPanel::fillFit() {
+    removeWidgetsOf(fits_);
+    const std::shared_ptr<const whatif::Fit> fit = state_.fit;
+    chooseFit_->setWords(state_.fitOf ? toQString(state_.fitOf->name) : tr("Choose a workload"),
+                         fit ? requestsText(fit->each) : QString());
+    chooseFit_->setAccessibleName(fitHead_->text() + ' ' + chooseFit_->text());
+    if (!fit) return;
+    std::vector<std::pair<QString, whatif::Room>> rooms{{tr("Today"), fit->today}};
+    if (fit->afterwards && state_.answer)
+        rooms.emplace_back(sentenceText(state_.answer->condition), *fit->afterwards);
+    const QFontMetrics metrics(look_.font(12, regular));
+    // A condition that would be cut says less than the one word.
+    if (rooms.size() > 1 && metrics.horizontalAdvance(rooms.back().first) > width() / 3)
+        rooms.back().first = tr("Afterwards");
+    const int names = std::max(metrics.horizontalAdvance(rooms.front().first),
+                               metrics.horizontalAdvance(rooms.back().first));
+    const auto most = std::max<std::int64_t>({1, fit->today.fits, rooms.back().second.fits});
+    for (const auto& one : rooms) {
+        auto* row = new FigureButton({.shape = FigureButton::Shape::Fit,
+                                      .name = one.first,
+                                      .value = groupedText(one.second.fits),
+                                      .note = sentenceText(one.second.says),
+                                      .tone = Tone::Bar,
+                                      .share = double(one.second.fits) / double(most),
+                                      .column = names + 2},
+                                     look_);
+        row->setToolTip(
+            paragraphAsIs(row->content().note + '\n' + AnswerSheet::tr("A click tells why.")));
+        fits_->addWidget(row);
+        connect(row, &QToolButton::clicked, this,
+                [this, one] { tellWhyItFits(one.first, one.second); });
+    }
+    fits_->addWidget(whatIfLabel("note", sentenceText(rooms.back().second.says)));
+}
+
+void WhatIfPanel::tellWhyItFits(const QString& when, const whatif::Room& room) {
+    auto* box = new NoteBox(tr("Why?"), window());
+    box->addWords(when + QLatin1String(": ") + groupedText(room.fits) + '.',
+                  sentenceText(room.says));
+    box->addWords({}, tr("Copies of the pod were placed one by one. The next was refused so:"));
+    box->addCode(toQString(room.message));
+    box->show();
+}
+
+QStringList WhatIfPanel::assumptions() const {
+    QStringList all;
+    if (state_.answer) all << textsOfSentences(state_.answer->assumed);
+    if (origin_) all << textsOfSentences(origin_->assumed);
+    if (state_.spots) all << textsOfSentences(state_.spots->assumed);
+    all << tr("The cluster behaves as the model of Kubernetes does.");
+    all.removeDuplicates();
+    return all;
+}
+
+QStringList WhatIfPanel::notModelled() const {
+    QStringList all = origin_ ? textsOfSentences(origin_->notModelled) : QStringList();
+    return all << tr("No cloud repairs or replaces a node.");
+}
+
+void WhatIfPanel::fillFoot() {
+    const auto fill = [this](QLabel* label, const QString& head, const QStringList& all, int room) {
+        room -= QFontMetrics(look_.font(12, QFont::Bold)).horizontalAdvance(head + ' ') + 4;
+        const QString line =
+            QFontMetrics(look_.font(12, regular)).elidedText(all.join(' '), Qt::ElideRight, room);
+        label->setText(QStringLiteral("<b style=\"color:%1\">%2</b> %3")
+                           .arg(colour(Tone::Ink, look_.theme).name(), head, line.toHtmlEscaped()));
+        label->setAccessibleName(head + ' ' + all.join(' '));
+        label->setToolTip(paragraphAsIs(all.mid(0, 6).join('\n')));
+    };
+    showAll_->ensurePolished();
+    const int room = width() - 2 * whatIfMargin;
+    fill(assumed_, tr("Assumed:"), assumptions(), room);
+    fill(notModelled_, tr("Not modelled:"), notModelled(), room - showAll_->sizeHint().width() - 4);
+}
+
+void WhatIfPanel::showAssumptions() {
+    auto* box = new NoteBox(tr("What is assumed"), window());
+    box->addList(tr("Assumed:"), assumptions());
+    box->addList(tr("Not modelled:"), notModelled());
+    if (origin_) box->addList(tr("Left out of the copy:"), textsOfSentences(origin_->skipped));
+    box->show();
+}
+
+void WhatIfPanel::fillWork() {
+    const bool branch = state_.answer && !state_.answer->acts.empty();
+    today_->setChecked(!state_.afterwards && !state_.outdated);
+    afterwards_->setChecked(state_.afterwards);
+    afterwards_->setEnabled(branch);
+    watch_->setEnabled(branch);
+    also_->setEnabled(!state_.question.changes.empty());
+    report_->setEnabled(state_.answer || state_.spots);
+
+    if (state_.asking)
+        asking_->showWork(state_.remedy ? tr("The remedy is tried on a copy…")
+                                        : tr("It happens to a copy of the cluster…"),
+                          *state_.asking);
+    else if (!state_.asked())
+        asking_->showRest(tr("Lose a zone, drain a node or scale a workload. It happens in a "
+                             "branch, and today’s cluster stays as it is."));
+    else if (state_.outdated)
+        asking_->showRest(tr("The cluster has changed since this was asked."), tr("Ask again"));
+    else if (state_.refusal)
+        asking_->showRest(errorText(*state_.refusal));
+    else if (state_.answer || (state_.question.changes.empty() && state_.remedy->tried))
+        asking_->showRest({});
+    else
+        asking_->showRest(tr("The question was cancelled."), tr("Ask again"));
+
+    if (state_.fitting)
+        fitting_->showWork(tr("The scheduler places copies…"), *state_.fitting);
+    else if (state_.fitRefusal && !state_.outdated)
+        fitting_->showRest(errorText(*state_.fitRefusal));
+    else if (state_.fit || !state_.fitOf || state_.asking)
+        fitting_->showRest({});
+    else
+        fitting_->showRest(state_.outdated ? tr("The cluster has changed since.")
+                                           : tr("They are not counted."),
+                           tr("Count"));
+}
+
+// Qt would put the rows that were made last at the end of the window's chain.
+void WhatIfPanel::orderTabs() {
+    QWidget* before = nullptr;
+    const auto visit = [&](const auto& self, const QLayout* layout) -> void {
+        for (int i = 0; layout && i < layout->count(); ++i) {
+            QLayoutItem* item = layout->itemAt(i);
+            QWidget* widget = item->widget() == scroll_ ? scroll_->widget() : item->widget();
+            if (widget && widget->focusPolicy() != Qt::NoFocus) {
+                if (before) setTabOrder(before, widget);
+                before = widget;
+            }
+            self(self, widget ? widget->layout() : item->layout());
+        }
+    };
+    visit(visit, layout());
+}
+
+} // namespace maqueta::views

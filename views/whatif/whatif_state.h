@@ -1,0 +1,42 @@
+// This is all that the window knows of what-ifs at one moment. It is plain data, which the session
+// makes. What stands behind a pointer never changes, so a view compares pointers.
+#pragma once
+
+#include "base/result.h"
+#include "whatif/weak_spots/weak_spots.h"
+
+#include <memory>
+#include <optional>
+
+namespace maqueta::views {
+
+struct RemedyState {
+    whatif::WeakSpot spot;
+    std::optional<whatif::TriedRemedy> tried = {}; // It is missing until the trial is over.
+};
+
+// Each progress counts hundredths, and is missing while that work does not run.
+struct WhatIfState {
+    whatif::Question question = {}; // It has changes only, because the fit is asked apart.
+    std::shared_ptr<const RemedyState> remedy = {}; // The question shows this remedy.
+    std::optional<int> asking = {};
+    std::shared_ptr<const base::Error> refusal = {};
+    std::shared_ptr<const whatif::Answer> answer = {};
+    bool outdated = false;   // The cluster was changed since. The answer and the fit are then null.
+    bool afterwards = false; // The branch of the answer is shown.
+    bool speaks = false;     // The frame's caption tells of the answer.
+
+    std::optional<whatif::Workload> fitOf = {};
+    std::optional<int> fitting = {};
+    std::shared_ptr<const base::Error> fitRefusal = {};
+    std::shared_ptr<const whatif::Fit> fit = {};
+
+    std::optional<int> searching = {};
+    std::shared_ptr<const whatif::WeakSpots> spots = {};
+    bool spotsOutdated = false; // They are then null.
+
+    bool asked() const { return remedy || !question.changes.empty(); }
+    friend bool operator==(const WhatIfState&, const WhatIfState&) = default;
+};
+
+} // namespace maqueta::views
