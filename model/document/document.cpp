@@ -35,13 +35,17 @@ Json actToJson(const history::Act& act) {
     return json;
 }
 
-Json branchToJson(const history::Branch& branch) {
+// A beginning that is `shared` stands only at the first branch.
+Json branchToJson(const history::Branch& branch, const history::SavePoint* shared) {
     Json acts = Json::array();
     for (const history::Act& act : branch.acts) acts.push_back(actToJson(act));
     Json json = {{"name", branch.name},           {"parent", branch.parent},
                  {"inherited", branch.inherited}, {"forkedAtNs", branch.forkedAt.ns},
                  {"undone", branch.undone},       {"acts", std::move(acts)}};
-    if (branch.begin) json["begin"] = textOf(*branch.begin);
+    if (branch.begin && branch.begin.get() == shared)
+        json["beginsAsFirst"] = true;
+    else if (branch.begin)
+        json["begin"] = textOf(*branch.begin);
     if (branch.left) json["left"] = *branch.left;
     if (branch.ended) {
         json["endedAtNs"] = branch.endedAt.ns;
@@ -51,7 +55,9 @@ Json branchToJson(const history::Branch& branch) {
 }
 
 // Reads one branch; `error` gets the first thing that is wrong.
-history::Branch branchFromJson(const Json& json, std::size_t index, std::optional<Error>& error) {
+history::Branch branchFromJson(const Json& json, const std::vector<history::Branch>& before,
+                               std::optional<Error>& error) {
+    const std::size_t index = before.size();
     Fields f(json, within({MAQUETA_TEXT("Refusals", "journal")},
                           MAQUETA_TEXT("Refusals", "branch {value}"), std::to_string(index + 1)));
     history::Branch b{.name = f.text("name"), .forkedAt = {}, .acts = {}};
@@ -97,7 +103,10 @@ history::Branch branchFromJson(const Json& json, std::size_t index, std::optiona
         if (f.has("left")) b.left = std::make_shared<const std::string>(f.text("left"));
         b.endedAt.ns = f.number("endedAtNs", 0, 0, sim::longestRun.ns);
         if (f.has("ended")) b.ended = std::make_shared<const std::string>(f.text("ended"));
-        if (f.has("begin")) {
+        if (f.flag("beginsAsFirst", false)) {
+            if (index > 0) b.begin = before.front().begin;
+            if (!b.begin) f.fail(damagedSavedState().sentence);
+        } else if (f.has("begin")) {
             auto begin = savePointIn(f.text("begin"));
             if (begin)
                 b.begin = std::make_shared<const history::SavePoint>(*std::move(begin));
@@ -150,7 +159,7 @@ std::optional<Error> readJournal(const Json* json, bool ofThisModel, history::Jo
     std::uint64_t next = 1;
     for (std::size_t i = 0; i < list->size(); ++i) {
         std::optional<Error> error;
-        branches.push_back(branchFromJson((*list)[i], i, error));
+        branches.push_back(branchFromJson((*list)[i], branches, error));
         if (error) return error;
         for (const history::Act& act : branches.back().acts) {
             if (!numbers.insert(act.number).second)
@@ -181,7 +190,11 @@ Json toJson(const Document& d) {
     Json machines = Json::array();
     for (const cluster::MachineSpec& m : d.topology.machines) machines.push_back(machineToJson(m));
     Json branches = Json::array();
-    for (const history::Branch& b : d.journal.branches()) branches.push_back(branchToJson(b));
+    // Older programs cannot read a shared beginning, and they refuse an import anyway.
+    const history::SavePoint* shared =
+        d.origin ? d.journal.branches().front().begin.get() : nullptr;
+    for (const history::Branch& b : d.journal.branches())
+        branches.push_back(branchToJson(b, branches.empty() ? nullptr : shared));
     Json layout = Json::object();
     for (const auto& [name, at] : d.layout) layout[name] = {at.first, at.second};
     Json json{{"format", "maqueta"},

@@ -1,6 +1,7 @@
 #include "expectations/probe.h"
 
 #include "cluster/containers/api_calls.h"
+#include "cluster/load/dns_service.h"
 #include "cluster/load/visits.h"
 #include "expectations/objects.h"
 #include "traffic/internet.h"
@@ -159,8 +160,10 @@ Ways Probe::from(const api::Pod& pod, const Address& to) const {
         addresses.push_back(written);
     } else {
         const traffic::Resolver resolver = traffic::resolverOf(pod);
-        if (resolver.asksCluster && w_.configuration().apiServer.addOns) {
-            const Ways dns = connect(client, machine, api::dnsAddress, {53, base::Text("UDP")});
+        if (resolver.asksCluster && cluster::podsServeNames(w_.configuration())) {
+            const Ways dns =
+                connect(client, machine, cluster::dnsServiceAddress(w_.configuration()),
+                        {53, base::Text("UDP")});
             if (!dns.firstFailure.empty())
                 ways.firstFailure = {MAQUETA_TEXT("Expectations", "DNS does not answer: {why}"),
                                      {},

@@ -2,6 +2,7 @@
 #include "cluster/acts/hands.h"
 #include "cluster/containers/api_calls.h"
 #include "cluster/containers/exchanges.h"
+#include "cluster/load/dns_service.h"
 #include "cluster/load/visits.h"
 #include "cluster/load/world_dataplane.h"
 #include "traffic/internet.h"
@@ -148,6 +149,7 @@ bool Exchanges::lookUp(Visit& visit, const ServingPod& pod, sim::Time& at) {
     const bool answers = name.trouble == NameTrouble::None || name.trouble == NameTrouble::Unknown;
     if (wantsRecords || (answers && name.addresses.empty())) {
         traffic::Resolver resolver = traffic::resolverOf(*pod.object);
+        if (resolver.asksCluster) resolver.server = dnsServiceAddress(w_.configuration_);
         if (chosen.valid()) resolver.asksCluster = !asksOutside;
         result.nameServer = (chosen.valid() ? chosen : resolver.server).text();
         if (answers)

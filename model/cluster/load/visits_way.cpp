@@ -3,6 +3,7 @@
 #include "base/hash.h"
 #include "cluster/containers/api_calls.h"
 #include "cluster/containers/exchanges.h"
+#include "cluster/load/dns_service.h"
 #include "cluster/load/visits.h"
 #include "cluster/load/world_dataplane.h"
 #include "traffic/internet.h"
@@ -277,7 +278,7 @@ Visits::NameAnswer Visits::resolve(const ServingPod& pod, network::MachineId fro
         return out;
     }
     const bool asksCluster = pod.usualResolver || traffic::resolverOf(*pod.object).asksCluster;
-    if (asksCluster && w_.configuration_.apiServer.addOns && !reachDns(pod, from, out)) return out;
+    if (asksCluster && podsServeNames(w_.configuration_) && !reachDns(pod, from, out)) return out;
     out.addresses = addressesOf(pod, host);
     if (out.addresses.empty()) out.trouble = NameAnswer::Trouble::Unknown;
     return out;
@@ -287,7 +288,8 @@ Visits::NameAnswer Visits::resolve(const ServingPod& pod, network::MachineId fro
 bool Visits::reachDns(const ServingPod& pod, network::MachineId from, NameAnswer& out) {
     using NameTrouble = NameAnswer::Trouble;
     constexpr sim::Duration lookUpTime = sim::microseconds(100);
-    const traffic::Route way = routeOf(clientOf(pod), api::dnsAddress, dnsPort());
+    const traffic::Route way =
+        routeOf(clientOf(pod), dnsServiceAddress(w_.configuration_), dnsPort());
     if (!way.drawn) {
         out.trouble = NameTrouble::NoServer;
         return false;
