@@ -15,6 +15,16 @@
 
 using namespace maqueta;
 
+// The class comes first, because moc loses its way in raw strings of several lines.
+class MachinesTest : public QObject {
+    Q_OBJECT
+private Q_SLOTS:
+    void nothingIsWrittenOfWhatTheDumpShows();
+    void replacementsAreAsIllAsTheirTemplate();
+    void aNodeIsCopiedDrainedAndRestarted();
+    void controlPlanesAreFoundHoweverTheyAreMarked();
+};
+
 namespace {
 
 using base::Json;
@@ -166,188 +176,181 @@ constexpr const char* gpuPod =
 
 } // namespace
 
-class MachinesTest : public QObject {
-    Q_OBJECT
-private Q_SLOTS:
-    void nothingIsWrittenOfWhatTheDumpShows() {
-        MadeDump made;
-        made.node("a");
-        made.node("dead", deadNode);
-        made.node("gpu", gpuNode);
-        made.node("pressed", R"({
-            "spec": {"taints": [{"key": "node.kubernetes.io/disk-pressure", "effect": "NoSchedule"}]},
-            "status": {"capacity": {"memory": "300Mi"}, "allocatable": {"memory": "200Mi"},
-                "conditions": [{"type": "Ready", "status": "True"},
-                    {"type": "DiskPressure", "status": "True"},
-                    {"type": "OutOfDisk", "status": "False"}]}})");
-        made.pod("web-1", "web", "a");
-        made.pod("web-2", "web", "pressed");
-        made.pod("train-1", "train", "gpu", gpuPod);
-        made.pod("too-large", "", "a", R"({"spec": {"nodeSelector": {"gone": "yes"},
-            "containers": [{"name": "c", "image": "x", "resources": {"requests": {"cpu": "3"}},
-                "readinessProbe": {"tcpSocket": {"port": 1}, "successThreshold": 3}}]}})");
-        made.pod("for-good", "", "a", R"({"spec": {"restartPolicy": "Never"}})");
-        made.pod("hidden", "", "a", R"({"status": {"podIP": null}})");
-        made.pod("elsewhere", "", "not-in-the-dump");
-        made.pod("haproxy-a", "", "a",
-                 R"({"metadata": {"annotations": {"kubernetes.io/config.mirror": "1"}}})");
-        made.pod("done", "", "a", R"({"spec": {"restartPolicy": "OnFailure"},
-            "status": {"phase": "Succeeded", "conditions": null, "containerStatuses": null}})");
-        made.pod("stranded", "", "dead", R"({"status": {"conditions": null},
-            "metadata": {"deletionTimestamp": "2024-05-01T05:00:00Z"}})");
-        OpenedDump opened(made);
-        const auto nodesNow = [&] {
-            Json out;
-            for (auto& [name, node] : opened.all(api::Kind::Node)) {
-                for (Json& condition : node["status"]["conditions"])
-                    condition = Json::array({condition["type"], condition["status"]});
-                out[name] = {node["metadata"]["labels"], node["spec"], node["status"]};
-            }
-            return out.dump();
-        };
-        const auto pods = opened.all(api::Kind::Pod);
-        const std::string nodes = nodesNow();
-        opened.run(sim::minutes(12));
+void MachinesTest::nothingIsWrittenOfWhatTheDumpShows() {
+    MadeDump made;
+    made.node("a");
+    made.node("dead", deadNode);
+    made.node("gpu", gpuNode);
+    made.node("pressed", R"({
+        "spec": {"taints": [{"key": "node.kubernetes.io/disk-pressure", "effect": "NoSchedule"}]},
+        "status": {"capacity": {"memory": "300Mi"}, "allocatable": {"memory": "200Mi"},
+            "conditions": [{"type": "Ready", "status": "True"},
+                {"type": "DiskPressure", "status": "True"},
+                {"type": "OutOfDisk", "status": "False"}]}})");
+    made.pod("web-1", "web", "a");
+    made.pod("web-2", "web", "pressed");
+    made.pod("train-1", "train", "gpu", gpuPod);
+    made.pod("too-large", "", "a", R"({"spec": {"nodeSelector": {"gone": "yes"},
+        "containers": [{"name": "c", "image": "x", "resources": {"requests": {"cpu": "3"}},
+            "readinessProbe": {"tcpSocket": {"port": 1}, "successThreshold": 3}}]}})");
+    made.pod("for-good", "", "a", R"({"spec": {"restartPolicy": "Never"}})");
+    made.pod("hidden", "", "a", R"({"status": {"podIP": null}})");
+    made.pod("elsewhere", "", "not-in-the-dump");
+    made.pod("haproxy-a", "", "a",
+             R"({"metadata": {"annotations": {"kubernetes.io/config.mirror": "1"}}})");
+    made.pod("done", "", "a", R"({"spec": {"restartPolicy": "OnFailure"},
+        "status": {"phase": "Succeeded", "conditions": null, "containerStatuses": null}})");
+    made.pod("stranded", "", "dead", R"({"status": {"conditions": null},
+        "metadata": {"deletionTimestamp": "2024-05-01T05:00:00Z"}})");
+    OpenedDump opened(made);
+    const auto nodesNow = [&] {
+        Json out;
+        for (auto& [name, node] : opened.all(api::Kind::Node)) {
+            for (Json& condition : node["status"]["conditions"])
+                condition = Json::array({condition["type"], condition["status"]});
+            out[name] = {node["metadata"]["labels"], node["spec"], node["status"]};
+        }
+        return out.dump();
+    };
+    const auto pods = opened.all(api::Kind::Pod);
+    const std::string nodes = nodesNow();
+    opened.run(sim::minutes(12));
 
-        QCOMPARE(pods.size(), std::size_t{10});
-        QCOMPARE(Json(opened.all(api::Kind::Pod)).dump(), Json(pods).dump());
-        QCOMPARE(nodesNow(), nodes);
-        QCOMPARE(opened.node("gpu")["metadata"]["labels"]["topology.kubernetes.io/zone"],
-                 Json("0"));
-        QVERIFY(!opened.world().machine(opened.world().findMachine("dead")).on);
-        QVERIFY(opened.assumes("The control plane is a guess"));
+    QCOMPARE(pods.size(), std::size_t{10});
+    QCOMPARE(Json(opened.all(api::Kind::Pod)).dump(), Json(pods).dump());
+    QCOMPARE(nodesNow(), nodes);
+    QCOMPARE(opened.node("gpu")["metadata"]["labels"]["topology.kubernetes.io/zone"], Json("0"));
+    QVERIFY(!opened.world().machine(opened.world().findMachine("dead")).on);
+    QVERIFY(opened.assumes("The control plane is a guess"));
 
-        QVERIFY(opened.act(cluster::PowerOn{"dead"}));
-        QVERIFY(opened.act(cluster::DeleteObject{"Pod", "default", "haproxy-a", {}}));
-        opened.run(sim::minutes(1));
-        QCOMPARE(opened.looks("stranded"), std::string());
-        QCOMPARE(opened.looks("haproxy-a"), std::string("Running ready"));
-    }
+    QVERIFY(opened.act(cluster::PowerOn{"dead"}));
+    QVERIFY(opened.act(cluster::DeleteObject{"Pod", "default", "haproxy-a", {}}));
+    opened.run(sim::minutes(1));
+    QCOMPARE(opened.looks("stranded"), std::string());
+    QCOMPARE(opened.looks("haproxy-a"), std::string("Running ready"));
+}
 
-    void replacementsAreAsIllAsTheirTemplate() {
-        struct Row {
-            const char* name;
-            const char* changes;
-            const char* looks;
-        };
-        const Row rows[] = {
-            {"crash", R"({"status": {"conditions": null, "containerStatuses": [{"name": "c",
-                "restartCount": 40, "state": {"waiting": {"reason": "CrashLoopBackOff"}},
-                "lastState": {"terminated": {"exitCode": 137, "reason": "OOMKilled"}}}]}})",
-             "Running OOMKilled"},
-            {"pull", R"({"status": {"phase": "Pending", "conditions": null, "containerStatuses": [
-                {"name": "c", "state": {"waiting": {"reason": "ImagePullBackOff"}}}]}})",
-             "Pending ImagePullBackOff"},
-            {"mount", R"({"status": {"phase": "Pending", "conditions": null, "podIP": null,
+void MachinesTest::replacementsAreAsIllAsTheirTemplate() {
+    struct Row {
+        const char* name;
+        const char* changes;
+        const char* looks;
+    };
+    const Row rows[] = {
+        {"crash", R"({"status": {"conditions": null, "containerStatuses": [{"name": "c",
+            "restartCount": 40, "state": {"waiting": {"reason": "CrashLoopBackOff"}},
+            "lastState": {"terminated": {"exitCode": 137, "reason": "OOMKilled"}}}]}})",
+         "Running OOMKilled"},
+        {"pull", R"({"status": {"phase": "Pending", "conditions": null, "containerStatuses": [
+            {"name": "c", "state": {"waiting": {"reason": "ImagePullBackOff"}}}]}})",
+         "Pending ImagePullBackOff"},
+        {"mount", R"({"status": {"phase": "Pending", "conditions": null, "podIP": null,
+            "containerStatuses": [
+                {"name": "c", "state": {"waiting": {"reason": "ContainerCreating"}}}]}})",
+         "Pending ContainerCreating"},
+        {"unready", R"({"status": {"conditions": null, "containerStatuses": [
+            {"name": "c", "state": {"running": {}}}]}})",
+         "Running"},
+        {"init", R"({"spec": {"initContainers": [{"name": "wait", "image": "busybox:1.36"}]},
+            "status": {"phase": "Pending", "conditions": null,
+                "initContainerStatuses": [{"name": "wait", "state": {"running": {}}}],
                 "containerStatuses": [
-                    {"name": "c", "state": {"waiting": {"reason": "ContainerCreating"}}}]}})",
-             "Pending ContainerCreating"},
-            {"unready", R"({"status": {"conditions": null, "containerStatuses": [
-                {"name": "c", "state": {"running": {}}}]}})",
-             "Running"},
-            {"init", R"({"spec": {"initContainers": [{"name": "wait", "image": "busybox:1.36"}]},
-                "status": {"phase": "Pending", "conditions": null,
-                    "initContainerStatuses": [{"name": "wait", "state": {"running": {}}}],
-                    "containerStatuses": [
-                        {"name": "c", "state": {"waiting": {"reason": "PodInitializing"}}}]}})",
-             "Pending PodInitializing"},
-            {"fussy", R"({"spec": {"securityContext": {"runAsNonRoot": true},
-                "readinessGates": [{"conditionType": "example.com/balanced"}],
-                "volumes": [{"name": "v", "secret": {"secretName": "removed"}}],
-                "containers": [{"name": "c", "image": "nginx:1.91", "imagePullPolicy": "Never",
-                    "envFrom": [{"configMapRef": {"name": "removed"}}],
-                    "livenessProbe": {"exec": {"command": ["false"]}, "failureThreshold": 1}}]},
-                "status": {"conditions": [{"type": "Ready", "status": "True"},
-                    {"type": "example.com/balanced", "status": "True"}]}})",
-             "Running ready"}};
-        MadeDump made;
-        made.node("a");
-        for (const Row& row : rows)
-            made.pod(row.name + std::string("-1"), row.name, "a", row.changes);
-        made.pod("some-1", "some", "a", rows[0].changes);
-        made.pod("some-2", "some", "a");
-        OpenedDump opened(made);
-        opened.run(sim::minutes(6));
-        for (const Row& row : rows) {
-            QCOMPARE(opened.looks(row.name + std::string("-1")), std::string(row.looks));
-            QVERIFY(opened.act(
-                cluster::DeleteObject{"Pod", "default", row.name + std::string("-1"), {}}));
-        }
-        QVERIFY(opened.act(cluster::DeleteObject{"Pod", "default", "some-1", {}}));
-        opened.run(sim::minutes(3));
+                    {"name": "c", "state": {"waiting": {"reason": "PodInitializing"}}}]}})",
+         "Pending PodInitializing"},
+        {"fussy", R"({"spec": {"securityContext": {"runAsNonRoot": true},
+            "readinessGates": [{"conditionType": "example.com/balanced"}],
+            "volumes": [{"name": "v", "secret": {"secretName": "removed"}}],
+            "containers": [{"name": "c", "image": "nginx:1.91", "imagePullPolicy": "Never",
+                "envFrom": [{"configMapRef": {"name": "removed"}}],
+                "livenessProbe": {"exec": {"command": ["false"]}, "failureThreshold": 1}}]},
+            "status": {"conditions": [{"type": "Ready", "status": "True"},
+                {"type": "example.com/balanced", "status": "True"}]}})",
+         "Running ready"}};
+    MadeDump made;
+    made.node("a");
+    for (const Row& row : rows) made.pod(row.name + std::string("-1"), row.name, "a", row.changes);
+    made.pod("some-1", "some", "a", rows[0].changes);
+    made.pod("some-2", "some", "a");
+    OpenedDump opened(made);
+    opened.run(sim::minutes(6));
+    for (const Row& row : rows) {
+        QCOMPARE(opened.looks(row.name + std::string("-1")), std::string(row.looks));
+        QVERIFY(
+            opened.act(cluster::DeleteObject{"Pod", "default", row.name + std::string("-1"), {}}));
+    }
+    QVERIFY(opened.act(cluster::DeleteObject{"Pod", "default", "some-1", {}}));
+    opened.run(sim::minutes(3));
 
-        for (const Row& row : rows) QCOMPARE(opened.looks(row.name), std::string(row.looks));
-        QCOMPARE(opened.looks("some"), std::string("Running ready, Running ready"));
-        QVERIFY(opened.act(cluster::PublishImage{"busybox:1.36"}));
+    for (const Row& row : rows) QCOMPARE(opened.looks(row.name), std::string(row.looks));
+    QCOMPARE(opened.looks("some"), std::string("Running ready, Running ready"));
+    QVERIFY(opened.act(cluster::PublishImage{"busybox:1.36"}));
+    opened.run(sim::seconds(30));
+    QCOMPARE(opened.looks("pull"), std::string("Running ready"));
+}
+
+void MachinesTest::aNodeIsCopiedDrainedAndRestarted() {
+    MadeDump made;
+    made.node("a");
+    made.node("gpu", gpuNode);
+    made.pod("web-1", "web", "a");
+    made.pod("train-1", "train", "gpu", gpuPod);
+    OpenedDump opened(made);
+    QVERIFY(!opened.act(cluster::AddMachine{{.name = "copy", .zone = {}, .like = "none"}}));
+    QVERIFY(opened.act(cluster::AddMachine{{.name = "copy", .zone = {}, .like = "gpu"}}));
+    opened.run(sim::minutes(1));
+    Json copy = opened.node("copy"), original = opened.node("gpu");
+    original["metadata"]["labels"]["kubernetes.io/hostname"] = "copy";
+    QCOMPARE(copy["metadata"]["labels"].dump(), original["metadata"]["labels"].dump());
+    QCOMPARE(copy["status"]["allocatable"].dump(), original["status"]["allocatable"].dump());
+    QCOMPARE(copy["spec"]["taints"].dump(), Json::array({original["spec"]["taints"][0]}).dump());
+
+    QVERIFY(opened.act(cluster::Drain{"gpu"}));
+    QVERIFY(opened.act(cluster::ScaleObject{"ReplicaSet", "default", "web", 5}));
+    QVERIFY(opened.act(cluster::PowerOff{"a"}));
+    opened.run(sim::minutes(2));
+    QCOMPARE(opened.looks("train"), std::string("Running ready"));
+    QVERIFY(opened.act(cluster::RemoveMachine{"gpu"}));
+    QVERIFY(opened.act(cluster::PowerOn{"a"}));
+    Json second = parsed(gpuPod);
+    second.update({{"apiVersion", "v1"}, {"kind", "Pod"}, {"metadata", {{"name", "second"}}}});
+    second["spec"]["nodeName"] = "copy";
+    QVERIFY(opened.act(cluster::ApplyObjects{.objects = {second}, .title = "second"}));
+    opened.run(sim::minutes(1));
+
+    auto pods = opened.all(api::Kind::Pod);
+    QCOMPARE(pods["second"]["status"]["reason"], Json("OutOfnvidia.com/gpu"));
+    QCOMPARE(pods["web-1"]["status"]["containerStatuses"][0]["restartCount"], Json(4));
+    QCOMPARE(opened.node("a")["status"]["allocatable"]["cpu"], Json("1930m"));
+    std::set<std::string> addresses;
+    for (auto& [name, pod] : pods)
+        if (pod["status"].contains("podIP")) addresses.insert(pod["status"]["podIP"].dump());
+    for (auto& [name, node] : opened.all(api::Kind::Node))
+        addresses.insert(node["status"]["addresses"][0]["address"].dump());
+    QCOMPARE(addresses.size(), std::size_t{6 + 3});
+}
+
+void MachinesTest::controlPlanesAreFoundHoweverTheyAreMarked() {
+    const char* const marks[] = {
+        R"({"metadata": {"labels": {"node-role.kubernetes.io/control-plane": "true"}}})",
+        R"({"metadata": {"labels": {"node-role.kubernetes.io/master": ""}}})",
+        R"({"metadata": {"labels": {"kubernetes.io/role": "master"}}})",
+        R"({"spec": {"taints": [
+            {"key": "node-role.kubernetes.io/controlplane", "effect": "NoSchedule"}]}})"};
+    for (const std::size_t count : {1U, 2U, 4U}) {
+        MadeDump made;
+        for (std::size_t i = 0; i < count; ++i) made.node("n" + std::to_string(i), marks[i]);
+        if (count > 1)
+            made.node("agent", R"({"metadata": {"labels": {"kubernetes.io/role": "agent"}}})");
+        made.pod("web-1", "web", "n0");
+        OpenedDump opened(made);
+        opened.run(sim::seconds(20));
+        QVERIFY(opened.act(cluster::ScaleObject{"ReplicaSet", "default", "web", 2}));
         opened.run(sim::seconds(30));
-        QCOMPARE(opened.looks("pull"), std::string("Running ready"));
+        QCOMPARE(opened.world().topology().count(cluster::Role::ControlPlane), count);
+        QCOMPARE(opened.looks(""), std::string("Running ready, Running ready"));
+        QVERIFY(!opened.assumes("The control plane is a guess"));
     }
-
-    void aNodeIsCopiedDrainedAndRestarted() {
-        MadeDump made;
-        made.node("a");
-        made.node("gpu", gpuNode);
-        made.pod("web-1", "web", "a");
-        made.pod("train-1", "train", "gpu", gpuPod);
-        OpenedDump opened(made);
-        QVERIFY(!opened.act(cluster::AddMachine{{.name = "copy", .zone = {}, .like = "none"}}));
-        QVERIFY(opened.act(cluster::AddMachine{{.name = "copy", .zone = {}, .like = "gpu"}}));
-        opened.run(sim::minutes(1));
-        Json copy = opened.node("copy"), original = opened.node("gpu");
-        original["metadata"]["labels"]["kubernetes.io/hostname"] = "copy";
-        QCOMPARE(copy["metadata"]["labels"].dump(), original["metadata"]["labels"].dump());
-        QCOMPARE(copy["status"]["allocatable"].dump(), original["status"]["allocatable"].dump());
-        QCOMPARE(copy["spec"]["taints"].dump(),
-                 Json::array({original["spec"]["taints"][0]}).dump());
-
-        QVERIFY(opened.act(cluster::Drain{"gpu"}));
-        QVERIFY(opened.act(cluster::ScaleObject{"ReplicaSet", "default", "web", 5}));
-        QVERIFY(opened.act(cluster::PowerOff{"a"}));
-        opened.run(sim::minutes(2));
-        QCOMPARE(opened.looks("train"), std::string("Running ready"));
-        QVERIFY(opened.act(cluster::RemoveMachine{"gpu"}));
-        QVERIFY(opened.act(cluster::PowerOn{"a"}));
-        Json second = parsed(gpuPod);
-        second.update({{"apiVersion", "v1"}, {"kind", "Pod"}, {"metadata", {{"name", "second"}}}});
-        second["spec"]["nodeName"] = "copy";
-        QVERIFY(opened.act(cluster::ApplyObjects{.objects = {second}, .title = "second"}));
-        opened.run(sim::minutes(1));
-
-        auto pods = opened.all(api::Kind::Pod);
-        QCOMPARE(pods["second"]["status"]["reason"], Json("OutOfnvidia.com/gpu"));
-        QCOMPARE(pods["web-1"]["status"]["containerStatuses"][0]["restartCount"], Json(4));
-        QCOMPARE(opened.node("a")["status"]["allocatable"]["cpu"], Json("1930m"));
-        std::set<std::string> addresses;
-        for (auto& [name, pod] : pods)
-            if (pod["status"].contains("podIP")) addresses.insert(pod["status"]["podIP"].dump());
-        for (auto& [name, node] : opened.all(api::Kind::Node))
-            addresses.insert(node["status"]["addresses"][0]["address"].dump());
-        QCOMPARE(addresses.size(), std::size_t{6 + 3});
-    }
-
-    void controlPlanesAreFoundHoweverTheyAreMarked() {
-        const char* const marks[] = {
-            R"({"metadata": {"labels": {"node-role.kubernetes.io/control-plane": "true"}}})",
-            R"({"metadata": {"labels": {"node-role.kubernetes.io/master": ""}}})",
-            R"({"metadata": {"labels": {"kubernetes.io/role": "master"}}})",
-            R"({"spec": {"taints": [
-                {"key": "node-role.kubernetes.io/controlplane", "effect": "NoSchedule"}]}})"};
-        for (const std::size_t count : {1U, 2U, 4U}) {
-            MadeDump made;
-            for (std::size_t i = 0; i < count; ++i) made.node("n" + std::to_string(i), marks[i]);
-            if (count > 1)
-                made.node("agent", R"({"metadata": {"labels": {"kubernetes.io/role": "agent"}}})");
-            made.pod("web-1", "web", "n0");
-            OpenedDump opened(made);
-            opened.run(sim::seconds(20));
-            QVERIFY(opened.act(cluster::ScaleObject{"ReplicaSet", "default", "web", 2}));
-            opened.run(sim::seconds(30));
-            QCOMPARE(opened.world().topology().count(cluster::Role::ControlPlane), count);
-            QCOMPARE(opened.looks(""), std::string("Running ready, Running ready"));
-            QVERIFY(!opened.assumes("The control plane is a guess"));
-        }
-    }
-};
+}
 
 MAQUETA_TEST(MachinesTest)
 #include "machines_test.moc"
