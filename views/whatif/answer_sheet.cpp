@@ -175,8 +175,11 @@ void AnswerSheet::addOutages() {
     const sim::Duration scale = scaleOfOutages(*answer_);
     addHeading(tr("What goes down, and for how long"),
                none ? QString() : tr("0 to %1").arg(toQString(whatif::lengthText(scale))));
-    if (answer_->down.empty())
-        column_->addWidget(whatIfLabel("note", tr("Every workload keeps a ready pod.")));
+    if (answer_->controlPlaneStops)
+        column_->addWidget(
+            whatIfLabel("note", tr("The control plane stops, so no lost pod is replaced.")));
+    else if (answer_->down.empty())
+        column_->addWidget(whatIfLabel("note", tr("No workload loses its last ready pod.")));
     addRows(answer_->down.size(), 3, [this, scale](std::size_t i) {
         const whatif::Outage& outage = answer_->down[i];
         return figure({.name = toQString(outage.workload.name),

@@ -40,9 +40,11 @@ public:
         if (!index.isValid()) return {};
         if (role == Qt::DisplayRole) return cell(index.row(), index.column());
         if (role != Qt::ToolTipRole) return {};
-        return shownAsIs(index.column() == WeakSpotsPage::Workload
-                             ? toQString(spotAt(index.row()).workload.text())
-                             : cell(index.row(), index.column()));
+        const whatif::WeakSpot& spot = spotAt(index.row());
+        QString tip = cell(index.row(), index.column());
+        if (index.column() == WeakSpotsPage::Workload) tip = toQString(spot.workload.text());
+        if (index.column() == WeakSpotsPage::Cost) tip += '\n' + sentenceText(spot.reason);
+        return paragraphAsIs(tip.trimmed());
     }
     QVariant headerData(int section, Qt::Orientation orientation, int role) const override {
         if (orientation != Qt::Horizontal || role != Qt::DisplayRole) return {};

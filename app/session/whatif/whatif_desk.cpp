@@ -3,6 +3,7 @@
 #include "app/playback/player.h"
 #include "diagram/layout/fleet/what_if_marks.h"
 #include "views/style/trace_words.h"
+#include "whatif/words.h"
 
 #include <algorithm>
 
@@ -195,6 +196,11 @@ void WhatIfDesk::workUntil(Deadline deadline) {
 }
 
 void WhatIfDesk::takeAnswer() {
+    if (const whatif::Answer& answer = run_->answer(); !answer.refused.empty()) {
+        known_.refusal = std::make_shared<const base::Error>(
+            base::refusal(whatif::inARow({answer.headline, answer.rest})));
+        return run_.reset();
+    }
     known_.answer = std::make_shared<const whatif::Answer>(run_->answer());
     afterwards_ = run_->afterwards();
     run_.reset();
@@ -297,12 +303,9 @@ views::Frame WhatIfDesk::frameForReport() {
     const cluster::PictureScope& scope = shown.picture->scope;
     views::WhatIfState told = state();
     told.afterwards = told.answer != nullptr;
-    diagram::WhatIfMarks marks;
-    if (told.answer) marks = *marksFor(told, scope);
-    marks.alwaysTiles = true;
     views::Frame frame;
     frame.picture = pictureInScope(told.answer ? *afterwards_ : worldOfToday(), scope);
-    frame.whatIf = std::make_shared<const diagram::WhatIfMarks>(std::move(marks));
+    frame.whatIf = marksFor(told, scope);
     frame.cast = shown.cast;
     frame.layout = shown.layout;
     frame.settled = true;
