@@ -142,18 +142,6 @@ node::PodRecord podIn(const Json& json) {
 constexpr std::array<std::string_view, 5> habitNames{"runs", "not-started", "not-ready", "crashes",
                                                      "waits"};
 
-Json textsToJson(const std::set<base::Text>& texts) {
-    Json out = Json::array();
-    for (const base::Text& each : texts) out.push_back(each.str());
-    return out;
-}
-
-std::set<base::Text> textSetIn(const Json& json) {
-    std::set<base::Text> out;
-    for (const Json& each : json) out.insert(each.get<std::string>());
-    return out;
-}
-
 node::Habit habitIn(const Json& json) {
     const auto* kind = std::ranges::find(habitNames, json.at(1).get<std::string>());
     expect(kind != habitNames.end());
@@ -207,6 +195,8 @@ node::Runtime runtimeIn(const Json& json, std::string_view& contents) {
 Json importedToJson(const node::Imported& imported) {
     Json nodes = Json::array();
     for (const auto& [name, node] : imported.nodes) nodes.push_back(api::encode(*node, 0));
+    Json images = Json::array();
+    for (const base::Text& image : imported.images) images.push_back(image.str());
     Json habits = Json::array();
     for (const auto& [key, habit] : imported.habits)
         habits.push_back(Json::array({key, habitNames.at(static_cast<std::size_t>(habit.kind)),
@@ -214,9 +204,8 @@ Json importedToJson(const node::Imported& imported) {
                                       habit.runsFor.ns}));
     return {{"atNs", imported.at.ns},
             {"nodes", std::move(nodes)},
-            {"images", textsToJson(imported.images)},
+            {"images", std::move(images)},
             {"habits", std::move(habits)},
-            {"assumedThere", textsToJson(imported.assumedThere)},
             {"spare", imported.spare.value}};
 }
 
@@ -229,10 +218,9 @@ std::shared_ptr<const node::Imported> importedIn(const Json& json) {
         expect(like != nullptr);
         imported->nodes.emplace(like->meta.name, base::Ref<const api::Node>(like));
     }
-    imported->images = textSetIn(json.at("images"));
+    for (const Json& each : json.at("images")) imported->images.insert(each.get<std::string>());
     for (const Json& each : json.at("habits"))
         imported->habits.emplace(each.at(0).get<std::string>(), habitIn(each));
-    imported->assumedThere = textSetIn(json.at("assumedThere"));
     imported->spare.value = numberIn<std::uint32_t>(json.at("spare"));
     return imported;
 }

@@ -35,8 +35,6 @@ struct Imported {
     std::map<Text, base::Ref<const api::Node>, std::less<>> nodes;
     std::set<Text> images;
     std::map<std::string, Habit> habits; // habitKeys() makes the keys.
-    // The dump's pods use these ConfigMaps and Secrets, which it lacks. api::keyOf() names them.
-    std::set<Text> assumedThere;
     // No address of the dump lies in the block of `spareBits` that begins here. Its lower half is
     // for machines, and its upper half for the pods of added nodes.
     network::Ip spare;

@@ -7,7 +7,8 @@
 #include "dump/machines/address_book.h"
 #include "dump/machines/containers.h"
 #include "dump/machines/nodes.h"
-#include "dump/machines/templates.h"
+#include "dump/objects/objects.h"
+#include "node/pod/status.h"
 
 #include <algorithm>
 
@@ -34,6 +35,21 @@ network::Ip addressOfNode(const api::Node& node) {
     return {};
 }
 
+std::set<api::Text> imagesIn(const std::vector<api::ObjectRef>& objects) {
+    std::set<api::Text> images;
+    const auto add = [&](const api::PodSpec& spec) {
+        for (std::size_t i = 0; i < node::containerCount(spec); ++i)
+            images.insert(node::containerAt(spec, i).image);
+    };
+    for (const api::ObjectRef& object : objects) {
+        if (const auto* pod = api::objectCast<api::Pod>(object))
+            add(*pod->spec);
+        else if (const auto podTemplate = podTemplateOf(*object))
+            add(*(*podTemplate)->spec);
+    }
+    return images;
+}
+
 base::JsonRef withoutField(const base::JsonRef& rest, const char* field) {
     if (!rest || !rest->value.contains(field)) return rest;
     base::Json less = rest->value;
@@ -48,7 +64,7 @@ public:
 
     std::vector<base::Sentence> make() {
         imported_->at = state_.at;
-        readTemplates(objects_, *imported_);
+        imported_->images = imagesIn(objects_);
         findSites();
         noteAddresses();
         imported_->spare = book_.takeBlock();
@@ -247,10 +263,6 @@ private:
         say(containers_.endlessPods(),
             MAQUETA_TEXT("Import", "{count} running {count|pod is|pods are} assumed not to end, "
                                    "although the restart policy is Never or OnFailure."));
-        say(std::ssize(imported_->assumedThere),
-            MAQUETA_TEXT("Import",
-                         "Pods use {count} {count|ConfigMap or Secret|ConfigMaps or Secrets} that "
-                         "the dump lacks. No pod waits for what is missing."));
         say(static_cast<std::int64_t>(controlPlanes_),
             MAQUETA_TEXT("Import", "etcd is assumed to run on {count|the control-plane node|the "
                                    "control-plane nodes}."));

@@ -16,7 +16,8 @@ namespace maqueta::dump {
 //
 // `objects` are all that the store will hold, with their uids, and with their times as the model
 // counts them: `state.at` is the moment of the dump. There is at least one Node. Nodes and Pods
-// that must be put right are replaced in place, and a Node that only pods name is appended.
+// that must be put right are replaced in place, and a Node that only pods name is appended, without
+// a uid.
 std::vector<base::Sentence> addMachines(std::vector<api::ObjectRef>& objects,
                                         cluster::SavedState& state);
 

@@ -2,13 +2,11 @@
 
 #include "api/codec/parts.h"
 #include "api/names.h"
-#include "base/hash.h"
 #include "cluster/topology.h"
 #include "node/imported.h"
 #include "node/static_pods.h"
 
 #include <algorithm>
-#include <cstdio>
 
 namespace maqueta::dump {
 namespace {
@@ -101,11 +99,6 @@ bool renewZoneLabels(api::Node& node) {
 base::Ref<api::Node> nodeAround(const std::vector<const api::Pod*>& itsPods, sim::Time now) {
     const auto made = base::makeRef<api::Node>();
     made->meta.name = itsPods.front()->nodeName;
-    const std::uint64_t hash = base::hashBytes(made->meta.name);
-    char uid[40];
-    std::snprintf(uid, sizeof uid, "%08x-0000-4000-8000-0000%08x",
-                  static_cast<unsigned>(hash >> 32), static_cast<unsigned>(hash & UINT32_MAX));
-    made->meta.uid = uid;
     made->meta.creationTime = now;
     made->meta.labels.set(api::names::labelHostname, made->meta.name);
     made->taints.write().push_back({"maqueta.dev/not-in-dump", {}, "NoSchedule", {}});

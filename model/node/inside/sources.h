@@ -22,6 +22,7 @@ struct Sources {
     store::Table objects;
     const Needs& needs;
     sim::Time now;
+    network::Ip clusterDns = {}; // It is invalid where the DNS has its usual address.
 
     // It looks in the pod's namespace, where the kind has namespaces.
     const api::Object* find(api::Kind kind, const Text& name, Age age = Age::Present) const;

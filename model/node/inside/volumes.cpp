@@ -87,8 +87,11 @@ std::string hostsFile(const Sources& sources) {
     return text;
 }
 
-std::string resolverFile(const api::Pod& pod) {
-    const api::PodDnsConfig config = api::dnsConfigOf(pod);
+std::string resolverFile(const Sources& from) {
+    api::PodDnsConfig config = api::dnsConfigOf(from.pod);
+    if (from.clusterDns.valid())
+        std::ranges::replace(config.nameservers, Text(api::dnsAddress.text()),
+                             Text(from.clusterDns.text()));
     std::string searches, servers, options;
     for (const Text& search : config.searches) searches.append(" ").append(search);
     for (const Text& server : config.nameservers)
@@ -224,7 +227,7 @@ std::vector<shell::Mount> PodVolumes::kubeletMounts(const api::Container& contai
     add("/etc/hosts", "/hosts", hostsFile(sources_), 0644);
     add("/etc/hostname", "/hostname", hostnameOf(sources_.pod) + "\n", 0644);
     mounts.back().readOnly = rest.readOnlyRootFilesystem;
-    add("/etc/resolv.conf", "/resolv.conf", resolverFile(sources_.pod), 0644);
+    add("/etc/resolv.conf", "/resolv.conf", resolverFile(sources_), 0644);
     mounts.back().readOnly = rest.readOnlyRootFilesystem;
     if (std::string path = belowRoot(rest.terminationMessagePath); !path.empty())
         add(std::move(path), messagePathOf(container.name), {}, 0666);

@@ -19,7 +19,8 @@ Sources Kubelet::InsideWorker::sources() const {
             record().ip.text(),
             s_.out.objects(),
             *p_.needs,
-            s_.now};
+            s_.now,
+            k_.options_->clusterDns};
 }
 
 std::string Kubelet::InsideWorker::configError(std::size_t index) const {

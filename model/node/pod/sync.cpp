@@ -112,17 +112,11 @@ bool Kubelet::admit(std::uint32_t number, PodState& p, Work& s) {
     const PodRecord* record = s.runtime.find(p.uid);
     p.containers.resize(countWithEphemeral(*pod.spec));
     const bool adopted = record && config_->like;
-    std::vector<Need> needs = needsOf(*pod.spec, options_->readsCommands);
-    if (const Imported* imported = options_->imported.get()) {
-        std::erase_if(needs, [&](const Need& need) {
-            return imported->assumedThere.contains(api::keyOf(need.kind, pod.meta.ns, need.name));
-        });
-        p.gatesAssumed = pod.meta.creationTime > imported->at &&
-                         std::ranges::any_of(pod.spec->containers, [&](const api::Container& c) {
-                             return options_->images.find(c.image).imported;
-                         });
-    }
-    if (!needs.empty()) {
+    p.gatesAssumed = options_->imported && pod.meta.creationTime > options_->imported->at &&
+                     std::ranges::any_of(pod.spec->containers, [&](const api::Container& c) {
+                         return options_->images.find(c.image).imported;
+                     });
+    if (std::vector<Need> needs = needsOf(*pod.spec, options_->readsCommands); !needs.empty()) {
         p.needs.write().all = std::move(needs);
         p.needs.write().met = adopted && record->anyRunning(s.now);
     }
