@@ -25,10 +25,11 @@ using namespace maqueta::app;
 
 constexpr const char* help =
     R"(Usage: maqueta [FILE|FOLDER]              the window: on a running cluster, a document,
-                                           a lesson, a course or hand-ins
+                                           a dump, a lesson, a course or hand-ins
        maqueta run [FILE] [OPTION]...      simulate without a window, print a summary
        maqueta serve [FILE] [OPTION]...    let kubectl and other clients in
        maqueta export [FILE] [OPTION]...   draw a picture of it, without a window
+       maqueta import DUMP... --out FILE   make a document of a real cluster
        maqueta whatif FILE QUESTION...     lose a zone, drain a node, see how much more fits
        maqueta explain CASES | --cluster DUMP... --pod POD
                                            why the scheduler puts a pod where it does
@@ -50,6 +51,7 @@ struct Command {
 constexpr Command commands[] = {
     {"run", runCommand},
     {"serve", serveCommand},
+    {"import", importCommand},
     {"explain", explainCommand},
     {"snapshot", snapshotCommand},
     {"desktop", desktopCommand},

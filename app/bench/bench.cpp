@@ -33,6 +33,8 @@ that the figures of dumps read, in any size, for `maqueta import`.
                                       decisions a second at 5,000 nodes
   explain_500                         `maqueta explain` about a pod, from a dump of 500
                                       nodes and 10,000 pods, in processor time
+  import_500                          `maqueta import` of that dump, from its bytes to the
+                                      saved document, in processor time
   speedup_raft                        five idle Raft members, simulated over wall
   speedup_class, speedup_full         a cluster at rest, simulated over wall:
                                       3 control planes and 20 nodes; full size
@@ -223,6 +225,7 @@ constexpr auto benches = std::to_array<Bench>({
     {"schedule_spread", scheduleSpread},
     {"schedule_anti_affinity", scheduleAntiAffinity},
     {"explain_500", explain500},
+    {"import_500", import500},
     {"speedup_raft", [](Lab&) { return std::optional(idleRaft(5)); }},
     {"speedup_class", speedupClass},
     {"speedup_visitors", speedupVisitors},

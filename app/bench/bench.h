@@ -90,8 +90,9 @@ std::optional<Figure> layout50(Lab& lab);
 std::optional<Figure> layout500(Lab& lab);
 std::optional<Figure> exportApplication(Lab& lab);
 
-// A pod explained from a dump (explaining.cpp).
+// A pod is explained from a dump, and the dump is imported (dumps.cpp).
 std::optional<Figure> explain500(Lab& lab);
+std::optional<Figure> import500(Lab& lab);
 
 // The subcommand, with the figures of the window before its own, where there is a window.
 int benchCommand(const std::vector<std::string>& words, std::span<const Bench> ofTheWindow);

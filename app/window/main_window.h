@@ -33,6 +33,7 @@
 namespace maqueta::app {
 
 class BrowserButton;
+class ClusterOpener;
 class ContainerPages;
 class CourseConnections;
 class ExerciseConnections;
@@ -103,6 +104,7 @@ private:
     void fillPartMenu(QMenu& menu, const views::Part& part, QPoint at);
     void useOnSelection(const QString& item);
     void openOthers(const QStringList& paths);
+    void openManifests(const QStringList& paths);
     void openEmpty();
     void jumpTo(quint64 seq);
     void applyTheme();
@@ -162,6 +164,7 @@ private:
     BrowserButton* browserPorts_ = nullptr;
     RecoveryBar* recovery_ = nullptr;
     DocumentFiles* files_ = nullptr;
+    ClusterOpener* clusters_ = nullptr;
     PathSorter* paths_ = nullptr;
     PictureSaver* pictures_ = nullptr;
     StatusLine* status_ = nullptr;

@@ -10,6 +10,7 @@
 #include "app/window/course/results/results_connections.h"
 #include "app/window/dialogs/keys_sheet.h"
 #include "app/window/dialogs/signs_sheet.h"
+#include "app/window/files/cluster_opener.h"
 #include "app/window/main_window.h"
 #include "app/window/whatif/whatif_connections.h"
 #include "views/style/as_is.h"
@@ -171,6 +172,8 @@ std::vector<Action> MainWindow::actionTable() {
          tr("From power-on: 3 control planes, 4 workers, etcd on 3 machines of its own"), {},
          powerOn(3, 4, 3)},
         {"open", "file", tr("Open…"), {QKeySequence::Open}, [this] { files_->chooseAndOpen(); }},
+        {.id = "openCluster", .menu = "file", .text = tr("Open a cluster…"),
+         .run = [this] { clusters_->choose(); }, .keywords = "import dump kubeconfig context"},
         submenu("recent", "file", tr("Open recent")),
         provider("recent", [this](QMenu& menu) { fillRecentFiles(menu); }),
         separator("file"),

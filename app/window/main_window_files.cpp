@@ -2,7 +2,9 @@
 #include "app/window/course/browser/course_connections.h"
 #include "app/window/course/browser/path_sorter.h"
 #include "app/window/course/results/results_connections.h"
+#include "app/window/files/cluster_opener.h"
 #include "app/window/main_window.h"
+#include "document/origin.h"
 
 #include <QFileInfo>
 
@@ -29,6 +31,7 @@ void MainWindow::connectFiles() {
     // Qt would give the focus to what is next to the bar.
     connect(files_, &DocumentFiles::recoveryOver, canvas_, [this] { canvas_->setFocus(); });
     files_->begin();
+    clusters_ = new ClusterOpener(session_, *files_, this);
 }
 
 void MainWindow::connectPaths() {
@@ -50,6 +53,7 @@ void MainWindow::connectPaths() {
         });
     });
     connect(paths_, &PathSorter::others, this, &MainWindow::openOthers);
+    connect(acts_, &Acts::fileDropped, this, [this](const QString& path) { openOthers({path}); });
 }
 
 void MainWindow::openAfterStart(const QStringList& paths) {
@@ -58,26 +62,33 @@ void MainWindow::openAfterStart(const QStringList& paths) {
         Qt::SingleShotConnection);
 }
 
-// Manifests are applied, a snapshot comes to the shelf, and a document takes the cluster's place.
+// Manifests are applied, and a snapshot comes to the shelf. A document or a dump takes the
+// cluster's place.
 void MainWindow::openOthers(const QStringList& paths) {
     const bool manifests = std::ranges::all_of(paths, [](const QString& path) {
         return std::get<views::DroppedFile>(views::itemOfFile(path)).holds ==
                views::DroppedFile::Holds::Manifests;
     });
     layout_->showBoard();
-    if (session_.latest()) {
-        if (manifests) return acts_->applyFiles(paths);
-        return acts_->use(views::itemOfFile(paths.constFirst()), {}, centreOfCanvas());
-    }
-    if (!manifests) return session_.open(paths.constFirst());
+    if (manifests) return clusters_->openIfDump(paths, [this, paths] { openManifests(paths); });
+    if (!session_.latest()) return session_.open(paths.constFirst());
+    acts_->use(views::itemOfFile(paths.constFirst()), {}, centreOfCanvas());
+}
+
+void MainWindow::openManifests(const QStringList& paths) {
+    if (session_.latest()) return acts_->applyFiles(paths);
     session_.openEmpty();
     showSubject(cluster::Subject::Application);
-    openAfterStart(paths);
+    connect(
+        files_, &DocumentFiles::opened, this, [this, paths] { acts_->applyFiles(paths); },
+        Qt::SingleShotConnection);
 }
 
 void MainWindow::setTitle() {
     const QFileInfo file(files_->path());
     QStringList names{lessonTitle_, file.fileName()};
+    if (const auto moment = session_.latest(); moment && moment->origin && names.last().isEmpty())
+        names << QString::fromStdString(moment->origin->source);
     names.removeAll(QString());
     QString name = names.isEmpty() ? tr("New cluster") : names.join(QStringLiteral(" · "));
     pictures_->setName(file.completeBaseName());

@@ -326,6 +326,7 @@ base::Result<Document> fromText(std::string_view text, const std::string& path) 
     if (json->is_object() && json->contains("apiVersion") && json->contains("items"))
         return refusal(
             {MAQUETA_TEXT("Refusals", "this was read out of a cluster and is no Maqueta document. "
+                                      "It becomes one by: maqueta import {file} --out FILE. "
                                       "Where that cluster's scheduler puts a pod is said by: "
                                       "maqueta explain --cluster {file} --pod POD"),
              {{"file", path}}},

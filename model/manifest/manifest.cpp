@@ -257,13 +257,15 @@ void remarkOnDump(const Objects& objects, Warnings& warnings) {
     };
     const auto node = std::find_if(objects.begin(), objects.end(), isRecord);
     if (node == objects.end()) return;
-    base::warn(warnings,
-               node->errorAt(
-                   "", {MAQUETA_TEXT("Refusals", "this Node was read out of a cluster, and here no "
-                                                 "machine stands behind it. Where the scheduler of "
-                                                 "that cluster puts a pod is said by: "
-                                                 "maqueta explain --cluster {file} --pod POD"),
-                        {{"file", node->file}}}));
+    base::warn(
+        warnings,
+        node->errorAt("", {MAQUETA_TEXT("Refusals",
+                                        "this Node was read out of a cluster, and here no "
+                                        "machine stands behind it. That cluster opens by: "
+                                        "maqueta import {file} --out FILE. Where the scheduler of "
+                                        "that cluster puts a pod is said by: "
+                                        "maqueta explain --cluster {file} --pod POD"),
+                           {{"file", node->file}}}));
 }
 
 } // namespace

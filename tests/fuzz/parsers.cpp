@@ -10,6 +10,7 @@
 #include "document/packed.h"
 #include "document/picture_file.h"
 #include "document/save_point_text.h"
+#include "dump/read/dump_reader.h"
 #include "manifest/manifest.h"
 #include "manifest/write_yaml.h"
 #include "manifest/yaml.h"
@@ -98,6 +99,23 @@ bool fuzzCron(std::string_view bytes) {
     return true;
 }
 
+bool fuzzDump(std::string_view bytes) {
+    dump::DumpReader reader;
+    if (!reader.add("pods/default.json", bytes)) return false;
+    const dump::Dump read = std::move(reader).finish().dump;
+    for (const base::Json& object : read.objects) {
+        require(object.at("kind").is_string() && object.at("apiVersion").is_string() &&
+                    object.at("metadata").at("name").is_string(),
+                "an object says what it is");
+        if (object["kind"] == "Secret")
+            for (const base::Json& value : object.value("data", base::Json()))
+                require(value == base::Json(""), "a Secret has no value");
+    }
+    for (const base::Sentence& remark : read.remarks)
+        require(base::invalidUtf8At(remark.text()) == std::string::npos, "a remark is UTF-8");
+    return !read.objects.empty();
+}
+
 // The input is a script. A copy that is taken on the way must come to the same end.
 bool fuzzShell(std::string_view bytes) {
     const bool gnu = bytes.starts_with("#!/bin/bash");
@@ -167,6 +185,7 @@ constexpr FuzzTarget fuzzTable[] = {{"json", fuzzJson},
                                     {"document", fuzzDocument},
                                     {"saved-state", fuzzSavedState},
                                     {"snapshot", fuzzSnapshot},
+                                    {"dump", fuzzDump},
                                     {"cron", fuzzCron},
                                     {"shell", fuzzShell},
                                     {"files", fuzzFiles}};

@@ -412,7 +412,7 @@ void Acts::useFile(const views::DroppedFile& file) {
     case views::DroppedFile::Holds::Manifests: break;
     }
     if (file.path.isEmpty()) return askFiles();
-    applyFiles({file.path});
+    Q_EMIT fileDropped(file.path);
 }
 
 void Acts::askFiles() {

@@ -73,6 +73,7 @@ Q_SIGNALS:
     void manifestsApplied();
     void refused(const QString& why);
     void openAsked(const QString& path);       // in the place of what is open
+    void fileDropped(const QString& path);     // It holds manifests or a dump.
     void cutAsked(const QStringList& oneSide); // to be drawn on the canvas
 
 private:

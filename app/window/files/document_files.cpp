@@ -1,5 +1,6 @@
 #include "app/window/files/document_files.h"
 
+#include "app/import/dump_files.h"
 #include "views/style/as_is.h"
 #include "views/style/file_names.h"
 
@@ -63,12 +64,12 @@ void DocumentFiles::begin() {
     connect(&session_, &Session::openCancelled, this, [this] {
         endOpening();
         onceBroughtBack_ = nullptr;
-        Q_EMIT told(tr("Nothing was opened."));
-        if (!session_.latest()) session_.openDefault();
+        tellCancelled();
     });
     connect(&session_, &Session::opened, this, [this](const QString& path, bool recovered) {
         endOpening();
         path_ = path;
+        dumpFiles_.clear();
         if (!path.isEmpty()) preferences_.addRecentFile(path);
         if (!recovered)
             autosave_.setDocument(path);
@@ -128,6 +129,18 @@ void DocumentFiles::refuseOpening(const QString& why) {
         this, &DocumentFiles::opened, this, [this, why] { Q_EMIT refused(why); },
         Qt::SingleShotConnection);
     session_.openDefault();
+}
+
+void DocumentFiles::tellCancelled() {
+    Q_EMIT told(tr("Nothing was opened."));
+    if (!session_.latest()) session_.openDefault();
+}
+
+bool DocumentFiles::refusesToReplace(const QString& path) {
+    if (!isOneOf(path.toStdString(), dumpFiles_)) return false;
+    Q_EMIT refused(
+        tr("This cluster was read from %1. Choose another name.").arg(QFileInfo(path).fileName()));
+    return true;
 }
 
 // A lesson has no length, and its title stands in the place of the path.
@@ -262,7 +275,7 @@ void DocumentFiles::saveAs() {
             if (!question.ask()) path.clear();
         }
     }
-    if (!path.isEmpty())
+    if (!path.isEmpty() && !refusesToReplace(path))
         session_.save(path);
     else
         onceSaved_ = nullptr;
@@ -275,7 +288,8 @@ void DocumentFiles::saveAsManifests() {
     dialog.setDefaultSuffix(QStringLiteral("yaml"));
     dialog.selectFile(path_.isEmpty() ? QStringLiteral("application.yaml")
                                       : QFileInfo(path_).completeBaseName() + ".yaml");
-    if (dialog.exec() == QDialog::Accepted)
+    if (dialog.exec() == QDialog::Accepted &&
+        !refusesToReplace(dialog.selectedFiles().constFirst()))
         session_.saveManifests(dialog.selectedFiles().constFirst());
 }
 

@@ -34,6 +34,9 @@ public:
     void chooseAndOpen();
     // It says why. At the program's start the default cluster opens instead.
     void refuseOpening(const QString& why);
+    void tellCancelled();
+    // The cluster that is open was read from these files, so nothing may replace them.
+    void setDumpFiles(std::vector<std::string> files) { dumpFiles_ = std::move(files); }
     void saveAs();
     void save();
     void saveAsManifests();
@@ -57,6 +60,7 @@ Q_SIGNALS:
 
 private:
     QString folder() const;
+    bool refusesToReplace(const QString& path);
     void showOpening(const QString& path, double part, const QString& length);
     void endOpening();
     void showKeptWork();
@@ -73,6 +77,7 @@ private:
     QProgressDialog* opening_ = nullptr; // while a long run is replayed
     QString path_;
     QString loss_;
+    std::vector<std::string> dumpFiles_;
     bool changed_ = false;
     bool broughtBack_ = false; // what is open was kept by another run, and is not saved since
     std::function<void()> onceSaved_; // waits for the save to end

@@ -1,6 +1,8 @@
 #include "app/window/panels/status_line.h"
 
+#include "app/window/dialogs/cluster_boxes.h"
 #include "cluster/etcd/quorum.h"
+#include "document/origin.h"
 #include "views/canvas/items/workloads/plate_signs.h"
 #include "views/canvas/words.h"
 #include "views/style/as_is.h"
@@ -17,7 +19,8 @@ StatusLine::StatusLine(const QVector<QToolButton*>& openers, QWidget* parent)
     clock_->setObjectName(QStringLiteral("clock"));
     addWidget(clock_);
     for (QLabel*& label : all_) addWidget(label = new QLabel(this));
-    figures_ = {all_[0], all_[1], all_[2], all_[3], all_[4], all_[5]};
+    figures_ = {all_[0], all_[1], all_[2], all_[3], all_[4], all_[5], all_[6], all_[7]};
+    figures_.origin->setTextFormat(Qt::PlainText);
     branch_ = new QToolButton(this);
     branch_->setObjectName(QStringLiteral("branch"));
     branch_->setPopupMode(QToolButton::InstantPopup);
@@ -61,6 +64,17 @@ void StatusLine::setMoment(const Moment& moment, bool hasFile) {
     if (waiting > 0) pods += " · " + tr("%1 waiting").arg(waiting);
     if (unready > 0) pods += " · " + tr("%1 not ready").arg(unready);
     figures_.pods->setText(pods);
+    constexpr int longestSource = 180;
+    const document::Origin* origin = moment.origin.get();
+    figures_.origin->setText(origin
+                                 ? fontMetrics().elidedText(QString::fromStdString(origin->source),
+                                                            Qt::ElideMiddle, longestSource) +
+                                       " · " + countsOf(*origin)
+                                 : QString());
+    figures_.copy->setText(origin ? tr("A copy: nothing here reaches your cluster") : QString());
+    // The control plane of a copy may be a guess.
+    if (origin)
+        for (QLabel* label : {figures_.control, figures_.etcd}) label->clear();
     const cluster::VisitsPicture visits = now.visits();
     figures_.visits->setText(visits.perSecond > 0
                                  ? tr("%1 visits per s · %2 answered")
@@ -97,8 +111,8 @@ void StatusLine::fit() {
     int room = width() - clock_->sizeHint().width() - branch_->sizeHint().width() - ends;
     for (const QToolButton* opener : openers_)
         if (!opener->isHidden()) room -= opener->sizeHint().width() + gap;
-    for (QLabel* label : {figures_.visits, figures_.latency, figures_.control, figures_.etcd,
-                          figures_.workers, figures_.pods}) {
+    for (QLabel* label : {figures_.copy, figures_.origin, figures_.visits, figures_.latency,
+                          figures_.control, figures_.etcd, figures_.workers, figures_.pods}) {
         const int wanted = label->sizeHint().width() + gap;
         const bool shown = !label->text().isEmpty() && wanted <= room;
         label->setVisible(shown);

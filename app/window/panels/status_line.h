@@ -31,6 +31,8 @@ private:
 
     QLabel* clock_;
     struct {
+        QLabel* origin;
+        QLabel* copy;
         QLabel* control;
         QLabel* etcd;
         QLabel* workers;
@@ -38,7 +40,7 @@ private:
         QLabel* visits;
         QLabel* latency;
     } figures_;
-    std::array<QLabel*, 6> all_; // of the figures
+    std::array<QLabel*, 8> all_; // of the figures
     QToolButton* branch_;
     QVector<QToolButton*> openers_;
 };

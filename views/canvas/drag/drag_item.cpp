@@ -70,8 +70,13 @@ bool isDocumentFile(const QString& path) {
     };
     if (ends(".maqueta") || ends(".svg") || ends(".png")) return true;
     QFile file(path);
-    return QFileInfo(path).isFile() && file.open(QIODevice::ReadOnly) &&
-           document::looksLikeDocument(file.readAll().toStdString());
+    if (!QFileInfo(path).isFile() || !file.open(QIODevice::ReadOnly)) return false;
+    // The window must not wait until a large dump is read.
+    const QByteArray beginning = file.peek(200).replace('\0', "");
+    constexpr qint64 large = 8 << 20;
+    if (file.size() > large && (!beginning.contains('{') || beginning.contains("\"items\"")))
+        return false;
+    return document::looksLikeDocument(file.readAll().toStdString());
 }
 
 } // namespace

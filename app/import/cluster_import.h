@@ -1,0 +1,31 @@
+// The command and the window take this one way from a dump or a context to a document. It may take
+// long, and is safe on any thread.
+#pragma once
+
+#include "document/document.h"
+#include "dump/read/dump_reader.h"
+
+#include <stop_token>
+#include <string>
+#include <vector>
+
+namespace maqueta::app {
+
+// It has either paths or a context.
+struct ClusterSource {
+    std::vector<std::string> paths = {};
+    std::string context = {};
+
+    std::string name() const; // It has no folders: "production.json".
+};
+
+// Each of the two steps tells `progress` from 0 to 1.
+base::Result<dump::Reading> readCluster(const ClusterSource& source,
+                                        const dump::DumpReader::Progress& progress = {},
+                                        const std::stop_token& stop = {});
+// A dump without a node is refused, with its first flaw where it has one.
+base::Result<document::Document> documentOfCluster(dump::Reading reading,
+                                                   const ClusterSource& source,
+                                                   const dump::DumpReader::Progress& progress = {});
+
+} // namespace maqueta::app

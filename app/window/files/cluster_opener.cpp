@@ -1,0 +1,168 @@
+#include "app/window/files/cluster_opener.h"
+
+#include "app/import/cluster_import.h"
+#include "app/import/context.h"
+#include "app/import/dump_files.h"
+#include "app/window/dialogs/cluster_boxes.h"
+#include "app/window/files/document_files.h"
+#include "document/origin.h"
+#include "manifest/read_file.h"
+#include "views/style/as_is.h"
+#include "views/style/trace_words.h"
+
+#include <QFileInfo>
+#include <QLabel>
+#include <QPointer>
+#include <QProgressBar>
+
+namespace maqueta::app {
+namespace {
+
+constexpr int importSteps = 1000;
+constexpr std::chrono::milliseconds importUntold{500}; // Manifests are told from dumps by then.
+constexpr std::chrono::milliseconds importToldEvery{100};
+
+ClusterSource sourceOfPaths(const QStringList& paths) {
+    ClusterSource source;
+    for (const QString& path : paths) source.paths.push_back(path.toStdString());
+    return source;
+}
+
+} // namespace
+
+struct ClusterOpener::Job {
+    std::stop_source stop;
+    std::atomic<int> done = 0;
+};
+
+// It has neither a document nor an error when the files are no dump.
+struct ClusterOpener::Outcome {
+    // The counts inside a document are not atomic, so it is only ever moved out of here.
+    std::shared_ptr<document::Document> document = {};
+    std::optional<base::Error> error = {};
+    std::vector<std::string> files = {};
+};
+
+ClusterOpener::ClusterOpener(Session& session, DocumentFiles& files, QWidget* window)
+    : QObject(window), session_(session), files_(files), window_(window) {
+    connect(&session_, &Session::openCancelled, this, [this] { disconnect(onceOpened_); });
+}
+
+ClusterOpener::~ClusterOpener() {
+    closing_.request_stop();
+}
+
+void ClusterOpener::choose() {
+    const QPointer<ClusterChooser> box = new ClusterChooser(window_);
+    connect(box, &ClusterChooser::pathsChosen, this,
+            [this](const QStringList& paths) { open(sourceOfPaths(paths)); });
+    connect(box, &ClusterChooser::contextChosen, this,
+            [this](const QString& context) { open({.context = context.toStdString()}); });
+    errands_.run([stop = closing_.get_token()](auto) { return knownContexts(stop); },
+                 [box](const base::Result<std::vector<std::string>>& contexts) {
+                     if (box) box->setContexts(contexts);
+                 });
+    box->open();
+}
+
+void ClusterOpener::openIfDump(const QStringList& paths, const std::function<void()>& otherwise) {
+    const ClusterSource source = sourceOfPaths(paths);
+    if (manifest::endsIn(source.paths.front(), {".tar", ".tgz", ".db", ".zip"}) ||
+        paths.constFirst().endsWith(QLatin1String(".tar.gz"), Qt::CaseInsensitive))
+        return open(source);
+    // A pipe can be read only once.
+    const bool canLookTwice = std::ranges::all_of(paths, [](const QString& path) {
+        const QFileInfo file(path);
+        return file.isReadable() && (file.isFile() || file.isDir());
+    });
+    if (!canLookTwice) return otherwise();
+    open(source, otherwise);
+}
+
+ClusterOpener::Outcome ClusterOpener::work(const ClusterSource& source, Job& job,
+                                           bool mayBeManifests) {
+    const auto half = [&job](int which) {
+        return [&job, which](double done) {
+            job.done = static_cast<int>((which + done) * importSteps / 2);
+            return !job.stop.stop_requested();
+        };
+    };
+    auto reading = readCluster(source, half(0), job.stop.get_token());
+    // A folder of manifests may have large files that are of no interest.
+    if (mayBeManifests && (reading ? !holdsCluster(reading->dump)
+                                   : QFileInfo(QString::fromStdString(source.paths[0])).isDir()))
+        return {};
+    if (!reading) return {.error = reading.error()};
+    std::vector<std::string> files = source.paths;
+    if (!files.empty()) files.insert(files.end(), reading->files.begin(), reading->files.end());
+    auto document = documentOfCluster(*std::move(reading), source, half(1));
+    if (!document) return {.error = document.error()};
+    return {.document = std::make_shared<document::Document>(*std::move(document)),
+            .files = std::move(files)};
+}
+
+void ClusterOpener::open(const ClusterSource& source, const std::function<void()>& otherwise) {
+    const auto job = std::make_shared<Job>();
+    const QPointer<QWidget> progress = showProgress(source, job);
+    errands_.run(
+        [source, job, closing = closing_.get_token(), mayBeManifests = bool(otherwise)](auto) {
+            const std::stop_callback stopToo(closing, [&job] { job->stop.request_stop(); });
+            Outcome outcome;
+            if (const auto thrown =
+                    base::recover([&] { outcome = work(source, *job, mayBeManifests); }))
+                outcome.error = base::internalError(*thrown);
+            return outcome;
+        },
+        [this, job, progress, otherwise](const Outcome& outcome) {
+            delete progress;
+            if (job->stop.stop_requested()) return;
+            if (outcome.error) return files_.refuseOpening(views::errorText(*outcome.error));
+            if (!outcome.document) return otherwise();
+            files_.leave([this, outcome] { show(outcome); });
+        });
+}
+
+QWidget* ClusterOpener::showProgress(const ClusterSource& source, const std::shared_ptr<Job>& job) {
+    auto* box = new QProgressDialog(window_);
+    box->reset(); // It would show itself after four seconds, also when it was cancelled.
+    box->setObjectName(QStringLiteral("importing"));
+    box->setWindowTitle(tr("Open a cluster"));
+    const QString says =
+        source.paths.empty() ? tr("Reading %1 with your kubectl…") : tr("Reading %1…");
+    box->setLabel(
+        new QLabel(views::shownAsIs(says.arg(QString::fromStdString(source.name()))), box));
+    box->setCancelButtonText(tr("Cancel"));
+    box->setWindowModality(Qt::WindowModal);
+    auto* timer = new QTimer(box);
+    connect(timer, &QTimer::timeout, box, [box, timer, job] {
+        // kubectl tells no progress, so the bar only shows that something goes on.
+        auto* bar = box->findChild<QProgressBar*>();
+        bar->setRange(0, job->done == 0 ? 0 : importSteps);
+        bar->setValue(job->done);
+        timer->setInterval(importToldEvery);
+        box->show();
+    });
+    timer->start(importUntold);
+    const auto cancel = [this, timer, job] {
+        timer->stop();
+        if (job->stop.request_stop()) files_.tellCancelled();
+    };
+    connect(box, &QProgressDialog::canceled, this, cancel);
+    connect(box, &QDialog::rejected, this, cancel);
+    return box;
+}
+
+void ClusterOpener::show(const Outcome& outcome) {
+    disconnect(onceOpened_);
+    onceOpened_ = connect(
+        &files_, &DocumentFiles::opened, this,
+        [this, origin = outcome.document->origin, files = outcome.files] {
+            files_.setDumpFiles(files);
+            session_.play();
+            showOrigin(*origin, window_);
+        },
+        Qt::SingleShotConnection);
+    session_.openRun(std::move(*outcome.document));
+}
+
+} // namespace maqueta::app

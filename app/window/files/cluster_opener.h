@@ -1,0 +1,47 @@
+// It opens a real cluster in the window. The import runs on a thread of its own, with progress and
+// Cancel, and the cluster that is shown stays until the copy is ready.
+#pragma once
+
+#include "app/window/course/browser/errands.h"
+
+#include <QStringList>
+
+#include <functional>
+#include <memory>
+#include <stop_token>
+
+namespace maqueta::app {
+
+struct ClusterSource;
+class DocumentFiles;
+class Session;
+
+class ClusterOpener final : public QObject {
+    Q_OBJECT
+
+public:
+    ClusterOpener(Session& session, DocumentFiles& files, QWidget* window);
+    ~ClusterOpener() override;
+
+    // It asks for a file, a folder or a context.
+    void choose();
+    // Opens the paths if they are a dump, and calls `otherwise` if they are not.
+    void openIfDump(const QStringList& paths, const std::function<void()>& otherwise);
+
+private:
+    struct Job;
+    struct Outcome;
+    void open(const ClusterSource& source, const std::function<void()>& otherwise = {});
+    static Outcome work(const ClusterSource& source, Job& job, bool mayBeManifests);
+    QWidget* showProgress(const ClusterSource& source, const std::shared_ptr<Job>& job);
+    void show(const Outcome& outcome);
+
+    Session& session_;
+    DocumentFiles& files_;
+    QWidget* window_;
+    QMetaObject::Connection onceOpened_;
+    std::stop_source closing_;
+    Errands errands_;
+};
+
+} // namespace maqueta::app
