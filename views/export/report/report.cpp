@@ -57,6 +57,10 @@ private:
     static QString said(const std::string& text) { return QString::fromStdString(text); }
     static QString dot() { return QStringLiteral(" · "); }
     static QString number(auto count) { return QString::number(qlonglong(count)); }
+    static QString counted(auto count, const QString& one, const QString& many) {
+        return count == 1 ? one : many.arg(number(count));
+    }
+    static QString nodesText(auto count) { return counted(count, tr("1 node"), tr("%1 nodes")); }
     static Cell cellOf(const whatif::Workload& workload) {
         return {said(workload.name), said(workload.ns) + dot() + said(workload.kind), true};
     }
@@ -92,9 +96,8 @@ private:
             if (!origin->date.empty()) facts << tr("imported on %1").arg(said(origin->date));
             if (!origin->version.empty())
                 facts << QStringLiteral("Kubernetes ") + said(origin->version);
-            facts << tr("%n node(s)", nullptr, int(origin->nodes))
-                  << tr("%n pod(s)", nullptr, int(origin->pods))
-                  << tr("%n workload(s)", nullptr, int(origin->workloads));
+            facts << nodesText(origin->nodes) << counted(origin->pods, tr("1 pod"), tr("%1 pods"))
+                  << counted(origin->workloads, tr("1 workload"), tr("%1 workloads"));
         }
         pages_.paragraph(facts.join(dot()), 14, regular, Tone::InkSoft);
         pages_.block(26, [](Drawing& d, const QRectF& box) {
@@ -191,16 +194,19 @@ private:
                            {sentenceText(outage.reason)}};
                    });
         if (!answer.hiccup.services.empty())
-            pages_.paragraph(tr("%n Service(s) lose some requests for %1, until the dead pods are "
-                                "taken out.",
-                                nullptr, int(answer.hiccup.services.size()))
-                                 .arg(said(whatif::lengthText(answer.hiccup.length))),
-                             14);
+            pages_.paragraph(
+                counted(
+                    answer.hiccup.services.size(),
+                    tr("1 Service loses some requests for %2, until the dead pods are taken out."),
+                    tr("%1 Services lose some requests for %2, until the dead pods are taken out."))
+                    .arg(said(whatif::lengthText(answer.hiccup.length))),
+                14);
     }
 
     void writeFates(const whatif::Answer& answer) {
         if (answer.lostPods == 0) return;
-        pages_.heading(tr("What becomes of the %n pod(s)", nullptr, int(answer.lostPods)));
+        pages_.heading(counted(answer.lostPods, tr("What becomes of the pod"),
+                               tr("What becomes of the %1 pods")));
         pages_.block(24, [&answer](Drawing& d, const QRectF& box) {
             constexpr double gap = 3, least = 6;
             const double fixed = (gap + least) * double(answer.fates.size()) - gap;
@@ -278,7 +284,8 @@ private:
              {tr("Remedy"), 2.8}},
             spots.ranked, [&](const whatif::WeakSpot& spot) {
                 const QString callers =
-                    spot.callers == 0 ? QString() : tr("%n caller(s)", nullptr, int(spot.callers));
+                    spot.callers == 0 ? QString()
+                                      : counted(spot.callers, tr("1 caller"), tr("%1 callers"));
                 return Row{rankCell(&spot - spots.ranked.data() + 1),
                            cellOf(spot.workload),
                            {sentenceText(spot.weakness), callers},
@@ -349,8 +356,8 @@ private:
                        return Row{{said(entry.first)},
                                   {number(entry.second.size())},
                                   {number(workloads.size())},
-                                  {tr("%n node(s)", nullptr, int(from.size()))},
-                                  {tr("%n node(s)", nullptr, int(to.size()))}};
+                                  {nodesText(from.size())},
+                                  {nodesText(to.size())}};
                    });
     }
 
