@@ -127,8 +127,10 @@ void Survey::readPicture() {
             tallies_[last->first] = {
                 pod.look == cluster::PodLook::Ready || pod.look == cluster::PodLook::Succeeded, 1};
     }
+    constexpr std::size_t mostInRow = 200; // A unit only counts more pods than these.
+    // The pods of a StatefulSet keep the order of their names.
     for (auto& [workload, pods] : pods_)
-        if (workload.kind != "StatefulSet") // Its pods keep the order of their names.
+        if (workload.kind != "StatefulSet" && pods.size() <= mostInRow)
             std::ranges::stable_sort(pods, {},
                                      [&](std::uint32_t pod) { return table->rows()[pod].created; });
     findTroubles();
