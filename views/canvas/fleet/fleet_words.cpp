@@ -91,6 +91,8 @@ QStringList shortageTexts(const diagram::Shortage& shortage) {
     const QString full = CanvasText::tr("No room left.");
     if (shortage.resource == NodeResource::Pods)
         return {CanvasText::tr("No node takes another pod."), full};
+    if (shortage.resource == NodeResource::Devices)
+        return {CanvasText::tr("No node has enough devices left."), full};
     const auto in = [&](double unit) {
         return shownLocale().toString(double(shortage.amount) / unit, 'g', 4);
     };
@@ -98,10 +100,8 @@ QStringList shortageTexts(const diagram::Shortage& shortage) {
     const QString amount =
         shortage.resource == NodeResource::Cpu    ? in(1000) + QStringLiteral(" CPU")
         : shortage.resource == NodeResource::Gpus ? in(1) + QStringLiteral(" GPU")
-        : shortage.resource == NodeResource::Devices
-            ? CanvasText::tr("%n devices", nullptr, int(shortage.amount))
-        : double(shortage.amount) < gibi ? in(mebi) + QStringLiteral(" MiB")
-                                         : in(gibi) + QStringLiteral(" GiB");
+        : double(shortage.amount) < gibi          ? in(mebi) + QStringLiteral(" MiB")
+                                                  : in(gibi) + QStringLiteral(" GiB");
     return {CanvasText::tr("No node has %1 left.").arg(amount), full};
 }
 
