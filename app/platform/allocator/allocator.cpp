@@ -1,4 +1,4 @@
-// These functions stand between C++ and mimalloc on Linux. README.md says what each part gains.
+// These functions stand between C++ and mimalloc on Linux. ../README.md says why.
 #include <mimalloc.h>
 
 #include <array>
@@ -26,6 +26,15 @@ constexpr std::size_t sizeOfBin(std::size_t bin) {
 }
 constexpr std::size_t bytesInBin = 16 * 1024;
 
+// The API's objects have these sizes. Events and old versions go by the hundred thousand, and their
+// pages become free only if nothing that stays lies between them. So the code that asks for such a
+// block decides its heap, and it never goes through a bin.
+constexpr bool isKeptApart(std::size_t size) {
+    return size >= 128 && size <= 256;
+}
+constexpr std::size_t heapsBySize = 16; // Neighbouring sizes get different pages.
+constexpr std::size_t heapsByCaller = 61;
+
 struct FreeBlock {
     FreeBlock* next;
 };
@@ -37,8 +46,7 @@ struct Bin {
 // It has no destructor, so that using it costs no test of whether it was made yet.
 struct ThreadMemory {
     std::array<Bin, binOf(largestBinned) + 1> bins;
-    // Neighbouring sizes come from different heaps, and so from different pages.
-    std::array<mi_heap_t*, 16> heaps = {};
+    std::array<mi_heap_t*, heapsBySize + heapsByCaller> heaps = {};
     enum class State : std::uint8_t { Unused, Open, Closed } state = State::Unused;
 };
 constinit thread_local ThreadMemory memory;
@@ -48,8 +56,7 @@ public:
     Opening() {
         memory.state = ThreadMemory::State::Open;
         for (std::size_t bin = 0; bin < memory.bins.size(); ++bin)
-            memory.bins[bin].room = bytesInBin / sizeOfBin(bin);
-        for (mi_heap_t*& heap : memory.heaps) heap = mi_heap_new();
+            if (!isKeptApart(sizeOfBin(bin))) memory.bins[bin].room = bytesInBin / sizeOfBin(bin);
     }
     // The blocks of a deleted heap stay valid, so other threads may go on using them.
     ~Opening() {
@@ -64,13 +71,14 @@ public:
     Opening& operator=(const Opening&) = delete;
 };
 
-[[gnu::noinline]] void* freshBlock(std::size_t bin) {
+[[gnu::noinline]] void* freshBlock(std::size_t number, std::size_t size) {
     if (memory.state == ThreadMemory::State::Unused) {
         thread_local const Opening opening;
     }
-    mi_heap_t* heap = memory.heaps[bin % memory.heaps.size()];
-    void* block = heap ? mi_heap_malloc(heap, sizeOfBin(bin)) : nullptr;
-    return block ? block : mi_new(sizeOfBin(bin));
+    mi_heap_t*& heap = memory.heaps[number];
+    if (!heap && memory.state == ThreadMemory::State::Open) heap = mi_heap_new();
+    void* block = heap ? mi_heap_malloc(heap, size) : nullptr;
+    return block ? block : mi_new(size);
 }
 
 // This only reserves addresses, and mimalloc takes them as it needs them. Where addresses are
@@ -95,9 +103,14 @@ public:
 void* operator new(std::size_t size) {
     if (size > largestBinned) return mi_new(size);
     Bin& bin = memory.bins[binOf(size)];
-    if (!bin.newest) return freshBlock(binOf(size));
-    ++bin.room;
-    return std::exchange(bin.newest, bin.newest->next);
+    if (bin.newest) {
+        ++bin.room;
+        return std::exchange(bin.newest, bin.newest->next);
+    }
+    const auto caller = reinterpret_cast<std::uintptr_t>(__builtin_return_address(0));
+    return freshBlock(isKeptApart(size) ? heapsBySize + caller % heapsByCaller
+                                        : binOf(size) % heapsBySize,
+                      sizeOfBin(binOf(size)));
 }
 
 void operator delete(void* block) noexcept {

@@ -37,6 +37,8 @@ void NodeInfo::count(const PodFacts& facts, int sign) {
 
 void NodeInfo::add(PodInfo info) {
     count(*info.facts, 1);
+    // Each checkpoint keeps its list, with all spare room.
+    pods.write().reserve(pods->size() + 1);
     pods.write().push_back(std::move(info));
 }
 
