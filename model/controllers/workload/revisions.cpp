@@ -73,7 +73,11 @@ std::string templateDigest(const api::PodTemplate& podTemplate) {
 }
 
 bool sameTemplate(const api::PodTemplate& a, const api::PodTemplate& b) {
-    return templateDigest(a) == templateDigest(b);
+    // A ReplicaSet shares the spec with the template that it was made from.
+    if (a.spec.shares(b.spec) && a.rest == b.rest && a.nodeName == b.nodeName &&
+        a.annotations == b.annotations)
+        return withoutHash(a).labels == withoutHash(b).labels;
+    return api::fingerprintOf(withoutHash(a)) == api::fingerprintOf(withoutHash(b));
 }
 
 // Kubernetes hashes a dump of its own structs with FNV-1a (ComputeHash); the dump cannot be made
