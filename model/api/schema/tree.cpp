@@ -99,32 +99,56 @@ std::optional<std::size_t> firstWrongBase64(std::string_view text) {
     return digits % 4 == 0 ? std::nullopt : std::optional(text.size() - digits % 4);
 }
 
+// Says where a value stands. Its texts are put together only for what is wrong or unknown.
+struct Spot {
+    const Spot* outer = nullptr;
+    const Struct* owner = nullptr; // It is set when the value is a field of that struct.
+    std::string_view name = {};
+    std::optional<std::size_t> index = {};
+
+    // Gives "spec.containers[0].name".
+    std::string place() const {
+        if (!outer) return std::string(name);
+        if (index) return outer->place() + "[" + std::to_string(*index) + "]";
+        return outer->place().append(".").append(name);
+    }
+    // Gives "spec.containers.name", as Go does.
+    std::string path() const {
+        if (!outer) return std::string(name);
+        return owner ? outer->path().append(".").append(name) : outer->path();
+    }
+    std::string where() const {
+        return owner ? "struct field " + owner->name + "." + path() : outer->where();
+    }
+};
+
 class Reader {
 public:
     explicit Reader(std::vector<std::string>* unknown, bool dropsWrong = false)
         : unknown_(unknown), dropsWrong_(dropsWrong) {}
 
-    Json readStruct(const Json& in, const Struct& type, const std::string& path,
-                    const std::string& place) {
-        Json out = Json::object();
-        for (const auto& [name, value] : in.items()) {
+    Json readStruct(const Json& in, const Struct& type, const Spot* outer = nullptr) {
+        Json::object_t out;
+        for (const auto& [name, value] : in.get_ref<const Json::object_t&>()) {
+            const Spot spot{outer, &type, name};
             const Field* field = type.find(name);
             if (!field) {
-                if (unknown_) unknown_->push_back(place + name);
-                out[name] = value;
+                if (unknown_) unknown_->push_back(spot.place());
+                out.emplace_hint(out.end(), name, value);
                 continue;
             }
             if (value.is_null()) continue;
-            Json read = readField(value, *field, type, path + name, place + name);
+            Json read = readField(value, *field, spot);
             if (failed() && dropsWrong_) {
                 error_.reset();
                 continue;
             }
             if (failed()) {
-                if (wrong_.empty()) wrong_ = place + name;
+                if (wrong_.empty()) wrong_ = spot.place();
                 return out;
             }
-            if (staysWhenEmpty(*field, read) || !isZero(read)) out[name] = std::move(read);
+            if (staysWhenEmpty(*field, read) || !isZero(read))
+                out.emplace_hint(out.end(), name, std::move(read));
         }
         return out;
     }
@@ -140,56 +164,53 @@ public:
     }
 
 private:
-    Json readField(const Json& value, const Field& field, const Struct& owner,
-                   const std::string& path, const std::string& place) {
-        const std::string where = "struct field " + owner.name + "." + path;
+    Json readField(const Json& value, const Field& field, const Spot& spot) {
         if (field.shape == Shape::List) {
-            if (!value.is_array()) return mismatch(value, where, field.goType), Json();
+            if (!value.is_array()) return mismatch(value, spot.where(), field.goType), Json();
             Json out = Json::array();
             for (std::size_t i = 0; i < value.size() && !failed(); ++i) {
-                const std::string item = place + "[" + std::to_string(i) + "]";
-                out.push_back(readLeaf(value[i], field, field.elementType, where, path, item));
-                if (failed() && wrong_.empty()) wrong_ = item;
+                const Spot item{.outer = &spot, .index = i};
+                out.push_back(readLeaf(value[i], field, field.elementType, item));
+                if (failed() && wrong_.empty()) wrong_ = item.place();
             }
             return out;
         }
         if (field.shape == Shape::Map) {
-            if (!value.is_object()) return mismatch(value, where, field.goType), Json();
+            if (!value.is_object()) return mismatch(value, spot.where(), field.goType), Json();
             Json out = Json::object();
             for (const auto& [name, one] : value.items()) {
                 if (failed()) break;
-                const std::string inner = std::string(place).append(".").append(name);
-                out[name] = readLeaf(one, field, field.elementType, where, path, inner);
+                out[name] = readLeaf(one, field, field.elementType, {.outer = &spot, .name = name});
                 if (failed() && wrong_.empty())
-                    wrong_ = std::string(place).append("[").append(name).append("]");
+                    wrong_ = spot.place().append("[").append(name).append("]");
             }
             return out;
         }
-        return readLeaf(value, field, field.goType, where, path, place);
+        return readLeaf(value, field, field.goType, spot);
     }
 
     Json readLeaf(const Json& value, const Field& field, const std::string& goType,
-                  const std::string& where, const std::string& path, const std::string& place) {
+                  const Spot& spot) {
         switch (field.leaf) {
         case Leaf::Struct:
             if (value.is_null()) return Json::object();
-            if (!value.is_object()) return mismatch(value, where, goType), Json();
-            return readStruct(value, *field.record, path + ".", place + ".");
+            if (!value.is_object()) return mismatch(value, spot.where(), goType), Json();
+            return readStruct(value, *field.record, &spot);
         case Leaf::String:
             if (value.is_null()) return "";
-            if (!value.is_string()) mismatch(value, where, goType);
+            if (!value.is_string()) mismatch(value, spot.where(), goType);
             return value;
         case Leaf::Bool:
             if (value.is_null()) return false;
-            if (!value.is_boolean()) mismatch(value, where, goType);
+            if (!value.is_boolean()) mismatch(value, spot.where(), goType);
             return value;
         case Leaf::Int32:
-        case Leaf::Int64: return readNumber(value, field, goType, where);
+        case Leaf::Int64: return readNumber(value, field, goType, spot);
         case Leaf::Double:
-            if (!value.is_number() && !value.is_null()) mismatch(value, where, goType);
+            if (!value.is_number() && !value.is_null()) mismatch(value, spot.where(), goType);
             return value;
-        case Leaf::Bytes: return readBytes(value, goType, where);
-        case Leaf::Strings: return readStrings(value, goType, where);
+        case Leaf::Bytes: return readBytes(value, goType, spot);
+        case Leaf::Strings: return readStrings(value, goType, spot);
         case Leaf::Quantity: return readQuantity(value);
         case Leaf::Time:
         case Leaf::MicroTime: return readTime(value, field.leaf == Leaf::MicroTime);
@@ -206,21 +227,21 @@ private:
     }
 
     Json readNumber(const Json& value, const Field& field, const std::string& goType,
-                    const std::string& where) {
+                    const Spot& spot) {
         if (value.is_null()) return 0;
         if (!value.is_number())
-            mismatch(value, where, goType);
+            mismatch(value, spot.where(), goType);
         else if (!value.is_number_integer() ||
                  !(field.leaf == Leaf::Int32 ? isInt32(value) : isInt64(value)))
-            mismatch(value, where, goType, true);
+            mismatch(value, spot.where(), goType, true);
         return value;
     }
 
     // encoding/json decodes them with the standard alphabet, and passes over line breaks.
-    Json readBytes(const Json& value, const std::string& goType, const std::string& where) {
+    Json readBytes(const Json& value, const std::string& goType, const Spot& spot) {
         if (value.is_null()) return "";
         if (!value.is_string()) {
-            mismatch(value, where, goType);
+            mismatch(value, spot.where(), goType);
             return value;
         }
         if (const auto wrong = firstWrongBase64(value.get_ref<const std::string&>()))
@@ -228,16 +249,16 @@ private:
         return value;
     }
 
-    Json readStrings(const Json& value, const std::string& goType, const std::string& where) {
+    Json readStrings(const Json& value, const std::string& goType, const Spot& spot) {
         if (value.is_null()) return Json::array();
         if (!value.is_array()) {
-            mismatch(value, where, goType);
+            mismatch(value, spot.where(), goType);
             return value;
         }
         Json out = value;
         for (Json& one : out) {
             if (one.is_null()) one = "";
-            if (!one.is_string()) mismatch(one, where, "string");
+            if (!one.is_string()) mismatch(one, spot.where(), "string");
         }
         return out;
     }
@@ -332,14 +353,14 @@ base::Result<Json> read(const Json& in, const Struct& type, std::vector<std::str
         reader.mismatch(in, "value", type.package + "." + type.name);
         return base::Error{reader.takeError(), {}, 0, 0};
     }
-    Json out = reader.readStruct(in, type, "", "");
+    Json out = reader.readStruct(in, type);
     if (!reader.failed()) return out;
     if (wrongField) *wrongField = reader.wrongField();
     return base::Error{reader.takeError(), {}, 0, 0};
 }
 
 Json readWhatFits(const Json& in, const Struct& type) {
-    return in.is_object() ? Reader(nullptr, true).readStruct(in, type, "", "") : Json::object();
+    return in.is_object() ? Reader(nullptr, true).readStruct(in, type) : Json::object();
 }
 
 void addEmpty(Json& tree, const Struct& type) {
