@@ -1,10 +1,13 @@
 // A file that is dropped on the window: a clean one is applied at once, any other is reviewed
-// first.
+// first, and a dump takes the place of the cluster.
+#include "app/bench/made_cluster.h"
 #include "app/window/dialogs/import_review.h"
 #include "test_program.h"
 #include "window/window_stage.h"
 
 #include <QFile>
+#include <QMessageBox>
+#include <QStatusBar>
 #include <QUrl>
 
 using namespace maqueta;
@@ -116,6 +119,30 @@ private Q_SLOTS:
         QVERIFY(button("Apply the rest"));
         QTest::mouseClick(button("Apply the rest"), Qt::LeftButton);
         QTRY_VERIFY_WITH_TIMEOUT(applied().join(' ').contains("both.yaml"), waitMs);
+    }
+
+    void aDumpOpensAsACopyWithoutAFile() {
+        const std::string dump = base::Json(app::madeCluster(3, 20)).dump();
+        const QString path = write("live.json", QByteArray::fromStdString(dump));
+        stage_.settle();
+        QVERIFY(stage_.withBox([&] { dropFile(path); },
+                               [](QWidget* asked) {
+                                   auto* question = qobject_cast<QMessageBox*>(asked);
+                                   QVERIFY(question); // The files above have changed the cluster.
+                                   question->button(QMessageBox::Discard)->click();
+                               }));
+        QTRY_VERIFY_WITH_TIMEOUT(stage_.window().findChild<QDialog*>("origin"), waitMs);
+        auto* found = stage_.window().findChild<QDialog*>("origin");
+        QVERIFY(found->findChild<QTextBrowser*>()->toPlainText().contains("is a guess"));
+        found->accept();
+        QStringList status;
+        for (const QLabel* label : stage_.window().statusBar()->findChildren<QLabel*>())
+            if (label->isVisible()) status << label->text();
+        QVERIFY2(status.join('|').contains("live.json · 3 nodes · 20 pods · ") &&
+                     status.contains("A copy: nothing here reaches your cluster"),
+                 qPrintable(status.join('|')));
+        // So Save asks for a name, and cannot replace the dump.
+        QVERIFY(stage_.window().findChild<app::DocumentFiles*>()->path().isEmpty());
     }
 };
 

@@ -111,20 +111,34 @@ void serveEndpoint(Json& endpoint) {
     putUnlessNull(endpoint, "zone", takenFrom(topology, "topology.kubernetes.io/zone"));
 }
 
-// The old definitions did not prune their objects, and said once what holds for all versions.
+// Even today's etcd holds definitions in the old version, which says once what all versions share.
 void serveDefinition(Json& spec) {
     const Json version = takenFrom(spec, "version");
     if (!memberAt(spec, {"versions"}))
         spec["versions"] = Json::array({{{"name", version}, {"served", true}, {"storage", true}}});
+    const Json schema = takenFrom(spec, "validation");
     const Json subresources = takenFrom(spec, "subresources");
+    const Json columns = takenFrom(spec, "additionalPrinterColumns");
+    const bool prunes = takenFrom(spec, "preserveUnknownFields") == Json(false);
     forEachMapAt(spec, {"versions"}, [&](Json& each) {
-        each.erase("additionalPrinterColumns");
+        putUnlessNull(each, "schema", schema);
         putUnlessNull(each, "subresources", subresources);
-        each["schema"] = {{"openAPIV3Schema",
-                           {{"type", "object"}, {"x-kubernetes-preserve-unknown-fields", true}}}};
+        putUnlessNull(each, "additionalPrinterColumns", columns);
+        forEachMapAt(each, {"additionalPrinterColumns"}, [](Json& column) {
+            putUnlessNull(column, "jsonPath", takenFrom(column, "JSONPath"));
+        });
+        if (!prunes || !mapAt(each, {"schema"}))
+            each["schema"] = {
+                {"openAPIV3Schema",
+                 {{"type", "object"}, {"x-kubernetes-preserve-unknown-fields", true}}}};
     });
-    for (const char* field : {"validation", "additionalPrinterColumns", "preserveUnknownFields"})
-        spec.erase(field);
+    Json* conversion = mapAt(spec, {"conversion"});
+    if (!conversion) return;
+    Json webhook;
+    putUnlessNull(webhook, "clientConfig", takenFrom(*conversion, "webhookClientConfig"));
+    putUnlessNull(webhook, "conversionReviewVersions",
+                  takenFrom(*conversion, "conversionReviewVersions"));
+    putUnlessNull(*conversion, "webhook", std::move(webhook));
 }
 
 } // namespace

@@ -31,7 +31,9 @@ public:
             if (text[at] == ' ') continue;
             const View line = withoutEnd(text.substr(at, next - at));
             const bool isLog = line.starts_with(logStart);
-            if (isLog || line == "---" || line.starts_with("--- #") || line == "...") {
+            // A text that was copied from a chat stands between fences.
+            if (isLog || line.starts_with("```") || line == "---" || line.starts_with("--- #") ||
+                line == "...") {
                 cutDocument(text.substr(begin, at - begin));
                 if (isLog) {
                     // A log may lack its last line break, and may hold the frames of other logs.
