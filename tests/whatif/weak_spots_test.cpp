@@ -10,6 +10,14 @@
 
 using namespace maqueta;
 
+class WeakSpotsTest : public QObject {
+    Q_OBJECT
+private Q_SLOTS:
+    void eachWeaknessHasOneRowAndItsRemedyIsJudged();
+    void ranksFollowTheCostsThatTheirQuestionsShow();
+    void manyNodesShareTrialsAndTheSearchSaysSo();
+};
+
 namespace {
 
 // Each node has 2 CPUs, and stands in the zone of its first letter.
@@ -122,130 +130,122 @@ whatif::WeakSpots weakSpotsOf(const cluster::World& world) {
 
 } // namespace
 
-class WeakSpotsTest : public QObject {
-    Q_OBJECT
-private Q_SLOTS:
-    void eachWeaknessHasOneRowAndItsRemedyIsJudged() {
-        struct Story {
-            FrailCluster cluster;
-            const char* row;
-            const char* verdict;
-        };
-        const char* helps = "The remedy helps:";
-        const Story stories[] = {
-            {FrailCluster().web({"b1"}), "One pod|down for|Lose its node|Run 2, in two zones",
-             helps},
-            {FrailCluster({"a1", "a2", "a3"}).web({"a1", "a1"}),
-             "All 2 pods are on a1|down for|Lose its node|Spread by node", helps},
-            {FrailCluster().web({"b1", "b2"}),
-             "All 2 pods are in zone b|down for|Lose zone b|Spread by zone", helps},
-            {FrailCluster().web({"b1", "b2"}, "{}",
-                                R"({"nodeSelector": {"topology.kubernetes.io/zone": "b"}})"),
-             "only zone b takes its pods|down until|Lose zone b|Spread by zone", helps},
-            {FrailCluster().stores("StatefulSet", FrailCluster::zoneKey, "b"),
-             "One pod, and its disk is in zone b|down until|Lose zone b|Run 2", helps},
-            {FrailCluster().stores("Deployment", "kubernetes.io/hostname", "b1"),
-             "its disk is on b1|down until|Lose its node|Run 2 in a StatefulSet", helps},
-            {FrailCluster().runs("Pod", "tool", {"b1"}),
-             "nobody replaces it|down|Lose its node|Run 2 in a Deployment", helps},
-            {FrailCluster().web({"a1", "b1"}).budget("all", R"({"minAvailable": "100%"})"),
-             "Its budget keeps 2 of 2|blocks the drain|Drain a node|Let it keep 1", helps},
-            {FrailCluster()
-                 .web({"a1", "b1"})
-                 .budget("one", R"({"minAvailable": 1})")
-                 .budget("two", R"({"maxUnavailable": 1})"),
-             "2 budgets cover one pod|blocks the drain|Drain a node|Leave it one budget", helps},
-            {FrailCluster().web({"a1", "a2", "b1"},
-                                R"({"resources": {"requests": {"cpu": "1500m"}}})"),
-             "No room is left without zone|no node|Lose zone|Add 2 nodes", helps},
-            {FrailCluster().web({"a1", "b1"}, R"({"resources": null})"),
-             "2 pods request no memory|evicted from a full node|Fill a node|Set requests", helps},
-            // Its second pod must stand beside the first, so no spreading can help.
-            {FrailCluster().web({"b1"}, "{}", R"({"affinity": {"podAffinity": {
-                "requiredDuringSchedulingIgnoredDuringExecution": [{"labelSelector": {
-                    "matchLabels": {"app": "web"}}, "topologyKey": "kubernetes.io/hostname"}]}}})"),
-             "One pod|down|Lose|Run 2", "The remedy does not help"}};
-        for (const Story& story : stories) {
-            qInfo("%s", story.row);
-            const history::History history = story.cluster.opened();
-            const whatif::WeakSpots spots = weakSpotsOf(history.world());
-            QCOMPARE(spots.ranked.size(), 1U);
-            const whatif::WeakSpot& spot = spots.ranked.front();
-            QVERIFY(spot.remedy);
-            const base::Sentence cells[] = {spot.weakness, spot.cost, spot.see, spot.remedy->title};
-            const base::Sentence* cell = cells;
-            for (const QString& wanted : QString::fromUtf8(story.row).split(u'|')) {
-                const std::string text = (cell++)->text();
-                QVERIFY2(QString::fromStdString(text).contains(wanted), text.c_str());
-            }
-            for (const char* trace : {"status:", "uid", "maqueta", "resourceVersion", "nodeName"})
-                QVERIFY2(spot.remedy->yaml.find(trace) == std::string::npos, trace);
-
-            whatif::RemedyTrial trial(history.world(), spot);
-            while (!trial.work(5'000)) {
-            }
-            const std::string says = trial.tried().says.text();
-            QVERIFY2(says.starts_with(story.verdict), says.c_str());
-            QCOMPARE(trial.tried().helps, story.verdict == helps);
-            if (!trial.tried().helps) continue;
-            // The branch that shows the remedy agrees with the verdict.
-            const auto shown = whatif::ask(history.world(), trial.tried().question);
-            QVERIFY(shown && shown->refused.empty() && shown->unplaced.empty() &&
-                    shown->blocked.empty());
-            QCOMPARE(
-                std::ranges::count(shown->down, spot.remedy->workload, &whatif::Outage::workload),
-                0);
-        }
-    }
-
-    void ranksFollowTheCostsThatTheirQuestionsShow() {
-        const history::History history =
-            FrailCluster()
-                .runs("Deployment", "alone", {"a1"})
-                .runs("Deployment", "called", {"a2"}, R"({"resources": null})")
-                .serves("called")
-                .web({"a1", "b2"}, R"({"env": [{"name": "API", "value": "http://called:80"}]})")
-                .budget("all", R"({"maxUnavailable": 0})")
-                .stores("StatefulSet", FrailCluster::zoneKey, "b")
-                .runs("Deployment", "sound", {"a2", "b2"})
-                .runs("DaemonSet", "agent", {"a1"}, "{}",
-                      R"({"nodeSelector": {"kubernetes.io/hostname": "a1"}})")
-                .runs("Job", "backup", {"b2"}, "{}", R"({"restartPolicy": "Never"})")
-                .opened();
+void WeakSpotsTest::eachWeaknessHasOneRowAndItsRemedyIsJudged() {
+    struct Story {
+        FrailCluster cluster;
+        const char* row;
+        const char* verdict;
+    };
+    const char* helps = "The remedy helps:";
+    const Story stories[] = {
+        {FrailCluster().web({"b1"}), "One pod|down for|Lose its node|Run 2, in two zones", helps},
+        {FrailCluster({"a1", "a2", "a3"}).web({"a1", "a1"}),
+         "All 2 pods are on a1|down for|Lose its node|Spread by node", helps},
+        {FrailCluster().web({"b1", "b2"}),
+         "All 2 pods are in zone b|down for|Lose zone b|Spread by zone", helps},
+        {FrailCluster().web({"b1", "b2"}, "{}",
+                            R"({"nodeSelector": {"topology.kubernetes.io/zone": "b"}})"),
+         "only zone b takes its pods|down until|Lose zone b|Spread by zone", helps},
+        {FrailCluster().stores("StatefulSet", FrailCluster::zoneKey, "b"),
+         "One pod, and its disk is in zone b|down until|Lose zone b|Run 2", helps},
+        {FrailCluster().stores("Deployment", "kubernetes.io/hostname", "b1"),
+         "its disk is on b1|down until|Lose its node|Run 2 in a StatefulSet", helps},
+        {FrailCluster().runs("Pod", "tool", {"b1"}),
+         "nobody replaces it|down|Lose its node|Run 2 in a Deployment", helps},
+        {FrailCluster().web({"a1", "b1"}).budget("all", R"({"minAvailable": "100%"})"),
+         "Its budget keeps 2 of 2|blocks the drain|Drain a node|Let it keep 1", helps},
+        {FrailCluster()
+             .web({"a1", "b1"})
+             .budget("one", R"({"minAvailable": 1})")
+             .budget("two", R"({"maxUnavailable": 1})"),
+         "2 budgets cover one pod|blocks the drain|Drain a node|Leave it one budget", helps},
+        {FrailCluster().web({"a1", "a2", "b1"}, R"({"resources": {"requests": {"cpu": "1500m"}}})"),
+         "No room is left without zone|no node|Lose zone|Add 2 nodes", helps},
+        {FrailCluster().web({"a1", "b1"}, R"({"resources": null})"),
+         "2 pods request no memory|evicted from a full node|Fill a node|Set requests", helps},
+        // Its second pod must stand beside the first, so no spreading can help.
+        {FrailCluster().web({"b1"}, "{}", R"({"affinity": {"podAffinity": {
+            "requiredDuringSchedulingIgnoredDuringExecution": [{"labelSelector": {
+                "matchLabels": {"app": "web"}}, "topologyKey": "kubernetes.io/hostname"}]}}})"),
+         "One pod|down|Lose|Run 2", "The remedy does not help"}};
+    for (const Story& story : stories) {
+        qInfo("%s", story.row);
+        const history::History history = story.cluster.opened();
         const whatif::WeakSpots spots = weakSpotsOf(history.world());
-        std::string order;
-        for (const whatif::WeakSpot& spot : spots.ranked) {
-            order += spot.workload.name + ":" + std::string(text(spot.kind)) + " ";
-            const auto answer = whatif::ask(history.world(), spot.question);
-            QVERIFY(answer && !nodesHit(spot, *answer).empty());
-            const auto down =
-                std::ranges::find(answer->down, spot.workload, &whatif::Outage::workload);
-            if (spot.harm > whatif::WeakSpot::Harm::DownForATime) continue;
-            QVERIFY(down != answer->down.end());
-            QCOMPARE(down->length.value_or(sim::Duration()), spot.length);
+        QCOMPARE(spots.ranked.size(), 1U);
+        const whatif::WeakSpot& spot = spots.ranked.front();
+        QVERIFY(spot.remedy);
+        const base::Sentence cells[] = {spot.weakness, spot.cost, spot.see, spot.remedy->title};
+        const base::Sentence* cell = cells;
+        for (const QString& wanted : QString::fromUtf8(story.row).split(u'|')) {
+            const std::string text = (cell++)->text();
+            QVERIFY2(QString::fromStdString(text).contains(wanted), text.c_str());
         }
-        QCOMPARE(order.c_str(), "db:disk called:single-pod alone:single-pod web:budget "
-                                "called:no-requests ");
+        for (const char* trace : {"status:", "uid", "maqueta", "resourceVersion", "nodeName"})
+            QVERIFY2(spot.remedy->yaml.find(trace) == std::string::npos, trace);
 
-        // Two remedies change one Deployment, and the file has it once with both changes.
-        const QString yaml = QString::fromStdString(remediesAsYaml(spots.ranked));
-        const QStringList called =
-            yaml.split(QStringLiteral("---\n")).filter(QStringLiteral("  name: called\n"));
-        QCOMPARE(called.size(), 1);
-        QVERIFY(called[0].contains(u"replicas: 2") && called[0].contains(u"memory: 128Mi"));
+        whatif::RemedyTrial trial(history.world(), spot);
+        while (!trial.work(5'000)) {
+        }
+        const std::string says = trial.tried().says.text();
+        QVERIFY2(says.starts_with(story.verdict), says.c_str());
+        QCOMPARE(trial.tried().helps, story.verdict == helps);
+        if (!trial.tried().helps) continue;
+        // The branch that shows the remedy agrees with the verdict.
+        const auto shown = whatif::ask(history.world(), trial.tried().question);
+        QVERIFY(shown && shown->refused.empty() && shown->unplaced.empty() &&
+                shown->blocked.empty());
+        QCOMPARE(std::ranges::count(shown->down, spot.remedy->workload, &whatif::Outage::workload),
+                 0);
     }
+}
 
-    void manyNodesShareTrialsAndTheSearchSaysSo() {
-        FrailCluster::Names nodes;
-        for (int i = 0; i < 30; ++i) nodes.push_back("a" + std::to_string(i));
-        FrailCluster cluster(nodes);
-        for (const std::string& node : nodes) cluster.runs("Deployment", "on-" + node, {node});
-        const history::History history = cluster.opened();
-        const whatif::WeakSpots spots = weakSpotsOf(history.world());
-        QCOMPARE(spots.counts.text().c_str(), "30 single pods");
-        QVERIFY(spots.assumed.back().text().starts_with("Up to"));
+void WeakSpotsTest::ranksFollowTheCostsThatTheirQuestionsShow() {
+    const history::History history =
+        FrailCluster()
+            .runs("Deployment", "alone", {"a1"})
+            .runs("Deployment", "called", {"a2"}, R"({"resources": null})")
+            .serves("called")
+            .web({"a1", "b2"}, R"({"env": [{"name": "API", "value": "http://called:80"}]})")
+            .budget("all", R"({"maxUnavailable": 0})")
+            .stores("StatefulSet", FrailCluster::zoneKey, "b")
+            .runs("Deployment", "sound", {"a2", "b2"})
+            .runs("DaemonSet", "agent", {"a1"}, "{}",
+                  R"({"nodeSelector": {"kubernetes.io/hostname": "a1"}})")
+            .runs("Job", "backup", {"b2"}, "{}", R"({"restartPolicy": "Never"})")
+            .opened();
+    const whatif::WeakSpots spots = weakSpotsOf(history.world());
+    std::string order;
+    for (const whatif::WeakSpot& spot : spots.ranked) {
+        order += spot.workload.name + ":" + std::string(text(spot.kind)) + " ";
+        const auto answer = whatif::ask(history.world(), spot.question);
+        QVERIFY(answer && !nodesHit(spot, *answer).empty());
+        const auto down = std::ranges::find(answer->down, spot.workload, &whatif::Outage::workload);
+        if (spot.harm > whatif::WeakSpot::Harm::DownForATime) continue;
+        QVERIFY(down != answer->down.end());
+        QCOMPARE(down->length.value_or(sim::Duration()), spot.length);
     }
-};
+    QCOMPARE(order.c_str(), "db:disk called:single-pod alone:single-pod web:budget "
+                            "called:no-requests ");
+
+    // Two remedies change one Deployment, and the file has it once with both changes.
+    const QString yaml = QString::fromStdString(remediesAsYaml(spots.ranked));
+    const QStringList called =
+        yaml.split(QStringLiteral("---\n")).filter(QStringLiteral("  name: called\n"));
+    QCOMPARE(called.size(), 1);
+    QVERIFY(called[0].contains(u"replicas: 2") && called[0].contains(u"memory: 128Mi"));
+}
+
+void WeakSpotsTest::manyNodesShareTrialsAndTheSearchSaysSo() {
+    FrailCluster::Names nodes;
+    for (int i = 0; i < 30; ++i) nodes.push_back("a" + std::to_string(i));
+    FrailCluster cluster(nodes);
+    for (const std::string& node : nodes) cluster.runs("Deployment", "on-" + node, {node});
+    const history::History history = cluster.opened();
+    const whatif::WeakSpots spots = weakSpotsOf(history.world());
+    QCOMPARE(spots.counts.text().c_str(), "30 single pods");
+    QVERIFY(spots.assumed.back().text().starts_with("Up to"));
+}
 
 MAQUETA_TEST(WeakSpotsTest)
 #include "weak_spots_test.moc"
