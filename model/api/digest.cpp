@@ -4,7 +4,6 @@
 #include "api/fields.h"
 #include "base/hash.h"
 
-#include <algorithm>
 #include <cstring>
 
 namespace maqueta::api {
@@ -81,32 +80,7 @@ private:
     sim::Fingerprint& f_;
 };
 
-bool plainlyDiffer(const Conditions& a, const Conditions& b) {
-    return !std::equal(
-        a->begin(), a->end(), b->begin(), b->end(), [](const Condition& x, const Condition& y) {
-            return x.status == y.status && x.lastHeartbeatTime == y.lastHeartbeatTime;
-        });
-}
-
-// It knows the writes that a large cluster makes most: those of kubelets, and bindings.
-bool plainlyDiffer(const Object& a, const Object& b) {
-    if (a.kind != b.kind || a.meta.terminating() != b.meta.terminating()) return true;
-    switch (a.kind) {
-    case Kind::Lease: return objectAs<Lease>(a).renewTime != objectAs<Lease>(b).renewTime;
-    case Kind::Node:
-        return plainlyDiffer(objectAs<Node>(a).conditions, objectAs<Node>(b).conditions);
-    case Kind::Pod:
-        return plainlyDiffer(objectAs<Pod>(a).status.conditions,
-                             objectAs<Pod>(b).status.conditions);
-    default: return false;
-    }
-}
-
 } // namespace
-
-bool haveSameDigest(const Object& a, const Object& b) {
-    return &a == &b || (!plainlyDiffer(a, b) && a.digest() == b.digest());
-}
 
 std::uint64_t digestOf(const base::Json& tree) {
     using Type = base::Json::value_t;

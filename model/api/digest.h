@@ -12,7 +12,5 @@ namespace maqueta::api {
 void addContentTo(sim::Fingerprint& f, const Object& object);
 sim::Fingerprint fingerprintOf(const PodTemplate& podTemplate);
 std::uint64_t digestOf(const base::Json& tree);
-// Compares the digests of two objects, but computes none where a look shows that they differ.
-bool haveSameDigest(const Object& a, const Object& b);
 
 } // namespace maqueta::api

@@ -65,12 +65,14 @@ bool sameSpec(const Deployment& a, const Deployment& b) {
            sameTree(a.specRest, b.specRest) && a.meta.annotations == b.meta.annotations;
 }
 
-// Everything but metadata and status.
-Json bareTree(const base::JsonRef& rest) {
-    Json tree = rest ? rest->value : Json::object();
-    tree.erase("status");
-    tree.erase("metadata");
-    return tree;
+// Says whether `b` has every part of `a` but its metadata and status.
+bool hasPartsOf(const base::JsonRef& a, const base::JsonRef& b) {
+    if (!a) return true;
+    for (const auto& [name, part] : a->value.items())
+        if (name != "status" && name != "metadata" &&
+            !(b && b->value.contains(name) && b->value[name] == part))
+            return false;
+    return true;
 }
 
 template <class T>
@@ -82,7 +84,7 @@ bool sameSpec(const T& a, const T& b) {
 bool sameSpecs(const Object& a, const Object& b) {
     const bool same =
         asItsKind(a, [&]<class T>(const T& before) { return sameSpec(before, as<T>(b)); });
-    return same && (a.rest == b.rest || bareTree(a.rest) == bareTree(b.rest));
+    return same && (a.rest == b.rest || (hasPartsOf(a.rest, b.rest) && hasPartsOf(b.rest, a.rest)));
 }
 
 Condition gated(sim::Time since) {

@@ -6,7 +6,6 @@
 #include "api/codec/versions.h"
 #include "api/custom/writes.h"
 #include "api/defaulting/defaults.h"
-#include "api/digest.h"
 #include "api/kinds/all.h"
 #include "api/patching/patch.h"
 #include "api/registry/body.h"
@@ -93,7 +92,8 @@ Outcome settle(const RequestContext& context, const Versioned& current, base::Re
     if (auto failure = admission::validate({Verb::Update, sub, *now, &before, nullptr, context}))
         return *failure;
     // With a tree the comparison is that of what is printed: finer times are no change.
-    const bool same = tree ? encode(*now, 0) == encode(before, 0) : haveSameDigest(*now, before);
+    const bool same =
+        tree ? encode(*now, 0) == encode(before, 0) : now->digest() == before.digest();
     if (same) return current.object;
     return ObjectRef(now);
 }
