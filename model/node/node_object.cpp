@@ -129,7 +129,8 @@ void takeAfter(api::Node& node, const NodeConfig& config) {
         return original || config.controlPlane || !marksControlPlane(key, value);
     };
     for (const auto& [key, value] : like.meta.labels) {
-        const bool named = value == like.meta.name || (hostname && value == *hostname);
+        const bool named = (key.view().ends_with("hostname") || key.view().ends_with("node")) &&
+                           (value == like.meta.name || (hostname && value == *hostname));
         if (stays(key, value)) node.meta.labels.set(key, named && !original ? config.name : value);
     }
     for (const api::Taint& taint : *like.taints)

@@ -201,6 +201,7 @@ void MachinesTest::nothingIsWrittenOfWhatTheDumpShows() {
     made.pod("done", "", "a", R"({"spec": {"restartPolicy": "OnFailure"},
         "status": {"phase": "Succeeded", "conditions": null, "containerStatuses": null}})");
     made.pod("stranded", "", "dead", R"({"status": {"conditions": null},
+        "spec": {"tolerations": [{"operator": "Exists"}]},
         "metadata": {"deletionTimestamp": "2024-05-01T05:00:00Z"}})");
     OpenedDump opened(made);
     const auto nodesNow = [&] {
@@ -250,6 +251,8 @@ void MachinesTest::replacementsAreAsIllAsTheirTemplate() {
          "Pending ContainerCreating"},
         {"unready", R"({"status": {"conditions": null, "containerStatuses": [
             {"name": "c", "state": {"running": {}}}]}})",
+         "Running"},
+        {"said", R"({"status": {"conditions": [{"type": "Ready", "status": "False"}]}})",
          "Running"},
         {"init", R"({"spec": {"initContainers": [{"name": "wait", "image": "busybox:1.36"}]},
             "status": {"phase": "Pending", "conditions": null,

@@ -6,6 +6,7 @@
 #include "node/pod/usual_use.h"
 
 #include <algorithm>
+#include <span>
 
 namespace maqueta::dump {
 namespace {
@@ -37,9 +38,15 @@ api::ContainerStatus statusIn(const api::Pod& pod, std::size_t index) {
     status.state.type = isPlainInit(*pod.spec, index) ? StateType::Terminated : StateType::Running;
     status.state.startedAt = status.state.finishedAt =
         pod.status.startTime.value_or(pod.meta.creationTime);
-    status.ready = status.started =
-        pod.ready() || !api::findCondition(pod.status.conditions, "Ready");
+    status.ready = status.started = true;
     return status;
+}
+
+// Where the pod and its containers disagree, the pod is right: budgets and Services go by it.
+void agreeOnReadiness(const api::Pod& pod, std::span<api::ContainerStatus> containers) {
+    if (pod.ready() || (std::ranges::all_of(containers, &api::ContainerStatus::ready) &&
+                        node::closedGates(pod).empty()))
+        for (api::ContainerStatus& each : containers) each.ready = pod.ready();
 }
 
 bool hasRun(const api::ContainerStatus& status) {
@@ -144,6 +151,13 @@ std::optional<node::PodRecord> ContainerReader::read(const api::Pod& pod, const 
         if (!node::isInit(spec, i) && !node::isEphemeral(spec, i) && hasRun(statuses.back()))
             initialized = true;
     }
+    const auto sidecarIsDown = [&](const api::Container& c) {
+        const api::ContainerStatus* status = node::statusOf(pod.status, c.name);
+        return node::isSidecar(c) && status && !status->ready;
+    };
+    if (itsNode.ready() && std::ranges::none_of(spec.initContainers, sidecarIsDown))
+        agreeOnReadiness(
+            pod, std::span(statuses).subspan(spec.initContainers.size(), spec.containers.size()));
     node::PodRecord record;
     bool blocked = false, ill = false, endless = false;
     for (std::size_t i = 0; i < statuses.size(); ++i) {
