@@ -35,6 +35,7 @@ that the figures of dumps read, in any size, for `maqueta import`.
                                       nodes and 10,000 pods, in processor time
   import_500                          `maqueta import` of that dump, from its bytes to the
                                       saved document, in processor time
+  whatif_500                          that cluster loses a zone, until it has settled
   speedup_raft                        five idle Raft members, simulated over wall
   speedup_class, speedup_full         a cluster at rest, simulated over wall:
                                       3 control planes and 20 nodes; full size
@@ -226,6 +227,7 @@ constexpr auto benches = std::to_array<Bench>({
     {"schedule_anti_affinity", scheduleAntiAffinity},
     {"explain_500", explain500},
     {"import_500", import500},
+    {"whatif_500", whatIf500},
     {"speedup_raft", [](Lab&) { return std::optional(idleRaft(5)); }},
     {"speedup_class", speedupClass},
     {"speedup_visitors", speedupVisitors},

@@ -4,9 +4,14 @@
 #include "app/console/arguments.h"
 #include "app/console/output.h"
 #include "app/console/progress_line.h"
+#include "app/import/cluster_import.h"
+#include "app/import/dump_files.h"
+#include "app/input/manifests.h"
 #include "app/platform/files.h"
 #include "app/whatif/answer_text.h"
 #include "app/whatif/weak_spots_text.h"
+#include "cluster/defaults.h"
+#include "manifest/read_file.h"
 #include "whatif/run.h"
 
 #include <algorithm>
@@ -18,7 +23,7 @@ namespace {
 constexpr const char* whatIfHelp = R"(Usage: maqueta whatif FILE QUESTION... [--format text|json]
 
 Does something to a copy of the cluster, runs it until it has settled, and says what happened.
-FILE is a document, such as one from `maqueta import`. It does not change.
+FILE is a document, or a dump as `maqueta import` reads it. It does not change.
 
   --lose NODES              their machines lose power
   --drain NODES             kubectl drain --ignore-daemonsets --delete-emptydir-data
@@ -135,6 +140,28 @@ std::string faultOfOutputs(const Arguments& arguments, bool canReport) {
     return {};
 }
 
+base::Result<HeadlessPlan> documentOrDump(const std::string& file) {
+    if (!manifest::endsIn(file, {".maqueta", ".svg", ".png"})) {
+        const ClusterSource source{.paths = {file}};
+        if (auto reading = readCluster(source); reading && holdsCluster(reading->dump)) {
+            printWarnings(reading->warnings);
+            printWarnings(reading->flaws);
+            auto document = documentOfCluster(*std::move(reading), source);
+            if (!document) return document.error();
+            HeadlessPlan plan;
+            plan.file = file;
+            plan.document = *std::move(document);
+            auto configuration = cluster::configured(plan.document.settings.values);
+            if (!configuration) return configuration.error();
+            plan.configuration = *std::move(configuration);
+            return plan;
+        }
+    }
+    HeadlessInput input;
+    input.file = file;
+    return planHeadless(input);
+}
+
 // The answer or the weak spots may be null.
 void printFindings(const whatif::Answer* answer, const WeakSpotsResult* weak,
                    const document::Origin* origin, bool asJson) {
@@ -185,7 +212,7 @@ int whatIfCommand(const std::vector<std::string>& words, WriteReport writeReport
     const auto question = questionIn(*arguments);
     if (!question) return complainUsage("whatif", question.error().message);
     if (arguments->positional().size() != 1 || arguments->positional().front().empty())
-        return complainUsage("whatif", "name one document, such as one from maqueta import");
+        return complainUsage("whatif", "name one document or one dump");
     const bool asks = !question->changes.empty() || question->fit;
     if (!asks && !arguments->has("--weak-spots"))
         return complainUsage("whatif",
@@ -194,9 +221,8 @@ int whatIfCommand(const std::vector<std::string>& words, WriteReport writeReport
         !fault.empty())
         return complainUsage("whatif", fault);
 
-    HeadlessInput input;
-    input.file = arguments->positional().front();
-    auto plan = planHeadless(input);
+    const std::string& file = arguments->positional().front();
+    auto plan = documentOrDump(file);
     if (!plan) return complain(plan.error(), workFailed);
     const std::shared_ptr<const document::Origin> origin = plan->document.origin;
     auto history = beginHistory(*plan);
@@ -226,7 +252,7 @@ int whatIfCommand(const std::vector<std::string>& words, WriteReport writeReport
     if (!report) return success;
     return writeReport({.path = *report,
                         .language = arguments->value("--language").value_or("en"),
-                        .name = std::filesystem::path(input.file).filename().string(),
+                        .name = std::filesystem::path(file).filename().string(),
                         .origin = origin.get(),
                         .today = &world,
                         .afterwards = run ? &run->afterwards() : nullptr,

@@ -118,9 +118,10 @@ private:
 
     Sentence untilBack(const Seat& seat) const {
         const bool drained = seat.placed && !witness_.onDeadMachine(*seat.placed);
-        return {drained    ? MAQUETA_TEXT("WhatIf", "until the node is uncordoned")
-                : byZone() ? MAQUETA_TEXT("WhatIf", "until the zone is back")
-                           : MAQUETA_TEXT("WhatIf", "until the node is back")};
+        return {drained                     ? MAQUETA_TEXT("WhatIf", "until the node is uncordoned")
+                : byZone()                  ? MAQUETA_TEXT("WhatIf", "until the zone is back")
+                : run_.plan.lost.size() > 1 ? MAQUETA_TEXT("WhatIf", "until the nodes are back")
+                                            : MAQUETA_TEXT("WhatIf", "until the node is back")};
     }
 
     std::optional<Verdict> tieOf(const Seat& seat) const {
@@ -382,8 +383,12 @@ private:
         const std::int64_t gaps = std::max<std::int64_t>(1, std::ssize(evictions.nodes) - 1);
         const std::int64_t pace =
             ((evictions.to - evictions.from) / gaps + sim::milliseconds(500)).wholeSeconds();
+        // Each zone has a pace of its own.
+        std::set<std::string> zones;
+        for (const std::string& name : evictions.nodes)
+            if (const api::Node* node = nodeNamed(table_, name)) zones.insert(zoneOf(*node));
         add(evictions, evictions.to,
-            {evictions.nodes.size() > 2 && pace > 0
+            {evictions.nodes.size() > 2 && zones.size() == 1 && pace > 0
                  ? MAQUETA_TEXT("WhatIf", "pods are evicted, one node every {length}")
                  : MAQUETA_TEXT("WhatIf", "pods are evicted"),
              {{"length", lengthText(sim::seconds(pace))}}});

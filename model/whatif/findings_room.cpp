@@ -1,11 +1,11 @@
-#include "api/kinds/deployment.h"
+#include "api/kinds/workloads/apps.h"
 #include "api/names.h"
 #include "api/selectors/node_place.h"
 #include "api/walk.h"
 #include "cluster/world.h"
 #include "expectations/objects.h"
 #include "whatif/findings.h"
-#include "whatif/placer.h"
+#include "whatif/fitting.h"
 #include "whatif/words.h"
 
 #include <algorithm>
@@ -172,26 +172,32 @@ void findUnscheduled(const Aftermath& run, Answer& answer) {
     }
 }
 
-// A pod that a quota or another rule of admission refuses never comes to the scheduler.
+std::int64_t unmadePods(const store::Table& table, const Workload& workload) {
+    const api::Object* object = objectOf(table, workload);
+    if (!object || !isScalable(workload)) return 0;
+    std::int64_t missing = api::readWorkload(*object).replicas;
+    api::forEachObject(table, api::Kind::Pod, workload.ns, [&](const api::Object& each) {
+        const auto& pod = api::objectAs<api::Pod>(each);
+        const bool holdsPlace =
+            object->kind == api::Kind::StatefulSet || !(pod.finished() || pod.meta.terminating());
+        if (holdsPlace && workloadOf(table, pod) == workload) --missing;
+    });
+    return std::max<std::int64_t>(0, missing);
+}
+
+// The scheduler never hears of a pod that a quota refuses, or that waits for its StatefulSet.
 void findUnmade(const Aftermath& run, Answer& answer) {
-    const store::Table before = run.before.storeRoot().table;
-    const auto missingIn = [](const api::Object* object) {
-        const auto* set = api::objectCast<api::Deployment>(object);
-        const bool refused = set && api::isTrue(set->status.conditions, "ReplicaFailure");
-        return refused ? set->replicas - set->status.replicas : 0;
-    };
     for (const auto& [workload, track] : run.witness.tracks()) {
-        if (!track.followed) continue;
-        const api::Object* object = objectOf(run.witness.table(), workload);
-        const int missing = missingIn(object) - std::max(0, missingIn(objectOf(before, workload)));
+        if (!track.edited && (track.vacant.empty() || workload.kind == "StatefulSet")) continue;
+        const std::int64_t missing = unmadePods(run.witness.table(), workload) -
+                                     unmadePods(run.before.storeRoot().table, workload);
         if (missing <= 0) continue;
+        Fitting fitting(run.after, workload);
+        if (fitting.placeOne()) continue;
         Shortage shortage = shortageOf(workload, static_cast<std::size_t>(missing));
-        const api::Conditions& conditions =
-            api::objectAs<api::Deployment>(object).status.conditions;
-        shortage.message = api::findCondition(conditions, "ReplicaFailure")->message.str();
-        const bool quota = shortage.message.find("quota") != std::string::npos;
-        shortage.rest = limitSentence(quota ? "quota" : "admission", {});
-        shortage.why = {"Deployment " + workload.ns + "/" + workload.name, answer.ended};
+        shortage.message = fitting.room().message;
+        shortage.rest = fitting.room().says;
+        shortage.why = {workload.kind + " " + workload.ns + "/" + workload.name, answer.ended};
         answer.unplaced.push_back(
             {workload.ns + "/" + workload.name + "-*", shortage.message, workload});
         answer.shortages.push_back(std::move(shortage));

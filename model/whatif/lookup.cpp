@@ -137,6 +137,11 @@ base::Result<Workload> findWorkload(const store::Table& table, Workload named) {
         named.text(), sameName.empty() ? known : sameName);
 }
 
+bool isScalable(const Workload& workload) {
+    return workload.kind == "Deployment" || workload.kind == "StatefulSet" ||
+           workload.kind == "ReplicaSet" || workload.kind == "ReplicationController";
+}
+
 bool belongsToItsNode(const api::Pod& pod) {
     const api::OwnerReference* owner = pod.meta.controller();
     return (owner && owner->kind == "DaemonSet") ||

@@ -14,6 +14,7 @@ Workload workloadOf(const store::Table& table, const api::Pod& pod);
 const api::Object* objectOf(const store::Table& table, const Workload& workload);
 // The kind may be spelled as kubectl takes it, and is returned as the API spells it.
 base::Result<Workload> findWorkload(const store::Table& table, Workload named);
+bool isScalable(const Workload& workload);
 // Pods of a DaemonSet and mirror pods have no use on another node.
 bool belongsToItsNode(const api::Pod& pod);
 std::string nameOf(const api::Pod& pod); // It gives "namespace/name".

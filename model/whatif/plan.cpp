@@ -44,9 +44,7 @@ public:
         const auto found = findWorkload(table_, scale.workload);
         if (!found) return found.error();
         const Workload& w = scale.workload = *found;
-        const bool scalable = w.kind == "Deployment" || w.kind == "StatefulSet" ||
-                              w.kind == "ReplicaSet" || w.kind == "ReplicationController";
-        if (!scalable || !objectOf(table_, w))
+        if (!isScalable(w) || !objectOf(table_, w))
             return base::refusal(
                 {MAQUETA_TEXT("WhatIf", "{name} cannot be scaled"), {{"name", w.text()}}});
         if (scale.replicas < 0 || scale.replicas > mostPlannedReplicas)

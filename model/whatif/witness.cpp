@@ -69,7 +69,7 @@ Witness::Known& Witness::meet(const api::Pod& pod) {
 }
 
 void Witness::follow(const Workload& workload) {
-    tracks_[workload].followed = true;
+    tracks_[workload].edited = true;
 }
 
 void Witness::expectNews() {
@@ -105,7 +105,7 @@ void Witness::doom(Known& known) {
     }
     seat.served = seat.served || known.serves;
     track.served = track.served || known.serves;
-    track.followed = true;
+
     enter(seat, SeatState::Doomed);
 }
 
@@ -218,14 +218,14 @@ void Witness::lookAtNode(const api::Node* was, const api::Node* is) {
 void Witness::welcome(const api::Pod& pod) {
     Known& known = meet(pod);
     Track& track = known.track->second;
-    if (!track.followed || pod.meta.terminating()) return;
+    if (pod.meta.terminating()) return;
     const auto vacant = std::ranges::find_if(
         track.vacant, [&](std::size_t seat) { return inheritsFrom(pod, *seats_[seat].pod); });
     if (vacant != track.vacant.end()) {
         known.seat = *vacant;
         track.vacant.erase(vacant);
-    } else if (known.track->first.kind == "CronJob") {
-        return; // Its next Job would come without the question, too.
+    } else if (!track.edited) {
+        return; // This pod would come without the question, too.
     }
     enter(seatOf(known), SeatState::Filling);
     advance(known);
@@ -245,7 +245,7 @@ void Witness::update(Known& known, const api::Pod* pod) {
     if (pod) known.pod = PodRef(pod);
     const api::Pod& last = *known.pod;
     if (!pod && ending_.erase(nameOf(last)) > 0) news_ = world_.now();
-    if (!track.followed) return;
+    if (!track.edited && !known.seat) return;
     const bool dead = onDeadMachine(last);
     if (pod && last.meta.terminating() && !dead) ending_[nameOf(last)] = *last.meta.deletionTime;
     if (!known.seat) return;

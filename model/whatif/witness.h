@@ -20,9 +20,9 @@ public:
     // A track counts the pods of one workload that serve, and the time without any.
     struct Track {
         std::size_t serving = 0;
-        bool served = false;   // It had a pod that served when the question touched it.
-        bool followed = false; // The question has touched it.
-        std::size_t owed = 0;  // So many of its pods were disturbed and do not run again yet.
+        bool served = false;  // It had a pod that served when the question touched it.
+        bool edited = false;  // The question scales or edits it, so all its pods are followed.
+        std::size_t owed = 0; // So many of its pods were disturbed and do not run again yet.
         std::vector<std::size_t> seats = {};
         std::vector<std::size_t> vacant = {};
         std::optional<sim::Time> firstDown = {};
