@@ -5,10 +5,27 @@
 
 #include "base/json.h"
 
+#include <array>
 #include <string_view>
 #include <vector>
 
 namespace maqueta::api {
+
+// Every cluster has these namespaces and these classes.
+inline constexpr std::array<std::string_view, 4> systemNamespaces = {"kube-system", "kube-public",
+                                                                     "kube-node-lease", "default"};
+struct SystemPriority {
+    std::string_view name;
+    std::int64_t value;
+    std::string_view description;
+};
+// pkg/apis/scheduling/v1/helpers.go
+inline constexpr std::array<SystemPriority, 2> systemPriorities = {
+    {{"system-node-critical", 2000001000,
+      "Used for system critical pods that must not be moved from their current node."},
+     {"system-cluster-critical", 2000000000,
+      "Used for system critical pods that must run in the cluster, but can be moved to another "
+      "node if necessary."}}};
 
 // In the order in which they are created. The last one says that all of them have been.
 std::vector<base::Json> addOns();

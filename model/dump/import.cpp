@@ -83,7 +83,8 @@ base::Result<document::Document> importDump(Dump dump, const ImportOptions& opti
     linkOwners(objects, origin);
     settleWorkloads(objects, origin);
     completeStorage(objects, origin);
-    completeNamespaces(objects);
+    addSlices(objects);
+    addUsualObjects(objects);
     listNotModelled(objects, origin);
     origin.workloads = countWorkloads(objects);
     begin.state.store = storeOf(objects);

@@ -43,9 +43,8 @@ class ImportTest : public QObject {
         for (const auto& [key, stored] : root.table) {
             const auto& object = static_cast<const api::Object&>(*stored.value);
             constexpr Kind ownKinds[] = {
-                Kind::Event,         Kind::Lease,       Kind::Endpoints,
-                Kind::EndpointSlice, Kind::Role,        Kind::RoleBinding,
-                Kind::PriorityClass, Kind::ClusterRole, Kind::ClusterRoleBinding};
+                Kind::Event,       Kind::Lease,       Kind::Endpoints,         Kind::Role,
+                Kind::RoleBinding, Kind::ClusterRole, Kind::ClusterRoleBinding};
             if (object.meta.name.empty() || std::ranges::count(ownKinds, object.kind) > 0) continue;
             std::string line = key + " " + object.meta.uid;
             if (const auto* pod = api::objectCast<api::Pod>(&object))
@@ -89,7 +88,8 @@ private Q_SLOTS:
                    !only.contains(QString::fromStdString(object["kind"].get<std::string>()));
         });
         history::History run = tests::opened(imported(std::move(dump)));
-        QCOMPARE(changesWithin(run, sim::minutes(7)), "[]");
+        const std::string changes = changesWithin(run, sim::minutes(7));
+        QVERIFY2(changes == "[]", changes.c_str());
     }
 
     void agesAddressesAndBudgetsStay() {
@@ -149,7 +149,8 @@ private Q_SLOTS:
         QVERIFY2(document.ok(), document ? "" : document.error().text().c_str());
         QVERIFY(document->journal.begin()->reason == history::BeginReason::Imported);
         history::History run = tests::opened(*document);
-        QCOMPARE(changesWithin(run, sim::minutes(2)), "[]");
+        const std::string changes = changesWithin(run, sim::minutes(2));
+        QVERIFY2(changes == "[]", changes.c_str());
         const auto again =
             document::fromText(document::fileText(document::kept(*document, run)), "");
         QVERIFY(again.ok() && !again->origin->assumed.empty());

@@ -26,21 +26,6 @@ constexpr sim::Duration leaseReuse = sim::seconds(60);
 constexpr int leaseObjects = 1000;
 
 // pkg/controlplane/controller/systemnamespaces; "default" among them.
-constexpr std::array<std::string_view, 4> systemNamespaces = {"kube-system", "kube-public",
-                                                              "kube-node-lease", "default"};
-struct SystemPriority {
-    std::string_view name;
-    std::int64_t value;
-    std::string_view description;
-};
-// pkg/apis/scheduling/v1/helpers.go
-constexpr std::array<SystemPriority, 2> systemPriorities = {
-    {{"system-node-critical", 2000001000,
-      "Used for system critical pods that must not be moved from their current node."},
-     {"system-cluster-critical", 2000000000,
-      "Used for system critical pods that must run in the cluster, but can be moved to another "
-      "node if necessary."}}};
-
 RequestRef creation(Kind kind, base::Json body) {
     body["apiVersion"] = info(kind).apiVersion();
     body["kind"] = info(kind).name;

@@ -206,6 +206,16 @@ std::vector<SliceContent> wantedSlices(const api::Object& service,
     return wanted;
 }
 
+std::vector<base::Ref<api::Object>> newSlices(const api::Object& service,
+                                              const std::vector<SliceContent>& wanted) {
+    std::vector<base::Ref<api::Object>> slices;
+    for (const SliceContent& group : wanted)
+        for (const SlicePlan& plan : distribute(group, {}))
+            slices.emplace_back(newSlice(service, keptByController, plan));
+    if (slices.empty()) slices.emplace_back(newSlice(service, keptByController, {}));
+    return slices;
+}
+
 Outcome reconcileSlices(Sync& sync) {
     const Key& key = sync.key();
     const Versioned service = sync.seen().find(Kind::Service, key.ns, key.name);

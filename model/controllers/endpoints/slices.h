@@ -23,6 +23,10 @@ std::vector<SliceContent>
 wantedSlices(const api::Object& service, const std::vector<const api::Pod*>& pods,
              const std::function<api::Text(const api::Text& node)>& zoneOf);
 
+// Returns the slices of a Service that has none yet. They have no names.
+std::vector<base::Ref<api::Object>> newSlices(const api::Object& service,
+                                              const std::vector<SliceContent>& wanted);
+
 std::vector<api::Versioned> slicesOf(const Seen& seen, const Key& service, std::string_view keeper);
 // Endpoints stay in the slice where they are.
 Outcome writeSlices(Sync& sync, const api::Object& owner, std::string_view keeper,

@@ -40,6 +40,9 @@ void listNotModelled(Objects& objects, document::Origin& origin) {
                 podTemplate && !api::readRest(*(*podTemplate)->spec).readinessGates.empty())
                 gated.insert(qualifiedName(*workload));
 
+    if (!objects.hasAny(Kind::PodDisruptionBudget))
+        origin.assumed.push_back({MAQUETA_TEXT(
+            "Import", "The dump has no PodDisruptionBudget, so none holds up a drain.")});
     std::vector<base::Sentence>& list = origin.notModelled;
     tellOf(list,
            MAQUETA_TEXT("Import", "No operator runs for {count} {count|group|groups} of custom "

@@ -2,6 +2,8 @@
 #include "api/kinds/network/service.h"
 #include "api/names.h"
 #include "api/registry/registry.h"
+#include "controllers/endpoints/service_pods.h"
+#include "controllers/endpoints/slices.h"
 #include "dump/objects/steps.h"
 
 namespace maqueta::dump {
@@ -109,6 +111,44 @@ std::map<std::string, double> placeServices(Objects& objects, document::Origin& 
         origin.assumed.push_back({MAQUETA_TEXT(
             "Import", "The dump has no DNS Service with pods, so names are always found.")});
     return settings;
+}
+
+void addSlices(Objects& objects) {
+    std::set<std::pair<base::Text, base::Text>> sliced;
+    for (const api::Object* slice : objects.all(Kind::EndpointSlice))
+        if (const base::Text* name = slice->meta.labels.find(api::names::labelServiceName))
+            sliced.emplace(slice->meta.ns, *name);
+    // A Service looks only at the pods that have the rarest label of its selector.
+    std::map<std::pair<base::Text, api::StringMap::Entry>, std::vector<const api::Pod*>> byLabel;
+    for (const api::Pod* pod : objects.all<api::Pod>())
+        for (const api::StringMap::Entry& label : pod->meta.labels)
+            byLabel[{pod->meta.ns, label}].push_back(pod);
+    const auto zoneOf = [&](const base::Text& name) {
+        const api::Object* node = objects.find(Kind::Node, {}, name);
+        const base::Text* zone = node ? node->meta.labels.find(api::names::labelZone) : nullptr;
+        return zone ? *zone : base::Text();
+    };
+    for (const api::Object* object : objects.all(Kind::Service)) {
+        const api::ObjectMeta& meta = object->meta;
+        const api::Service& service = api::readService(*object);
+        if (!service.hasSelector() || sliced.contains({meta.ns, meta.name})) continue;
+        const std::vector<const api::Pod*>* fewest = &byLabel[{meta.ns, *service.selector.begin()}];
+        for (const api::StringMap::Entry& label : service.selector)
+            if (const auto& with = byLabel[{meta.ns, label}]; with.size() < fewest->size())
+                fewest = &with;
+        std::vector<const api::Pod*> pods = *fewest;
+        std::erase_if(pods,
+                      [&](const api::Pod* pod) { return !controllers::isBehind(service, *pod); });
+        std::uint64_t number = 0;
+        for (const base::Ref<api::Object>& slice :
+             controllers::newSlices(*object, controllers::wantedSlices(*object, pods, zoneOf))) {
+            sim::Rng rng = sim::Rng::stream(number++, meta.uid.view());
+            slice->meta.name = api::generateName(slice->meta.generateName, rng);
+            slice->meta.uid = uidFor(slice->key());
+            slice->meta.creationTime = meta.creationTime;
+            objects.put(*slice);
+        }
+    }
 }
 
 } // namespace maqueta::dump

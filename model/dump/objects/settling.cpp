@@ -40,9 +40,16 @@ ReplicaSet* newestSetOf(const api::Deployment& deployment, const std::vector<Rep
         if ((its == 0 || revision == 0) && (set->replicas > 0 || deployment.replicas == 0))
             youngest = set;
     }
-    if (named) return named;
-    return deployment.status.replicas > 0 && deployment.status.updatedReplicas == 0 ? nullptr
-                                                                                    : youngest;
+    if (named || !youngest) return named;
+    // A webhook may have added containers and changed images, so other images alone prove nothing.
+    const bool outdated =
+        deployment.status.replicas > 0 && deployment.status.updatedReplicas == 0 &&
+        !std::ranges::all_of(
+            deployment.podTemplate->spec->containers, [&](const api::Container& container) {
+                return std::ranges::count(youngest->podTemplate->spec->containers, container.image,
+                                          &api::Container::image) > 0;
+            });
+    return outdated ? nullptr : youngest;
 }
 
 void giveTemplate(ReplicaSet& set, const api::Deployment& deployment) {
@@ -65,6 +72,8 @@ void settleDeployment(Objects& objects, const api::Deployment& deployment,
     if (isBehind(deployment, status.observedGeneration)) return;
     // The template of a paused Deployment may have changed without a ReplicaSet for it.
     if (deployment.paused && status.updatedReplicas == 0) return;
+    // A rebuilt Deployment has the template of one of its ReplicaSets.
+    if (deployment.meta.annotations.contains(api::assumedMark)) return;
     const auto matches = [&](const ReplicaSet* set) {
         return controllers::sameTemplate(*set->podTemplate, *deployment.podTemplate);
     };

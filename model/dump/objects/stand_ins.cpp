@@ -3,6 +3,7 @@
 #include "api/codec/typed.h"
 #include "api/import_marks.h"
 #include "api/names.h"
+#include "api/system_objects.h"
 #include "dump/objects/steps.h"
 #include "node/pod/needs.h"
 
@@ -95,7 +96,7 @@ private:
         if (const Text account = api::codec::textAt(rest, "serviceAccountName");
             !account.empty() && account != api::authentication::defaultAccount)
             want(Kind::ServiceAccount, user, account, admitted);
-        // The API server makes the classes of the system by itself.
+        // Every cluster has the classes of the system, so they stand in for nothing.
         if (const Text& name = spec.priorityClassName;
             !name.empty() && !name.view().starts_with("system-")) {
             Json& content = want(Kind::PriorityClass, user, name, admitted).content;
@@ -134,10 +135,7 @@ private:
 
 void addNamespaces(Objects& objects) {
     std::map<Text, sim::Time> since;
-    for (const std::string_view name :
-         {std::string_view("default"), std::string_view("kube-public"), api::names::systemNamespace,
-          api::names::nodeLeaseNamespace})
-        since[name] = {};
+    for (const std::string_view name : api::systemNamespaces) since[name] = {};
     for (const auto& [key, object] : objects.byKey())
         if (const Text& ns = object->meta.ns; !ns.empty())
             since[ns] = std::min(since[ns], object->meta.creationTime);
@@ -179,7 +177,11 @@ void addStandIns(Objects& objects, document::Origin& origin) {
            standIns.make());
 }
 
-void completeNamespaces(Objects& objects) {
+void addUsualObjects(Objects& objects) {
+    for (const api::SystemPriority& priority : api::systemPriorities)
+        if (!objects.find(Kind::PriorityClass, {}, priority.name))
+            objects.standIn(Kind::PriorityClass, {}, priority.name,
+                            {{"value", priority.value}, {"description", priority.description}});
     addNamespaces(objects);
     furnishNamespaces(objects);
 }

@@ -24,8 +24,10 @@ void linkOwners(Objects& objects, document::Origin& origin);
 void settleWorkloads(Objects& objects, document::Origin& origin);
 // Gives pods their claims, claims their volumes, and volumes their attachments (storage.cpp).
 void completeStorage(Objects& objects, document::Origin& origin);
-// Makes up the missing Namespaces, and what each of them has (stand_ins.cpp).
-void completeNamespaces(Objects& objects);
+// Gives each Service without an EndpointSlice those that the controller would (services.cpp).
+void addSlices(Objects& objects);
+// Makes up the missing Namespaces, and what every cluster has (stand_ins.cpp).
+void addUsualObjects(Objects& objects);
 // Holds the autoscalers, and lists what else nothing in the model acts on (not_modelled.cpp).
 void listNotModelled(Objects& objects, document::Origin& origin);
 
