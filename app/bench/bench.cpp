@@ -36,6 +36,8 @@ that the figures of dumps read, in any size, for `maqueta import`.
   import_500                          `maqueta import` of that dump, from its bytes to the
                                       saved document, in processor time
   whatif_500                          that cluster loses a zone, until it has settled
+  weak_spots_120                      all weak spots of 120 nodes and 2,500 pods, in
+                                      processor time
   speedup_raft                        five idle Raft members, simulated over wall
   speedup_class, speedup_full         a cluster at rest, simulated over wall:
                                       3 control planes and 20 nodes; full size
@@ -228,6 +230,7 @@ constexpr auto benches = std::to_array<Bench>({
     {"explain_500", explain500},
     {"import_500", import500},
     {"whatif_500", whatIf500},
+    {"weak_spots_120", weakSpots120},
     {"speedup_raft", [](Lab&) { return std::optional(idleRaft(5)); }},
     {"speedup_class", speedupClass},
     {"speedup_visitors", speedupVisitors},

@@ -95,6 +95,7 @@ std::optional<Figure> explain500(Lab& lab);
 std::optional<Figure> import500(Lab& lab);
 // That cluster loses a zone (what_if.cpp).
 std::optional<Figure> whatIf500(Lab& lab);
+std::optional<Figure> weakSpots120(Lab& lab);
 
 // The subcommand, with the figures of the window before its own, where there is a window.
 int benchCommand(const std::vector<std::string>& words, std::span<const Bench> ofTheWindow);

@@ -3,42 +3,54 @@
 #include "api/names.h"
 #include "api/walk.h"
 #include "cluster/world.h"
+#include "whatif/lookup.h"
 
 namespace maqueta::whatif {
+namespace {
 
-bool growsUnasked(const api::Pod& pod) {
+bool canOutgrowItsNode(const api::Pod& pod) {
     constexpr std::int32_t systemCritical = 2'000'000'000;
     const api::OwnerReference* owner = pod.meta.controller();
-    if (pod.spec->priority.value_or(0) >= systemCritical || (owner && owner->kind == "Node"))
-        return false;
-    return !pod.spec->containers.empty() &&
+    return pod.spec->priority.value_or(0) < systemCritical && !(owner && owner->kind == "Node") &&
+           !pod.spec->containers.empty() &&
+           pod.spec->containers.front().limits.value(api::names::memory) == 0;
+}
+
+} // namespace
+
+bool growsUnasked(const api::Pod& pod) {
+    return canOutgrowItsNode(pod) &&
            std::ranges::all_of(pod.spec->containers, [](const api::Container& container) {
-               return container.requests.value(api::names::memory) == 0 &&
-                      container.limits.value(api::names::memory) == 0;
+               return container.requests.value(api::names::memory) == 0;
            });
 }
 
 std::vector<cluster::Intervention> actsThatFill(const cluster::World& world,
-                                                const std::string& node) {
-    std::vector<cluster::Intervention> acts;
+                                                const std::string& node, const Workload& spared) {
     const network::MachineId machine = world.findMachine(node);
-    if (!machine.valid() || !world.machine(machine).on) return acts;
+    if (!machine.valid() || !world.machine(machine).on) return {};
     const node::Runtime& runtime = world.runtime(machine);
     const std::int64_t unused =
         world.machine(machine).spec.memoryBytes - runtime.usedMemoryBytes(world.now());
-    api::forEachObject(world.storeRoot().table, api::Kind::Pod, "", [&](const api::Object& object) {
+    const store::Table table = world.storeRoot().table;
+    std::vector<cluster::Intervention> unasked, other;
+    api::forEachObject(table, api::Kind::Pod, "", [&](const api::Object& object) {
         const auto& pod = api::objectAs<api::Pod>(object);
-        if (pod.nodeName != node || !growsUnasked(pod)) return;
+        if (pod.nodeName != node || !canOutgrowItsNode(pod)) return;
         const node::PodRecord* record = runtime.find(pod.meta.uid);
         const auto* first = record ? record->find(pod.spec->containers.front().name) : nullptr;
         if (!first || !first->current.running(world.now())) return;
         // Each takes all that is free, because each would grow into the room of the one before.
-        acts.emplace_back(cluster::SetUsage{.ns = pod.meta.ns.str(),
-                                            .pod = pod.meta.name.str(),
-                                            .container = first->name.str(),
-                                            .memoryBytes = first->memoryBytes + unused});
+        const cluster::SetUsage grow{.ns = pod.meta.ns.str(),
+                                     .pod = pod.meta.name.str(),
+                                     .container = first->name.str(),
+                                     .memoryBytes = first->memoryBytes + unused};
+        if (growsUnasked(pod))
+            unasked.emplace_back(grow);
+        else if (other.empty() && workloadOf(table, pod) != spared)
+            other.emplace_back(grow);
     });
-    return acts;
+    return unasked.empty() ? other : unasked;
 }
 
 } // namespace maqueta::whatif

@@ -2,7 +2,7 @@
 // kubelet.
 #pragma once
 
-#include "cluster/acts/intervention.h"
+#include "whatif/question.h"
 
 namespace maqueta::api {
 struct Pod;
@@ -16,7 +16,8 @@ namespace maqueta::whatif {
 // It is false for a pod that the kubelet never evicts, whatever that pod requests.
 bool growsUnasked(const api::Pod& pod);
 
+// Where all pods request memory, one without a limit grows, and that is none of `spared`.
 std::vector<cluster::Intervention> actsThatFill(const cluster::World& world,
-                                                const std::string& node);
+                                                const std::string& node, const Workload& spared);
 
 } // namespace maqueta::whatif

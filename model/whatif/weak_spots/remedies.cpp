@@ -237,8 +237,8 @@ private:
             more.count = (more.count + zones - 2) / (zones - 1) * zones;
         }
         remedy_.changes.emplace_back(more);
-        warn(MAQUETA_TEXT("WhatIf", "No manifest adds nodes: order {count} more like {like}."),
-             {{"count", std::to_string(more.count)}, {"like", more.like.value}});
+        warn(MAQUETA_TEXT("WhatIf", "No manifest adds nodes: order more of the sort {like}."),
+             {{"like", more.like.value}});
         return more.count;
     }
 

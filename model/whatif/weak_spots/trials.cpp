@@ -155,7 +155,7 @@ std::vector<Trial> trialsAgainst(const Survey& survey, const Suspect& suspect,
         if (nodes.contains(node)) nodes[node] += suspect.pods.size();
     std::vector<Trial> trials;
     for (const std::string& node : mostUsedOf(nodes, mostRepeatedTrials))
-        trials.push_back({.does = does, .nodes = {node}});
+        trials.push_back({.does = does, .nodes = {node}, .spared = suspect.workload});
     for (const std::string& zone : mostUsedOf(suspect.zones, mostRepeatedTrials))
         if (does == Does::LoseNodes && survey.zones.contains(zone))
             trials.push_back(zoneTrial(survey, zone));
@@ -171,7 +171,7 @@ Question questionOf(const Trial& trial, const cluster::World& world) {
         else if (trial.does == Does::DrainNodes)
             question.changes.emplace_back(Drain{{"node", node}});
         else
-            question.changes.emplace_back(Fill{node, actsThatFill(world, node)});
+            question.changes.emplace_back(Fill{node, actsThatFill(world, node, trial.spared)});
     return question;
 }
 

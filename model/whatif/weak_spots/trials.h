@@ -11,6 +11,7 @@ struct Trial {
     Does does = Does::LoseNodes;
     std::vector<std::string> nodes = {};
     std::string zone = {};
+    Workload spared = {}; // It has got requests, and others fill the node.
 };
 
 struct Trials {
