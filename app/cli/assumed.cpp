@@ -6,6 +6,7 @@
 #include "cluster/containers/places.h"
 #include "images/catalogue.h"
 
+#include <algorithm>
 #include <map>
 
 namespace maqueta::app {
@@ -19,7 +20,8 @@ base::Json assumedOf(const cluster::World& world, const cluster::Picture& pictur
         const node::PodRecord* record = cluster::findPod(world, pod.ns, pod.name).record;
         if (!record) continue;
         for (const node::ContainerRecord& container : record->containers)
-            if (!container.notes->unknown.empty() || !images::isKnown(container.image))
+            if (!container.notes->unknown.empty() || !images::isKnown(container.image) ||
+                world.kubeletOptions().images.find(container.image).imported)
                 ++counts[{container.image.str(), container.notes->unknown.str()}];
     }
     for (const auto& [what, count] : counts)
@@ -33,8 +35,12 @@ base::Json assumedOf(const cluster::World& world, const cluster::Picture& pictur
 void printAssumed(const base::Json& assumed) {
     constexpr std::size_t mostRows = 12;
     if (!assumed.empty()) print(stdout, "\nAssumed to work\n");
-    for (std::size_t i = 0; i < std::min(assumed.size(), mostRows); ++i)
-        print(stdout, "  %-40s the model does not know %s\n",
+    const std::size_t rows = std::min(assumed.size(), mostRows);
+    std::size_t width = 40;
+    for (std::size_t i = 0; i < rows; ++i)
+        width = std::max(width, assumed[i]["image"].get<std::string>().size());
+    for (std::size_t i = 0; i < rows; ++i)
+        print(stdout, "  %-*s the model does not know %s\n", static_cast<int>(width),
               assumed[i]["image"].get<std::string>().c_str(),
               assumed[i]["unknown"].get<std::string>().c_str());
     if (assumed.size() > mostRows) print(stdout, "  and %zu more\n", assumed.size() - mostRows);
