@@ -170,7 +170,9 @@ void Kubelet::onPod(const api::Versioned& before, const api::Versioned& now, Wor
                        closedGates(p.object()) != closedGates(now.as<api::Pod>());
     p.pod = now;
     if (heard) {
-        s.out.record(PodSeen{{now->meta.ns, now->meta.name, now->meta.uid}});
+        // Thousands of pods that a dump shows at work are no news.
+        if (!config_->like || (!s.runtime.find(p.uid) && !p.object().finished()))
+            s.out.record(PodSeen{{now->meta.ns, now->meta.name, now->meta.uid}});
         if (podsSynced_) advance(entry->number, s);
         return;
     }
@@ -205,6 +207,7 @@ void Kubelet::onPodsSynced(Work& s) {
             order.emplace_back(entry.state->object().meta.creationTime, entry.number);
     std::sort(order.begin(), order.end());
     for (const auto& [created, number] : order) advance(number, s);
+    if (config_->like) checkMemory(s); // Only its pods tell whether a use is the usual one.
     if (!s.runtime.pods().empty())
         s.out.setTimer(tickFrom(s.now, options_->housekeepingPeriod), tokenOf(Token::Housekeeping));
 }
