@@ -9,6 +9,23 @@
 namespace maqueta::api {
 namespace {
 
+// All pods of a template and all their versions share their trees, so each is digested once.
+std::uint64_t keptDigestOf(const base::JsonBox& tree) {
+    struct Entry final : base::JsonBox::Cached {
+        std::uint64_t digest = 0;
+    };
+    static const char type = 0;
+    for (const base::JsonBox::Cached* each = tree.cached.get(); each; each = each->next.get())
+        if (each->type == &type) return static_cast<const Entry*>(each)->digest;
+    const std::uint64_t digest = digestOf(tree.value);
+    auto entry = std::make_unique<Entry>();
+    entry->type = &type;
+    entry->digest = digest;
+    entry->next = std::move(tree.cached);
+    tree.cached = std::move(entry);
+    return digest;
+}
+
 class Digester {
 public:
     explicit Digester(sim::Fingerprint& f) : f_(f) {}
@@ -35,7 +52,7 @@ public:
     void add(sim::Time time) { add(time.ns); }
     void add(sim::MaybeTime time) { add(std::optional<sim::Time>(time)); }
     void add(base::MaybeNumber number) { add(std::optional<std::int64_t>(number)); }
-    void add(const base::JsonRef& tree) { f_.add(tree ? digestOf(tree->value) : std::uint64_t{0}); }
+    void add(const base::JsonRef& tree) { f_.add(tree ? keptDigestOf(*tree) : std::uint64_t{0}); }
     void add(const StringMap& map) {
         f_.add(map.size());
         for (const auto& [name, value] : map) {
@@ -88,7 +105,7 @@ std::uint64_t digestOf(const base::Json& tree) {
     switch (tree.type()) {
     case Type::object: {
         std::uint64_t h = base::mix(tag, tree.size());
-        for (const auto& [name, value] : tree.items())
+        for (const auto& [name, value] : tree.get_ref<const base::Json::object_t&>())
             h = base::mix(base::hashBytes(name, h), digestOf(value));
         return h;
     }

@@ -5,6 +5,7 @@
 #include "controllers/loop/condition_of.h"
 #include "controllers/loop/kept.h"
 #include "controllers/loop/step.h"
+#include "controllers/workload/claim.h"
 
 #include <algorithm>
 
@@ -234,8 +235,10 @@ private:
                               "couldn't convert selector into a corresponding internal selector "
                               "object: " +
                                   selector.error().sentence.text());
+        OncePerMap selected(
+            [&](const api::StringMap& labels) { return selector->matches(labels); });
         sync_.seen().forEach(Kind::Pod, ns, [&](const Versioned& pod) {
-            if (selector->matches(pod->meta.labels)) target_.pods.push_back(&pod.as<Pod>());
+            if (selected(pod->meta.labels)) target_.pods.push_back(&pod.as<Pod>());
         });
         // The others' selectors may change before the next answer, so the verdict is kept.
         if (sync_.live()) {

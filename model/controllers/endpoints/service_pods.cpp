@@ -1,5 +1,7 @@
 #include "controllers/endpoints/service_pods.h"
 
+#include "controllers/workload/claim.h"
+
 namespace maqueta::controllers {
 
 using api::Pod;
@@ -27,9 +29,12 @@ bool isBehind(const api::Service& service, const Pod& pod) {
 std::vector<const Pod*> podsBehind(const Seen& seen, const api::Object& service) {
     std::vector<const Pod*> pods;
     const api::Service& its = api::readService(service);
-    seen.forEach(api::Kind::Pod, service.meta.ns, [&](const api::Versioned& each) {
-        const Pod& pod = each.as<Pod>();
-        if (isBehind(its, pod)) pods.push_back(&pod);
+    // Most pods of the namespace belong to others, and are passed over a template at a time.
+    OncePerMap selected([&](const api::StringMap& labels) { return its.selects(labels); });
+    const api::Kind kind = api::Kind::Pod;
+    api::forEachObject(seen.tableOf(kind), kind, service.meta.ns, [&](const api::Object& each) {
+        const auto& pod = api::objectAs<Pod>(each);
+        if (selected(pod.meta.labels) && isBehind(its, pod)) pods.push_back(&pod);
     });
     return pods;
 }
