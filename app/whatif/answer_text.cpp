@@ -2,6 +2,7 @@
 
 #include "app/console/output.h"
 #include "document/origin.h"
+#include "whatif/words.h"
 
 #include <algorithm>
 
@@ -25,13 +26,6 @@ void printAnswerRows(const char* heading, const std::vector<Row>& rows, const au
 void printRoom(const base::Sentence& when, const whatif::Room& room) {
     printAnswerLine(when.text() + ": " + std::to_string(room.fits) + ". " + room.says.text());
     printAnswerLine(room.message, 4);
-}
-
-template <class... Changes>
-bool asksFor(const whatif::Question& question) {
-    return std::ranges::any_of(question.changes, [](const whatif::Change& change) {
-        return (std::holds_alternative<Changes>(change) || ...);
-    });
 }
 
 } // namespace
@@ -126,7 +120,9 @@ base::Json answerJson(const whatif::Answer& answer) {
         json["unplaced"].push_back({{"pod", unplaced.pod}, {"reason", unplaced.reason}});
     for (const whatif::Stranded& stranded : answer.stranded)
         json["unplaced"].push_back({{"pod", stranded.pod}, {"reason", stranded.reason.text()}});
-    if (!asksFor<whatif::Drain, whatif::Upgrade>(answer.question)) return json;
+    if (!whatif::asksFor<whatif::Drain>(answer.question) &&
+        !whatif::asksFor<whatif::Upgrade>(answer.question))
+        return json;
     json["blocked"] = base::Json::array();
     for (const whatif::Blocked& blocked : answer.blocked)
         json["blocked"].push_back({{"pod", blocked.pod}, {"reason", blocked.reason.text()}});

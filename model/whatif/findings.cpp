@@ -164,18 +164,20 @@ private:
     Verdict judgeVacant(const Seat& seat) const {
         const Workload& workload = seat.workload();
         const api::Object* object = objectOf(table_, workload);
-        const api::OwnerReference* owner = seat.pod->meta.controller();
+        const api::Pod& pod = *seat.pod;
+        const api::OwnerReference* owner = pod.meta.controller();
         Verdict verdict{Fate::Stuck,
                         Cause::NoOwner,
                         {},
                         {MAQUETA_TEXT("WhatIf", "until somebody makes it again")}};
-        if (!owner) {
+        if (!owner && pod.meta.owners->empty()) {
             verdict.reason = {
                 MAQUETA_TEXT("WhatIf", "Its pod has no controller that replaces it.")};
         } else if (!object) {
-            verdict.reason = {MAQUETA_TEXT("WhatIf", "Its {kind} is not modelled, and may well "
-                                                     "replace the pod in the real cluster."),
-                              {{"kind", workload.kind}}};
+            verdict.reason = {
+                MAQUETA_TEXT("WhatIf", "Its {kind} is not modelled, and may well "
+                                       "replace the pod in the real cluster."),
+                {{"kind", owner ? workload.kind : pod.meta.owners->front().kind.str()}}};
             verdict.until = {MAQUETA_TEXT("WhatIf", "until its operator acts")};
         } else if (object->kind == api::Kind::Job && api::readJob(*object).status.finished()) {
             verdict.reason = {MAQUETA_TEXT("WhatIf", "The Job fails with its pod.")};

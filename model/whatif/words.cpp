@@ -113,10 +113,7 @@ Sentence detailOf(const Answer& answer) {
         return {"{pod}: {reason}",
                 {{"pod", answer.blocked.front().pod}},
                 {{"reason", answer.blocked.front().reason}}};
-    if (answer.lostPods == 0 &&
-        std::ranges::any_of(answer.question.changes,
-                            [](const Change& c) { return std::holds_alternative<Lose>(c); }) &&
-        answer.ok)
+    if (answer.ok && answer.lostPods == 0 && asksFor<Lose>(answer.question))
         return {MAQUETA_TEXT("WhatIf", "No pod runs there.")};
     if (!answer.ok) return {MAQUETA_TEXT("WhatIf", "Nothing goes down.")};
     for (const FateCount& count : answer.fates)
@@ -281,6 +278,10 @@ void sumUp(Answer& answer) {
     answer.headline = {
         "{condition}, {harms}.", {}, {{"condition", answer.condition}, {"harms", listOf(harms)}}};
     std::vector<Sentence> rest{detailOf(answer)};
+    if (!answer.blocked.empty() && asksFor<Upgrade>(answer.question) &&
+        !asksFor<Drain>(answer.question))
+        rest.insert(rest.begin(), {MAQUETA_TEXT("WhatIf", "The upgrade stops at {node}."),
+                                   {{"node", answer.blocked.front().node}}});
     if (answer.fit) rest.push_back(fitsSentence(*answer.fit));
     if (!answer.settled)
         rest.push_back(

@@ -3,7 +3,16 @@
 
 #include "whatif/lookup.h"
 
+#include <algorithm>
+
 namespace maqueta::whatif {
+
+template <class Sort>
+bool asksFor(const Question& question) {
+    return std::ranges::any_of(question.changes, [](const Change& change) {
+        return std::holds_alternative<Sort>(change);
+    });
+}
 
 // It gives "a, b and c".
 base::Sentence listOf(const std::vector<base::Sentence>& items);

@@ -93,7 +93,8 @@ class Real:
 
     def items(self, kind: str) -> list[Json]:
         listed = self.must("GET", PATHS[kind])
-        return [each | {"kind": kind, "apiVersion": listed["apiVersion"]} for each in listed["items"]]
+        named = {"kind": kind, "apiVersion": listed["apiVersion"]}
+        return [each | named for each in listed["items"]]
 
     def dump(self) -> list[Json]:
         objects = [each for kind in PATHS for each in self.items(kind)]
@@ -117,8 +118,8 @@ class Real:
             for pod in pods:
                 if "deletionTimestamp" in pod["metadata"]:
                     path = f"{PATHS['Pod']}/{pod['metadata']['name']}"
-                    same = {"uid": pod["metadata"]["uid"]}
-                    self._client.ask("DELETE", path, {"gracePeriodSeconds": 0, "preconditions": same})
+                    same: Json = {"preconditions": {"uid": pod["metadata"]["uid"]}}
+                    self._client.ask("DELETE", path, same | {"gracePeriodSeconds": 0})
                 elif pod["spec"].get("nodeName") and pod["status"]["phase"] == "Pending":
                     self.report(pod, ready=True)
             watched = pods + self.items("PodDisruptionBudget")
@@ -139,7 +140,8 @@ class Real:
             self.must("POST", PATHS[each["kind"]], each)
         self.settle()
         if rng.random() < 0.3:
-            self.report(rng.choice([p for p in self.items("Pod") if "nodeName" in p["spec"]]), False)
+            placed = [pod for pod in self.items("Pod") if "nodeName" in pod["spec"]]
+            self.report(rng.choice(placed), ready=False)
             self.settle(quiet=1.5)
 
     def fit(self, workload: Json) -> Json:
