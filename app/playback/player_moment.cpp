@@ -31,6 +31,10 @@ bool tellsOfTrouble(const cluster::Beat& beat) {
 } // namespace
 
 views::Caption Player::caption(const cluster::Picture& picture) const {
+    if (document_.origin && !explored_ && history_.journal().pathLength() == 0)
+        return {.bold = QCoreApplication::translate("Player", "This is a copy of your cluster."),
+                .rest =
+                    QCoreApplication::translate("Player", "Ask what happens if a part is lost.")};
     if (!touched_ && !explored_)
         return {.bold = QCoreApplication::translate("Player", "This cluster is alive."),
                 .rest = QCoreApplication::translate(

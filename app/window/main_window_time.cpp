@@ -53,10 +53,13 @@ void MainWindow::showTime(const Moment& moment) {
         if (branch.parting)
             state.forks.push_back(
                 {branch.id, QString::fromStdString(branch.name), *branch.parting});
-    if (moment.whatIf && moment.whatIf->afterwards && !moment.run)
-        for (const whatif::Milestone& one : moment.whatIf->answer->milestones)
+    if (moment.whatIf && moment.whatIf->afterwards && !moment.run) {
+        const whatif::Answer& answer = *moment.whatIf->answer;
+        state.framed = {state.film->movieAt(answer.began), state.film->movieAt(answer.ended)};
+        for (const whatif::Milestone& one : answer.milestones)
             state.milestones.push_back({state.film->movieAt(one.from), state.film->movieAt(one.to),
                                         views::sentenceText(one.says)});
+    }
     timeline_->setState(state);
     compare_->setMoment(moment);
     const auto offer = [this](std::string_view id, const QString& tip, const QString& ofDraft,

@@ -51,6 +51,13 @@ void TimeWindow::showWhole() {
     clamp();
 }
 
+void TimeWindow::frame(double from, double to) {
+    mode_ = to > from ? Mode::Chosen : Mode::Page;
+    length_ = to > from ? std::max((to - from) * 1.1, shortestMs) : pageMs;
+    from_ = (to > from ? (from + to) / 2 : cursor_) - length_ / 2;
+    clamp();
+}
+
 void TimeWindow::clamp() {
     length_ = std::min(length_, room_);
     from_ = std::clamp(from_, 0.0, room_ - length_);

@@ -23,6 +23,8 @@ public:
     void zoom(double factor, double around);
     void pan(double by);
     void showWhole();
+    // It shows that stretch with a margin. Without a length it goes back to pages.
+    void frame(double from, double to);
 
 private:
     enum class Mode { Page, Whole, Chosen };

@@ -53,8 +53,10 @@ void TimelineLane::setState(const TimelineState& state) {
         state.beats != state_.beats || (state_.film && state.film && state.shown < state_.shown);
     const bool moved = state.movieMs != state_.movieMs;
     stale_ |= marksChanged || state.forks != state_.forks || state.milestones != state_.milestones;
+    const bool framed = state.framed != state_.framed;
     state_ = state;
     window_.follow(state_.movieMs, state_.shown);
+    if (framed) window_.frame(state.framed.first, state.framed.second);
     if (marksChanged && state_.film && state_.beats) marks_ = marksOf(*state_.film, *state_.beats);
     if (moved && hasFocus()) {
         QAccessibleValueChangeEvent change(this, valueText());

@@ -37,6 +37,7 @@ struct TimelineState {
     double rate = 1;
     std::vector<ForkMark> forks = {};           // of other branches
     std::vector<LaneMilestone> milestones = {}; // They are sorted by their beginning.
+    std::pair<double, double> framed = {};      // The lane zooms to this stretch when it changes.
 };
 
 struct TimelineGoal {

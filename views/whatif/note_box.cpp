@@ -60,6 +60,7 @@ void NoteBox::showEvent(QShowEvent* event) {
     const int high = int(measured->size().height()) + buttons_->sizeHint().height() + 48;
     resize(QSize(wide, high).boundedTo(screen()->availableSize() * 0.85));
     move(parentWidget()->window()->geometry().center() - rect().center());
+    buttons_->button(QDialogButtonBox::Close)->setFocus();
     QDialog::showEvent(event);
 }
 

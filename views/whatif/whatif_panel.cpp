@@ -24,6 +24,7 @@ namespace maqueta::views {
 namespace {
 
 constexpr int whatIfPanelWidth = 372;
+constexpr int tallWhatIfPanel = 800; // From this height on, the assumptions take two lines.
 constexpr int whatIfMargin = 16;
 constexpr int whatIfInset = 6; // What scrolls has so much of the margin inside its own rows.
 
@@ -187,11 +188,10 @@ QBoxLayout* WhatIfPanel::makeFoot() {
     for (QLabel** label : {&assumed_, &notModelled_}) {
         *label = whatIfLabel("assumed");
         (*label)->setTextFormat(Qt::RichText);
-        (*label)->setWordWrap(false);
     }
     auto* second = new QHBoxLayout;
     second->addWidget(notModelled_, 1);
-    second->addWidget(showAll_ = whatIfLink());
+    second->addWidget(showAll_ = whatIfLink(), 0, Qt::AlignBottom);
     buttons_ = new QHBoxLayout;
     buttons_->setSpacing(8);
     buttons_->addWidget(watch_ = whatIfButton<QPushButton>("watch"));
@@ -224,6 +224,11 @@ void WhatIfPanel::setLook(Theme theme, bool presenting) {
 void WhatIfPanel::changeEvent(QEvent* event) {
     if (event->type() == QEvent::LanguageChange) fillAll();
     QWidget::changeEvent(event);
+}
+
+void WhatIfPanel::resizeEvent(QResizeEvent*) {
+    const bool tall = height() >= look_.length(tallWhatIfPanel);
+    if (std::exchange(tall_, tall) != tall) fillFoot();
 }
 
 void WhatIfPanel::setOrigin(std::shared_ptr<const document::Origin> origin) {
@@ -382,11 +387,13 @@ QStringList WhatIfPanel::assumptions() const {
 
 QStringList WhatIfPanel::notModelled() const {
     QStringList all = origin_ ? textsOfSentences(origin_->notModelled) : QStringList();
-    return all << tr("No cloud repairs or replaces a node.");
+    return all << tr("What real programs and a cloud do.");
 }
 
 void WhatIfPanel::fillFoot() {
     const auto fill = [this](QLabel* label, const QString& head, const QStringList& all, int room) {
+        label->setWordWrap(tall_);
+        if (tall_) room = room * 7 / 4; // Two lines are seldom full.
         room -= QFontMetrics(look_.font(12, QFont::Bold)).horizontalAdvance(head + ' ') + 4;
         const QString line =
             QFontMetrics(look_.font(12, regular)).elidedText(all.join(' '), Qt::ElideRight, room);

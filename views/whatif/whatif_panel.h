@@ -46,6 +46,7 @@ Q_SIGNALS:
 
 protected:
     void changeEvent(QEvent* event) override;
+    void resizeEvent(QResizeEvent* event) override;
 
 private:
     QBoxLayout* makeHead();
@@ -67,6 +68,7 @@ private:
     WhatIfState state_;
     std::shared_ptr<const document::Origin> origin_;
     FigureLook look_;
+    bool tall_ = false;
     QLabel *title_, *fitHead_, *assumed_, *notModelled_;
     QToolButton *today_, *afterwards_, *close_, *showAll_;
     ChoiceButton *choose_, *chooseFit_;

@@ -5,6 +5,8 @@
 #include "views/style/trace_words.h"
 #include "whatif/words.h"
 
+#include <QCoreApplication>
+
 #include <algorithm>
 
 namespace maqueta::app {
@@ -12,7 +14,7 @@ namespace {
 
 constexpr std::size_t eventsInAStep = 500;
 // A film that plays must keep its pace, and a person who waits wants the answer.
-constexpr auto workWhilePlaying = std::chrono::milliseconds(8);
+constexpr auto workWhilePlaying = std::chrono::milliseconds(12);
 constexpr auto workWhilePaused = std::chrono::milliseconds(40);
 
 template <class Work>
@@ -195,6 +197,13 @@ void WhatIfDesk::workUntil(Deadline deadline) {
     }
 }
 
+QString WhatIfDesk::nameOfQuestion() const {
+    if (!known_.remedy) return views::sentenceText(whatif::sentenceOf(known_.question));
+    const whatif::WeakSpot& spot = known_.remedy->spot;
+    return QString::fromStdString(spot.workload.name + " · ") +
+           views::sentenceText(spot.remedy->title);
+}
+
 void WhatIfDesk::takeAnswer() {
     if (const whatif::Answer& answer = run_->answer(); !answer.refused.empty()) {
         known_.refusal = std::make_shared<const base::Error>(
@@ -204,11 +213,7 @@ void WhatIfDesk::takeAnswer() {
     known_.answer = std::make_shared<const whatif::Answer>(run_->answer());
     afterwards_ = run_->afterwards();
     run_.reset();
-    QString name = views::sentenceText(whatif::sentenceOf(known_.question));
-    if (known_.remedy)
-        name = QString::fromStdString(known_.remedy->spot.workload.name) + QLatin1String(": ") +
-               views::sentenceText(known_.remedy->spot.remedy->title);
-    branch_.make(*known_.answer, name.toStdString());
+    branch_.make(*known_.answer, nameOfQuestion().toStdString());
     if (!known_.fitOf) known_.fitOf = largestDeployment(choices());
     startFit(*today_);
 }
@@ -267,6 +272,9 @@ WhatIfDesk::marksFor(const views::WhatIfState& state, const cluster::PictureScop
 
 // The answer stands at both ends of the branch. Between them the film tells how far it has come.
 std::optional<views::Caption> WhatIfDesk::captionFor(const views::WhatIfState& state) const {
+    if (state.asking)
+        return views::Caption{nameOfQuestion() + ':',
+                              QCoreApplication::translate("Player", "a copy tries it out…")};
     const sim::Time now = player_.history().now();
     const whatif::Answer* answer = state.answer.get();
     if (!answer && state.fit) answer = &*fitToday_;
@@ -276,7 +284,7 @@ std::optional<views::Caption> WhatIfDesk::captionFor(const views::WhatIfState& s
         return views::Caption{views::sentenceText(answer->headline),
                               views::sentenceText(answer->rest)};
     views::Caption told{
-        views::sentenceText(whatif::sentenceOf(state.question)) + ':',
+        nameOfQuestion() + ':',
         QString::fromStdString(whatif::lengthText(std::max(now, answer->struck) - answer->struck))};
     const whatif::Milestone* last = nullptr;
     for (const whatif::Milestone& one : answer->milestones)

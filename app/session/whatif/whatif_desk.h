@@ -53,6 +53,7 @@ private:
     void takeToday();
     void start(whatif::Question question);
     void startFit(const cluster::World& world);
+    QString nameOfQuestion() const;
     void takeAnswer();
     void takeFit();
     void workUntil(Deadline deadline);

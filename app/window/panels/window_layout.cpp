@@ -15,7 +15,7 @@ constexpr QSize leastPresentedCanvas(760, 420);
 constexpr int canvasBelowCards = 400;
 constexpr int usualDockHeight = 264; // It holds twelve lines of a terminal.
 constexpr int usualFormHeight = 224; // It holds a head and three rows of fields.
-constexpr int lowPageHeight = 168;   // It holds a head, three rows of a table and a foot.
+constexpr int lowPageHeight = 174;   // It holds a head, three rows of a table and a foot.
 constexpr int usefulDockHeight = 140;
 constexpr int usefulDockWidth = 320;
 constexpr int highWindow = 780;
