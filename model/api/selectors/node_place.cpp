@@ -34,7 +34,8 @@ constexpr std::string_view poolKeys[] = {"cloud.google.com/gke-nodepool",
                                          "nodepool",
                                          "node-pool",
                                          "nodegroup",
-                                         "pool"};
+                                         "pool",
+                                         "eks.amazonaws.com/compute-type"};
 constexpr std::string_view instanceTypeKeys[] = {"node.kubernetes.io/instance-type",
                                                  "beta.kubernetes.io/instance-type"};
 constexpr std::string_view roleKeyPrefix = "node-role.kubernetes.io/";

@@ -63,8 +63,12 @@ Line manyWorkloadsLine(const cluster::Picture& now) {
 Line workloadsLine(const cluster::Picture& now) {
     if (now.deployments.size() + now.workloads.size() > diagram::mostPlatesAboveFleet)
         return manyWorkloadsLine(now);
-    const auto lacks = [](const std::string& name, int has, int wanted) {
-        return Line{CanvasText::tr("%1: %2 of %3").arg(toQString(name)).arg(has).arg(wanted), true};
+    const auto lacks = [&](const std::string& name, int has, int wanted) {
+        const Line counted = manyWorkloadsLine(now); // A name that is cut tells less.
+        return Line{CanvasText::tr("%1: %2 of %3").arg(toQString(name)).arg(has).arg(wanted), true,
+                    counted.news && now.deployments.size() + now.workloads.size() > 1
+                        ? counted.brief
+                        : QStringList()};
     };
     for (const cluster::DeploymentPicture& d : now.deployments)
         if (d.available < d.replicas) return lacks(d.name, d.available, d.replicas);

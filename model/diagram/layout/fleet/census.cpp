@@ -261,13 +261,17 @@ FleetCensus censusOf(const cluster::Picture& picture, const Fleet& fleet,
 std::vector<int> ranksOfMachines(const cluster::Picture& picture, const WhatIfMarks& whatIf) {
     std::vector<int> ranks(picture.machines.size());
     if (!whatIf.today) return ranks;
-    const auto serves = [](const MachinePicture& node) {
-        return node.on && node.ready && !node.unschedulable;
+    const auto isHit = [&](const MachinePicture& node) {
+        const MachinePicture* today = whatIf.today->machine(node.spec.name);
+        return today && today->on && today->ready &&
+               (!node.on || !node.ready || (node.unschedulable && !today->unschedulable));
     };
-    for (const RankedWorkload& spot : whatIf.ranks) {
+    constexpr std::size_t mostRanks = 30; // More badges would hide the first ones.
+    for (const RankedWorkload& spot :
+         std::span(whatIf.ranks).first(std::min(mostRanks, whatIf.ranks.size()))) {
         const auto hosts = hostsOfWorkload(*whatIf.today, picture, spot.kind, spot.ns, spot.name);
         for (std::size_t m = 0; m < ranks.size(); ++m)
-            if (hosts[m] && !serves(picture.machines[m]) && (ranks[m] == 0 || spot.rank < ranks[m]))
+            if (hosts[m] && (ranks[m] == 0 || spot.rank < ranks[m]) && isHit(picture.machines[m]))
                 ranks[m] = spot.rank;
     }
     return ranks;

@@ -208,6 +208,13 @@ std::size_t PodRows::place(std::vector<PodRow> rows, const Box& area, std::vecto
     // The longest names are shortened first, and only as far as they must be.
     PodRows size = *this;
     for (const double name : {wholeName, 24.0, 18.0, 14.0, 11.0, 9.0, 7.0, 5.5, leastName}) {
+        // A few names that can be read, and a number, tell more than a card full of stumps.
+        constexpr double readable = 9;
+        constexpr std::ptrdiff_t mostStumps = 6;
+        const auto isStump = [&](const PodRow& row) {
+            return row.name > std::max(readable, 1.5 * name);
+        };
+        if (name < readable && std::ranges::count_if(rows, isStump) > mostStumps) break;
         size.longestName = name;
         if (size.fit(rows, area)) break;
     }

@@ -42,6 +42,7 @@ WorkerLine workerLineOf(const CanvasScene& scene, double larger) {
     const auto light = [&](std::uint32_t pod) {
         if (counts(pod)) lit[static_cast<std::size_t>(table->rows()[pod].machine)] = true;
     };
+    // The first pod speaks for its run, unless it is lit only because it is selected itself.
     for (const cluster::PodRun& run : table->runs())
         if (const cluster::PodPicture& first = now.pods[run.first];
             scene.lights(first, true) &&
