@@ -201,6 +201,7 @@ void ReaderTest::everyFormGivesItsObjects() {
         {"a warning before", "Warning: v1 Endpoints is deprecated\n" + both},
         {"a YAML list", bothYaml + "kind: List\n"},
         {"documents", "---\n" + nodeYaml + "---\n# nothing\n---\nitems: null\n---\n" + podYaml},
+        {"a fence", "```yaml\n" + bothYaml + "kind: List\n```\n"},
         {"appended YAML", nodeYaml + podYaml},
         {"YAML with anchors", "kind: List\nitems:\n  - {apiVersion: &v v1, kind: Node, metadata: "
                               "{name: a}}\n  - {apiVersion: *v, kind: Pod, metadata: {name: web}}"},
@@ -222,6 +223,8 @@ void ReaderTest::everyFormGivesItsObjects() {
         {"a cut YAML list", bothYaml, "breaks off here", "Node/a"},
         {"a cut archive", archive.substr(0, 1600), "breaks off here", "Node/a"},
         {"a damaged item", listOf("{\"kind\": :},\n" + nodeJson), "missing: dump:3", "Node/a"},
+        {"a pod without a name", nodeYaml + "---\napiVersion: v1\nkind: Pod\nspec: {}\n",
+         "missing: dump:6", "Node/a"},
         {"pages in a circle", etcdFile(3), "damaged", "Node/a Pod/gone"},
         {"a page outside", etcdFile(1ULL << 60), "damaged", "Node/a Pod/gone"},
         {"nothing", "", "hold no objects", ""}};
@@ -261,6 +264,9 @@ void ReaderTest::objectsBecomeWhatThisVersionServes() {
          "/status", R"({"hostIP": "fd00::1"})"},
         {"v1", "Service", R"("spec": {"clusterIP": "None", "clusterIPs": ["x-ipv4-01-x"]})",
          "/spec", R"({"clusterIP": "None", "clusterIPs": []})"},
+        {"apiextensions.k8s.io/v1beta1", "CustomResourceDefinition",
+         R"("spec": {"version": "v1", "additionalPrinterColumns": [{"JSONPath": ".a"}]})",
+         "/spec/versions/0/additionalPrinterColumns/0/jsonPath", R"(".a")"},
         {"example.org/v1", "Shelf", R"("items": [{"any": 1}])", "/items/0/any", "1"}};
     for (const Row& row : rows) {
         const auto objects =

@@ -72,6 +72,7 @@ QTableView, QListView, QTextEdit, QPlainTextEdit, QTextBrowser, QScrollArea, QSc
 QTableView, QListView, QTextEdit, QPlainTextEdit { border: 1px solid transparent; }
 QTableView, QListView { outline: 0; }
 QTabBar::tab:focus { border-bottom: 2px solid @lead; }
+QListView#contexts::item { padding: 4px; }
 QListView#palette::item { border: 1px solid transparent; border-radius: 7px; }
 QListView#palette::item:selected { background: @hover; color: @ink; }
 QListView#palette::item:focus { border: 1px solid @lead; }
@@ -86,6 +87,7 @@ QFileDialog QHeaderView::down-arrow { image: url(:/icons/down-@theme.svg);
     width: 10px; height: 6px; }
 QFileDialog QHeaderView::up-arrow { image: url(:/icons/up-@theme.svg); width: 10px; height: 6px; }
 QAbstractScrollArea::corner { background: transparent; }
+QListView#contexts,
 QDialog QTableView, QFileDialog QTreeView, QFileDialog QListView { border: 1px solid @line;
     border-radius: 7px; padding: 2px; }
 QDialog QTableView QHeaderView::section { padding: 6px 10px; }

@@ -60,6 +60,7 @@ ClusterChooser::ClusterChooser(QWidget* parent) : QDialog(parent), contexts_(new
                     "soft");
     contexts_->setAccessibleName(tr("From a context of your kubeconfig"));
     contexts_->setFixedHeight(views::scaled(120));
+    contexts_->setObjectName(QStringLiteral("contexts"));
     contexts_->hide();
     all->addWidget(contexts_);
     whyNone_ = addClusterWords(all, tr("Looking for contexts…"), "");

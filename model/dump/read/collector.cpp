@@ -83,16 +83,27 @@ void Collector::take(Json value, base::TextPlace place, const ItemType& type) {
         return;
     }
     if (!value.is_object()) return;
+    const auto lacks = [&](const char* field) {
+        takeFlaw(
+            base::refusal({MAQUETA_TEXT("Refusals", "manifest without {name}"), {{"name", field}}},
+                          out_.files.back(), place.line, place.column));
+    };
     if (!stringAt(value, {"metadata", "name"}).empty()) {
         if (stringAt(value, {"kind"}).empty()) value["kind"] = type.kind;
         if (stringAt(value, {"apiVersion"}).empty() && stringAt(value, {"kind"}) == type.kind)
             value["apiVersion"] = type.apiVersion;
         if (!stringAt(value, {"kind"}).empty() && !stringAt(value, {"apiVersion"}).empty())
             takeObject(std::move(value), place);
+        else if (value.contains("spec"))
+            lacks(stringAt(value, {"kind"}).empty() ? "kind" : "apiVersion");
     } else if (value.contains("items")) {
         const ItemType own = typeOfItems(value);
         isUseful_.back() = true;
         take(std::move(value["items"]), place, own.kind.empty() ? type : own);
+    } else if (value.contains("spec") &&
+               builtInKind(stringAt(value, {"apiVersion"}), stringAt(value, {"kind"})) !=
+                   api::Kind::Other) {
+        lacks("metadata.name");
     } else {
         // Sonobuoy, support bundles and `kubectl version` each have their place for it.
         for (const std::string_view version :
