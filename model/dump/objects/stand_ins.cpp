@@ -24,10 +24,10 @@ public:
     void collect() {
         std::set<std::pair<const void*, bool>> seen;
         for (const Pod* pod : objects_.all<Pod>()) {
-            const bool started = pod->status.phase != api::PodPhase::Pending;
-            if (!pod->finished() && seen.emplace(pod->spec->rest.get(), started).second)
-                collect(*pod, *pod->spec, started, true);
-            if (!started) noteWaiting(*pod);
+            const bool started = pod->status.phase == api::PodPhase::Running;
+            if (seen.emplace(pod->spec->rest.get(), started).second)
+                collect(*pod, *pod->spec, started, !pod->finished());
+            if (pod->status.phase == api::PodPhase::Pending) noteWaiting(*pod);
         }
         for (const Kind kind : workloadKinds)
             for (const api::Object* workload : objects_.all(kind)) {
@@ -36,6 +36,13 @@ public:
                 if (const auto podTemplate = podTemplateOf(*workload))
                     collect(*workload, *(*podTemplate)->spec, false, false);
             }
+        for (const auto& [key, object] : objects_.byKey()) {
+            if (object->kind == Kind::Ingress)
+                wantSecrets(*object, contentAt(*object, "spec.tls"), "secretName");
+            if (object->kind != Kind::Other || api::kindNameOf(*object) != "Gateway") continue;
+            for (const Json& listener : contentAt(*object, "spec.listeners"))
+                wantSecrets(*object, api::codec::follow(listener, "tls.certificateRefs"), "name");
+        }
         // The token of an account that is missing would be deleted.
         for (const api::Object* secret : objects_.all(Kind::Secret)) {
             const api::StringMap& notes = secret->meta.annotations;
@@ -84,6 +91,14 @@ private:
         return wanted;
     }
 
+    // Nothing waits for these Secrets, but the application's picture would call them missing.
+    void wantSecrets(const api::Object& user, const Json& references, const char* field) {
+        for (const Json& reference : references)
+            if (const Text name = api::codec::textAt(reference, field);
+                !name.empty() && !reference.contains("namespace"))
+                want(Kind::Secret, user, name, false);
+    }
+
     // A pod that exists was admitted, so its account and its classes were there.
     void collect(const api::Object& user, const api::PodSpec& spec, bool started, bool admitted) {
         for (const node::Need& need : node::needsOf(spec, true)) {
@@ -93,6 +108,7 @@ private:
                 wanted.keys.insert(need.key);
         }
         const Json& rest = api::codec::valueOf(spec.rest);
+        wantSecrets(user, api::codec::at(rest, "imagePullSecrets"), "name");
         if (const Text account = api::codec::textAt(rest, "serviceAccountName");
             !account.empty() && account != api::authentication::defaultAccount)
             want(Kind::ServiceAccount, user, account, admitted);

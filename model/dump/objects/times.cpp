@@ -25,26 +25,31 @@ void collectTimes(base::Json& json, const char* field, std::vector<DumpedTime>& 
 
 } // namespace
 
-// A dump does not say when it was made. The latest thing that has happened in it comes closest.
+// A dump does not say when it was made. The latest thing that its nodes, pods and Leases report
+// comes closest: they change all the time, and nobody pastes them in from elsewhere.
 void moveTimes(std::vector<base::Json>& dumped) {
-    std::vector<DumpedTime> past, open;
+    using api::Kind;
+    std::vector<DumpedTime> telling, past, open;
     for (base::Json& object : dumped) {
-        const api::Kind kind = api::findKind(api::codec::textAt(object, "apiVersion"),
-                                             api::codec::textAt(object, "kind"));
-        collectTimes(object["metadata"], "creationTimestamp", past);
+        const Kind kind = api::findKind(api::codec::textAt(object, "apiVersion"),
+                                        api::codec::textAt(object, "kind"));
+        const bool beats = kind == Kind::Lease || kind == Kind::Node;
+        std::vector<DumpedTime>& own = beats || kind == Kind::Pod ? telling : past;
+        collectTimes(object["metadata"], "creationTimestamp", own);
         // A deletion may lie ahead, and so may whatever an operator writes into a status.
         collectTimes(object["metadata"], "deletionTimestamp", open);
-        collectTimes(object, "status", kind == api::Kind::Other ? open : past);
-        if (kind == api::Kind::Lease || kind == api::Kind::Node) collectTimes(object, "spec", past);
+        collectTimes(object, "status", kind == Kind::Other ? open : own);
+        if (beats) collectTimes(object, "spec", own);
     }
-    const std::vector<DumpedTime>& known = past.empty() ? open : past;
+    const std::vector<DumpedTime>& known = !telling.empty() ? telling : !past.empty() ? past : open;
     if (known.empty()) return;
     const std::int64_t moment =
         sim::unixSeconds(std::ranges::max(known, {}, &DumpedTime::time).time);
     const std::int64_t shift = sim::unixSeconds({}) - moment;
-    for (const auto* times : {&past, &open})
+    for (const auto* times : {&telling, &past, &open})
         for (const DumpedTime& each : *times) {
-            const sim::Time moved = sim::fromUnixSeconds(sim::unixSeconds(each.time) + shift);
+            sim::Time moved = sim::fromUnixSeconds(sim::unixSeconds(each.time) + shift);
+            if (times == &past) moved = std::min(moved, sim::Time());
             *each.text =
                 (*each.text)[19] == '.' ? api::schema::rfc3339Micro(moved) : sim::rfc3339(moved);
         }
