@@ -52,6 +52,19 @@ ReplicaSet* newestSetOf(const api::Deployment& deployment, const std::vector<Rep
     return outdated ? nullptr : youngest;
 }
 
+// The controller would adopt them, too, but only after it has missed its newest ReplicaSet.
+void adoptOrphanSets(const Objects& objects) {
+    std::map<Text, std::vector<const api::Deployment*>> byNamespace;
+    for (const api::Deployment* deployment : objects.all<api::Deployment>())
+        if (!deployment->selector.empty()) byNamespace[deployment->meta.ns].push_back(deployment);
+    for (ReplicaSet* set : objects.all<ReplicaSet>())
+        for (const api::Deployment* deployment : byNamespace[set->meta.ns]) {
+            if (set->meta.controller()) break;
+            if (deployment->selector.matches(set->meta.labels))
+                set->meta.owners.write().push_back(controllers::controllerReference(*deployment));
+        }
+}
+
 void giveTemplate(ReplicaSet& set, const api::Deployment& deployment) {
     const Text* hash = set.podTemplate->labels.find(api::names::labelPodTemplateHash);
     api::PodTemplate same = *deployment.podTemplate;
@@ -207,6 +220,7 @@ void keepFromCatchingUp(api::Object& object) {
 } // namespace
 
 void settleWorkloads(Objects& objects, document::Origin& origin) {
+    adoptOrphanSets(objects);
     auto pods = byController<Pod>(objects);
     auto sets = byController<ReplicaSet>(objects);
     const auto nameOf = [](const api::Object* object) {
