@@ -3,6 +3,7 @@
 #include "cluster/world.h"
 #include "whatif/run.h"
 #include "whatif/weak_spots/remedies.h"
+#include "whatif/words.h"
 
 #include <algorithm>
 
@@ -85,6 +86,12 @@ struct WeakSpotSearch::State {
                 : MAQUETA_TEXT("WhatIf", "{count} weak {count|spot was|spots were} found in "
                                          "{trials} {trials|trial|trials}."),
             fields};
+        if (const std::size_t down = series.survey.alreadyDown.size(); down > 0)
+            found.headline =
+                inARow({found.headline,
+                        {MAQUETA_TEXT("WhatIf", "{count} {count|workload has|workloads have} no "
+                                                "ready pod today, and {count|was|were} not tried."),
+                         {{"count", std::to_string(down)}}}});
         found.counts = countsOf(found.ranked);
         if (series.refused > 0)
             found.assumed.push_back(

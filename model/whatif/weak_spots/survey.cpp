@@ -98,6 +98,21 @@ Suspect& suspectOf(Survey& survey, const Workload& workload) {
     return suspect;
 }
 
+// An operator that keeps an object with one pod on every node does the work of a DaemonSet.
+void excuseNodeAgents(Survey& survey) {
+    std::map<Workload, std::set<std::string>> nodesOfKind;
+    const auto isAgent = [](const Suspect& suspect) {
+        return !suspect.object && suspect.pods.size() == 1;
+    };
+    for (const auto& [workload, suspect] : survey.suspects)
+        if (isAgent(suspect))
+            nodesOfKind[{workload.kind, workload.ns}].insert(suspect.nodes.begin()->first);
+    for (auto& [workload, suspect] : survey.suspects)
+        if (isAgent(suspect) && survey.sites.size() > 1 &&
+            nodesOfKind[{workload.kind, workload.ns}].size() == survey.sites.size())
+            suspect.serves = false;
+}
+
 } // namespace
 
 Survey::Survey(const cluster::World& world) : root(world.storeRoot()) {
@@ -105,13 +120,17 @@ Survey::Survey(const cluster::World& world) : root(world.storeRoot()) {
     const GuardsOfPods guards = surveyGuards(root.table);
     api::forEachObject(root.table, api::Kind::Pod, "", [&](const api::Object& object) {
         const auto& pod = api::objectAs<api::Pod>(object);
-        const auto site = sites.find(pod.nodeName.str());
-        if (site == sites.end() || !pod.ready() || pod.finished() || pod.meta.terminating()) return;
         const Workload workload = workloadOf(root.table, pod);
-        if (workload.kind == "Node") return;
-        Suspect& suspect = suspectOf(*this, workload);
+        if (pod.finished() || workload.kind == "Node") return;
         const bool ends = workload.kind == "Job" || workload.kind == "CronJob";
-        suspect.serves = !ends && !belongsToItsNode(pod);
+        const bool serves = !ends && !belongsToItsNode(pod);
+        const auto site = sites.find(pod.nodeName.str());
+        if (site == sites.end() || !pod.ready() || pod.meta.terminating()) {
+            if (serves) alreadyDown.insert(workload);
+            return;
+        }
+        Suspect& suspect = suspectOf(*this, workload);
+        suspect.serves = serves;
         suspect.pods.push_back(&pod);
         ++suspect.nodes[site->first];
         ++suspect.zones[site->second.zone];
@@ -122,6 +141,8 @@ Survey::Survey(const cluster::World& world) : root(world.storeRoot()) {
         if (const auto found = guards.find(&pod); found != guards.end())
             noteGuards(suspect, pod, found->second);
     });
+    std::erase_if(alreadyDown, [&](const Workload& each) { return suspects.contains(each); });
+    excuseNodeAgents(*this);
 }
 
 std::vector<const Site*> Survey::sitesFor(const api::PodSpec& spec) const {

@@ -63,6 +63,7 @@ struct Survey {
     std::map<std::string, Site> sites;
     std::set<std::string> zones; // It is empty unless there are several.
     std::map<Workload, Suspect> suspects;
+    std::set<Workload> alreadyDown; // They should serve, and none of their pods is ready.
 };
 
 } // namespace maqueta::whatif
