@@ -23,12 +23,17 @@ void carryOver(base::Json& into, const base::Json& before, const base::Json& aft
     }
 }
 
-// An import marks the objects that it has made up.
-void removeImportsMark(base::Json& manifest) {
+// An import marks the objects that it has made up, and some tools keep a copy of the whole object.
+// `kubectl apply` leaves such a copy where it is.
+void removeToolsNotes(base::Json& manifest) {
     using namespace application::wiring;
     if (!treeAt(manifest, "metadata.annotations").is_object()) return;
     base::Json& notes = fieldAt(manifest, "metadata.annotations");
-    notes.erase("maqueta.dev/assumed");
+    std::erase_if(notes.get_ref<base::Json::object_t&>(), [](const auto& note) {
+        const std::string_view name = note.first;
+        return name == "maqueta.dev/assumed" || name.ends_with("/applied") ||
+               name.ends_with("/original") || name.find("last-applied") != std::string_view::npos;
+    });
     if (notes.empty()) manifest["metadata"].erase("annotations");
 }
 
@@ -99,7 +104,7 @@ std::string remediesAsYaml(const std::vector<WeakSpot>& spots) {
         }
     }
     for (Document& document : documents) {
-        removeImportsMark(document.manifest);
+        removeToolsNotes(document.manifest);
         yaml += (yaml.empty() ? "" : "---\n") + document.comments +
                 manifest::writeManifest(document.manifest);
     }
