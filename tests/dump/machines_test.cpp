@@ -200,6 +200,9 @@ void MachinesTest::nothingIsWrittenOfWhatTheDumpShows() {
              R"({"metadata": {"annotations": {"kubernetes.io/config.mirror": "1"}}})");
     made.pod("done", "", "a", R"({"spec": {"restartPolicy": "OnFailure"},
         "status": {"phase": "Succeeded", "conditions": null, "containerStatuses": null}})");
+    made.pod("held", "", "a", R"({"metadata": {"deletionTimestamp": "2024-05-01T05:00:00Z",
+            "deletionGracePeriodSeconds": 0, "finalizers": ["example.com/held"]},
+        "status": {"phase": "Succeeded", "conditions": null, "containerStatuses": null}})");
     made.pod("stranded", "", "dead", R"({"status": {"conditions": null},
         "spec": {"tolerations": [{"operator": "Exists"}]},
         "metadata": {"deletionTimestamp": "2024-05-01T05:00:00Z"}})");
@@ -217,7 +220,7 @@ void MachinesTest::nothingIsWrittenOfWhatTheDumpShows() {
     const std::string nodes = nodesNow();
     opened.run(sim::minutes(12));
 
-    QCOMPARE(pods.size(), std::size_t{10});
+    QCOMPARE(pods.size(), std::size_t{11});
     QCOMPARE(Json(opened.all(api::Kind::Pod)).dump(), Json(pods).dump());
     QCOMPARE(nodesNow(), nodes);
     QCOMPARE(opened.node("gpu")["metadata"]["labels"]["topology.kubernetes.io/zone"], Json("0"));
@@ -228,6 +231,7 @@ void MachinesTest::nothingIsWrittenOfWhatTheDumpShows() {
     QVERIFY(opened.act(cluster::DeleteObject{"Pod", "default", "haproxy-a", {}}));
     opened.run(sim::minutes(1));
     QCOMPARE(opened.looks("stranded"), std::string());
+    QCOMPARE(opened.looks("held"), std::string("Succeeded"));
     QCOMPARE(opened.looks("haproxy-a"), std::string("Running ready"));
 }
 

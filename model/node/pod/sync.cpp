@@ -74,7 +74,9 @@ void Kubelet::advance(std::uint32_t number, Work& s) {
         }
         switch (p->stage) {
         case PodStage::Heard:
-            if (mustEnd(*p)) {
+            // A pod that had finished before its dump has no record to make another status of.
+            if (mustEnd(*p) &&
+                !(config_->like && p->pod && p->object().finished() && !s.runtime.find(p->uid))) {
                 countIfRunning(*p, s);
                 beginEnding(number, *p, s);
             } else if (!admit(number, *p, s)) {
