@@ -28,8 +28,8 @@ plugin, who rules the others out and why, and whom preemption would make room fo
                   "objects"}}; a verdict is printed for each, one line {"id", "expected"}
   --check         compare with the "expected" of each case instead: prints the differences and a
                   count for each family
-  --cluster DUMP  what `kubectl get nodes,pods,... -A -o json` printed of a cluster; more files
-                  and folders may follow
+  --cluster DUMP  what `kubectl get nodes,pods,... -A -o json` printed of a cluster, or any
+                  other dump that `maqueta import` reads; more files and folders may follow
   --pod POD       a manifest with the pod that is asked about
   --scoring S     how NodeResourcesFit ranks: LeastAllocated (as by default), MostAllocated or
                   RequestedToCapacityRatio
