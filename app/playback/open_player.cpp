@@ -1,6 +1,17 @@
 #include "app/playback/open_player.h"
 
+#include "document/origin.h"
+
 namespace maqueta::app {
+
+void skipStartOfImport(document::Document& document) {
+    constexpr std::int64_t mostNodes = 1000;
+    constexpr sim::Time started{sim::seconds(30).ns};
+    const history::Branch& main = document.journal.branches().front();
+    const bool fresh =
+        document.cursor == sim::Time{} && document.journal.nextNumber() == 1 && !main.left;
+    if (document.origin && document.origin->nodes <= mostNodes && fresh) document.cursor = started;
+}
 
 std::unique_ptr<Player> openPlayer(document::Document document,
                                    const cluster::Configuration& configuration,

@@ -7,6 +7,10 @@
 
 namespace maqueta::app {
 
+// An import begins with all its processes starting, which the real cluster never did. So a window
+// first opens it a little later, unless that would take long.
+void skipStartOfImport(document::Document& document);
+
 // Null when `progress` cancelled. It hears of the replay and of making the film as of one work.
 // The film begins at `begin`, or else at the turn of a student whose work it is.
 std::unique_ptr<Player> openPlayer(document::Document document,

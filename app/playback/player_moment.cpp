@@ -70,7 +70,7 @@ views::Caption Player::captionOf(const diagram::Director::Told* told) const {
 }
 
 views::Invitation Player::invitation(const cluster::Picture& picture) const {
-    if (touched_ || picture.etcdLeader < 0) return {};
+    if (touched_ || document_.origin || picture.etcdLeader < 0) return {};
     const auto& leader = picture.processes[static_cast<std::size_t>(picture.etcdLeader)];
     return {.machine = QString::fromStdString(picture.machines[leader.machine].spec.name),
             .bold = QCoreApplication::translate("Player", "etcd's leader lives on this machine."),

@@ -1,6 +1,7 @@
 // Documents as files: opened, saved, and copied for the case that the program ends unexpectedly.
 #include "app/platform/files.h"
 #include "app/playback/lessons/open_lesson.h"
+#include "app/playback/open_player.h"
 #include "app/session/session.h"
 #include "app/storage/document_file.h"
 #include "app/storage/recovery_copy.h"
@@ -58,6 +59,7 @@ Resumed Session::read(const QString& path) {
         Q_EMIT openFailed(path, views::errorText(configuration.error()));
         return {};
     }
+    skipStartOfImport(*document);
     const QString length = QString::fromStdString(sim::clockText(document->cursor, 0));
     Resumed resumed = resumedPlayer(*std::move(document), *configuration, openingOf(path, length));
     if (!resumed.player) Q_EMIT openCancelled();

@@ -160,6 +160,9 @@ void AnswerSheet::addRemedy(const RemedyState& remedy) {
     if (!spot.remedy->caveat.empty()) rest += ' ' + sentenceText(spot.remedy->caveat);
     QBoxLayout* buttons = nullptr;
     QFrame* card = answerCard(sentenceText(remedy.tried->says), rest, buttons);
+    static_cast<QBoxLayout*>(card->layout())
+        ->insertWidget(
+            1, whatIfLabel("differences", differencesText(spot.remedy->changes).join('\n')));
     card->setProperty("helps", remedy.tried->helps);
     column_->addWidget(card);
     if (spot.remedy->yaml.empty()) return;
@@ -193,11 +196,13 @@ void AnswerSheet::addOutages() {
     if (hiccup.services.empty()) return;
     const QStringList services = textsOfNames(hiccup.services);
     const bool one = services.size() == 1;
+    QString note = one ? tr("It loses some requests until the nodes are NotReady.")
+                       : tr("They lose some requests until the nodes are NotReady.");
+    if (answer_->controlPlaneStops) note = tr("Some requests go on being sent to lost pods.");
     column_->addWidget(
         figure({.name = one ? tr("1 Service") : tr("%1 Services").arg(groupedText(services.size())),
                 .value = toQString(whatif::lengthText(hiccup.length)),
-                .note = one ? tr("It loses some requests until the nodes are NotReady.")
-                            : tr("They lose some requests until the nodes are NotReady."),
+                .note = note,
                 .tone = Tone::Pending,
                 .share = hiccup.length.seconds() / scale.seconds()},
                hiccup.why, services));

@@ -36,6 +36,7 @@ QLabel#head { font-size: @12px; font-weight: 700; }
 QLabel#scale, QLabel#note, QLabel#assumed { color: @soft; font-size: @12px; }
 QLabel#note { margin: 2px 3px; }
 QLabel#cardWords { font-size: @12px; }
+QLabel#differences { color: @soft; font-size: @12px; font-family: "JetBrains Mono"; }
 QFrame#card { background: @canvas; border: 1px solid @line; border-radius: 9px; margin: 4px 6px; }
 QFrame#card[helps="true"] { border-color: @good; }
 QFrame#card[helps="false"] { border-color: @bad; }

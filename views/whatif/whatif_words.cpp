@@ -1,8 +1,70 @@
 #include "views/whatif/whatif_words.h"
 
 #include "views/style/texts.h"
+#include "views/style/trace_words.h"
 
 namespace maqueta::views {
+namespace {
+
+// A field goes by its last two names, which the YAML beside it makes plain.
+void listDifferences(const base::Json& before, const base::Json& after, const QStringList& path,
+                     QStringList& found) {
+    if (before == after) return;
+    if (before.is_object() && after.is_object()) {
+        for (const auto& [key, value] : after.items())
+            listDifferences(before.value(key, base::Json()), value,
+                            path + QStringList{QString::fromStdString(key)}, found);
+        for (const auto& [key, value] : before.items())
+            if (!after.contains(key))
+                listDifferences(value, {}, path + QStringList{QString::fromStdString(key)}, found);
+        return;
+    }
+    if (before.is_array() && after.is_array() && before.size() == after.size()) {
+        for (std::size_t i = 0; i < after.size(); ++i)
+            listDifferences(before[i], after[i], path, found);
+        return;
+    }
+    const QString field = path.mid(std::max<qsizetype>(0, path.size() - 2)).join('.');
+    const auto text = [](const base::Json& value) {
+        return QString::fromStdString(value.is_string() ? value.get<std::string>() : value.dump());
+    };
+    if (after.is_null())
+        found << QStringLiteral("− ") + field;
+    else if (after.is_structured())
+        found << QStringLiteral("+ ") + field;
+    else if (before.is_null())
+        found << QStringLiteral("+ %1: %2").arg(field, text(after));
+    else
+        found << QStringLiteral("%1: %2 → %3").arg(field, text(before), text(after));
+}
+
+} // namespace
+
+QStringList differencesText(const std::vector<whatif::Change>& changes) {
+    QStringList lines;
+    for (const whatif::Change& change : changes) {
+        const auto* edited = std::get_if<whatif::Edit>(&change);
+        if (!edited) {
+            lines << sentenceText(whatif::sentenceOf(change));
+            continue;
+        }
+        for (const cluster::ObjectEdit& edit : edited->edit.edits) {
+            const bool gone = edit.after.is_null();
+            const base::Json& object = gone ? edit.before : edit.after;
+            const QString kind = QString::fromStdString(object.value("kind", ""));
+            if (gone || edit.before.is_null()) {
+                lines << (gone ? QStringLiteral("− ") : QStringLiteral("+ ")) + kind + ' ' +
+                             QString::fromStdString(object.at("metadata").value("name", ""));
+                continue;
+            }
+            QStringList found;
+            listDifferences(edit.before, edit.after, {}, found);
+            found.removeDuplicates();
+            lines << kind + QLatin1String(": ") + found.join(QLatin1String(", "));
+        }
+    }
+    return lines;
+}
 
 QString requestsText(const whatif::Load& each) {
     constexpr double mebibyte = 1 << 20;

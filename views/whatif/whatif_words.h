@@ -16,6 +16,8 @@ struct WhatIfText {
 QString requestsText(const whatif::Load& each);
 // It gives the pod, the node or the other object that the evidence names.
 Part partOfEvidence(const whatif::Evidence& evidence);
+// It gives a line for each object that changes: "Deployment: spec.replicas: 1 → 2".
+QStringList differencesText(const std::vector<whatif::Change>& changes);
 // It gives HTML, in which the words are text.
 QString boldAndRest(const QString& bold, const QString& rest);
 

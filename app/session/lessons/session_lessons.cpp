@@ -2,6 +2,7 @@
 #include "app/course/lesson_file.h"
 #include "app/platform/files.h"
 #include "app/playback/lessons/open_lesson.h"
+#include "app/playback/open_player.h"
 #include "app/session/session.h"
 #include "cluster/defaults.h"
 #include "views/lessons/lesson_words.h"
@@ -34,6 +35,7 @@ void Session::showLesson(const lessons::Lesson& lesson) {
 }
 
 void Session::openRun(document::Document document, sim::Time begin) {
+    skipStartOfImport(document);
     post([this, begin, document = std::move(document)] {
         const auto configuration = cluster::configured(document.settings.values);
         if (!configuration) {

@@ -41,6 +41,9 @@ void StatusLine::setMoment(const Moment& moment, bool hasFile) {
         if (m.spec.role == cluster::Role::ControlPlane && m.exists) ++control;
         if (m.spec.role == cluster::Role::Worker) ++workers, ready += m.ready;
     }
+    if (workers == 0) // The control plane of an imported cluster may run all its pods.
+        for (const auto& m : now.machines)
+            if (m.spec.servesPods()) ++workers, ready += m.ready;
     for (const auto& p : now.processes) // a machine whose API server serves
         controlOn += p.kind == cluster::ProcessKind::ApiServer && p.running && p.healthy;
     const auto [running, starting, waiting, unready] = now.podCounts();
