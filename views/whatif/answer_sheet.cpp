@@ -24,7 +24,7 @@ Tone toneOfFate(whatif::Fate fate) {
     case whatif::Fate::RunsAgain: return Tone::Bar;
     case whatif::Fate::NoRoom: return Tone::Pending;
     case whatif::Fate::TiedByDisk: return Tone::Failed;
-    case whatif::Fate::Stuck: return Tone::Partitioned;
+    case whatif::Fate::Stuck: return Tone::NotReady;
     case whatif::Fate::NotNeeded: break;
     }
     return Tone::Border;
