@@ -5,6 +5,7 @@
 #include "api/kinds/network/networking.h"
 #include "api/kinds/network/service.h"
 #include "api/kinds/pod_disruption_budget.h"
+#include "api/kinds/replica_set.h"
 #include "api/kinds/resource_quota.h"
 #include "api/kinds/volumes.h"
 #include "api/kinds/workloads/autoscaling.h"
@@ -278,10 +279,14 @@ ObjectId idOf(const api::Object& object) {
 }
 
 bool hasSign(const api::Object& object) {
+    // An operator's object has no sign, so what runs for it has one of its own.
+    const api::OwnerReference* owner = object.meta.controller();
+    const bool ofOperator = owner && api::findKind(owner->apiVersion, owner->kind) == Kind::Other;
     switch (object.kind) {
-    case Kind::Pod:
-    case Kind::ReplicaSet: return !object.meta.controller();
-    case Kind::Job: return !object.meta.controller() || object.meta.controller()->kind != "CronJob";
+    case Kind::Pod: return !owner || (ofOperator && !api::objectAs<api::Pod>(object).finished());
+    case Kind::ReplicaSet:
+        return !owner || (ofOperator && api::objectAs<api::ReplicaSet>(object).replicas > 0);
+    case Kind::Job: return !owner || owner->kind != "CronJob";
     case Kind::ConfigMap: return !api::authentication::isUntouched(object);
     case Kind::Other: return traffic::isRouter(object);
     case Kind::Namespace:

@@ -62,9 +62,13 @@ public:
         const Text token = tokenVolumeIn(spec);
         if (!token.empty() && !shared.spellsTokenOut) renameVolume(spec, token, anyToken);
         if (!shared.pod || shared.spec != spec) decodeSpec(shared, std::move(spec), token);
-        const base::Ref<api::Object> object = decodeLeniently(Kind::Pod, json);
-        if (!object || !shared.pod) return {};
+        if (!shared.pod) return {};
+        // Only a spec has defaults, so the other parts are read without the copies that those need.
+        const Json tree = api::schema::readWhatFits(json, *api::schema::structOf(Kind::Pod));
+        base::Ref<api::Object> object(new api::Pod);
         auto& pod = static_cast<api::Pod&>(*object);
+        api::codec::readStruct(tree, pod);
+        api::codec::readStruct(at(tree, "metadata"), pod.meta);
         const auto& first = api::objectAs<api::Pod>(*shared.pod);
         const auto affinity = pod.spec->nodeAffinity;
         pod.spec = first.spec;
