@@ -104,10 +104,7 @@ void FleetItem::drawTiles(FleetPainter& painter) {
         if (!canvas().showsAll() &&
             !canvas().shows({.kind = Part::Kind::Machine, .machine = toQString(machine)}))
             continue;
-        diagram::TileState state = census_.tiles[i];
-        // The head of the zone says that it has no power.
-        if (state.silent && census_.zones[fleet.zoneOf[i]].dark()) state.off = false;
-        tiles.push_back({tile.machine, box, state, !lit.empty() && !isLit});
+        tiles.push_back({tile.machine, box, census_.tiles[i], !lit.empty() && !isLit});
     }
     const Words words{.px = 12, .weight = medium, .ink = d(Tone::Ink), .align = Qt::AlignHCenter};
     const auto headOf = [&](const QRectF& box) {

@@ -94,13 +94,13 @@ QStringList shortageTexts(const diagram::Shortage& shortage) {
     if (shortage.resource == NodeResource::Devices)
         return {CanvasText::tr("No node has enough devices left."), full};
     const auto in = [&](double unit) {
-        return shownLocale().toString(double(shortage.amount) / unit, 'g', 4);
+        return shownLocale().toString(double(shortage.amount) / unit, 'g', 6);
     };
-    constexpr double mebi = 1 << 20, gibi = 1 << 30;
+    constexpr int mebi = 1 << 20, gibi = 1 << 30;
     const QString amount =
         shortage.resource == NodeResource::Cpu    ? in(1000) + QStringLiteral(" CPU")
         : shortage.resource == NodeResource::Gpus ? in(1) + QStringLiteral(" GPU")
-        : double(shortage.amount) < gibi          ? in(mebi) + QStringLiteral(" MiB")
+        : shortage.amount % gibi != 0             ? in(mebi) + QStringLiteral(" MiB")
                                                   : in(gibi) + QStringLiteral(" GiB");
     return {CanvasText::tr("No node has %1 left.").arg(amount), full};
 }

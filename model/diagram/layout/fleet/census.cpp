@@ -251,9 +251,13 @@ FleetCensus censusOf(const cluster::Picture& picture, const Fleet& fleet,
         countTile(node, tile, census.cells[pool * fleet.zones.size() + zone]);
     }
     for (const FleetCount& pool : census.pools) census.scarcest.push_back(pool.scarcest());
-    for (std::size_t i = 0; i < tiles.size(); ++i)
-        census.tiles[i].load =
+    for (std::size_t i = 0; i < tiles.size(); ++i) {
+        TileState& tile = census.tiles[i];
+        tile.load =
             requestedOf(picture.machines[tiles[i].machine], census.scarcest[fleet.poolOf[i]]);
+        // The head of the zone says that it has no power.
+        if (tile.silent && census.zones[fleet.zoneOf[i]].dark()) tile.off = false;
+    }
     if (today) compareWithToday(picture, *today, fleet, tiles, census);
     return census;
 }
