@@ -6,6 +6,7 @@
 #include "views/canvas/words.h"
 #include "views/lessons/exercise/exercise_state.h"
 #include "views/style/as_is.h"
+#include "views/whatif/whatif_state.h"
 
 #include <QApplication>
 #include <QCloseEvent>
@@ -171,6 +172,11 @@ void MainWindow::showMoment() {
     if (!moment) return;
     views::Frame frame = moment->frame;
     frame.reducedMotion = frame.reducedMotion || reducedMotion_;
+    if (moment->whatIf && moment->whatIf->end) {
+        frame.picture = moment->whatIf->end;
+        frame.transits = nullptr;
+        frame.settled = true;
+    }
     canvas_->setFrame(frame);
     canvas_->setForkNote(forkNote(*moment));
     if (frame.picture) {

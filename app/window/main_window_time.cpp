@@ -71,7 +71,7 @@ void MainWindow::showTime(const Moment& moment) {
     };
     offer("undo", tr("Undo: %1"), recording_->undoText(), moment.undoText);
     offer("redo", tr("Redo: %1"), recording_->redoText(), moment.redoText);
-    if (moment.run) {
+    if (moment.run && !(moment.whatIf && moment.whatIf->winding)) { // Else the panel tells of it.
         const auto clock = [](sim::Time at) {
             return QString::fromStdString(sim::clockText(at, 0));
         };

@@ -202,6 +202,9 @@ QBoxLayout* WhatIfPanel::makeFoot() {
     connect(report_, &QPushButton::clicked, this, &WhatIfPanel::reportWanted);
     auto* foot = new QVBoxLayout;
     foot->setContentsMargins(whatIfMargin, 0, whatIfMargin, 10);
+    foot->addWidget(winding_ = new WorkLine("winding"));
+    winding_->layout()->setContentsMargins(0, 4, 0, 4);
+    connect(winding_, &WorkLine::cancelled, this, &WhatIfPanel::cancelWindingWanted);
     foot->addWidget(rule);
     foot->addSpacing(6);
     foot->addWidget(assumed_);
@@ -441,6 +444,11 @@ void WhatIfPanel::fillWork() {
         asking_->showRest({});
     else
         asking_->showRest(tr("The question was cancelled."), tr("Ask again"));
+
+    if (state_.winding)
+        winding_->showWork(tr("Its film is being made…"), *state_.winding);
+    else
+        winding_->showRest({});
 
     if (state_.fitting)
         fitting_->showWork(tr("The scheduler places copies…"), *state_.fitting);

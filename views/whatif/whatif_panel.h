@@ -34,6 +34,7 @@ Q_SIGNALS:
     void questionWanted(const maqueta::whatif::Question& question);
     void askAgainWanted();
     void cancelWanted();
+    void cancelWindingWanted();
     void fitChoiceWanted();
     void fitWanted(const maqueta::whatif::Workload& workload);
     void cancelFitWanted();
@@ -73,7 +74,7 @@ private:
     QToolButton *today_, *afterwards_, *close_, *showAll_;
     ChoiceButton *choose_, *chooseFit_;
     QPushButton *also_, *watch_, *report_;
-    WorkLine *asking_, *fitting_;
+    WorkLine *asking_, *winding_, *fitting_;
     QScrollArea* scroll_;
     QBoxLayout *changes_, *answer_, *fits_, *buttons_;
 };

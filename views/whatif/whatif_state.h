@@ -8,6 +8,10 @@
 #include <memory>
 #include <optional>
 
+namespace maqueta::cluster {
+struct Picture;
+}
+
 namespace maqueta::views {
 
 struct RemedyState {
@@ -25,6 +29,9 @@ struct WhatIfState {
     bool outdated = false;   // The cluster was changed since. The answer and the fit are then null.
     bool afterwards = false; // The branch of the answer is shown.
     bool speaks = false;     // The frame's caption tells of the answer.
+    // While the branch is run to its end, the board shows that end already.
+    std::optional<int> winding = {};
+    std::shared_ptr<const cluster::Picture> end = {};
 
     std::optional<whatif::Workload> fitOf = {};
     std::optional<int> fitting = {};

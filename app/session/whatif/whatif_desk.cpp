@@ -66,6 +66,7 @@ bool WhatIfDesk::forget() {
     today_.reset();
     afterwards_.reset();
     marksAfterwards_.reset();
+    end_.reset();
     return !player_.exercise();
 }
 
@@ -146,10 +147,14 @@ void WhatIfDesk::close() {
 }
 
 void WhatIfDesk::showAfterwards() {
-    if (answered()) branch_.showAt(known_.answer->ended);
+    if (!answered() || (windsToEnd_ && branch_.isShown() && player_.runsToGoal())) return;
+    windsToEnd_ = true;
+    branch_.showAt(known_.answer->ended);
 }
 
 void WhatIfDesk::showAt(sim::Time at) {
+    if (answered() && at >= known_.answer->ended) return showAfterwards();
+    windsToEnd_ = false;
     if (answered()) branch_.showAt(std::clamp(at, known_.answer->began, known_.answer->ended));
 }
 
@@ -170,8 +175,8 @@ bool WhatIfDesk::work() {
         fitRun_.reset();
     }
     if (search_ && branch_.actsOfToday() != searchedAfter_) search();
-    // The branch is wound to its end first, because the person waits for its picture.
-    if (!player_.runsToGoal() || trial_ || run_)
+    // A fit belongs to the answer, but the search gives way to a run that somebody waits for.
+    if (!player_.runsToGoal() || trial_ || run_ || fitRun_)
         workUntil(std::chrono::steady_clock::now() +
                   (player_.playing() ? workWhilePlaying : workWhilePaused));
     views::WhatIfState next = state();
@@ -214,6 +219,7 @@ void WhatIfDesk::takeAnswer() {
     afterwards_ = run_->afterwards();
     run_.reset();
     branch_.make(*known_.answer, nameOfQuestion().toStdString());
+    windsToEnd_ = true;
     if (!known_.fitOf) known_.fitOf = largestDeployment(choices());
     startFit(*today_);
 }
@@ -296,6 +302,13 @@ std::optional<views::Caption> WhatIfDesk::captionFor(const views::WhatIfState& s
 void WhatIfDesk::addTo(Moment& moment) {
     views::WhatIfState next = state();
     moment.frame.whatIf = marksFor(next, moment.frame.picture->scope);
+    windsToEnd_ = windsToEnd_ && next.afterwards && moment.run;
+    if (windsToEnd_) {
+        const cluster::PictureScope& scope = moment.frame.picture->scope;
+        if (!end_ || end_->scope != scope) end_ = pictureInScope(*afterwards_, scope);
+        next.winding = hundredthsOf(moment.run->part);
+        next.end = end_;
+    }
     if (const std::optional<views::Caption> caption = captionFor(next)) {
         moment.frame.caption = *caption;
         moment.frame.invitation = {};

@@ -74,6 +74,8 @@ private:
     std::optional<whatif::WeakSpotSearch> search_;
     // The canvas lays out anew for other marks, so these stay for as long as they are true.
     std::shared_ptr<const diagram::WhatIfMarks> marksOfToday_, marksAfterwards_;
+    bool windsToEnd_ = false;
+    std::shared_ptr<const cluster::Picture> end_;
 };
 
 } // namespace maqueta::app

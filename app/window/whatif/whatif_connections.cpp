@@ -72,6 +72,7 @@ void WhatIfConnections::connectPanel() {
     connect(panel_, &WhatIfPanel::askAgainWanted, this, [this] { tell(&WhatIfDesk::askAgain); });
     connect(panel_, &WhatIfPanel::cancelWanted, this,
             [this] { tell(&WhatIfDesk::cancelQuestion); });
+    connect(panel_, &WhatIfPanel::cancelWindingWanted, views_.session, &Session::cancelRun);
     connect(panel_, &WhatIfPanel::fitChoiceWanted, this, &WhatIfConnections::chooseFit);
     connect(panel_, &WhatIfPanel::fitWanted, this, &WhatIfConnections::askFit);
     connect(panel_, &WhatIfPanel::cancelFitWanted, this, [this] { tell(&WhatIfDesk::cancelFit); });
