@@ -131,7 +131,7 @@ void Session::tick(double ms) {
     if (player_->history().replacedPods() > toldReplaced_) tellReplacedPods();
     if (prompt_) prompt_->movedOn();
     tellEditAnswers();
-    if (dirty_) publish();
+    if (dirty_ && !whatIfs_->holdsPictureBack()) publish();
     if (++sinceInspection_ >= framesBetweenInspections) inspectAgain();
 }
 

@@ -16,6 +16,7 @@ constexpr std::size_t eventsInAStep = 500;
 // A film that plays must keep its pace, and a person who waits wants the answer.
 constexpr auto workWhilePlaying = std::chrono::milliseconds(12);
 constexpr auto workWhilePaused = std::chrono::milliseconds(40);
+constexpr auto betweenPicturesWhileWinding = std::chrono::milliseconds(700);
 
 template <class Work>
 bool finishes(Work& work, std::chrono::steady_clock::time_point deadline) {
@@ -299,6 +300,10 @@ std::optional<views::Caption> WhatIfDesk::captionFor(const views::WhatIfState& s
     return told;
 }
 
+bool WhatIfDesk::holdsPictureBack() const {
+    return windsToEnd_ && player_.runsToGoal() && std::chrono::steady_clock::now() < nextPicture_;
+}
+
 void WhatIfDesk::addTo(Moment& moment) {
     views::WhatIfState next = state();
     moment.frame.whatIf = marksFor(next, moment.frame.picture->scope);
@@ -308,6 +313,7 @@ void WhatIfDesk::addTo(Moment& moment) {
         if (!end_ || end_->scope != scope) end_ = pictureInScope(*afterwards_, scope);
         next.winding = hundredthsOf(moment.run->part);
         next.end = end_;
+        nextPicture_ = std::chrono::steady_clock::now() + betweenPicturesWhileWinding;
     }
     if (const std::optional<views::Caption> caption = captionFor(next)) {
         moment.frame.caption = *caption;

@@ -41,6 +41,8 @@ public:
 
     // Returns true when the next moment would tell something else.
     bool work();
+    // A picture costs more than a slice of the run, so a film that nobody sees yet gets few.
+    bool holdsPictureBack() const;
     void addTo(Moment& moment);
 
 private:
@@ -74,6 +76,7 @@ private:
     std::optional<whatif::WeakSpotSearch> search_;
     // The canvas lays out anew for other marks, so these stay for as long as they are true.
     std::shared_ptr<const diagram::WhatIfMarks> marksOfToday_, marksAfterwards_;
+    Deadline nextPicture_;
     bool windsToEnd_ = false;
     std::shared_ptr<const cluster::Picture> end_;
 };
