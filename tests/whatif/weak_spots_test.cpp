@@ -238,12 +238,12 @@ void WeakSpotsTest::ranksFollowTheCostsThatTheirQuestionsShow() {
 
 void WeakSpotsTest::manyNodesShareTrialsAndTheSearchSaysSo() {
     FrailCluster::Names nodes;
-    for (int i = 0; i < 30; ++i) nodes.push_back("a" + std::to_string(i));
+    for (int i = 0; i < 24; ++i) nodes.push_back("a" + std::to_string(i));
     FrailCluster cluster(nodes);
     for (const std::string& node : nodes) cluster.runs("Deployment", "on-" + node, {node});
     const history::History history = cluster.opened();
     const whatif::WeakSpots spots = weakSpotsOf(history.world());
-    QCOMPARE(spots.counts.text().c_str(), "30 single pods");
+    QCOMPARE(spots.counts.text().c_str(), "24 single pods");
     QVERIFY(spots.assumed.back().text().starts_with("Up to"));
 }
 

@@ -95,6 +95,9 @@ private:
             return survey_.sites.at(node).pool == own->pool;
         });
         if (lost > 0) more.count = std::min(more.count, static_cast<std::int32_t>(lost));
+        // Nobody knows which zone will be lost, so each gets its share.
+        if (const auto zones = static_cast<std::int32_t>(survey_.zones.size()); ofZone_)
+            more.count = (more.count + zones - 2) / (zones - 1) * zones;
         return more;
     }
 
@@ -336,7 +339,14 @@ void Findings::read(const Survey& survey, const Trial& trial, const Answer& answ
         if (const std::optional<Finding> finding = reader.of(suspect, afterwards)) {
             const auto [at, first] =
                 costliest_.try_emplace({workload, concernOf(finding->spot)}, *finding);
-            if (!first && order(*finding) < order(at->second)) at->second = *finding;
+            if (first) continue;
+            // One remedy must bring enough nodes for the worst of the losses.
+            const std::optional<AddNodes> most = std::max(
+                at->second.moreNodes, finding->moreNodes, [](const auto& a, const auto& b) {
+                    return (a ? a->count : 0) < (b ? b->count : 0);
+                });
+            if (order(*finding) < order(at->second)) at->second = *finding;
+            at->second.moreNodes = most;
         }
 }
 

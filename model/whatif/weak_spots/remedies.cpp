@@ -230,12 +230,7 @@ private:
         trees::listAt(workload, spreadPath).push_back(std::move(rule));
     }
 
-    // Nobody knows which zone will be lost, so each gets its share.
-    std::int32_t addNodes(AddNodes more) {
-        if (finding_.ofZone) {
-            const auto zones = static_cast<std::int32_t>(survey_.zones.size());
-            more.count = (more.count + zones - 2) / (zones - 1) * zones;
-        }
+    std::int32_t addNodes(const AddNodes& more) {
         remedy_.changes.emplace_back(more);
         warn(MAQUETA_TEXT("WhatIf", "No manifest adds nodes: order more of the sort {like}."),
              {{"like", more.like.value}});

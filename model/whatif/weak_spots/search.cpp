@@ -174,13 +174,17 @@ struct RemedyTrial::State {
 
     void judge(const TrialSeries& over) {
         if (over.refused > 0) return endRefused(over.refusal);
+        const auto* loss = std::get_if<Lose>(&spot.question.changes.front());
+        const bool ofZone = loss && loss->nodes.key == "zone";
         for (const Finding& finding : over.findings.ranked(over.survey)) {
             const WeakSpot& left = finding.spot;
             // More nodes are not meant to end a weakness of placement.
             if (left.workload != remedy.workload ||
                 (concernOf(spot) == Concern::Room && left.kind != WeakSpot::Kind::NoRoom))
                 continue;
-            const bool milder = left.harm > spot.harm;
+            const bool takesMore = left.harm == spot.harm && finding.ofZone && !ofZone &&
+                                   concernOf(spot) == Concern::Placement;
+            const bool milder = left.harm > spot.harm || takesMore;
             return end(
                 milder,
                 {milder ? MAQUETA_TEXT("WhatIf", "The remedy helps in part. {weakness}: {cost}.")
@@ -189,11 +193,9 @@ struct RemedyTrial::State {
                  {{"weakness", left.weakness}, {"cost", left.cost}}},
                 left.question);
         }
-        const auto* loss = std::get_if<Lose>(&spot.question.changes.front());
         end(true,
             {relief(), {{"name", remedy.workload.name}, {"trials", std::to_string(over.done)}}},
-            loss && loss->nodes.key == "zone" ? spot.question
-                                              : questionOf(over.trials.front(), over.world));
+            ofZone ? spot.question : questionOf(over.trials.front(), over.world));
     }
 
     const char* relief() const {

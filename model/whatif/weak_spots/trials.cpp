@@ -13,7 +13,7 @@ using Does = Trial::Does;
 constexpr std::size_t eachNodeUpTo = 16; // In a cluster of this size every node is lost once.
 constexpr std::size_t mostZoneTrials = 12;
 constexpr std::size_t mostPoolsTried = 6;
-constexpr std::size_t mostLossTrials = 24;
+constexpr std::size_t mostLossTrials = 16;
 constexpr std::size_t mostOtherTrials = 8;
 constexpr std::size_t mostRepeatedTrials = 4;
 

@@ -44,9 +44,9 @@ public:
         const int assumptions = writeAssumptions();
         if (report_.answer) writeMoves(report_.answer->moves);
         const QString head = said(diagram::plainText((title + dot() + source()).toStdString()));
-        const QString foot = tr("These figures come from a model that ran on a copy of the "
-                                "cluster. Page %1 says what it assumes and leaves out.")
-                                 .arg(assumptions);
+        const QString foot =
+            tr("A model ran on a copy of the cluster. Page %1 says what it assumes and leaves out.")
+                .arg(assumptions);
         return Sheets(head, pages_.finish(head, foot)).pdf({});
     }
 
