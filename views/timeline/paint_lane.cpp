@@ -181,6 +181,8 @@ void TimelineLane::paintMilestones(QPainter& p) const {
         const double wide = metrics.horizontalAdvance(one->says) + 1;
         const double left = std::max(taken, std::min(from - 3, end - wide));
         if (end - left < std::min(leastWords, wide - 1)) continue;
+        p.fillRect(QRectF(left - 2, 0, std::min(wide, end - left) + 4, y - 5),
+                   colour(Tone::Panel, theme_));
         p.setPen(colour(Tone::InkSoft, theme_));
         p.drawText(QPointF(left, y - 10),
                    metrics.elidedText(one->says, Qt::ElideRight, end - left));

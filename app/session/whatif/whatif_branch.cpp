@@ -100,7 +100,12 @@ void WhatIfBranch::showToday() {
         const history::Branch& branch = player_.history().journal().branches()[*find()];
         player_.visit(branch.parent, branch.forkedAt);
     }
-    // A speed that the person has chosen meanwhile stays.
+    restoreSpeed();
+}
+
+// A speed that the person has chosen meanwhile stays.
+void WhatIfBranch::restoreSpeed() {
+    if (!speedOfToday_ || leadsThroughIt()) return;
     const auto before = std::exchange(speedOfToday_, std::nullopt);
     if (before && player_.speed() == std::pair(diagram::Pacing::Clock, rate_))
         player_.setSpeed(before->first, before->second);

@@ -32,6 +32,8 @@ public:
     // It is true when the person has acted in it, undone it or deleted it.
     bool isSpoiled() const;
     void showToday();
+    // Today gets its speed back, however the person has returned to it.
+    void restoreSpeed();
     void showAt(sim::Time at);
     void watch(const whatif::Answer& answer);
 

@@ -170,6 +170,9 @@ whatif::Choices WhatIfDesk::choices() const {
 // --- the work
 
 bool WhatIfDesk::work() {
+    const auto speed = player_.speed();
+    branch_.restoreSpeed();
+    if (speed != player_.speed()) return true;
     if (!trial_ && !run_ && !fitRun_ && !search_) return false;
     if (outdated()) {
         cancelQuestion();
