@@ -121,6 +121,12 @@ private:
     dump::Dump dump_;
 };
 
+struct FrailStory {
+    FrailCluster cluster;
+    const char* row;
+    const char* verdict;
+};
+
 whatif::WeakSpots weakSpotsOf(const cluster::World& world) {
     whatif::WeakSpotSearch search(world);
     while (!search.work(5'000)) {
@@ -131,13 +137,8 @@ whatif::WeakSpots weakSpotsOf(const cluster::World& world) {
 } // namespace
 
 void WeakSpotsTest::eachWeaknessHasOneRowAndItsRemedyIsJudged() {
-    struct Story {
-        FrailCluster cluster;
-        const char* row;
-        const char* verdict;
-    };
     const char* helps = "The remedy helps:";
-    const Story stories[] = {
+    const FrailStory stories[] = {
         {FrailCluster().web({"b1"}), "One pod|down for|Lose its node|Run 2, in two zones", helps},
         {FrailCluster({"a1", "a2", "a3"}).web({"a1", "a1"}),
          "All 2 pods are on a1|down for|Lose its node|Spread by node", helps},
@@ -168,7 +169,7 @@ void WeakSpotsTest::eachWeaknessHasOneRowAndItsRemedyIsJudged() {
             "requiredDuringSchedulingIgnoredDuringExecution": [{"labelSelector": {
                 "matchLabels": {"app": "web"}}, "topologyKey": "kubernetes.io/hostname"}]}}})"),
          "One pod|down|Lose|Run 2", "The remedy does not help"}};
-    for (const Story& story : stories) {
+    for (const FrailStory& story : stories) {
         qInfo("%s", story.row);
         const history::History history = story.cluster.opened();
         const whatif::WeakSpots spots = weakSpotsOf(history.world());

@@ -8,7 +8,6 @@
 #include <algorithm>
 
 namespace maqueta::whatif {
-namespace {
 
 // It runs trials one after the other, each on a copy of one world.
 struct TrialSeries {
@@ -60,8 +59,6 @@ struct TrialSeries {
     Findings findings;
     std::vector<base::Sentence> assumed;
 };
-
-} // namespace
 
 struct WeakSpotSearch::State {
     explicit State(const cluster::World& world) : series(world) {

@@ -87,13 +87,15 @@ void noteLoad(Site& site, const Load& load) {
     site.largest.memoryBytes = std::max(site.largest.memoryBytes, load.memoryBytes);
 }
 
-Suspect& suspectOf(Survey& survey, const Workload& workload) {
+Suspect& suspectOf(Survey& survey, const Workload& workload, const api::Pod& pod) {
     const auto [at, fresh] = survey.suspects.try_emplace(workload);
     Suspect& suspect = at->second;
     if (!fresh) return suspect;
     suspect.workload = workload;
     suspect.object = objectOf(survey.root.table, workload);
-    if (suspect.object && suspect.object->kind != api::Kind::Pod)
+    if (workload.kind == "Pod" && pod.meta.name == workload.name)
+        suspect.object = &pod;
+    else if (suspect.object)
         suspect.wanted = static_cast<std::int32_t>(api::readWorkload(*suspect.object).replicas);
     return suspect;
 }
@@ -129,7 +131,7 @@ Survey::Survey(const cluster::World& world) : root(world.storeRoot()) {
             if (serves) alreadyDown.insert(workload);
             return;
         }
-        Suspect& suspect = suspectOf(*this, workload);
+        Suspect& suspect = suspectOf(*this, workload, pod);
         suspect.serves = serves;
         suspect.pods.push_back(&pod);
         ++suspect.nodes[site->first];
