@@ -54,6 +54,18 @@ bool hasRun(const api::ContainerStatus& status) {
            status.lastState.type == StateType::Terminated;
 }
 
+// A first run whose probe has not had a turn yet has shown no illness.
+bool isJustStarting(const api::Container& container, const api::ContainerStatus& status,
+                    sim::Time now) {
+    const base::JsonRef& given = container.startupProbe && !status.started
+                                     ? container.startupProbe
+                                     : container.readinessProbe;
+    if (!given || status.restartCount > 0 || !status.state.startedAt) return false;
+    const api::Probe& probe = api::readProbe(given);
+    return *status.state.startedAt >
+           now - sim::seconds(std::int64_t{probe.initialDelaySeconds} + probe.periodSeconds);
+}
+
 Habit crashingAs(const api::ContainerState& end) {
     constexpr sim::Duration shortest = sim::seconds(1), longest = sim::minutes(1);
     const sim::Duration ran =
@@ -77,7 +89,8 @@ std::optional<Habit> ContainerReader::habitIn(const api::Pod& pod, std::size_t i
     switch (state.type) {
     case StateType::Running:
         if (isPlainInit(spec, index)) return Habit();
-        if (status.ready) return isMeantToEnd(spec) ? std::optional(Habit()) : std::nullopt;
+        if (status.ready || isJustStarting(node::containerAt(spec, index), status, now_))
+            return isMeantToEnd(spec) ? std::optional(Habit()) : std::nullopt;
         return Habit{.kind = !status.started && node::containerAt(spec, index).startupProbe
                                  ? Habit::Kind::NotStarted
                                  : Habit::Kind::NotReady};
