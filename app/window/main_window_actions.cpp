@@ -328,9 +328,8 @@ std::vector<Action> MainWindow::actionTable() {
         {"whatIfFit", "whatIf", tr("How many more fit?"), {}, [this] { whatIfs_->chooseFit(); }},
         {"weakSpots", "whatIf", tr("Weak spots"), {}, [this] { whatIfs_->showWeakSpots(); }},
         separator("whatIf"),
-        // T is a shortcut only while there is an answer, because Record has it, too.
-        {.id = "todayOrAfterwards", .menu = "whatIf", .text = tr("Today or afterwards"),
-         .run = [this] { whatIfs_->toggleSide(); }, .viewKeys = "T"},
+        {"todayOrAfterwards", "whatIf", tr("Today or afterwards"), {},
+         [this] { whatIfs_->toggleSide(); }},
         {"watchWhatIf", "whatIf", tr("Watch it happen"), {}, [this] { whatIfs_->watch(); }},
         {.id = "saveReport", .menu = "whatIf", .text = tr("Save as a report…"),
          .run = [this] { whatIfs_->saveReport(); }, .keywords = "pdf"},
@@ -434,6 +433,8 @@ std::vector<Action> MainWindow::actionTable() {
         handledByView(tr("Del"), tr("Delete the part, heal the fault")),
         handledByView("F2", tr("Rename the object or the branch")),
         handledByView("O", tr("Show or hide the ReplicaSets")),
+        // T is a shortcut only while there is an answer, because Record has it, too.
+        handledByView("T", tr("What if: today or afterwards")),
         handledByView(tr("W, Tab, Enter"), tr("Draw an arrow: begin, choose, apply")),
         handledByView(tr("Ctrl+Enter"), tr("Apply the YAML, end a note")),
         handledByView(tr("Ctrl+Space"), tr("Complete a field in YAML")),
