@@ -299,7 +299,8 @@ void MachinesTest::aNodeIsCopiedDrainedAndRestarted() {
     MadeDump made;
     made.node("a");
     made.node("gpu", gpuNode);
-    made.pod("web-1", "web", "a");
+    made.pod("web-1", "web", "a", R"({"spec": {"tolerations": [{"operator": "Exists",
+        "key": "node.kubernetes.io/unreachable", "effect": "NoExecute"}]}})");
     made.pod("train-1", "train", "gpu", gpuPod);
     OpenedDump opened(made);
     QVERIFY(!opened.act(cluster::AddMachine{{.name = "copy", .zone = {}, .like = "none"}}));
