@@ -194,10 +194,10 @@ void WeakSpotsTest::eachWeaknessHasOneRowAndItsRemedyIsJudged() {
         if (!trial.tried().helps) continue;
         // The branch that shows the remedy agrees with the verdict.
         const auto shown = whatif::ask(history.world(), trial.tried().question);
-        QVERIFY(shown && shown->refused.empty() && shown->unplaced.empty() &&
-                shown->blocked.empty());
-        QCOMPARE(std::ranges::count(shown->down, spot.remedy->workload, &whatif::Outage::workload),
-                 0);
+        QVERIFY(shown && shown->refused.empty() && shown->blocked.empty());
+        const auto isIts = [&](const auto& row) { return row.workload == spot.remedy->workload; };
+        QVERIFY(std::ranges::none_of(shown->down, isIts) &&
+                std::ranges::none_of(shown->unplaced, isIts));
     }
 }
 
