@@ -79,17 +79,35 @@ std::string rfc3339(Time t) {
     const std::int64_t days = s / 86400 - (s % 86400 < 0 ? 1 : 0);
     s -= days * 86400;
     const Civil c = civilFromDays(days);
-    char buffer[64];
-    std::snprintf(buffer, sizeof buffer, "%04lld-%02u-%02uT%02lld:%02lld:%02lldZ",
-                  static_cast<long long>(c.year), c.month, c.day, static_cast<long long>(s / 3600),
-                  static_cast<long long>(s / 60 % 60), static_cast<long long>(s % 60));
-    return buffer;
+    // A Time spans less than 600 years, so its year has four digits.
+    std::string text = "0000-00-00T00:00:00Z";
+    const auto put = [&text](std::size_t last, std::int64_t number) {
+        for (; number > 0; number /= 10) text[last--] = static_cast<char>('0' + number % 10);
+    };
+    put(3, c.year);
+    put(6, c.month);
+    put(9, c.day);
+    put(12, s / 3600);
+    put(15, s / 60 % 60);
+    put(18, s % 60);
+    return text;
 }
 
 bool parseRfc3339(const std::string& text, Time& out) {
     int year = 0, month = 0, day = 0, hour = 0, minute = 0, second = 0, used = 0;
-    if (std::sscanf(text.c_str(), "%4d-%2d-%2dT%2d:%2d:%2d%n", &year, &month, &day, &hour, &minute,
-                    &second, &used) != 6)
+    const auto take = [&](int& number, int digits, char behind) {
+        for (number = 0; digits > 0; --digits) {
+            const char c = text[static_cast<std::size_t>(used++)];
+            if (c < '0' || c > '9') return false;
+            number = number * 10 + (c - '0');
+        }
+        return behind == '\0' || text[static_cast<std::size_t>(used++)] == behind;
+    };
+    // A dump has many times, and sscanf is slow. It reads those that lack a digit.
+    const bool isRegular = take(year, 4, '-') && take(month, 2, '-') && take(day, 2, 'T') &&
+                           take(hour, 2, ':') && take(minute, 2, ':') && take(second, 2, '\0');
+    if (!isRegular && std::sscanf(text.c_str(), "%4d-%2d-%2dT%2d:%2d:%2d%n", &year, &month, &day,
+                                  &hour, &minute, &second, &used) != 6)
         return false;
     if (month < 1 || month > 12 || day < 1 || day > 31 || hour > 23 || minute > 59 || second > 60)
         return false;

@@ -42,29 +42,6 @@ base::Error brokenOff(const std::string& file, base::TextPlace place = {}) {
                          place.column);
 }
 
-// It is asked in the order of the text, and so counts each line once.
-class LineCounter {
-public:
-    explicit LineCounter(std::string_view text) : rest_(text) {}
-
-    base::TextPlace placeOf(std::string_view part) {
-        if (part.data() < rest_.data()) return place_;
-        std::string_view passed =
-            rest_.substr(0, static_cast<std::size_t>(part.data() - rest_.data()));
-        rest_.remove_prefix(passed.size());
-        for (std::size_t end = 0; (end = passed.find('\n')) != passed.npos;) {
-            place_ = {place_.line + 1, 1};
-            passed.remove_prefix(end + 1);
-        }
-        place_.column += static_cast<int>(passed.size());
-        return place_;
-    }
-
-private:
-    std::string_view rest_;
-    base::TextPlace place_{1, 1};
-};
-
 // The error's place counts from the beginning of a part, which stands at `place` in the file.
 base::Error placedInFile(base::Error error, base::TextPlace place) {
     if (error.line <= 1) error.column += place.column - 1;
@@ -91,6 +68,29 @@ base::Result<Json> parseValue(std::string_view text, bool isYaml, const std::str
 }
 
 } // namespace
+
+// It is asked in the order of the text, and so counts each line once.
+class LineCounter {
+public:
+    explicit LineCounter(std::string_view text) : rest_(text) {}
+
+    base::TextPlace placeOf(std::string_view part) {
+        if (part.data() < rest_.data()) return place_;
+        std::string_view passed =
+            rest_.substr(0, static_cast<std::size_t>(part.data() - rest_.data()));
+        rest_.remove_prefix(passed.size());
+        for (std::size_t end = 0; (end = passed.find('\n')) != passed.npos;) {
+            place_ = {place_.line + 1, 1};
+            passed.remove_prefix(end + 1);
+        }
+        place_.column += static_cast<int>(passed.size());
+        return place_;
+    }
+
+private:
+    std::string_view rest_;
+    base::TextPlace place_{1, 1};
+};
 
 class Files {
 public:

@@ -1,6 +1,7 @@
 #include "dump/read/text_parts.h"
 
 #include <algorithm>
+#include <cstring>
 
 namespace maqueta::dump::reading {
 namespace {
@@ -98,7 +99,11 @@ private:
         View key;
         for (std::size_t at = 0; at < size && !isFull(); ++at) {
             const char c = bytes[at];
-            if (c == ' ') continue;
+            if (c == '\n') {
+                // Most of what kubectl prints is indentation.
+                while (size - at > 4 && std::memcmp(bytes + at + 1, "    ", 4) == 0) at += 4;
+                continue;
+            }
             if (c == '"') {
                 const std::size_t end = endOfString(text, at);
                 if (depth == 1) key = text.substr(at + 1, end - at - 1);
