@@ -1,8 +1,8 @@
 #!/usr/bin/env python3
 """Measures how long a client waits for 500 ConfigMaps, from the model and from a kube-apiserver.
 
-Both servers get the same objects and are asked in alternating pairs. Before each pair a tenth of
-the objects changes. The variable MAQUETA_REAL names the folder of etcd and kube-apiserver.
+Both servers get the same objects and are asked in alternating pairs. Before each pair ten of
+the objects change. The variable MAQUETA_REAL names the folder of etcd and kube-apiserver.
 """
 
 import argparse
@@ -73,7 +73,7 @@ def compare(model: Client, real: Client, form: str, pairs: int) -> float:
     taken: dict[Client, list[float]] = {model: [], real: []}
     for turn in range(pairs):
         for client in taken:
-            for number in range(turn % 10, COUNT, 10):
+            for number in range(turn % 50, COUNT, 50):
                 body = config_map(number, time.time_ns())
                 write(client, "PUT", f"{COLLECTION}/settings-{number}", body)
         for client in (model, real) if turn % 2 == 0 else (real, model):
