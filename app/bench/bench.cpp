@@ -35,7 +35,7 @@ that the figures of dumps read, in any size, for `maqueta import`.
                                       nodes and 10,000 pods, in processor time
   import_500                          `maqueta import` of that dump, from its bytes to the
                                       saved document, in processor time
-  whatif_500                          that cluster loses a zone, until it has settled
+  whatif_500                          that cluster loses a zone, in processor time
   weak_spots_120                      all weak spots of 120 nodes and 2,500 pods, in
                                       processor time
   speedup_raft                        five idle Raft members, simulated over wall

@@ -1,6 +1,7 @@
 // An imported cluster of 500 nodes and 10,000 pods loses one of its three zones.
 #include "app/bench/bench.h"
 #include "app/bench/made_cluster.h"
+#include "app/platform/process.h"
 #include "cluster/defaults.h"
 #include "document/replay.h"
 #include "dump/import.h"
@@ -16,7 +17,9 @@ std::optional<Figure> whatIf500(Lab& lab) {
     const cluster::World& world = opened->history.world();
     auto run = whatif::Run::start(world, {{whatif::Lose{{"zone", "b"}}}});
     if (!run) return lab.error = run.error().message, std::nullopt;
-    const double seconds = secondsOf([&] { run->work(SIZE_MAX); });
+    const double began = platform::processSeconds();
+    run->work(SIZE_MAX);
+    const double seconds = platform::processSeconds() - began;
     const whatif::Answer& answer = run->answer();
     if (!answer.settled || answer.moves.empty())
         return lab.error = "the cluster did not get over its loss", std::nullopt;

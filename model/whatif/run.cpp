@@ -27,8 +27,8 @@ constexpr sim::Duration calmAfterLoss = sim::seconds(3);
 constexpr sim::Duration calmAfterRequest = sim::seconds(25);
 constexpr sim::Duration rebootTakes = sim::seconds(60);
 constexpr sim::Duration bootTakes = sim::seconds(15);
-// The numbers of the run's acts must differ from those that the world still works on.
-constexpr std::uint64_t firstActNumber = 1ULL << 40;
+// No journal numbers an act this high.
+constexpr std::uint64_t beyondJournals = 1ULL << 40;
 constexpr std::size_t eventsOfOnePlacing = 20;
 
 bool leadersWork(const cluster::World& world) {
@@ -352,6 +352,8 @@ struct Run::State final : cluster::Observer {
     cluster::World world;
     const Plan plan;
     const bool force;
+    // The world may still work on the acts of a journal, or on those of an earlier run.
+    const std::uint64_t firstActNumber = beyondJournals + before.nextSeq();
     Answer answer;
     Stage stage = Stage::Waking;
     sim::Time since, nextLook, nextVerdict;
