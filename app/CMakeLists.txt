@@ -57,8 +57,7 @@ set_source_files_properties(server/transport/listener.cpp PROPERTIES SKIP_UNITY_
 maqueta_app_part(maqueta_cli ${headless})
 target_sources(maqueta_cli PRIVATE desktop/desktop_command.cpp desktop/menu_entry.h)
 target_compile_definitions(maqueta_cli PUBLIC MAQUETA_VERSION="${PROJECT_VERSION}")
-target_link_libraries(maqueta_cli PUBLIC maqueta_server maqueta_storage maqueta_lessons
-    $<TARGET_NAME_IF_EXISTS:maqueta_dump> $<TARGET_NAME_IF_EXISTS:maqueta_whatif>)
+target_link_libraries(maqueta_cli PUBLIC maqueta_server maqueta_storage maqueta_lessons maqueta_dump maqueta_whatif)
 maqueta_precompiled(maqueta_cli maqueta_base)
 file(GLOB examples CONFIGURE_DEPENDS ${CMAKE_SOURCE_DIR}/resources/examples/*.yaml)
 maqueta_embed(maqueta_cli maqueta::app exampleFiles ${examples})

@@ -136,10 +136,7 @@ foreach(layer cluster expectations history lessons application diagram manifest 
 endforeach()
 # These two try clusters that come from dumps.
 foreach(layer dump whatif)
-    file(GLOB_RECURSE found CONFIGURE_DEPENDS ${layer}/*_test.cpp)
-    if(found)
-        maqueta_tests(${layer} test_base_cluster maqueta_bench)
-    endif()
+    maqueta_tests(${layer} test_base_cluster maqueta_bench)
 endforeach()
 add_dependencies(history_tests maqueta_document)
 # These tests replace files on full disks and in programs that are killed.

@@ -153,6 +153,7 @@ void showOrigin(const document::Origin& origin, QWidget* parent) {
     page->document()->setDocumentMargin(0);
     page->document()->setTextWidth(box->minimumWidth() - 44);
     page->setHtml(html);
+    all->addSpacing(8);
     all->addWidget(page, 1);
     auto* close = new QPushButton(ClusterChooser::tr("Show the cluster"));
     close->setDefault(true);
