@@ -30,7 +30,7 @@ document::Document fullDocument() {
 }
 
 bool runUntilFull(Stage& stage) {
-    constexpr int fillTimeoutMs = 900'000;
+    constexpr int fillTimeoutMs = 2'400'000;
     const QDeadlineTimer limit(fillTimeoutMs);
     if (!stage.waitFor([&] { return stage.moment() != nullptr; }, fillTimeoutMs)) return false;
     while (stage.moment()->frame.picture->podCounts().running < FullCluster::pods) {

@@ -52,10 +52,13 @@ double nextSpeed(Pacing pacing, double speed, bool faster) {
 
 void MovieMap::Knots::push_back(const Knot& knot) {
     late_.push_back(knot);
-    if (late_.size() < 2 * lateKnots) return;
-    auto all = early_ ? std::make_shared<std::vector<Knot>>(*early_)
-                      : std::make_shared<std::vector<Knot>>();
-    const auto middle = late_.begin() + static_cast<std::ptrdiff_t>(lateKnots);
+    // All early knots are copied, so a long film does that less often.
+    constexpr std::size_t earlyForEachLate = 64;
+    if (late_.size() < std::max(2 * lateKnots, early() / earlyForEachLate)) return;
+    auto all = std::make_shared<std::vector<Knot>>();
+    all->reserve(size());
+    if (early_) all->assign(early_->begin(), early_->end());
+    const auto middle = late_.end() - static_cast<std::ptrdiff_t>(lateKnots);
     all->insert(all->end(), late_.begin(), middle);
     late_.erase(late_.begin(), middle);
     early_ = std::move(all);
