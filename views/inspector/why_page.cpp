@@ -117,6 +117,7 @@ void WhyPage::addHeading(const QString& text) {
     auto* label = new QLabel(shownAsIs(text), inner_);
     label->setObjectName(QStringLiteral("heading"));
     label->setWordWrap(true);
+    label->setMinimumWidth(1); // A long word must not widen the page.
     rows_->addWidget(label);
 }
 
@@ -128,6 +129,7 @@ QLabel* WhyPage::addHtml(const QString& html, const char* look) {
     auto* label = new QLabel(html, inner_);
     label->setObjectName(QLatin1String(look));
     label->setWordWrap(true);
+    label->setMinimumWidth(1);
     label->setTextInteractionFlags(Qt::TextSelectableByMouse);
     rows_->addWidget(label);
     return label;
@@ -172,18 +174,30 @@ void WhyPage::addScores(const Reasons& reasons) {
     }
     // Totals that were recorded without their parts leave nothing to compare.
     const bool compares = reasons.ranked.size() > 1 && !reasons.ranked.front().plugins.empty();
+    // A cloud's long names leave the bars no room, so each then stands above its bar.
+    QFont heavy = font();
+    heavy.setWeight(QFont::DemiBold);
+    const QFontMetrics metrics(heavy);
+    const int line = std::max(width(), metrics.height() * 16) - metrics.height() * 3;
+    const bool above = std::ranges::any_of(reasons.ranked, [&](const RankedNode& node) {
+        return metrics.horizontalAdvance(node.node) > line / 2;
+    });
+    if (above) grid->setVerticalSpacing(3);
     int row = 0;
     for (const RankedNode& node : reasons.ranked) {
-        const auto look = QLatin1String(row == 0 ? "heading" : "plain");
+        const bool first = row == 0;
+        const auto look = QLatin1String(first ? "heading" : "plain");
+        const QString shown = metrics.elidedText(node.node, Qt::ElideMiddle, line);
         auto* name = new QToolButton(inner_);
         auto* total = new QLabel(QString::number(node.total), inner_);
         QWidget* details = detailsOf(node);
-        const auto unfold = [name, details, called = node.node](bool open) {
-            name->setText((open ? QStringLiteral("▾ ") : QStringLiteral("▸ ")) + called);
+        const auto unfold = [name, details, shown](bool open) {
+            name->setText((open ? QStringLiteral("▾ ") : QStringLiteral("▸ ")) + shown);
             details->setVisible(open);
         };
         name->setCheckable(true);
-        name->setToolTip(tr("The points, plugin by plugin"));
+        name->setToolTip(shownAsIs((shown == node.node ? QString() : node.node + '\n') +
+                                   tr("The points, plugin by plugin")));
         name->setAccessibleName(node.node);
         name->setAccessibleDescription(node.words());
         name->setChecked(opened_.contains(node.node));
@@ -193,12 +207,14 @@ void WhyPage::addScores(const Reasons& reasons) {
             if (open) opened_.append(called);
             unfold(open);
         });
-        name->setObjectName(QLatin1String(row == 0 ? "foldFirst" : "fold"));
+        name->setObjectName(QLatin1String(first ? "foldFirst" : "fold"));
         total->setObjectName(look);
         total->setAlignment(Qt::AlignRight | Qt::AlignVCenter);
-        grid->addWidget(name, row, 0);
-        grid->addWidget(new ScoreBar(node, reasons.columns, most, row == 0, theme_, inner_), row,
-                        1);
+        if (above)
+            grid->addWidget(name, row++, 0, 1, 4, Qt::AlignLeft);
+        else
+            grid->addWidget(name, row, 0);
+        grid->addWidget(new ScoreBar(node, reasons.columns, most, first, theme_, inner_), row, 1);
         grid->addWidget(total, row, 2);
         if (compares) {
             auto* box = new QCheckBox(inner_);

@@ -17,7 +17,7 @@ namespace maqueta::views {
 namespace {
 
 constexpr std::size_t rowsOnEachClick = 20;
-constexpr qsizetype mostNamesInATip = 12;
+constexpr qsizetype mostServicesNamed = 3, mostNamesInATip = 30;
 
 Tone toneOfFate(whatif::Fate fate) {
     switch (fate) {
@@ -199,6 +199,10 @@ void AnswerSheet::addOutages() {
     QString note = one ? tr("It loses some requests until the nodes are NotReady.")
                        : tr("They lose some requests until the nodes are NotReady.");
     if (answer_->controlPlaneStops) note = tr("Some requests go on being sent to lost pods.");
+    QString named = services.mid(0, mostServicesNamed).join(QLatin1String(", "));
+    if (services.size() > mostServicesNamed)
+        named = tr("%1 and %2 more").arg(named, groupedText(services.size() - mostServicesNamed));
+    note = named + QLatin1String(". ") + note;
     column_->addWidget(
         figure({.name = one ? tr("1 Service") : tr("%1 Services").arg(groupedText(services.size())),
                 .value = toQString(whatif::lengthText(hiccup.length)),
