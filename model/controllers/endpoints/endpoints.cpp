@@ -220,7 +220,7 @@ Outcome reconcileMirroring(Sync& sync) {
     const Versioned endpoints = sync.seen().find(Kind::Endpoints, key.ns, key.name);
     if (!mirrors(endpoints, sync.seen().find(Kind::Service, key.ns, key.name)))
         return Outcome::Done;
-    std::vector<Versioned> slices = slicesOf(sync.seen(), key, mirroredBy);
+    const std::vector<Versioned> slices = slicesOf(sync.seen(), key, mirroredBy);
     std::vector<SliceContent> wanted;
     for (const api::EndpointSubset& subset : api::readEndpoints(*endpoints.object).subsets) {
         SliceContent& slice = wanted.emplace_back();
@@ -232,7 +232,7 @@ Outcome reconcileMirroring(Sync& sync) {
         for (const api::EndpointAddress& address : subset.notReadyAddresses)
             slice.endpoints.push_back(mirrored(address, false));
     }
-    return writeSlices(sync, *endpoints.object, mirroredBy, std::move(slices), std::move(wanted));
+    return writeSlices(sync, *endpoints.object, mirroredBy, slices, wanted);
 }
 
 } // namespace maqueta::controllers

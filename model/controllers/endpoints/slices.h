@@ -30,6 +30,7 @@ std::vector<base::Ref<api::Object>> newSlices(const api::Object& service,
 std::vector<api::Versioned> slicesOf(const Seen& seen, const Key& service, std::string_view keeper);
 // Endpoints stay in the slice where they are.
 Outcome writeSlices(Sync& sync, const api::Object& owner, std::string_view keeper,
-                    std::vector<api::Versioned> there, std::vector<SliceContent> wanted);
+                    const std::vector<api::Versioned>& there,
+                    const std::vector<SliceContent>& wanted);
 
 } // namespace maqueta::controllers

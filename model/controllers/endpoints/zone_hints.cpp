@@ -103,10 +103,14 @@ bool hasHints(const api::Versioned& slice) {
 
 } // namespace
 
+bool asksForZoneHints(const api::Object& service) {
+    return asksForAutomaticHints(service) ||
+           api::readService(service).trafficDistribution == "PreferClose";
+}
+
 void addZoneHints(Sync& sync, const api::Object& service, const std::vector<api::Versioned>& there,
                   std::vector<SliceContent>& wanted) {
     const bool automatic = asksForAutomaticHints(service);
-    if (!automatic && api::readService(service).trafficDistribution != "PreferClose") return;
     std::vector<base::Json*> ready;
     for (SliceContent& slice : wanted)
         for (base::Json& endpoint : slice.endpoints)

@@ -6,7 +6,8 @@
 
 namespace maqueta::controllers {
 
-// Adds hints to the ready endpoints, when the Service asks for them and they can be given.
+bool asksForZoneHints(const api::Object& service);
+// Adds hints to the ready endpoints of a Service that asks for them, when they can be given.
 void addZoneHints(Sync& sync, const api::Object& service, const std::vector<api::Versioned>& there,
                   std::vector<SliceContent>& wanted);
 
