@@ -24,43 +24,6 @@ std::int64_t countActive(const Pods& pods) {
     return std::ranges::count_if(pods, [](const Pod* pod) { return controllers::isActive(*pod); });
 }
 
-// The controller would write this within seconds, but the first picture has no time for that.
-Json statusOf(Kind kind, const Pods& pods) {
-    const std::int64_t all = kind == Kind::StatefulSet ? std::ssize(pods) : countActive(pods);
-    const std::int64_t ready = std::ranges::count_if(
-        pods, [](const Pod* pod) { return controllers::isActive(*pod) && pod->ready(); });
-    if (kind == Kind::DaemonSet)
-        return {{"observedGeneration", 1},       {"desiredNumberScheduled", all},
-                {"currentNumberScheduled", all}, {"updatedNumberScheduled", all},
-                {"numberReady", ready},          {"numberAvailable", ready}};
-    return {{"observedGeneration", 1},
-            {"replicas", all},
-            {kind == Kind::StatefulSet ? "updatedReplicas" : "fullyLabeledReplicas", all},
-            {"readyReplicas", ready},
-            {"availableReplicas", ready}};
-}
-
-Json statusOf(const std::vector<api::ReplicaSet*>& sets, const api::ReplicaSet& newest) {
-    std::int64_t all = 0, ready = 0, available = 0;
-    for (const api::ReplicaSet* set : sets) {
-        all += set->status.replicas;
-        ready += set->status.readyReplicas;
-        available += set->status.availableReplicas;
-    }
-    Json status = {{"observedGeneration", 1},
-                   {"replicas", all},
-                   {"updatedReplicas", newest.status.replicas},
-                   {"readyReplicas", ready},
-                   {"availableReplicas", available}};
-    if (all == newest.status.replicas)
-        status["conditions"].push_back(
-            {{"type", "Progressing"},
-             {"status", "True"},
-             {"reason", "NewReplicaSetAvailable"},
-             {"message", "ReplicaSet \"" + newest.meta.name + "\" has successfully progressed."}});
-    return status;
-}
-
 bool haveOneRevision(const Pods& pods) {
     std::set<Text> revisions;
     for (const Pod* pod : pods)
@@ -184,7 +147,6 @@ Json controllerOf(const Objects& objects, const ControllerName& name, const Pods
     if (labels.empty()) return {};
     made["metadata"]["labels"] = labels;
     spec["selector"]["matchLabels"] = labels;
-    if (name.kind != Kind::Job) made["status"] = statusOf(name.kind, pods);
     switch (name.kind) {
     case Kind::ReplicaSet: completeReplicaSet(name, pods, made); return made;
     case Kind::Job: completeJob(pods, made); return made;
@@ -225,7 +187,6 @@ Json deploymentOf(const std::vector<api::ReplicaSet*>& sets) {
     if (plain.selector.empty()) return {};
     Json made;
     made["metadata"]["labels"] = api::codec::treeOf(plain.podTemplate->labels);
-    made["status"] = statusOf(sets, *newest);
     Json& spec = made["spec"] = std::move(api::encode(plain, 0)["spec"]);
     spec["replicas"] = replicas;
     spec["revisionHistoryLimit"] = std::max<std::size_t>(sets.size(), 10);

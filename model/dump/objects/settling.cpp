@@ -171,7 +171,8 @@ private:
             if (labelOf(*pod).empty()) continue;
             const Text* its = pod->meta.labels.find("pod-template-generation");
             if (generation && its && *its == *generation) return labelOf(*pod);
-            if (hasUpdatedPod) id = labelOf(*pod);
+            // Only an older generation proves that no pod is up to date.
+            if (hasUpdatedPod || !generation || !its) id = labelOf(*pod);
         }
         if (!id.empty()) return id;
         const std::string hash = controllers::safeEncode(set_.meta.uid.view().substr(0, 8));
@@ -202,6 +203,63 @@ private:
     const std::vector<Pod*>& pods_;
     std::vector<api::Object*> dumped_;
 };
+
+// A rebuilt workload has no counts, and a dump may lack them, too. The controller would write them
+// within seconds, but the first picture has no time for that.
+void completeCounts(api::Object& workload, const std::vector<Pod*>& pods) {
+    std::int32_t all = 0, ready = 0;
+    for (const Pod* pod : pods) {
+        all += controllers::isActive(*pod);
+        ready += controllers::isActive(*pod) && pod->ready();
+    }
+    if (all == 0) return;
+    if (workload.kind == Kind::ReplicaSet) {
+        ReplicaSet::Status& status = static_cast<ReplicaSet&>(workload).status;
+        if (status.readyReplicas == 0)
+            status = {all, all, ready, ready, workload.meta.generation, status.conditions};
+        return;
+    }
+    const bool daemon = workload.kind == Kind::DaemonSet;
+    if (api::codec::numberAt(contentAt(workload, "status"),
+                             daemon ? "numberReady" : "readyReplicas") > 0)
+        return;
+    editContent(workload, [&](Json& content) {
+        Json& status = content["status"];
+        const auto fill = [&](const char* field) {
+            if (api::codec::numberAt(status, field) == 0) status[field] = all;
+        };
+        fill(daemon ? "desiredNumberScheduled" : "replicas");
+        status[daemon ? "numberReady" : "readyReplicas"] = ready;
+        status[daemon ? "numberAvailable" : "availableReplicas"] = ready;
+        if (daemon) fill("currentNumberScheduled");
+        if (workload.kind != Kind::ReplicationController)
+            fill(daemon ? "updatedNumberScheduled" : "updatedReplicas");
+    });
+}
+
+void completeCounts(api::Deployment& deployment, const std::vector<ReplicaSet*>& sets) {
+    api::Deployment::Status& status = deployment.status;
+    if (status.readyReplicas > 0 || sets.empty()) return;
+    status.replicas = status.updatedReplicas = status.availableReplicas = 0;
+    Text newest;
+    for (const ReplicaSet* set : sets) {
+        status.replicas += set->status.replicas;
+        status.readyReplicas += set->status.readyReplicas;
+        status.availableReplicas += set->status.availableReplicas;
+        if (!controllers::sameTemplate(*set->podTemplate, *deployment.podTemplate)) continue;
+        status.updatedReplicas += set->status.replicas;
+        newest = set->meta.name;
+    }
+    if (newest.empty() || status.updatedReplicas != status.replicas ||
+        status.replicas != deployment.replicas || !status.conditions->empty())
+        return;
+    status.observedGeneration = deployment.meta.generation;
+    api::Condition& done = status.conditions.write().emplace_back();
+    done.type = "Progressing";
+    done.status = api::ConditionStatus::True;
+    done.reason = "NewReplicaSetAvailable";
+    done.message = "ReplicaSet \"" + newest + "\" has successfully progressed.";
+}
 
 // The model's clock shows another time of day than the real one did. A start that lies between the
 // last one and the dump only by that clock was not missed.
@@ -255,6 +313,12 @@ void settleWorkloads(Objects& objects, document::Origin& origin) {
                 if (controllers::isActive(*pod) &&
                     !pod->meta.hasFinalizer(controllers::trackingFinalizer))
                     pod->meta.finalizers.write().emplace_back(controllers::trackingFinalizer);
+    for (const Kind kind :
+         {Kind::ReplicaSet, Kind::StatefulSet, Kind::DaemonSet, Kind::ReplicationController})
+        for (api::Object* workload : objects.all(kind))
+            completeCounts(*workload, pods[nameOf(workload)]);
+    for (api::Deployment* deployment : objects.all<api::Deployment>())
+        completeCounts(*deployment, sets[nameOf(deployment)]);
     for (api::Object* cronJob : objects.all(Kind::CronJob)) keepFromCatchingUp(*cronJob);
 
     tellOf(origin.assumed,
