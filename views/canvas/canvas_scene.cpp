@@ -81,18 +81,20 @@ void CanvasScene::takePose() {
     static const diagram::MovieMap still;
     static const std::vector<cluster::Beat> noBeats;
     static const std::vector<cluster::Transit> noTransits;
-    pose_ = diagram::poseAt({.picture = picture(),
-                             .layout = layout_,
-                             .beats = frame_.beats ? *frame_.beats : noBeats,
-                             .transits = frame_.transits ? *frame_.transits : noTransits,
-                             .film = frame_.film ? *frame_.film : still,
-                             .movie = frame_.movieMs,
-                             .straight = frame_.speed > 4,
-                             .stillLife = frame_.speed > 8 || frame_.reducedMotion,
-                             .fades = frame_.reducedMotion,
-                             .settled = frame_.settled,
-                             .oneMover = !frame_.focus.isEmpty(),
-                             .verdicts = frame_.verdicts});
+    pose_ = diagram::poseAt(
+        {.picture = picture(),
+         .layout = layout_,
+         .beats = frame_.beats ? *frame_.beats : noBeats,
+         .transits = frame_.transits ? *frame_.transits : noTransits,
+         .film = frame_.film ? *frame_.film : still,
+         .movie = frame_.movieMs,
+         .straight = frame_.speed > 4,
+         // An answer must not freeze a pod on its way over words.
+         .stillLife = frame_.speed > 8 || frame_.reducedMotion || (frame_.whatIf && frame_.settled),
+         .fades = frame_.reducedMotion,
+         .settled = frame_.settled,
+         .oneMover = !frame_.focus.isEmpty(),
+         .verdicts = frame_.verdicts});
     update();
 }
 
@@ -201,7 +203,13 @@ void CanvasScene::drag(const DragItem& item) {
 // another cluster's snapshot, by its name.
 int CanvasScene::hueOf(const std::string& ns, const std::string& workload) const {
     constexpr auto looks = static_cast<std::size_t>(workloadLooks);
-    const auto place = frame_.cast ? frame_.cast->placeOf(ns, workload) : std::nullopt;
+    // The cast has not seen the pods of a dump come, and would recolour a workload at its next pod.
+    // Only a few machines stand before the first Node.
+    const auto& machines = picture().machines;
+    const bool imported = std::any_of(
+        machines.begin(), machines.begin() + std::min<std::ptrdiff_t>(8, std::ssize(machines)),
+        [](const auto& m) { return !m.spec.like.empty(); });
+    const auto place = frame_.cast && !imported ? frame_.cast->placeOf(ns, workload) : std::nullopt;
     if (place) return static_cast<int>(static_cast<std::size_t>(*place) % looks);
     std::size_t sum = 0;
     for (const char c : workload) sum = sum * 31 + static_cast<unsigned char>(c);

@@ -217,7 +217,8 @@ void SubjectTabs::setPicture(const cluster::Picture& picture, const application:
     const Line control = controlPlaneLine(picture), workloads = workloadsLine(picture),
                traffic = trafficLine(picture);
     tabs_[0]->setState(CanvasText::tr("Control plane"), control.says, control.news);
-    tabs_[1]->setState(CanvasText::tr("Workloads"), workloads.says, workloads.news);
+    tabs_[1]->setState(CanvasText::tr("Workloads"), workloads.says, workloads.news,
+                       workloads.brief);
     tabs_[2]->setState(CanvasText::tr("Traffic"), traffic.says, traffic.news, traffic.brief);
     const Line built = applicationLine(graph);
     tabs_[3]->setState(CanvasText::tr("Application"), built.says, built.news, built.brief);

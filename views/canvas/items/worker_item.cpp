@@ -27,6 +27,14 @@ const cluster::ProcessPicture* kubeletOf(const cluster::Picture& picture, std::u
     return nullptr;
 }
 
+// The end of "europe-west1-b" tells the zones of a region apart.
+QString briefZoneText(const QString& zone, const QStringList& all) {
+    const QString end = zone.section('-', -1);
+    const auto endsAlike = [&](const QString& other) { return other.section('-', -1) == end; };
+    const bool tells = end != zone && std::ranges::count_if(all, endsAlike) == 1;
+    return CanvasText::tr("zone %1").arg(tells ? QStringLiteral("…") + end : zone);
+}
+
 } // namespace
 
 void WorkerItem::drawKubelet(Drawing& d, const diagram::WorkerCard& card, bool hears) {
@@ -67,6 +75,16 @@ void WorkerItem::drawHeader(Drawing& d, const diagram::WorkerCard& card) {
         right = card.ear.x - 8;
     }
     if (look.px(12) > card.head.h) return;
+    const Words soft{.px = 12, .ink = look(Tone::InkSoft), .align = Qt::AlignRight};
+    const QStringList& zones = canvas().zones();
+    // The names of real nodes would leave no room for their zones, which a what-if is about.
+    const bool zoneFirst = !m.spec.like.empty() && !m.spec.zone.empty() && zones.size() > 1;
+    if (zoneFirst) {
+        const QString zone = d.firstThatFits({briefZoneText(toQString(m.spec.zone), zones)}, soft,
+                                             right - nameX - leastName - 10);
+        if (!zone.isEmpty())
+            right -= d.text({right - 4, middle + 0.36 * look.px(12)}, zone, soft) + 10;
+    }
     // A name becomes smaller before it is shortened.
     name.px = 16;
     while (name.px > 12 &&
@@ -77,7 +95,7 @@ void WorkerItem::drawHeader(Drawing& d, const diagram::WorkerCard& card) {
     const double nameEnd =
         nameX + d.text({nameX, middle + 0.36 * look.px(name.px)},
                        d.fits(withWideDigits(whole), name, name.widest) ? whole : host, name);
-    const Words soft{.px = 12, .ink = look(Tone::InkSoft), .align = Qt::AlignRight};
+    if (zoneFirst) return;
     const auto textOf = [](const QString& zone) { return CanvasText::tr("zone %1").arg(zone); };
     // A request comes into the card at its entry. Beside a card that says "zone a", one without
     // "zone b" would seem to be in none, so all zones have to fit.
@@ -87,7 +105,6 @@ void WorkerItem::drawHeader(Drawing& d, const diagram::WorkerCard& card) {
         return d.fits(text, soft, right - 4 - from - 10);
     };
     const QPointF at(right - 4, middle + 0.36 * look.px(12));
-    const QStringList& zones = canvas().zones();
     if (const QString none = CanvasText::tr("no machine"); !m.exists && fits(none))
         d.text(at, none, soft);
     else if (!m.spec.zone.empty() &&
