@@ -31,12 +31,11 @@ base::Result<document::Document> documentOfCluster(dump::Reading reading,
                                                    const ClusterSource& source,
                                                    const dump::DumpReader::Progress& progress) {
     const std::vector<base::Json>& objects = reading.dump.objects;
-    if (std::none_of(objects.begin(), objects.end(), isNode)) {
+    // kubectl's last words say why a context gave no node.
+    if (source.paths.empty() && !reading.warnings.empty())
+        reading.flaws = {reading.warnings.back()};
+    if (!reading.flaws.empty() && std::none_of(objects.begin(), objects.end(), isNode)) {
         const base::Sentence none{MAQUETA_TEXT("Import", "no node was found")};
-        if (reading.flaws.empty() && source.paths.empty() && !reading.warnings.empty())
-            reading.flaws.push_back(reading.warnings.back());
-        if (reading.flaws.empty())
-            return base::refusal(none, source.paths.empty() ? source.context : source.paths[0]);
         const base::Error& flaw = reading.flaws.front();
         return base::refusal({MAQUETA_TEXT("Refusals", "{what}; {hint}"),
                               {},

@@ -28,6 +28,19 @@ void printRoom(const base::Sentence& when, const whatif::Room& room) {
     printAnswerLine(room.message, 4);
 }
 
+void printHiccup(const whatif::Answer& answer) {
+    std::vector<base::Sentence> names;
+    for (const std::string& name : answer.hiccup.services) names.push_back(base::verbatim(name));
+    if (names.empty()) return;
+    const std::string howLong = answer.controlPlaneStops
+                                    ? "until the control plane is back"
+                                    : "for " + whatif::lengthText(answer.hiccup.length) +
+                                          ", until the dead pods are taken out";
+    print(stdout, "\n%zu %s some requests %s: %s.\n", names.size(),
+          names.size() == 1 ? "Service loses" : "Services lose", howLong.c_str(),
+          oneLine(whatif::listOf(names).text()).c_str());
+}
+
 } // namespace
 
 std::vector<std::string> assumptionsOf(const std::vector<base::Sentence>& ofRun,
@@ -60,10 +73,7 @@ void printAnswer(const whatif::Answer& answer) {
                         (o.length ? whatif::lengthText(*o.length) : o.until.text()) + ". " +
                         o.reason.text());
     });
-    if (const std::size_t n = answer.hiccup.services.size(); n > 0)
-        print(stdout, "\n%zu %s some requests for %s, until the dead pods are taken out.\n", n,
-              n == 1 ? "Service loses" : "Services lose",
-              whatif::lengthText(answer.hiccup.length).c_str());
+    printHiccup(answer);
     const std::string fates =
         answer.lostPods == 1 ? "What becomes of the pod"
                              : "What becomes of the " + std::to_string(answer.lostPods) + " pods";

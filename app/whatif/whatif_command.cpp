@@ -39,7 +39,8 @@ FILE is a document, or a dump as `maqueta import` reads it. It does not change.
   --language en|es          the report is in this language (en)
   --format text|json
 
-NODES is NAME or node=NAME, zone=NAME, pool=NAME, or any LABEL=VALUE.
+NODES is NAME, node/NAME or node=NAME, zone=NAME, pool=NAME, or any LABEL=VALUE.
+zone=b also finds europe-west1-b or us-east-1b, if no other zone ends like that.
 Questions can be combined. Nodes are added and workloads are scaled before anything is lost.
 
   maqueta whatif prod.maqueta --lose zone=b --add pool=large:3 --fit Deployment/shop/checkout
@@ -49,8 +50,12 @@ The exit status is 0 also when the answer is no.
 
 whatif::Nodes nodesIn(const std::string& word) {
     const std::size_t equals = word.find('=');
-    if (equals == std::string::npos) return {"node", word};
-    return {word.substr(0, equals), word.substr(equals + 1)};
+    whatif::Nodes nodes{"node", word};
+    if (equals != std::string::npos) nodes = {word.substr(0, equals), word.substr(equals + 1)};
+    // `kubectl get nodes -o name` prints "node/NAME".
+    for (const std::string_view kind : {"node/", "nodes/", "no/", "Node/"})
+        if (nodes.key == "node" && nodes.value.starts_with(kind)) nodes.value.erase(0, kind.size());
+    return nodes;
 }
 
 // It takes "KIND/NAMESPACE/NAME", or "KIND/NAME" for the namespace "default".

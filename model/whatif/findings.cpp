@@ -62,7 +62,6 @@ public:
 
     void find() {
         answer_.controlPlaneStops = !run_.plan.lost.empty() && !controlPlaneWorks(run_.after);
-        answer_.moves = witness_.moves();
         if (!witness_.hiccup().services.empty()) answer_.hiccup = witness_.hiccup();
         for (const Seat& seat : witness_.seats()) {
             verdicts_.push_back(judge(seat));
@@ -73,6 +72,7 @@ public:
             else if (!verdict.reason.empty() && verdict.fate != Fate::NoRoom)
                 answer_.stranded.push_back({nameOf(*seat.pod), verdict.reason});
         }
+        listMoves();
         findBlocked();
         countFates();
         for (const auto& [workload, track] : witness_.tracks())
@@ -228,6 +228,33 @@ private:
                 {MAQUETA_TEXT("WhatIf", "until its pod is ready")}};
     }
 
+    // A rollout may end a successor again. Then the pod counts as not needed, and has not moved.
+    void listMoves() {
+        std::set<std::string> needless;
+        for (std::size_t i = 0; i < verdicts_.size(); ++i)
+            if (const Seat& seat = witness_.seats()[i];
+                seat.placed && verdicts_[i].fate == Fate::NotNeeded)
+                needless.insert(nameOf(*seat.placed));
+        for (auto move = witness_.moves().rbegin(); move != witness_.moves().rend(); ++move) {
+            if (needless.contains(move->successor))
+                needless.insert(move->pod);
+            else
+                answer_.moves.push_back(*move);
+        }
+        std::reverse(answer_.moves.begin(), answer_.moves.end());
+    }
+
+    std::size_t timesMoved(const Seat& seat) const {
+        std::size_t times = 0;
+        std::string name = nameOf(*seat.first);
+        for (const Move& move : answer_.moves) {
+            if (move.pod != name) continue;
+            name = move.successor;
+            ++times;
+        }
+        return times;
+    }
+
     void findBlocked() {
         std::set<std::string> stuck; // The drains of these nodes have failed, or still wait.
         for (const auto& [node, error] : run_.drains)
@@ -306,9 +333,13 @@ private:
         }
         bool daemons = !counts.contains(Fate::NotNeeded);
         for (const PodRef& pod : witness_.leftWithNodes()) {
-            count(Fate::NotNeeded, *pod, {"Pod " + nameOf(*pod), answer_.struck});
             const api::OwnerReference* owner = pod->meta.controller();
-            daemons = daemons && owner && owner->kind == "DaemonSet";
+            const bool daemon = owner && owner->kind == "DaemonSet";
+            // The control plane consists of mirror pods.
+            const bool missed = answer_.controlPlaneStops && !daemon && belongsToItsNode(*pod);
+            count(missed ? Fate::Stuck : Fate::NotNeeded, *pod,
+                  {"Pod " + nameOf(*pod), answer_.struck});
+            daemons = daemons && (daemon || missed);
         }
         for (auto& [fate, entry] : counts) {
             const char* const patterns[] = {
@@ -362,14 +393,17 @@ private:
         outage.cause = !lost ? Cause::Preempted : served == 1 ? Cause::OnlyPod : Cause::AllPods;
         const bool only = outage.cause == Cause::OnlyPod;
         if (only) nodes = {seat.placed->nodeName.str()};
+        const std::size_t moves = only ? timesMoved(seat) : 0;
         outage.reason = {
-            !lost  ? MAQUETA_TEXT("WhatIf", "It has to make room for other pods.")
+            !lost ? MAQUETA_TEXT("WhatIf", "It has to make room for other pods.")
+            : moves > 1
+                ? MAQUETA_TEXT("WhatIf", "Its only pod moves {moves} times, and ends up {where}.")
             : only ? MAQUETA_TEXT("WhatIf", "Its only pod is replaced {where}.")
             : nodes.size() > 1 && !run_.plan.upgraded.empty()
                 ? MAQUETA_TEXT("WhatIf", "Its last pod is evicted before another is ready.")
             : served == 2 ? MAQUETA_TEXT("WhatIf", "Both pods were {where}.")
                           : MAQUETA_TEXT("WhatIf", "All {n} pods were {where}."),
-            {{"n", std::to_string(served)}},
+            {{"n", std::to_string(served)}, {"moves", std::to_string(moves)}},
             {{"where", whereAre(table_, nodes, byZone())}}};
         return outage;
     }

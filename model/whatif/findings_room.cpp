@@ -147,7 +147,7 @@ void findUnscheduled(const Aftermath& run, Answer& answer) {
         Shortage shortage = shortageOf(workload, pods.size());
         shortage.message = api::findCondition(pod.status.conditions, "PodScheduled")->message.str();
         shortage.why = {"Pod " + nameOf(pod), answer.ended};
-        describe(shortage, pod, refusal, namesPool);
+        describe(shortage, pod, refusal, namesPool && !refusal.pool.empty());
         for (const std::string& name : refusal.full)
             if (NodeLoad* node = loadNamed(answer.nodes, name)) node->full = true;
         if (const std::string pool = grower.hold(pods, refusal.pool); !pool.empty())

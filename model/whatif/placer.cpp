@@ -3,12 +3,14 @@
 #include "api/codec/codec.h"
 #include "api/names.h"
 #include "api/registry/registry.h"
+#include "api/selectors/matching.h"
 #include "api/selectors/node_place.h"
 #include "cluster/world.h"
 #include "expectations/objects.h"
 #include "scheduler/framework/pod_volumes.h"
 
 #include <algorithm>
+#include <functional>
 
 namespace maqueta::whatif {
 namespace {
@@ -34,6 +36,42 @@ int weightOf(const std::string& limit, const scheduler::Status& status) {
     if (limit == "node-affinity") return 2;
     const bool never = status.code == scheduler::Code::UnschedulableAndUnresolvable;
     return never && status.plugin != "NodeResourcesFit" ? 3 : 4;
+}
+
+// It says whether the pod could run on the node, if that were well and had only its own pods.
+bool suitsWhenEmpty(const scheduler::NodeInfo& node, const api::Pod& pod,
+                    const scheduler::Amounts& wanted) {
+    const auto repels = [&](const api::Taint& taint) {
+        return taint.effect != "PreferNoSchedule" &&
+               !taint.key.view().starts_with("node.kubernetes.io/") &&
+               !api::tolerates(pod.spec->tolerations, taint);
+    };
+    if (std::ranges::any_of(*node.node->taints, repels) ||
+        !api::matchesRequiredNodeAffinity(*pod.spec, *node.node))
+        return false;
+    scheduler::NodeInfo empty;
+    for (const scheduler::PodInfo& each : *node.pods)
+        if (belongsToItsNode(*each.pod)) empty.add(each);
+    const auto holds = [&](auto amountIn) {
+        const std::int64_t has = std::invoke(amountIn, node.allocatable);
+        const std::int64_t asked = std::invoke(amountIn, wanted);
+        return asked <= 0 ||
+               (asked <= has && std::invoke(amountIn, empty.requested) <= has - asked);
+    };
+    using scheduler::Amounts;
+    return holds(&Amounts::milliCpu) && holds(&Amounts::memory) &&
+           holds(&Amounts::ephemeralStorage) &&
+           std::ranges::all_of(*wanted.scalars, [&](const auto& scalar) {
+               return holds([&](const Amounts& amounts) { return amounts.scalar(scalar.first); });
+           });
+}
+
+std::string commonestPool(const std::vector<const api::Node*>& nodes) {
+    std::map<std::string, std::size_t> pools;
+    for (const api::Node* node : nodes) ++pools[api::poolNameOf(*node)];
+    const auto most =
+        std::ranges::max_element(pools, {}, [](const auto& entry) { return entry.second; });
+    return most == pools.end() ? std::string() : most->first;
 }
 
 } // namespace
@@ -91,34 +129,43 @@ Placer::Refusal Placer::whyNot(const api::Pod& pod) const {
     Refusal refusal{found.message(), "unschedulable"};
     if (!found.absent.ok()) refusal.limit = limitOf(found.absent.plugin, found.absent.message());
 
+    std::vector<bool> suits(cache_.slots());
+    std::vector<const api::Node*> suiting;
+    for (const std::uint32_t slot : cache_.order()) {
+        suits[slot] = suitsWhenEmpty(cache_.node(slot), pod, facts->requests);
+        if (suits[slot]) suiting.push_back(cache_.node(slot).node.get());
+    }
+
     struct Tally {
         int weight = 0;
-        std::vector<const api::Node*> nodes;
+        std::size_t nodes = 0;
+        std::vector<const api::Node*> suiting; // These suit the pod, and take pods.
         bool resource = false;
     };
     std::map<std::string, Tally> tallies;
     for (const auto& [node, status] : found.rejected) {
         if (node->allowedPods == 0) continue;
         const bool resource = status.plugin == "NodeResourcesFit";
-        if (resource) refusal.full.emplace_back(node->name());
+        if (resource && suits[node->slot]) refusal.full.emplace_back(node->name());
         for (const std::string& reason : status.reasons) {
             const std::string limit = limitOf(status.plugin, reason);
             Tally& tally = tallies[limit];
             tally.weight = std::max(tally.weight, weightOf(limit, status));
-            tally.nodes.push_back(node->node.get());
+            ++tally.nodes;
+            if (suits[node->slot] && limit != "unschedulable" && limit != "taint")
+                tally.suiting.push_back(node->node.get());
             tally.resource = resource;
         }
     }
     const auto most = std::ranges::max_element(tallies, {}, [](const auto& entry) {
-        return std::tuple(entry.second.weight, entry.second.nodes.size(), entry.second.resource);
+        const Tally& tally = entry.second;
+        return std::tuple(!tally.suiting.empty(), tally.weight, tally.suiting.size(), tally.nodes,
+                          tally.resource);
     });
     if (most == tallies.end()) return refusal;
     refusal.limit = most->first;
     refusal.resource = most->second.resource;
-    std::map<std::string, std::size_t> pools;
-    for (const api::Node* node : most->second.nodes) ++pools[api::poolNameOf(*node)];
-    refusal.pool =
-        std::ranges::max_element(pools, {}, [](const auto& entry) { return entry.second; })->first;
+    refusal.pool = commonestPool(most->second.suiting.empty() ? suiting : most->second.suiting);
     return refusal;
 }
 

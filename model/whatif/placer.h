@@ -22,7 +22,7 @@ public:
         std::string message;
         std::string limit = {}; // Room::limit lists the words.
         bool resource = false;  // The limit is one.
-        std::string pool = {};  // Most of the nodes that refuse for this reason are of this pool.
+        std::string pool = {};  // An empty node of it would hold the pod. There may be none.
         std::vector<std::string> full = {}; // These nodes lack only the resources.
     };
     Refusal whyNot(const api::Pod& pod) const;

@@ -20,7 +20,7 @@ public:
     Planner(const cluster::World& world, Plan& plan)
         : world_(world), table_(world.storeRoot().table), plan_(plan) {}
 
-    base::Status operator()(const Lose& lose) {
+    base::Status operator()(Lose& lose) {
         if (base::Status status = take(lose.nodes, plan_.lost); !status) return status;
         std::erase_if(plan_.lost,
                       [&](const std::string& name) { return !expectations::isOn(world_, name); });
@@ -31,8 +31,9 @@ public:
                 plan_.lost.insert(spec.name);
         return {};
     }
-    base::Status operator()(const Drain& drain) { return take(drain.nodes, plan_.drained); }
-    base::Status operator()(const Upgrade& upgrade) {
+    base::Status operator()(Drain& drain) { return take(drain.nodes, plan_.drained); }
+    base::Status operator()(Upgrade& upgrade) {
+        spellOutZone(upgrade.nodes);
         const auto nodes = findNodes(table_, upgrade.nodes);
         if (!nodes) return nodes.error();
         for (const api::Node* node : *nodes)
@@ -54,7 +55,8 @@ public:
         plan_.edited.push_back(w);
         return {};
     }
-    base::Status operator()(const AddNodes& add) {
+    base::Status operator()(AddNodes& add) {
+        spellOutZone(add.like);
         additions_.push_back(add);
         return {};
     }
@@ -102,7 +104,22 @@ private:
     const cluster::MachineSpec& specOf(std::string_view name) const {
         return world_.machine(world_.findMachine(name)).spec;
     }
-    base::Status take(const Nodes& chosen, std::set<std::string>& names) {
+    // "b" stands for europe-west1-b or us-east-1b, where no other zone ends like that.
+    void spellOutZone(Nodes& chosen) const {
+        const std::string& end = chosen.value;
+        if (!namesZone(chosen) || end.empty() || findNodes(table_, chosen)) return;
+        const auto isDigit = [](char c) { return c >= '0' && c <= '9'; };
+        std::set<std::string> meant;
+        for (const api::Node* node : allNodes(table_)) {
+            const std::string zone = zoneOf(*node);
+            if (zone.size() <= end.size() || !zone.ends_with(end)) continue;
+            const char before = zone[zone.size() - end.size() - 1];
+            if (before == '-' || (isDigit(before) && !isDigit(end.front()))) meant.insert(zone);
+        }
+        if (meant.size() == 1) chosen.value = *meant.begin();
+    }
+    base::Status take(Nodes& chosen, std::set<std::string>& names) {
+        spellOutZone(chosen);
         const auto nodes = findNodes(table_, chosen);
         if (!nodes) return nodes.error();
         for (const api::Node* node : *nodes) names.insert(node->meta.name.str());

@@ -88,33 +88,43 @@ std::vector<Sentence> harmsIn(const Answer& answer) {
     return harms;
 }
 
-Sentence howLongDown(const std::vector<Outage>& down) {
+// "It" is clear only where the outage is all that the headline tells.
+Sentence howLongDown(const std::vector<Outage>& down, bool onlyHarm) {
+    constexpr std::size_t longestName = 30;
     const auto forGood = std::ranges::count_if(down, [](const Outage& o) { return !o.length; });
     const base::SentenceFields fields{
         {"n", std::to_string(forGood)},
+        {"name", down.front().workload.name},
         {"all", std::to_string(down.size())},
         {"length", lengthText(down.front().length.value_or(sim::Duration{}))}};
     const bool one = down.size() == 1;
     if (forGood == 0)
-        return {one ? MAQUETA_TEXT("WhatIf", "It is back after {length}.")
-                    : MAQUETA_TEXT("WhatIf", "The longest outage lasts {length}."),
+        return {!one       ? MAQUETA_TEXT("WhatIf", "The longest outage lasts {length}.")
+                : onlyHarm ? MAQUETA_TEXT("WhatIf", "It is back after {length}.")
+                           : MAQUETA_TEXT("WhatIf", "{name} is back after {length}."),
                 fields};
     if (one)
-        return {MAQUETA_TEXT("WhatIf", "It stays down {until}."), {}, {{"until", down[0].until}}};
+        return {onlyHarm ? MAQUETA_TEXT("WhatIf", "It stays down {until}.")
+                         : MAQUETA_TEXT("WhatIf", "{name} stays down {until}."),
+                fields,
+                {{"until", down[0].until}}};
+    if (forGood == 1 && down.front().workload.name.size() <= longestName)
+        return {MAQUETA_TEXT("WhatIf", "Of the {all}, {name} stays down."), fields};
     return {forGood == std::ssize(down) ? MAQUETA_TEXT("WhatIf", "They all stay down.")
             : forGood == 1              ? MAQUETA_TEXT("WhatIf", "One of the {all} stays down.")
                                         : MAQUETA_TEXT("WhatIf", "{n} of the {all} stay down."),
             fields};
 }
 
-Sentence detailOf(const Answer& answer) {
-    if (!answer.down.empty()) return howLongDown(answer.down);
+Sentence detailOf(const Answer& answer, std::size_t harms) {
+    if (!answer.down.empty()) return howLongDown(answer.down, harms == 1);
     if (!answer.blocked.empty())
         return {"{pod}: {reason}",
                 {{"pod", answer.blocked.front().pod}},
                 {{"reason", answer.blocked.front().reason}}};
     if (answer.ok && answer.lostPods == 0 && asksFor<Lose>(answer.question))
         return {MAQUETA_TEXT("WhatIf", "No pod runs there.")};
+    if (answer.controlPlaneStops) return {MAQUETA_TEXT("WhatIf", "The other pods go on running.")};
     if (!answer.ok) return {MAQUETA_TEXT("WhatIf", "Nothing goes down.")};
     for (const FateCount& count : answer.fates)
         if (count.fate == Fate::RunsAgain)
@@ -277,7 +287,10 @@ void sumUp(Answer& answer) {
     if (answer.ok) harms.push_back({MAQUETA_TEXT("WhatIf", "nothing goes down")});
     answer.headline = {
         "{condition}, {harms}.", {}, {{"condition", answer.condition}, {"harms", listOf(harms)}}};
-    std::vector<Sentence> rest{detailOf(answer)};
+    std::vector<Sentence> rest{detailOf(answer, harms.size())};
+    if (answer.controlPlaneStops)
+        rest.insert(rest.begin(), Sentence{MAQUETA_TEXT(
+                                      "WhatIf", "Nothing can be changed or replaced any more.")});
     if (!answer.blocked.empty() && asksFor<Upgrade>(answer.question) &&
         !asksFor<Drain>(answer.question))
         rest.insert(rest.begin(), {MAQUETA_TEXT("WhatIf", "The upgrade stops at {node}."),

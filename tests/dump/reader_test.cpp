@@ -324,6 +324,11 @@ void ReaderTest::aFlawSaysWhereItIs() {
     const base::Error cut = readingOf(both.substr(0, both.find("Pod"))).flaws.at(0);
     QCOMPARE(cut.line, 4);
     QVERIFY2(cut.message.find("is not closed") != string::npos, cut.message.c_str());
+    for (const auto& [text, told] :
+         {std::pair{" \n", "the file is empty"},
+          {"NAME   STATUS\na      Ready\n", "use kubectl get with -o json"},
+          {"# Notes\n\n**Read** this.\n", "this is not what kubectl"}})
+        QVERIFY2(readingOf(text).flaws.at(0).message.find(told) != string::npos, told);
 }
 
 void ReaderTest::whatIsAboveTheLimitsOrCancelledIsRefused() {

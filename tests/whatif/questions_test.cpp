@@ -17,19 +17,29 @@ using whatif::Question;
 // The nodes a1, a2, b1 and b2 have 2 CPUs each, and stand in the zone of their letter.
 class AskedCluster {
 public:
-    AskedCluster() {
+    explicit AskedCluster(const std::string& region = {}) {
         for (const std::string name : {"a1", "a2", "b1", "b2"}) {
             Json node = Json::parse(R"({"apiVersion": "v1", "kind": "Node", "status": {
                 "capacity": {"cpu": "2", "memory": "8Gi", "pods": "10"},
                 "allocatable": {"cpu": "2", "memory": "8Gi", "pods": "10"},
                 "conditions": [{"type": "Ready", "status": "True"}]}})");
-            node["metadata"] = {{"name", name},
-                                {"labels",
-                                 {{"kubernetes.io/hostname", name},
-                                  {"failure-domain.beta.kubernetes.io/zone", name.substr(0, 1)},
-                                  {"agentpool", "main"}}}};
+            node["metadata"] = {
+                {"name", name},
+                {"labels",
+                 {{"kubernetes.io/hostname", name},
+                  {"failure-domain.beta.kubernetes.io/zone", region + name.substr(0, 1)},
+                  {"agentpool", "main"}}}};
             dump_.objects.push_back(std::move(node));
         }
+    }
+
+    // b2 becomes a pool with two GPUs, and web uses one. It must be called first.
+    AskedCluster& infers() {
+        const Json two = {{"nvidia.com/gpu", "2"}};
+        patch({{"metadata", {{"labels", {{"agentpool", "gpu"}}}}},
+               {"status", {{"capacity", two}, {"allocatable", two}}}});
+        return web({"b2"}, "100m", R"({"containers": [{"name": "c", "image": "infer:1",
+            "resources": {"requests": {"nvidia.com/gpu": 1}, "limits": {"nvidia.com/gpu": 1}}}]})");
     }
 
     // The workload has a pod on each of the nodes. The import makes its object from them.
@@ -169,7 +179,21 @@ std::vector<AskedRow> rowsOfLosses() {
              .web({"b1"}, "1500m",
                   R"({"priorityClassName": "system-cluster-critical", "priority": 2000000000})"),
          {{losingB1}},
-         {"web goes down and 1 pod finds no room. It is back after"}},
+         {"web goes down and 1 pod finds no room. web is back after"}},
+        {"the only pool with GPUs is lost",
+         C().infers(),
+         {{losingB}},
+         {"web stays down until there is room.", "1 nvidia.com/gpu in the pool “gpu”."}},
+        {"one of two does not come back",
+         C().runs("StatefulSet", "db", {"b1"}).web({"b1"}),
+         {{losingB1}},
+         {"Of the 2, db stays down."}},
+        {"a letter names a zone of GKE",
+         C("europe-west1-"),
+         {{losingB}},
+         {"Without zone europe-west1-b,"}},
+        {"a letter names a zone of EKS", C("us-east-1"), {{losingB}}, {"Without zone us-east-1b,"}},
+        {"the end of a word names no zone", C("la"), {{losingB}}, {"there is no zone b"}},
         {"a name is misspelt", C(), {{whatif::Lose{{"pool", "mian"}}}}, {"did you mean main?"}}};
 }
 
@@ -191,6 +215,10 @@ std::vector<AskedRow> rowsOfDrains() {
              C().web({"a1", "b2"}).keepsOfWeb(1),
              {{whatif::Upgrade{}}},
              {"If you upgrade all nodes, nothing goes down. 2 pods run again"}},
+            {"an upgrade moves a pod more than once",
+             C().web({"a1"}),
+             {{whatif::Upgrade{}}},
+             {"Its only pod moves"}},
             {"a budget ends an upgrade",
              C().web({"a2"}).keepsOfWeb(1),
              {{whatif::Upgrade{}}},
@@ -209,6 +237,10 @@ std::vector<AskedRow> rowsOfRoom() {
          {{}, theWeb},
          {"11 more pods of web fit. CPU runs out first.", "limit cpu"}},
         {"the nodes take no more pods", C().web({"a1"}), {{}, theWeb}, {"39 more", "limit pods"}},
+        {"only a pool that could hold the pod is named",
+         C().infers(),
+         {{}, theWeb},
+         {"1 more pod of web fits. nvidia.com/gpu in the pool “gpu” runs out first."}},
         {"each node takes one",
          C().web({"a1"}, "100m", apart),
          {{}, theWeb},

@@ -42,6 +42,25 @@ base::Error brokenOff(const std::string& file, base::TextPlace place = {}) {
                          place.column);
 }
 
+// It says what a text is that cannot be a dump, and nothing for one that may be a damaged dump.
+base::Sentence whyNoDump(std::string_view text) {
+    const std::size_t first = text.find_first_not_of(" \t\r\n");
+    if (first == text.npos) return {MAQUETA_TEXT("Import", "the file is empty")};
+    const std::string beginning = "\n" + std::string(text.substr(first, 8192));
+    const auto hasLine = [&](std::initializer_list<const char*> starts) {
+        return std::ranges::any_of(starts, [&](const char* start) {
+            return beginning.find(std::string("\n") + start) != beginning.npos;
+        });
+    };
+    if (text[first] == '[' ||
+        hasLine({"{", "apiVersion:", "kind:", "items:", "metadata:", "- apiVersion:"}))
+        return {};
+    if (hasLine({"NAME ", "NAMESPACE ", "Name: "}))
+        return {MAQUETA_TEXT("Import", "kubectl printed this for people to read: use kubectl get "
+                                       "with -o json")};
+    return {MAQUETA_TEXT("Import", "this is not what kubectl get prints with -o json or -o yaml")};
+}
+
 // The error's place counts from the beginning of a part, which stands at `place` in the file.
 base::Error placedInFile(base::Error error, base::TextPlace place) {
     if (error.line <= 1) error.column += place.column - 1;
@@ -101,7 +120,13 @@ public:
         if (refusal_) return *refusal_;
         return {};
     }
-    Reading finish() { return std::move(collector_).finish(); }
+    Reading finish() {
+        Reading reading = std::move(collector_).finish();
+        // Among the files of a dump, one that is empty or holds prose does no harm.
+        if (noDump_ && reading.files.size() == 1 && reading.dump.objects.empty())
+            reading.flaws = {*noDump_};
+        return reading;
+    }
 
 private:
     bool goesOn(double done) {
@@ -147,6 +172,8 @@ private:
                 name));
         else
             readText(name, bytes);
+        // What is left of a damaged file says nothing about its form.
+        if (content.isDamaged()) noDump_.reset();
     }
 
     void readArchive(const std::string& name, Content& content, std::string block) {
@@ -232,6 +259,8 @@ private:
     void readText(const std::string& name, std::string_view bytes) {
         std::string storage;
         const std::string_view text = base::asUtf8(bytes, storage);
+        if (base::Sentence why = whyNoDump(text); !why.empty())
+            noDump_ = base::refusal(std::move(why), name);
         if (text.substr(0, tarBlock).find('\0') != text.npos) return;
         const TextParts cut = cutIntoParts(text, mostDumpObjects - values_);
         if (!count(cut.values, name)) return;
@@ -306,6 +335,7 @@ private:
     DumpReader::Progress progress_;
     Collector collector_;
     std::optional<base::Error> refusal_;
+    std::optional<base::Error> noDump_;
     const Content* archive_ = nullptr;
     std::size_t bytes_ = 0;
     std::size_t values_ = 0;
