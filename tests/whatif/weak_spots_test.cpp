@@ -173,7 +173,9 @@ void WeakSpotsTest::eachWeaknessHasOneRowAndItsRemedyIsJudged() {
         qInfo("%s", story.row);
         const history::History history = story.cluster.opened();
         const whatif::WeakSpots spots = weakSpotsOf(history.world());
-        QCOMPARE(spots.ranked.size(), 1U);
+        QVERIFY(!spots.ranked.empty());
+        // A pod without a controller blocks a drain as well.
+        QCOMPARE(spots.ranked.size(), spots.ranked.front().workload.kind == "Pod" ? 2U : 1U);
         const whatif::WeakSpot& spot = spots.ranked.front();
         QVERIFY(spot.remedy);
         const base::Sentence cells[] = {spot.weakness, spot.cost, spot.see, spot.remedy->title};

@@ -16,6 +16,7 @@
 #include "views/whatif/weak_spots_page.h"
 #include "views/whatif/whatif_panel.h"
 #include "views/whatif/whatif_words.h"
+#include "whatif/words.h"
 
 #include <QFileDialog>
 #include <QMainWindow>
@@ -331,6 +332,10 @@ void WhatIfConnections::writeReport(const views::Frame& frame, const QString& pa
     std::optional<whatif::Answer> answer;
     if (state->answer) answer = *state->answer;
     if (answer && state->fit) answer->fit = *state->fit;
+    if (answer && state->remedy && state->remedy->tried) {
+        answer->rest = whatif::inARow({answer->headline, answer->rest});
+        answer->headline = state->remedy->tried->says;
+    }
     const views::Report report{.frame = frame,
                                .name = QFileInfo(views_.files->path()).completeBaseName(),
                                .origin = moment->origin.get(),

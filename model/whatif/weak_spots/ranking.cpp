@@ -236,6 +236,15 @@ private:
         });
         if (blocked == answer_.blocked.end()) return {};
         Finding finding = begin(suspect, SpotKind::Budget, Harm::BlocksDrain);
+        finding.spot.cost = {MAQUETA_TEXT("WhatIf", "blocks the drain of {node}"),
+                             {{"node", blocked->node}}};
+        finding.spot.reason = blocked->reason;
+        if (suspect.guards.empty()) {
+            finding.spot.kind = SpotKind::NoOwner;
+            finding.spot.weakness = {
+                MAQUETA_TEXT("WhatIf", "Without a controller, only --force evicts it")};
+            return finding;
+        }
         const Guard& guard = suspect.guards.front();
         finding.spot.weakness = {
             suspect.guards.size() > 1 ? MAQUETA_TEXT("WhatIf", "{budgets} budgets cover one pod")
@@ -246,9 +255,6 @@ private:
              {"keeps", std::to_string(guard.keeps)},
              {"ready", std::to_string(guard.ready)},
              {"count", std::to_string(guard.pods)}}};
-        finding.spot.cost = {MAQUETA_TEXT("WhatIf", "blocks the drain of {node}"),
-                             {{"node", blocked->node}}};
-        finding.spot.reason = blocked->reason;
         return finding;
     }
 
@@ -321,7 +327,7 @@ private:
 } // namespace
 
 Concern concernOf(const WeakSpot& spot) {
-    if (spot.kind == SpotKind::Budget) return Concern::Drains;
+    if (spot.harm == Harm::BlocksDrain) return Concern::Drains;
     if (spot.kind == SpotKind::NoRequests) return Concern::Memory;
     return spot.kind == SpotKind::NoRoom && spot.harm == Harm::LacksPods ? Concern::Room
                                                                          : Concern::Placement;

@@ -232,8 +232,16 @@ private:
 
     std::int32_t addNodes(const AddNodes& more) {
         remedy_.changes.emplace_back(more);
-        warn(MAQUETA_TEXT("WhatIf", "No manifest adds nodes: order more of the sort {like}."),
-             {{"like", more.like.value}});
+        const auto models = findNodes(survey_.root.table, more.like);
+        if (!models) return more.count;
+        warn(MAQUETA_TEXT("WhatIf", "No manifest adds nodes, so order more like {node}."),
+             {{"node", models->front()->meta.name.str()}});
+        const auto isElsewhere = [&](const api::Node* node) {
+            return zoneOf(*node) != zoneOf(*models->front());
+        };
+        if (more.count > 1 && std::ranges::any_of(*models, isElsewhere))
+            warn(MAQUETA_TEXT("WhatIf",
+                              "Each zone gets its share, because any of them may be lost."));
         return more.count;
     }
 
@@ -341,6 +349,7 @@ private:
     }
 
     void loosenBudgets() {
+        if (suspect_.guards.empty()) return spread();
         const Guard& kept = suspect_.guards.front();
         if (suspect_.guards.size() > 1) {
             const Json rule = ruleThatLeavesOut();

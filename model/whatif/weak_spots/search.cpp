@@ -35,6 +35,8 @@ struct TrialSeries {
 
     void take(const Answer& answer) {
         if (!answer.refused.empty()) return giveUp(answer.refused);
+        // The nodes are tried after the zones, so the smaller loss is the one that stays.
+        if (answer.controlPlaneStops) stopsControlPlane = answer.condition;
         findings.read(survey, trials[done++], answer, run->afterwards().storeRoot().table);
         for (const base::Sentence& sentence : answer.assumed)
             if (std::ranges::none_of(assumed, [&](const base::Sentence& known) {
@@ -55,6 +57,7 @@ struct TrialSeries {
     std::size_t done = 0;
     std::size_t refused = 0;
     std::string refusal;
+    base::Sentence stopsControlPlane;
     std::optional<Run> run;
     Findings findings;
     std::vector<base::Sentence> assumed;
@@ -89,6 +92,11 @@ struct WeakSpotSearch::State {
                         {MAQUETA_TEXT("WhatIf", "{count} {count|workload has|workloads have} no "
                                                 "ready pod today, and {count|was|were} not tried."),
                          {{"count", std::to_string(down)}}}});
+        if (!series.stopsControlPlane.empty())
+            found.headline = inARow({found.headline,
+                                     {MAQUETA_TEXT("WhatIf", "{loss}, the control plane stops."),
+                                      {},
+                                      {{"loss", series.stopsControlPlane}}}});
         found.counts = countsOf(found.ranked);
         if (series.refused > 0)
             found.assumed.push_back(

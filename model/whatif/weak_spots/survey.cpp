@@ -142,6 +142,7 @@ Survey::Survey(const cluster::World& world) : root(world.storeRoot()) {
         noteTies(*this, suspect, pod, site->second);
         if (const auto found = guards.find(&pod); found != guards.end())
             noteGuards(suspect, pod, found->second);
+        if (!pod.meta.controller()) ++suspect.guarded[site->first];
     });
     std::erase_if(alreadyDown, [&](const Workload& each) { return suspects.contains(each); });
     excuseNodeAgents(*this);

@@ -146,7 +146,7 @@ Trials trialsFor(const Survey& survey) {
 
 std::vector<Trial> trialsAgainst(const Survey& survey, const Suspect& suspect,
                                  const WeakSpot& spot) {
-    const Does does = spot.kind == WeakSpot::Kind::Budget       ? Does::DrainNodes
+    const Does does = spot.harm == WeakSpot::Harm::BlocksDrain  ? Does::DrainNodes
                       : spot.kind == WeakSpot::Kind::NoRequests ? Does::FillNodes
                                                                 : Does::LoseNodes;
     // The nodes on which it suffered are tried first.

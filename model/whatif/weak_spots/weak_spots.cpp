@@ -62,7 +62,7 @@ std::string_view text(WeakSpot::Kind kind) {
 std::vector<std::string> nodesHit(const WeakSpot& spot, const Answer& answer) {
     const auto isIts = [&](const auto& row) { return row.workload == spot.workload; };
     std::vector<std::string> nodes;
-    if (spot.kind == WeakSpot::Kind::Budget) {
+    if (spot.harm == WeakSpot::Harm::BlocksDrain) {
         for (const Blocked& blocked : answer.blocked)
             if (isIts(blocked) && std::ranges::count(nodes, blocked.node) == 0)
                 nodes.push_back(blocked.node);

@@ -27,10 +27,7 @@ public:
     explicit ReportWriter(const Report& report) : report_(report) {}
 
     QByteArray pdf() {
-        const QString title =
-            report_.answer
-                ? tr("What if: %1").arg(sentenceText(sentenceOf(report_.answer->question)))
-                : tr("Weak spots");
+        const QString title = report_.answer ? titleOf(report_.answer->question) : tr("Weak spots");
         writeOpening(title);
         writeBoard();
         if (const whatif::Answer* answer = report_.answer) {
@@ -75,6 +72,24 @@ private:
                                                                  : report_.name;
     }
 
+    // A question that begins with a remedy is named after it.
+    QString titleOf(whatif::Question question) const {
+        const whatif::WeakSpots none;
+        const whatif::WeakSpots& spots = report_.weakSpots ? *report_.weakSpots : none;
+        for (const whatif::WeakSpot& spot : spots.ranked) {
+            if (!spot.remedy) continue;
+            const auto [missing, rest] =
+                std::ranges::mismatch(spot.remedy->changes, question.changes);
+            if (missing != spot.remedy->changes.end()) continue;
+            question.changes.erase(question.changes.begin(), rest);
+            const QString remedy =
+                tr("A remedy for %1: %2")
+                    .arg(said(spot.workload.name), sentenceText(spot.remedy->title));
+            return question.changes.empty() ? remedy : remedy + dot() + titleOf(question);
+        }
+        return tr("What if: %1").arg(sentenceText(sentenceOf(question)));
+    }
+
     template <class Items>
     void writeTable(const std::vector<ReportPages::Column>& columns, const Items& items,
                     const auto& rowOf) {
@@ -110,6 +125,9 @@ private:
             pages_.paragraph(sentenceText(spots->headline), 21, semiBold);
             pages_.paragraph(sentenceText(spots->counts), 15);
         }
+        if (report_.origin && !report_.origin->skipped.empty())
+            pages_.paragraph(sentenceText(report_.origin->skipped.front()), 14, regular,
+                             Tone::InkSoft);
     }
 
     void writeBoard() {
