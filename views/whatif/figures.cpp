@@ -224,7 +224,7 @@ void ChoiceButton::paintEvent(QPaintEvent*) {
     p.setPen(pen);
     const QPointF chevron[] = {last + QPointF(-4, -2), last + QPointF(0, 2), last + QPointF(4, -2)};
     p.drawPolyline(chevron, 3);
-    if (sign_ == Sign::Workload) return p.fillPath(hexagon(first, 7), workloadHue(0, theme));
+    if (sign_ == Sign::Workload) return p.fillPath(hexagon(first, 7), colour(Tone::InkSoft, theme));
     pen.setColor(colour(Tone::Failed, theme));
     p.strokePath(boltGlyph().translated(first - QPointF(0, 8.5)), pen);
 }

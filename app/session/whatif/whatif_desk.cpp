@@ -290,7 +290,12 @@ std::optional<views::Caption> WhatIfDesk::captionFor(const views::WhatIfState& s
     if (!answer && state.fit) answer = &*fitToday_;
     if (!answer || (!state.afterwards && now != today_->now())) return std::nullopt;
     const sim::Duration rounding = sim::milliseconds(1);
-    if (!state.afterwards || player_.runsToGoal() || now + rounding >= answer->ended)
+    const bool atAnEnd =
+        !state.afterwards || player_.runsToGoal() || now + rounding >= answer->ended;
+    if (atAnEnd && state.answer && state.remedy && state.remedy->tried)
+        return views::Caption{views::sentenceText(state.remedy->tried->says),
+                              views::sentenceText(answer->headline)};
+    if (atAnEnd)
         return views::Caption{views::sentenceText(answer->headline),
                               views::sentenceText(answer->rest)};
     views::Caption told{
@@ -310,6 +315,8 @@ bool WhatIfDesk::holdsPictureBack() const {
 void WhatIfDesk::addTo(Moment& moment) {
     views::WhatIfState next = state();
     moment.frame.whatIf = marksFor(next, moment.frame.picture->scope);
+    // A fast film ends while its last pods still travel, unless only states change in it.
+    if (next.afterwards) moment.frame.speed = std::max(moment.frame.speed, moment.rate);
     windsToEnd_ = windsToEnd_ && next.afterwards && moment.run;
     if (windsToEnd_) {
         const cluster::PictureScope& scope = moment.frame.picture->scope;
