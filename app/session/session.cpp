@@ -124,8 +124,8 @@ void Session::guarded(const Command& command) {
 }
 
 void Session::tick(double ms) {
-    if (player_->tick(ms)) dirty_ = true;
     if (whatIfs_->work()) dirty_ = true;
+    if (player_->tick(ms)) dirty_ = true;
     if (const auto news = player_->takeNews()) answer(*news);
     if (player_->history().refusedActs().size() > toldRefused_) tellRefusedActs();
     if (player_->history().replacedPods() > toldReplaced_) tellReplacedPods();

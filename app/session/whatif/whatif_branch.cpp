@@ -125,7 +125,7 @@ void WhatIfBranch::watch(const whatif::Answer& answer) {
     if (!find()) return;
     showAt(answer.struck);
     player_.setSpeed(diagram::Pacing::Clock, rate_);
-    player_.playUntil(answer.ended);
+    player_.play();
 }
 
 } // namespace maqueta::app

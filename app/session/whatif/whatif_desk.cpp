@@ -12,6 +12,7 @@
 namespace maqueta::app {
 namespace {
 
+constexpr sim::Duration filmRounding = sim::milliseconds(1);
 constexpr std::size_t eventsInAStep = 500;
 // A film that plays must keep its pace, and a person who waits wants the answer.
 constexpr auto workWhilePlaying = std::chrono::milliseconds(12);
@@ -170,6 +171,10 @@ whatif::Choices WhatIfDesk::choices() const {
 // --- the work
 
 bool WhatIfDesk::work() {
+    // The film stops at the end of the run, also after a pause or at another speed.
+    if (player_.playing() && answered() && branch_.isShown() &&
+        player_.history().now() + filmRounding < known_.answer->ended)
+        player_.playUntil(known_.answer->ended);
     const auto speed = player_.speed();
     branch_.restoreSpeed();
     if (speed != player_.speed()) return true;
@@ -289,9 +294,8 @@ std::optional<views::Caption> WhatIfDesk::captionFor(const views::WhatIfState& s
     const whatif::Answer* answer = state.answer.get();
     if (!answer && state.fit) answer = &*fitToday_;
     if (!answer || (!state.afterwards && now != today_->now())) return std::nullopt;
-    const sim::Duration rounding = sim::milliseconds(1);
     const bool atAnEnd =
-        !state.afterwards || player_.runsToGoal() || now + rounding >= answer->ended;
+        !state.afterwards || player_.runsToGoal() || now + filmRounding >= answer->ended;
     if (atAnEnd && state.answer && state.remedy && state.remedy->tried)
         return views::Caption{views::sentenceText(state.remedy->tried->says),
                               views::sentenceText(answer->headline)};

@@ -189,14 +189,16 @@ private Q_SLOTS:
         QVERIFY(box->findChild<QTextBrowser*>()->toPlainText().contains("name: invoices"));
         QFile file(stage_.folder() + "/remedy.yaml");
         QVERIFY(saveAs([&] { box->findChild<QPushButton*>("offer")->click(); }, file.fileName()));
-        QTRY_VERIFY(file.open(QIODevice::ReadOnly));
+        QTRY_VERIFY(file.exists());
+        QVERIFY(file.open(QIODevice::ReadOnly));
         QVERIFY(file.readAll().contains("replicas: 2"));
     }
 
     void theReportIsAPdf() {
         QFile file(stage_.folder() + "/report.pdf");
         QVERIFY(saveAs([&] { shownButton("Save as a report")->click(); }, file.fileName()));
-        QTRY_VERIFY_WITH_TIMEOUT(file.open(QIODevice::ReadOnly), tests::waitMs);
+        QTRY_VERIFY_WITH_TIMEOUT(file.exists(), tests::waitMs);
+        QVERIFY(file.open(QIODevice::ReadOnly));
         QVERIFY(file.read(4) == "%PDF");
     }
 };
