@@ -25,7 +25,7 @@ void printAnswerRows(const char* heading, const std::vector<Row>& rows, const au
 
 void printRoom(const base::Sentence& when, const whatif::Room& room) {
     printAnswerLine(when.text() + ": " + std::to_string(room.fits) + ". " + room.says.text());
-    printAnswerLine(room.message, 4);
+    if (!room.message.empty()) printAnswerLine(room.message, 4);
 }
 
 void printHiccup(const whatif::Answer& answer) {
@@ -89,7 +89,7 @@ void printAnswer(const whatif::Answer& answer) {
         left.push_back(stranded.pod + ": " + stranded.reason.text());
     for (const whatif::Unplaced& unplaced : answer.unplaced)
         if (unplaced.tiedByDisk) left.push_back(unplaced.pod + ": " + unplaced.reason);
-    printAnswerRows("What does not run again", left,
+    printAnswerRows(answer.lostPods > 0 ? "What does not run again" : "What does not run", left,
                     [](const std::string& line) { printAnswerLine(line); });
     printAnswerRows("What moves", answer.moves, [](const whatif::Move& move) {
         printAnswerLine(move.pod + ": " + move.from + " -> " + move.to);

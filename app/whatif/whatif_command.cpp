@@ -11,8 +11,10 @@
 #include "app/whatif/answer_text.h"
 #include "app/whatif/weak_spots_text.h"
 #include "cluster/defaults.h"
+#include "document/origin.h"
 #include "manifest/read_file.h"
 #include "whatif/run.h"
+#include "whatif/words.h"
 
 #include <algorithm>
 #include <filesystem>
@@ -148,7 +150,12 @@ std::string faultOfOutputs(const Arguments& arguments, bool canReport) {
 base::Result<HeadlessPlan> documentOrDump(const std::string& file) {
     if (!manifest::endsIn(file, {".maqueta", ".svg", ".png"})) {
         const ClusterSource source{.paths = {file}};
-        if (auto reading = readCluster(source); reading && holdsCluster(reading->dump)) {
+        auto reading = readCluster(source);
+        // A flaw without a line says that the whole file is of the wrong sort.
+        if (reading && reading->dump.objects.empty() && reading->files.size() == 1 &&
+            !reading->flaws.empty() && reading->flaws.front().line == 0)
+            return reading->flaws.front();
+        if (reading && holdsCluster(reading->dump)) {
             printWarnings(reading->warnings);
             printWarnings(reading->flaws);
             auto document = documentOfCluster(*std::move(reading), source);
@@ -165,6 +172,13 @@ base::Result<HeadlessPlan> documentOrDump(const std::string& file) {
     HeadlessInput input;
     input.file = file;
     return planHeadless(input);
+}
+
+// The reader's other remarks, such as that on Secrets, do not put an answer in doubt.
+base::Sentence damageOf(const document::Origin& origin) {
+    for (const base::Sentence& remark : origin.skipped)
+        if (remark.text().find(" breaks off ") != std::string::npos) return remark;
+    return {};
 }
 
 // The answer or the weak spots may be null.
@@ -186,9 +200,19 @@ void printFindings(const whatif::Answer* answer, const WeakSpotsResult* weak,
         json["assumed"] = assumed;
         return printJson(json);
     }
-    if (answer) printAnswer(*answer);
+    // What a damaged dump lacks neither goes down nor has weak spots.
+    const base::Sentence damage = origin ? damageOf(*origin) : base::Sentence();
+    if (answer) {
+        whatif::Answer shown = *answer;
+        shown.rest = whatif::inARow({shown.rest, damage});
+        printAnswer(shown);
+    }
     if (answer && weak) print(stdout, "\n");
-    if (weak) printWeakSpots(*weak);
+    if (weak) {
+        WeakSpotsResult shown = *weak;
+        if (!answer) shown.spots.headline = whatif::inARow({shown.spots.headline, damage});
+        printWeakSpots(shown);
+    }
     printAssumptions(assumed);
 }
 
@@ -255,6 +279,9 @@ int whatIfCommand(const std::vector<std::string>& words, WriteReport writeReport
             return complain(written.error(), workFailed);
     const auto report = arguments->value("--report");
     if (!report) return success;
+    for (std::size_t i = 0; weak && i < weak->tried.size(); ++i)
+        if (std::optional<whatif::Remedy>& remedy = weak->spots.ranked[i].remedy)
+            remedy->caveat = whatif::inARow({weak->tried[i].says, remedy->caveat});
     return writeReport({.path = *report,
                         .language = arguments->value("--language").value_or("en"),
                         .name = std::filesystem::path(file).filename().string(),

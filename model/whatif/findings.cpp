@@ -221,9 +221,11 @@ private:
                     {MAQUETA_TEXT("WhatIf", "until there is room")}};
         return {Fate::Stuck,
                 Cause::NotReady,
-                {scheduler::profileOf(pod)
+                {!scheduler::profileOf(pod)
+                     ? MAQUETA_TEXT("WhatIf", "Its scheduler {name} is not modelled.")
+                 : seat.first
                      ? MAQUETA_TEXT("WhatIf", "The pod that replaces it does not get ready.")
-                     : MAQUETA_TEXT("WhatIf", "Its scheduler {name} is not modelled."),
+                     : MAQUETA_TEXT("WhatIf", "It has a node, and does not get ready."),
                  {{"name", pod.spec->schedulerName.str()}}},
                 {MAQUETA_TEXT("WhatIf", "until its pod is ready")}};
     }

@@ -282,6 +282,11 @@ struct Run::State final : cluster::Observer {
         else
             answer.fit = Fit{*plan.question.fit, fitting->each(), fitting->room()};
         fitting.reset();
+        if (answer.controlPlaneStops)
+            answer.fit->afterwards =
+                Room{0,
+                     "admission",
+                     {MAQUETA_TEXT("WhatIf", "Without a control plane no pod is made.")}};
         if (answer.fit->afterwards || plan.question.changes.empty()) finish();
     }
 

@@ -83,8 +83,10 @@ std::vector<Sentence> harmsIn(const Answer& answer) {
     const auto stranded = std::ssize(answer.stranded) +
                           std::ranges::count(answer.unplaced, true, &Unplaced::tiedByDisk);
     if (harms.empty() && stranded > 0)
-        harms.push_back(
-            counted(MAQUETA_TEXT("WhatIf", "{n} {n|pod does|pods do} not run again"), stranded));
+        harms.push_back(counted(
+            answer.lostPods > 0 ? MAQUETA_TEXT("WhatIf", "{n} {n|pod does|pods do} not run again")
+                                : MAQUETA_TEXT("WhatIf", "{n} {n|pod does|pods do} not get ready"),
+            stranded));
     return harms;
 }
 

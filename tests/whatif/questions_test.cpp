@@ -42,6 +42,20 @@ public:
             "resources": {"requests": {"nvidia.com/gpu": 1}, "limits": {"nvidia.com/gpu": 1}}}]})");
     }
 
+    // b2 becomes the only node of the control plane. It must be called first.
+    AskedCluster& ruledFromB2() {
+        patch({{"metadata", {{"labels", {{"node-role.kubernetes.io/control-plane", ""}}}}}});
+        for (const char* part :
+             {"etcd", "kube-apiserver", "kube-scheduler", "kube-controller-manager"})
+            runs("Pod", part, {"b2"})
+                .patch({{"metadata",
+                         {{"name", std::string(part) + "-b2"},
+                          {"namespace", "kube-system"},
+                          {"labels", {{"component", part}}},
+                          {"annotations", {{"kubernetes.io/config.mirror", "1"}}}}}});
+        return *this;
+    }
+
     // The workload has a pod on each of the nodes. The import makes its object from them.
     AskedCluster& runs(const std::string& kind, const std::string& name,
                        const std::vector<std::string>& nodes, const char* cpu = "100m",
@@ -194,6 +208,11 @@ std::vector<AskedRow> rowsOfLosses() {
          {"Without zone europe-west1-b,"}},
         {"a letter names a zone of EKS", C("us-east-1"), {{losingB}}, {"Without zone us-east-1b,"}},
         {"the end of a word names no zone", C("la"), {{losingB}}, {"there is no zone b"}},
+        {"the only control plane is lost",
+         C().ruledFromB2().web({"a1"}),
+         {{losingB}, theWeb},
+         {"the control plane stops. Nothing can be changed or replaced any more.",
+          "Then 0 more pods", "4 are not replaced"}},
         {"a name is misspelt", C(), {{whatif::Lose{{"pool", "mian"}}}}, {"did you mean main?"}}};
 }
 
@@ -255,6 +274,12 @@ std::vector<AskedRow> rowsOfRoom() {
          C().web({"a1", "b1"}, "600m"),
          {{losingB}, theWeb},
          {"Then 4 more pods of web fit, and today 10."}},
+        {"further pods are as ill as the first",
+         C().web({"a1"}).patch(Json::parse(R"({"status": {
+             "conditions": [{"type": "Ready", "status": "False"}],
+             "containerStatuses": [{"name": "c", "ready": false, "state": {"running": {}}}]}})")),
+         {{whatif::Scale{theWeb, 3}}},
+         {"If you scale web to 3, 2 pods do not get ready."}},
         {"a workload grows too far",
          C().web({"a1"}, "600m"),
          {{whatif::Scale{theWeb, 13}}},
