@@ -2007,6 +2007,66 @@
         <source>%1 more…</source>
         <translation>%1 más…</translation>
     </message>
+    <message>
+        <source>a guess</source>
+        <translation>supuesto</translation>
+    </message>
+    <message>
+        <source>%1 of %2 ready</source>
+        <translation>%1 de %2 listas</translation>
+    </message>
+    <message>
+        <source>taken over from %1</source>
+        <translation>asumido de %1</translation>
+    </message>
+    <message>
+        <source>weak spot that is hit</source>
+        <translation>punto débil afectado</translation>
+    </message>
+    <message>
+        <source>GPUs requested</source>
+        <translation>GPU reservadas</translation>
+    </message>
+    <message>
+        <source>GPUs</source>
+        <translation>GPU</translation>
+    </message>
+    <message>
+        <source>Devices requested</source>
+        <translation>Dispositivos reservados</translation>
+    </message>
+    <message>
+        <source>Devices</source>
+        <translation>Dispositivos</translation>
+    </message>
+    <message>
+        <source>No room left.</source>
+        <translation>No queda sitio.</translation>
+    </message>
+    <message>
+        <source>No node takes another pod.</source>
+        <translation>Ningún nodo admite otro pod.</translation>
+    </message>
+    <message>
+        <source>No node has enough devices left.</source>
+        <translation>A ningún nodo le quedan dispositivos suficientes.</translation>
+    </message>
+    <message>
+        <source>No node has %1 left.</source>
+        <translation>Ningún nodo dispone de %1.</translation>
+    </message>
+    <message>
+        <source>taken over</source>
+        <translation>asumido</translation>
+    </message>
+    <message>
+        <source>requested today</source>
+        <translation>reservado hoy</translation>
+    </message>
+    <message>
+        <source>a guess: the provider runs it, and the dump does not show it</source>
+        <translation>una suposición: lo gestiona el proveedor y el volcado no lo muestra</translation>
+    </message>
 </context>
 <context>
     <name>Captions</name>
@@ -5380,6 +5440,17 @@
     </message>
 </context>
 <context>
+    <name>FindText</name>
+    <message>
+        <source>Select all %1 nodes</source>
+        <translation>Seleccionar los %1 nodos</translation>
+    </message>
+    <message>
+        <source>%1 more pods</source>
+        <translation>%1 pods más</translation>
+    </message>
+</context>
+<context>
     <name>Findings</name>
     <message>
         <source>rule {number} is broken {seconds} s after the turn</source>
@@ -6784,6 +6855,245 @@
     <message>
         <source>This is true already: %1.</source>
         <translation>Esto ya se cumple: %1.</translation>
+    </message>
+</context>
+<context>
+    <name>Import</name>
+    <message>
+        <source>no node was found</source>
+        <translation>no se encontró ningún nodo</translation>
+    </message>
+    <message>
+        <source>kubectl is not installed: install it (kubernetes.io/docs/tasks/tools), or open a dump that was made elsewhere</source>
+        <translation>kubectl no está instalado: instálalo (kubernetes.io/docs/tasks/tools) o abre un volcado hecho en otro equipo</translation>
+    </message>
+    <message>
+        <source>The cluster does not have these kinds: {list}.</source>
+        <translation>El clúster no tiene estos tipos: {list}.</translation>
+    </message>
+    <message>
+        <source>kubectl could not list these kinds, so they are missing: {list}.</source>
+        <translation>kubectl no pudo listar estos tipos, así que faltan: {list}.</translation>
+    </message>
+    <message>
+        <source>kubectl failed in part, so objects may be missing.</source>
+        <translation>kubectl falló en parte, así que pueden faltar objetos.</translation>
+    </message>
+    <message>
+        <source>the import was cancelled</source>
+        <translation>se canceló la importación</translation>
+    </message>
+    <message>
+        <source>no node was found in it, and a cluster needs one: add nodes to what kubectl gets</source>
+        <translation>no contiene ningún nodo, y un clúster necesita uno: añade nodes a lo que pide kubectl</translation>
+    </message>
+    <message>
+        <source>The control plane is a guess: one managed machine that is no node, takes no pods and lies in no zone.</source>
+        <translation>El plano de control es una suposición: una máquina gestionada que no es un nodo, no recibe pods y no está en ninguna zona.</translation>
+    </message>
+    <message>
+        <source>Containers with the images of the dump are assumed to run, and to be ready as soon as their probes allow. Their commands are not read, and their use is made up.</source>
+        <translation>Se supone que los contenedores con las imágenes del volcado funcionan y están listos en cuanto lo permiten sus sondas. Sus comandos no se leen y su consumo es inventado.</translation>
+    </message>
+    <message>
+        <source>{count} {count|pod is ill and stays|pods are ill and stay} so. Replacements are ill, too, where all pods of a template are.</source>
+        <translation>{count} {count|pod falla y sigue|pods fallan y siguen} así. Los reemplazos también fallan cuando fallan todos los pods de una plantilla.</translation>
+    </message>
+    <message>
+        <source>{count} {count|node does not answer, and is|nodes do not answer, and are} assumed to have no power.</source>
+        <translation>{count} {count|nodo no responde, y se supone que no tiene|nodos no responden, y se supone que no tienen} corriente.</translation>
+    </message>
+    <message>
+        <source>Pods name {count} {count|node|nodes} that the dump lacks. Such a node is made with room for its own pods.</source>
+        <translation>Los pods nombran {count} {count|nodo que falta|nodos que faltan} en el volcado. Un nodo así se crea con sitio para sus propios pods.</translation>
+    </message>
+    <message>
+        <source>The size of {count} {count|node|nodes} is not in the dump: 4 cores, 16 GiB and 110 pods stand in for what is missing.</source>
+        <translation>El tamaño de {count} {count|nodo|nodos} no está en el volcado: 4 núcleos, 16 GiB y 110 pods suplen lo que falta.</translation>
+    </message>
+    <message>
+        <source>{count} running {count|pod is|pods are} assumed not to end, although the restart policy is Never or OnFailure.</source>
+        <translation>Se supone que {count} {count|pod en marcha no termina|pods en marcha no terminan}, aunque la política de reinicio es Never u OnFailure.</translation>
+    </message>
+    <message>
+        <source>etcd is assumed to run on {count|the control-plane node|the control-plane nodes}.</source>
+        <translation>Se supone que etcd se ejecuta en {count|el nodo|los nodos} del plano de control.</translation>
+    </message>
+    <message>
+        <source>The old zone label of {count} {count|node|nodes} counts as topology.kubernetes.io/zone.</source>
+        <translation>La etiqueta de zona antigua de {count} {count|nodo|nodos} cuenta como topology.kubernetes.io/zone.</translation>
+    </message>
+    <message>
+        <source>The IPv4 address of {count} {count|node or pod|nodes or pods} is made up.</source>
+        <translation>La dirección IPv4 de {count} {count|nodo o pod|nodos o pods} es inventada.</translation>
+    </message>
+    <message>
+        <source>New pods on {count} {count|node|nodes} get their addresses from a range that is made up.</source>
+        <translation>Los pods nuevos de {count} {count|nodo|nodos} reciben sus direcciones de un rango inventado.</translation>
+    </message>
+    <message>
+        <source>The default scheduler stands in for these: {names}.</source>
+        <translation>El planificador predeterminado sustituye a estos: {names}.</translation>
+    </message>
+    <message>
+        <source>{count} {count|object|objects} could not be read: {names}.</source>
+        <translation>No se {count|pudo|pudieron} leer {count} {count|objeto|objetos}: {names}.</translation>
+    </message>
+    <message>
+        <source>The model&apos;s API cannot hold these objects: {names}.</source>
+        <translation>La API del modelo no puede guardar estos objetos: {names}.</translation>
+    </message>
+    <message>
+        <source>The dump has no PodDisruptionBudget, so none holds up a drain.</source>
+        <translation>El volcado no tiene ningún PodDisruptionBudget, así que ninguno detiene un vaciado.</translation>
+    </message>
+    <message>
+        <source>No operator runs for {count} {count|group|groups} of custom resources: {names}.</source>
+        <translation>No se ejecuta ningún operador para {count} {count|grupo|grupos} de recursos personalizados: {names}.</translation>
+    </message>
+    <message>
+        <source>{count} {count|webhook is|webhooks are} not called, so a new pod gets nothing injected: {names}.</source>
+        <translation>No se llama a {count} {count|webhook|webhooks}, así que no se inyecta nada en un pod nuevo: {names}.</translation>
+    </message>
+    <message>
+        <source>{count} {count|autoscaler keeps its|autoscalers keep their} number of pods, because a dump has no metrics: {names}.</source>
+        <translation>{count} {count|autoescalador mantiene|autoescaladores mantienen} su número de pods, porque un volcado no tiene métricas: {names}.</translation>
+    </message>
+    <message>
+        <source>These autoscalers add and remove no node: {names}.</source>
+        <translation>Estos autoescaladores no añaden ni quitan ningún nodo: {names}.</translation>
+    </message>
+    <message>
+        <source>These admission policies judge no request: {names}.</source>
+        <translation>Estas políticas de admisión no juzgan ninguna petición: {names}.</translation>
+    </message>
+    <message>
+        <source>Nobody opens the readiness gates of these workloads, so their new pods do not become ready: {names}.</source>
+        <translation>Nadie abre las readiness gates de estas cargas de trabajo, así que sus pods nuevos no llegan a estar listos: {names}.</translation>
+    </message>
+    <message>
+        <source>Nobody replaces {count} {count|pod|pods}, because the model does not run {count|its|their} controller: {names}.</source>
+        <translation>Nadie reemplaza {count} {count|pod|pods}, porque el modelo no ejecuta su controlador: {names}.</translation>
+    </message>
+    <message>
+        <source>The dump lacks these controllers, so they are rebuilt from what they own, with the usual settings: {names}.</source>
+        <translation>En el volcado faltan estos controladores, así que se reconstruyen a partir de lo que poseen, con los ajustes habituales: {names}.</translation>
+    </message>
+    <message>
+        <source>The dump has no IPv4 address for {count} {count|Service|Services}, so the model has chosen one: {names}.</source>
+        <translation>El volcado no tiene dirección IPv4 para {count} {count|Service|Services}, así que el modelo ha elegido una: {names}.</translation>
+    </message>
+    <message>
+        <source>The dump has no DNS Service with pods, so names are always found.</source>
+        <translation>El volcado no tiene un Service de DNS con pods, así que los nombres siempre se resuelven.</translation>
+    </message>
+    <message>
+        <source>{count} {count|workload wants|workloads want} more pods than the dump has, and the model tries to start them: {names}.</source>
+        <translation>{count} {count|carga de trabajo quiere|cargas de trabajo quieren} más pods de los que hay en el volcado, y el modelo intenta arrancarlos: {names}.</translation>
+    </message>
+    <message>
+        <source>The model&apos;s clock begins at midnight, and CronJobs are due by that clock.</source>
+        <translation>El reloj del modelo empieza a medianoche, y los CronJobs se rigen por ese reloj.</translation>
+    </message>
+    <message>
+        <source>The dump lacks these objects, which pods need, so empty ones stand in for them: {names}.</source>
+        <translation>En el volcado faltan estos objetos que los pods necesitan, así que los sustituyen otros vacíos: {names}.</translation>
+    </message>
+    <message>
+        <source>The dump lacks the volume of {count} {count|claim|claims}, so every node is assumed to reach it: {names}.</source>
+        <translation>En el volcado falta el volumen de {count} {count|solicitud|solicitudes}, así que se supone que todos los nodos lo alcanzan: {names}.</translation>
+    </message>
+    <message>
+        <source>The dump lacks the volume of {count} {count|claim|claims}. By its driver it is assumed to lie in the zone or on the node of its pod: {names}.</source>
+        <translation>En el volcado falta el volumen de {count} {count|solicitud|solicitudes}. Por su controlador se supone que está en la zona o en el nodo de su pod: {names}.</translation>
+    </message>
+    <message>
+        <source>The model stands in for these storage drivers: {names}.</source>
+        <translation>El modelo sustituye a estos controladores de almacenamiento: {names}.</translation>
+    </message>
+    <message>
+        <source>These provisioners make no volume in the model: {names}.</source>
+        <translation>Estos aprovisionadores no crean ningún volumen en el modelo: {names}.</translation>
+    </message>
+    <message>
+        <source>{kinds} &quot;{name}&quot; already exists, at {place}</source>
+        <translation>{kinds} &quot;{name}&quot; ya existe, en {place}</translation>
+    </message>
+    <message>
+        <source>The dump is damaged or breaks off here, so objects may be missing: {list}.</source>
+        <translation>El volcado está dañado o se corta aquí, así que pueden faltar objetos: {list}.</translation>
+    </message>
+    <message>
+        <source>{count} {count|object stands|objects stand} twice in the dump and {count|differs|differ}. The newer copy counts.</source>
+        <translation>{count} {count|objeto aparece|objetos aparecen} dos veces en el volcado, con diferencias. Vale la copia más reciente.</translation>
+    </message>
+    <message>
+        <source>The values of {count} {count|Secret|Secrets} were dropped.</source>
+        <translation>Se descartaron los valores de {count} {count|Secret|Secrets}.</translation>
+    </message>
+    <message>
+        <source>The dump hides the addresses of {count} {count|object|objects}.</source>
+        <translation>El volcado oculta las direcciones de {count} {count|objeto|objetos}.</translation>
+    </message>
+    <message>
+        <source>Kubernetes 1.32 does not have these fields, so they were dropped: {list}.</source>
+        <translation>Kubernetes 1.32 no tiene estos campos, así que se descartaron: {list}.</translation>
+    </message>
+    <message>
+        <source>These versions were converted to those of Kubernetes 1.32: {list}.</source>
+        <translation>Estas versiones se convirtieron a las de Kubernetes 1.32: {list}.</translation>
+    </message>
+    <message>
+        <source>These objects only tell of the past, and were left out: {list}.</source>
+        <translation>Estos objetos solo hablan del pasado y se omitieron: {list}.</translation>
+    </message>
+    <message>
+        <source>These files hold no objects: {list}.</source>
+        <translation>Estos archivos no contienen objetos: {list}.</translation>
+    </message>
+    <message>
+        <source>this is damaged or cut off</source>
+        <translation>esto está dañado o cortado</translation>
+    </message>
+    <message>
+        <source>the file is empty</source>
+        <translation>el archivo está vacío</translation>
+    </message>
+    <message>
+        <source>kubectl printed this for people to read: use kubectl get with -o json</source>
+        <translation>kubectl imprimió esto para que lo lean personas: usa kubectl get con -o json</translation>
+    </message>
+    <message>
+        <source>this is not what kubectl get prints with -o json or -o yaml</source>
+        <translation>esto no es lo que imprime kubectl get con -o json o -o yaml</translation>
+    </message>
+    <message>
+        <source>one value is larger than 64 MiB</source>
+        <translation>un valor ocupa más de 64 MiB</translation>
+    </message>
+    <message>
+        <source>only gzip and tar are read; unpack this file first</source>
+        <translation>solo se leen gzip y tar; descomprime antes este archivo</translation>
+    </message>
+    <message>
+        <source>the archive unpacks to more than 8 GiB</source>
+        <translation>el archivo descomprimido ocupa más de 8 GiB</translation>
+    </message>
+    <message>
+        <source>{count} {count|object is|objects are} encrypted in etcd, and cannot be read.</source>
+        <translation>{count} {count|objeto está cifrado|objetos están cifrados} en etcd y no se {count|puede|pueden} leer.</translation>
+    </message>
+    <message>
+        <source>{count} {count|object|objects} in etcd {count|has|have} a binary form that Kubernetes 1.32 does not know.</source>
+        <translation>{count} {count|objeto|objetos} de etcd {count|tiene|tienen} un formato binario que Kubernetes 1.32 no conoce.</translation>
+    </message>
+    <message>
+        <source>The dump breaks off inside a log. The namespaces after it are missing.</source>
+        <translation>El volcado se corta dentro de un registro. Faltan los namespaces que vienen después.</translation>
+    </message>
+    <message>
+        <source>the dump is larger than 1 GiB when it is unpacked</source>
+        <translation>el volcado descomprimido ocupa más de 1 GiB</translation>
     </message>
 </context>
 <context>
@@ -9164,6 +9474,18 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
         <source>group the nodes anew</source>
         <translation>reagrupar los nodos</translation>
     </message>
+    <message>
+        <source>This is a copy of your cluster.</source>
+        <translation>Esta es una copia de tu clúster.</translation>
+    </message>
+    <message>
+        <source>Ask what happens if a part is lost.</source>
+        <translation>Pregunta qué pasa si se pierde una parte.</translation>
+    </message>
+    <message>
+        <source>a copy tries it out…</source>
+        <translation>una copia lo prueba…</translation>
+    </message>
 </context>
 <context>
     <name>PresentText</name>
@@ -9253,6 +9575,61 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
     <message>
         <source>Shift</source>
         <translation>Mayús</translation>
+    </message>
+</context>
+<context>
+    <name>QuestionMenu</name>
+    <message>
+        <source>Ask</source>
+        <translation>Preguntar</translation>
+    </message>
+    <message>
+        <source>More nodes like %1</source>
+        <translation>Más nodos como %1</translation>
+    </message>
+    <message>
+        <source>Nodes</source>
+        <translation>Nodos</translation>
+    </message>
+    <message>
+        <source>Scale %1, which has %2 today</source>
+        <translation>Escalar %1, que hoy tiene %2</translation>
+    </message>
+    <message>
+        <source>Replicas</source>
+        <translation>Réplicas</translation>
+    </message>
+    <message>
+        <source>Lose a zone</source>
+        <translation>Perder una zona</translation>
+    </message>
+    <message>
+        <source>Lose a pool</source>
+        <translation>Perder un grupo</translation>
+    </message>
+    <message>
+        <source>Lose a node</source>
+        <translation>Perder un nodo</translation>
+    </message>
+    <message>
+        <source>Drain nodes</source>
+        <translation>Vaciar nodos</translation>
+    </message>
+    <message>
+        <source>Upgrade node by node</source>
+        <translation>Actualizar nodo a nodo</translation>
+    </message>
+    <message>
+        <source>Scale a workload</source>
+        <translation>Escalar una carga</translation>
+    </message>
+    <message>
+        <source>Add nodes</source>
+        <translation>Añadir nodos</translation>
+    </message>
+    <message>
+        <source>How many more pods of which workload fit?</source>
+        <translation>¿De qué carga quieres saber cuántos pods más caben?</translation>
     </message>
 </context>
 <context>
@@ -10528,10 +10905,6 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
         <translation>no se encuentra ningún manifiesto</translation>
     </message>
     <message>
-        <source>{kind}s &quot;{name}&quot; already exists, at {place}</source>
-        <translation>{kind}s &quot;{name}&quot; ya existe, en {place}</translation>
-    </message>
-    <message>
         <source>larger than 256 MiB</source>
         <translation>mayor de 256 MiB</translation>
     </message>
@@ -11092,10 +11465,6 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
         <translation>{name} está vacío</translation>
     </message>
     <message>
-        <source>this was read out of a cluster and is no Maqueta document. Where that cluster&apos;s scheduler puts a pod is said by: maqueta explain --cluster {file} --pod POD</source>
-        <translation>esto se leyó de un clúster y no es un documento de Maqueta. Dónde pone un pod el scheduler de ese clúster lo dice: maqueta explain --cluster {file} --pod POD</translation>
-    </message>
-    <message>
         <source>it is a folder</source>
         <translation>es una carpeta</translation>
     </message>
@@ -11118,10 +11487,6 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
     <message>
         <source>a kustomization below the folder is passed over: name it itself, and kubectl kustomize builds it</source>
         <translation>hay una kustomization más abajo en la carpeta y se pasa por alto: nómbrala a ella y kubectl kustomize la construye</translation>
-    </message>
-    <message>
-        <source>this Node was read out of a cluster, and here no machine stands behind it. Where the scheduler of that cluster puts a pod is said by: maqueta explain --cluster {file} --pod POD</source>
-        <translation>este Node se leyó de un clúster, y aquí no hay ninguna máquina detrás. Dónde pone un pod el scheduler de ese clúster lo dice: maqueta explain --cluster {file} --pod POD</translation>
     </message>
     <message>
         <source>the saved state of a branch is damaged</source>
@@ -11678,6 +12043,217 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
     <message>
         <source>a right is a verb and a resource, and may end with a name: &quot;get configmaps plan&quot;</source>
         <translation>un permiso es un verbo y un recurso, y puede acabar con un nombre: &quot;get configmaps plan&quot;</translation>
+    </message>
+    <message>
+        <source>is a snapshot of a real etcd, not one of Maqueta&apos;s. It opens as a cluster of its own: maqueta import {file} --out FILE</source>
+        <translation>es una instantánea de un etcd real, no de Maqueta. Se abre como un clúster aparte: maqueta import {file} --out ARCHIVO</translation>
+    </message>
+    <message>
+        <source>no imported node is called {machine}</source>
+        <translation>ningún nodo importado se llama {machine}</translation>
+    </message>
+    <message>
+        <source>origin is damaged</source>
+        <translation>el origen está dañado</translation>
+    </message>
+    <message>
+        <source>this was read out of a cluster and is no Maqueta document. It becomes one by: maqueta import {file} --out FILE. Where that cluster&apos;s scheduler puts a pod is said by: maqueta explain --cluster {file} --pod POD</source>
+        <translation>esto se leyó de un clúster y no es un documento de Maqueta. Se convierte en uno con: maqueta import {file} --out ARCHIVO. Dónde pone un pod el scheduler de ese clúster lo dice: maqueta explain --cluster {file} --pod POD</translation>
+    </message>
+    <message>
+        <source>this Node was read out of a cluster, and here no machine stands behind it. That cluster opens by: maqueta import {file} --out FILE. Where the scheduler of that cluster puts a pod is said by: maqueta explain --cluster {file} --pod POD</source>
+        <translation>este Node se leyó de un clúster, y aquí no hay ninguna máquina detrás. Ese clúster se abre con: maqueta import {file} --out ARCHIVO. Dónde pone un pod el scheduler de ese clúster lo dice: maqueta explain --cluster {file} --pod POD</translation>
+    </message>
+</context>
+<context>
+    <name>ReportWriter</name>
+    <message>
+        <source>Weak spots</source>
+        <translation>Puntos débiles</translation>
+    </message>
+    <message>
+        <source>A model ran on a copy of the cluster. Page %1 says what it assumes and leaves out.</source>
+        <translation>Un modelo funcionó con una copia del clúster. La página %1 dice qué supone y qué deja fuera.</translation>
+    </message>
+    <message>
+        <source>1 node</source>
+        <translation>1 nodo</translation>
+    </message>
+    <message>
+        <source>%1 nodes</source>
+        <translation>%1 nodos</translation>
+    </message>
+    <message>
+        <source>A remedy for %1: %2</source>
+        <translation>Un remedio para %1: %2</translation>
+    </message>
+    <message>
+        <source>What if: %1</source>
+        <translation>Y si…: %1</translation>
+    </message>
+    <message>
+        <source>The table has %1 of %2 rows. maqueta whatif --format json lists all.</source>
+        <translation>La tabla tiene %1 de %2 filas. maqueta whatif --format json las da todas.</translation>
+    </message>
+    <message>
+        <source>imported on %1</source>
+        <translation>importado el %1</translation>
+    </message>
+    <message>
+        <source>1 pod</source>
+        <translation>1 pod</translation>
+    </message>
+    <message>
+        <source>%1 pods</source>
+        <translation>%1 pods</translation>
+    </message>
+    <message>
+        <source>1 workload</source>
+        <translation>1 carga de trabajo</translation>
+    </message>
+    <message>
+        <source>%1 workloads</source>
+        <translation>%1 cargas de trabajo</translation>
+    </message>
+    <message>
+        <source>What blocks the drain</source>
+        <translation>Qué bloquea el drain</translation>
+    </message>
+    <message>
+        <source>Pod</source>
+        <translation>Pod</translation>
+    </message>
+    <message>
+        <source>Node</source>
+        <translation>Nodo</translation>
+    </message>
+    <message>
+        <source>Why</source>
+        <translation>Por qué</translation>
+    </message>
+    <message>
+        <source>What goes down, and for how long</source>
+        <translation>Qué se cae, y cuánto tiempo</translation>
+    </message>
+    <message>
+        <source>Every workload keeps a ready pod.</source>
+        <translation>Cada carga conserva un pod listo.</translation>
+    </message>
+    <message>
+        <source>Workload</source>
+        <translation>Carga de trabajo</translation>
+    </message>
+    <message>
+        <source>Down</source>
+        <translation>Caída</translation>
+    </message>
+    <message>
+        <source>1 Service loses some requests for %2, until the dead pods are taken out.</source>
+        <translation>1 Service pierde algunas peticiones durante %2, hasta que se retiran los pods muertos.</translation>
+    </message>
+    <message>
+        <source>%1 Services lose some requests for %2, until the dead pods are taken out.</source>
+        <translation>%1 Services pierden algunas peticiones durante %2, hasta que se retiran los pods muertos.</translation>
+    </message>
+    <message>
+        <source>What becomes of the pod</source>
+        <translation>Qué pasa con el pod</translation>
+    </message>
+    <message>
+        <source>What becomes of the %1 pods</source>
+        <translation>Qué pasa con los %1 pods</translation>
+    </message>
+    <message>
+        <source>Pods that find no node</source>
+        <translation>Pods que no encuentran nodo</translation>
+    </message>
+    <message>
+        <source>Pods</source>
+        <translation>Pods</translation>
+    </message>
+    <message>
+        <source>Today</source>
+        <translation>Hoy</translation>
+    </message>
+    <message>
+        <source>How many more pods of %1 fit</source>
+        <translation>Cuántos pods más de %1 caben</translation>
+    </message>
+    <message>
+        <source>When</source>
+        <translation>Cuándo</translation>
+    </message>
+    <message>
+        <source>What runs out</source>
+        <translation>Qué se agota</translation>
+    </message>
+    <message>
+        <source>The costliest comes first</source>
+        <translation>Lo más costoso va primero</translation>
+    </message>
+    <message>
+        <source>What is weak</source>
+        <translation>Qué es débil</translation>
+    </message>
+    <message>
+        <source>What it costs</source>
+        <translation>Qué cuesta</translation>
+    </message>
+    <message>
+        <source>Remedy</source>
+        <translation>Remedio</translation>
+    </message>
+    <message>
+        <source>1 caller</source>
+        <translation>1 llamante</translation>
+    </message>
+    <message>
+        <source>%1 callers</source>
+        <translation>%1 llamantes</translation>
+    </message>
+    <message>
+        <source>Trial: %1</source>
+        <translation>Prueba: %1</translation>
+    </message>
+    <message>
+        <source>The model knows none.</source>
+        <translation>El modelo no conoce ninguno.</translation>
+    </message>
+    <message>
+        <source>Each cost was measured in its trial. The remedies are proposals, which Maqueta can try and save as YAML.</source>
+        <translation>Cada coste se midió en su prueba. Los remedios son propuestas, que Maqueta puede probar y guardar como YAML.</translation>
+    </message>
+    <message>
+        <source>A workload is down while it has no ready pod.</source>
+        <translation>Una carga está caída mientras no tiene ningún pod listo.</translation>
+    </message>
+    <message>
+        <source>What was assumed</source>
+        <translation>Qué se supuso</translation>
+    </message>
+    <message>
+        <source>What is not modelled</source>
+        <translation>Qué no se modela</translation>
+    </message>
+    <message>
+        <source>Where pods move</source>
+        <translation>Adónde van los pods</translation>
+    </message>
+    <message>
+        <source>From</source>
+        <translation>De</translation>
+    </message>
+    <message>
+        <source>To</source>
+        <translation>A</translation>
+    </message>
+    <message>
+        <source>Namespace</source>
+        <translation>Namespace</translation>
+    </message>
+    <message>
+        <source>Workloads</source>
+        <translation>Cargas</translation>
     </message>
 </context>
 <context>
@@ -12713,7 +13289,7 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
     </message>
     <message>
         <source>Workloads</source>
-        <translation>Cargas de trabajo</translation>
+        <translation>Cargas</translation>
     </message>
     <message>
         <source>Replica</source>
@@ -13724,6 +14300,960 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
     <message>
         <source>{voters} members are no safer than {fewer}: either way, etcd can lose only {losses}</source>
         <translation>{voters} miembros no son más seguros que {fewer}: en ambos casos etcd solo puede perder {losses}</translation>
+    </message>
+</context>
+<context>
+    <name>WhatIf</name>
+    <message>
+        <source>in {n|zone|zones} {zones}</source>
+        <translation>en {n|la zona|las zonas} {zones}</translation>
+    </message>
+    <message>
+        <source>on {node}</source>
+        <translation>en {node}</translation>
+    </message>
+    <message>
+        <source>on {n} nodes</source>
+        <translation>en {n} nodos</translation>
+    </message>
+    <message>
+        <source>until the node is uncordoned</source>
+        <translation>hasta que el nodo vuelva a aceptar pods</translation>
+    </message>
+    <message>
+        <source>until the zone is back</source>
+        <translation>hasta que vuelva la zona</translation>
+    </message>
+    <message>
+        <source>until the nodes are back</source>
+        <translation>hasta que vuelvan los nodos</translation>
+    </message>
+    <message>
+        <source>until the node is back</source>
+        <translation>hasta que vuelva el nodo</translation>
+    </message>
+    <message>
+        <source>Its disk is {where}.</source>
+        <translation>Su disco está {where}.</translation>
+    </message>
+    <message>
+        <source>Its pod tolerates a dead node for {length}.</source>
+        <translation>Su pod tolera un nodo caído durante {length}.</translation>
+    </message>
+    <message>
+        <source>Its pod tolerates a dead node for ever.</source>
+        <translation>Su pod tolera un nodo caído para siempre.</translation>
+    </message>
+    <message>
+        <source>So many nodes are lost that Kubernetes evicts no pod.</source>
+        <translation>Se pierden tantos nodos que Kubernetes no desaloja ningún pod.</translation>
+    </message>
+    <message>
+        <source>Its node still waits for its turn to be emptied.</source>
+        <translation>Su nodo aún espera su turno para ser vaciado.</translation>
+    </message>
+    <message>
+        <source>until its pod is evicted</source>
+        <translation>hasta que se desaloje su pod</translation>
+    </message>
+    <message>
+        <source>until somebody makes it again</source>
+        <translation>hasta que alguien lo cree de nuevo</translation>
+    </message>
+    <message>
+        <source>Its pod has no controller that replaces it.</source>
+        <translation>Su pod no tiene un controlador que lo reemplace.</translation>
+    </message>
+    <message>
+        <source>Its {kind} is not modelled, and may well replace the pod in the real cluster.</source>
+        <translation>Su {kind} no está modelado, y puede que en el clúster real sí reemplace el pod.</translation>
+    </message>
+    <message>
+        <source>until its operator acts</source>
+        <translation>hasta que actúe su operador</translation>
+    </message>
+    <message>
+        <source>The Job fails with its pod.</source>
+        <translation>El Job falla con su pod.</translation>
+    </message>
+    <message>
+        <source>until there is room</source>
+        <translation>hasta que haya sitio</translation>
+    </message>
+    <message>
+        <source>Its pod stays Terminating, and a {kind} replaces only a pod that has ended.</source>
+        <translation>Su pod se queda en Terminating, y un {kind} solo reemplaza un pod que ha terminado.</translation>
+    </message>
+    <message>
+        <source>The {kind} waits for another of its pods.</source>
+        <translation>El {kind} espera a otro de sus pods.</translation>
+    </message>
+    <message>
+        <source>Without a control plane no pod is replaced.</source>
+        <translation>Sin plano de control no se reemplaza ningún pod.</translation>
+    </message>
+    <message>
+        <source>until the control plane is back</source>
+        <translation>hasta que vuelva el plano de control</translation>
+    </message>
+    <message>
+        <source>No node takes its pods.</source>
+        <translation>Ningún nodo acepta sus pods.</translation>
+    </message>
+    <message>
+        <source>Its scheduler {name} is not modelled.</source>
+        <translation>Su scheduler {name} no está modelado.</translation>
+    </message>
+    <message>
+        <source>The pod that replaces it does not get ready.</source>
+        <translation>El pod que lo reemplaza no llega a estar listo.</translation>
+    </message>
+    <message>
+        <source>It has a node, and does not get ready.</source>
+        <translation>Tiene un nodo y no llega a estar listo.</translation>
+    </message>
+    <message>
+        <source>until its pod is ready</source>
+        <translation>hasta que su pod esté listo</translation>
+    </message>
+    <message>
+        <source>It stays Terminating, because its node is dead.</source>
+        <translation>Se queda en Terminating, porque su nodo está caído.</translation>
+    </message>
+    <message>
+        <source>It stays Terminating.</source>
+        <translation>Se queda en Terminating.</translation>
+    </message>
+    <message>
+        <source>It has no controller, so kubectl drains its node only with --force.</source>
+        <translation>No tiene controlador, así que kubectl solo vacía su nodo con --force.</translation>
+    </message>
+    <message>
+        <source>More than one PodDisruptionBudget covers it, so it cannot be evicted.</source>
+        <translation>Lo cubre más de un PodDisruptionBudget, así que no se puede desalojar.</translation>
+    </message>
+    <message>
+        <source>The disruption budget {budget} needs {n} healthy {n|pod|pods} and has {has}.</source>
+        <translation>El presupuesto de interrupciones {budget} necesita {n} {n|pod sano|pods sanos} y tiene {has}.</translation>
+    </message>
+    <message>
+        <source>Its eviction gets no answer.</source>
+        <translation>Su desalojo no recibe respuesta.</translation>
+    </message>
+    <message>
+        <source>{n|runs|run} again {where}</source>
+        <translation>{n|vuelve|vuelven} a ejecutarse {where}</translation>
+    </message>
+    <message>
+        <source>{n|finds|find} no room</source>
+        <translation>no {n|encuentra|encuentran} sitio</translation>
+    </message>
+    <message>
+        <source>{n|is|are} tied by a disk {where}</source>
+        <translation>{n|depende|dependen} de un disco {where}</translation>
+    </message>
+    <message>
+        <source>{n|belongs to a DaemonSet and is|belong to DaemonSets and are} not needed</source>
+        <translation>{n|es de un DaemonSet y no hace|son de DaemonSets y no hacen} falta</translation>
+    </message>
+    <message>
+        <source>{n|is|are} not needed on another node</source>
+        <translation>no {n|hace|hacen} falta en otro nodo</translation>
+    </message>
+    <message>
+        <source>{n|is|are} not replaced</source>
+        <translation>no se {n|reemplaza|reemplazan}</translation>
+    </message>
+    <message>
+        <source>{n|does|do} not move</source>
+        <translation>no se {n|mueve|mueven}</translation>
+    </message>
+    <message>
+        <source>It has to make room for other pods.</source>
+        <translation>Tiene que dejar sitio a otros pods.</translation>
+    </message>
+    <message>
+        <source>Its only pod moves {moves} times, and ends up {where}.</source>
+        <translation>Su único pod se mueve {moves} veces y acaba {where}.</translation>
+    </message>
+    <message>
+        <source>Its only pod is replaced {where}.</source>
+        <translation>Su único pod se reemplaza {where}.</translation>
+    </message>
+    <message>
+        <source>Its last pod is evicted before another is ready.</source>
+        <translation>Su último pod se desaloja antes de que otro esté listo.</translation>
+    </message>
+    <message>
+        <source>Both pods were {where}.</source>
+        <translation>Sus dos pods estaban {where}.</translation>
+    </message>
+    <message>
+        <source>All {n} pods were {where}.</source>
+        <translation>Sus {n} pods estaban {where}.</translation>
+    </message>
+    <message>
+        <source>pods are evicted, one node every {length}</source>
+        <translation>se desalojan los pods, un nodo cada {length}</translation>
+    </message>
+    <message>
+        <source>pods are evicted</source>
+        <translation>se desalojan los pods</translation>
+    </message>
+    <message>
+        <source>the last pod has started</source>
+        <translation>ha arrancado el último pod</translation>
+    </message>
+    <message>
+        <source>{n} {n|pod|pods} of {name} {n|finds|find} no room.</source>
+        <translation>{n} {n|pod|pods} de {name} no {n|encuentra|encuentran} sitio.</translation>
+    </message>
+    <message>
+        <source>No node takes another pod.</source>
+        <translation>Ningún nodo admite otro pod.</translation>
+    </message>
+    <message>
+        <source>No node has {amount} left.</source>
+        <translation>A ningún nodo le quedan {amount}.</translation>
+    </message>
+    <message>
+        <source>{n|It|Each} asks for {amount} in the pool “{pool}”.</source>
+        <translation>{n|Pide|Cada uno pide} {amount} en el grupo «{pool}».</translation>
+    </message>
+    <message>
+        <source>{n|It|Each} asks for {amount}.</source>
+        <translation>{n|Pide|Cada uno pide} {amount}.</translation>
+    </message>
+    <message>
+        <source>More nodes would not help.</source>
+        <translation>Más nodos no ayudarían.</translation>
+    </message>
+    <message>
+        <source>{more} more {more|node|nodes} would hold {n|it|them}.</source>
+        <translation>Con {more} {more|nodo|nodos} más {n|cabría|cabrían}.</translation>
+    </message>
+    <message>
+        <source>{more} more {more|node|nodes} of the pool “{pool}” would hold {n|it|them}.</source>
+        <translation>Con {more} {more|nodo|nodos} más del grupo «{pool}» {n|cabría|cabrían}.</translation>
+    </message>
+    <message>
+        <source>{missing}: did you mean {meant}?</source>
+        <translation>{missing}: ¿querías decir {meant}?</translation>
+    </message>
+    <message>
+        <source>{missing}; the cluster has {list}</source>
+        <translation>{missing}; el clúster tiene {list}</translation>
+    </message>
+    <message>
+        <source>there is no workload {name}</source>
+        <translation>no existe la carga de trabajo {name}</translation>
+    </message>
+    <message>
+        <source>the cluster has no node</source>
+        <translation>el clúster no tiene ningún nodo</translation>
+    </message>
+    <message>
+        <source>no node has a label that names its zone</source>
+        <translation>ningún nodo tiene una etiqueta que diga su zona</translation>
+    </message>
+    <message>
+        <source>no node has the label {key}</source>
+        <translation>ningún nodo tiene la etiqueta {key}</translation>
+    </message>
+    <message>
+        <source>there is no node {value}</source>
+        <translation>no existe el nodo {value}</translation>
+    </message>
+    <message>
+        <source>there is no pool {value}</source>
+        <translation>no existe el grupo {value}</translation>
+    </message>
+    <message>
+        <source>there is no zone {value}</source>
+        <translation>no existe la zona {value}</translation>
+    </message>
+    <message>
+        <source>no node has {key}={value}</source>
+        <translation>ningún nodo tiene {key}={value}</translation>
+    </message>
+    <message>
+        <source>{name} cannot be scaled</source>
+        <translation>{name} no se puede escalar</translation>
+    </message>
+    <message>
+        <source>a workload can have 0 to {most} pods</source>
+        <translation>una carga de trabajo puede tener de 0 a {most} pods</translation>
+    </message>
+    <message>
+        <source>{name} has one pod on each of its nodes, and never more</source>
+        <translation>{name} tiene un pod en cada uno de sus nodos, y nunca más</translation>
+    </message>
+    <message>
+        <source>add at least one node, and at most {most} in all</source>
+        <translation>añade al menos un nodo, y no pases de {most} en total</translation>
+    </message>
+    <message>
+        <source>no worker like {nodes} stands in a zone that is left</source>
+        <translation>no hay ningún worker como {nodes} en una zona que quede</translation>
+    </message>
+    <message>
+        <source>the question asks nothing</source>
+        <translation>la pregunta no pregunta nada</translation>
+    </message>
+    <message>
+        <source>{n} of {all} nodes {n|is|are} upgraded</source>
+        <translation>se {n|actualiza|actualizan} {n} de {all} nodos</translation>
+    </message>
+    <message>
+        <source>Without a control plane no pod is made.</source>
+        <translation>Sin plano de control no se crea ningún pod.</translation>
+    </message>
+    <message>
+        <source>What is down at the end of the run counts as down for good, though it may come back.</source>
+        <translation>Lo que está caído al final de la ejecución cuenta como caído para siempre, aunque podría volver.</translation>
+    </message>
+    <message>
+        <source>No autoscaler adds a node.</source>
+        <translation>Ningún autoescalador añade nodos.</translation>
+    </message>
+    <message>
+        <source>Lost machines stay off, and nobody deletes their Nodes.</source>
+        <translation>Las máquinas perdidas siguen apagadas, y nadie borra sus Nodes.</translation>
+    </message>
+    <message>
+        <source>A drain runs with --ignore-daemonsets and --delete-emptydir-data, and without --force.</source>
+        <translation>Un drain se hace con --ignore-daemonsets y --delete-emptydir-data, y sin --force.</translation>
+    </message>
+    <message>
+        <source>An upgrade takes one node at a time, adds no spare node, and reboots each for {length}.</source>
+        <translation>Una actualización va nodo a nodo, no añade ninguno de reserva y reinicia cada uno durante {length}.</translation>
+    </message>
+    <message>
+        <source>Further pods are placed by their requests, and preempt no other pod.</source>
+        <translation>Los pods adicionales se colocan según sus requests y no desplazan a ningún otro.</translation>
+    </message>
+    <message>
+        <source>Drain a node</source>
+        <translation>Vaciar un nodo</translation>
+    </message>
+    <message>
+        <source>Drain {count} nodes</source>
+        <translation>Vaciar {count} nodos</translation>
+    </message>
+    <message>
+        <source>Fill a node</source>
+        <translation>Llenar un nodo</translation>
+    </message>
+    <message>
+        <source>Fill {count} nodes</source>
+        <translation>Llenar {count} nodos</translation>
+    </message>
+    <message>
+        <source>Lose {count} nodes</source>
+        <translation>Perder {count} nodos</translation>
+    </message>
+    <message>
+        <source>Lose its node</source>
+        <translation>Perder su nodo</translation>
+    </message>
+    <message>
+        <source>Lose a node</source>
+        <translation>Perder un nodo</translation>
+    </message>
+    <message>
+        <source>One ready pod of {wanted}</source>
+        <translation>Un solo pod listo de {wanted}</translation>
+    </message>
+    <message>
+        <source>One pod</source>
+        <translation>Un solo pod</translation>
+    </message>
+    <message>
+        <source>All {count} pods are on {node}</source>
+        <translation>Los {count} pods están en {node}</translation>
+    </message>
+    <message>
+        <source>All {count} pods are in zone {zone}</source>
+        <translation>Los {count} pods están en la zona {zone}</translation>
+    </message>
+    <message>
+        <source>{pods}, and nobody replaces it</source>
+        <translation>{pods}, y nadie lo reemplaza</translation>
+    </message>
+    <message>
+        <source>{pods}, and its disk is on {node}</source>
+        <translation>{pods}, y su disco está en {node}</translation>
+    </message>
+    <message>
+        <source>{pods}, and its disk is in zone {zone}</source>
+        <translation>{pods}, y su disco está en la zona {zone}</translation>
+    </message>
+    <message>
+        <source>{pods}, and there is no other node</source>
+        <translation>{pods}, y no hay otro nodo</translation>
+    </message>
+    <message>
+        <source>{pods}, and the control plane is lost with {place}</source>
+        <translation>{pods}, y el plano de control se pierde con {place}</translation>
+    </message>
+    <message>
+        <source>{pods}, and only {place} takes its pods</source>
+        <translation>{pods}, y solo {place} acepta sus pods</translation>
+    </message>
+    <message>
+        <source>{pods}, and no room is left without {place}</source>
+        <translation>{pods}, y no queda sitio sin {place}</translation>
+    </message>
+    <message>
+        <source>{pods}, and nobody replaces a pod of a StatefulSet on a silent node</source>
+        <translation>{pods}, y nadie reemplaza un pod de un StatefulSet en un nodo que calla</translation>
+    </message>
+    <message>
+        <source>down for {length}</source>
+        <translation>caída durante {length}</translation>
+    </message>
+    <message>
+        <source>down {until}</source>
+        <translation>caída {until}</translation>
+    </message>
+    <message>
+        <source>Without {place}, other pods take its room</source>
+        <translation>Sin {place}, otros pods ocupan su sitio</translation>
+    </message>
+    <message>
+        <source>down until its {kind} acts, which is not modelled</source>
+        <translation>caída hasta que actúe su {kind}, lo que no se modela</translation>
+    </message>
+    <message>
+        <source>Disks tie {tied} of {count} pods to {place}</source>
+        <translation>Los discos atan {tied} de {count} pods a {place}</translation>
+    </message>
+    <message>
+        <source>{missing} of {count} pods stay away</source>
+        <translation>{missing} de {count} pods no vuelven</translation>
+    </message>
+    <message>
+        <source>No room is left without {place}</source>
+        <translation>No queda sitio sin {place}</translation>
+    </message>
+    <message>
+        <source>Its own rules leave no room without {place}</source>
+        <translation>Sus propias reglas no dejan sitio sin {place}</translation>
+    </message>
+    <message>
+        <source>{waiting} of {count} pods {waiting|finds|find} no node</source>
+        <translation>{waiting} de {count} pods no {waiting|encuentra|encuentran} nodo</translation>
+    </message>
+    <message>
+        <source>blocks the drain of {node}</source>
+        <translation>bloquea el drain de {node}</translation>
+    </message>
+    <message>
+        <source>Without a controller, only --force evicts it</source>
+        <translation>Sin controlador, solo --force lo desaloja</translation>
+    </message>
+    <message>
+        <source>{budgets} budgets cover one pod</source>
+        <translation>{budgets} presupuestos cubren un mismo pod</translation>
+    </message>
+    <message>
+        <source>Its budget keeps {keeps}, with {ready} of {count} ready</source>
+        <translation>Su presupuesto conserva {keeps}, con {ready} de {count} listos</translation>
+    </message>
+    <message>
+        <source>Its budget keeps {keeps} of {count}</source>
+        <translation>Su presupuesto conserva {keeps} de {count}</translation>
+    </message>
+    <message>
+        <source>{count} {count|pod requests|pods request} no memory</source>
+        <translation>{count} {count|pod no solicita|pods no solicitan} memoria</translation>
+    </message>
+    <message>
+        <source>evicted from a full node, and down for {length}</source>
+        <translation>desalojada de un nodo lleno, y caída durante {length}</translation>
+    </message>
+    <message>
+        <source>evicted from a full node</source>
+        <translation>desalojada de un nodo lleno</translation>
+    </message>
+    <message>
+        <source>{count} single {count|pod|pods}</source>
+        <translation>{count} {count|pod único|pods únicos}</translation>
+    </message>
+    <message>
+        <source>{count} on one node</source>
+        <translation>{count} en un solo nodo</translation>
+    </message>
+    <message>
+        <source>{count} in one zone</source>
+        <translation>{count} en una sola zona</translation>
+    </message>
+    <message>
+        <source>{count} tied by a disk</source>
+        <translation>{count} {count|atada|atadas} por un disco</translation>
+    </message>
+    <message>
+        <source>{count} {count|budget that blocks|budgets that block}</source>
+        <translation>{count} {count|presupuesto que bloquea|presupuestos que bloquean}</translation>
+    </message>
+    <message>
+        <source>{count} without room</source>
+        <translation>{count} sin sitio</translation>
+    </message>
+    <message>
+        <source>{count} without requests</source>
+        <translation>{count} sin solicitudes</translation>
+    </message>
+    <message>
+        <source>{count} that nobody replaces</source>
+        <translation>{count} que nadie reemplaza</translation>
+    </message>
+    <message>
+        <source>Its {kind} may undo the change.</source>
+        <translation>Su {kind} puede deshacer el cambio.</translation>
+    </message>
+    <message>
+        <source>The dump lacks this manifest, which was rebuilt from its pods. Carry the change over to the real one.</source>
+        <translation>Al volcado le falta este manifiesto, que se reconstruyó a partir de sus pods. Lleva el cambio al verdadero.</translation>
+    </message>
+    <message>
+        <source>It runs beside the old {kind}, which you delete afterwards.</source>
+        <translation>Funciona junto al {kind} antiguo, que borras después.</translation>
+    </message>
+    <message>
+        <source>It drops the rule that names one node or zone.</source>
+        <translation>Quita la regla que nombra un solo nodo o una sola zona.</translation>
+    </message>
+    <message>
+        <source>No manifest adds nodes, so order more like {node}.</source>
+        <translation>Ningún manifiesto añade nodos, así que pide más como {node}.</translation>
+    </message>
+    <message>
+        <source>Each zone gets its share, because any of them may be lost.</source>
+        <translation>Cada zona recibe su parte, porque puede perderse cualquiera.</translation>
+    </message>
+    <message>
+        <source>Each further pod begins with an empty disk. The application itself must copy its data.</source>
+        <translation>Cada pod adicional empieza con un disco vacío. La propia aplicación debe copiar sus datos.</translation>
+    </message>
+    <message>
+        <source>The application must be able to run twice.</source>
+        <translation>La aplicación debe poder ejecutarse dos veces.</translation>
+    </message>
+    <message>
+        <source>Only one zone has nodes that take its pods.</source>
+        <translation>Solo una zona tiene nodos que acepten sus pods.</translation>
+    </message>
+    <message>
+        <source>Spread by zone</source>
+        <translation>Repartir por zonas</translation>
+    </message>
+    <message>
+        <source>Spread by node</source>
+        <translation>Repartir por nodos</translation>
+    </message>
+    <message>
+        <source>Run {count} in a {kind}</source>
+        <translation>Ejecutar {count} en un {kind}</translation>
+    </message>
+    <message>
+        <source>Run 2, in two zones</source>
+        <translation>Ejecutar 2, en dos zonas</translation>
+    </message>
+    <message>
+        <source>Run {count}, spread by zone</source>
+        <translation>Ejecutar {count}, repartidos por zonas</translation>
+    </message>
+    <message>
+        <source>Run {count} pods</source>
+        <translation>Ejecutar {count} pods</translation>
+    </message>
+    <message>
+        <source>{remedy}, with {count} more {count|node|nodes}</source>
+        <translation>{remedy}, con {count} {count|nodo|nodos} más</translation>
+    </message>
+    <message>
+        <source>Add {count} {count|node|nodes}</source>
+        <translation>Añadir {count} {count|nodo|nodos}</translation>
+    </message>
+    <message>
+        <source>Loosen its rules</source>
+        <translation>Relajar sus reglas</translation>
+    </message>
+    <message>
+        <source>Leave it one budget</source>
+        <translation>Dejarle un solo presupuesto</translation>
+    </message>
+    <message>
+        <source>A drain then takes it down for a while.</source>
+        <translation>Un drain la deja entonces caída un rato.</translation>
+    </message>
+    <message>
+        <source>Let it go</source>
+        <translation>Dejar que se vaya</translation>
+    </message>
+    <message>
+        <source>Let it keep {count}</source>
+        <translation>Dejar que conserve {count}</translation>
+    </message>
+    <message>
+        <source>Set requests</source>
+        <translation>Poner solicitudes</translation>
+    </message>
+    <message>
+        <source>{amount} is a guess. Put in what its pods really use.</source>
+        <translation>{amount} es una suposición. Pon lo que sus pods usan de verdad.</translation>
+    </message>
+    <message>
+        <source>No weak spot was found in {trials} {trials|trial|trials}.</source>
+        <translation>No se encontró ningún punto débil en {trials} {trials|prueba|pruebas}.</translation>
+    </message>
+    <message>
+        <source>{count} weak {count|spot was|spots were} found in {trials} {trials|trial|trials}.</source>
+        <translation>Se {count|encontró|encontraron} {count} {count|punto débil|puntos débiles} en {trials} {trials|prueba|pruebas}.</translation>
+    </message>
+    <message>
+        <source>{count} {count|workload has|workloads have} no ready pod today, and {count|was|were} not tried.</source>
+        <translation>{count} {count|carga no tiene|cargas no tienen} hoy ningún pod listo, y no se {count|probó|probaron}.</translation>
+    </message>
+    <message>
+        <source>{loss}, the control plane stops.</source>
+        <translation>{loss}, el plano de control se para.</translation>
+    </message>
+    <message>
+        <source>{refused} {refused|trial|trials} could not run: {why}</source>
+        <translation>{refused} {refused|prueba no pudo|pruebas no pudieron} hacerse: {why}</translation>
+    </message>
+    <message>
+        <source>It has no remedy that the model could try.</source>
+        <translation>No tiene ningún remedio que el modelo pueda probar.</translation>
+    </message>
+    <message>
+        <source>The remedy could not be tried: {why}</source>
+        <translation>No se pudo probar el remedio: {why}</translation>
+    </message>
+    <message>
+        <source>The remedy does not help, because {pod} finds no node: {why}</source>
+        <translation>El remedio no ayuda, porque {pod} no encuentra nodo: {why}</translation>
+    </message>
+    <message>
+        <source>The remedy does not help, because no pod gets ready.</source>
+        <translation>El remedio no ayuda, porque ningún pod llega a estar listo.</translation>
+    </message>
+    <message>
+        <source>The remedy helps in part. {weakness}: {cost}.</source>
+        <translation>El remedio ayuda en parte. {weakness}: {cost}.</translation>
+    </message>
+    <message>
+        <source>The remedy does not help. {weakness}: {cost}.</source>
+        <translation>El remedio no ayuda. {weakness}: {cost}.</translation>
+    </message>
+    <message>
+        <source>The remedy helps: {name} stays up in {trials} of {trials} trials.</source>
+        <translation>El remedio ayuda: {name} sigue en pie en {trials} de {trials} pruebas.</translation>
+    </message>
+    <message>
+        <source>The remedy helps: all pods of {name} find a node in {trials} of {trials} trials.</source>
+        <translation>El remedio ayuda: todos los pods de {name} encuentran nodo en {trials} de {trials} pruebas.</translation>
+    </message>
+    <message>
+        <source>The remedy helps: {name} lets {trials} of {trials} drains pass.</source>
+        <translation>El remedio ayuda: {name} deja pasar {trials} de {trials} drains.</translation>
+    </message>
+    <message>
+        <source>The remedy helps: the pods of {name} stay, as long as they use no more than they request.</source>
+        <translation>El remedio ayuda: los pods de {name} se quedan, mientras no usen más de lo que solicitan.</translation>
+    </message>
+    <message>
+        <source>Not every node was lost: only those that hold all pods of a workload, and the fullest of the largest pools.</source>
+        <translation>No se perdió cada nodo: solo los que tienen todos los pods de una carga, y los más llenos de los grupos más grandes.</translation>
+    </message>
+    <message>
+        <source>Up to {count} nodes were lost in one trial, which can add to the time that a workload is down.</source>
+        <translation>En una misma prueba se perdieron hasta {count} nodos, lo que puede alargar la caída de una carga.</translation>
+    </message>
+    <message>
+        <source>Only the {count} largest zones were lost.</source>
+        <translation>Solo se perdieron las {count} zonas más grandes.</translation>
+    </message>
+    <message>
+        <source>No zone was lost, because the nodes&apos; labels do not name several.</source>
+        <translation>No se perdió ninguna zona, porque las etiquetas de los nodos no nombran varias.</translation>
+    </message>
+    <message>
+        <source>A node was filled by letting the pods that request no memory grow.</source>
+        <translation>Para llenar un nodo se dejó crecer a los pods que no solicitan memoria.</translation>
+    </message>
+    <message>
+        <source>lose {nodes}</source>
+        <translation>pierdes {nodes}</translation>
+    </message>
+    <message>
+        <source>drain {nodes}</source>
+        <translation>vacías {nodes}</translation>
+    </message>
+    <message>
+        <source>upgrade {nodes}</source>
+        <translation>actualizas {nodes}</translation>
+    </message>
+    <message>
+        <source>scale {name} to {n}</source>
+        <translation>escalas {name} a {n}</translation>
+    </message>
+    <message>
+        <source>add {n} {n|node|nodes}</source>
+        <translation>añades {n} {n|nodo|nodos}</translation>
+    </message>
+    <message>
+        <source>make the change</source>
+        <translation>haces el cambio</translation>
+    </message>
+    <message>
+        <source>fill the memory of {node}</source>
+        <translation>llenas la memoria de {node}</translation>
+    </message>
+    <message>
+        <source>Today</source>
+        <translation>Hoy</translation>
+    </message>
+    <message>
+        <source>Without {nodes}</source>
+        <translation>Sin {nodes}</translation>
+    </message>
+    <message>
+        <source>If you {changes}</source>
+        <translation>Si {changes}</translation>
+    </message>
+    <message>
+        <source>the control plane stops</source>
+        <translation>el plano de control se detiene</translation>
+    </message>
+    <message>
+        <source>{n} {n|pod blocks|pods block} the drain</source>
+        <translation>{n} {n|pod bloquea|pods bloquean} el drain</translation>
+    </message>
+    <message>
+        <source>{name} goes down</source>
+        <translation>{name} se cae</translation>
+    </message>
+    <message>
+        <source>{n} workloads go down</source>
+        <translation>se caen {n} cargas de trabajo</translation>
+    </message>
+    <message>
+        <source>{n} {n|pod finds|pods find} no room</source>
+        <translation>{n} {n|pod no encuentra|pods no encuentran} sitio</translation>
+    </message>
+    <message>
+        <source>{n} {n|pod does|pods do} not run again</source>
+        <translation>{n} {n|pod no vuelve|pods no vuelven} a ejecutarse</translation>
+    </message>
+    <message>
+        <source>{n} {n|pod does|pods do} not get ready</source>
+        <translation>{n} {n|pod no llega a estar listo|pods no llegan a estar listos}</translation>
+    </message>
+    <message>
+        <source>The longest outage lasts {length}.</source>
+        <translation>La caída más larga dura {length}.</translation>
+    </message>
+    <message>
+        <source>It is back after {length}.</source>
+        <translation>Vuelve al cabo de {length}.</translation>
+    </message>
+    <message>
+        <source>{name} is back after {length}.</source>
+        <translation>{name} vuelve al cabo de {length}.</translation>
+    </message>
+    <message>
+        <source>It stays down {until}.</source>
+        <translation>No vuelve {until}.</translation>
+    </message>
+    <message>
+        <source>{name} stays down {until}.</source>
+        <translation>{name} no vuelve {until}.</translation>
+    </message>
+    <message>
+        <source>Of the {all}, {name} stays down.</source>
+        <translation>De las {all}, {name} no vuelve.</translation>
+    </message>
+    <message>
+        <source>They all stay down.</source>
+        <translation>Ninguna vuelve.</translation>
+    </message>
+    <message>
+        <source>One of the {all} stays down.</source>
+        <translation>Una de las {all} no vuelve.</translation>
+    </message>
+    <message>
+        <source>{n} of the {all} stay down.</source>
+        <translation>{n} de las {all} no vuelven.</translation>
+    </message>
+    <message>
+        <source>No pod runs there.</source>
+        <translation>Allí no se ejecuta ningún pod.</translation>
+    </message>
+    <message>
+        <source>The other pods go on running.</source>
+        <translation>Los demás pods siguen en marcha.</translation>
+    </message>
+    <message>
+        <source>Nothing goes down.</source>
+        <translation>No se cae nada.</translation>
+    </message>
+    <message>
+        <source>Then {n} more {n|pod|pods} of {name} {n|fits|fit}, and today {today}.</source>
+        <translation>Entonces {n|cabe|caben} {n} {n|pod|pods} más de {name}, y hoy {today}.</translation>
+    </message>
+    <message>
+        <source>No more pods of {name} fit.</source>
+        <translation>No cabe ningún pod más de {name}.</translation>
+    </message>
+    <message>
+        <source>{n} more {n|pod|pods} of {name} {n|fits|fit}.</source>
+        <translation>{n|Cabe|Caben} {n} {n|pod|pods} más de {name}.</translation>
+    </message>
+    <message>
+        <source>{others} and {last}</source>
+        <translation>{others} y {last}</translation>
+    </message>
+    <message>
+        <source>{n} more</source>
+        <translation>{n} más</translation>
+    </message>
+    <message>
+        <source>all nodes</source>
+        <translation>todos los nodos</translation>
+    </message>
+    <message>
+        <source>the pool “{value}”</source>
+        <translation>el grupo «{value}»</translation>
+    </message>
+    <message>
+        <source>zone {value}</source>
+        <translation>la zona {value}</translation>
+    </message>
+    <message>
+        <source>the nodes with {key}={value}</source>
+        <translation>los nodos con {key}={value}</translation>
+    </message>
+    <message>
+        <source>Lose {nodes}</source>
+        <translation>Perder {nodes}</translation>
+    </message>
+    <message>
+        <source>Drain {nodes}</source>
+        <translation>Vaciar {nodes}</translation>
+    </message>
+    <message>
+        <source>Upgrade {nodes}</source>
+        <translation>Actualizar {nodes}</translation>
+    </message>
+    <message>
+        <source>Scale {name} to {n}</source>
+        <translation>Escalar {name} a {n}</translation>
+    </message>
+    <message>
+        <source>Add {n} {n|node|nodes} like {nodes}</source>
+        <translation>Añadir {n} {n|nodo|nodos} como {nodes}</translation>
+    </message>
+    <message>
+        <source>Make the change</source>
+        <translation>Hacer el cambio</translation>
+    </message>
+    <message>
+        <source>Fill the memory of {node}</source>
+        <translation>Llenar la memoria de {node}</translation>
+    </message>
+    <message>
+        <source>How many more pods of {name} fit?</source>
+        <translation>¿Cuántos pods más de {name} caben?</translation>
+    </message>
+    <message>
+        <source>A quota of the namespace allows no more.</source>
+        <translation>Una cuota del namespace no permite más.</translation>
+    </message>
+    <message>
+        <source>The API server refuses the next pod.</source>
+        <translation>El API server rechaza el siguiente pod.</translation>
+    </message>
+    <message>
+        <source>Its host port is taken on the nodes.</source>
+        <translation>Su puerto del host está ocupado en los nodos.</translation>
+    </message>
+    <message>
+        <source>The nodes have taints that it does not tolerate.</source>
+        <translation>Los nodos tienen taints que no tolera.</translation>
+    </message>
+    <message>
+        <source>No node that takes pods matches its selector.</source>
+        <translation>Ningún nodo que acepte pods coincide con su selector.</translation>
+    </message>
+    <message>
+        <source>No node is near the pods that it must be near.</source>
+        <translation>Ningún nodo está cerca de los pods junto a los que debe estar.</translation>
+    </message>
+    <message>
+        <source>Anti-affinity leaves no node for another pod.</source>
+        <translation>La antiafinidad no deja ningún nodo para otro pod.</translation>
+    </message>
+    <message>
+        <source>One more pod would break its spread constraint.</source>
+        <translation>Un pod más rompería su regla de reparto.</translation>
+    </message>
+    <message>
+        <source>No node can give it its volumes.</source>
+        <translation>Ningún nodo puede darle sus volúmenes.</translation>
+    </message>
+    <message>
+        <source>No node takes pods.</source>
+        <translation>Ningún nodo acepta pods.</translation>
+    </message>
+    <message>
+        <source>Memory</source>
+        <translation>Memoria</translation>
+    </message>
+    <message>
+        <source>Room for pods</source>
+        <translation>Sitio para pods</translation>
+    </message>
+    <message>
+        <source>{what} runs out first.</source>
+        <translation>Lo primero que se agota: {what}.</translation>
+    </message>
+    <message>
+        <source>{what} in the pool “{pool}” runs out first.</source>
+        <translation>Lo primero que se agota en el grupo «{pool}»: {what}.</translation>
+    </message>
+    <message>
+        <source>The cluster refuses the change.</source>
+        <translation>El clúster rechaza el cambio.</translation>
+    </message>
+    <message>
+        <source>nothing goes down</source>
+        <translation>no se cae nada</translation>
+    </message>
+    <message>
+        <source>Nothing can be changed or replaced any more.</source>
+        <translation>Ya no se puede cambiar ni reemplazar nada.</translation>
+    </message>
+    <message>
+        <source>The upgrade stops at {node}.</source>
+        <translation>La actualización se detiene en {node}.</translation>
+    </message>
+    <message>
+        <source>The run ended after {length}, before all had settled.</source>
+        <translation>La ejecución terminó al cabo de {length}, antes de que todo se estabilizara.</translation>
+    </message>
+</context>
+<context>
+    <name>WhatIfText</name>
+    <message>
+        <source>without requests</source>
+        <translation>sin requests</translation>
+    </message>
+    <message>
+        <source>%1 each</source>
+        <translation>%1 cada uno</translation>
     </message>
 </context>
 <context>
@@ -14874,6 +16404,120 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
     </message>
 </context>
 <context>
+    <name>maqueta::app::ClusterChooser</name>
+    <message>
+        <source>Open a cluster</source>
+        <translation>Abrir un clúster</translation>
+    </message>
+    <message>
+        <source>From a dump</source>
+        <translation>Desde un volcado</translation>
+    </message>
+    <message>
+        <source>It may be what “kubectl get” or “kubectl cluster-info dump” printed, a must-gather, a support bundle, or a snapshot of etcd.</source>
+        <translation>Puede ser la salida de «kubectl get» o de «kubectl cluster-info dump», un must-gather, un paquete de soporte o una instantánea de etcd.</translation>
+    </message>
+    <message>
+        <source>Choose &amp;files…</source>
+        <translation>Elegir &amp;archivos…</translation>
+    </message>
+    <message>
+        <source>Choose a f&amp;older…</source>
+        <translation>Elegir una &amp;carpeta…</translation>
+    </message>
+    <message>
+        <source>From a context of your kubeconfig</source>
+        <translation>Desde un contexto de tu kubeconfig</translation>
+    </message>
+    <message>
+        <source>Your own kubectl reads it with “get”, and never asks for Secrets.</source>
+        <translation>Tu propio kubectl lo lee con «get» y nunca pide los Secrets.</translation>
+    </message>
+    <message>
+        <source>Looking for contexts…</source>
+        <translation>Buscando contextos…</translation>
+    </message>
+    <message>
+        <source>Maqueta works on a copy: nothing reaches your cluster. The values of Secrets are dropped as they are read.</source>
+        <translation>Maqueta trabaja sobre una copia: nada llega a tu clúster. Los valores de los Secrets se descartan al leerlos.</translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation>Cancelar</translation>
+    </message>
+    <message>
+        <source>&amp;Read the context</source>
+        <translation>&amp;Leer el contexto</translation>
+    </message>
+    <message>
+        <source>Your kubeconfig has no context.</source>
+        <translation>Tu kubeconfig no tiene ningún contexto.</translation>
+    </message>
+    <message>
+        <source>1 node</source>
+        <translation>1 nodo</translation>
+    </message>
+    <message>
+        <source>%L1 nodes</source>
+        <translation>%L1 nodos</translation>
+    </message>
+    <message>
+        <source>1 pod</source>
+        <translation>1 pod</translation>
+    </message>
+    <message>
+        <source>%L1 pods</source>
+        <translation>%L1 pods</translation>
+    </message>
+    <message>
+        <source>1 workload</source>
+        <translation>1 carga de trabajo</translation>
+    </message>
+    <message>
+        <source>%L1 workloads</source>
+        <translation>%L1 cargas de trabajo</translation>
+    </message>
+    <message>
+        <source>Assumed</source>
+        <translation>Supuesto</translation>
+    </message>
+    <message>
+        <source>Not modelled</source>
+        <translation>No modelado</translation>
+    </message>
+    <message>
+        <source>Left out of the copy</source>
+        <translation>Omitido en la copia</translation>
+    </message>
+    <message>
+        <source>What the import found</source>
+        <translation>Lo que encontró la importación</translation>
+    </message>
+    <message>
+        <source>Show the cluster</source>
+        <translation>Ver el clúster</translation>
+    </message>
+</context>
+<context>
+    <name>maqueta::app::ClusterOpener</name>
+    <message>
+        <source>Open a cluster</source>
+        <translation>Abrir un clúster</translation>
+    </message>
+    <message>
+        <source>Reading %1 with your kubectl…</source>
+        <translation>Leyendo %1 con tu kubectl…</translation>
+    </message>
+    <message>
+        <source>Reading %1…</source>
+        <translation>Leyendo %1…</translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation>Cancelar</translation>
+    </message>
+</context>
+<context>
     <name>maqueta::app::ComparePane</name>
     <message>
         <source>The cluster on the other branch</source>
@@ -15117,6 +16761,14 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
     <message>
         <source>Handed in as %1. What you do next does not change that file.</source>
         <translation>Entregado como %1. Lo que hagas después no cambia ese archivo.</translation>
+    </message>
+    <message>
+        <source>This cluster was read from %1. Choose another name.</source>
+        <translation>Este clúster se leyó de %1. Elige otro nombre.</translation>
+    </message>
+    <message>
+        <source>A copy: nothing here reaches your cluster</source>
+        <translation>Una copia: nada de lo que pasa aquí llega a tu clúster</translation>
     </message>
 </context>
 <context>
@@ -16289,6 +17941,62 @@ GPL-3.0-or-later</translation>
         <source>Show Maqueta in the Start menu</source>
         <translation>Mostrar Maqueta en el menú Inicio</translation>
     </message>
+    <message>
+        <source>Open a cluster…</source>
+        <translation>Abrir un clúster…</translation>
+    </message>
+    <message>
+        <source>What if</source>
+        <translation>¿Y si…?</translation>
+    </message>
+    <message>
+        <source>The panel “What if…”</source>
+        <translation>El panel «¿Y si…?»</translation>
+    </message>
+    <message>
+        <source>Lose a zone, a pool or a node…</source>
+        <translation>Perder una zona, un grupo o un nodo…</translation>
+    </message>
+    <message>
+        <source>Drain nodes…</source>
+        <translation>Vaciar nodos…</translation>
+    </message>
+    <message>
+        <source>Upgrade node by node…</source>
+        <translation>Actualizar nodo a nodo…</translation>
+    </message>
+    <message>
+        <source>Scale a workload…</source>
+        <translation>Escalar una carga…</translation>
+    </message>
+    <message>
+        <source>How many more fit?</source>
+        <translation>¿Cuántos más caben?</translation>
+    </message>
+    <message>
+        <source>Weak spots</source>
+        <translation>Puntos débiles</translation>
+    </message>
+    <message>
+        <source>Today or afterwards</source>
+        <translation>Hoy o después</translation>
+    </message>
+    <message>
+        <source>Watch it happen</source>
+        <translation>Ver cómo ocurre</translation>
+    </message>
+    <message>
+        <source>Save as a report…</source>
+        <translation>Guardar como informe…</translation>
+    </message>
+    <message>
+        <source>What if: today or afterwards</source>
+        <translation>¿Y si…?: hoy o después</translation>
+    </message>
+    <message>
+        <source>Find an action, a name, or a label such as app=web</source>
+        <translation>Busca una acción, un nombre o una etiqueta como app=web</translation>
+    </message>
 </context>
 <context>
     <name>maqueta::app::PictureSaver</name>
@@ -17167,6 +18875,10 @@ GPL-3.0-or-later</translation>
         <source>1 pod running</source>
         <translation>1 pod en marcha</translation>
     </message>
+    <message>
+        <source>A copy: nothing here reaches your cluster</source>
+        <translation>Una copia: nada de lo que pasa aquí llega a tu clúster</translation>
+    </message>
 </context>
 <context>
     <name>maqueta::app::TimeActs</name>
@@ -17276,6 +18988,57 @@ GPL-3.0-or-later</translation>
     </message>
 </context>
 <context>
+    <name>maqueta::app::WhatIfConnections</name>
+    <message>
+        <source>Remedies</source>
+        <translation>Remedios</translation>
+    </message>
+    <message>
+        <source>An exercise has no what-ifs.</source>
+        <translation>En un ejercicio no se puede preguntar «¿Y si…?».</translation>
+    </message>
+    <message>
+        <source>What if it is lost?</source>
+        <translation>¿Y si se pierde?</translation>
+    </message>
+    <message>
+        <source>What if it is drained?</source>
+        <translation>¿Y si se vacía?</translation>
+    </message>
+    <message>
+        <source>Ask a question in “What if…” first.</source>
+        <translation>Haz primero una pregunta en «¿Y si…?».</translation>
+    </message>
+    <message>
+        <source>Save as YAML…</source>
+        <translation>Guardar como YAML…</translation>
+    </message>
+    <message>
+        <source>Save as YAML</source>
+        <translation>Guardar como YAML</translation>
+    </message>
+    <message>
+        <source>Manifests (*.yaml *.yml)</source>
+        <translation>Manifiestos (*.yaml *.yml)</translation>
+    </message>
+    <message>
+        <source>Saved: %1</source>
+        <translation>Guardado: %1</translation>
+    </message>
+    <message>
+        <source>Weak spots</source>
+        <translation>Puntos débiles</translation>
+    </message>
+    <message>
+        <source>Save as a report</source>
+        <translation>Guardar como informe</translation>
+    </message>
+    <message>
+        <source>Reports (*.pdf)</source>
+        <translation>Informes (*.pdf)</translation>
+    </message>
+</context>
+<context>
     <name>maqueta::app::WhoTalksBox</name>
     <message>
         <source>Who may talk to whom</source>
@@ -17335,6 +19098,109 @@ GPL-3.0-or-later</translation>
     <message>
         <source>More…</source>
         <translation>Más…</translation>
+    </message>
+</context>
+<context>
+    <name>maqueta::views::AnswerSheet</name>
+    <message>
+        <source>The run ended before the cluster came to rest.</source>
+        <translation>La ejecución terminó antes de que el clúster quedara en reposo.</translation>
+    </message>
+    <message>
+        <source>%1 more</source>
+        <translation>%1 más</translation>
+    </message>
+    <message>
+        <source>A click tells why.</source>
+        <translation>Un clic explica por qué.</translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <translation>%1: %2</translation>
+    </message>
+    <message>
+        <source>Without the remedy: %1.</source>
+        <translation>Sin el remedio: %1.</translation>
+    </message>
+    <message>
+        <source>Its YAML…</source>
+        <translation>Su YAML…</translation>
+    </message>
+    <message>
+        <source>What goes down, and for how long</source>
+        <translation>Qué se cae, y cuánto tiempo</translation>
+    </message>
+    <message>
+        <source>0 to %1</source>
+        <translation>de 0 a %1</translation>
+    </message>
+    <message>
+        <source>The control plane stops, so no lost pod is replaced.</source>
+        <translation>El plano de control se detiene, así que no se reemplaza ningún pod perdido.</translation>
+    </message>
+    <message>
+        <source>No workload loses its last ready pod.</source>
+        <translation>Ninguna carga pierde su último pod listo.</translation>
+    </message>
+    <message>
+        <source>It loses some requests until the nodes are NotReady.</source>
+        <translation>Pierde algunas peticiones hasta que los nodos pasan a NotReady.</translation>
+    </message>
+    <message>
+        <source>They lose some requests until the nodes are NotReady.</source>
+        <translation>Pierden algunas peticiones hasta que los nodos pasan a NotReady.</translation>
+    </message>
+    <message>
+        <source>Some requests go on being sent to lost pods.</source>
+        <translation>Algunas peticiones se siguen enviando a pods perdidos.</translation>
+    </message>
+    <message>
+        <source>%1 and %2 more</source>
+        <translation>%1 y %2 más</translation>
+    </message>
+    <message>
+        <source>1 Service</source>
+        <translation>1 Service</translation>
+    </message>
+    <message>
+        <source>%1 Services</source>
+        <translation>%1 Services</translation>
+    </message>
+    <message>
+        <source>What blocks the drain</source>
+        <translation>Qué bloquea el drain</translation>
+    </message>
+    <message>
+        <source>1 pod</source>
+        <translation>1 pod</translation>
+    </message>
+    <message>
+        <source>%1 pods</source>
+        <translation>%1 pods</translation>
+    </message>
+    <message>
+        <source>What becomes of the one pod</source>
+        <translation>Qué pasa con el único pod</translation>
+    </message>
+    <message>
+        <source>What becomes of the %1 pods</source>
+        <translation>Qué pasa con los %1 pods</translation>
+    </message>
+    <message>
+        <source>What finds no room</source>
+        <translation>Qué no encuentra sitio</translation>
+    </message>
+    <message>
+        <source>Try with 1 more node</source>
+        <translation>Probar con 1 nodo más</translation>
+    </message>
+    <message>
+        <source>Try with %1 more nodes</source>
+        <translation>Probar con %1 nodos más</translation>
+    </message>
+    <message>
+        <source>Why?</source>
+        <translation>¿Por qué?</translation>
     </message>
 </context>
 <context>
@@ -18204,6 +20070,14 @@ GPL-3.0-or-later</translation>
     <message>
         <source>Cut the power of %1</source>
         <translation>Cortar la corriente de %1</translation>
+    </message>
+    <message>
+        <source>A click shows what happens without %1.</source>
+        <translation>Un clic muestra qué pasa sin %1.</translation>
+    </message>
+    <message>
+        <source>What if %1 is lost?</source>
+        <translation>¿Y si se pierde %1?</translation>
     </message>
 </context>
 <context>
@@ -19423,6 +21297,200 @@ GPL-3.0-or-later</translation>
     </message>
 </context>
 <context>
+    <name>maqueta::views::WeakSpotsPage</name>
+    <message>
+        <source>Rank</source>
+        <translation>Puesto</translation>
+    </message>
+    <message>
+        <source>Workload</source>
+        <translation>Carga de trabajo</translation>
+    </message>
+    <message>
+        <source>What is weak</source>
+        <translation>Qué es débil</translation>
+    </message>
+    <message>
+        <source>What it costs</source>
+        <translation>Qué cuesta</translation>
+    </message>
+    <message>
+        <source>See it</source>
+        <translation>Verlo</translation>
+    </message>
+    <message>
+        <source>Try a remedy</source>
+        <translation>Probar un remedio</translation>
+    </message>
+    <message>
+        <source>Weak spots · %1</source>
+        <translation>Puntos débiles · %1</translation>
+    </message>
+    <message>
+        <source>Weak spots</source>
+        <translation>Puntos débiles</translation>
+    </message>
+    <message>
+        <source>Copies of the cluster lose zones and nodes, and are drained…</source>
+        <translation>Unas copias del clúster pierden zonas y nodos, y se vacían…</translation>
+    </message>
+    <message>
+        <source>Search again</source>
+        <translation>Buscar de nuevo</translation>
+    </message>
+    <message>
+        <source>The cluster has changed since its weak spots were searched.</source>
+        <translation>El clúster ha cambiado desde que se buscaron sus puntos débiles.</translation>
+    </message>
+    <message>
+        <source>Weak spots are found by trying: copies of the cluster lose zones and nodes, and are drained.</source>
+        <translation>Los puntos débiles se encuentran probando: unas copias del clúster pierden zonas y nodos, y se vacían.</translation>
+    </message>
+    <message>
+        <source>Search</source>
+        <translation>Buscar</translation>
+    </message>
+    <message>
+        <source>All remedies as YAML…</source>
+        <translation>Todos los remedios como YAML…</translation>
+    </message>
+</context>
+<context>
+    <name>maqueta::views::WhatIfPanel</name>
+    <message>
+        <source>What if…</source>
+        <translation>¿Y si…?</translation>
+    </message>
+    <message>
+        <source>Today</source>
+        <translation>Hoy</translation>
+    </message>
+    <message>
+        <source>Afterwards</source>
+        <translation>Después</translation>
+    </message>
+    <message>
+        <source>The key T changes between today and afterwards.</source>
+        <translation>La tecla T cambia entre hoy y después.</translation>
+    </message>
+    <message>
+        <source>Close</source>
+        <translation>Cerrar</translation>
+    </message>
+    <message>
+        <source>and also…</source>
+        <translation>y además…</translation>
+    </message>
+    <message>
+        <source>How many more fit?</source>
+        <translation>¿Cuántos más caben?</translation>
+    </message>
+    <message>
+        <source>Show all</source>
+        <translation>Ver todo</translation>
+    </message>
+    <message>
+        <source>Watch it happen</source>
+        <translation>Ver cómo ocurre</translation>
+    </message>
+    <message>
+        <source>Save as a report…</source>
+        <translation>Guardar como informe…</translation>
+    </message>
+    <message>
+        <source>Choose a question</source>
+        <translation>Elige una pregunta</translation>
+    </message>
+    <message>
+        <source>Question: %1</source>
+        <translation>Pregunta: %1</translation>
+    </message>
+    <message>
+        <source>Take out of the question: %1</source>
+        <translation>Quitar de la pregunta: %1</translation>
+    </message>
+    <message>
+        <source>Choose a workload</source>
+        <translation>Elige una carga</translation>
+    </message>
+    <message>
+        <source>Why?</source>
+        <translation>¿Por qué?</translation>
+    </message>
+    <message>
+        <source>Copies of the pod were placed one by one. The next was refused so:</source>
+        <translation>Se colocaron copias del pod una a una. La siguiente se rechazó así:</translation>
+    </message>
+    <message>
+        <source>The cluster behaves as the model of Kubernetes does.</source>
+        <translation>El clúster se comporta como el modelo de Kubernetes.</translation>
+    </message>
+    <message>
+        <source>What real programs and a cloud do.</source>
+        <translation>Lo que hacen los programas reales y una nube.</translation>
+    </message>
+    <message>
+        <source>Assumed:</source>
+        <translation>Supuesto:</translation>
+    </message>
+    <message>
+        <source>Not modelled:</source>
+        <translation>No se modela:</translation>
+    </message>
+    <message>
+        <source>What is assumed</source>
+        <translation>Qué se supone</translation>
+    </message>
+    <message>
+        <source>Left out of the copy:</source>
+        <translation>Omitido en la copia:</translation>
+    </message>
+    <message>
+        <source>The remedy is tried on a copy…</source>
+        <translation>El remedio se prueba en una copia…</translation>
+    </message>
+    <message>
+        <source>It happens to a copy of the cluster…</source>
+        <translation>Le ocurre a una copia del clúster…</translation>
+    </message>
+    <message>
+        <source>Lose a zone, drain a node or scale a workload. It happens in a branch, and today’s cluster stays as it is.</source>
+        <translation>Pierde una zona, vacía un nodo o escala una carga. Ocurre en una rama, y el clúster de hoy queda como está.</translation>
+    </message>
+    <message>
+        <source>The cluster has changed since this was asked.</source>
+        <translation>El clúster ha cambiado desde que se preguntó esto.</translation>
+    </message>
+    <message>
+        <source>Ask again</source>
+        <translation>Preguntar de nuevo</translation>
+    </message>
+    <message>
+        <source>The question was cancelled.</source>
+        <translation>Se canceló la pregunta.</translation>
+    </message>
+    <message>
+        <source>Its film is being made…</source>
+        <translation>Se está haciendo su película…</translation>
+    </message>
+    <message>
+        <source>The scheduler places copies…</source>
+        <translation>El scheduler coloca copias…</translation>
+    </message>
+    <message>
+        <source>The cluster has changed since.</source>
+        <translation>El clúster ha cambiado desde entonces.</translation>
+    </message>
+    <message>
+        <source>They are not counted.</source>
+        <translation>No se han contado.</translation>
+    </message>
+    <message>
+        <source>Count</source>
+        <translation>Contar</translation>
+    </message>
+</context>
+<context>
     <name>maqueta::views::WhyPage</name>
     <message>
         <source>Why?</source>
@@ -19527,6 +21595,13 @@ GPL-3.0-or-later</translation>
     <message>
         <source>What is wrong</source>
         <translation>Qué va mal</translation>
+    </message>
+</context>
+<context>
+    <name>maqueta::views::WorkLine</name>
+    <message>
+        <source>Cancel</source>
+        <translation>Cancelar</translation>
     </message>
 </context>
 <context>
