@@ -70,6 +70,7 @@ public:
             reading.dump.remarks.insert(
                 reading.dump.remarks.begin(),
                 {MAQUETA_TEXT("Import", "kubectl failed in part, so objects may be missing.")});
+        reading.dump.gap = reading.dump.remarks.front();
         return reading;
     }
 

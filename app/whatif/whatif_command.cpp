@@ -174,13 +174,6 @@ base::Result<HeadlessPlan> documentOrDump(const std::string& file) {
     return planHeadless(input);
 }
 
-// The reader's other remarks, such as that on Secrets, do not put an answer in doubt.
-base::Sentence damageOf(const document::Origin& origin) {
-    for (const base::Sentence& remark : origin.skipped)
-        if (remark.text().find(" breaks off ") != std::string::npos) return remark;
-    return {};
-}
-
 // The answer or the weak spots may be null.
 void printFindings(const whatif::Answer* answer, const WeakSpotsResult* weak,
                    const document::Origin* origin, bool asJson) {
@@ -201,7 +194,7 @@ void printFindings(const whatif::Answer* answer, const WeakSpotsResult* weak,
         return printJson(json);
     }
     // What a damaged dump lacks neither goes down nor has weak spots.
-    const base::Sentence damage = origin ? damageOf(*origin) : base::Sentence();
+    const base::Sentence damage = origin ? origin->gap : base::Sentence();
     if (answer) {
         whatif::Answer shown = *answer;
         shown.rest = whatif::inARow({shown.rest, damage});

@@ -41,6 +41,7 @@ Json originToJson(const Origin& origin) {
         for (const Sentence& sentence : origin.*list)
             json[name].push_back(sentenceToJson(sentence));
     }
+    if (!origin.gap.empty()) json["gap"] = sentenceToJson(origin.gap);
     return json;
 }
 
@@ -60,6 +61,7 @@ std::optional<Origin> originFromJson(const Json& json) {
         for (const auto& [name, list] : originLists)
             for (const Json& sentence : json.at(name).get_ref<const Json::array_t&>())
                 (origin.*list).push_back(sentenceFromJson(sentence, *patterns));
+        if (json.contains("gap")) origin.gap = sentenceFromJson(json.at("gap"), *patterns);
         return origin;
     } catch (const Json::exception&) { // something is missing, or of another type
         return std::nullopt;

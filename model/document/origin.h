@@ -26,6 +26,8 @@ struct Origin {
     std::vector<base::Sentence> assumed = {};
     std::vector<base::Sentence> notModelled = {};
     std::vector<base::Sentence> skipped = {}; // The dump had this, and the document lacks it.
+    // It says that the dump was not whole, and stands beside every answer. It is mostly empty.
+    base::Sentence gap = {};
     // The sentences of an opened document point into these patterns. So a copy of a sentence must
     // not outlive every copy of its Origin.
     std::shared_ptr<const std::set<std::string>> patterns = {};

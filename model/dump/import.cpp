@@ -52,7 +52,8 @@ base::Result<document::Document> importDump(Dump dump, const ImportOptions& opti
     document::Origin origin{.source = options.source,
                             .date = options.date,
                             .version = std::move(dump.version),
-                            .skipped = std::move(dump.remarks)};
+                            .skipped = std::move(dump.remarks),
+                            .gap = std::move(dump.gap)};
     moveTimes(dump.objects);
     const auto all = static_cast<double>(dump.objects.size());
     auto decoded = decodeObjects(std::move(dump.objects), origin, [&](std::size_t done) {

@@ -234,6 +234,7 @@ void ReaderTest::everyFormGivesItsObjects() {
         QVERIFY2(namesIn(reading) == row.names && remarks.contains(row.remark) &&
                      (*row.remark != '\0' || remarks.isEmpty()),
                  qPrintable(row.form + (": " + namesIn(reading)) + "; " + remarks));
+        QVERIFY2(reading.dump.gap.empty() != remarks.contains(" breaks off "), row.form);
     }
 }
 

@@ -197,9 +197,10 @@ void Collector::addRemarks() {
     Tally useless;
     for (std::size_t i = 0; i < isUseful_.size(); ++i)
         if (!isUseful_[i]) ++useless[base::validUtf8(lastNameIn(out_.files[i]))];
-    list(MAQUETA_TEXT("Import", "The dump is damaged or breaks off here, so objects may be "
-                                "missing: {list}."),
-         damaged_);
+    if (!damaged_.empty())
+        remarkOnGap({MAQUETA_TEXT("Import", "The dump is damaged or breaks off here, so objects "
+                                            "may be missing: {list}."),
+                     {{"list", tallyText(damaged_)}}});
     count(MAQUETA_TEXT("Import", "{count} {count|object stands|objects stand} twice in the dump "
                                  "and {count|differs|differ}. The newer copy counts."),
           differing_);

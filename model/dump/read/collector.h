@@ -25,6 +25,10 @@ public:
     void takeFlaw(base::Error flaw);
     void warn(base::Error warning) { base::warn(out_.warnings, std::move(warning)); }
     void remark(base::Sentence sentence) { out_.dump.remarks.push_back(std::move(sentence)); }
+    void remarkOnGap(base::Sentence sentence) {
+        if (out_.dump.gap.empty()) out_.dump.gap = sentence;
+        remark(std::move(sentence));
+    }
     Reading finish() &&;
 
 private:

@@ -23,6 +23,8 @@ struct Dump {
     std::string version = {};
     // These say what was skipped, broken off, converted or dropped.
     std::vector<base::Sentence> remarks = {};
+    // This is the first remark that puts answers in doubt, because objects may be missing.
+    base::Sentence gap = {};
 };
 
 } // namespace maqueta::dump

@@ -268,8 +268,8 @@ private:
         for (const TextPart& part : cut.parts)
             if (!refusal_) readPart(file, part);
         if (cut.endsInLog)
-            collector_.remark({MAQUETA_TEXT("Import", "The dump breaks off inside a log. The "
-                                                      "namespaces after it are missing.")});
+            collector_.remarkOnGap({MAQUETA_TEXT("Import", "The dump breaks off inside a log. The "
+                                                           "namespaces after it are missing.")});
     }
 
     struct OpenText {

@@ -125,9 +125,8 @@ private:
             pages_.paragraph(sentenceText(spots->headline), 21, semiBold);
             pages_.paragraph(sentenceText(spots->counts), 15);
         }
-        if (report_.origin && !report_.origin->skipped.empty())
-            pages_.paragraph(sentenceText(report_.origin->skipped.front()), 14, regular,
-                             Tone::InkSoft);
+        if (report_.origin && !report_.origin->gap.empty())
+            pages_.paragraph(sentenceText(report_.origin->gap), 14, regular, Tone::InkSoft);
     }
 
     void writeBoard() {
