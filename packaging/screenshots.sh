@@ -1,6 +1,7 @@
 #!/bin/sh
 # sh packaging/screenshots.sh: makes the README's pictures in resources/screenshots from the window as it is. The test
-# window/pictures stages the same scenes, and fails when the window no longer looks like them.
+# window/pictures stages the same scenes, and fails when the window no longer looks like them. Only own-cluster.png is
+# taken by hand: import what `maqueta bench --dump 120,2500` prints, and click the switch of zone b.
 set -eu
 
 cd "$(dirname "$0")/.."

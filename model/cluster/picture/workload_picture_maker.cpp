@@ -312,13 +312,18 @@ std::string firstImage(const api::PodSpec& spec) {
 
 PodOwner ownerOf(const store::Root& root, const api::Pod& pod) {
     const api::OwnerReference* owner = pod.meta.controller();
-    if (!owner) return {"Pod", pod.meta.name.str()};
+    // A real mirror pod belongs to its Node.
+    if (!owner || owner->kind == "Node") return {"Pod", pod.meta.name.str()};
     const std::string workload = api::workloadName(pod).str();
     if (owner->kind == "ReplicaSet" && owner->name.view() != workload)
         return {"Deployment", workload};
-    if (owner->kind == "Job")
-        if (const auto* job = root.table.find(api::keyOf(Kind::Job, pod.meta.ns, owner->name)))
-            if (const auto* above = static_cast<const api::Object&>(*job->value).meta.controller())
+    // The name of a ReplicaSet of an old Kubernetes does not end in its pods' hash.
+    const bool isJob = owner->kind == "Job";
+    if (isJob || owner->kind == "ReplicaSet")
+        if (const auto* kv = root.table.find(
+                api::keyOf(isJob ? Kind::Job : Kind::ReplicaSet, pod.meta.ns, owner->name)))
+            if (const auto* above = static_cast<const api::Object&>(*kv->value).meta.controller();
+                above && (isJob || above->kind == "Deployment"))
                 return {above->kind.str(), above->name.str()};
     return {owner->kind.str(), workload};
 }
