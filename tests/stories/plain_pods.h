@@ -90,6 +90,8 @@ inline PlainPods plainPods(const cluster::World& world,
         const api::ResourceList requests = api::podRequests(*pod.spec);
         p.cpuMilli = requests.milliCpu();
         p.memory = requests.value(api::names::memory);
+        p.devices = requests.value("nvidia.com/gpu");
+        p.labels = cluster::LabelsPicture::of(pod.meta.labels);
         p.created = pod.meta.creationTime;
         if (const api::Text* calls = pod.meta.annotations.find("maqueta.dev/calls"))
             p.calls = calls->str();
@@ -134,15 +136,17 @@ inline PlainPods plainPods(const cluster::World& world,
 inline std::string told(const cluster::PodPicture& pod) {
     const auto& [ns, name, uid, workload, workloadKind, revision, image, ip, machine, look, phase,
                  running, onlyRunning, reason, message, obstacle, restarts, cpuMilli, memory,
-                 created, calls, policies, containers, claims, tolerations, trouble] = pod;
+                 devices, created, calls, policies, containers, claims, labels, tolerations,
+                 trouble] = pod;
     std::string out = ns + "/" + name + " asks " + calls;
     for (const std::string& policy : policies) out += " | " + policy;
+    for (const auto& [key, value] : labels) out.append(" | ").append(key).append("=").append(value);
     for (const std::string* text :
          {&uid, &workload, &workloadKind, &revision, &image, &ip, &phase, &reason, &message})
         out += " | " + *text;
     for (const std::int64_t number :
          {std::int64_t(machine), std::int64_t(look), std::int64_t(running),
-          std::int64_t(onlyRunning), std::int64_t(restarts), cpuMilli, memory, created.ns})
+          std::int64_t(onlyRunning), std::int64_t(restarts), cpuMilli, memory, devices, created.ns})
         out += " | " + std::to_string(number);
     return out;
 }
