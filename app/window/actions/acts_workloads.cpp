@@ -3,6 +3,7 @@
 #include "api/system_objects.h"
 #include "app/window/actions/acts.h"
 #include "app/window/dialogs/popover.h"
+#include "cluster/picture/pod_table.h"
 #include "cluster/picture/pod_trouble.h"
 #include "views/canvas/words.h"
 #include "views/chrome/chrome.h"
@@ -86,8 +87,10 @@ void Acts::fillImages(QMenu& menu, const Part& part) {
     if (!now) return;
     const std::string ns = part.object.ns.toStdString(), name = part.object.name.toStdString();
     std::set<std::string> images;
-    for (const cluster::PodPicture& pod : now->pods)
-        if (pod.trouble && pod.ns == ns &&
+    const auto table = cluster::podTableOf(*now);
+    for (const std::uint32_t index : table->unwell())
+        if (const cluster::PodPicture& pod = now->pods[index];
+            pod.trouble && pod.ns == ns &&
             (part.kind == Part::Kind::Pod ? pod.name : pod.workload) == name)
             images.insert(cluster::unpublishedImageOf(*pod.trouble));
     images.erase("");

@@ -296,9 +296,9 @@ void PodPictures::readPod(const World& world, const store::Root& root, const Nam
             if (std::find(policies.begin(), policies.end(), policy.view()) == policies.end())
                 policies.push_back(policy.str());
     shareTolerations(*object.spec, *picture);
-    if (!(labelled_ == object.meta.labels)) {
+    if (same || !(labelled_ == object.meta.labels)) {
         labelled_ = object.meta.labels;
-        labels_ = LabelsPicture::of(labelled_);
+        labels_ = same ? pod.picture->labels : LabelsPicture::of(labelled_);
     }
     picture->labels = labels_;
     TimedTrouble found = ownTroubleOf(root, object, *picture);
@@ -406,6 +406,12 @@ void PodPictures::readPods(const World& world, const store::Root& root,
             now.push_back({.key = at.key(), .object = {}, .picture = {}});
         Pod& pod = now.back();
         if (!same) pod.object = api::ObjectRef(object);
+        // Pods come over many pictures, and neighbours must share their labels all the same.
+        if (!same && now.size() > 1) {
+            const Pod& neighbour = now[now.size() - 2];
+            labelled_ = neighbour.object->meta.labels;
+            labels_ = neighbour.picture->labels;
+        }
         readPod(world, root, names, same, pod);
         if (!known) pod.shown = scope_.shows(pod.picture->ns, pod.picture->name);
         since_ = std::max(since_, pod.since);
