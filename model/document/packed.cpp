@@ -24,7 +24,8 @@ struct EndInflate {
 
 std::string packed(std::string_view text) {
     // The store of a large cluster would take seconds at the best level, and gain a tenth.
-    const int level = text.size() > alwaysUnpacked ? Z_BEST_SPEED : Z_BEST_COMPRESSION;
+    constexpr int quickLevel = 4;
+    const int level = text.size() > alwaysUnpacked ? quickLevel : Z_BEST_COMPRESSION;
     uLongf size = compressBound(static_cast<uLong>(text.size()));
     std::string out(size, '\0');
     const int state = compress2(reinterpret_cast<Bytef*>(out.data()), &size,

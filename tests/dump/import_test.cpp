@@ -108,7 +108,8 @@ private Q_SLOTS:
         QVERIFY(field(run, Kind::StorageClass, "", "standard", "kind").is_null());
 
         const Json service = Json::parse(R"({"apiVersion": "v1", "kind": "Service",
-            "metadata": {"name": "more", "namespace": "shop"}, "spec": {"ports": [{"port": 80}]}})");
+            "metadata": {"name": "more", "namespace": "shop"},
+            "spec": {"ports": [{"port": 80}]}})");
         QVERIFY(run.act(cluster::ApplyObjects{.objects = {service}, .title = "more"}).ok());
         run.advance(run.now() + sim::seconds(5));
         const Json address = field(run, Kind::Service, "shop", "more", "spec.clusterIP");

@@ -17,7 +17,7 @@ PodRow PodRow::of(const PodPicture& pod) {
             pod.look,
             pod.running,
             pod.onlyRunning,
-            pod.look == PodLook::Ready && !pod.trouble && !pod.onlyRunning};
+            pod.look == PodLook::Ready && pod.machine >= 0 && !pod.trouble && !pod.onlyRunning};
 }
 
 PodTable::PodTable(const SharedList<PodPicture>& pods, std::vector<PodRow> rows,

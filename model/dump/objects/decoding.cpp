@@ -123,10 +123,10 @@ private:
 void handToDefaultScheduler(std::vector<Json>& dumped, document::Origin& origin) {
     std::set<std::string> others;
     for (const Json& object : dumped)
-        if (const Json& name = follow(object, "spec.schedulerName");
-            name.is_string() && name != "default-scheduler" && name != "" &&
-            at(object, "kind") == "Pod" && !textAt(at(object, "spec"), "nodeName").empty())
-            others.insert(name.get<std::string>());
+        if (const api::Text name = textAt(at(object, "spec"), "schedulerName");
+            !name.empty() && name != "default-scheduler" && at(object, "kind") == "Pod" &&
+            !textAt(at(object, "spec"), "nodeName").empty())
+            others.insert(name.str());
     if (others.empty()) return;
     for (Json& object : dumped)
         for (const char* path : {"spec", "spec.template.spec", "data.spec.template.spec",

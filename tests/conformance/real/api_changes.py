@@ -177,7 +177,7 @@ class Changer:
 
     def _usual_texts(self, schema: Tree, place: str) -> list[str]:
         field = place.rpartition(".")[2].partition("[")[0]
-        return schema.get("enum") or self.schemas.usual_texts.get(field, [])
+        return list(schema.get("enum") or self.schemas.usual_texts.get(field) or [])
 
     def _any_value(self, schema: Tree, place: str) -> Any:
         kind = schema.get("type", "object")

@@ -297,19 +297,21 @@ _EXTENSIONS = [
     ),
 ]
 
+_REVIEWS: list[tuple[str, str, Tree]] = [
+    ("authentication", "SelfSubjectReview", {}),
+    ("authentication", "TokenReview", {"spec": {"token": "none"}}),
+    ("authorization", "SelfSubjectAccessReview", {"spec": _QUESTION}),
+    ("authorization", "SelfSubjectRulesReview", {"spec": {"namespace": "random"}}),
+    ("authorization", "SubjectAccessReview", {"spec": _QUESTION | {"user": "nobody"}}),
+    ("authorization", "LocalSubjectAccessReview", {"spec": _QUESTION | {"user": "nobody"}}),
+]
+
 # These are asked and never stored.
 _QUESTIONS = [
     sample("v1", "Binding", target={"kind": "Node", "name": "w1"}),
     *(
-        {"apiVersion": f"{group}.k8s.io/v1", "kind": kind} | fields
-        for group, kind, fields in [
-            ("authentication", "SelfSubjectReview", Tree()),
-            ("authentication", "TokenReview", {"spec": {"token": "none"}}),
-            ("authorization", "SelfSubjectAccessReview", {"spec": _QUESTION}),
-            ("authorization", "SelfSubjectRulesReview", {"spec": {"namespace": "random"}}),
-            ("authorization", "SubjectAccessReview", {"spec": _QUESTION | {"user": "nobody"}}),
-            ("authorization", "LocalSubjectAccessReview", {"spec": _QUESTION | {"user": "nobody"}}),
-        ]
+        {"apiVersion": f"{group}.k8s.io/v1", "kind": kind, **fields}
+        for group, kind, fields in _REVIEWS
     ),
 ]
 

@@ -78,6 +78,10 @@ def running_status(pod: Json, ready: bool) -> Json:
     }
 
 
+def is_no_pod(manifest: Any) -> bool:
+    return bool(manifest["kind"] != "Pod")
+
+
 class Real:
     """Holds one cluster at a time on the real control plane."""
 
@@ -136,7 +140,7 @@ class Real:
         for each in cluster.nodes + cluster.rules:
             self.must("POST", PATHS[each["kind"]], each)
         self.settle(quiet=1.5)
-        for each in sorted(cluster.workloads + cluster.budgets, key=lambda o: o["kind"] != "Pod"):
+        for each in sorted(cluster.workloads + cluster.budgets, key=is_no_pod):
             self.must("POST", PATHS[each["kind"]], each)
         self.settle()
         if rng.random() < 0.3:

@@ -121,7 +121,7 @@ def job(stage: Stage) -> Iterator[Change]:
             choices += spread(3, [patch(each, {"status": status}, "/status") for each in running])
         if losses < 2:
             # A pod that is lost has failed just now, so the step waits for the Job's back-off.
-            lost = [stage.one(delete, evict)(each) for each in running]
+            lost = [stage.one(delete(each), evict(each)) for each in running]
             choices += spread(2, [dataclasses.replace(c, quiet=10 * 2**losses + 3) for c in lost])
             unselected = {"batch.kubernetes.io/controller-uid": None}
             choices += spread(0.3, [patch_metadata(each, labels=unselected) for each in running])

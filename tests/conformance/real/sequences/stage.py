@@ -113,7 +113,9 @@ def template(app: str, version: int = 1, **more: Any) -> dict[str, Any]:
 
 
 def workload(kind: str, name: str, **spec: Any) -> Change:
-    selector = {"app": name} if kind == "ReplicationController" else {"matchLabels": {"app": name}}
+    selector: object = {"app": name}
+    if kind != "ReplicationController":
+        selector = {"matchLabels": selector}
     return create(kind, name, spec={"selector": selector, "template": template(name)} | spec)
 
 
