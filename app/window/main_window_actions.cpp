@@ -316,6 +316,8 @@ std::vector<Action> MainWindow::actionTable() {
         language("spanish", "Español", "es"),
 
         submenu("cluster", "", tr("&Cluster")),
+        provider("cluster", [this](QMenu& menu) { acts_->fillMenu(menu, {}, centreOfCanvas()); }),
+        separator("cluster"),
         submenu("whatIf", "cluster", tr("What if")),
         {"whatIfPanel", "whatIf", tr("The panel “What if…”"), {},
          [this] { whatIfs_->togglePanel(); }, [this] { return whatIfs_ && whatIfs_->isOpen(); }},
@@ -333,8 +335,6 @@ std::vector<Action> MainWindow::actionTable() {
         {"watchWhatIf", "whatIf", tr("Watch it happen"), {}, [this] { whatIfs_->watch(); }},
         {.id = "saveReport", .menu = "whatIf", .text = tr("Save as a report…"),
          .run = [this] { whatIfs_->saveReport(); }, .keywords = "pdf"},
-        separator("cluster"),
-        provider("cluster", [this](QMenu& menu) { acts_->fillMenu(menu, {}, centreOfCanvas()); }),
         separator("cluster"),
         {.id = "openInBrowser", .menu = "cluster", .text = tr("Open in my browser"),
          .run = [this] { acts_->openInBrowser(selected()); },

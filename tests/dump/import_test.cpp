@@ -8,6 +8,8 @@
 #include "document/shown.h"
 #include "dump/import.h"
 
+// Without this type clang cannot choose a QCOMPARE for JSON, which converts to anything.
+#include <QFloat16>
 #include <QTest>
 
 using namespace maqueta;

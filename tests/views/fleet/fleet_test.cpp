@@ -192,7 +192,8 @@ private Q_SLOTS:
         pod.machine = today.machineIndex("large-1");
         pod.memory = 8LL << 30;
         today.pods.push_back(pod);
-        show(today, {1190, 560}, std::make_shared<diagram::WhatIfMarks>());
+        const QSize wide(1500, 560); // The heads of the zones have room for all their words.
+        show(today, wide, std::make_shared<diagram::WhatIfMarks>());
         const QRectF before = canvas_->boxOf(tests::machine("large-4"));
 
         cluster::Picture then = today;
@@ -208,11 +209,14 @@ private Q_SLOTS:
         const auto marks = std::make_shared<diagram::WhatIfMarks>(
             diagram::WhatIfMarks{std::make_shared<const cluster::Picture>(today),
                                  {{7, "Deployment", "search", "index"}}});
-        show(then, {1190, 560}, marks);
+        show(then, wide, marks);
         QCOMPARE(canvas_->boxOf(tests::machine("large-4")), before);
+        QStringList shown;
+        for (const views::Written& each : written()) shown << each.shown;
         for (const char* said : {"12 nodes · 24 → 36 pods", "50 % → 75 %", "12 NotReady · 24 pods",
                                  "No node has 8 GiB left.", "taken over from zone eu-west-2"})
-            QVERIFY2(!inkOf(QString::fromUtf8(said)).isEmpty(), said);
+            QVERIFY2(shown.contains(QString::fromUtf8(said)),
+                     qPrintable(said + (" is not among " + shown.join(" | "))));
         QCOMPARE(diagram::ranksOfMachines(then, *marks)[std::size_t(pod.machine)], 7);
 
         tool_->setAsksWhatIf(true);
