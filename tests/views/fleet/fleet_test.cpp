@@ -4,6 +4,7 @@
 #include "test_program.h"
 #include "tests/views/canvas_stage.h"
 #include "views/canvas/fleet/fleet_tool.h"
+#include "views/canvas/fleet/fleet_words.h"
 #include "views/style/drawing.h"
 
 #include <QMenu>
@@ -192,8 +193,7 @@ private Q_SLOTS:
         pod.machine = today.machineIndex("large-1");
         pod.memory = 8LL << 30;
         today.pods.push_back(pod);
-        const QSize wide(1500, 560); // The heads of the zones have room for all their words.
-        show(today, wide, std::make_shared<diagram::WhatIfMarks>());
+        show(today, {1190, 560}, std::make_shared<diagram::WhatIfMarks>());
         const QRectF before = canvas_->boxOf(tests::machine("large-4"));
 
         cluster::Picture then = today;
@@ -209,11 +209,17 @@ private Q_SLOTS:
         const auto marks = std::make_shared<diagram::WhatIfMarks>(
             diagram::WhatIfMarks{std::make_shared<const cluster::Picture>(today),
                                  {{7, "Deployment", "search", "index"}}});
-        show(then, wide, marks);
+        show(then, {1190, 560}, marks);
         QCOMPARE(canvas_->boxOf(tests::machine("large-4")), before);
         QStringList shown;
         for (const views::Written& each : written()) shown << each.shown;
-        for (const char* said : {"12 nodes · 24 → 36 pods", "50 % → 75 %", "12 NotReady · 24 pods",
+        // Beside these long names of zones the heads take their shorter words.
+        const diagram::FleetCount had{.nodes = 12, .pods = 24};
+        QCOMPARE(views::countsOfZone({.nodes = 12, .pods = 36}, &had).first(),
+                 "12 nodes · 24 → 36 pods");
+        QCOMPARE(views::troubleOfZone({.nodes = 12, .silent = 12}, &had).first(),
+                 "12 NotReady · 24 pods");
+        for (const char* said : {"24 → 36 pods", "50 % → 75 %", "12 NotReady",
                                  "No node has 8 GiB left.", "taken over from zone eu-west-2"})
             QVERIFY2(shown.contains(QString::fromUtf8(said)),
                      qPrintable(said + (" is not among " + shown.join(" | "))));
