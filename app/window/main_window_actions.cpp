@@ -1,11 +1,10 @@
-// This file holds the table of the window's actions, and the providers of the entries that change.
+// This file holds the table of the window's actions, and makes the top bar of it.
 #include "app/desktop/menu_entry.h"
 #include "app/window/actions/mac_menus.h"
 #include "app/window/actions/typed_keys.h"
 #include "app/window/containers/browser_button.h"
 #include "app/window/containers/container_pages.h"
 #include "app/window/course/browser/course_connections.h"
-#include "app/window/course/browser/path_sorter.h"
 #include "app/window/course/recording/recording_connections.h"
 #include "app/window/course/results/results_connections.h"
 #include "app/window/dialogs/keys_sheet.h"
@@ -13,13 +12,10 @@
 #include "app/window/files/cluster_opener.h"
 #include "app/window/main_window.h"
 #include "app/window/whatif/whatif_connections.h"
-#include "views/style/as_is.h"
-#include "views/style/file_names.h"
 #include "views/style/system_keys.h"
 #include "views/style/trace_words.h"
 
 #include <QApplication>
-#include <QFileInfo>
 #include <QMessageBox>
 #include <QThread>
 
@@ -477,47 +473,6 @@ void MainWindow::makeTopBar() {
         top_->addAction(registry_->action(id));
     top_->addStretch();
     top_->addAction(registry_->action("find"));
-}
-
-void MainWindow::fillRecentFiles(QMenu& menu) {
-    for (const QString& path : preferences_.recentFiles()) {
-        const QFileInfo file(path);
-        menu.addAction(views::menuAsIs(file.fileName() + "  –  " + views::shownPath(file.path())),
-                       this, [this, path] {
-                           if (isLessonFile(path)) return course_->start(path);
-                           files_->leave([this, path] { session_.open(path); });
-                       });
-    }
-}
-
-void MainWindow::fillNamespaces(QMenu& menu) {
-    const auto entry = [&](const QString& text, const std::string& ns) {
-        QAction* action = menu.addAction(text, this, [this, ns] {
-            scope_.ns = ns;
-            showScope();
-        });
-        action->setCheckable(true);
-        action->setChecked(scope_.ns == ns);
-    };
-    entry(tr("All"), {});
-    menu.addSeparator();
-    if (const auto moment = session_.latest())
-        for (const std::string& ns : moment->frame.picture->namespaces)
-            entry(views::menuAsIs(QString::fromStdString(ns)), ns);
-}
-
-// Offers the labels that tell the workers of this moment apart.
-void MainWindow::fillLabels(QMenu& menu) {
-    for (const QString& key : canvas_->labelKeys())
-        menu.addAction(views::menuAsIs(key), this,
-                       [this, key] { arrange(views::Arrangement::ByLabel, key); });
-}
-
-void MainWindow::fillSelected(QMenu& menu) {
-    const views::Part part = selected();
-    if (!part) return;
-    menu.addSeparator();
-    fillPartMenu(*menu.addMenu(tr("What is selected")), part, centreOfCanvas());
 }
 
 } // namespace maqueta::app
