@@ -53,7 +53,7 @@ std::optional<Figure> framesOfSubjects(Stage& stage) {
         {Subject::Workloads, "workloads_ms"}};
     Figure figure{0, "ms"};
     int grown = 0;
-    const auto begin = Clock::now();
+    const auto begin = WallClock::now();
     for (const auto& [subject, name] : subjects) {
         stage.window->canvas()->setSubject(subject);
         stage.window->session().act(
@@ -101,7 +101,7 @@ std::optional<Figure> selectionsOfParts(Stage& stage) {
                                  told = told || (facts.part == part && !facts.rows.empty());
                              });
             stage.app.onFrame = [&] { painted = told; };
-            const auto begin = Clock::now();
+            const auto begin = WallClock::now();
             stage.window->canvas()->showPart(part);
             const bool shown = stage.waitFor([&] { return painted; });
             taken.push_back(msSince(begin));
@@ -130,14 +130,14 @@ std::optional<Figure> searchesOfCluster(Stage& stage) {
                                {"node_label_ms", "topology.kubernetes.io/zone=b", "worker-"}};
     std::map<std::string_view, std::vector<double>> taken;
     for (int i = 0; i < times; ++i) {
-        auto begin = Clock::now();
+        auto begin = WallClock::now();
         stage.window->registry().action("find")->trigger();
         auto* box = stage.window->findChild<FindAction*>();
         if (!box) return {};
         QCoreApplication::processEvents();
         taken["open_ms"].push_back(msSince(begin));
         for (const Search& search : searches) {
-            begin = Clock::now();
+            begin = WallClock::now();
             box->findChild<QLineEdit*>()->setText(search.text);
             box->repaint();
             taken[search.name].push_back(msSince(begin));

@@ -7,8 +7,8 @@
 
 namespace maqueta::app {
 
-double msSince(Clock::time_point begin) {
-    return std::chrono::duration<double, std::milli>(Clock::now() - begin).count();
+double msSince(WallClock::time_point begin) {
+    return std::chrono::duration<double, std::milli>(WallClock::now() - begin).count();
 }
 
 double busyMs() {

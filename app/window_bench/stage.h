@@ -15,13 +15,13 @@
 
 namespace maqueta::app {
 
-using Clock = std::chrono::steady_clock;
+using WallClock = std::chrono::steady_clock;
 
 inline constexpr QSize fullHd(1920, 1080);
 inline constexpr int timeoutMs = 30'000;
 inline constexpr int openTimeoutMs = 300'000; // A large cluster fills first.
 
-double msSince(Clock::time_point begin);
+double msSince(WallClock::time_point begin);
 double busyMs(); // This thread has used so much of the processor.
 double quantile(std::vector<double> values, double q);
 // No display is needed: the raster engine is the same with one.

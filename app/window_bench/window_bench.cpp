@@ -34,7 +34,7 @@ constexpr int largePods = 10'000;
 constexpr int largeDeployments = 100;
 
 std::int64_t monotonicNs() {
-    return std::chrono::duration_cast<std::chrono::nanoseconds>(Clock::now().time_since_epoch())
+    return std::chrono::duration_cast<std::chrono::nanoseconds>(WallClock::now().time_since_epoch())
         .count();
 }
 
@@ -133,7 +133,7 @@ std::optional<Figure> inputToPaint(Lab&) {
                                            [&](double movie) { wish = movie; });
         bool painted = false;
         stage.app.onFrame = [&] { painted = wish && lane->state().movieMs == *wish; };
-        const auto begin = Clock::now();
+        const auto begin = WallClock::now();
         const auto send = [&](QEvent::Type type) {
             QCoreApplication::postEvent(lane, new QMouseEvent(type, place, lane->mapToGlobal(place),
                                                               Qt::LeftButton, Qt::LeftButton,
