@@ -99,7 +99,7 @@ private:
     bool waitsForOthers_ = false; // Some pod does.
     PictureScope scope_;
     Listing scoped_, whole_;
-    api::StringMap labelled_; // The pod that was painted last has these.
+    api::StringMap labelled_; // The next pod that is painted may share these.
     LabelsPicture labels_;
     std::vector<api::Toleration> tolerated_; // The pod that was painted last has these.
     std::shared_ptr<const std::vector<TolerationPicture>> tolerations_;
