@@ -389,7 +389,9 @@ std::span<const Column> keptColumnsOf(Kind kind) {
 }
 
 std::vector<Json> keptCellsOf(const Object& object, sim::Time now) {
-    const Json tree = encode(object, 0);
+    // An object without a struct has all but its metadata as a tree, which saves encoding it.
+    const Json encoded = hasStruct(object.kind) ? encode(object, 0) : Json();
+    const Json& tree = encoded.is_null() ? codec::valueOf(object.rest) : encoded;
     return rowFor(object.kind).cells({object, tree, at(tree, "spec"), at(tree, "status"), now});
 }
 
