@@ -271,3 +271,10 @@ foreach(seed 9260228 9260394 9261476)
     add_test(NAME storm/${seed} COMMAND storm --seeds ${seed}..${seed})
     set_tests_properties(storm/${seed} PROPERTIES LABELS storm)
 endforeach()
+
+# The longest tests start first, so that none of them runs alone at the end.
+foreach(test window/presented_lessons window/random_edits window/random_clusters lessons/lessons storm/short storm/planted)
+    if(TEST ${test})
+        set_tests_properties(${test} PROPERTIES COST 100)
+    endif()
+endforeach()
