@@ -2,29 +2,9 @@
 
 #include "api/codec/typed.h"
 #include "api/fields.h"
-#include "base/hash.h"
-
-#include <cstring>
 
 namespace maqueta::api {
 namespace {
-
-// All pods of a template and all their versions share their trees, so each is digested once.
-std::uint64_t keptDigestOf(const base::JsonBox& tree) {
-    struct Entry final : base::JsonBox::Cached {
-        std::uint64_t digest = 0;
-    };
-    static const char type = 0;
-    for (const base::JsonBox::Cached* each = tree.cached.get(); each; each = each->next.get())
-        if (each->type == &type) return static_cast<const Entry*>(each)->digest;
-    const std::uint64_t digest = digestOf(tree.value);
-    auto entry = std::make_unique<Entry>();
-    entry->type = &type;
-    entry->digest = digest;
-    entry->next = std::move(tree.cached);
-    tree.cached = std::move(entry);
-    return digest;
-}
 
 class Digester {
 public:
@@ -52,7 +32,7 @@ public:
     void add(sim::Time time) { add(time.ns); }
     void add(sim::MaybeTime time) { add(std::optional<sim::Time>(time)); }
     void add(base::MaybeNumber number) { add(std::optional<std::int64_t>(number)); }
-    void add(const base::JsonRef& tree) { f_.add(tree ? keptDigestOf(*tree) : std::uint64_t{0}); }
+    void add(const base::JsonRef& tree) { f_.add(tree.digest()); }
     void add(const StringMap& map) {
         f_.add(map.size());
         for (const auto& [name, value] : map) {
@@ -98,38 +78,6 @@ private:
 };
 
 } // namespace
-
-std::uint64_t digestOf(const base::Json& tree) {
-    using Type = base::Json::value_t;
-    const auto tag = static_cast<std::uint64_t>(tree.type());
-    switch (tree.type()) {
-    case Type::object: {
-        std::uint64_t h = base::mix(tag, tree.size());
-        for (const auto& [name, value] : tree.get_ref<const base::Json::object_t&>())
-            h = base::mix(base::hashBytes(name, h), digestOf(value));
-        return h;
-    }
-    case Type::array: {
-        std::uint64_t h = base::mix(tag, tree.size());
-        for (const base::Json& value : tree) h = base::mix(h, digestOf(value));
-        return h;
-    }
-    case Type::string: return base::hashBytes(tree.get_ref<const std::string&>(), tag);
-    case Type::boolean: return base::mix(tag, tree.get<bool>() ? 1 : 0);
-    case Type::number_integer:
-    case Type::number_unsigned:
-        // A number has one fingerprint, whether JSON's parser read it as signed or unsigned.
-        return base::mix(static_cast<std::uint64_t>(Type::number_integer),
-                         tree.get<std::uint64_t>());
-    case Type::number_float: {
-        const double number = tree.get<double>();
-        std::uint64_t bits = 0;
-        std::memcpy(&bits, &number, sizeof bits);
-        return base::mix(tag, bits);
-    }
-    default: return base::mix(tag, 0);
-    }
-}
 
 void addContentTo(sim::Fingerprint& f, const Object& object) {
     Digester out(f);

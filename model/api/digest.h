@@ -3,7 +3,6 @@
 #pragma once
 
 #include "api/kinds/pod.h"
-#include "base/json.h"
 #include "sim/fingerprint.h"
 
 namespace maqueta::api {
@@ -11,6 +10,5 @@ namespace maqueta::api {
 // The kind's own fields, without metadata.
 void addContentTo(sim::Fingerprint& f, const Object& object);
 sim::Fingerprint fingerprintOf(const PodTemplate& podTemplate);
-std::uint64_t digestOf(const base::Json& tree);
 
 } // namespace maqueta::api

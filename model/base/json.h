@@ -8,33 +8,93 @@
 
 #include <nlohmann/json.hpp>
 
+#include <map>
 #include <memory>
 #include <string>
 #include <string_view>
+#include <vector>
 
 namespace maqueta::base {
 
 // Maps are ordered by key.
 using Json = nlohmann::json;
 
-// An immutable tree, shared by copies of the object that holds it. An empty JsonRef means "absent".
+struct JsonParts;
+
 struct JsonBox : RefCounted {
     explicit JsonBox(Json v) : value(std::move(v)) {}
     const Json value;
 
-    // The tree never changes, so a struct that was read from it stays valid, and is kept with it
-    // (api/codec/typed.h, readCached).
-    struct Cached {
-        virtual ~Cached() = default;
+private:
+    friend class JsonRef;
+    struct Memo {
+        virtual ~Memo() = default;
         const void* type = nullptr;
-        std::unique_ptr<Cached> next;
+        std::unique_ptr<Memo> next;
     };
-    mutable std::unique_ptr<Cached> cached;
+    std::shared_ptr<const JsonParts> parts_; // A joined tree has these instead of a value.
+    mutable std::uint64_t digest_ = 0;
+    mutable std::unique_ptr<Memo> memos_;
 };
-using JsonRef = Ref<const JsonBox>;
+
+// An immutable tree, shared by copies of the object that holds it. An empty JsonRef means "absent".
+//
+// A tree may be joined from other trees, which it shares. It is written out when somebody first
+// reads it, so a long list that changes often costs a pointer for each item until then.
+class JsonRef {
+public:
+    JsonRef() = default;
+    JsonRef(std::nullptr_t) {}
+    explicit JsonRef(const JsonBox* box) : box_(box) {}
+    static JsonRef joinList(std::vector<JsonRef> items);
+    static JsonRef joinMap(const std::map<std::string, JsonRef>& members);
+
+    const JsonBox* get() const { return box_ && box_->parts_ ? writtenOut() : box_.get(); }
+    const JsonBox* operator->() const { return get(); }
+    const JsonBox& operator*() const { return *get(); }
+    explicit operator bool() const { return static_cast<bool>(box_); }
+    friend bool operator==(const JsonRef&, const JsonRef&) = default;
+
+    // These two do not write a joined tree out. The digest is that of digestOf(), or 0 of no tree.
+    bool contains(std::string_view name) const;
+    std::uint64_t digest() const { return !box_ ? 0 : box_->digest_ ? box_->digest_ : digested(); }
+
+    // The tree never changes, so a T that was read from it stays valid, and is kept with it.
+    // `read(T&)` is called only the first time. The tree must be there.
+    template <class T, class F>
+    const T& memo(F&& read) const {
+        for (const JsonBox::Memo* each = box_->memos_.get(); each; each = each->next.get())
+            if (each->type == &memoType<T>) return static_cast<const MemoOf<T>*>(each)->value;
+        auto entry = std::make_unique<MemoOf<T>>();
+        T& value = entry->value;
+        read(value);
+        entry->type = &memoType<T>;
+        entry->next = std::move(box_->memos_);
+        box_->memos_ = std::move(entry);
+        return value;
+    }
+
+private:
+    template <class T>
+    struct MemoOf final : JsonBox::Memo {
+        T value;
+    };
+    template <class T>
+    static inline char memoType = 0; // Its address tells a T from other structs.
+
+    static JsonRef joined(JsonParts parts);
+    Json copyOfTree() const;
+    const JsonBox* writtenOut() const;
+    std::uint64_t digested() const;
+
+    Ref<const JsonBox> box_;
+};
 inline JsonRef shareJson(Json value) {
     return JsonRef(new JsonBox(std::move(value)));
 }
+
+// Equal trees have equal digests, in every run.
+std::uint64_t digestOf(const Json& tree);
 
 // No tree that the program reads is deeper, so that every walk over one may recurse.
 constexpr int maxJsonDepth = 200;

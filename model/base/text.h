@@ -39,7 +39,7 @@ public:
         if (rep_ && rep_->refs != immortal && --rep_->refs == 0) destroy(rep_);
     }
 
-    std::string_view view() const noexcept {
+    [[gnu::always_inline]] std::string_view view() const noexcept {
         return rep_ ? std::string_view(reinterpret_cast<const char*>(rep_ + 1), rep_->size)
                     : std::string_view();
     }

@@ -193,6 +193,21 @@ private Q_SLOTS:
         QCOMPARE(&owners[0]->value, &owners[1]->value);
         QVERIFY(!JsonRef());
     }
+    // A run must not depend on how a controller has built a tree.
+    void aJoinedTreeIsTheTreeThatItsPartsSpell() {
+        const JsonRef address = shareJson(Json{{"ip", "10.0.0.1"}, {"ready", true}});
+        const JsonRef joined =
+            JsonRef::joinMap({{"ports", JsonRef::joinList({})},
+                              {"addresses", JsonRef::joinList({address, address})},
+                              {"rest", JsonRef::joinMap({})}});
+        const Json plain{{"addresses", {address->value, address->value}},
+                         {"ports", Json::array()},
+                         {"rest", Json::object()}};
+        QCOMPARE(joined.digest(), digestOf(plain));
+        QVERIFY(joined.contains("ports") && !joined.contains("metadata"));
+        QCOMPARE(joined->value.dump(), plain.dump());
+        QCOMPARE(&joined->value, &JsonRef(joined)->value);
+    }
 };
 
 MAQUETA_TEST(JsonTest)

@@ -270,23 +270,11 @@ void readStruct(const Json& tree, T& out) {
 // valid as long as the tree lives. An absent tree gives a T with its defaults.
 template <class T>
 const T& readCached(const base::JsonRef& tree) {
-    struct Entry final : base::JsonBox::Cached {
-        T value;
-    };
-    static const char type = 0; // Its address tells a T from other structs.
     if (!tree) {
         thread_local const T defaults{};
         return defaults;
     }
-    for (const base::JsonBox::Cached* each = tree->cached.get(); each; each = each->next.get())
-        if (each->type == &type) return static_cast<const Entry*>(each)->value;
-    auto entry = std::make_unique<Entry>();
-    T& value = entry->value;
-    readStruct(tree->value, value);
-    entry->type = &type;
-    entry->next = std::move(tree->cached);
-    tree->cached = std::move(entry);
-    return value;
+    return tree.memo<T>([&](T& value) { readStruct(tree->value, value); });
 }
 
 } // namespace maqueta::api::codec

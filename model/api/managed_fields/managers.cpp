@@ -259,7 +259,8 @@ Place Writer::place() const {
 }
 
 bool isTracked(const Object& object) {
-    return object.rest && !at(at(object.rest->value, "metadata"), "managedFields").is_null();
+    return object.rest.contains("metadata") &&
+           !at(at(object.rest->value, "metadata"), "managedFields").is_null();
 }
 
 Json managersAfter(const Object* before, const Json& after, const Writer& writer) {

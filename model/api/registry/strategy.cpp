@@ -82,6 +82,12 @@ bool sameSpec(const T& a, const T& b) {
 }
 
 bool sameSpecs(const Object& a, const Object& b) {
+    // The controller joins a slice from shared parts, and reading it would write it out.
+    const auto isAllSpec = [](const Object& slice) {
+        return slice.rest && !slice.rest.contains("metadata") && !slice.rest.contains("status");
+    };
+    if (a.kind == Kind::EndpointSlice && isAllSpec(a) && isAllSpec(b))
+        return a.rest.digest() == b.rest.digest();
     const bool same =
         asItsKind(a, [&]<class T>(const T& before) { return sameSpec(before, as<T>(b)); });
     return same && (a.rest == b.rest || (hasPartsOf(a.rest, b.rest) && hasPartsOf(b.rest, a.rest)));
