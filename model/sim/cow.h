@@ -19,7 +19,7 @@ public:
     Cow() = default;
     explicit Cow(T value) : box_(new Box(std::move(value))) {}
 
-    const T& read() const { return box_ ? box_->value : nothing(); }
+    [[gnu::always_inline]] const T& read() const { return box_ ? box_->value : nothing(); }
     const T& operator*() const { return read(); }
     const T* operator->() const { return &read(); }
     // The T to edit, owned by this copy alone. Valid until this Cow is copied.
@@ -56,7 +56,8 @@ public:
     std::size_t size() const { return size_; }
     bool empty() const { return size_ == 0; }
 
-    const T& operator[](std::size_t i) const {
+    // In a unit of many files g++ stops inlining, and every event comes through here many times.
+    [[gnu::always_inline]] const T& operator[](std::size_t i) const {
         assert(i < size_);
         return chunks_[i / ChunkSize].read()[i % ChunkSize];
     }

@@ -11,7 +11,7 @@ namespace maqueta::sim {
 
 class Fingerprint {
 public:
-    void add(std::uint64_t word) {
+    [[gnu::always_inline]] void add(std::uint64_t word) {
         low_ = base::mix(low_, word);
         high_ = (high_ ^ word) * 0x9e3779b97f4a7c15ULL + (high_ >> 29);
     }

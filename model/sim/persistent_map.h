@@ -58,6 +58,18 @@ public:
             return a.node_[a.depth_ - 1] == b.node_[b.depth_ - 1] &&
                    a.at_[a.depth_ - 1] == b.at_[b.depth_ - 1];
         }
+        // Where both stand at one entry of a leaf that their maps share, this takes them behind the
+        // largest subtree around it that they share, and returns true.
+        friend bool passShared(Iterator& a, Iterator& b) {
+            if (a.atEnd() || !(a == b)) return false;
+            while (a.depth_ > 0 && b.depth_ > 0 && a.node_[a.depth_ - 1] == b.node_[b.depth_ - 1]) {
+                --a.depth_;
+                --b.depth_;
+            }
+            if (!a.atEnd()) ++a;
+            if (!b.atEnd()) ++b;
+            return true;
+        }
 
     private:
         friend class PersistentMap;
@@ -66,7 +78,7 @@ public:
         void push(const Node* n, std::size_t at) {
             assert(depth_ < maxDepth);
             node_[depth_] = n;
-            at_[depth_++] = at;
+            at_[depth_++] = static_cast<std::uint8_t>(at);
         }
         // Goes from a position that may lie behind a node's last entry to the next real entry.
         void settle() {
@@ -78,7 +90,7 @@ public:
                 push(static_cast<const Inner*>(node_[depth_ - 1])->kids[at_[depth_ - 1]].get(), 0);
         }
         std::array<const Node*, maxDepth> node_{};
-        std::array<std::size_t, maxDepth> at_{};
+        std::array<std::uint8_t, maxDepth> at_{};
         std::size_t depth_ = 0;
     };
 

@@ -14,25 +14,19 @@ void forEachDifference(const Table& before, const Table& now, const base::Text& 
     if (before.shares(now)) return;
     auto old = before.lowerBound(from);
     auto fresh = now.lowerBound(from);
-    std::size_t oldLeft = before.rank(to) - before.rank(from);
-    std::size_t freshLeft = now.rank(to) - now.rank(from);
-    while (oldLeft > 0 || freshLeft > 0) {
-        const bool shared = oldLeft > 0 && freshLeft > 0 && &old.value() == &fresh.value();
-        const bool takeOld = shared || freshLeft == 0 || (oldLeft > 0 && old.key() <= fresh.key());
-        const bool takeFresh = shared || !takeOld || (freshLeft > 0 && old.key() == fresh.key());
-        if (!shared) {
-            const Value* was = takeOld ? old.value().value.get() : nullptr;
-            const Value* is = takeFresh ? fresh.value().value.get() : nullptr;
-            if (was != is) f(was, is);
+    while (true) {
+        while (passShared(old, fresh)) {
         }
-        if (takeOld) {
-            ++old;
-            --oldLeft;
-        }
-        if (takeFresh) {
-            ++fresh;
-            --freshLeft;
-        }
+        const bool hasOld = !old.atEnd() && old.key() < to;
+        const bool hasFresh = !fresh.atEnd() && fresh.key() < to;
+        if (!hasOld && !hasFresh) return;
+        const bool takeOld = hasOld && (!hasFresh || old.key() <= fresh.key());
+        const bool takeFresh = !takeOld || (hasFresh && old.key() == fresh.key());
+        const Value* was = takeOld ? old.value().value.get() : nullptr;
+        const Value* is = takeFresh ? fresh.value().value.get() : nullptr;
+        if (was != is) f(was, is);
+        if (takeOld) ++old;
+        if (takeFresh) ++fresh;
     }
 }
 
