@@ -1,6 +1,7 @@
 #include "api/selectors/selector.h"
 
 #include "api/validation/name_rules.h"
+#include "base/hash.h"
 
 #include <algorithm>
 #include <charconv>
@@ -322,6 +323,15 @@ bool Requirement::matches(const StringMap& labels) const {
     const auto limit = wholeNumber(values.front());
     if (!have || !limit) return false;
     return op == SelectorOperator::Gt ? *have > *limit : *have < *limit;
+}
+
+std::uint64_t labelBits(const StringMap& labels) {
+    std::uint64_t bits = 0;
+    for (const auto& [key, value] : labels) {
+        const std::uint64_t digest = base::hashBytes(value, base::hashBytes(key));
+        for (const int shift : {0, 6, 12}) bits |= std::uint64_t{1} << (digest >> shift & 63);
+    }
+    return bits;
 }
 
 bool LabelSelector::matches(const StringMap& labels) const {

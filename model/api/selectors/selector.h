@@ -35,6 +35,13 @@ struct LabelSelector {
     friend bool operator==(const LabelSelector&, const LabelSelector&) = default;
 };
 
+// Each label sets three bits. Labels that lack a bit of a selector's matchLabels cannot match it,
+// so a walk over many pods need not read most of them.
+std::uint64_t labelBits(const StringMap& labels);
+inline bool mayMatch(std::uint64_t bitsOfSelector, std::uint64_t bitsOfLabels) {
+    return (bitsOfSelector & ~bitsOfLabels) == 0;
+}
+
 // "app=web,env!=prod,tier in (a,b),!legacy" of a list request; errors in Kubernetes' own words.
 base::Result<LabelSelector> parseLabelSelector(std::string_view text);
 

@@ -144,9 +144,11 @@ bool PodQuery::matches(const api::Pod& pod) const {
 PodCounts Cache::matching(const PodQuery& query) const {
     if (const std::size_t i = placeOf(query); i < matching_.size()) return matching_[i].counts;
     PodCounts counts;
+    const std::uint64_t bits = api::labelBits(query.selector.matchLabels);
     for (std::uint32_t slot = 0; slot < infos_.size(); ++slot)
         for (const PodInfo& info : *infos_[slot].pods)
-            if (query.matches(*info.pod)) ++counts.write(slot);
+            if (api::mayMatch(bits, info.labelBits) && query.matches(*info.pod))
+                ++counts.write(slot);
     return counts;
 }
 
@@ -251,7 +253,7 @@ void Cache::removeNode(std::string_view name) {
 
 void Cache::addPod(const base::Ref<const api::Pod>& pod) {
     const std::uint32_t slot = slotOf(pod->nodeName);
-    const PodInfo info{pod, facts(*pod)};
+    const PodInfo info{pod, facts(*pod), api::labelBits(pod->meta.labels)};
     infos_.write(slot).add(info);
     count(info, slot, 1);
 }

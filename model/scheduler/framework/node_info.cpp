@@ -1,6 +1,7 @@
 #include "scheduler/framework/node_info.h"
 
 #include "api/names.h"
+#include "base/hash.h"
 #include "scheduler/framework/whole.h"
 
 #include <algorithm>
@@ -13,6 +14,11 @@ void NodeInfo::setNode(base::Ref<const api::Node> now) {
     allowedPods = node->allocatable.value(api::names::pods);
     tainted = !node->taints->empty();
     unschedulable = node->unschedulable;
+    labelBits = api::labelBits(node->meta.labels);
+    taintsDigest = 0;
+    for (const api::Taint& taint : *node->taints)
+        for (const Text* part : {&taint.key, &taint.value, &taint.effect})
+            taintsDigest = base::hashBytes(*part, taintsDigest);
 }
 
 void NodeInfo::clearNode() {

@@ -16,6 +16,7 @@ public:
     Status preFilter(NodeNames& only) override {
         const api::PodSpec& spec = *pod().spec;
         if (!hasRequiredNodeAffinity(spec)) return Status::skipped();
+        selectorBits_ = api::labelBits(spec.nodeSelector);
         if (!spec.nodeAffinity->required || spec.nodeAffinity->required->empty()) return {};
         only = namedNodes(*spec.nodeAffinity->required);
         if (only && only->empty()) return Status::unresolvable("pod affinity terms conflict");
@@ -23,7 +24,9 @@ public:
     }
 
     Status filter(const NodeInfo& node) const override {
-        if (matchesRequiredNodeAffinity(*pod().spec, *node.node)) return {};
+        if (api::mayMatch(selectorBits_, node.labelBits) &&
+            matchesRequiredNodeAffinity(*pod().spec, *node.node))
+            return {};
         return Status::unresolvable("node(s) didn't match Pod's node affinity/selector");
     }
 
@@ -67,6 +70,8 @@ private:
         all.erase(std::unique(all.begin(), all.end()), all.end());
         return all;
     }
+
+    std::uint64_t selectorBits_ = 0;
 };
 
 } // namespace

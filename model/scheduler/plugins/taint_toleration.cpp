@@ -3,6 +3,8 @@
 #include "api/selectors/matching.h"
 #include "scheduler/plugins/plugins.h"
 
+#include <utility>
+
 namespace maqueta::scheduler {
 namespace {
 
@@ -12,10 +14,13 @@ public:
 
     Status filter(const NodeInfo& node) const override {
         if (!node.tainted) return {};
+        // The nodes of a lost zone, or of a pool, all have the same taints.
+        if (std::exchange(judged_, node.taintsDigest) == node.taintsDigest) return verdict_;
         const api::Taint* taint = untoleratedTaint(*node.node, *pod().spec);
-        if (!taint) return {};
-        return Status::unresolvable("node(s) had untolerated taint {" + taint->key + ": " +
-                                    taint->value + "}");
+        verdict_ = taint ? Status::unresolvable("node(s) had untolerated taint {" + taint->key +
+                                                ": " + taint->value + "}")
+                         : Status{};
+        return verdict_;
     }
 
     Status preScore(Nodes) override {
@@ -40,6 +45,8 @@ public:
 
 private:
     std::vector<api::Toleration> preferring_;
+    mutable std::optional<std::uint64_t> judged_; // The verdict is about these taints.
+    mutable Status verdict_;
 };
 
 } // namespace
