@@ -97,6 +97,10 @@ VolumeAttachment readAttachment(const Object& attachment) {
     return result;
 }
 
+const Text& attachedVolumeOf(const Object& attachment) {
+    return codec::readCached<VolumeAttachment>(attachment.rest).persistentVolumeName;
+}
+
 Text attachmentName(std::string_view volume, std::string_view node) {
     std::string name = "csi-";
     for (std::uint64_t quarter = 1; quarter <= 4; ++quarter) {

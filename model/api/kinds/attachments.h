@@ -73,6 +73,7 @@ void fields(A& a, VolumeAttachment& v) {
     a("status.attached", v.attached);
 }
 VolumeAttachment readAttachment(const Object& attachment);
+const Text& attachedVolumeOf(const Object& attachment);
 // "csi-" and 64 digits.
 Text attachmentName(std::string_view volume, std::string_view node);
 

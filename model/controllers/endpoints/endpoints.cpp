@@ -18,6 +18,7 @@ using api::Kind;
 using api::Pod;
 using api::Versioned;
 using base::Json;
+using base::JsonRef;
 
 constexpr const char* apiServerPrefix = "kube-apiserver-";
 constexpr const char* skipMirrorLabel = "endpointslice.kubernetes.io/skip-mirror";
@@ -55,62 +56,101 @@ void addServices(Step& step, Loop loop, const Versioned& before, const Versioned
 void onChangeForServices(Step& step, Loop loop, Kind kind, const Versioned& before,
                          const Versioned& now) {
     const api::Object& object = now ? *now.object : *before.object;
+    if (kind == Kind::Service && !now) {
+        step.state().addresses.forget({object.meta.ns, object.meta.name});
+        step.state().endpoints.forget({object.meta.ns, object.meta.name});
+    }
     if (kind == Kind::Service)
         step.add(loop, {object.meta.ns, object.meta.name});
     else if (kind == Kind::Pod)
         addServices(step, loop, before, now);
 }
 
-struct Addresses {
-    std::map<Text, const Pod*> ready, notReady; // by IP
-    friend bool operator==(const Addresses&, const Addresses&) = default;
-};
-
-Json addressList(const api::Object& service, const std::map<Text, const Pod*>& pods) {
-    Json::array_t list;
-    list.reserve(pods.size());
-    for (const auto& [ip, pod] : pods) {
-        Json::object_t address;
-        if (const Text host = hostnameIn(service, *pod); !host.empty())
-            address.emplace("hostname", host.view());
-        address.emplace("ip", ip.view());
-        address.emplace("nodeName", pod->nodeName.view());
-        address.emplace("targetRef", targetOf(*pod));
-        list.emplace_back(std::move(address));
-    }
-    return list;
+std::optional<AddressRow> addressRowOf(const api::Object& object, const Pod& pod) {
+    const api::Service& service = api::readService(object);
+    const bool all = service.publishNotReadyAddresses;
+    if (!isBehind(service, pod) || (pod.meta.terminating() && !all)) return std::nullopt;
+    const std::string_view ip = pod.status.podIp;
+    Json::object_t address;
+    if (const Text host = hostnameIn(object, pod); !host.empty())
+        address.emplace("hostname", host.view());
+    address.emplace("ip", ip);
+    address.emplace("nodeName", pod.nodeName.view());
+    address.emplace("targetRef", targetOf(pod));
+    AddressRow row{.pod = PodRef(&pod),
+                   .address = base::shareJson(std::move(address)),
+                   .ports = base::digestOf(portsOf(service, pod)),
+                   .ready = all || pod.ready()};
+    for (std::size_t i = 0; i < sizeof row.ip && i < ip.size(); ++i)
+        row.ip[i / 8] |= std::uint64_t{static_cast<unsigned char>(ip[i])} << (56 - i % 8 * 8);
+    return row;
 }
 
+using AddressRows = std::vector<const AddressRow*>;
+
+// Sorts by address. Pods on the network of one host share theirs, and the last of them stays.
+void keepOneForEachIp(AddressRows& rows) {
+    const auto before = [](const AddressRow* a, const AddressRow* b) {
+        if (a->ip[0] != b->ip[0]) return a->ip[0] < b->ip[0];
+        if (a->ip[1] != b->ip[1]) return a->ip[1] < b->ip[1];
+        return a->pod->status.podIp < b->pod->status.podIp;
+    };
+    std::stable_sort(rows.begin(), rows.end(), before);
+    const auto same = [&](const AddressRow* a, const AddressRow* b) { return !before(b, a); };
+    rows.erase(rows.begin(), std::unique(rows.rbegin(), rows.rend(), same).base());
+}
+
+struct Subset {
+    AddressRows ready, notReady;
+    Json ports = Json::array();
+
+    JsonRef content() const {
+        std::map<std::string, JsonRef> members{{"ports", base::shareJson(ports)}};
+        const auto add = [&](const char* name, const AddressRows& rows) {
+            std::vector<JsonRef> addresses;
+            addresses.reserve(rows.size());
+            for (const AddressRow* row : rows) addresses.push_back(row->address);
+            if (!rows.empty()) members[name] = JsonRef::joinList(std::move(addresses));
+        };
+        add("addresses", ready);
+        add("notReadyAddresses", notReady);
+        return JsonRef::joinMap(members);
+    }
+};
+
 // A subset has the addresses that share all of their ports (RepackSubsets).
-Json endpointsContent(const Seen& seen, const api::Object& service) {
-    const bool all = api::readService(service).publishNotReadyAddresses;
-    std::vector<const Pod*> pods = podsBehind(seen, service);
-    std::erase_if(pods, [&](const Pod* pod) { return pod->meta.terminating() && !all; });
-    std::map<std::string, std::pair<Json, Addresses>> byPort;
-    for (const auto& [text, group] : podsByPorts(api::readService(service), pods))
+JsonRef endpointsContent(Sync& sync, const api::Object& object) {
+    const api::Service& service = api::readService(object);
+    const std::vector<AddressRow>& rows = sync.step().state().addresses.follow(
+        sync.seen(), sync.key(), service.selector, object.digest(),
+        [&](const Pod& pod) { return addressRowOf(object, pod); });
+    std::map<std::string, Subset> byPort;
+    for (const auto& [text, group] : byPorts(service, rows))
         for (Json port : group.ports) {
             if (port.value("name", std::string()).empty()) port.erase("name");
-            auto& [json, addresses] = byPort[port.dump()];
-            json = port;
-            for (const Pod* pod : group.pods)
-                (all || pod->ready() ? addresses.ready : addresses.notReady)[pod->status.podIp] =
-                    pod;
+            Subset& its = byPort[port.dump()];
+            its.ports[0] = port;
+            for (const AddressRow* row : group.rows)
+                (row->ready ? its.ready : its.notReady).push_back(row);
         }
-    Json content = Json::object();
-    std::vector<const Addresses*> groups;
-    for (const auto& each : byPort) {
-        const Addresses& addresses = each.second.second;
-        const auto same = std::find_if(groups.begin(), groups.end(),
-                                       [&](const Addresses* a) { return *a == addresses; });
-        Json& subset = content["subsets"][static_cast<std::size_t>(same - groups.begin())];
-        subset["ports"].push_back(each.second.first);
-        if (same != groups.end()) continue;
-        groups.push_back(&addresses);
-        if (!addresses.ready.empty()) subset["addresses"] = addressList(service, addresses.ready);
-        if (!addresses.notReady.empty())
-            subset["notReadyAddresses"] = addressList(service, addresses.notReady);
+    std::vector<Subset> subsets;
+    for (auto& each : byPort) {
+        Subset& its = each.second;
+        keepOneForEachIp(its.ready);
+        keepOneForEachIp(its.notReady);
+        const auto same = std::ranges::find_if(subsets, [&](const Subset& other) {
+            return other.ready == its.ready && other.notReady == its.notReady;
+        });
+        if (same == subsets.end())
+            subsets.push_back(std::move(its));
+        else
+            same->ports.push_back(its.ports[0]);
     }
-    return content;
+    if (subsets.empty()) return JsonRef::joinMap({});
+    std::vector<JsonRef> contents;
+    contents.reserve(subsets.size());
+    for (const Subset& subset : subsets) contents.push_back(subset.content());
+    return JsonRef::joinMap({{"subsets", JsonRef::joinList(std::move(contents))}});
 }
 
 bool isServiceOfApi(const Key& key) {
@@ -134,18 +174,19 @@ Json apiEndpointsContent(const Seen& seen) {
 
 // Creates the Endpoints of a Service, or changes those that are there.
 Outcome putEndpoints(Sync& sync, const api::Object& service, const Versioned& there) {
-    // The content has an address for each pod, so it is not built again when the answer has come.
-    Json content;
+    // Only the request needs the content, so it is not joined again when the answer has come.
+    JsonRef content;
     if (sync.live()) {
-        content = isServiceOfApi(sync.key()) ? apiEndpointsContent(sync.seen())
-                                             : endpointsContent(sync.seen(), service);
-        if (there && (there->rest ? content == there->rest->value : content.empty()))
+        content = isServiceOfApi(sync.key()) ? base::shareJson(apiEndpointsContent(sync.seen()))
+                                             : endpointsContent(sync, service);
+        if (there &&
+            (there->rest ? content.digest() == there->rest.digest() : !content.contains("subsets")))
             return Outcome::Done;
     }
     const Answer* answer = sync.ask([&] {
         const base::Ref<api::Object> wanted =
             there ? there->copy() : base::Ref<api::Object>(new api::Kept(Kind::Endpoints));
-        wanted->rest = base::shareJson(std::move(content));
+        wanted->rest = content;
         if (there) return updateRequest(wanted, there.resourceVersion);
         wanted->meta.ns = service.meta.ns;
         wanted->meta.name = service.meta.name;

@@ -2,24 +2,54 @@
 #pragma once
 
 #include "api/kinds/network/service.h"
-#include "controllers/loop/sync.h"
+#include "controllers/loop/pod_rows.h"
 
+#include <array>
 #include <map>
 #include <vector>
 
 namespace maqueta::controllers {
 
+// Says whether the pod matches, has an address and has not ended.
 bool isBehind(const api::Service& service, const api::Pod& pod);
-// Pods that match, have an address and have not ended.
-std::vector<const api::Pod*> podsBehind(const Seen& seen, const api::Object& service);
-// Pods are grouped by the Service's ports as they have them: a port that is given by name may have
-// another number in each pod, or none. The key is the text of the ports.
-struct PodsWithPorts {
-    base::Json ports;
-    std::vector<const api::Pod*> pods;
+// A port that is given by name may have another number in each pod, or none.
+base::Json portsOf(const api::Service& service, const api::Pod& pod);
+
+// An Endpoints object has this of a pod.
+struct AddressRow {
+    PodRef pod;
+    base::JsonRef address;
+    std::uint64_t ports = 0;              // It is the digest of portsOf().
+    std::array<std::uint64_t, 2> ip = {}; // These sort as the first 16 characters of its address.
+    bool ready = false;
 };
-using PodsByPorts = std::map<std::string, PodsWithPorts>;
-PodsByPorts podsByPorts(const api::Service& service, const std::vector<const api::Pod*>& pods);
+// An EndpointSlice has this of a pod.
+struct EndpointRow {
+    PodRef pod;
+    base::JsonRef endpoint; // It is empty when the pod's Node is gone.
+    std::uint64_t ports = 0;
+    std::uint64_t identity = 0; // It says whom the endpoint stands for, whatever became of it.
+};
+
+template <class Row>
+struct RowsWithPorts {
+    base::Json ports;
+    std::vector<const Row*> rows;
+};
+// Groups pods by the Service's ports as they have them. The key is the text of the ports.
+template <class Row>
+std::map<std::string, RowsWithPorts<Row>> byPorts(const api::Service& service,
+                                                  const std::vector<Row>& rows) {
+    std::map<std::uint64_t, std::vector<const Row*>> byDigest;
+    for (const Row& row : rows) byDigest[row.ports].push_back(&row);
+    std::map<std::string, RowsWithPorts<Row>> groups;
+    for (auto& [digest, members] : byDigest) {
+        const base::Json ports = portsOf(service, *members.front()->pod);
+        groups[ports.dump()] = {ports, std::move(members)};
+    }
+    return groups;
+}
+
 // The name by which DNS knows the pod; empty when it has none in this Service.
 api::Text hostnameIn(const api::Object& service, const api::Pod& pod);
 

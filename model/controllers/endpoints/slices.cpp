@@ -9,6 +9,7 @@
 #include "controllers/endpoints/service_pods.h"
 #include "controllers/endpoints/zone_hints.h"
 #include "controllers/loop/requests.h"
+#include "controllers/loop/step.h"
 #include "controllers/workload/pods.h"
 
 #include <algorithm>
@@ -23,39 +24,11 @@ using api::Kind;
 using api::Versioned;
 using api::codec::at;
 using base::Json;
+using base::JsonRef;
 
 constexpr std::string_view keeperLabel = "endpointslice.kubernetes.io/managed-by";
 constexpr std::string_view headlessLabel = "service.kubernetes.io/headless";
 constexpr std::size_t mostEndpoints = 100; // --max-endpoints-per-slice
-
-// What one slice is to hold. It points into what is wanted: most slices stay as they are, and then
-// nothing is copied.
-struct SlicePlan {
-    Json ports = Json::array();
-    std::vector<const Json*> endpoints;
-};
-
-Json contentFor(const SlicePlan& slice) {
-    Json content{{"addressType", "IPv4"}, {"ports", slice.ports}};
-    Json& endpoints = content["endpoints"] = Json::array();
-    for (const Json* endpoint : slice.endpoints) endpoints.push_back(*endpoint);
-    return content;
-}
-
-// Slices are compared as JSON with what would be written, so that every field counts.
-const Json& partOfSlice(const Versioned& slice, const char* name) {
-    static const Json none = Json::array();
-    const Json& part = at(api::codec::valueOf(slice->rest), name);
-    return part.is_array() ? part : none;
-}
-
-bool holdsAlready(const Versioned& slice, const SlicePlan& plan) {
-    const Json& endpoints = partOfSlice(slice, "endpoints");
-    return partOfSlice(slice, "ports") == plan.ports &&
-           std::equal(endpoints.begin(), endpoints.end(), plan.endpoints.begin(),
-                      plan.endpoints.end(),
-                      [](const Json& a, const Json* b) { return &a == b || a == *b; });
-}
 
 // Whom an endpoint stands for, whatever became of it: the uid of its target, else its address.
 std::uint64_t identityOf(const Json& endpoint) {
@@ -66,96 +39,109 @@ std::uint64_t identityOf(const Json& endpoint) {
                                              : std::string_view());
 }
 
-struct KnownEndpoint {
-    const Json* json = nullptr;
-    std::uint64_t identity = 0;
-    std::uint64_t madeFrom = 0; // It is a digest of all that gives just this JSON, or 0.
-};
+// These endpoints share their ports: all that are wanted, or those that one slice is to hold.
 struct EndpointGroup {
-    Json ports;
-    std::vector<KnownEndpoint> endpoints;
+    JsonRef ports = base::shareJson(Json::array());
+    std::vector<const EndpointRow*> endpoints = {};
 };
 
-// A Service of thousands is reconciled whenever one of its pods changes. So each slice keeps with
-// its tree from which versions of pods its endpoints would be made, and these are not made again.
-// That only saves time, and copies of a world share it.
-std::span<KnownEndpoint> endpointsIn(const Versioned& slice) {
-    struct Entry final : base::JsonBox::Cached {
-        std::vector<KnownEndpoint> endpoints;
+// A slice is compared with what would be written by digests, so that every field counts.
+struct SliceDigests {
+    struct Endpoint {
+        std::uint64_t identity = 0;
+        std::uint64_t content = 0;
     };
-    static const char type = 0;
-    if (!slice->rest) return {};
-    std::unique_ptr<base::JsonBox::Cached>& first = slice->rest->cached;
-    for (base::JsonBox::Cached* each = first.get(); each; each = each->next.get())
-        if (each->type == &type) return static_cast<Entry*>(each)->endpoints;
-    auto entry = std::make_unique<Entry>();
-    const Json& endpoints = partOfSlice(slice, "endpoints");
-    entry->endpoints.reserve(endpoints.size());
-    for (const Json& endpoint : endpoints)
-        entry->endpoints.push_back({&endpoint, identityOf(endpoint)});
-    entry->type = &type;
-    entry->next = std::move(first);
-    first = std::move(entry);
-    return endpointsIn(slice);
+    std::uint64_t ports = 0;
+    std::vector<Endpoint> endpoints;
+};
+
+// The tree comes with its digests, so that the next reconcile need not write it out.
+JsonRef contentFor(const EndpointGroup& slice) {
+    std::vector<JsonRef> endpoints;
+    endpoints.reserve(slice.endpoints.size());
+    for (const EndpointRow* row : slice.endpoints) endpoints.push_back(row->endpoint);
+    JsonRef content = JsonRef::joinMap({{"addressType", base::shareJson("IPv4")},
+                                        {"endpoints", JsonRef::joinList(std::move(endpoints))},
+                                        {"ports", slice.ports}});
+    content.memo<SliceDigests>([&](SliceDigests& digests) {
+        digests.ports = slice.ports.digest();
+        digests.endpoints.reserve(slice.endpoints.size());
+        for (const EndpointRow* row : slice.endpoints)
+            digests.endpoints.push_back({row->identity, row->endpoint.digest()});
+    });
+    return content;
 }
 
-// It finds the places of digests, the earliest first.
-class DigestIndex {
+const SliceDigests& digestsOf(const Versioned& slice) {
+    static const Json none = Json::array();
+    static const SliceDigests ofNoTree{base::digestOf(none), {}};
+    if (!slice->rest) return ofNoTree;
+    const auto list = [&](const char* name) -> const Json& {
+        const Json& part = at(slice->rest->value, name);
+        return part.is_array() ? part : none;
+    };
+    return slice->rest.memo<SliceDigests>([&](SliceDigests& digests) {
+        digests.ports = base::digestOf(list("ports"));
+        for (const Json& endpoint : list("endpoints"))
+            digests.endpoints.push_back({identityOf(endpoint), base::digestOf(endpoint)});
+    });
+}
+
+bool holdsAlready(const Versioned& slice, const EndpointGroup& plan) {
+    const SliceDigests& has = digestsOf(slice);
+    return has.ports == plan.ports.digest() &&
+           std::ranges::equal(has.endpoints, plan.endpoints, {}, &SliceDigests::Endpoint::content,
+                              [](const EndpointRow* row) { return row->endpoint.digest(); });
+}
+
+// It hands out each endpoint once, by its identity and the earliest first.
+class UnplacedEndpoints {
 public:
-    DigestIndex(const std::vector<KnownEndpoint>& endpoints, std::uint64_t KnownEndpoint::*digest)
-        : endpoints_(endpoints)
-        , digest_(digest)
-        , slots_(std::bit_ceil(2 * endpoints.size() + 1), none) {
+    explicit UnplacedEndpoints(const std::vector<const EndpointRow*>& endpoints)
+        : left_(endpoints), slots_(std::bit_ceil(4 * endpoints.size() + 1), none) {
         for (std::size_t i = 0; i < endpoints.size(); ++i) {
-            std::size_t slot = home(endpoints[i].*digest);
+            std::size_t slot = home(endpoints[i]->identity);
             while (slots_[slot] != none) slot = home(slot + 1);
-            slots_[slot] = i;
+            slots_[slot] = static_cast<std::uint32_t>(i);
         }
     }
-    template <class F>
-    const KnownEndpoint* find(std::uint64_t digest, F&& suits) const {
-        for (std::size_t slot = home(digest); slots_[slot] != none; slot = home(slot + 1))
-            if (endpoints_[slots_[slot]].*digest_ == digest && suits(slots_[slot]))
-                return &endpoints_[slots_[slot]];
+    const EndpointRow* take(std::uint64_t identity) {
+        for (std::size_t slot = home(identity); slots_[slot] != none; slot = home(slot + 1))
+            if (const EndpointRow*& row = left_[slots_[slot]]; row && row->identity == identity)
+                return std::exchange(row, nullptr);
         return nullptr;
     }
+    // Those that were taken are null.
+    const std::vector<const EndpointRow*>& left() const { return left_; }
 
 private:
-    static constexpr std::size_t none = SIZE_MAX;
-    std::size_t home(std::uint64_t digest) const {
-        return static_cast<std::size_t>(digest & (slots_.size() - 1));
+    static constexpr std::uint32_t none = UINT32_MAX;
+    std::size_t home(std::uint64_t identity) const {
+        return static_cast<std::size_t>(identity & (slots_.size() - 1));
     }
 
-    const std::vector<KnownEndpoint>& endpoints_;
-    std::uint64_t KnownEndpoint::*digest_;
-    std::vector<std::size_t> slots_;
+    std::vector<const EndpointRow*> left_;
+    std::vector<std::uint32_t> slots_;
 };
 
 // The endpoints of one set of ports over slices: where they were, else where there is room.
-std::vector<SlicePlan> distribute(const EndpointGroup& wanted,
-                                  const std::vector<const Versioned*>& there) {
-    const DigestIndex byIdentity(wanted.endpoints, &KnownEndpoint::identity);
-    std::vector<bool> placed(wanted.endpoints.size());
-    std::vector<SlicePlan> slices;
+std::vector<EndpointGroup> distribute(const EndpointGroup& wanted,
+                                      const std::vector<const Versioned*>& there) {
+    UnplacedEndpoints unplaced(wanted.endpoints);
+    std::vector<EndpointGroup> slices;
     for (const Versioned* slice : there) {
-        SlicePlan& kept = slices.emplace_back();
-        kept.ports = wanted.ports;
-        for (KnownEndpoint& old : endpointsIn(*slice)) {
-            const KnownEndpoint* found =
-                byIdentity.find(old.identity, [&](std::size_t i) { return !placed[i]; });
-            if (!found) continue;
-            const bool same = old.json == found->json || *old.json == *found->json;
-            if (same) old.madeFrom = found->madeFrom;
-            kept.endpoints.push_back(found->json);
-            placed[static_cast<std::size_t>(found - wanted.endpoints.data())] = true;
-        }
+        EndpointGroup& kept = slices.emplace_back(EndpointGroup{wanted.ports});
+        const SliceDigests& has = digestsOf(*slice);
+        kept.endpoints.reserve(has.endpoints.size());
+        for (const SliceDigests::Endpoint& old : has.endpoints)
+            if (const EndpointRow* row = unplaced.take(old.identity)) kept.endpoints.push_back(row);
     }
     std::size_t room = 0;
-    for (std::size_t i = 0; i < wanted.endpoints.size(); ++i) {
-        if (placed[i]) continue;
+    for (const EndpointRow* row : unplaced.left()) {
+        if (!row) continue;
         while (room < slices.size() && slices[room].endpoints.size() >= mostEndpoints) ++room;
-        if (room == slices.size()) slices.emplace_back().ports = wanted.ports;
-        slices[room].endpoints.push_back(wanted.endpoints[i].json);
+        if (room == slices.size()) slices.push_back({wanted.ports});
+        slices[room].endpoints.push_back(row);
     }
     return slices;
 }
@@ -179,7 +165,7 @@ Json endpointOf(const api::Object& service, const api::Pod& pod, bool alwaysRead
 }
 
 base::Ref<api::Kept> newSlice(const api::Object& owner, std::string_view keeper,
-                              const SlicePlan& content) {
+                              const EndpointGroup& content) {
     base::Ref<api::Kept> slice(new api::Kept(Kind::EndpointSlice));
     slice->meta.ns = owner.meta.ns;
     slice->meta.generateName = owner.meta.name + "-";
@@ -189,59 +175,67 @@ base::Ref<api::Kept> newSlice(const api::Object& owner, std::string_view keeper,
     if (owner.kind == Kind::Service && api::readService(owner).clusterIP == "None")
         slice->meta.labels.set(headlessLabel, "");
     slice->meta.owners.write().push_back(controllerReference(owner));
-    slice->rest = base::shareJson(contentFor(content));
+    slice->rest = contentFor(content);
     return slice;
 }
 
-EndpointGroup pointingInto(const SliceContent& content) {
-    EndpointGroup group{content.ports, {}};
-    for (const Json& endpoint : content.endpoints)
-        group.endpoints.push_back({&endpoint, identityOf(endpoint)});
-    return group;
+// The pod gets no endpoint without a zone, which is empty on a Node that names none.
+EndpointRow endpointRowOf(const api::Object& object, const api::Pod& pod,
+                          const std::optional<Text>& zone) {
+    const api::Service& service = api::readService(object);
+    EndpointRow row{PodRef(&pod), {}, base::digestOf(portsOf(service, pod))};
+    if (!zone) return row;
+    row.endpoint =
+        base::shareJson(endpointOf(object, pod, service.publishNotReadyAddresses, *zone));
+    row.identity = identityOf(row.endpoint->value);
+    return row;
 }
 
-// Gives what wantedSlices() gives, but points to the endpoints that the slices have already. The
-// others are put into `made`.
-std::vector<EndpointGroup> groupsReusing(const std::vector<Versioned>& there,
-                                         const api::Object& service,
-                                         const std::vector<const api::Pod*>& pods,
-                                         const std::function<Text(const Text& node)>& zoneOf,
-                                         std::deque<Json>& made) {
-    std::vector<KnownEndpoint> known;
-    for (const Versioned& slice : there)
-        for (const KnownEndpoint& endpoint : endpointsIn(slice))
-            if (endpoint.madeFrom != 0) known.push_back(endpoint);
-    const DigestIndex byOrigin(known, &KnownEndpoint::madeFrom);
-    const bool all = api::readService(service).publishNotReadyAddresses;
-    const std::uint64_t ofService = base::hashBytes(service.meta.name, all ? 1 : 0);
+std::vector<EndpointGroup> groupsOf(const api::Object& service,
+                                    const std::vector<EndpointRow>& rows) {
     std::vector<EndpointGroup> groups;
-    for (const auto& [text, members] : podsByPorts(api::readService(service), pods)) {
-        EndpointGroup& group = groups.emplace_back(EndpointGroup{members.ports, {}});
-        for (const api::Pod* pod : members.pods) {
-            const Text zone = zoneOf(pod->nodeName);
-            const std::uint64_t from = base::hashBytes(zone, base::mix(ofService, pod->digest()));
-            if (const KnownEndpoint* old = byOrigin.find(from, [](std::size_t) { return true; })) {
-                group.endpoints.push_back(*old);
-                continue;
-            }
-            const Json& json = made.emplace_back(endpointOf(service, *pod, all, zone));
-            group.endpoints.push_back({&json, identityOf(json), from});
-        }
+    for (auto& [text, group] : byPorts(api::readService(service), rows)) {
+        std::erase_if(group.rows, [](const EndpointRow* row) { return !row->endpoint; });
+        if (!group.rows.empty())
+            groups.push_back({base::shareJson(std::move(group.ports)), std::move(group.rows)});
+    }
+    return groups;
+}
+
+std::vector<SliceContent> writtenOut(const std::vector<EndpointGroup>& groups) {
+    std::vector<SliceContent> contents;
+    for (const EndpointGroup& group : groups) {
+        SliceContent& content = contents.emplace_back(SliceContent{group.ports->value, {}});
+        for (const EndpointRow* row : group.endpoints)
+            content.endpoints.push_back(row->endpoint->value);
+    }
+    return contents;
+}
+
+// The groups point into `rows`.
+std::vector<EndpointGroup> groupsOf(const std::vector<SliceContent>& contents,
+                                    std::deque<EndpointRow>& rows) {
+    std::vector<EndpointGroup> groups;
+    for (const SliceContent& content : contents) {
+        EndpointGroup& group = groups.emplace_back(EndpointGroup{base::shareJson(content.ports)});
+        for (const Json& endpoint : content.endpoints)
+            group.endpoints.push_back(&rows.emplace_back(
+                EndpointRow{{}, base::shareJson(endpoint), 0, identityOf(endpoint)}));
     }
     return groups;
 }
 
 Outcome writeGroups(Sync& sync, const api::Object& owner, std::string_view keeper,
                     const std::vector<Versioned>& there, const std::vector<EndpointGroup>& wanted) {
-    std::vector<std::pair<const Versioned*, SlicePlan>> kept;
-    std::vector<SlicePlan> fresh;
+    std::vector<std::pair<const Versioned*, EndpointGroup>> kept;
+    std::vector<EndpointGroup> fresh;
     std::vector<const Versioned*> unused;
     for (const Versioned& slice : there) unused.push_back(&slice);
     for (const EndpointGroup& group : wanted) {
         std::vector<const Versioned*> same;
         for (const Versioned* slice : unused)
-            if (partOfSlice(*slice, "ports") == group.ports) same.push_back(slice);
-        std::vector<SlicePlan> slices = distribute(group, same);
+            if (digestsOf(*slice).ports == group.ports.digest()) same.push_back(slice);
+        std::vector<EndpointGroup> slices = distribute(group, same);
         for (std::size_t i = 0; i < slices.size(); ++i) {
             if (i >= same.size()) {
                 fresh.push_back(std::move(slices[i]));
@@ -261,17 +255,17 @@ Outcome writeGroups(Sync& sync, const api::Object& owner, std::string_view keepe
     }
     for (const auto& each : kept) {
         const Versioned* slice = each.first;
-        const SlicePlan& content = each.second;
+        const EndpointGroup& content = each.second;
         if (holdsAlready(*slice, content)) continue;
         const Answer* answer = sync.ask([&] {
             const base::Ref<api::Object> changed = (*slice)->copy();
-            changed->rest = base::shareJson(contentFor(content));
+            changed->rest = contentFor(content);
             return updateRequest(changed, slice->resourceVersion);
         });
         if (!answer) return Outcome::Waiting;
         if (!answer->ok()) return Outcome::Failed;
     }
-    for (const SlicePlan& content : fresh) {
+    for (const EndpointGroup& content : fresh) {
         const Answer* answer =
             sync.ask([&] { return createRequest(newSlice(owner, keeper, content)); });
         if (!answer) return Outcome::Waiting;
@@ -300,30 +294,26 @@ std::vector<Versioned> slicesOf(const Seen& seen, const Key& service, std::strin
 
 Outcome writeSlices(Sync& sync, const api::Object& owner, std::string_view keeper,
                     const std::vector<Versioned>& there, const std::vector<SliceContent>& wanted) {
-    std::vector<EndpointGroup> groups;
-    for (const SliceContent& content : wanted) groups.push_back(pointingInto(content));
-    return writeGroups(sync, owner, keeper, there, groups);
+    std::deque<EndpointRow> rows;
+    return writeGroups(sync, owner, keeper, there, groupsOf(wanted, rows));
 }
 
 std::vector<SliceContent> wantedSlices(const api::Object& service,
                                        const std::vector<const api::Pod*>& pods,
                                        const std::function<Text(const Text& node)>& zoneOf) {
-    const bool all = api::readService(service).publishNotReadyAddresses;
-    std::vector<SliceContent> wanted;
-    for (const auto& [text, group] : podsByPorts(api::readService(service), pods)) {
-        SliceContent& content = wanted.emplace_back();
-        content.ports = group.ports;
-        for (const api::Pod* pod : group.pods)
-            content.endpoints.push_back(endpointOf(service, *pod, all, zoneOf(pod->nodeName)));
-    }
-    return wanted;
+    std::vector<EndpointRow> rows;
+    rows.reserve(pods.size());
+    for (const api::Pod* pod : pods)
+        rows.push_back(endpointRowOf(service, *pod, zoneOf(pod->nodeName)));
+    return writtenOut(groupsOf(service, rows));
 }
 
 std::vector<base::Ref<api::Object>> newSlices(const api::Object& service,
                                               const std::vector<SliceContent>& wanted) {
     std::vector<base::Ref<api::Object>> slices;
-    for (const SliceContent& group : wanted)
-        for (const SlicePlan& plan : distribute(pointingInto(group), {}))
+    std::deque<EndpointRow> rows;
+    for (const EndpointGroup& group : groupsOf(wanted, rows))
+        for (const EndpointGroup& plan : distribute(group, {}))
             slices.emplace_back(newSlice(service, keptByController, plan));
     if (slices.empty()) slices.emplace_back(newSlice(service, keptByController, {}));
     return slices;
@@ -334,34 +324,33 @@ Outcome reconcileSlices(Sync& sync) {
     const Versioned service = sync.seen().find(Kind::Service, key.ns, key.name);
     if (!service || service->meta.terminating() || !api::readService(*service.object).hasSelector())
         return Outcome::Done;
-    // The entry of a node that is gone is empty. Digests of names compare faster than names.
-    std::map<std::uint64_t, std::optional<Text>> zones;
-    const auto lookUp = [&](const Text& name) -> const std::optional<Text>& {
-        const auto [entry, fresh] = zones.try_emplace(base::hashBytes(name));
-        if (const api::Node* node = fresh ? sync.seen().get<api::Node>({}, name) : nullptr) {
-            const Text* zone = node->meta.labels.find(api::names::labelZone);
-            entry->second = zone ? *zone : Text();
-        }
-        return entry->second;
-    };
-    const auto zoneOf = [&](const Text& name) { return lookUp(name).value_or(Text()); };
-    std::vector<const api::Pod*> pods = podsBehind(sync.seen(), *service.object);
+    const api::Service& its = api::readService(*service.object);
     // A pod whose Node is gone gets no traffic, and the Service is looked at again in case the Node
     // is only late (reconcileByAddressType).
+    const auto zoneOf = [&](const api::Pod& pod) -> std::optional<Text> {
+        const auto* node = sync.seen().get<api::Node>({}, pod.nodeName);
+        if (!node && !its.publishNotReadyAddresses) return std::nullopt;
+        const Text* zone = node ? node->meta.labels.find(api::names::labelZone) : nullptr;
+        return zone ? *zone : Text();
+    };
+    const std::vector<EndpointRow>& rows = sync.step().state().endpoints.follow(
+        sync.seen(), key, its.selector, base::mix(service->digest(), sync.seen().zonesVersion()),
+        [&](const api::Pod& pod) -> std::optional<EndpointRow> {
+            if (!isBehind(its, pod)) return std::nullopt;
+            return endpointRowOf(*service.object, pod, zoneOf(pod));
+        });
     const bool skipped =
-        !api::readService(*service.object).publishNotReadyAddresses &&
-        std::erase_if(pods, [&](const api::Pod* pod) { return !lookUp(pod->nodeName); }) > 0;
+        std::ranges::any_of(rows, [](const EndpointRow& row) { return !row.endpoint; });
+    const std::vector<EndpointGroup> groups = groupsOf(*service.object, rows);
     const std::vector<Versioned> there = slicesOf(sync.seen(), key, keptByController);
     Outcome outcome = Outcome::Done;
     if (asksForZoneHints(*service.object)) {
         // The hint of one endpoint depends on the others.
-        std::vector<SliceContent> wanted = wantedSlices(*service.object, pods, zoneOf);
+        std::vector<SliceContent> wanted = writtenOut(groups);
         addZoneHints(sync, *service.object, there, wanted);
         outcome = writeSlices(sync, *service.object, keptByController, there, wanted);
     } else {
-        std::deque<Json> made;
-        outcome = writeGroups(sync, *service.object, keptByController, there,
-                              groupsReusing(there, *service.object, pods, zoneOf, made));
+        outcome = writeGroups(sync, *service.object, keptByController, there, groups);
     }
     return outcome == Outcome::Done && skipped ? Outcome::Failed : outcome;
 }

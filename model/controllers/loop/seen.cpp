@@ -23,6 +23,7 @@ Owned::Owned(const Versioned& v)
     phase = pod->status.phase;
     if (owner && owner->kind == "ReplicaSet") return;
     ordinal = ordinalIn(pod->meta.name).value_or(-1);
+    node = pod->nodeName;
     if (const Text* hash = labels.find(api::names::labelRevisionHash)) revision = *hash;
 }
 
@@ -147,12 +148,21 @@ void Seen::onChange(Kind kind, const Versioned& before, const Versioned& now) {
 }
 
 void Seen::refresh(const api::Client& client) {
+    const store::Table nodes = tableOf(Kind::Node);
     for (std::size_t i = 0; i < kinds; ++i) {
         if (!changed_[i]) continue;
         const api::Informer* informer = client.informer(static_cast<Kind>(i));
         if (informer) tables_.write(i) = informer->table;
     }
     changed_.reset();
+    const auto zoneOf = [](const api::Object& node) {
+        const Text* zone = node.meta.labels.find(api::names::labelZone);
+        return zone ? *zone : Text();
+    };
+    api::forEachChanged(nodes, tableOf(Kind::Node), Kind::Node,
+                        [&](const api::Object* was, const api::Object* is) {
+                            if (!was || !is || zoneOf(*was) != zoneOf(*is)) ++zonesVersion_;
+                        });
 }
 
 } // namespace maqueta::controllers

@@ -31,9 +31,10 @@ struct Owned {
     bool ready = false;    // of a pod
     bool terminating = false;
     api::PodPhase phase = api::PodPhase::Pending;
-    // A pod of a StatefulSet has these two.
+    // A pod of a StatefulSet or a DaemonSet has these three.
     std::int64_t ordinal = -1;
     Text revision;
+    Text node;
     // These only save time. Each is the digest of a test that the object has passed: the selector
     // of its controller, and the identity that a StatefulSet gives. Copies of a world share them.
     mutable std::uint64_t selectedBy = 0;
@@ -145,6 +146,9 @@ public:
         });
     }
 
+    // It changes whenever a Node comes, goes or gets another zone.
+    std::uint64_t zonesVersion() const { return zonesVersion_; }
+
     const Expectations& expectations() const { return expectations_; }
     Expectations& expectations() { return expectations_; }
     const Graph& graph() const { return graph_; }
@@ -187,6 +191,7 @@ private:
     sim::PersistentMap<Key, PodTally> tallies_; // by namespace and uid of the controller
     sim::PersistentMap<OnNode, api::Versioned> onNode_;
     sim::PersistentMap<Reference, Nothing> references_;
+    std::uint64_t zonesVersion_ = 0;
     Expectations expectations_;
     Graph graph_;
 };

@@ -5,6 +5,7 @@
 #include "controllers/autoscaling/cluster_autoscaler.h"
 #include "controllers/autoscaling/scale_memory.h"
 #include "controllers/batch/job.h"
+#include "controllers/endpoints/service_pods.h"
 #include "controllers/loop/recorder.h"
 #include "controllers/loop/sync.h"
 #include "controllers/loop/work_queue.h"
@@ -13,6 +14,7 @@
 #include "controllers/node/node_health.h"
 #include "controllers/node/pod_gc.h"
 #include "controllers/options.h"
+#include "controllers/policy/disruption.h"
 #include "controllers/volume/attach_detach.h"
 #include "controllers/volume/persistent_volume.h"
 #include "controllers/workload/daemon_set.h"
@@ -81,6 +83,9 @@ struct State {
     VolumeResync volumes;
     DetachRequests detachRequests;
     ClusterAutoscaler clusterAutoscaler;
+    SelectedPods<AddressRow> addresses;
+    SelectedPods<EndpointRow> endpoints;
+    SelectedPods<BudgetRow> budgetPods;
 };
 
 } // namespace maqueta::controllers

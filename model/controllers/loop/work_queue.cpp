@@ -51,14 +51,9 @@ void WorkQueue::done(const Key& key) {
         states_.erase(key);
 }
 
-sim::Time WorkQueue::nextDue() const {
-    const auto first = agenda_.begin();
-    return first.atEnd() ? sim::Time::never() : first.key().at;
-}
-
 void WorkQueue::release(sim::Time now) {
-    for (auto first = agenda_.begin(); !first.atEnd() && first.key().at <= now;
-         first = agenda_.begin()) {
+    while (nextDue() <= now) {
+        const auto first = agenda_.begin();
         const Due due = first.key();
         const Key key = first.value();
         agenda_.erase(due);

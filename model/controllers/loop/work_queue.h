@@ -37,7 +37,9 @@ public:
 
     bool empty() const { return ready_.empty(); }
     std::size_t size() const { return ready_.size(); }
-    sim::Time nextDue() const;
+    sim::Time nextDue() const {
+        return agenda_.empty() ? sim::Time::never() : agenda_.begin().key().at;
+    }
     // Moves the keys whose time has come into the queue.
     void release(sim::Time now);
 

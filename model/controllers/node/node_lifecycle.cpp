@@ -68,6 +68,8 @@ void addZone(NodeHealth& health, const Text& zone, const NodeLifecycleOptions& o
 // Nodes that came and went since the last look.
 void classify(Step& step) {
     NodeHealth& health = step.state().nodes;
+    const std::uint64_t version = step.seen().zonesVersion();
+    if (std::exchange(health.classified, version) == version) return;
     const NodeLifecycleOptions& options = step.state().options.nodeLifecycle;
     std::vector<std::pair<Text, Text>> gone;
     for (const auto& [name, entry] : health.entries)

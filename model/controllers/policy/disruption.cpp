@@ -3,10 +3,10 @@
 #include "api/import_marks.h"
 #include "api/kinds/pod_disruption_budget.h"
 #include "api/kinds/workloads/apps.h"
+#include "base/hash.h"
 #include "controllers/autoscaling/scale_client.h"
 #include "controllers/loop/condition_of.h"
 #include "controllers/loop/step.h"
-#include "controllers/workload/claim.h"
 
 #include <algorithm>
 #include <map>
@@ -24,13 +24,17 @@ using Budget = api::PodDisruptionBudget;
 constexpr sim::Duration deletionTimeout = sim::minutes(2);
 constexpr sim::Duration stalePodDisruptionTimeout = sim::minutes(2);
 
-std::vector<Versioned> podsOf(const Seen& seen, const Budget& budget) {
-    std::vector<Versioned> pods;
-    OncePerMap covered([&](const api::StringMap& labels) { return budget.covers(labels); });
-    seen.forEach(Kind::Pod, budget.meta.ns, [&](const Versioned& pod) {
-        if (covered(pod->meta.labels)) pods.push_back(pod);
-    });
-    return pods;
+const std::vector<BudgetRow>& podsOf(Sync& sync, const Budget& budget) {
+    return sync.step().state().budgetPods.follow(
+        sync.seen(), sync.key(), budget.selector ? budget.selector->matchLabels : api::StringMap(),
+        base::hashBytes(goTextOf(budget.selector)),
+        [&](const Pod& pod) -> std::optional<BudgetRow> {
+            if (!budget.covers(pod.meta.labels)) return std::nullopt;
+            const api::OwnerReference* owner = pod.meta.controller();
+            return BudgetRow{PodRef(&pod),
+                             owner ? std::optional(base::hashBytes(owner->uid)) : std::nullopt,
+                             pod.ready() && !pod.meta.terminating()};
+        });
 }
 
 // The informers know the usual owners. The pods of a Deployment count for the Deployment.
@@ -59,14 +63,15 @@ struct Wanted {
 
 // Adds up what the owners of the pods want. It returns nothing while an answer is missing.
 std::optional<Wanted> expectedScale(Sync& sync, const Budget& budget,
-                                    const std::vector<Versioned>& pods) {
+                                    const std::vector<BudgetRow>& pods) {
     Wanted wanted;
     std::map<Text, std::int64_t> scales;
-    std::set<Text> owners;
-    for (const Versioned& pod : pods) {
+    std::set<std::uint64_t> owners;
+    for (const BudgetRow& row : pods) {
+        wanted.unmanaged = wanted.unmanaged || !row.controller;
+        if (!row.controller || !owners.insert(*row.controller).second) continue;
+        const PodRef& pod = row.pod;
         const api::OwnerReference* owner = pod->meta.controller();
-        wanted.unmanaged = wanted.unmanaged || !owner;
-        if (!owner || !owners.insert(owner->uid).second) continue;
         // An owner outside the model cannot be asked, so the count of the real cluster holds.
         if (api::isOutside(pod->meta, *owner) && budget.status && budget.status->expectedPods > 0)
             return Wanted{.expected = budget.status->expectedPods};
@@ -96,7 +101,7 @@ std::optional<Wanted> expectedScale(Sync& sync, const Budget& budget,
 }
 
 std::optional<Wanted> wantedOf(Sync& sync, const Budget& budget,
-                               const std::vector<Versioned>& pods) {
+                               const std::vector<BudgetRow>& pods) {
     // A limit that is neither a number nor a percentage is set all the same.
     const auto isSet = [&](const std::optional<api::IntOrPercent>& limit, const char* name) {
         return limit || (budget.specRest && budget.specRest->value.contains(name));
@@ -116,16 +121,17 @@ std::optional<Wanted> wantedOf(Sync& sync, const Budget& budget,
 
 // Pods that an eviction was granted for and that are still there, with when.
 std::map<Text, sim::Time> disrupted(Sync& sync, const Budget& budget,
-                                    const std::vector<Versioned>& pods) {
+                                    const std::vector<BudgetRow>& pods) {
     std::map<Text, sim::Time> still;
     if (!budget.status || budget.status->disruptedPods.empty()) return still;
-    for (const Versioned& pod : pods) {
+    for (const BudgetRow& row : pods) {
+        const PodRef& pod = row.pod;
         const auto since = budget.status->disruptedPods.find(pod->meta.name);
         if (since == budget.status->disruptedPods.end() || pod->meta.terminating()) continue;
         if (since->second + deletionTimeout > sync.now())
             still[pod->meta.name] = since->second;
         else // Kubernetes names the namespace twice here.
-            sync.event(*pod.object, "Warning", "NotDeleted",
+            sync.event(*pod, "Warning", "NotDeleted",
                        "Pod was expected by PDB " + budget.meta.ns + "/" + budget.meta.ns +
                            " to be deleted but it wasn't");
     }
@@ -168,6 +174,8 @@ sim::Time staleAt(const Pod& pod) {
 void onChangeForDisruption(Step& step, Kind kind, const Versioned& before, const Versioned& now) {
     if (kind == Kind::PodDisruptionBudget && now)
         return step.add(Loop::Disruption, {now->meta.ns, now->meta.name});
+    if (kind == Kind::PodDisruptionBudget)
+        return step.state().budgetPods.forget({before->meta.ns, before->meta.name});
     if (kind != Kind::Pod) return;
     const api::Object& pod = now ? *now.object : *before.object;
     // As in Kubernetes, the budget that a pod has left by a change of labels is not looked at.
@@ -210,7 +218,7 @@ Outcome reconcileDisruption(Sync& sync) {
         sync.seen().find(Kind::PodDisruptionBudget, sync.key().ns, sync.key().name);
     if (!found) return Outcome::Done;
     const auto& budget = found.as<Budget>();
-    const std::vector<Versioned> pods = podsOf(sync.seen(), budget);
+    const std::vector<BudgetRow>& pods = podsOf(sync, budget);
     if (pods.empty()) sync.event(budget, "Normal", "NoPods", "No matching pods found");
     const std::optional<Wanted> known = wantedOf(sync, budget, pods);
     if (!known) return Outcome::Waiting;
@@ -230,9 +238,8 @@ Outcome reconcileDisruption(Sync& sync) {
                 "integer value.");
     Budget::Status status;
     status.disruptedPods = disrupted(sync, budget, pods);
-    for (const Versioned& pod : pods)
-        if (!pod->meta.terminating() && !status.disruptedPods.contains(pod->meta.name) &&
-            pod.as<Pod>().ready())
+    for (const BudgetRow& row : pods)
+        if (row.healthy && !status.disruptedPods.contains(row.pod->meta.name))
             ++status.currentHealthy;
     const std::int64_t spare = std::max<std::int64_t>(0, status.currentHealthy - wanted.healthy);
     status.observedGeneration = budget.meta.generation;

@@ -2,10 +2,18 @@
 // be disturbed (pkg/controller/disruption/disruption.go).
 #pragma once
 
+#include "controllers/loop/pod_rows.h"
 #include "controllers/loop/registry.h"
 #include "controllers/loop/sync.h"
 
 namespace maqueta::controllers {
+
+// A budget asks this of each pod that it covers.
+struct BudgetRow {
+    PodRef pod;
+    std::optional<std::uint64_t> controller; // It is a digest of that owner's uid.
+    bool healthy = false;                    // It is ready, and does not end.
+};
 
 void onChangeForDisruption(Step& step, api::Kind kind, const api::Versioned& before,
                            const api::Versioned& now);

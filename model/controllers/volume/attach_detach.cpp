@@ -161,9 +161,8 @@ Outcome reconcileAttaching(Sync& sync) {
     if (!all->ok()) return Outcome::Failed;
     std::vector<api::VolumeAttachment> attachments;
     api::forEach(all->table, Kind::VolumeAttachment, {}, [&](const Versioned& each) {
-        api::VolumeAttachment attachment = api::readAttachment(*each.object);
-        if (attachment.persistentVolumeName != name) return;
-        attachments.push_back(std::move(attachment));
+        if (api::attachedVolumeOf(*each.object) != name) return;
+        attachments.push_back(api::readAttachment(*each.object));
         if (sync.live()) sync.step().add(Loop::Attachment, {{}, each->meta.name});
     });
     std::vector<const api::Pod*> pods;

@@ -32,13 +32,19 @@ constexpr PodOwners daemonSets{Kind::DaemonSet, Loop::DaemonSet};
 
 constexpr std::string_view templateGenerationLabel = "pod-template-generation";
 
+// A set has a pod on every node, and is reconciled whenever one changes. So it works with what
+// Owned has, and reads a pod only where that is not enough.
+const Pod& podIn(const Owned* owned) {
+    return owned->object.as<Pod>();
+}
+
 // The oldest first; those without a node last.
-void sortByAge(std::vector<const Pod*>& pods) {
-    std::stable_sort(pods.begin(), pods.end(), [](const Pod* a, const Pod* b) {
-        if (a->nodeName.empty() != b->nodeName.empty()) return b->nodeName.empty();
-        const sim::Time madeA = wholeSeconds(a->meta.creationTime);
-        const sim::Time madeB = wholeSeconds(b->meta.creationTime);
-        return madeA != madeB ? madeA < madeB : a->meta.name < b->meta.name;
+void sortByAge(std::vector<const Owned*>& pods) {
+    std::stable_sort(pods.begin(), pods.end(), [](const Owned* a, const Owned* b) {
+        if (a->node.empty() != b->node.empty()) return b->node.empty();
+        const sim::Time madeA = wholeSeconds(a->object->meta.creationTime);
+        const sim::Time madeB = wholeSeconds(b->object->meta.creationTime);
+        return madeA != madeB ? madeA < madeB : a->object->meta.name < b->object->meta.name;
     });
 }
 
@@ -47,7 +53,7 @@ struct DaemonPlace {
     Text node;
     bool exists = true;
     Wish wish = {};
-    std::vector<const Pod*> pods = {}; // The oldest comes first.
+    std::vector<const Owned*> pods = {}; // The oldest comes first.
 };
 
 // One reconcile (daemon_controller.go, update.go).
@@ -97,17 +103,18 @@ private:
         const Text* hash = labels.find(api::names::labelRevisionHash);
         return hash ? *hash : Text();
     }
-    bool hasHash(const Pod& pod) const { return hashIn(pod.meta.labels) == hash_; }
+    bool hasHash(const Owned& pod) const { return pod.revision == hash_; }
     // The generation is enough, so a set keeps the pods that it adopts from a namesake of the same
     // generation, whatever their template.
-    bool isUpdated(const Pod& pod) const {
+    bool isUpdated(const Owned& pod) const {
         if (hasHash(pod)) return true;
-        const Text* generation = pod.meta.labels.find(templateGenerationLabel);
+        const Text* generation = pod.labels.find(templateGenerationLabel);
         return generation && generation_ && *generation == *generation_;
     }
     bool isRolling() const { return spec_.updateStrategy == "RollingUpdate"; }
-    bool available(const Pod& pod) const {
-        return isAvailable(pod, spec_.minReadySeconds, sync_.now());
+    bool available(const Owned& pod) const {
+        return pod.ready && (spec_.minReadySeconds == 0 ||
+                             isAvailable(podIn(&pod), spec_.minReadySeconds, sync_.now()));
     }
 
     void findPods() {
@@ -115,14 +122,13 @@ private:
             places_.push_back(
                 {.node = node->meta.name, .wish = wishes_.wishFor(node.as<api::Node>())});
         });
-        std::map<Text, std::vector<const Pod*>> lost;
+        std::map<Text, std::vector<const Owned*>> lost;
         for (const Owned* owned : claimed_.all()) {
-            const Pod& pod = owned->object.as<Pod>();
-            const Text node = targetNode(pod);
-            if (node.empty() || (pod.finished() && pod.meta.terminating())) continue;
+            const Text node = owned->node.empty() ? targetNode(podIn(owned)) : owned->node;
+            if (node.empty() || (owned->terminating && podIn(owned).finished())) continue;
             const auto place = std::ranges::lower_bound(places_, node, {}, &DaemonPlace::node);
             (place != places_.end() && place->node == node ? place->pods : lost[node])
-                .push_back(&pod);
+                .push_back(owned);
         }
         for (auto& [node, pods] : lost) places_.push_back({node, false, {}, std::move(pods)});
         for (DaemonPlace& place : places_)
@@ -131,17 +137,17 @@ private:
 
     Outcome manage() {
         const bool surges = isRolling() && spec_.maxSurge.scaled(1, true) > 0;
-        std::vector<const Pod*> gone;
+        std::vector<const Owned*> gone;
         std::vector<Text> empty;
         for (const DaemonPlace& place : places_) {
             if (!place.wish.stay) {
                 // The pod garbage collector takes the pods that are bound to a missing node.
-                for (const Pod* pod : place.pods)
-                    if (!pod->meta.terminating() && (place.exists || pod->nodeName.empty()))
+                for (const Owned* pod : place.pods)
+                    if (!pod->terminating && (place.exists || pod->node.empty()))
                         gone.push_back(pod);
                 continue;
             }
-            const std::vector<const Pod*> running = removeEnded(place.node, place.pods, gone);
+            const std::vector<const Owned*> running = removeEnded(place.node, place.pods, gone);
             // A set that surges does not wait until the pods that leave a node are gone.
             if (place.wish.run && (surges ? running : place.pods).empty())
                 empty.push_back(place.node);
@@ -155,16 +161,16 @@ private:
     }
 
     // Returns the pods that still run.
-    std::vector<const Pod*> removeEnded(const Text& node, const std::vector<const Pod*>& pods,
-                                        std::vector<const Pod*>& gone) {
-        std::vector<const Pod*> running;
-        for (const Pod* pod : pods) {
-            if (pod->meta.terminating()) continue;
-            if (pod->status.phase == PodPhase::Failed) {
-                if (mayReplace(node, *pod)) gone.push_back(pod);
-            } else if (pod->status.phase == PodPhase::Succeeded) {
+    std::vector<const Owned*> removeEnded(const Text& node, const std::vector<const Owned*>& pods,
+                                          std::vector<const Owned*>& gone) {
+        std::vector<const Owned*> running;
+        for (const Owned* pod : pods) {
+            if (pod->terminating) continue;
+            if (pod->phase == PodPhase::Failed) {
+                if (mayReplace(node, podIn(pod))) gone.push_back(pod);
+            } else if (pod->phase == PodPhase::Succeeded) {
                 sync_.event(set_, "Normal", "SucceededDaemonPod",
-                            describe("Found succeeded daemon pod ", *pod, node) +
+                            describe("Found succeeded daemon pod ", podIn(pod), node) +
                                 ", will try to delete it");
                 gone.push_back(pod);
             } else {
@@ -175,17 +181,18 @@ private:
     }
 
     // The old pod stays beside the new one while it is ready and the new one is not available.
-    void keepOnePair(const std::vector<const Pod*>& running, std::vector<const Pod*>& gone) const {
-        const Pod* fresh = nullptr;
-        const Pod* old = nullptr;
-        for (const Pod* pod : running) {
-            const Pod*& first = hasHash(*pod) ? fresh : old;
+    void keepOnePair(const std::vector<const Owned*>& running,
+                     std::vector<const Owned*>& gone) const {
+        const Owned* fresh = nullptr;
+        const Owned* old = nullptr;
+        for (const Owned* pod : running) {
+            const Owned*& first = hasHash(*pod) ? fresh : old;
             if (first)
                 gone.push_back(pod);
             else
                 first = pod;
         }
-        if (fresh && old && (!old->ready() || available(*fresh))) gone.push_back(old);
+        if (fresh && old && (!old->ready || available(*fresh))) gone.push_back(old);
     }
 
     static std::string describe(const char* what, const Pod& pod, const Text& node) {
@@ -213,14 +220,16 @@ private:
     }
 
     // Creates pods for these nodes and deletes these pods (syncNodes).
-    Outcome change(std::vector<const Pod*> gone, std::vector<Text> nodes) {
+    Outcome change(std::vector<const Owned*> gone, std::vector<Text> nodes) {
         if (gone.size() > mostAtOnce) gone.resize(mostAtOnce);
         if (nodes.size() > mostAtOnce) nodes.resize(mostAtOnce);
         if (gone.empty() && nodes.empty()) return Outcome::Done;
         changed_ = true;
+        std::vector<const Pod*> pods(gone.size());
+        std::ranges::transform(gone, pods.begin(), [](const Owned* pod) { return &podIn(pod); });
         if (sync_.live()) {
             std::vector<Key> keys;
-            for (const Pod* pod : gone) keys.push_back({pod->meta.ns, pod->meta.name});
+            for (const Pod* pod : pods) keys.push_back({pod->meta.ns, pod->meta.name});
             sync_.step().expectations().expect(awaited_, static_cast<int>(nodes.size()), keys,
                                                sync_.now());
         }
@@ -228,7 +237,7 @@ private:
             return podFor(nodes[static_cast<std::size_t>(i)]);
         });
         if (made.waiting) return Outcome::Waiting;
-        const PodWork deleted = deletePods(sync_, set_, gone, "DaemonSet " + set_.meta.name);
+        const PodWork deleted = deletePods(sync_, set_, pods, "DaemonSet " + set_.meta.name);
         if (deleted.waiting) return Outcome::Waiting;
         return made.failed || deleted.failed ? Outcome::Failed : Outcome::Done;
     }
@@ -242,15 +251,15 @@ private:
 
     // The pods of a node by template; false when there is more than one of a sort.
     struct Pair {
-        const Pod* fresh = nullptr;
-        const Pod* old = nullptr;
+        const Owned* fresh = nullptr;
+        const Owned* old = nullptr;
         bool clear = true;
     };
-    Pair pairOf(const std::vector<const Pod*>& pods) const {
+    Pair pairOf(const std::vector<const Owned*>& pods) const {
         Pair pair;
-        for (const Pod* pod : pods) {
-            if (pod->meta.terminating()) continue;
-            const Pod*& which = isUpdated(*pod) ? pair.fresh : pair.old;
+        for (const Owned* pod : pods) {
+            if (pod->terminating) continue;
+            const Owned*& which = isUpdated(*pod) ? pair.fresh : pair.old;
             if (which) return {nullptr, nullptr, false};
             which = pod;
         }
@@ -270,7 +279,7 @@ private:
     // Deletes old pods while no more than `missing` are not available; manage() makes the new ones.
     Outcome replaceOld(std::int32_t missing) {
         std::int32_t unavailable = 0;
-        std::vector<const Pod*> gone, candidates;
+        std::vector<const Owned*> gone, candidates;
         for (const DaemonPlace& place : places_) {
             if (!place.wish.run && place.pods.empty()) continue;
             const Pair pair = pairOf(place.pods);
@@ -294,12 +303,12 @@ private:
     // Makes new pods beside the old ones, which go when the new ones are available.
     Outcome surgeBesideOld(std::int32_t above, std::int32_t wanted) {
         std::int32_t surging = 0, serving = 0;
-        std::vector<const Pod*> gone, unwanted;
+        std::vector<const Owned*> gone, unwanted;
         std::vector<Text> fresh, candidates;
         for (const DaemonPlace& place : places_) {
             const Pair pair = pairOf(place.pods);
             surging += !pair.clear;
-            if (const Pod* first = pair.old ? pair.old : pair.fresh) serving += available(*first);
+            if (const Owned* first = pair.old ? pair.old : pair.fresh) serving += available(*first);
             if (!pair.old) continue;
             if (pair.fresh) {
                 if (available(*pair.fresh))
@@ -348,9 +357,9 @@ private:
             ++status.desiredNumberScheduled;
             if (!has) continue;
             ++status.currentNumberScheduled;
-            const Pod& pod = *place.pods.front();
-            status.numberReady += pod.ready();
-            status.numberAvailable += pod.ready() && available(pod);
+            const Owned& pod = *place.pods.front();
+            status.numberReady += pod.ready;
+            status.numberAvailable += available(pod);
             status.updatedNumberScheduled += isUpdated(pod);
         }
         status.numberUnavailable = status.desiredNumberScheduled - status.numberAvailable;
