@@ -11,6 +11,12 @@ using tests::Story;
 class SamePictureTest : public QObject {
     Q_OBJECT
 
+    static auto factsOf(const cluster::MachinePicture& m) {
+        return std::tie(m.id, m.exists, m.spec, m.ip, m.podCidr, m.on, m.plugged, m.leaving,
+                        m.registered, m.ready, m.unschedulable, m.readyReason, m.readyMessage,
+                        m.taints, m.allocatableCpuMilli, m.lastRenewal, m.labels);
+    }
+
     static void compare(const cluster::Picture& kept, const cluster::World& world) {
         const tests::PlainPods plain = tests::plainPods(world, kept.machines);
         QCOMPARE(kept.pods.size(), plain.pods.size());
@@ -30,6 +36,7 @@ class SamePictureTest : public QObject {
                                                    m.usedCpuMilli, m.usedMemory};
             QVERIFY2(load == plain.loads[i], m.spec.name.c_str());
             QCOMPARE(kept.machineIndex(m.spec.name), std::int32_t(i));
+            QVERIFY2(factsOf(m) == factsOf(anew.machines[i]), m.spec.name.c_str());
         }
         QCOMPARE(kept.machineIndex("nobody"), -1);
         QCOMPARE(kept.podIndex("default", "nobody"), -1);

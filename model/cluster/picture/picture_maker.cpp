@@ -3,7 +3,6 @@
 #include "api/authorization/bootstrap_policy.h"
 #include "api/authorization/rules.h"
 #include "api/kinds/lease.h"
-#include "api/kinds/node.h"
 #include "api/names.h"
 #include "api/treatment.h"
 #include "api/walk.h"
@@ -13,38 +12,30 @@
 #include "controllers/autoscaling/node_groups.h"
 
 #include <algorithm>
-#include <map>
 
 namespace maqueta::cluster {
 namespace {
-
-const LabelsPicture& labelsOf(const api::Node& node, LabelledNode& last) {
-    if (last.node.get() == &node) return last.labels;
-    if (!last.node || !(last.node->meta.labels == node.meta.labels))
-        last.labels = LabelsPicture::of(node.meta.labels);
-    last.node = api::ObjectRef(&node);
-    return last.labels;
-}
 
 // Fills one picture from one world; what the API says is read from the store's newest committed
 // root.
 class Painter {
 public:
-    Painter(const World& w, const store::Root& root)
-        : w_(w), root_(root), electorate_(w.electorate()) {}
+    Painter(const World& w, const store::Root& root, MachinePictures& machines)
+        : w_(w), root_(root), machines_(machines), electorate_(w.electorate()) {}
 
-    Picture paint(PodPictures& pods, std::vector<LabelledNode>& labelled,
-                  const base::Ref<const traffic::Known>& known, const Signs& signs,
-                  const PictureScope& scope) {
+    Picture paint(PodPictures& pods, const base::Ref<const traffic::Known>& known,
+                  const Signs& signs, const PictureScope& scope) {
         picture_.now = w_.now();
         picture_.scope = scope;
         picture_.restoring = w_.restoring();
         picture_.timeouts = w_.timeouts();
-        machines();
+        machines_.paint(w_, root_.table, picture_);
         processes();
-        nodes(labelled);
-        pods.paint(w_, root_, byName_, known, picture_);
-        order();
+        api::forEach(root_.table, api::Kind::Namespace, {}, [&](const api::Versioned& v) {
+            picture_.namespaces.push_back(v->meta.name.str());
+        });
+        nodeGroups();
+        pods.paint(w_, root_, machines_.names(), known, picture_);
         paintWorkloads(root_, picture_);
         paintTraffic(signs, known->rules, *w_.traffic(), picture_);
         kept();
@@ -65,60 +56,17 @@ public:
     }
 
 private:
-    void machines() {
-        for (std::uint32_t i = 0;; ++i) {
-            const network::MachineId id{i};
-            if (i >= w_.machineCount()) break;
-            const World::Machine& m = w_.machine(id);
-            if (!m.exists) {
-                takenAway(id, m.spec);
-                continue;
-            }
-            indexOf_[i] = static_cast<std::int32_t>(picture_.machines.size());
-            byName_[m.spec.name] = indexOf_[i];
-            MachinePicture p;
-            p.id = id;
-            p.spec = m.spec;
-            p.ip = m.ip.text();
-            p.on = m.on;
-            p.plugged = w_.plugged(id);
-            p.leaving = m.parting == World::Parting::MachineGoes;
-            picture_.machines.push_back(std::move(p));
-        }
-    }
-
-    // It keeps its place for as long as its Node is there, unless another machine took its name.
-    void takenAway(network::MachineId id, const MachineSpec& spec) {
-        if (w_.findMachine(spec.name).valid() ||
-            !root_.table.find(api::keyOf(api::Kind::Node, {}, spec.name)))
-            return;
-        if (byName_.contains(spec.name)) return;
-        MachinePicture m;
-        m.id = id;
-        m.exists = m.plugged = false;
-        m.spec = spec;
-        byName_[spec.name] = static_cast<std::int32_t>(picture_.machines.size());
-        picture_.machines.push_back(std::move(m));
-    }
-
-    void order() {
-        auto order = std::make_shared<std::vector<std::uint32_t>>();
-        order->reserve(byName_.size());
-        for (const auto& [name, index] : byName_)
-            order->push_back(static_cast<std::uint32_t>(index));
-        picture_.machineOrder = std::move(order);
-    }
-
     void processes() {
+        picture_.processes.reserve(w_.processCount());
         for (std::uint32_t i = 0; i < w_.processCount(); ++i) {
             const World::Process& p = w_.process(network::ProcessId{i});
-            const auto machine = indexOf_.find(p.machine.value);
-            if (machine == indexOf_.end()) continue;
+            const std::int32_t machine = machines_.indexOf(p.machine);
+            if (machine < 0) continue;
             if (!p.running && w_.isFurtherTerminal(network::ProcessId{i})) continue;
             ProcessPicture out;
             out.id = network::ProcessId{i};
             out.kind = p.kind;
-            out.machine = static_cast<std::uint32_t>(machine->second);
+            out.machine = static_cast<std::uint32_t>(machine);
             out.running = p.running;
             out.paused = p.paused;
             out.healthy = p.running && !p.paused;
@@ -199,74 +147,14 @@ private:
         }
     }
 
-    template <class T, class F>
-    void each(F&& f) {
-        api::forEach(root_.table, T::kindOf, {}, [&](const api::Versioned& v) {
-            if (const T* object = api::objectCast<T>(v.object)) f(*object);
-        });
-    }
-
-    // A Node object without a machine: what there is to see of it is what its labels say.
-    std::int32_t bare(const api::Node& node) {
-        MachinePicture m;
-        m.exists = m.plugged = false;
-        m.spec.name = node.meta.name.str();
-        m.spec.role = node.meta.labels.find(api::names::labelControlPlane) ? Role::ControlPlane
-                                                                           : Role::Worker;
-        if (const auto* zone = node.meta.labels.find(api::names::labelZone))
-            m.spec.zone = zone->str();
-        const auto at = static_cast<std::int32_t>(picture_.machines.size());
-        byName_[m.spec.name] = at;
-        picture_.machines.push_back(std::move(m));
-        return at;
-    }
-
-    void nodes(std::vector<LabelledNode>& labelled) {
-        api::forEach(root_.table, api::Kind::Namespace, {}, [&](const api::Versioned& v) {
-            picture_.namespaces.push_back(v->meta.name.str());
-        });
-        each<api::Node>([&](const api::Node& node) {
-            const auto known = byName_.find(node.meta.name.str());
-            const std::int32_t at = known != byName_.end() ? known->second : bare(node);
-            MachinePicture& m = picture_.machines[static_cast<std::size_t>(at)];
-            m.registered = true;
-            m.ready = node.ready();
-            m.unschedulable = node.unschedulable;
-            m.podCidr = node.podCidr.str();
-            labelled.resize(std::max(labelled.size(), picture_.machines.size()));
-            m.labels = labelsOf(node, labelled[static_cast<std::size_t>(at)]);
-            if (const auto* ready = api::findCondition(node.conditions, "Ready"))
-                m.readyReason = ready->reason.str(), m.readyMessage = ready->message.str();
-            for (const api::Taint& t : *node.taints)
-                m.taints.push_back(t.key.str() + (t.value.empty() ? "" : "=" + t.value.str()) +
-                                   ":" + t.effect.str());
-            m.allocatableCpuMilli = node.allocatable.milliCpu();
-            m.allocatableMemory = node.allocatable.value(api::names::memory);
-            m.allocatablePods = static_cast<std::int32_t>(node.allocatable.value(api::names::pods));
-            for (const auto& resource : node.allocatable) {
-                const std::string_view name = resource.first.view();
-                if (!isDevice(name) || node.allocatable.value(name) == 0) continue;
-                if (!m.device.empty() && !name.ends_with("gpu")) continue;
-                m.device = name;
-                m.allocatableDevices = node.allocatable.value(name);
-            }
-        });
-        each<api::Deployment>([&](const api::Deployment& deployment) {
-            const auto flags = controllers::scalingFlagsOf(deployment);
+    void nodeGroups() {
+        api::forEachObject(root_.table, api::Kind::Deployment, {}, [&](const api::Object& object) {
+            const auto flags = controllers::scalingFlagsOf(api::objectAs<api::Deployment>(object));
             if (!flags) return;
             for (MachinePicture& m : picture_.machines)
                 if (const auto* group = flags->groupOf(m.spec.name))
                     m.nodeGroup = group->name.str();
         });
-        api::forEach(root_.table, api::Kind::Lease, api::names::nodeLeaseNamespace,
-                     [&](const api::Versioned& v) {
-                         const auto at = byName_.find(v->meta.name.str());
-                         if (at == byName_.end()) return;
-                         const auto& lease = v.as<api::Lease>();
-                         if (lease.renewTime)
-                             picture_.machines[static_cast<std::size_t>(at->second)].lastRenewal =
-                                 *lease.renewTime;
-                     });
     }
 
     void broken(base::Sentence says, std::size_t machine, Intervention heal,
@@ -327,7 +215,7 @@ private:
     std::vector<std::uint32_t> indices(const std::vector<std::string>& names) const {
         std::vector<std::uint32_t> out;
         for (const std::string& name : names)
-            if (const auto at = byName_.find(name); at != byName_.end())
+            if (const auto at = machines_.names().find(name); at != machines_.names().end())
                 out.push_back(static_cast<std::uint32_t>(at->second));
         return out;
     }
@@ -348,10 +236,9 @@ private:
 
     const World& w_;
     const store::Root& root_;
+    MachinePictures& machines_;
     Picture picture_;
     World::Electorate electorate_;
-    std::map<std::uint32_t, std::int32_t> indexOf_;
-    NamesOfMachines byName_;
 };
 
 } // namespace
@@ -370,7 +257,7 @@ Picture PictureMaker::make(const World& world, const PictureScope& scope) {
     const store::Root root = world.storeRoot();
     const auto before = std::exchange(traffic_, traffic::known(root.table, traffic_));
     if (before.get() != traffic_.get()) signs_ = signsOf(traffic_->rules, root);
-    return Painter(world, root).paint(pods_, labelled_, traffic_, signs_, scope);
+    return Painter(world, root, machines_).paint(pods_, traffic_, signs_, scope);
 }
 
 Picture World::picture(const PictureScope& scope) const {

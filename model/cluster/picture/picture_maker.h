@@ -4,17 +4,11 @@
 // on the thread of its worlds; its pictures go wherever they are wanted.
 #pragma once
 
-#include "cluster/picture/pod_pictures.h"
+#include "cluster/picture/kept/pod_pictures.h"
 #include "cluster/picture/traffic_picture_maker.h"
 #include "traffic/known.h"
 
 namespace maqueta::cluster {
-
-// The labels were copied from this version of a Node.
-struct LabelledNode {
-    api::ObjectRef node;
-    LabelsPicture labels;
-};
 
 class PictureMaker {
 public:
@@ -27,8 +21,8 @@ private:
     Picture make(const World& world, const PictureScope& scope);
 
     PictureScope scope_;
+    MachinePictures machines_;
     PodPictures pods_;
-    std::vector<LabelledNode> labelled_;      // It is indexed like the machines.
     base::Ref<const traffic::Known> traffic_; // of the last one
     Signs signs_;                             // made of it
 };

@@ -8,27 +8,16 @@
 
 #include "api/kinds/pod.h"
 #include "api/object.h"
+#include "cluster/picture/kept/machine_pictures.h"
 #include "cluster/picture/pod_table.h"
 #include "node/runtime.h"
 #include "store/value.h"
 #include "traffic/known.h"
 
-#include <functional>
-#include <map>
 #include <string>
 #include <vector>
 
 namespace maqueta::cluster {
-
-class World;
-
-using NamesOfMachines = std::map<std::string, std::int32_t, std::less<>>;
-
-// An extended resource has a domain in its name. Those of AWS count a node's network cards.
-inline bool isDevice(std::string_view resource) {
-    return resource.find('/') != std::string_view::npos &&
-           !resource.starts_with("vpc.amazonaws.com/");
-}
 
 class PodPictures {
 public:

@@ -1,4 +1,4 @@
-#include "cluster/picture/pod_pictures.h"
+#include "cluster/picture/kept/pod_pictures.h"
 
 #include "api/kinds/attachments.h"
 #include "api/kinds/pod.h"

@@ -1,0 +1,55 @@
+// The machines of one picture after another. Only the Nodes and Leases are read that differ from
+// those of the last picture, also when that was of another moment or of another branch. All are
+// read anew when a machine or a Node has come or gone.
+#pragma once
+
+#include "api/kinds/node.h"
+#include "cluster/picture/picture.h"
+#include "store/value.h"
+
+#include <functional>
+#include <map>
+#include <string>
+#include <vector>
+
+namespace maqueta::cluster {
+
+class World;
+
+using NamesOfMachines = std::map<std::string, std::int32_t, std::less<>>;
+
+// An extended resource has a domain in its name. Those of AWS count a node's network cards.
+inline bool isDevice(std::string_view resource) {
+    return resource.find('/') != std::string_view::npos &&
+           !resource.starts_with("vpc.amazonaws.com/");
+}
+
+class MachinePictures {
+public:
+    // Gives the picture its machines and their order. Their pods are not counted yet.
+    void paint(const World& world, const store::Table& table, Picture& picture);
+
+    // These two tell of the last picture. A machine that was taken away has the index -1.
+    const NamesOfMachines& names() const { return names_; }
+    std::int32_t indexOf(network::MachineId id) const { return built_[id.value].index; }
+
+private:
+    struct Built {
+        MachineSpec spec;
+        network::Ip ip;
+        std::int32_t index = -1;
+    };
+    bool hasSameMachines(const World& world) const;
+    bool hasSameNodes(const store::Table& table) const;
+    void list(const World& world, const store::Table& table);
+    MachinePicture& add(MachineSpec spec);
+    MachinePicture* named(std::string_view name);
+
+    std::vector<Built> built_; // It is indexed by the ids of the world's machines.
+    std::vector<MachinePicture> machines_;
+    NamesOfMachines names_;
+    std::shared_ptr<const std::vector<std::uint32_t>> order_;
+    store::Table table_; // The Nodes and Leases were read from it.
+};
+
+} // namespace maqueta::cluster
