@@ -142,7 +142,7 @@ private:
         out_.yaml = q(manifest::writeYaml(json));
         out_.manifest = std::make_shared<const base::Json>(manifest::asManifest(object));
         out_.source = q(document::originalText(object, history_));
-        addLabelFacts(out_, root.table, picture_, graph_);
+        addLabelFacts(out_, picture_, graph_);
         addMemberFacts(out_, root.table, picture_, object);
         if (const auto* pod = api::objectCast<api::Pod>(&object))
             addPodFacts(out_, history_.world(), picture_, *pod);

@@ -1,7 +1,6 @@
 #include "app/session/label_facts.h"
 
 #include "api/codec/parts.h"
-#include "api/walk.h"
 #include "application/pod_selector.h"
 #include "cluster/picture/picture.h"
 #include "cluster/picture/pod_table.h"
@@ -27,10 +26,9 @@ class LabelReader {
     Q_DECLARE_TR_FUNCTIONS(Inspection)
 
 public:
-    LabelReader(views::Facts& facts, const store::Table& table, const cluster::Picture& picture,
+    LabelReader(views::Facts& facts, const cluster::Picture& picture,
                 const application::Graph* graph)
         : facts_(facts)
-        , table_(table)
         , picture_(picture)
         , graph_(graph)
         , large_(picture.pods.size() > mostRingedPods) {
@@ -98,7 +96,8 @@ private:
         views::ChipRow row{name, {}};
         for (const auto& label : api::codec::stringMapAt(metadata, "labels")) {
             const api::LabelSelector one{{label}, {}};
-            row.chips.push_back({QString::fromStdString(one.text()), carriersOf(one)});
+            row.chips.push_back({QString::fromStdString(one.text()), carriersOf(one),
+                                 std::pair(label.first.str(), label.second.str())});
         }
         if (!row.chips.empty()) facts_.chips.push_back(std::move(row));
     }
@@ -123,11 +122,6 @@ private:
 
     QVector<views::Part> carriersOf(const api::LabelSelector& label) const {
         QVector<views::Part> parts = podsOf(label, {});
-        api::forEachObject(table_, api::Kind::Node, {}, [&](const api::Object& node) {
-            if (label.matches(node.meta.labels))
-                parts.append({.kind = views::Part::Kind::Machine,
-                              .machine = QString::fromStdString(node.meta.name.str())});
-        });
         if (!graph_) return parts;
         const auto& [key, value] = *label.matchLabels.begin();
         for (const application::Node& node : graph_->nodes)
@@ -138,7 +132,6 @@ private:
     }
 
     views::Facts& facts_;
-    const store::Table& table_;
     const cluster::Picture& picture_;
     const application::Graph* graph_;
     bool large_;
@@ -147,9 +140,9 @@ private:
 
 } // namespace
 
-void addLabelFacts(views::Facts& facts, const store::Table& table, const cluster::Picture& picture,
+void addLabelFacts(views::Facts& facts, const cluster::Picture& picture,
                    const application::Graph* graph) {
-    if (facts.manifest) LabelReader(facts, table, picture, graph).run();
+    if (facts.manifest) LabelReader(facts, picture, graph).run();
 }
 
 } // namespace maqueta::app

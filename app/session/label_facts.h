@@ -1,7 +1,6 @@
 // This part of an inspection says which labels and selectors an object has, and what they match.
 #pragma once
 
-#include "store/value.h"
 #include "views/inspector/facts.h"
 
 namespace maqueta::application {
@@ -14,7 +13,7 @@ struct Picture;
 namespace maqueta::app {
 
 // Fills Facts::chips and Facts::selects from Facts::manifest. The graph may be null.
-void addLabelFacts(views::Facts& facts, const store::Table& table, const cluster::Picture& picture,
+void addLabelFacts(views::Facts& facts, const cluster::Picture& picture,
                    const application::Graph* graph);
 
 } // namespace maqueta::app

@@ -237,6 +237,9 @@ private Q_SLOTS:
                                      .left(120)
                                      .contains("exceeded quota"),
                                  waitMs);
+        auto* tabs = inspector()->findChild<QTabWidget*>();
+        tabs->setCurrentIndex(1);
+        tabs->setCurrentIndex(0);
         QVERIFY(inspector()
                     ->findChild<views::WhyPage*>()
                     ->findChildren<QLabel*>()

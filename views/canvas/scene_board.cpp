@@ -83,7 +83,8 @@ void CanvasScene::layOutBoard() {
 void CanvasScene::followSelection() {
     if (!empty() && board() && marks_.selected != followedSelection_) relayout();
     // A selected tile shows its faults.
-    if (layout_.fleet && std::exchange(followedSelection_, marks_.selected) != marks_.selected)
+    if (layout_.fleet && std::exchange(followedSelection_, marks_.selected) != marks_.selected &&
+        !picture().faults.empty())
         syncItems();
 }
 

@@ -132,7 +132,10 @@ void EditorPanel::connectEditors() {
     });
 }
 
+// Each selection comes here, and making its form is slow. So a closed panel waits until it opens.
 void EditorPanel::setFacts(const Facts& facts) {
+    unshown_ = window()->isVisible() && !isVisible() ? std::optional(facts) : std::nullopt;
+    if (unshown_) return;
     const bool other = facts.part != facts_.part || bool(facts.manifest) != bool(facts_.manifest);
     facts_ = facts;
     form_->setObject(facts);
@@ -263,6 +266,7 @@ bool EditorPanel::event(QEvent* event) {
         event->accept();
         return true;
     }
+    if (event->type() == QEvent::Show && unshown_) setFacts(Facts(*unshown_));
     if (event->type() == QEvent::LanguageChange) showHead();
     if (event->type() == QEvent::Resize) showTabs();
     return QWidget::event(event);

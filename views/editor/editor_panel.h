@@ -88,6 +88,7 @@ private:
     void tryFocus();
 
     Facts facts_;
+    std::optional<Facts> unshown_; // These came while the panel was closed.
     Theme theme_ = Theme::Light;
     std::optional<Extra> extra_; // It is empty while a page of the form is open.
     std::deque<Asked> asked_;    // These acts have had no answer yet.

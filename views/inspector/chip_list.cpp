@@ -66,12 +66,22 @@ void ChipList::press(const QToolButton* chip) {
     tellLit();
 }
 
+QVector<Part> ChipList::partsOf(const Chip& chip) const {
+    QVector<Part> parts = chip.parts;
+    if (!chip.label || !picture_) return parts;
+    for (const cluster::MachinePicture& machine : picture_->machines)
+        if (std::ranges::count(machine.labels, *chip.label) > 0)
+            parts.append({.kind = Part::Kind::Machine,
+                          .machine = QString::fromStdString(machine.spec.name)});
+    return parts;
+}
+
 void ChipList::tellLit() {
     QVector<Part> parts;
     qsizetype at = 0;
     for (const ChipRow& row : rows_)
         for (const Chip& chip : row.chips)
-            if (chips_[at++]->isChecked()) parts = chip.parts + QVector<Part>{part_};
+            if (chips_[at++]->isChecked()) parts = partsOf(chip) << part_;
     if (std::exchange(lit_, parts) != parts) Q_EMIT lit(lit_);
 }
 

@@ -1,6 +1,7 @@
 // The list shows labels and selectors as chips, in rows with a name. One chip at most is pressed.
 #pragma once
 
+#include "cluster/picture/picture.h"
 #include "views/inspector/facts.h"
 #include "views/inspector/flow_box.h"
 
@@ -16,6 +17,9 @@ public:
 
     // The pressed chip stays so for as long as the same part has it.
     void show(const Facts& facts);
+    void setPicture(std::shared_ptr<const cluster::Picture> picture) {
+        picture_ = std::move(picture);
+    }
 
 Q_SIGNALS:
     // These parts belong to the pressed chip. There are none when no chip is pressed.
@@ -24,8 +28,10 @@ Q_SIGNALS:
 private:
     void makeWidgets();
     void press(const QToolButton* chip);
+    QVector<Part> partsOf(const Chip& chip) const;
     void tellLit();
 
+    std::shared_ptr<const cluster::Picture> picture_;
     Part part_;
     std::vector<ChipRow> rows_;
     QVector<QToolButton*> chips_; // They are in the order of rows_.

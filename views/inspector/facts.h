@@ -81,6 +81,8 @@ struct Lack {
 struct Chip {
     QString text;        // "app=web"
     QVector<Part> parts; // These carry the label, or meet the requirement.
+    // Nodes with this label carry it, too. There may be thousands, so only a click looks for them.
+    std::optional<std::pair<std::string, std::string>> label = {};
     friend bool operator==(const Chip&, const Chip&) = default;
 };
 struct ChipRow {

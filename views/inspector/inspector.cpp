@@ -56,6 +56,7 @@ Inspector::Inspector(QWidget* parent)
     tabs_->tabBar()->setExpanding(false);
     new FreshTabs(tabs_->tabBar());
     connect(why_, &WhyPage::beatWanted, this, &Inspector::beatWanted);
+    connect(tabs_, &QTabWidget::currentChanged, this, &Inspector::showCauses);
     tabs_->addTab(makeOverview(), {});
     tabs_->addTab(why_, {});
     tabs_->addTab(events_, {});
@@ -174,6 +175,14 @@ Facts Inspector::ofSelection() const {
     return facts;
 }
 
+// These two pages take longer to fill than all others, so that waits until one of them is open.
+void Inspector::showCauses() {
+    if (!causes_ || (tabs_->currentWidget() != why_ && tabs_->currentWidget() != events_)) return;
+    const Facts facts = *std::exchange(causes_, std::nullopt);
+    why_->show(facts);
+    events_->show(facts);
+}
+
 void Inspector::showFacts(const Facts& facts, bool withCauses) {
     title_->setText(shownAsIs(breakable(facts.title)));
     subtitle_->setText(shownAsIs(breakable(facts.subtitle)));
@@ -182,10 +191,8 @@ void Inspector::showFacts(const Facts& facts, bool withCauses) {
     chips_->show(facts);
     lists_->show(facts, FactPage::Half::Lower);
     logs_->show(facts);
-    if (withCauses) {
-        why_->show(facts);
-        events_->show(facts);
-    }
+    if (withCauses) causes_ = facts;
+    showCauses();
     for (const int page : {1, 2}) tabs_->setTabVisible(page, bool(facts.part));
     if (facts.containers.empty() && tabs_->currentWidget() == logs_) tabs_->setCurrentIndex(0);
     tabs_->setTabVisible(tabs_->indexOf(logs_), !facts.containers.empty());

@@ -25,6 +25,9 @@ public:
     bool hasHeightForWidth() const override { return false; }
 
     void setFacts(const Facts& facts);
+    void setPicture(std::shared_ptr<const cluster::Picture> picture) {
+        chips_->setPicture(std::move(picture));
+    }
     // None or several are selected: nobody in particular is told of.
     void setSelection(const QVector<Part>& parts);
     void showLogs();                      // It takes effect when the facts of a pod are there.
@@ -50,12 +53,14 @@ private:
     void takeWidth();
     void retranslate();
     void showFacts(const Facts& facts, bool withCauses = true);
+    void showCauses();
     void showCurrent();
     Facts ofSelection() const;
     QWidget* makeOverview();
 
     Facts facts_;
     QVector<Part> several_;
+    std::optional<Facts> causes_; // The pages Why? and Events do not show these yet.
     bool logsWanted_ = false;
     bool whyWanted_ = false;
     QLabel* title_;

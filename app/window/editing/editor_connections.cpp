@@ -131,6 +131,7 @@ void EditorConnections::light() {
 }
 
 void EditorConnections::setMoment(const Moment& moment) {
+    views_.inspector->setPicture(moment.frame.picture);
     controls_->setVisible(onBoard());
     if (onBoard()) controls_->setState(moment.frame);
     showCaption(moment);
