@@ -5,6 +5,8 @@
 #include "cluster/acts/intervention.h"
 #include "whatif/question.h"
 
+#include <algorithm>
+
 namespace maqueta::whatif {
 
 // The same acts at the same moments give the same run, on the world that was asked.
@@ -150,6 +152,13 @@ struct Fit {
     Load each = {};
     Room today = {};
     std::optional<Room> afterwards = {}; // It is missing when the question changes nothing.
+    std::int64_t replicas = 0;           // The workload wants so many pods today.
+
+    // It really starts the pods that fit today, and the one that does not.
+    Question trial() const {
+        const auto wanted = std::min<std::int64_t>(replicas + today.fits + 1, INT32_MAX);
+        return {{Scale{workload, static_cast<std::int32_t>(wanted)}}};
+    }
 };
 
 struct Answer {

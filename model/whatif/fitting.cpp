@@ -123,6 +123,10 @@ bool Fitting::makeClaims(api::Pod& pod, std::int64_t ordinal) {
     return true;
 }
 
+std::int64_t Fitting::replicas() const {
+    return owner_ ? api::readWorkload(*owner_).replicas : 0;
+}
+
 bool Fitting::placeOne() {
     if (!room_.limit.empty()) return false;
     if (room_.fits == mostFitted) {

@@ -15,6 +15,7 @@ public:
     bool placeOne();
     const Room& room() const { return room_; }
     const Load& each() const { return each_; }
+    std::int64_t replicas() const;
 
 private:
     // These two return null or false when the API server refuses, and note why.

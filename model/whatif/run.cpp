@@ -280,7 +280,8 @@ struct Run::State final : cluster::Observer {
         if (answer.fit)
             answer.fit->afterwards = fitting->room();
         else
-            answer.fit = Fit{*plan.question.fit, fitting->each(), fitting->room()};
+            answer.fit =
+                Fit{*plan.question.fit, fitting->each(), fitting->room(), {}, fitting->replicas()};
         fitting.reset();
         if (answer.controlPlaneStops)
             answer.fit->afterwards =

@@ -359,8 +359,8 @@ Witness::Patience Witness::patience(sim::Duration leastCalm, sim::Time horizon) 
     }
     if (ghosts_ > 0) await(nodeNews_);
     for (const auto& [name, due] : ending_) await(due);
-    for (const Seat& seat : seats_)
-        if (seat.open()) await(patienceFor(seat));
+    for (auto seat = seats_.begin(); seat != seats_.end() && patience.until <= world_.now(); ++seat)
+        if (seat->open()) await(patienceFor(*seat));
     return patience;
 }
 

@@ -21486,6 +21486,14 @@ GPL-3.0-or-later</translation>
         <translation>No se han contado.</translation>
     </message>
     <message>
+        <source>Start them in a branch</source>
+        <translation>Arrancarlos en una rama</translation>
+    </message>
+    <message>
+        <source>The workload gets the pods that fit today, and one more.</source>
+        <translation>La carga de trabajo recibe los pods que caben hoy, y uno más.</translation>
+    </message>
+    <message>
         <source>Count</source>
         <translation>Contar</translation>
     </message>

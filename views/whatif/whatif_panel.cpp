@@ -368,6 +368,12 @@ void WhatIfPanel::fillFit() {
                 [this, one] { tellWhyItFits(one.first, one.second); });
     }
     fits_->addWidget(whatIfLabel("note", sentenceText(rooms.back().second.says)));
+    if (state_.question == fit->trial()) return;
+    QToolButton* start = whatIfLink(tr("Start them in a branch"));
+    start->setToolTip(tr("The workload gets the pods that fit today, and one more."));
+    fits_->addWidget(start, 0, Qt::AlignLeft);
+    connect(start, &QToolButton::clicked, this,
+            [this, fit] { Q_EMIT questionWanted(fit->trial()); });
 }
 
 void WhatIfPanel::tellWhyItFits(const QString& when, const whatif::Room& room) {

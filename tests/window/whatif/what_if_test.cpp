@@ -2,6 +2,7 @@
 #include "window/window_stage.h"
 
 #include "app/bench/made_cluster.h"
+#include "app/session/whatif/whatif_desk.h"
 #include "app/storage/document_file.h"
 #include "app/window/dialogs/find_action.h"
 #include "diagram/layout/fleet/what_if_marks.h"
@@ -200,6 +201,24 @@ private Q_SLOTS:
         QTRY_VERIFY_WITH_TIMEOUT(file.exists(), tests::waitMs);
         QVERIFY(file.open(QIODevice::ReadOnly));
         QVERIFY(file.read(4) == "%PDF");
+    }
+
+    void thePodsThatFitReallyStartInABranch() {
+        const whatif::Workload workload{"Deployment", "shop", "checkout"};
+        stage_.session().whatIf([&](app::WhatIfDesk& desk) { desk.askFit(workload); });
+        QTRY_VERIFY_WITH_TIMEOUT(state().fit && state().fit->workload == workload, tests::waitMs);
+        const whatif::Fit fit = *state().fit;
+        QVERIFY(fit.today.fits > 10);
+        press("Start them in a branch");
+        awaitAfterwards();
+        const auto& pods = stage_.picture().pods;
+        const auto count = [&](cluster::PodLook look) {
+            return std::int64_t(std::count_if(pods.begin(), pods.end(), [&](const auto& pod) {
+                return pod.workload == workload.name && pod.look == look;
+            }));
+        };
+        QCOMPARE(count(cluster::PodLook::Ready), fit.replicas + fit.today.fits);
+        QCOMPARE(count(cluster::PodLook::Waiting), std::int64_t{1});
     }
 };
 
