@@ -18,6 +18,7 @@ find app model views tests \( -name '*.cpp' -o -name '*.h' \) -exec clang-format
 configure tidy
 # What Qt's moc writes is included by the sources.
 find build/tidy -name AutogenInfo.json -exec cmake -E cmake_autogen {} Debug \;
+cmake --build --preset tidy --target test_mocs >/dev/null
 tidy=$(command -v clang-tidy-22 || command -v clang-tidy)
 say "$tidy"
 units=$(sed -n 's/^ *"file": "\(.*\)".*/\1/p' build/tidy/compile_commands.json | sort -ru |

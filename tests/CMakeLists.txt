@@ -39,6 +39,24 @@ set_source_files_properties(test_program.cpp PROPERTIES
 set(asan_ci sim history)
 add_custom_target(asan_ci)
 
+# maqueta_test_mocs(PROGRAM FILE...) runs Qt's moc on tests. AUTOMOC would let it read every header that a test includes,
+# which takes two minutes in all. So no slot of a test may depend on a macro. The target test_mocs makes all of them.
+add_custom_target(test_mocs)
+function(maqueta_test_mocs program)
+    set(folder ${CMAKE_CURRENT_BINARY_DIR}/${program}_autogen/mocs)
+    file(MAKE_DIRECTORY ${folder})
+    foreach(file IN LISTS ARGN)
+        cmake_path(GET file STEM name)
+        add_custom_command(OUTPUT ${folder}/${name}.moc DEPENDS ${file} VERBATIM
+            COMMAND Qt6::moc -i -o ${folder}/${name}.moc ${CMAKE_CURRENT_SOURCE_DIR}/${file})
+        list(APPEND mocs ${folder}/${name}.moc)
+    endforeach()
+    add_custom_target(${program}_mocs DEPENDS ${mocs})
+    add_dependencies(${program} ${program}_mocs)
+    add_dependencies(test_mocs ${program}_mocs)
+    target_include_directories(${program} PRIVATE ${folder})
+endfunction()
+
 # maqueta_tests(FOLDER BASE LIBRARY...): the program of all tests of a folder ("." is this one). A test that ran
 # nothing of its own fails: QtTest counts initTestCase and cleanupTestCase as two. One that skipped all of it, because
 # something is not on this machine, counts as skipped.
@@ -71,8 +89,8 @@ function(maqueta_tests folder base)
         set(place ${folder}/)
     endif()
     add_executable(${program} ${files})
-    set_target_properties(${program} PROPERTIES AUTOMOC ON
-        RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/tests)
+    set_target_properties(${program} PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/tests)
+    maqueta_test_mocs(${program} ${files})
     target_link_libraries(${program} PRIVATE ${base} ${ARGN})
     maqueta_precompiled(${program} ${base})
     foreach(file IN LISTS files)
