@@ -62,7 +62,7 @@ public:
         for (const api::Node* node : allNodes(table_))
             pools[api::poolNameOf(*node)].push_back(node);
         for (const auto& [name, nodes] : pools)
-            pools_[name].models = modelsAmong(run.before, run.plan, nodes);
+            pools_[name].models = modelsAmong(run.before, run.plan.zonesLeft, nodes);
     }
 
     // Returns the pool that has to grow for them. It is empty when none can hold them all.

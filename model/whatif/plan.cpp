@@ -134,7 +134,8 @@ private:
             return base::refusal(
                 {MAQUETA_TEXT("WhatIf", "add at least one node, and at most {most} in all"),
                  {{"most", std::to_string(mostPlannedNodes)}}});
-        const std::vector<const api::Node*> models = modelsAmong(world_, plan_, *nodes);
+        const std::vector<const api::Node*> models =
+            modelsAmong(world_, add.everyZone ? std::set<std::string>() : plan_.zonesLeft, *nodes);
         if (models.empty())
             return base::refusal(
                 {MAQUETA_TEXT("WhatIf", "no worker like {nodes} stands in a zone that is left"),
@@ -147,6 +148,9 @@ private:
             do spec.name = "added-" + std::to_string(++lastNumber_);
             while (world_.findMachine(spec.name).valid() || nodeNamed(table_, spec.name));
             plan_.added.push_back({spec, copyOf(model, spec.name)});
+            if (plan_.zonesLeft.contains(zoneOf(model)) &&
+                plan_.lost.contains(model.meta.name.str()))
+                plan_.lost.insert(spec.name);
         }
         return {};
     }
@@ -176,12 +180,13 @@ base::Result<Plan> planOf(const cluster::World& world, Question question) {
     return plan;
 }
 
-std::vector<const api::Node*> modelsAmong(const cluster::World& world, const Plan& plan,
+std::vector<const api::Node*> modelsAmong(const cluster::World& world,
+                                          const std::set<std::string>& zonesLeft,
                                           const std::vector<const api::Node*>& nodes) {
     std::map<std::string, const api::Node*> byZone;
     for (const api::Node* node : nodes) {
         const network::MachineId id = world.findMachine(node->meta.name);
-        if (!id.valid() || plan.zonesLeft.contains(zoneOf(*node))) continue;
+        if (!id.valid() || zonesLeft.contains(zoneOf(*node))) continue;
         const cluster::MachineSpec& spec = world.machine(id).spec;
         if (spec.role == cluster::Role::Worker || !spec.like.empty())
             byZone.emplace(zoneOf(*node), node);

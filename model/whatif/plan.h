@@ -33,7 +33,8 @@ struct Plan {
 base::Result<Plan> planOf(const cluster::World& world, Question question);
 
 // Added nodes are copies of the returned ones, in turn. Each of those stands in another zone.
-std::vector<const api::Node*> modelsAmong(const cluster::World& world, const Plan& plan,
+std::vector<const api::Node*> modelsAmong(const cluster::World& world,
+                                          const std::set<std::string>& zonesLeft,
                                           const std::vector<const api::Node*>& nodes);
 // A machine that is not imported lacks the labels and taints that somebody gave to its model.
 std::optional<cluster::Intervention> editToMatch(const api::Node& node, const api::Node& wanted);

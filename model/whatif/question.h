@@ -58,6 +58,7 @@ struct Scale {
 struct AddNodes {
     Nodes like;
     std::int32_t count = 1;
+    bool everyZone = false; // A zone that is lost gets its share, too, and loses it.
     friend bool operator==(const AddNodes&, const AddNodes&) = default;
 };
 // A remedy is tried with it.

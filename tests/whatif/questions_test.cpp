@@ -188,6 +188,10 @@ std::vector<AskedRow> rowsOfLosses() {
          C().web({"a1", "a2", "b1", "b2"}, "1500m"),
          {{losingB, whatif::AddNodes{{"pool", "main"}, 2}}},
          {"If you lose zone b and add 2 nodes, nothing goes down."}},
+        {"two nodes do not when each zone gets one, as from a remedy",
+         C().web({"a1", "a2", "b1", "b2"}, "1500m"),
+         {{losingB, whatif::AddNodes{{"pool", "main"}, 2, true}}},
+         {"1 pod finds no room."}},
         {"an urgent pod takes the place of another",
          C().runs("ReplicaSet", "batch", {"a1", "a2", "b2"}, "1500m")
              .web({"b1"}, "1500m",

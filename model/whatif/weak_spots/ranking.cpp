@@ -98,6 +98,7 @@ private:
         // Nobody knows which zone will be lost, so each gets its share.
         if (const auto zones = static_cast<std::int32_t>(survey_.zones.size()); ofZone_)
             more.count = (more.count + zones - 2) / (zones - 1) * zones;
+        more.everyZone = ofZone_;
         return more;
     }
 
