@@ -19119,8 +19119,8 @@ GPL-3.0-or-later</translation>
         <translation>%1: %2</translation>
     </message>
     <message>
-        <source>Without the remedy: %1.</source>
-        <translation>Sin el remedio: %1.</translation>
+        <source>Without the remedy, at worst: %1.</source>
+        <translation>Sin el remedio, en el peor caso: %1.</translation>
     </message>
     <message>
         <source>Its YAML…</source>
@@ -19782,6 +19782,13 @@ GPL-3.0-or-later</translation>
     <message>
         <source>%1 (%2 times)</source>
         <translation>%1 (%2 veces)</translation>
+    </message>
+</context>
+<context>
+    <name>maqueta::views::EventsPage</name>
+    <message>
+        <source>Nothing has happened to it yet.</source>
+        <translation>Aún no le ha pasado nada.</translation>
     </message>
 </context>
 <context>
@@ -21484,6 +21491,10 @@ GPL-3.0-or-later</translation>
     <message>
         <source>They are not counted.</source>
         <translation>No se han contado.</translation>
+    </message>
+    <message>
+        <source>Start those of today in a branch</source>
+        <translation>Arrancar los de hoy en una rama</translation>
     </message>
     <message>
         <source>Start them in a branch</source>

@@ -38,6 +38,7 @@ void EventsPage::show(const Facts& facts) {
                          beatPart(beat).toHtmlEscaped(),
                          (ownEvents ? beatText(beat) : beatSentence(beat)).toHtmlEscaped());
     const int at = verticalScrollBar()->value();
+    setPlaceholderText(tr("Nothing has happened to it yet."));
     setHtml(html);
     verticalScrollBar()->setValue(at);
 }
