@@ -7,6 +7,11 @@ cd "$(dirname "$0")/.."
 . packaging/setup.sh
 # shellcheck disable=SC2086,SC2154 # lists of words, from setup.sh
 install_missing $build_packages $lint_packages
+# From version 22 on, clang-tidy passes over the system's headers and takes less than half the time. So it is
+# installed where the system offers it, also beside an older one.
+if ! has clang-tidy-22 && plan clang-tidy-22 >/dev/null; then
+    (install_missing clang-tidy-22) || say "clang-tidy-22 was not installed: the older one takes longer"
+fi
 
 found=0
 say "shellcheck"

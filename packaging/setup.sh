@@ -12,7 +12,6 @@ build_packages="g++ cmake ninja-build ccache pkg-config
     libgif-dev libavcodec-dev libavformat-dev libswscale-dev"
 # From Qt 6.7 on, the plugins that read our SVG icons have a package of their own.
 window_packages="fonts-inter fonts-jetbrains-mono qt6-translations-l10n qt6-svg-plugins|libqt6svg6(<<6.7)"
-# From version 22 on, clang-tidy passes over the system's headers and takes less than half the time.
 lint_packages="clang clang-tidy-22|clang-tidy clang-format shellcheck g++-mingw-w64-x86-64-posix"
 # Ubuntu has Chromium only as a snap. There the second choice is already installed, and the web page's test skips.
 test_packages="xvfb xauth x11-utils openbox xdotool imagemagick unzip busybox chromium|ubuntu-keyring"
