@@ -179,7 +179,7 @@ base::Ref<api::Kept> newSlice(const api::Object& owner, std::string_view keeper,
     return slice;
 }
 
-// The pod gets no endpoint without a zone, which is empty on a Node that names none.
+// `zone` is missing when the Node is gone, and empty when the Node names none.
 EndpointRow endpointRowOf(const api::Object& object, const api::Pod& pod,
                           const std::optional<Text>& zone) {
     const api::Service& service = api::readService(object);

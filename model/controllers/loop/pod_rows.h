@@ -1,6 +1,6 @@
-// What a controller has read from the pods of a Service or a budget, kept from one reconcile to the
-// next. One of thousands of pods is reconciled whenever one of them changes, and then reads only
-// that one. This only saves time: the rows are those that the reconcile's own table gives.
+// A controller keeps what it has read from the pods of a Service or a budget. It is called whenever
+// one of thousands of pods changes, and then reads only that one. This only saves time: the rows
+// are those that the reconcile's own table gives.
 #pragma once
 
 #include "controllers/loop/seen.h"

@@ -59,8 +59,8 @@ struct NodeHealth {
     };
     sim::PersistentMap<Text, Entry> entries;
     sim::PersistentMap<Text, Zone> zones;
-    std::uint64_t classified =
-        0; // The entries are those of the Nodes at this Seen::zonesVersion().
+    // The entries are those of the Nodes at this Seen::zonesVersion().
+    std::uint64_t classified = 0;
     sim::Time startedAt;
     sim::Time nextMonitor = sim::Time::never();
     sim::Time nextTainting = sim::Time::never();
