@@ -56,10 +56,6 @@ void addServices(Step& step, Loop loop, const Versioned& before, const Versioned
 void onChangeForServices(Step& step, Loop loop, Kind kind, const Versioned& before,
                          const Versioned& now) {
     const api::Object& object = now ? *now.object : *before.object;
-    if (kind == Kind::Service && !now) {
-        step.state().addresses.forget({object.meta.ns, object.meta.name});
-        step.state().endpoints.forget({object.meta.ns, object.meta.name});
-    }
     if (kind == Kind::Service)
         step.add(loop, {object.meta.ns, object.meta.name});
     else if (kind == Kind::Pod)
@@ -218,6 +214,8 @@ bool mirrors(const Versioned& endpoints, const Versioned& service) {
 
 void onChangeForEndpoints(Step& step, Kind kind, const Versioned& before, const Versioned& now) {
     onChangeForServices(step, Loop::Endpoints, kind, before, now);
+    if (kind == Kind::Service && !now)
+        step.state().addresses.forget({before->meta.ns, before->meta.name});
     if (kind != Kind::Pod) return;
     const api::ObjectMeta& meta = (now ? now : before)->meta;
     if (meta.name.view().starts_with(apiServerPrefix))
@@ -226,6 +224,8 @@ void onChangeForEndpoints(Step& step, Kind kind, const Versioned& before, const 
 
 void onChangeForSlices(Step& step, Kind kind, const Versioned& before, const Versioned& now) {
     onChangeForServices(step, Loop::Slices, kind, before, now);
+    if (kind == Kind::Service && !now)
+        step.state().endpoints.forget({before->meta.ns, before->meta.name});
     // A slice that somebody deletes or takes over is made again.
     if (kind != Kind::EndpointSlice || !before) return;
     const Text* service = before->meta.labels.find(api::names::labelServiceName);

@@ -155,6 +155,7 @@ void Seen::refresh(const api::Client& client) {
         if (informer) tables_.write(i) = informer->table;
     }
     changed_.reset();
+    if (nodes.shares(tableOf(Kind::Node))) return;
     const auto zoneOf = [](const api::Object& node) {
         const Text* zone = node.meta.labels.find(api::names::labelZone);
         return zone ? *zone : Text();
