@@ -55,7 +55,8 @@ public:
     explicit operator bool() const { return static_cast<bool>(box_); }
     friend bool operator==(const JsonRef&, const JsonRef&) = default;
 
-    // These two do not write a joined tree out. The digest is that of digestOf(), or 0 of no tree.
+    // These two do not write a joined tree out. digest() gives what digestOf() gives for the tree,
+    // and 0 when the tree is absent.
     bool contains(std::string_view name) const;
     std::uint64_t digest() const { return !box_ ? 0 : box_->digest_ ? box_->digest_ : digested(); }
 

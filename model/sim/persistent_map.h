@@ -58,8 +58,8 @@ public:
             return a.node_[a.depth_ - 1] == b.node_[b.depth_ - 1] &&
                    a.at_[a.depth_ - 1] == b.at_[b.depth_ - 1];
         }
-        // Where both stand at one entry of a leaf that their maps share, this takes them behind the
-        // largest subtree around it that they share, and returns true.
+        // It returns true when both iterators stand at the same entry of a shared leaf. It then
+        // moves both behind the largest shared subtree that holds that leaf.
         friend bool passShared(Iterator& a, Iterator& b) {
             if (a.atEnd() || !(a == b)) return false;
             while (a.depth_ > 0 && b.depth_ > 0 && a.node_[a.depth_ - 1] == b.node_[b.depth_ - 1]) {

@@ -154,7 +154,7 @@ struct Fit {
     std::optional<Room> afterwards = {}; // It is missing when the question changes nothing.
     std::int64_t replicas = 0;           // The workload wants so many pods today.
 
-    // It really starts the pods that fit today, and the one that does not.
+    // This question scales the workload by the pods that fit today, and by one more.
     Question trial() const {
         const auto wanted = std::min<std::int64_t>(replicas + today.fits + 1, INT32_MAX);
         return {{Scale{workload, static_cast<std::int32_t>(wanted)}}};

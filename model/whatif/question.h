@@ -54,11 +54,11 @@ struct Scale {
     friend bool operator==(const Scale&, const Scale&) = default;
 };
 // Each gets the size, labels and taints of one of these nodes. They take turns among the zones
-// that the question does not lose.
+// that the question does not lose, unless `everyZone` is set.
 struct AddNodes {
     Nodes like;
     std::int32_t count = 1;
-    bool everyZone = false; // A zone that is lost gets its share, too, and loses it.
+    bool everyZone = false; // A lost zone gets nodes, too, and they are lost with it.
     friend bool operator==(const AddNodes&, const AddNodes&) = default;
 };
 // A remedy is tried with it.

@@ -78,7 +78,7 @@ public:
         sim::Time until;     // Nothing more will happen, if nothing has by then.
         bool beyond = false; // Something is due after the horizon.
     };
-    // It stops at the first reason to go on waiting, so `until` is exact only once it has passed.
+    // It stops at the first reason to wait. So while `until` lies ahead, the true end may be later.
     Patience patience(sim::Duration leastCalm, sim::Time horizon) const;
     // It is false when the workload has all the pods that it wants without this one.
     bool wanted(const Seat& seat) const;

@@ -1,6 +1,6 @@
-// The machines of one picture after another. Only the Nodes and Leases are read that differ from
-// those of the last picture, also when that was of another moment or of another branch. All are
-// read anew when a machine or a Node has come or gone.
+// This class paints the machines of one picture after another. It reads only the Nodes and Leases
+// that differ from those of the last picture, which may be of any moment or branch. It reads all of
+// them anew when a machine or a Node has come or gone.
 #pragma once
 
 #include "api/kinds/node.h"
