@@ -4,6 +4,7 @@
 
 #include <cstdint>
 #include <cstring>
+#include <initializer_list>
 #include <string_view>
 
 namespace maqueta::base {
@@ -30,9 +31,17 @@ inline std::uint64_t hashBytes(std::string_view s, std::uint64_t seed = 0) {
         h = mix(h, word);
         s.remove_prefix(8);
     }
+    // The rest is read in pieces of fixed sizes, which need no call of memcpy.
     std::uint64_t tail = 0;
-    // Not even nothing may be copied from the null pointer of an empty text.
-    if (!s.empty()) std::memcpy(&tail, s.data(), s.size());
+    if (const std::size_t size = s.size(); size >= 4) {
+        std::uint32_t first, last;
+        std::memcpy(&first, s.data(), 4);
+        std::memcpy(&last, s.data() + size - 4, 4);
+        tail = first | std::uint64_t{last} << (8 * (size - 4));
+    } else if (size > 0) {
+        for (const std::size_t at : {std::size_t{0}, size / 2, size - 1})
+            tail |= std::uint64_t{static_cast<unsigned char>(s[at])} << (8 * at);
+    }
     return mix(h, tail);
 }
 

@@ -8,7 +8,7 @@
 
 namespace maqueta::base {
 
-inline void prefetch(const void* begin, std::size_t bytes = 1) {
+[[gnu::always_inline]] inline void prefetch(const void* begin, std::size_t bytes = 1) {
     constexpr std::size_t line = 64;
     for (std::size_t at = 0; at < bytes + line - 1; at += line)
         __builtin_prefetch(static_cast<const char*>(begin) + std::min(at, bytes - 1));

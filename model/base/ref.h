@@ -36,6 +36,8 @@ private:
 template <class T>
 class Ref {
 public:
+    static constexpr bool relocatable = true; // sim/map_node.h says what that allows.
+
     Ref() = default;
     Ref(std::nullptr_t) {}
     explicit Ref(T* object) : object_(object) {

@@ -9,6 +9,7 @@
 #include <compare>
 #include <cstdint>
 #include <functional>
+#include <initializer_list>
 #include <string>
 #include <string_view>
 
@@ -16,13 +17,17 @@ namespace maqueta::base {
 
 class Text {
 public:
+    static constexpr bool relocatable = true; // sim/map_node.h says what that allows.
+
     Text() = default;
     Text(std::string_view s);
     Text(const std::string& s) : Text(std::string_view(s)) {}
     Text(const char* s) : Text(std::string_view(s)) {}
     // A Text for a name that the program itself knows, such as a condition's type; lives for ever.
     static Text constant(std::string_view s);
-    Text(const Text& other) noexcept : rep_(other.rep_) {
+    static Text joined(std::initializer_list<std::string_view> parts);
+    // In a unit of many files g++ stops inlining, so what is used everywhere insists on it.
+    [[gnu::always_inline]] Text(const Text& other) noexcept : rep_(other.rep_) {
         if (rep_ && rep_->refs != immortal) ++rep_->refs;
     }
     Text(Text&& other) noexcept : rep_(other.rep_) { other.rep_ = nullptr; }
@@ -43,7 +48,7 @@ public:
         return rep_ ? std::string_view(reinterpret_cast<const char*>(rep_ + 1), rep_->size)
                     : std::string_view();
     }
-    operator std::string_view() const noexcept { return view(); }
+    [[gnu::always_inline]] operator std::string_view() const noexcept { return view(); }
     std::string str() const { return std::string(view()); }
     bool empty() const noexcept { return rep_ == nullptr; }
     // Tells whether two Texts share their characters; for writing shared ones once.
@@ -56,7 +61,8 @@ public:
     friend bool operator==(const Text& a, std::string_view b) noexcept { return a.view() == b; }
     friend bool operator==(const Text& a, const char* b) noexcept { return a.view() == b; }
     friend bool operator==(const Text& a, const std::string& b) noexcept { return a.view() == b; }
-    friend std::strong_ordering operator<=>(const Text& a, const Text& b) noexcept {
+    [[gnu::always_inline]] friend std::strong_ordering operator<=>(const Text& a,
+                                                                   const Text& b) noexcept {
         if (a.rep_ == b.rep_) return std::strong_ordering::equal;
         return a.view().compare(b.view()) <=> 0;
     }

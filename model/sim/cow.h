@@ -3,6 +3,7 @@
 
 #include "base/ref.h"
 
+#include <array>
 #include <cassert>
 #include <cstddef>
 #include <memory>
@@ -16,6 +17,8 @@ namespace maqueta::sim {
 template <class T>
 class Cow {
 public:
+    static constexpr bool relocatable = true;
+
     Cow() = default;
     explicit Cow(T value) : box_(new Box(std::move(value))) {}
 
@@ -33,13 +36,14 @@ public:
 
 private:
     struct Box : base::RefCounted {
+        Box() : value() {}
         explicit Box(const T& v) : value(v) {}
         explicit Box(T&& v) : value(std::move(v)) {}
         T value;
     };
     // Both are rare. Kept apart, they leave read() and write() small enough to be inlined.
     [[gnu::noinline]] void detach() {
-        box_ = base::Ref<Box>(box_ ? new Box(box_->value) : new Box(T{}));
+        box_ = base::Ref<Box>(box_ ? new Box(box_->value) : new Box);
     }
     [[gnu::noinline]] static const T& nothing() {
         thread_local const T empty{};
@@ -49,7 +53,8 @@ private:
 };
 
 // A vector in chunks of ChunkSize, each shared between copies until written. Elements never move
-// between chunks; references from write() are valid until the next copy of the vector.
+// between chunks; references from write() are valid until the next copy of the vector. The rest of
+// the last chunk holds default Ts.
 template <class T, std::size_t ChunkSize = 64>
 class CowVector {
 public:
@@ -67,18 +72,12 @@ public:
         return chunks_[i / ChunkSize].write()[i % ChunkSize];
     }
     T& push_back(T value) {
-        if (size_ % ChunkSize == 0) {
-            chunks_.emplace_back();
-            chunks_.back().write().reserve(ChunkSize);
-        }
-        auto& chunk = chunks_.back().write();
-        chunk.push_back(std::move(value));
-        ++size_;
-        return chunk.back();
+        if (size_ % ChunkSize == 0) chunks_.emplace_back();
+        return write(size_++) = std::move(value);
     }
     void pop_back() {
         assert(size_ > 0);
-        chunks_.back().write().pop_back();
+        write(size_ - 1) = T{};
         if (--size_ % ChunkSize == 0) chunks_.pop_back();
     }
     void resize(std::size_t n) {
@@ -91,7 +90,7 @@ public:
     }
 
 private:
-    std::vector<Cow<std::vector<T>>> chunks_;
+    std::vector<Cow<std::array<T, ChunkSize>>> chunks_;
     std::size_t size_ = 0;
 };
 
@@ -100,7 +99,7 @@ private:
 template <class T, std::size_t ChunkSize = 64>
 class Slab {
 public:
-    std::uint32_t put(T value) {
+    std::uint32_t put(T&& value) {
         if (!free_.empty()) {
             const std::uint32_t slot = free_.back();
             free_.pop_back();
@@ -110,6 +109,7 @@ public:
         slots_.push_back(std::move(value));
         return static_cast<std::uint32_t>(slots_.size() - 1);
     }
+    std::uint32_t put(const T& value) { return put(T(value)); }
     const T& peek(std::uint32_t slot) const { return slots_[slot]; }
     T take(std::uint32_t slot) {
         T value = std::exchange(slots_.write(slot), T{});

@@ -1,59 +1,48 @@
 // An ordered map whose copies share their content: a B+ tree with nodes that are copied when
 // written, and edited in place while only one map holds them.
 //
-// Copying a map costs one count. Looking up, inserting and erasing cost O(log n), plus a copy of
-// the path (about four nodes for 150,000 entries) when the path is shared with another copy. K and
-// V are default-constructible and cheap to copy; Less orders K totally and may be transparent.
+// Copying a map costs one count. Looking up, inserting and erasing cost O(log n), plus a new
+// version of the path (about four nodes for 150,000 entries) when the path is shared with another
+// copy. That is cheapest where K and V are Relocatable (map_node.h). V is default-constructible;
+// Less orders K totally and may be transparent.
 #pragma once
 
-#include "base/ref.h"
+#include "base/prefetch.h"
+#include "sim/map_node.h"
 
 #include <algorithm>
 #include <array>
-#include <cassert>
-#include <cstddef>
-#include <cstdint>
 #include <functional>
-#include <utility>
 
 namespace maqueta::sim {
 
 template <class K, class V, class Less = std::less<>>
 class PersistentMap {
-    static constexpr std::size_t capacity = 16;
-
-    struct Node : base::RefCounted {
-        explicit Node(bool isLeaf) : leaf(isLeaf) {}
-        virtual ~Node() = default;
-        const bool leaf;
-        std::uint16_t count = 0;        // keys in use
-        std::size_t total = 0;          // entries below
-        std::array<K, capacity> keys{}; // of an inner node: the least key below each child
-    };
-    struct Leaf final : Node {
-        Leaf() : Node(true) {}
-        std::array<V, capacity> values{};
-    };
-    struct Inner final : Node {
-        Inner() : Node(false) {}
-        std::array<base::Ref<Node>, capacity> kids{};
-    };
+    using Node = MapNode<K>;
     using NodeRef = base::Ref<Node>;
+    using Leaf = MapNodeOf<K, V>;
+    using Inner = MapNodeOf<K, NodeRef>;
+    static constexpr std::size_t capacity = Node::capacity;
+
+    static const Node* childOf(const Node* inner, std::size_t at) {
+        return static_cast<const Inner*>(inner)->items[at].get();
+    }
 
 public:
+    static constexpr bool relocatable = true;
+
     // Walks entries in order. Valid while no copy of this map that it came from is modified.
     class Iterator {
     public:
         const K& key() const { return leaf()->keys[at_[depth_ - 1]]; }
-        const V& value() const { return leaf()->values[at_[depth_ - 1]]; }
+        const V& value() const { return leaf()->items[at_[depth_ - 1]]; }
         bool atEnd() const { return depth_ == 0; }
-        Iterator& operator++() {
-            ++at_[depth_ - 1];
-            settle();
+        [[gnu::always_inline]] Iterator& operator++() {
+            if (++at_[depth_ - 1] >= node_[depth_ - 1]->count) settle();
             return *this;
         }
         std::pair<const K&, const V&> operator*() const { return {key(), value()}; }
-        friend bool operator==(const Iterator& a, const Iterator& b) {
+        [[gnu::always_inline]] friend bool operator==(const Iterator& a, const Iterator& b) {
             if (a.atEnd() || b.atEnd()) return a.atEnd() == b.atEnd();
             return a.node_[a.depth_ - 1] == b.node_[b.depth_ - 1] &&
                    a.at_[a.depth_ - 1] == b.at_[b.depth_ - 1];
@@ -66,8 +55,13 @@ public:
                 --a.depth_;
                 --b.depth_;
             }
-            if (!a.atEnd()) ++a;
-            if (!b.atEnd()) ++b;
+            // The subtrees that follow are mostly shared as well, and are not entered.
+            do {
+                if (!a.atEnd()) ++a.at_[a.depth_ - 1];
+                if (!b.atEnd()) ++b.at_[b.depth_ - 1];
+            } while (a.subtree() && a.subtree() == b.subtree());
+            a.settle();
+            b.settle();
             return true;
         }
 
@@ -80,14 +74,17 @@ public:
             node_[depth_] = n;
             at_[depth_++] = static_cast<std::uint8_t>(at);
         }
+        const Node* subtree() const {
+            if (atEnd() || at_[depth_ - 1] >= node_[depth_ - 1]->count) return nullptr;
+            return childOf(node_[depth_ - 1], at_[depth_ - 1]);
+        }
         // Goes from a position that may lie behind a node's last entry to the next real entry.
         void settle() {
             while (depth_ > 0 && at_[depth_ - 1] >= node_[depth_ - 1]->count) {
                 --depth_;
                 if (depth_ > 0) ++at_[depth_ - 1];
             }
-            while (depth_ > 0 && !node_[depth_ - 1]->leaf)
-                push(static_cast<const Inner*>(node_[depth_ - 1])->kids[at_[depth_ - 1]].get(), 0);
+            while (depth_ > 0 && !node_[depth_ - 1]->leaf) push(subtree(), 0);
         }
         std::array<const Node*, maxDepth> node_{};
         std::array<std::uint8_t, maxDepth> at_{};
@@ -104,10 +101,10 @@ public:
     const V* find(const Q& key) const {
         const Node* n = root_.get();
         if (!n) return nullptr;
-        while (!n->leaf) n = static_cast<const Inner*>(n)->kids[childFor(*n, key)].get();
+        while (!n->leaf) n = childOf(n, childFor(*n, key));
         const std::size_t at = lowerIn(*n, key);
         if (at == n->count || less(key, n->keys[at])) return nullptr;
-        return &static_cast<const Leaf*>(n)->values[at];
+        return &static_cast<const Leaf*>(n)->items[at];
     }
     // The key as it stands in the map, which must contain it: where keys share their content, the
     // copy to keep.
@@ -125,20 +122,16 @@ public:
     // The value of the key for editing; a default value is inserted when there is none.
     // Valid until the map is copied or changed.
     V& write(const K& key) {
-        if (!root_) root_ = NodeRef(new Leaf);
-        NodeRef right;
-        V* slot = insertInto(root_, key, right);
-        if (right) {
-            auto* inner = new Inner;
-            inner->count = 2;
-            inner->keys[0] = root_->keys[0];
-            inner->keys[1] = right->keys[0];
-            inner->total = root_->total + right->total;
-            inner->kids[0] = std::move(root_);
-            inner->kids[1] = std::move(right);
-            root_ = NodeRef(inner);
+        if (!root_) root_ = NodeRef(new Leaf(true));
+        Insertion insertion;
+        V& value = insertInto(root_, key, insertion);
+        if (insertion.right) {
+            auto* inner = new Inner(false);
+            inner->total = root_->total + insertion.right->total;
+            adopt(*inner, 0, std::exchange(root_, NodeRef(inner)));
+            adopt(*inner, 1, std::move(insertion.right));
         }
-        return *slot;
+        return value;
     }
     void set(const K& key, V value) { write(key) = std::move(value); }
 
@@ -147,7 +140,7 @@ public:
         if (!contains(key)) return false;
         eraseFrom(root_, key);
         while (root_ && !root_->leaf && root_->count == 1) {
-            NodeRef only = static_cast<Inner*>(root_.get())->kids[0];
+            NodeRef only = static_cast<Inner*>(root_.get())->items[0];
             root_ = std::move(only);
         }
         if (root_ && root_->count == 0) root_ = nullptr;
@@ -172,7 +165,7 @@ public:
         while (!n->leaf) {
             const std::size_t at = childFor(*n, key);
             it.push(n, at);
-            n = static_cast<const Inner*>(n)->kids[at].get();
+            n = childOf(n, at);
         }
         it.push(n, lowerIn(*n, key));
         it.settle();
@@ -186,9 +179,8 @@ public:
         if (!n) return 0;
         while (!n->leaf) {
             const std::size_t at = childFor(*n, key);
-            for (std::size_t i = 0; i < at; ++i)
-                before += static_cast<const Inner*>(n)->kids[i]->total;
-            n = static_cast<const Inner*>(n)->kids[at].get();
+            for (std::size_t i = 0; i < at; ++i) before += childOf(n, i)->total;
+            n = childOf(n, at);
         }
         return before + lowerIn(*n, key);
     }
@@ -198,170 +190,126 @@ private:
     static bool less(const A& a, const B& b) {
         return Less{}(a, b);
     }
-    template <class Q>
-    static std::size_t lowerIn(const Node& n, const Q& key) {
-        std::size_t low = 0, high = n.count;
-        while (low < high) {
-            const std::size_t mid = (low + high) / 2;
-            if (less(n.keys[mid], key))
-                low = mid + 1;
-            else
-                high = mid;
+    // Returns the first place from `low` on whose key is not `passed`.
+    template <class F>
+    static std::size_t partition(const Node& n, std::size_t low, F passed) {
+        std::size_t high = n.count;
+        if constexpr (std::is_arithmetic_v<K>) {
+            // Counting needs no jump that the processor would have to guess.
+            for (std::size_t i = low; i < high; ++i) low += passed(n.keys[i]) ? 1U : 0U;
+        } else {
+            base::prefetch(n.keys, sizeof n.keys + capacity * sizeof(NodeRef));
+            // The search would wait for the characters of one key after the other.
+            for (std::size_t i = low; i < high; ++i) {
+                if constexpr (requires { n.keys[i].identity(); })
+                    __builtin_prefetch(n.keys[i].identity());
+                else if constexpr (requires { n.keys[i].name.identity(); })
+                    __builtin_prefetch(n.keys[i].name.identity());
+            }
+            while (low < high) {
+                const std::size_t mid = (low + high) / 2;
+                if (passed(n.keys[mid]))
+                    low = mid + 1;
+                else
+                    high = mid;
+            }
         }
         return low;
+    }
+    template <class Q>
+    static std::size_t lowerIn(const Node& n, const Q& key) {
+        return partition(n, 0, [&](const K& each) { return less(each, key); });
     }
     // The child whose range holds the key; the first one also takes keys below its least.
     template <class Q>
     static std::size_t childFor(const Node& n, const Q& key) {
-        std::size_t low = 1, high = n.count;
-        while (low < high) {
-            const std::size_t mid = (low + high) / 2;
-            if (less(key, n.keys[mid]))
-                high = mid;
-            else
-                low = mid + 1;
-        }
-        return low - 1;
-    }
-    static Node* own(NodeRef& ref) {
-        if (!ref.unique())
-            ref = ref->leaf ? NodeRef(new Leaf(static_cast<const Leaf&>(*ref)))
-                            : NodeRef(new Inner(static_cast<const Inner&>(*ref)));
-        return ref.get();
+        return partition(n, 1, [&](const K& each) { return !less(key, each); }) - 1;
     }
 
-    // Returns the value slot; `right` receives the new sibling when the node had to split.
-    V* insertInto(NodeRef& ref, const K& key, NodeRef& right) {
-        Node* n = own(ref);
-        if (n->leaf) return insertIntoLeaf(static_cast<Leaf&>(*n), key, right);
-        auto& inner = static_cast<Inner&>(*n);
-        const std::size_t at = childFor(inner, key);
-        const std::size_t before = inner.kids[at]->total;
-        NodeRef split;
-        V* slot = insertInto(inner.kids[at], key, split);
-        inner.keys[at] = inner.kids[at]->keys[0];
-        inner.total += inner.kids[at]->total + (split ? split->total : 0) - before;
-        if (split) insertChild(inner, at + 1, std::move(split), right);
-        return slot;
+    struct Insertion {
+        bool added = false; // The key is new.
+        NodeRef right;      // The node had to split, and this is its new sibling.
+    };
+    static V& insertInto(NodeRef& ref, const K& key, Insertion& insertion) {
+        if (ref->leaf) {
+            Leaf& leaf = Leaf::own(ref);
+            std::size_t at = lowerIn(leaf, key);
+            if (at < leaf.count && !less(key, leaf.keys[at])) return leaf.edit(at);
+            K copy = key; // It may lie in this leaf.
+            insertion.added = true;
+            Leaf& into = withRoom(leaf, at, insertion.right);
+            V& value = into.insert(at, std::move(copy), V{});
+            leaf.total = leaf.count;
+            if (insertion.right) insertion.right->total = insertion.right->count;
+            return value;
+        }
+        Inner& inner = Inner::own(ref);
+        std::size_t at = childFor(inner, key);
+        V& value = insertInto(inner.edit(at), key, insertion);
+        if (!insertion.added) return value;
+        ++inner.total;
+        if (at == 0) inner.keys[0] = inner.items[0]->keys[0];
+        if (NodeRef split = std::exchange(insertion.right, nullptr)) {
+            Inner& into = withRoom(inner, ++at, insertion.right);
+            adopt(into, at, std::move(split));
+            if (Node* right = insertion.right.get()) {
+                for (std::size_t i = 0; i < right->count; ++i)
+                    right->total += childOf(right, i)->total;
+                inner.total -= right->total;
+            }
+        }
+        return value;
     }
-    V* insertIntoLeaf(Leaf& leaf, const K& key, NodeRef& right) {
-        const std::size_t at = lowerIn(leaf, key);
-        if (at < leaf.count && !less(key, leaf.keys[at])) return &leaf.values[at];
-        if (leaf.count < capacity) return openSlot(leaf, at, key);
-        auto* sibling = new Leaf;
+    // Splits a full node, and returns the half that takes a new entry. `at` becomes its place
+    // there.
+    template <class N>
+    static N& withRoom(N& node, std::size_t& at, NodeRef& right) {
+        if (node.count < capacity) return node;
+        auto* sibling = new N(node.leaf);
         right = NodeRef(sibling);
         // Keys that come in order fill their leaves; others split in the middle.
         const std::size_t keep = at == capacity ? capacity : capacity / 2;
-        for (std::size_t i = keep; i < capacity; ++i) {
-            sibling->keys[i - keep] = std::exchange(leaf.keys[i], K{});
-            sibling->values[i - keep] = std::exchange(leaf.values[i], V{});
-        }
-        sibling->count = static_cast<std::uint16_t>(capacity - keep);
-        leaf.count = static_cast<std::uint16_t>(keep);
-        leaf.total = keep;
-        sibling->total = capacity - keep;
-        return at > keep || keep == capacity ? openSlot(*sibling, at - keep, key)
-                                             : openSlot(leaf, at, key);
+        node.handOver(keep, *sibling);
+        if (at <= keep && keep < capacity) return node;
+        at -= keep;
+        return *sibling;
     }
-    static V* openSlot(Leaf& leaf, std::size_t at, const K& key) {
-        for (std::size_t i = leaf.count; i > at; --i) {
-            leaf.keys[i] = std::move(leaf.keys[i - 1]);
-            leaf.values[i] = std::move(leaf.values[i - 1]);
-        }
-        leaf.keys[at] = key;
-        leaf.values[at] = V{};
-        ++leaf.count;
-        ++leaf.total;
-        return &leaf.values[at];
-    }
-    static void insertChild(Inner& inner, std::size_t at, NodeRef child, NodeRef& right) {
-        if (inner.count < capacity) return placeChild(inner, at, std::move(child));
-        auto* sibling = new Inner;
-        right = NodeRef(sibling);
-        const std::size_t keep = at == capacity ? capacity : capacity / 2;
-        for (std::size_t i = keep; i < capacity; ++i) {
-            sibling->keys[i - keep] = std::exchange(inner.keys[i], K{});
-            sibling->total += inner.kids[i]->total;
-            sibling->kids[i - keep] = std::move(inner.kids[i]);
-        }
-        sibling->count = static_cast<std::uint16_t>(capacity - keep);
-        inner.count = static_cast<std::uint16_t>(keep);
-        // The child was already counted in inner.total; placeChild does not count.
-        const std::size_t childTotal = child->total;
-        if (at > keep || keep == capacity) {
-            inner.total -= sibling->total + childTotal;
-            sibling->total += childTotal;
-            placeChild(*sibling, at - keep, std::move(child));
-        } else {
-            inner.total -= sibling->total;
-            placeChild(inner, at, std::move(child));
-        }
-    }
-    static void placeChild(Inner& inner, std::size_t at, NodeRef child) {
-        for (std::size_t i = inner.count; i > at; --i) {
-            inner.keys[i] = std::move(inner.keys[i - 1]);
-            inner.kids[i] = std::move(inner.kids[i - 1]);
-        }
-        inner.keys[at] = child->keys[0];
-        inner.kids[at] = std::move(child);
-        ++inner.count;
+    static void adopt(Inner& inner, std::size_t at, NodeRef child) {
+        K least = child->keys[0];
+        inner.insert(at, std::move(least), std::move(child));
     }
 
     template <class Q>
-    void eraseFrom(NodeRef& ref, const Q& key) {
-        Node* n = own(ref);
-        --n->total;
-        if (n->leaf) {
-            auto& leaf = static_cast<Leaf&>(*n);
-            const std::size_t at = lowerIn(leaf, key);
-            for (std::size_t i = at + 1; i < leaf.count; ++i) {
-                leaf.keys[i - 1] = std::move(leaf.keys[i]);
-                leaf.values[i - 1] = std::move(leaf.values[i]);
-            }
-            --leaf.count;
-            leaf.keys[leaf.count] = K{};
-            leaf.values[leaf.count] = V{};
-            return;
+    static void eraseFrom(NodeRef& ref, const Q& key) {
+        if (ref->leaf) {
+            Leaf& leaf = Leaf::own(ref);
+            --leaf.total;
+            return leaf.erase(lowerIn(leaf, key));
         }
-        auto& inner = static_cast<Inner&>(*n);
+        Inner& inner = Inner::own(ref);
+        --inner.total;
         const std::size_t at = childFor(inner, key);
-        eraseFrom(inner.kids[at], key);
-        if (inner.kids[at]->count == 0)
-            removeChild(inner, at);
-        else {
-            inner.keys[at] = inner.kids[at]->keys[0];
-            mergeAround(inner, at);
-        }
-    }
-    static void removeChild(Inner& inner, std::size_t at) {
-        for (std::size_t i = at + 1; i < inner.count; ++i) {
-            inner.keys[i - 1] = std::move(inner.keys[i]);
-            inner.kids[i - 1] = std::move(inner.kids[i]);
-        }
-        --inner.count;
-        inner.keys[inner.count] = K{};
-        inner.kids[inner.count] = nullptr;
+        NodeRef& child = inner.edit(at);
+        eraseFrom(child, key);
+        if (child->count == 0) return inner.erase(at);
+        inner.keys[at] = child->keys[0];
+        if (child->leaf)
+            mergeAround<Leaf>(inner, at);
+        else
+            mergeAround<Inner>(inner, at);
     }
     // Joins a thin child with its right or left neighbour when both fit well into one.
+    template <class Child>
     static void mergeAround(Inner& inner, std::size_t at) {
-        if (inner.kids[at]->count > capacity / 4) return;
+        if (inner.count < 2 || inner.items[at]->count > capacity / 4) return;
         const std::size_t left = at + 1 < inner.count ? at : at - 1;
-        if (inner.count < 2) return;
-        if (inner.kids[left]->count + inner.kids[left + 1]->count > capacity * 3u / 4u) return;
-        Node* into = own(inner.kids[left]);
-        const Node* from = inner.kids[left + 1].get();
-        for (std::size_t i = 0; i < from->count; ++i) {
-            into->keys[into->count] = from->keys[i];
-            if (into->leaf)
-                static_cast<Leaf*>(into)->values[into->count] =
-                    static_cast<const Leaf*>(from)->values[i];
-            else
-                static_cast<Inner*>(into)->kids[into->count] =
-                    static_cast<const Inner*>(from)->kids[i];
-            ++into->count;
-        }
-        into->total += from->total;
-        removeChild(inner, left + 1);
+        const auto& from = static_cast<const Child&>(*inner.items[left + 1]);
+        if (std::size_t{inner.items[left]->count} + from.count > capacity * 3 / 4) return;
+        Child& into = Child::own(inner.edit(left));
+        for (std::size_t i = 0; i < from.count; ++i)
+            into.insert(into.count, from.keys[i], from.items[i]);
+        into.total += from.total;
+        inner.erase(left + 1);
     }
 
     NodeRef root_;

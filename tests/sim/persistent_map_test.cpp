@@ -1,4 +1,5 @@
 // The map against std::map, through thousands of random changes, with copies held in between.
+#include "base/text.h"
 #include "sim/persistent_map.h"
 #include "sim/rng.h"
 #include "test_program.h"
@@ -6,7 +7,10 @@
 #include <QTest>
 
 #include <map>
+#include <set>
 
+using maqueta::base::Ref;
+using maqueta::base::Text;
 using maqueta::sim::PersistentMap;
 using maqueta::sim::Rng;
 
@@ -28,6 +32,17 @@ class PersistentMapTest : public QObject {
         }
         return it.atEnd();
     }
+
+    struct Counted : maqueta::base::RefCounted {
+        explicit Counted(int n) : number(n) { ++alive; }
+        ~Counted() { --alive; }
+        const int number;
+        static inline std::size_t alive = 0;
+    };
+    struct Version {
+        PersistentMap<Text, Ref<Counted>> map;
+        std::map<std::string, int> plain;
+    };
 
 private Q_SLOTS:
     void staysEqualToAPlainMap_data() {
@@ -65,6 +80,40 @@ private Q_SLOTS:
         }
         QVERIFY(equal(map, plain));
         for (const auto& [copy, expected] : kept) QVERIFY(equal(copy, expected));
+    }
+    // Versions of a node hold their common entries with one count. A count too few shows as a wrong
+    // value, and one too many as a value that outlives every map that had it.
+    void versionsKeepJustTheirOwnValuesAlive_data() { staysEqualToAPlainMap_data(); }
+    void versionsKeepJustTheirOwnValuesAlive() {
+        QFETCH(quint64, seed);
+        QFETCH(quint64, keys);
+        Rng rng(seed);
+        std::vector<Version> versions(1);
+        for (int step = 0; step < 6000; ++step) {
+            // Mostly the newest version is changed, and now and then an old one.
+            const auto some = static_cast<std::ptrdiff_t>(rng.below(versions.size()));
+            Version& version = rng.below(10) == 0 ? *(versions.begin() + some) : versions.back();
+            const std::string key = std::to_string(rng.below(keys / 4));
+            if (rng.below(10) < ((step / 1500) % 2 == 1 ? 8U : 2U)) {
+                QCOMPARE(version.map.erase(Text(key)), version.plain.erase(key) == 1);
+            } else {
+                version.map.set(key, Ref<Counted>(new Counted(step)));
+                version.plain[key] = step;
+            }
+            if (rng.below(3) == 0) versions.push_back(Version(version));
+            if (versions.size() > 8) versions.erase(versions.begin() + some);
+            if (step % 50 != 0) continue;
+            std::set<int> held;
+            for (const Version& each : versions) {
+                std::map<std::string, int> found;
+                for (const auto& [name, value] : each.map) found[name.str()] = value->number;
+                QVERIFY(found == each.plain && each.map.size() == found.size());
+                for (const auto& entry : found) held.insert(entry.second);
+            }
+            QCOMPARE(Counted::alive, held.size());
+        }
+        versions.clear();
+        QCOMPARE(Counted::alive, 0U);
     }
     void keysInOrderFillTheTree() {
         Map map;
