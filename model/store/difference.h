@@ -17,6 +17,13 @@ void forEachDifference(const Table& before, const Table& now, const base::Text& 
     while (true) {
         while (passShared(old, fresh)) {
         }
+        // The entries of a leaf that has changed are mostly the same, too.
+        if (!old.atEnd() && !fresh.atEnd() && old.value().value == fresh.value().value &&
+            old.key().identity() == fresh.key().identity()) {
+            ++old;
+            ++fresh;
+            continue;
+        }
         const bool hasOld = !old.atEnd() && old.key() < to;
         const bool hasFresh = !fresh.atEnd() && fresh.key() < to;
         if (!hasOld && !hasFresh) return;

@@ -379,7 +379,9 @@ void Member::applyEntry(const EntryRef& entry, Outbox& out) {
     }
     if (!entry->request) return;
     const Request& request = *entry->request;
-    const Applied applied = store_.apply(entry, out.memo());
+    const std::size_t members =
+        std::max<std::size_t>(1, conf_.voters.size() + conf_.learners.size());
+    const Applied applied = store_.apply(entry, out.memo(), members - 1);
     if (applied.batch) notifyWatches(applied, out);
     if (leads()) trackLease(request, applied.response, out.now());
     if (request.type() == RequestType::Compact && applied.response->error == ErrorCode::None)

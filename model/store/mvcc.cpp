@@ -38,17 +38,14 @@ Mvcc::Mvcc(Root root, LeaseTable leases) {
     state_.lineage = base::mix(static_cast<std::uint64_t>(revision()), state_.bytes);
 }
 
-Applied Mvcc::apply(const EntryRef& entry, ApplyMemo& memo) {
+Applied Mvcc::apply(const EntryRef& entry, ApplyMemo& memo, std::size_t others) {
     const std::uint64_t before = state_.lineage;
     const std::int64_t compacted = state_.compactRevision;
     Applied applied;
-    if (const ApplyMemo::Slot* slot = memo.find(before, entry)) {
-        state_ = slot->after;
-        applied = slot->applied;
-    } else {
+    if (!memo.take(entry, state_, applied)) {
         applied = run(*entry->request);
         state_.lineage = base::mix(before, entry->identity());
-        memo.keep(before, entry, state_, applied);
+        memo.keep(before, entry, state_, applied, others);
     }
     if (applied.changes) history_.push(applied.changes->changes, state_.lineage, memo.lent());
     if (state_.compactRevision != compacted) forgetBefore(state_.compactRevision);

@@ -25,6 +25,7 @@ struct ChangeSet : base::RefCounted {
 using ChangeSetRef = base::Ref<const ChangeSet>;
 
 struct LeaseState {
+    static constexpr bool relocatable = true;
     sim::Duration ttl;
     sim::PersistentMap<base::Text, bool> keys; // deleted when the lease ends
 };
@@ -51,24 +52,26 @@ struct Applied {
 // same. Owned by the world. Leaving it out, or clearing it at any time, changes no result.
 class ApplyMemo {
 public:
-    struct Slot {
-        std::uint64_t before = 0; // lineage
-        EntryRef entry;
-        StoreState after;
-        Applied applied;
-    };
-    const Slot* find(std::uint64_t lineage, const EntryRef& entry) const {
-        if (slots_.empty()) return nullptr;
-        const Slot& slot = slots_[entry->index % size];
-        return slot.entry == entry && slot.before == lineage ? &slot : nullptr;
+    // Gives what the entry has done to another member's store, and false when that is not known.
+    bool take(const EntryRef& entry, StoreState& state, Applied& applied) {
+        if (slots_.empty()) return false;
+        Slot& slot = slots_[entry->index % size];
+        if (slot.entry != entry || slot.before != state.lineage) return false;
+        state = slot.after;
+        applied = slot.applied;
+        // An old picture goes fastest while it is still in the processor's cache.
+        if (--slot.awaited == 0) slot = {};
+        return true;
     }
+    // So many other members are about to ask.
     void keep(std::uint64_t lineage, const EntryRef& entry, const StoreState& after,
-              const Applied& applied) {
+              const Applied& applied, std::size_t others) {
+        if (others == 0) return;
         if (slots_.empty()) slots_.resize(size);
         Slot& slot = slots_[entry->index % size];
         // A slow member must not replace the result of a newer entry: it needs that one later.
         if (slot.entry && slot.entry->index > entry->index) return;
-        slot = {lineage, entry, after, applied};
+        slot = {lineage, entry, after, applied, others};
     }
     LentChunks& lent() { return lent_; }
     void clear() {
@@ -77,6 +80,13 @@ public:
     }
 
 private:
+    struct Slot {
+        std::uint64_t before = 0; // lineage
+        EntryRef entry;
+        StoreState after;
+        Applied applied;
+        std::size_t awaited = 0; // So many members have not asked yet.
+    };
     // A member that is further behind the others does not find their results any more.
     static constexpr std::size_t size = 128; // entries
     std::vector<Slot> slots_;
@@ -98,8 +108,8 @@ public:
     const StoreState& state() const { return state_; }
     bool alarmed(std::uint64_t member) const { return state_.alarms.contains(member); }
 
-    // Applies an entry with a request.
-    Applied apply(const EntryRef& entry, ApplyMemo& memo);
+    // Applies an entry with a request, which so many other members apply as well.
+    Applied apply(const EntryRef& entry, ApplyMemo& memo, std::size_t others);
 
     // Answers a Range; revision 0 means now. Errors: Compacted, FutureRevision.
     ResponseRef range(const RangeRequest& request) const;

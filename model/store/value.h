@@ -26,6 +26,7 @@ using LeaseId = std::int64_t; // 0 = none
 
 // etcd's mvccpb.KeyValue.
 struct KeyValue {
+    static constexpr bool relocatable = true;
     ValueRef value;
     std::int64_t createRevision = 0;
     std::int64_t modRevision = 0;

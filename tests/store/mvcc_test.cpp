@@ -23,7 +23,7 @@ struct Store {
         e->request = std::move(r);
         return e;
     }
-    Applied apply(RequestRef r) { return mvcc.apply(entry(std::move(r)), memo); }
+    Applied apply(RequestRef r) { return mvcc.apply(entry(std::move(r)), memo, 0); }
     std::string at(const std::string& key) const {
         const KeyValue* kv = mvcc.root().table.find(base::Text(key));
         return kv ? textOf(*kv) : "(none)";
@@ -146,8 +146,8 @@ private Q_SLOTS:
         Mvcc two = one.mvcc;
         for (int i = 0; i < 300; ++i) {
             const EntryRef e = one.entry(put("/k/" + std::to_string(i), "v"));
-            const Applied a = one.mvcc.apply(e, one.memo);
-            const Applied b = two.apply(e, one.memo);
+            const Applied a = one.mvcc.apply(e, one.memo, 1);
+            const Applied b = two.apply(e, one.memo, 1);
             QVERIFY(a.batch == b.batch);
             QVERIFY(one.mvcc.root().table.shares(two.root().table));
         }
@@ -156,11 +156,11 @@ private Q_SLOTS:
         std::vector<EntryRef> missed;
         for (int i = 0; i < 400; ++i) {
             missed.push_back(one.entry(put("/k/" + std::to_string(i), "w")));
-            two.apply(missed.back(), one.memo);
+            two.apply(missed.back(), one.memo, 1);
         }
         ApplyMemo none;
-        for (std::size_t i = 0; i < 100; ++i) late.apply(missed[i], none);
-        for (std::size_t i = 100; i < missed.size(); ++i) late.apply(missed[i], one.memo);
+        for (std::size_t i = 0; i < 100; ++i) late.apply(missed[i], none, 1);
+        for (std::size_t i = 100; i < missed.size(); ++i) late.apply(missed[i], one.memo, 1);
         QVERIFY(late.root().table.shares(two.root().table));
         QCOMPARE(late.digest(), two.digest());
     }
