@@ -6,51 +6,58 @@
 namespace maqueta::api {
 namespace {
 
+// What was added must live as long as the Digester. The fingerprint is complete when that has gone.
 class Digester {
 public:
     explicit Digester(sim::Fingerprint& f) : f_(f) {}
+    ~Digester() { flush(); }
+    Digester(const Digester&) = delete;
+    Digester& operator=(const Digester&) = delete;
 
     template <class T>
     void operator()(FieldName, const T& value) {
         add(value);
     }
     void flags(FieldName, bool first, FieldName, bool second) {
-        f_.add(std::uint64_t{first} * 2 + std::uint64_t{second});
+        put(std::uint64_t{first} * 2 + std::uint64_t{second});
     }
     void rest(const char*, const base::JsonRef& tree) { add(tree); }
 
     template <class T>
     void add(const T& value) {
         if constexpr (std::is_integral_v<T>)
-            f_.add(static_cast<std::uint64_t>(static_cast<std::int64_t>(value)));
+            put(static_cast<std::uint64_t>(static_cast<std::int64_t>(value)));
         else if constexpr (std::is_enum_v<T>)
-            f_.add(static_cast<std::uint64_t>(value));
+            put(static_cast<std::uint64_t>(value));
         else // fields() names them for all directions; a Digester only looks
             fields(*this, const_cast<T&>(value));
     }
-    void add(const Text& text) { f_.add(text.view()); }
+    void add(const Text& text) {
+        __builtin_prefetch(text.identity());
+        put(0, &text);
+    }
     void add(sim::Time time) { add(time.ns); }
     void add(sim::MaybeTime time) { add(std::optional<sim::Time>(time)); }
     void add(base::MaybeNumber number) { add(std::optional<std::int64_t>(number)); }
-    void add(const base::JsonRef& tree) { f_.add(tree.digest()); }
+    void add(const base::JsonRef& tree) { put(tree.digest()); }
     void add(const StringMap& map) {
-        f_.add(map.size());
+        put(map.size());
         for (const auto& [name, value] : map) {
             add(name);
             add(value);
         }
     }
     void add(const ResourceList& amounts) {
-        f_.add(amounts.entries()->size());
+        put(amounts.entries()->size());
         for (const auto& [name, amount] : amounts) {
             add(name);
             // The text, because 1Ki and 1024 are one amount but print differently.
-            f_.add(amount.text());
+            put(base::hashBytes(amount.text()));
         }
     }
     template <class T>
     void add(const std::vector<T>& all) {
-        f_.add(all.size());
+        put(all.size());
         for (const T& one : all) add(one);
     }
     template <class T>
@@ -59,28 +66,41 @@ public:
     }
     template <class T>
     void add(const std::optional<T>& value) {
-        f_.add(std::uint64_t{value.has_value()});
+        put(std::uint64_t{value.has_value()});
         if (value) add(*value);
     }
     void add(const std::optional<std::int32_t>& number) {
-        f_.add(std::uint64_t{number.has_value()});
+        put(std::uint64_t{number.has_value()});
         add(number.value_or(0));
     }
     template <class T>
     void add(const std::optional<std::vector<T>>& all) {
-        f_.add(all ? all->size() + 1 : 0);
+        put(all ? all->size() + 1 : 0);
         if (all)
             for (const T& one : *all) add(one);
     }
 
 private:
+    // The texts of an object lie all over the memory. They are read some fields later, so that
+    // many are on their way at once.
+    void put(std::uint64_t word, const Text* text = nullptr) {
+        words_[count_] = word;
+        texts_[count_] = text;
+        if (++count_ == words_.size()) flush();
+    }
+    void flush() {
+        for (std::size_t i = 0; i < count_; ++i)
+            f_.add(texts_[i] ? base::hashBytes(*texts_[i]) : words_[i]);
+        count_ = 0;
+    }
+
     sim::Fingerprint& f_;
+    std::array<std::uint64_t, 64> words_{};
+    std::array<const Text*, 64> texts_{};
+    std::size_t count_ = 0;
 };
 
-} // namespace
-
-void addContentTo(sim::Fingerprint& f, const Object& object) {
-    Digester out(f);
+void addContent(Digester& out, const Object& object) {
     if (const auto* kept = objectCast<Kept>(&object)) {
         out.add(kept->apiVersion);
         out.add(kept->kindName);
@@ -92,6 +112,23 @@ void addContentTo(sim::Fingerprint& f, const Object& object) {
     });
 }
 
+void addWhole(sim::Fingerprint& f, const Object& object) {
+    const Kept plain;
+    const bool asJson = hasStruct(object.kind) && storedAsJson(object.kind);
+    Digester out(f);
+    out.add(object.kind);
+    out.add(object.meta);
+    out.add(asJson ? codec::contentOf(object) : object.rest);
+    addContent(out, asJson ? plain : object);
+}
+
+} // namespace
+
+void addContentTo(sim::Fingerprint& f, const Object& object) {
+    Digester out(f);
+    addContent(out, object);
+}
+
 sim::Fingerprint fingerprintOf(const PodTemplate& podTemplate) {
     sim::Fingerprint f;
     Digester(f).add(podTemplate);
@@ -101,16 +138,7 @@ sim::Fingerprint fingerprintOf(const PodTemplate& podTemplate) {
 std::uint64_t Object::digest() const {
     if (digest_ != 0) return digest_;
     sim::Fingerprint f;
-    Digester out(f);
-    out.add(kind);
-    out.add(meta);
-    if (hasStruct(kind) && storedAsJson(kind)) {
-        out.add(codec::contentOf(*this));
-        addContentTo(f, Kept());
-    } else {
-        out.add(rest);
-        addContentTo(f, *this);
-    }
+    addWhole(f, *this);
     digest_ = f.digest();
     return digest_;
 }

@@ -152,16 +152,10 @@ Kind findKindByWord(std::string_view word) {
 namespace {
 
 base::Text keyIn(Kind kind, std::string_view ns, std::string_view name) {
-    constexpr std::size_t forPlural = 40;
-    std::string key;
-    key.reserve(registryPrefix.size() + forPlural + ns.size() + name.size());
-    key += registryPrefix;
     // Kubernetes stores nodes and leases under names of their own
     // (kubeapiserver/default_storage_factory_builder.go).
-    key += kind == Kind::Node ? "minions" : info(kind).plural;
-    key += '/';
-    if (!ns.empty()) key.append(ns).append("/");
-    return key.append(name);
+    const std::string_view folder = kind == Kind::Node ? "minions" : info(kind).plural;
+    return base::Text::joined({registryPrefix, folder, "/", ns, ns.empty() ? "" : "/", name});
 }
 
 } // namespace

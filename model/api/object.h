@@ -67,6 +67,7 @@ const T& objectAs(const store::Value& value) {
 
 // An object as it stands in the store: with the revision of its last write.
 struct Versioned {
+    static constexpr bool relocatable = true;
     ObjectRef object;
     std::int64_t resourceVersion = 0;
 

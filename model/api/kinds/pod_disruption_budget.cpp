@@ -23,13 +23,20 @@ BudgetCondition BudgetStatus::disruptionAllowed() const {
 
 void BudgetStatus::setDisruptionAllowed(bool allowed, std::string_view reason,
                                         std::string_view message, sim::Time now) {
-    const BudgetCondition before = disruptionAllowed();
+    // Most reconciles of a budget end with the condition that the last one has written.
+    using Written = std::optional<BudgetCondition>;
+    const Written written = rest ? rest.memo<Written>([](Written&) {}) : std::nullopt;
     const ConditionStatus status = allowed ? ConditionStatus::True : ConditionStatus::False;
-    const sim::Time since = before.status == status ? before.lastTransitionTime : now;
-    base::Json condition =
-        codec::structToJson(BudgetCondition{status, reason, message, observedGeneration, since});
+    if (written && written->status == status && written->reason == reason &&
+        written->message == message && written->observedGeneration == observedGeneration)
+        return;
+    const BudgetCondition before = disruptionAllowed();
+    const BudgetCondition next{status, reason, message, observedGeneration,
+                               before.status == status ? before.lastTransitionTime : now};
+    base::Json condition = codec::structToJson(next);
     condition["type"] = "DisruptionAllowed";
     rest = base::shareJson({{"conditions", base::Json::array({std::move(condition)})}});
+    rest.memo<Written>([&](Written& kept) { kept = next; });
 }
 
 } // namespace maqueta::api

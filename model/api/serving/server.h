@@ -113,6 +113,7 @@ private:
     };
     // A pod under its node, so that a kubelet's list costs what it finds.
     struct PodOnNode {
+        static constexpr bool relocatable = true;
         std::uint64_t node = 0; // hash of the name
         Text key;
         friend auto operator<=>(const PodOnNode&, const PodOnNode&) = default;
