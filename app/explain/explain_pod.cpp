@@ -78,7 +78,7 @@ Json nodeJson(const NodeVerdict& node) {
     if (!node.status.ok()) {
         json["plugin"] = node.status.plugin;
         json["code"] = text(node.status.code);
-        json["reasons"] = node.status.reasons;
+        json["reasons"] = *node.status.reasons;
         return json;
     }
     json["total"] = node.total;

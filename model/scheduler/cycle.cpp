@@ -51,7 +51,7 @@ DecisionRef summary(const Search& found, const std::vector<std::int64_t>& totals
     for (std::size_t i = 0; i < kept; ++i)
         decision->scored.push_back({found.feasible[ranked[i]]->node->meta.name, totals[ranked[i]]});
     for (const Search::Rejection& rejection : found.rejected)
-        for (const std::string& reason : rejection.status.reasons)
+        for (const std::string& reason : *rejection.status.reasons)
             addRejection(decision->rejected, rejection.status.plugin, reason,
                          rejection.node->node->meta.name);
     return decision;

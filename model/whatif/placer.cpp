@@ -147,7 +147,7 @@ Placer::Refusal Placer::whyNot(const api::Pod& pod) const {
         if (node->allowedPods == 0) continue;
         const bool resource = status.plugin == "NodeResourcesFit";
         if (resource && suits[node->slot]) refusal.full.emplace_back(node->name());
-        for (const std::string& reason : status.reasons) {
+        for (const std::string& reason : *status.reasons) {
             const std::string limit = limitOf(status.plugin, reason);
             Tally& tally = tallies[limit];
             tally.weight = std::max(tally.weight, weightOf(limit, status));

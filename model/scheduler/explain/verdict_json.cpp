@@ -11,7 +11,7 @@ namespace {
 using base::Json;
 
 Json toJson(const Status& status) {
-    return {{"plugin", status.plugin}, {"code", text(status.code)}, {"reasons", status.reasons}};
+    return {{"plugin", status.plugin}, {"code", text(status.code)}, {"reasons", *status.reasons}};
 }
 
 Json toJson(const Preemption& preemption) {

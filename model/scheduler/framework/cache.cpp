@@ -1,7 +1,7 @@
 #include "scheduler/framework/cache.h"
 
 #include "api/names.h"
-#include "base/hash.h"
+#include "base/prefetch.h"
 
 #include <algorithm>
 
@@ -19,15 +19,6 @@ Text zoneKey(const api::Node& node) {
     if (!region && !zone) return {};
     return Text((region ? region->str() : std::string()) + '\n' +
                 (zone ? zone->str() : std::string()));
-}
-
-std::uint64_t labelDigest(const api::StringMap::Entry& label) {
-    return base::hashBytes(label.second, base::hashBytes(label.first));
-}
-
-std::uint64_t demandedLabel(const PodQuery& query) {
-    const api::StringMap& labels = query.selector.matchLabels;
-    return labels.empty() ? 0 : labelDigest(*std::prev(labels.end()));
 }
 
 bool sameImages(const api::Node& a, const api::Node& b) {
@@ -113,10 +104,10 @@ TopologySums Cache::sumUp(const PodCounts& counts, const TopologyColumn& column)
 }
 
 std::size_t Cache::placeOf(const PodQuery& query) const {
-    const std::uint64_t label = demandedLabel(query);
+    const std::uint64_t bits = api::labelBits(query.selector.matchLabels);
+    const std::vector<std::uint64_t>& all = *matchingBits_;
     std::size_t i = 0;
-    while (i < matching_.size() && !(matching_[i].label == label && matching_[i].query == query))
-        ++i;
+    while (i < all.size() && !(all[i] == bits && matching_[i].query == query)) ++i;
     return i;
 }
 
@@ -145,10 +136,16 @@ PodCounts Cache::matching(const PodQuery& query) const {
     if (const std::size_t i = placeOf(query); i < matching_.size()) return matching_[i].counts;
     PodCounts counts;
     const std::uint64_t bits = api::labelBits(query.selector.matchLabels);
-    for (std::uint32_t slot = 0; slot < infos_.size(); ++slot)
+    for (std::uint32_t slot = 0; slot < infos_.size(); ++slot) {
+        if (slot + 8 < infos_.size()) {
+            __builtin_prefetch(infos_[slot + 8].pods.identity());
+            const std::vector<PodInfo>& soon = *infos_[slot + 4].pods;
+            if (!soon.empty()) base::prefetch(soon.data(), soon.size() * sizeof(PodInfo));
+        }
         for (const PodInfo& info : *infos_[slot].pods)
             if (api::mayMatch(bits, info.labelBits) && query.matches(*info.pod))
                 ++counts.write(slot);
+    }
     return counts;
 }
 
@@ -283,11 +280,9 @@ void Cache::updatePod(const base::Ref<const api::Pod>& before,
 }
 
 void Cache::count(const PodInfo& info, std::uint32_t slot, int sign) {
-    std::vector<std::uint64_t> labels{0};
-    for (const auto& label : info.pod->meta.labels) labels.push_back(labelDigest(label));
-    for (std::size_t i = 0; i < matching_.size(); ++i) {
-        if (std::find(labels.begin(), labels.end(), matching_[i].label) == labels.end() ||
-            !matching_[i].query.matches(*info.pod))
+    const std::vector<std::uint64_t>& bits = *matchingBits_;
+    for (std::size_t i = 0; i < bits.size(); ++i) {
+        if (!api::mayMatch(bits[i], info.labelBits) || !matching_[i].query.matches(*info.pod))
             continue;
         Matching& matching = matching_.write(i);
         if ((matching.counts.write(slot) += sign) == 0) matching.counts.erase(slot);
@@ -347,14 +342,18 @@ void Cache::trackMatching(const PodQuery& query) {
         if (matching_[i].used + mostMatching < uses_) matching_.write(i).used = uses_;
         return;
     }
-    std::size_t oldest = 0;
-    for (std::size_t i = 0; i < matching_.size(); ++i)
-        if (matching_[i].used < matching_[oldest].used) oldest = i;
-    Matching fresh{demandedLabel(query), query, matching(query), {}, uses_};
-    if (matching_.size() < mostMatching)
-        matching_.push_back(std::move(fresh));
-    else
-        matching_.write(oldest) = std::move(fresh);
+    Matching fresh{query, matching(query), {}, uses_};
+    std::size_t place = matching_.size();
+    if (place < mostMatching) {
+        matching_.push_back({});
+        matchingBits_.write().push_back(0);
+    } else {
+        place = 0;
+        for (std::size_t i = 1; i < mostMatching; ++i)
+            if (matching_[i].used < matching_[place].used) place = i;
+    }
+    matching_.write(place) = std::move(fresh);
+    matchingBits_.write()[place] = api::labelBits(query.selector.matchLabels);
 }
 
 void Cache::trackSums(const PodQuery& query, const Text& key) {

@@ -121,9 +121,6 @@ private:
         std::vector<std::uint32_t> slots;
     };
     struct Matching {
-        // It is the digest of one label that the query demands, or 0. Most queries are passed over
-        // by it, without reading them.
-        std::uint64_t label = 0;
         PodQuery query;
         PodCounts counts;
         std::vector<TopologySums> sums;
@@ -160,6 +157,8 @@ private:
     Terms terms_;
     sim::Cow<std::vector<TopologyColumn>> topologies_;
     sim::CowVector<Matching, 8> matching_;
+    // These are the api::labelBits() of each one's selector. Most are passed over by them.
+    sim::Cow<std::vector<std::uint64_t>> matchingBits_;
     std::uint64_t uses_ = 0;
     std::uint64_t versions_ = 0;              // of columns
     sim::Cow<std::vector<KnownFacts>> known_; // the most recent templates

@@ -183,11 +183,13 @@ Search search(Framework& framework, SearchOptions options) {
     }
     found.candidates = order.size();
     const std::size_t wanted = options.wanted == 0 ? order.size() : options.wanted;
+    found.feasible.reserve(std::min(wanted, order.size()));
     for (std::size_t i = 0; i < order.size() && found.feasible.size() < wanted; ++i) {
         constexpr std::size_t ahead = 8;
-        base::prefetch(&cache.node(order[(options.start + i + ahead) % order.size()]),
-                       sizeof(NodeInfo));
-        const NodeInfo& node = cache.node(order[(options.start + i) % order.size()]);
+        const std::size_t at = (options.start + i) % order.size();
+        if (at + ahead < order.size())
+            base::prefetch(&cache.node(order[at + ahead]), sizeof(NodeInfo));
+        const NodeInfo& node = cache.node(order[at]);
         ++found.evaluated;
         status = framework.filter(node);
         if (status.ok())
@@ -212,9 +214,10 @@ std::string Search::message() const {
     if (preFilterRejected) return noNodeMessage(nodes, {}) + " " + absent.message() + ".";
     std::map<std::string, std::size_t> reasons;
     for (const Rejection& rejection : rejected)
-        for (const std::string& reason : rejection.status.reasons) ++reasons[reason];
+        for (const std::string& reason : *rejection.status.reasons) ++reasons[reason];
     if (rejected.size() < nodes)
-        for (const std::string& reason : absent.reasons) reasons[reason] += nodes - rejected.size();
+        for (const std::string& reason : *absent.reasons)
+            reasons[reason] += nodes - rejected.size();
     return noNodeMessage(nodes, reasons);
 }
 

@@ -36,6 +36,7 @@ void demand(api::LabelSelector& selector, const api::LabelSelector& more) {
 
 void Listers::set(api::Kind kind, store::Table table) {
     tables_[indexOf(kind)] = std::move(table);
+    last_.reset();
 }
 
 const store::Table& Listers::table(api::Kind kind) const {
@@ -53,6 +54,14 @@ api::StringMap Listers::namespaceLabels(std::string_view ns) const {
 }
 
 api::LabelSelector Listers::defaultSelector(const api::Object& pod) const {
+    const api::ObjectMeta& meta = pod.meta;
+    if (!last_ || last_->ns != meta.ns || !last_->labels.shares(meta.labels) ||
+        !last_->owners.shares(meta.owners))
+        last_ = {meta.ns, meta.labels, meta.owners, findDefaultSelector(pod)};
+    return last_->selector;
+}
+
+api::LabelSelector Listers::findDefaultSelector(const api::Object& pod) const {
     api::LabelSelector selector;
     forEach(api::Kind::Service, pod.meta.ns, [&](const api::Object& object) {
         const api::Service& service = api::readService(object);

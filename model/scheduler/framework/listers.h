@@ -9,6 +9,7 @@
 #include "store/value.h"
 
 #include <array>
+#include <optional>
 #include <string>
 #include <string_view>
 
@@ -44,7 +45,17 @@ public:
     api::LabelSelector defaultSelector(const api::Object& pod) const;
 
 private:
+    api::LabelSelector findDefaultSelector(const api::Object& pod) const;
+
     std::array<store::Table, kinds.size()> tables_;
+    // A decision asks twice for the default selector, which reads all Services of the namespace.
+    struct Asked {
+        api::Text ns;
+        api::StringMap labels;
+        sim::Cow<std::vector<api::OwnerReference>> owners;
+        api::LabelSelector selector;
+    };
+    mutable std::optional<Asked> last_;
 };
 
 // `persistentvolumeclaim "data" not found`, as the real listers say it.

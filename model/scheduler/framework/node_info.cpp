@@ -14,7 +14,6 @@ void NodeInfo::setNode(base::Ref<const api::Node> now) {
     allowedPods = node->allocatable.value(api::names::pods);
     tainted = !node->taints->empty();
     unschedulable = node->unschedulable;
-    labelBits = api::labelBits(node->meta.labels);
     taintsDigest = 0;
     for (const api::Taint& taint : *node->taints)
         for (const Text* part : {&taint.key, &taint.value, &taint.effect})

@@ -31,9 +31,8 @@ struct NodeInfo {
     // Each port is kept once, as in Kubernetes: when two pods use one port, the first that goes
     // frees it.
     sim::Cow<std::vector<HostPort>> ports;
-    std::uint64_t labelBits = UINT64_MAX; // api::labelBits() gives them.
-    std::uint64_t taintsDigest = 0;       // Nodes with the same taints have the same one.
-    std::uint32_t slot = 0;               // its place in the cache, and in columns by node
+    std::uint64_t taintsDigest = 0; // Nodes with the same taints have the same one.
+    std::uint32_t slot = 0;         // its place in the cache, and in columns by node
 
     std::string_view name() const { return node ? node->meta.name.view() : std::string_view(); }
     const api::StringMap& labels() const { return node->meta.labels; }

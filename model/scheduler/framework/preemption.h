@@ -21,7 +21,7 @@ struct Preemption {
 
     // What the FailedScheduling message adds: "preemption: ..."; empty on success.
     std::string message() const {
-        return status.reasons.empty() ? std::string() : "preemption: " + status.message();
+        return status.reasons->empty() ? std::string() : "preemption: " + status.message();
     }
 };
 

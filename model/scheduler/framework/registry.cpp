@@ -31,6 +31,7 @@ constexpr std::array pluginTable{
                .filters = true,
                .events = NodeAdd | NodeLabelUpdate,
                .make = makeNodeAffinity,
+               .track = trackNodeAffinity,
                .nodeAlone = true},
     PluginInfo{.name = "NodePorts",
                .filters = true,

@@ -15,7 +15,7 @@ std::string_view text(Code code) {
 
 std::string Status::message() const {
     std::string joined;
-    for (const std::string& reason : reasons) joined += (joined.empty() ? "" : ", ") + reason;
+    for (const std::string& reason : *reasons) joined += (joined.empty() ? "" : ", ") + reason;
     return joined;
 }
 

@@ -2,6 +2,8 @@
 // (pkg/scheduler/framework/interface.go, Status). Its reasons are the text that people read.
 #pragma once
 
+#include "sim/cow.h"
+
 #include <cstdint>
 #include <string>
 #include <string_view>
@@ -22,7 +24,8 @@ std::string_view text(Code code);
 struct Status {
     Code code = Code::Success;
     std::string_view plugin; // who said so, a name of the registry table; empty = the framework
-    std::vector<std::string> reasons;
+    using Reasons = sim::Cow<std::vector<std::string>>; // Many nodes are given the same ones.
+    Reasons reasons;
 
     bool ok() const { return code == Code::Success; }
     bool skip() const { return code == Code::Skip; }
@@ -34,13 +37,13 @@ struct Status {
 
     static Status skipped() { return {Code::Skip, {}, {}}; }
     static Status unschedulable(std::string_view reason) {
-        return {Code::Unschedulable, {}, {std::string(reason)}};
+        return {Code::Unschedulable, {}, Reasons(std::vector{std::string(reason)})};
     }
     static Status unresolvable(std::string_view reason) {
-        return {Code::UnschedulableAndUnresolvable, {}, {std::string(reason)}};
+        return {Code::UnschedulableAndUnresolvable, {}, Reasons(std::vector{std::string(reason)})};
     }
     static Status error(std::string_view reason) {
-        return {Code::Error, {}, {std::string(reason)}};
+        return {Code::Error, {}, Reasons(std::vector{std::string(reason)})};
     }
 };
 

@@ -218,7 +218,7 @@ Preemption preemptByDefault(const Framework& framework, const Search& search, si
             continue;
         }
         ++refused;
-        for (const std::string& reason : status.reasons) ++reasons[reason];
+        for (const std::string& reason : *status.reasons) ++reasons[reason];
     }
     if (result.candidates.empty()) {
         reasons["Preemption is not helpful for scheduling"] += search.nodes - refused;

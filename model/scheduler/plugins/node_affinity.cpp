@@ -11,12 +11,18 @@ namespace {
 
 class NodeAffinity final : public PluginOf<NodeAffinity> {
 public:
-    using PluginOf::PluginOf;
+    explicit NodeAffinity(const Attempt& attempt) : PluginOf(attempt) {
+        for (const auto& [key, value] : pod().spec->nodeSelector) {
+            TopologyColumn column = attempt.cache.topology(key);
+            const std::int32_t* id = column.ids.find(value);
+            const std::optional<std::int32_t> known = id ? std::optional(*id) : std::nullopt;
+            selector_.push_back({std::move(column), known});
+        }
+    }
 
     Status preFilter(NodeNames& only) override {
         const api::PodSpec& spec = *pod().spec;
         if (!hasRequiredNodeAffinity(spec)) return Status::skipped();
-        selectorBits_ = api::labelBits(spec.nodeSelector);
         if (!spec.nodeAffinity->required || spec.nodeAffinity->required->empty()) return {};
         only = namedNodes(*spec.nodeAffinity->required);
         if (only && only->empty()) return Status::unresolvable("pod affinity terms conflict");
@@ -24,10 +30,13 @@ public:
     }
 
     Status filter(const NodeInfo& node) const override {
-        if (api::mayMatch(selectorBits_, node.labelBits) &&
-            matchesRequiredNodeAffinity(*pod().spec, *node.node))
+        const auto has = [&](const Label& label) { return label.column.of(node) == label.value; };
+        const auto& required = pod().spec->nodeAffinity->required;
+        if (std::ranges::all_of(selector_, has) && (!required || matchesAny(*required, *node.node)))
             return {};
-        return Status::unresolvable("node(s) didn't match Pod's node affinity/selector");
+        if (refusal_.ok())
+            refusal_ = Status::unresolvable("node(s) didn't match Pod's node affinity/selector");
+        return refusal_;
     }
 
     Status preScore(Nodes) override {
@@ -71,13 +80,24 @@ private:
         return all;
     }
 
-    std::uint64_t selectorBits_ = 0;
+    // The cache's columns tell who has a label of the nodeSelector, without reading any Node.
+    struct Label {
+        TopologyColumn column;
+        std::optional<std::int32_t> value; // It is missing when no node ever had it.
+    };
+    std::vector<Label> selector_;
+    mutable Status refusal_; // All nodes that are refused share it.
 };
 
 } // namespace
 
 std::unique_ptr<Plugin> makeNodeAffinity(const Attempt& attempt) {
     return std::make_unique<NodeAffinity>(attempt);
+}
+
+void trackNodeAffinity(Cache& cache, const Listers& /*listers*/, const api::Pod& pod,
+                       const PodFacts& /*facts*/) {
+    for (const auto& label : pod.spec->nodeSelector) cache.trackTopology(label.first);
 }
 
 } // namespace maqueta::scheduler

@@ -61,7 +61,7 @@ public:
             if (amount > 0 && amount > wrappingSubtract(has.scalar(name), taken.scalar(name)))
                 reasons.push_back("Insufficient " + name);
         if (reasons.empty()) return {};
-        return {Code::Unschedulable, {}, std::move(reasons)};
+        return {Code::Unschedulable, {}, Status::Reasons(std::move(reasons))};
     }
 
     // CPU and memory count alike. A resource that the node does not have is left out.

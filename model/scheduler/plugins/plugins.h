@@ -28,6 +28,8 @@ std::int64_t rankByPriority(const api::Pod& pod);
 Preemption preemptByDefault(const Framework& framework, const Search& search, sim::Time now);
 base::Ref<api::Request> bindByDefault(const api::Pod& pod, const Text& node);
 
+void trackNodeAffinity(Cache& cache, const Listers& listers, const api::Pod& pod,
+                       const PodFacts& facts);
 void trackPodTopologySpread(Cache& cache, const Listers& listers, const api::Pod& pod,
                             const PodFacts& facts);
 void trackInterPodAffinity(Cache& cache, const Listers& listers, const api::Pod& pod,

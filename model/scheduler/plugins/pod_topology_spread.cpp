@@ -139,10 +139,8 @@ public:
                 const Spread& spread = soft_[c];
                 const std::int32_t value = spread.column.of(*nodes[i]);
                 if (value == TopologyColumn::none) continue;
-                const std::int32_t* own = nullptr;
-                if (spread.byHostname) own = spread.pods.find(nodes[i]->slot);
                 const std::int64_t pods =
-                    spread.byHostname ? (own ? *own : 0) : totals_[c][at(value)];
+                    totals_[c][spread.byHostname ? nodes[i]->slot : at(value)];
                 sum += static_cast<double>(pods) * weights_[c] +
                        static_cast<double>(spread.rule.maxSkew - 1);
             }
@@ -265,6 +263,8 @@ private:
     void countTotals(const Spread& spread, Nodes nodes, std::size_t ranked, bool needAll) {
         std::vector<std::int64_t> totals;
         if (spread.byHostname) {
+            totals.resize(attempt().cache.slots());
+            for (const auto& [slot, pods] : spread.pods) totals[slot] = pods;
             totals_.push_back(std::move(totals));
             weights_.push_back(logarithm(static_cast<std::uint32_t>(ranked) + 2));
             return;
@@ -313,7 +313,7 @@ private:
     std::vector<Domains> domains_; // by constraint
     std::vector<Spread> soft_;
     std::vector<char> ignored_;                     // by node: misses a topology
-    std::vector<std::vector<std::int64_t>> totals_; // by constraint and value
+    std::vector<std::vector<std::int64_t>> totals_; // by constraint, and value or slot
     std::vector<double> weights_;                   // by constraint
 };
 

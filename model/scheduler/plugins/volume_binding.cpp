@@ -15,7 +15,7 @@ public:
     Status filter(const NodeInfo& node) const override {
         VolumeChoice choice = volumes_.on(*node.node);
         if (choice.reasons.empty()) return {};
-        return {Code::UnschedulableAndUnresolvable, {}, std::move(choice.reasons)};
+        return {Code::UnschedulableAndUnresolvable, {}, Status::Reasons(std::move(choice.reasons))};
     }
 
 private:

@@ -18,6 +18,7 @@
 namespace maqueta::scheduler {
 
 struct PodKey {
+    static constexpr bool relocatable = true;
     Text ns;
     Text name;
     friend auto operator<=>(const PodKey&, const PodKey&) = default;
