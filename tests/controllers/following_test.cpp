@@ -2,6 +2,7 @@
 #include "api/kinds/kept.h"
 #include "api/registry/taken_addresses.h"
 #include "api/walk.h"
+#include "controllers/loop/object_lists.h"
 #include "sim/rng.h"
 #include "test_program.h"
 #include "traffic/known.h"
@@ -82,6 +83,31 @@ private Q_SLOTS:
         followed->rules.forEachService(
             [&](const auto& s) { withEndpoints += !s.endpoints.empty(); });
         QVERIFY(withEndpoints > 5);
+    }
+
+    void theListsOfNamespacesFollowEveryChange() {
+        constexpr std::uint64_t seed = 9;
+        qInfo("seed %llu", static_cast<unsigned long long>(seed));
+        sim::Rng rng(seed);
+        store::Table table, snapshot;
+        controllers::ObjectLists lists(api::Kind::Service,
+                                       [](const api::Object& object) { return object.digest(); });
+        std::size_t compared = 0;
+        for (int round = 1; round <= 400; ++round) {
+            for (std::uint64_t n = rng.below(6); n > 0; --n) change(table, rng);
+            if (round % 50 == 20) snapshot = table;
+            if (round % 50 == 0) table = round % 100 == 0 ? store::Table() : snapshot;
+            const api::Text ns = rng.below(2) == 0 ? "shop" : "shop-test";
+            std::vector<std::pair<const api::Object*, std::uint64_t>> followed, anew;
+            for (const auto& [object, mark] : lists.in(table, ns))
+                followed.emplace_back(object.get(), mark);
+            api::forEachObject(table, api::Kind::Service, ns, [&](const api::Object& service) {
+                anew.emplace_back(&service, service.digest());
+            });
+            QVERIFY(followed == anew);
+            compared += anew.size();
+        }
+        QVERIFY(compared > 2000);
     }
 };
 

@@ -84,15 +84,39 @@ std::optional<AddressRow> addressRowOf(const api::Object& object, const Pod& pod
 
 using AddressRows = std::vector<const AddressRow*>;
 
+bool hasLowerIp(const AddressRow* a, const AddressRow* b) {
+    if (a->ip[0] != b->ip[0]) return a->ip[0] < b->ip[0];
+    if (a->ip[1] != b->ip[1]) return a->ip[1] < b->ip[1];
+    return a->pod->status.podIp < b->pod->status.podIp;
+}
+
+// Few of a Service's pods are new, and the others need only go where they were the last time.
+AddressRows sortedByIp(const AddressRows& rows) {
+    AddressRows sorted(2 * rows.size());
+    for (const AddressRow* row : rows)
+        if (row->place < 2 * rows.size() && !sorted[row->place])
+            sorted[row->place] = row;
+        else
+            sorted.push_back(row);
+    std::erase(sorted, nullptr);
+    const auto others = std::is_sorted_until(sorted.begin(), sorted.end(), hasLowerIp);
+    std::stable_sort(others, sorted.end(), hasLowerIp);
+    std::inplace_merge(sorted.begin(), others, sorted.end(), hasLowerIp);
+    for (std::uint32_t place = 0; place < sorted.size(); ++place) sorted[place]->place = place;
+    return sorted;
+}
+
 // Sorts by address. Pods on the network of one host share theirs, and the last of them stays.
 void keepOneForEachIp(AddressRows& rows) {
-    const auto before = [](const AddressRow* a, const AddressRow* b) {
-        if (a->ip[0] != b->ip[0]) return a->ip[0] < b->ip[0];
-        if (a->ip[1] != b->ip[1]) return a->ip[1] < b->ip[1];
-        return a->pod->status.podIp < b->pod->status.podIp;
+    const auto same = [](const AddressRow* a, const AddressRow* b) {
+        return a->ip == b->ip && a->pod->status.podIp == b->pod->status.podIp;
     };
-    std::stable_sort(rows.begin(), rows.end(), before);
-    const auto same = [&](const AddressRow* a, const AddressRow* b) { return !before(b, a); };
+    if (AddressRows sorted = sortedByIp(rows);
+        std::ranges::adjacent_find(sorted, same) == sorted.end()) {
+        rows = std::move(sorted);
+        return;
+    }
+    std::stable_sort(rows.begin(), rows.end(), hasLowerIp);
     rows.erase(rows.begin(), std::unique(rows.rbegin(), rows.rend(), same).base());
 }
 
@@ -117,9 +141,10 @@ struct Subset {
 // A subset has the addresses that share all of their ports (RepackSubsets).
 JsonRef endpointsContent(Sync& sync, const api::Object& object) {
     const api::Service& service = api::readService(object);
-    const std::vector<AddressRow>& rows = sync.step().state().addresses.follow(
-        sync.seen(), sync.key(), service.selector, object.digest(),
-        [&](const Pod& pod) { return addressRowOf(object, pod); });
+    State& state = sync.step().state();
+    const std::vector<AddressRow>& rows =
+        state.addresses.follow(sync, state.pods, service.selector, object.digest(),
+                               [&](const Pod& pod) { return addressRowOf(object, pod); });
     std::map<std::string, Subset> byPort;
     for (const auto& [text, group] : byPorts(service, rows))
         for (Json port : group.ports) {

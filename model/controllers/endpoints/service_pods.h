@@ -22,6 +22,7 @@ struct AddressRow {
     std::uint64_t ports = 0;              // It is the digest of portsOf().
     std::array<std::uint64_t, 2> ip = {}; // These sort as the first 16 characters of its address.
     bool ready = false;
+    mutable std::uint32_t place = UINT32_MAX; // The last sorting by address put it there.
 };
 // An EndpointSlice has this of a pod.
 struct EndpointRow {
@@ -29,6 +30,7 @@ struct EndpointRow {
     base::JsonRef endpoint; // It is empty when the pod's Node is gone.
     std::uint64_t ports = 0;
     std::uint64_t identity = 0; // It says whom the endpoint stands for, whatever became of it.
+    std::uint64_t content = 0;  // It is the digest of the endpoint.
 };
 
 template <class Row>
@@ -41,7 +43,12 @@ template <class Row>
 std::map<std::string, RowsWithPorts<Row>> byPorts(const api::Service& service,
                                                   const std::vector<Row>& rows) {
     std::map<std::uint64_t, std::vector<const Row*>> byDigest;
-    for (const Row& row : rows) byDigest[row.ports].push_back(&row);
+    std::vector<const Row*>* last = nullptr;
+    for (const Row& row : rows) {
+        if (!last || last->back()->ports != row.ports) last = &byDigest[row.ports];
+        if (byDigest.size() == 1) last->reserve(rows.size());
+        last->push_back(&row);
+    }
     std::map<std::string, RowsWithPorts<Row>> groups;
     for (auto& [digest, members] : byDigest) {
         const base::Json ports = portsOf(service, *members.front()->pod);

@@ -67,7 +67,7 @@ JsonRef contentFor(const EndpointGroup& slice) {
         digests.ports = slice.ports.digest();
         digests.endpoints.reserve(slice.endpoints.size());
         for (const EndpointRow* row : slice.endpoints)
-            digests.endpoints.push_back({row->identity, row->endpoint.digest()});
+            digests.endpoints.push_back({row->identity, row->content});
     });
     return content;
 }
@@ -91,7 +91,7 @@ bool holdsAlready(const Versioned& slice, const EndpointGroup& plan) {
     const SliceDigests& has = digestsOf(slice);
     return has.ports == plan.ports.digest() &&
            std::ranges::equal(has.endpoints, plan.endpoints, {}, &SliceDigests::Endpoint::content,
-                              [](const EndpointRow* row) { return row->endpoint.digest(); });
+                              &EndpointRow::content);
 }
 
 // It hands out each endpoint once, by its identity and the earliest first.
@@ -188,6 +188,7 @@ EndpointRow endpointRowOf(const api::Object& object, const api::Pod& pod,
     row.endpoint =
         base::shareJson(endpointOf(object, pod, service.publishNotReadyAddresses, *zone));
     row.identity = identityOf(row.endpoint->value);
+    row.content = row.endpoint.digest();
     return row;
 }
 
@@ -219,8 +220,8 @@ std::vector<EndpointGroup> groupsOf(const std::vector<SliceContent>& contents,
     for (const SliceContent& content : contents) {
         EndpointGroup& group = groups.emplace_back(EndpointGroup{base::shareJson(content.ports)});
         for (const Json& endpoint : content.endpoints)
-            group.endpoints.push_back(&rows.emplace_back(
-                EndpointRow{{}, base::shareJson(endpoint), 0, identityOf(endpoint)}));
+            group.endpoints.push_back(&rows.emplace_back(EndpointRow{
+                {}, base::shareJson(endpoint), 0, identityOf(endpoint), base::digestOf(endpoint)}));
     }
     return groups;
 }
@@ -333,8 +334,9 @@ Outcome reconcileSlices(Sync& sync) {
         const Text* zone = node ? node->meta.labels.find(api::names::labelZone) : nullptr;
         return zone ? *zone : Text();
     };
-    const std::vector<EndpointRow>& rows = sync.step().state().endpoints.follow(
-        sync.seen(), key, its.selector, base::mix(service->digest(), sync.seen().zonesVersion()),
+    State& state = sync.step().state();
+    const std::vector<EndpointRow>& rows = state.endpoints.follow(
+        sync, state.pods, its.selector, base::mix(service->digest(), sync.seen().zonesVersion()),
         [&](const api::Pod& pod) -> std::optional<EndpointRow> {
             if (!isBehind(its, pod)) return std::nullopt;
             return endpointRowOf(*service.object, pod, zoneOf(pod));

@@ -17,6 +17,7 @@ namespace maqueta::controllers {
 using Owners = sim::Cow<std::vector<api::OwnerReference>>;
 
 struct GraphNode {
+    static constexpr bool relocatable = true;
     Text ns;
     Text name;
     Owners owners;
@@ -63,6 +64,7 @@ public:
 
 private:
     struct Edge {
+        static constexpr bool relocatable = true;
         Text owner;
         Text dependent;
         friend auto operator<=>(const Edge&, const Edge&) = default;

@@ -15,7 +15,7 @@ void Expectations::expect(const Key& key, int creations, const std::vector<Key>&
 }
 
 void Expectations::creationObserved(const Key& key) {
-    if (awaited_.contains(key)) --awaited_.write(key).creations;
+    if (awaited_.find(key)) --awaited_.write(key).creations;
 }
 
 void Expectations::deletionObserved(const Key& key, const Key& pod) {

@@ -33,11 +33,12 @@ private:
         sim::Time since;
     };
     struct Deletion {
+        static constexpr bool relocatable = true;
         Key key;
         Key pod;
         friend auto operator<=>(const Deletion&, const Deletion&) = default;
     };
-    sim::PersistentMap<Key, Awaited> awaited_;
+    KeyMap<Awaited> awaited_;
     sim::PersistentMap<Deletion, Nothing> deletions_;
 };
 

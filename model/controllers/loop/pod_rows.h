@@ -3,7 +3,8 @@
 // are those that the reconcile's own table gives.
 #pragma once
 
-#include "controllers/loop/seen.h"
+#include "controllers/loop/object_lists.h"
+#include "controllers/loop/sync.h"
 
 #include <optional>
 #include <utility>
@@ -16,74 +17,85 @@ using PodRef = base::Ref<const api::Pod>;
 template <class Row>
 class PodRows {
 public:
-    // `walk(f)` gives f each stored pod that may have a row, in order of name, and `read(pod)`
-    // gives the row or nothing. `basis` is a digest of all else that `read` looks at. The rows are
-    // valid until the next call for that key.
-    template <class Walk, class Read>
-    const std::vector<Row>& follow(const Key& key, std::uint64_t basis, Walk&& walk, Read&& read) {
-        Kept& kept = kept_.write(key).write();
-        std::vector<Row> before = std::exchange(kept.rows, {});
-        if (std::exchange(kept.basis, basis) != basis) before.clear();
-        kept.rows.reserve(before.size() + 1);
-        auto old = before.begin();
-        walk([&](const store::Value* stored) {
-            const auto isKnown = [&] { return old != before.end() && old->pod.get() == stored; };
-            if (!isKnown()) {
-                const Text& name = api::objectAs<api::Pod>(stored).meta.name;
-                while (old != before.end() && old->pod->meta.name < name) ++old;
-            }
-            if (isKnown())
-                kept.rows.push_back(std::move(*old++));
-            else if (std::optional<Row> row = read(api::objectAs<api::Pod>(stored)))
-                kept.rows.push_back(*std::move(row));
-        });
+    // `read(pod)` gives the row or nothing, and is asked only about pods that may have all of
+    // `labels`. `basis` is a digest of all else that it looks at. The rows are in order of name,
+    // and valid until the next call for that key.
+    template <class Read>
+    const std::vector<Row>& follow(const Sync& sync, ObjectLists& pods,
+                                   const api::StringMap& labels, std::uint64_t basis, Read&& read) {
+        if (const auto* same = sync.repeats() ? kept_.find(sync.key()) : nullptr)
+            return (*same)->rows;
+        Kept& kept = kept_.write(sync.key()).write();
+        if (kept.basis != basis) kept = {.basis = basis};
+        Sweep<Row> rows(kept.rows);
+        Sweep<Passed> passed(kept.passed);
+        const std::uint64_t bits = api::labelBits(labels);
+        for (const auto& [object, mark] :
+             pods.in(sync.seen().tableOf(api::Kind::Pod), sync.key().ns)) {
+            if (!api::mayMatch(bits, mark) || rows.keep(*object) || passed.keep(*object)) continue;
+            if (rows.reach(*object) || passed.reach(*object)) continue;
+            const auto& pod = api::objectAs<api::Pod>(*object);
+            if (std::optional<Row> row = read(pod))
+                rows.add(*std::move(row));
+            else
+                passed.add({PodRef(&pod)});
+        }
+        rows.finish();
+        passed.finish();
         return kept.rows;
     }
     void forget(const Key& key) { kept_.erase(key); }
 
 private:
+    struct Passed {
+        PodRef pod;
+    };
     struct Kept {
         std::uint64_t basis = 0;
-        std::vector<Row> rows;
+        std::vector<Row> rows = {};
+        std::vector<Passed> passed = {}; // These were read, and have no row.
     };
-    sim::PersistentMap<Key, sim::Cow<Kept>> kept_;
-};
 
-// It keeps the rows of the pods that each object of a kind selects in its namespace.
-template <class Row>
-class SelectedPods {
-public:
-    // `read` is asked only about pods that may have all of `labels`.
-    template <class Read>
-    const std::vector<Row>& follow(const Seen& seen, const Key& key, const api::StringMap& labels,
-                                   std::uint64_t basis, Read&& read) {
-        const auto stored = [&](auto&& f) {
-            api::forEachKey(seen.tableOf(api::Kind::Pod), api::prefixOf(api::Kind::Pod, key.ns),
-                            [&](const Text&, const store::KeyValue& kv) { f(kv.value.get()); });
-        };
-        const auto labelled = [](const api::Pod& pod) {
-            return std::optional<Labelled>({PodRef(&pod), api::labelBits(pod.meta.labels)});
-        };
-        const auto candidates = [&](auto&& f) {
-            const std::uint64_t bits = api::labelBits(labels);
-            for (const Labelled& each : namespaces_.follow({key.ns, {}}, 0, stored, labelled))
-                if (api::mayMatch(bits, each.bits)) f(each.pod.get());
-        };
-        return selected_.follow(key, basis, candidates, read);
-    }
-    // Nobody may be left to follow the namespace, so its pods are let go, too.
-    void forget(const Key& key) {
-        selected_.forget(key);
-        namespaces_.forget({key.ns, {}});
-    }
+    // It goes through a list in order of name and edits it in place, because most of it stays.
+    template <class T>
+    class Sweep {
+    public:
+        explicit Sweep(std::vector<T>& list) : list_(list) {}
+        // Keeps the next entry if it is of that pod.
+        bool keep(const api::Object& pod) {
+            if (next_ == list_.size() || list_[next_].pod.get() != &pod) return false;
+            if (filled_ != next_) list_[filled_] = std::move(list_[next_]);
+            ++filled_;
+            ++next_;
+            return true;
+        }
+        // The same, after it has dropped those before the pod, and another version of it.
+        bool reach(const api::Object& pod) {
+            for (; next_ < list_.size() && list_[next_].pod->meta.name <= pod.meta.name; ++next_)
+                if (keep(pod)) return true;
+            return false;
+        }
+        void add(T entry) {
+            if (filled_ < next_)
+                list_[filled_++] = std::move(entry);
+            else
+                waiting_.emplace_back(filled_, std::move(entry));
+        }
+        void finish() {
+            list_.resize(filled_ + waiting_.size());
+            for (std::size_t to = list_.size(); !waiting_.empty(); waiting_.pop_back()) {
+                while (filled_ > waiting_.back().first) list_[--to] = std::move(list_[--filled_]);
+                list_[--to] = std::move(waiting_.back().second);
+            }
+        }
 
-private:
-    struct Labelled {
-        PodRef pod;
-        std::uint64_t bits = 0;
+    private:
+        std::vector<T>& list_;
+        std::size_t filled_ = 0, next_ = 0;
+        std::vector<std::pair<std::size_t, T>> waiting_; // They go before that place.
     };
-    PodRows<Labelled> namespaces_;
-    PodRows<Row> selected_;
+
+    KeyMap<sim::Cow<Kept>> kept_;
 };
 
 } // namespace maqueta::controllers

@@ -39,6 +39,11 @@ bool isClaimed(Kind kind) {
            kind == Kind::Job;
 }
 
+bool countsAlike(const Owned& a, const Owned& b) {
+    return a.controller == b.controller && a.claimable == b.claimable && a.ready == b.ready &&
+           a.labels == b.labels;
+}
+
 // See Seen::referringTo().
 std::vector<Key> targetsOf(Kind kind, const Versioned& object) {
     if (!object) return {};
@@ -64,8 +69,26 @@ std::vector<Key> targetsOf(Kind kind, const Versioned& object) {
 
 } // namespace
 
-std::uint64_t Seen::hashOf(std::string_view uid) {
-    return uid.empty() ? 0 : base::hashBytes(uid);
+std::uint64_t Seen::hashOf(std::string_view text) {
+    return text.empty() ? 0 : base::hashBytes(text);
+}
+
+std::vector<Text> Seen::missingNodes() const {
+    std::vector<std::uint64_t> there;
+    const Text prefix = api::prefixOf(Kind::Node);
+    api::forEachKey(tableOf(Kind::Node), prefix, [&](const Text& key, const store::KeyValue&) {
+        there.push_back(hashOf(key.view().substr(prefix.size())));
+    });
+    std::sort(there.begin(), there.end());
+    std::vector<Text> missing;
+    for (auto it = onNode_.begin(); !it.atEnd();) {
+        const std::uint64_t node = it.key().node;
+        if (!std::binary_search(there.begin(), there.end(), node))
+            missing.push_back(it.value().as<api::Pod>().nodeName);
+        it = node == UINT64_MAX ? onNode_.end() : onNode_.lowerBound(OnNode{node + 1, {}, {}});
+    }
+    std::sort(missing.begin(), missing.end());
+    return missing;
 }
 
 Versioned Seen::find(Kind kind, std::string_view ns, std::string_view name) const {
@@ -134,14 +157,16 @@ void Seen::onChange(Kind kind, const Versioned& before, const Versioned& now) {
     if (listed) {
         Owned& owned = controlled_.write(key);
         const Owned was = std::exchange(owned, Owned(now));
-        tally(key, owned, 1);
-        tally(key, was, -1);
+        if (!countsAlike(was, owned)) {
+            tally(key, owned, 1);
+            tally(key, was, -1);
+        }
     }
 
     if (kind != Kind::Pod) return;
     const auto nodeOf = [](const Versioned& v) { return v ? v.as<api::Pod>().nodeName : Text(); };
     const auto nodeKey = [&](const Versioned& v) {
-        return OnNode{nodeOf(v), {v->meta.ns, v->meta.name}};
+        return OnNode{hashOf(nodeOf(v)), v->meta.ns, v->meta.name};
     };
     if (!nodeOf(before).empty() && nodeOf(before) != nodeOf(now)) onNode_.erase(nodeKey(before));
     if (!nodeOf(now).empty()) onNode_.set(nodeKey(now), now);

@@ -24,6 +24,7 @@ namespace maqueta::controllers {
 // A pod or a ReplicaSet as its owner's controller needs it, with what is asked of every one on each
 // reconcile: a ReplicaSet of a thousand pods counts them without touching the pods.
 struct Owned {
+    static constexpr bool relocatable = true;
     api::Versioned object;
     Text controller; // its uid; empty = none
     api::StringMap labels;
@@ -31,6 +32,8 @@ struct Owned {
     bool ready = false;    // of a pod
     bool terminating = false;
     api::PodPhase phase = api::PodPhase::Pending;
+    // This saves a search: a DaemonSet last found the pod's node at this place among all.
+    mutable std::uint32_t place = 0;
     // A pod of a StatefulSet or a DaemonSet has these three.
     std::int64_t ordinal = -1;
     Text revision;
@@ -47,6 +50,7 @@ struct Owned {
 // The active pods of one controller are counted as they change, so that a ReplicaSet of a thousand
 // need not walk through them each time that one has changed.
 struct PodTally {
+    static constexpr bool relocatable = true;
     api::StringMap labels; // They are those of the first pod that was counted.
     std::int32_t active = 0;
     std::int32_t ready = 0;
@@ -113,38 +117,13 @@ public:
     // Walks the pods of a node in order of namespace and name.
     template <class F>
     void forEachPodOn(std::string_view node, F&& f) const {
-        const Text name(node);
-        for (auto it = onNode_.lowerBound(OnNode{name, {}}); !it.atEnd() && it.key().node == name;
-             ++it)
-            f(it.value());
+        const std::uint64_t hash = hashOf(node);
+        for (auto it = onNode_.lowerBound(OnNode{hash, {}, {}});
+             !it.atEnd() && it.key().node == hash; ++it)
+            if (it.value().as<api::Pod>().nodeName == node) f(it.value());
     }
-    // The names of nodes that pods are bound to, in order, whether or not such a node exists.
-    template <class F>
-    void forEachNodeWithPods(F&& f) const {
-        auto it = onNode_.begin();
-        while (!it.atEnd()) {
-            const Text node = it.key().node;
-            f(node);
-            // The name that follows this one in order, whatever comes after it.
-            it = onNode_.lowerBound(OnNode{node + std::string_view("\0", 1), {}});
-        }
-    }
-    // Walks the nodes in order of name, each with its Lease in kube-node-lease or nullptr.
-    template <class F>
-    void forEachNodeWithLease(F&& f) const {
-        const Text prefix = api::prefixOf(api::Kind::Lease, api::names::nodeLeaseNamespace);
-        const Text end = api::prefixEnd(prefix);
-        const store::Table& leases = tableOf(api::Kind::Lease);
-        auto lease = leases.lowerBound(prefix);
-        forEach(api::Kind::Node, {}, [&](const api::Versioned& node) {
-            const auto leaseOf = [&] { return &api::objectAs<api::Lease>(*lease.value().value); };
-            while (!lease.atEnd() && lease.key() < end && leaseOf()->meta.name < node->meta.name)
-                ++lease;
-            const bool has =
-                !lease.atEnd() && lease.key() < end && leaseOf()->meta.name == node->meta.name;
-            f(node, has ? leaseOf() : nullptr);
-        });
-    }
+    // The names that pods are bound to and that no Node has, in order.
+    std::vector<Text> missingNodes() const;
 
     // It changes whenever a Node comes, goes or gets another zone.
     std::uint64_t zonesVersion() const { return zonesVersion_; }
@@ -161,6 +140,7 @@ public:
 
 private:
     struct Controlled {
+        static constexpr bool relocatable = true;
         std::uint64_t owner = 0; // of the controller's uid
         api::Kind kind = api::Kind::Other;
         Text ns;
@@ -169,17 +149,20 @@ private:
         friend auto operator<=>(const Controlled&, const Controlled&) = default;
     };
     struct Reference {
+        static constexpr bool relocatable = true;
         api::Kind kind = api::Kind::Other;
         Key target;
         Key from;
         friend auto operator<=>(const Reference&, const Reference&) = default;
     };
     struct OnNode {
-        Text node;
-        Key pod;
+        static constexpr bool relocatable = true;
+        std::uint64_t node = 0; // of its name
+        Text ns;
+        Text name;
         friend auto operator<=>(const OnNode&, const OnNode&) = default;
     };
-    static std::uint64_t hashOf(std::string_view uid);
+    static std::uint64_t hashOf(std::string_view text);
     static Controlled controlledKey(const api::Object& object);
     void noteReferences(api::Kind kind, const api::Versioned& before, const api::Versioned& now);
     void tally(const Controlled& key, const Owned& owned, int sign);
@@ -188,7 +171,7 @@ private:
     sim::CowVector<store::Table, 8> tables_; // by kind
     std::bitset<kinds> changed_;             // since the last refresh
     sim::PersistentMap<Controlled, Owned> controlled_;
-    sim::PersistentMap<Key, PodTally> tallies_; // by namespace and uid of the controller
+    KeyMap<PodTally> tallies_; // by namespace and uid of the controller
     sim::PersistentMap<OnNode, api::Versioned> onNode_;
     sim::PersistentMap<Reference, Nothing> references_;
     std::uint64_t zonesVersion_ = 0;

@@ -18,6 +18,7 @@
 #include "controllers/volume/attach_detach.h"
 #include "controllers/volume/persistent_volume.h"
 #include "controllers/workload/daemon_set.h"
+#include "controllers/workload/deployment.h"
 
 #include <array>
 
@@ -72,6 +73,10 @@ struct State {
     sim::PersistentMap<SendAt, Nothing> delayed;
     sim::Time armedFor = sim::Time::never();
 
+    // A pod is marked with the api::labelBits() of its labels.
+    ObjectLists pods{api::Kind::Pod,
+                     [](const api::Object& pod) { return api::labelBits(pod.meta.labels); }};
+
     // What single controllers keep.
     NodeHealth nodes;
     Evictions evictions;
@@ -83,9 +88,12 @@ struct State {
     VolumeResync volumes;
     DetachRequests detachRequests;
     ClusterAutoscaler clusterAutoscaler;
-    SelectedPods<AddressRow> addresses;
-    SelectedPods<EndpointRow> endpoints;
-    SelectedPods<BudgetRow> budgetPods;
+    PodRows<AddressRow> addresses;
+    PodRows<EndpointRow> endpoints;
+    PodRows<BudgetRow> budgetPods;
+    ObjectLists budgets{api::Kind::PodDisruptionBudget, selectorBitsOfBudget};
+    ObjectLists attachments{api::Kind::VolumeAttachment, volumeDigestOfAttachment};
+    KeyMap<TemplateMatches> templateMatches; // by Deployment
 };
 
 } // namespace maqueta::controllers

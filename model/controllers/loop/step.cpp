@@ -32,6 +32,8 @@ const Seen& Step::seen() {
     if (state_.seenIsOld) {
         state_.seen.refresh(state_.client);
         state_.seenIsOld = false;
+        for (ObjectLists* lists : {&state_.pods, &state_.budgets, &state_.attachments})
+            lists->follow(state_.seen.tableOf(lists->kind()));
     }
     return state_.seen;
 }
@@ -184,11 +186,7 @@ bool Step::startReconciles() {
         LoopState& state = state_.loops[static_cast<std::size_t>(loop.loop)];
         while (!state.queue.empty() && state.working < state_.options.*loop.workers) {
             const std::optional<Key> key = state.queue.take();
-            Task task;
-            task.loop = loop.loop;
-            task.key = *key;
-            task.seen = seen();
-            task.started = now();
+            Task task{.loop = loop.loop, .key = *key, .seen = seen(), .started = now()};
             ++state.working;
             run(state_.nextTask++, task);
             any = true;

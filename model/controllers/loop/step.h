@@ -22,6 +22,7 @@ public:
         queue(loop).addAfter(key, delay, now());
     }
     void addRateLimited(Loop loop, const Key& key) { queue(loop).addRateLimited(key, now()); }
+    void backOffFully(Loop loop, const Key& key) { queue(loop).backOffFully(key); }
     // A controller that stands in for another program names that one as the `source`.
     void event(Component component, const api::ObjectReference& about, std::string_view type,
                std::string_view reason, std::string_view message, std::string_view source = {});

@@ -50,7 +50,7 @@ struct Task {
     Key key;
     Seen seen;
     sim::Time started;
-    std::vector<Answer> answers;
+    std::vector<Answer> answers = {};
     std::uint32_t expected = 0; // answers of the last question, the group in flight
     std::uint32_t arrived = 0;
 };
@@ -65,6 +65,8 @@ public:
     sim::Time now() const { return now_; }
     // False while it only goes again through what it did in an earlier run.
     bool live() const { return cursor_ == task_.answers.size() && !asking_; }
+    // An earlier run of this reconcile has asked something.
+    bool repeats() const { return !task_.answers.empty(); }
     Step& step() { return step_; }
     // The name of the controller, as source of events: "replicaset-controller".
     std::string_view component() const;

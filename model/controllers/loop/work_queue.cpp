@@ -17,6 +17,7 @@ void WorkQueue::addAfter(const Key& key, sim::Duration delay, sim::Time now) {
     }
     waiting_.set(key, due);
     agenda_.set(due, key);
+    nextDue_ = std::min(nextDue_, due.at);
 }
 
 void WorkQueue::addRateLimited(const Key& key, sim::Time now, const Retry& retry) {
@@ -57,6 +58,7 @@ void WorkQueue::release(sim::Time now) {
         const Due due = first.key();
         const Key key = first.value();
         agenda_.erase(due);
+        nextDue_ = agenda_.empty() ? sim::Time::never() : agenda_.begin().key().at;
         waiting_.erase(key);
         add(key);
     }

@@ -29,6 +29,8 @@ public:
     void addRateLimited(const Key& key, sim::Time now, const Retry& retry = {});
     // The key did well: its next failure starts from 5 ms again.
     void forget(const Key& key) { failures_.erase(key); }
+    // Its next failure waits as long as one can.
+    void backOffFully(const Key& key) { failures_.set(key, 64); }
     int failures(const Key& key) const;
 
     // The next key to work on; done() must follow.
@@ -37,9 +39,7 @@ public:
 
     bool empty() const { return ready_.empty(); }
     std::size_t size() const { return ready_.size(); }
-    sim::Time nextDue() const {
-        return agenda_.empty() ? sim::Time::never() : agenda_.begin().key().at;
-    }
+    sim::Time nextDue() const { return nextDue_; }
     // Moves the keys whose time has come into the queue.
     void release(sim::Time now);
 
@@ -55,11 +55,13 @@ private:
     };
     void push(const Key& key) { ready_.set(nextOrder_++, key); }
 
-    sim::PersistentMap<Key, State> states_;
+    // Every step of the controller manager asks every queue for these two.
+    sim::Time nextDue_ = sim::Time::never(); // It is that of the agenda's first entry.
     sim::PersistentMap<std::uint64_t, Key> ready_;
-    sim::PersistentMap<Key, Due> waiting_;
+    KeyMap<State> states_;
+    KeyMap<Due> waiting_;
     sim::PersistentMap<Due, Key> agenda_;
-    sim::PersistentMap<Key, int> failures_;
+    KeyMap<int> failures_;
     sim::Throttle overall_{10, 100};
     std::uint64_t nextOrder_ = 0;
 };

@@ -1,6 +1,8 @@
 // What node lifecycle remembers of nodes and zones (pkg/controller/nodelifecycle).
 #pragma once
 
+#include "api/condition.h"
+#include "api/object.h"
 #include "controllers/loop/key.h"
 #include "controllers/options.h"
 #include "sim/persistent_map.h"
@@ -47,6 +49,7 @@ struct Zone {
 struct NodeHealth {
     // What was last heard of a node, by the controller's own clock.
     struct Entry {
+        static constexpr bool relocatable = true;
         std::int64_t version = 0; // of the Node that this was taken from
         bool hasReady = false;
         sim::Time heartbeat;  // of the Ready condition
@@ -56,6 +59,12 @@ struct NodeHealth {
         Text zone;
         Text uid;
         bool silent = false;
+        // Every node is looked at every five seconds, so what its Node says is read only once.
+        api::ObjectRef node;
+        api::ConditionStatus ready = api::ConditionStatus::Unknown;
+        bool taintedNotReady = false, taintedUnreachable = false;
+        bool excluded = false; // It does not count for the state of its zone.
+        Text leaseKey;         // The table's own text tells its Lease without a comparison.
     };
     sim::PersistentMap<Text, Entry> entries;
     sim::PersistentMap<Text, Zone> zones;

@@ -99,14 +99,22 @@ void classify(Step& step) {
 }
 
 // Whether there is anything new about a node since the last look.
-bool isNew(const Entry& entry, const Versioned& v, const api::Lease* lease) {
-    return entry.version != v.resourceVersion ||
+bool isNew(const Entry& entry, const store::KeyValue& node, const api::Lease* lease) {
+    return entry.version != node.modRevision || entry.node.get() != node.value.get() ||
            (lease && lease->renewTime && *lease->renewTime > entry.renewed);
 }
 
-void listen(Entry& entry, const Versioned& v, const api::Lease* lease, sim::Time now) {
-    if (entry.version != v.resourceVersion) {
-        const Node& node = v.as<Node>();
+void listen(Entry& entry, const store::KeyValue& stored, const api::Lease* lease, sim::Time now) {
+    if (entry.node.get() != stored.value.get()) {
+        const auto& node = api::objectAs<Node>(*stored.value);
+        entry.node = api::ObjectRef(&node);
+        entry.ready = readyStatus(node);
+        entry.taintedNotReady = hasTaint(node, api::names::taintNotReady, noExecute);
+        entry.taintedUnreachable = hasTaint(node, api::names::taintUnreachable, noExecute);
+        entry.excluded = node.meta.labels.contains(excludeLabel);
+    }
+    if (entry.version != stored.modRevision) {
+        const auto& node = api::objectAs<Node>(*stored.value);
         const api::Condition* ready = api::findCondition(node.conditions, "Ready");
         const sim::Time heartbeat =
             ready ? ready->lastHeartbeatTime.value_or(sim::Time{}) : sim::Time{};
@@ -115,7 +123,7 @@ void listen(Entry& entry, const Versioned& v, const api::Lease* lease, sim::Time
         if (entry.version != 0 && heard) entry.heard = now;
         entry.hasReady = ready != nullptr;
         entry.heartbeat = heartbeat;
-        entry.version = v.resourceVersion;
+        entry.version = stored.modRevision;
         entry.zone = zoneOf(node);
     }
     if (lease && lease->renewTime && *lease->renewTime > entry.renewed) {
@@ -125,10 +133,9 @@ void listen(Entry& entry, const Versioned& v, const api::Lease* lease, sim::Time
 }
 
 // What a node's Ready condition means for its NoExecute taint (processTaintBaseEviction).
-void processTaint(Step& step, const Node& node, ConditionStatus observed, TaintLine& line) {
-    const Text& name = node.meta.name;
-    const bool unreachable = hasTaint(node, api::names::taintUnreachable, noExecute);
-    const bool notReady = hasTaint(node, api::names::taintNotReady, noExecute);
+void processTaint(Step& step, const Text& name, const Entry& entry, TaintLine& line) {
+    const ConditionStatus observed = entry.ready;
+    const bool unreachable = entry.taintedUnreachable, notReady = entry.taintedNotReady;
     if (observed == ConditionStatus::True) {
         if (unreachable || notReady) addToExecute(step, name);
         line.remove(name);
@@ -202,32 +209,32 @@ void handleDisruption(Step& step, const std::map<Text, ZoneCount>& counts) {
 }
 
 // Looks at one node; returns its entry when that changed.
-std::optional<Entry> look(Step& step, const Entry& known, const Versioned& v,
-                          const api::Lease* lease, std::map<Text, ZoneCount>& counts) {
+std::optional<Entry> look(Step& step, const Text& name, const Entry& known,
+                          const store::KeyValue& node, const api::Lease* lease,
+                          std::map<Text, ZoneCount>& counts) {
     NodeHealth& health = step.state().nodes;
     const NodeLifecycleOptions& options = step.state().options.nodeLifecycle;
     const sim::Time now = step.now();
-    const Node& node = v.as<Node>();
     std::optional<Entry> changed;
-    if (isNew(known, v, lease)) {
+    if (isNew(known, node, lease)) {
         changed = known;
-        listen(*changed, v, lease, now);
+        listen(*changed, node, lease, now);
         addZone(health, changed->zone, options, now);
+        changed->zone = health.zones.keyOf(changed->zone); // Shared texts compare at once.
     }
     const Entry& entry = changed ? *changed : known;
-    const ConditionStatus observed = readyStatus(node);
     const bool silent = now > entry.heard + (entry.hasReady ? options.monitorGracePeriod
                                                             : options.startupGracePeriod);
-    if (silent && (!entry.hasReady || observed != ConditionStatus::Unknown))
-        step.add(Loop::NodeHealth, {{}, node.meta.name});
+    if (silent && (!entry.hasReady || entry.ready != ConditionStatus::Unknown))
+        step.add(Loop::NodeHealth, {{}, name});
     if (entry.hasReady || silent)
-        processTaint(step, node, observed, health.zones.write(entry.zone).line);
-    if (!node.meta.labels.contains(excludeLabel)) {
+        processTaint(step, name, entry, health.zones.write(entry.zone).line);
+    if (!entry.excluded) {
         ZoneCount& count = counts[entry.zone];
-        ++(observed == ConditionStatus::True && !silent ? count.ready : count.notReady);
+        ++(entry.ready == ConditionStatus::True && !silent ? count.ready : count.notReady);
     }
     if (silent != entry.silent) {
-        if (!silent) step.note(NodeMarkedReady{node.meta.name, now - known.heard});
+        if (!silent) step.note(NodeMarkedReady{name, now - known.heard});
         if (!changed) changed = known;
         changed->silent = silent;
     }
@@ -240,13 +247,32 @@ void monitor(Step& step) {
     std::map<Text, ZoneCount> counts;
     std::vector<std::pair<Text, Entry>> changed;
     auto known = health.entries.begin();
-    step.seen().forEachNodeWithLease([&](const Versioned& v, const api::Lease* lease) {
-        const Text& name = v->meta.name;
-        while (!known.atEnd() && known.key() < name) ++known;
-        if (known.atEnd() || known.key() != name) return;
-        if (auto entry = look(step, known.value(), v, lease, counts))
-            changed.emplace_back(name, std::move(*entry));
-    });
+    const Text prefix = api::prefixOf(Kind::Lease, api::names::nodeLeaseNamespace);
+    auto leases = step.seen().tableOf(Kind::Lease).lowerBound(prefix);
+    // Nodes, entries and Leases are all in order of name.
+    const auto visit = [&](const Text&, const store::KeyValue& node) {
+        if (!known.atEnd() && known.value().node.get() != node.value.get()) {
+            const Text& name = api::objectAs<Node>(*node.value).meta.name;
+            while (!known.atEnd() && known.key() < name) ++known;
+            if (!known.atEnd() && known.key() != name) return;
+        }
+        if (known.atEnd()) return;
+        const auto [name, entry] = *known;
+        ++known;
+        bool hasLease = !leases.atEnd() && leases.key().identity() == entry.leaseKey.identity();
+        if (!hasLease) {
+            const Text key = Text::joined({prefix, name});
+            while (!leases.atEnd() && leases.key() < key) ++leases;
+            hasLease = !leases.atEnd() && leases.key() == key;
+        }
+        const auto* lease = hasLease ? &api::objectAs<api::Lease>(*leases.value().value) : nullptr;
+        if (std::optional<Entry> next = look(step, name, entry, node, lease, counts)) {
+            if (hasLease) next->leaseKey = leases.key();
+            changed.emplace_back(name, *std::move(next));
+        }
+        if (hasLease) ++leases;
+    };
+    api::forEachKey(step.seen().tableOf(Kind::Node), api::prefixOf(Kind::Node), visit);
     for (auto& [name, entry] : changed) health.entries.set(name, std::move(entry));
     handleDisruption(step, counts);
 }

@@ -44,12 +44,8 @@ void collectFinished(Step& step) {
 void collectOrphaned(Step& step) {
     PodGc& gc = step.state().podGc;
     const sim::Time now = step.now();
-    std::vector<Text> absent;
-    step.seen().forEachNodeWithPods([&](const Text& node) {
-        if (!step.seen().get<Node>({}, node)) absent.push_back(node);
-    });
     sim::PersistentMap<Text, sim::Time> quarantine;
-    for (const Text& node : absent) {
+    for (const Text& node : step.seen().missingNodes()) {
         const sim::Time* since = gc.quarantine.find(node);
         if (!since)
             quarantine.set(node, now + step.state().options.podGcQuarantine);
@@ -115,10 +111,11 @@ Outcome confirmNodeGone(Sync& sync) {
 } // namespace
 
 bool isOutOfService(const Node& node) {
-    return !node.ready() &&
-           std::any_of(node.taints->begin(), node.taints->end(), [](const api::Taint& taint) {
-               return taint.key == api::names::taintOutOfService;
-           });
+    return std::any_of(node.taints->begin(), node.taints->end(),
+                       [](const api::Taint& taint) {
+                           return taint.key == api::names::taintOutOfService;
+                       }) &&
+           !node.ready();
 }
 
 void startPodGc(Step& step) {

@@ -25,8 +25,9 @@ constexpr sim::Duration deletionTimeout = sim::minutes(2);
 constexpr sim::Duration stalePodDisruptionTimeout = sim::minutes(2);
 
 const std::vector<BudgetRow>& podsOf(Sync& sync, const Budget& budget) {
-    return sync.step().state().budgetPods.follow(
-        sync.seen(), sync.key(), budget.selector ? budget.selector->matchLabels : api::StringMap(),
+    State& state = sync.step().state();
+    return state.budgetPods.follow(
+        sync, state.pods, budget.selector ? budget.selector->matchLabels : api::StringMap(),
         base::hashBytes(goTextOf(budget.selector)),
         [&](const Pod& pod) -> std::optional<BudgetRow> {
             if (!budget.covers(pod.meta.labels)) return std::nullopt;
@@ -67,8 +68,10 @@ std::optional<Wanted> expectedScale(Sync& sync, const Budget& budget,
     Wanted wanted;
     std::map<Text, std::int64_t> scales;
     std::set<std::uint64_t> owners;
+    std::optional<std::uint64_t> last;
     for (const BudgetRow& row : pods) {
         wanted.unmanaged = wanted.unmanaged || !row.controller;
+        if (std::exchange(last, row.controller) == row.controller) continue;
         if (!row.controller || !owners.insert(*row.controller).second) continue;
         const PodRef& pod = row.pod;
         const api::OwnerReference* owner = pod->meta.controller();
@@ -171,6 +174,11 @@ sim::Time staleAt(const Pod& pod) {
 
 } // namespace
 
+std::uint64_t selectorBitsOfBudget(const api::Object& budget) {
+    const auto& selector = api::objectAs<Budget>(budget).selector;
+    return selector ? api::labelBits(selector->matchLabels) : 0;
+}
+
 void onChangeForDisruption(Step& step, Kind kind, const Versioned& before, const Versioned& now) {
     if (kind == Kind::PodDisruptionBudget && now)
         return step.add(Loop::Disruption, {now->meta.ns, now->meta.name});
@@ -180,9 +188,13 @@ void onChangeForDisruption(Step& step, Kind kind, const Versioned& before, const
     const api::Object& pod = now ? *now.object : *before.object;
     // As in Kubernetes, the budget that a pod has left by a change of labels is not looked at.
     std::vector<Text> budgets;
-    step.seen().forEach(Kind::PodDisruptionBudget, pod.meta.ns, [&](const Versioned& budget) {
-        if (budget.as<Budget>().covers(pod.meta.labels)) budgets.push_back(budget->meta.name);
-    });
+    const store::Table& table = step.seen().tableOf(Kind::PodDisruptionBudget);
+    if (const auto& all = step.state().budgets.in(table, pod.meta.ns); !all.empty()) {
+        const std::uint64_t bits = api::labelBits(pod.meta.labels);
+        for (const auto& [budget, mark] : all)
+            if (api::mayMatch(mark, bits) && api::objectAs<Budget>(*budget).covers(pod.meta.labels))
+                budgets.push_back(budget->meta.name);
+    }
     for (const Text& name : budgets) step.add(Loop::Disruption, {pod.meta.ns, name});
     if (budgets.size() > 1)
         step.event(Component::Disruption, referenceTo(pod), "Warning",

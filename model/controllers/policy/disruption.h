@@ -15,6 +15,9 @@ struct BudgetRow {
     bool healthy = false;                    // It is ready, and does not end.
 };
 
+// It gives the api::labelBits() that a pod needs to be covered.
+std::uint64_t selectorBitsOfBudget(const api::Object& budget);
+
 void onChangeForDisruption(Step& step, api::Kind kind, const api::Versioned& before,
                            const api::Versioned& now);
 Outcome reconcileDisruption(Sync& sync);

@@ -2,6 +2,7 @@
 
 #include "api/kinds/attachments.h"
 #include "api/kinds/volumes.h"
+#include "base/hash.h"
 #include "controllers/loop/kept.h"
 #include "controllers/loop/step.h"
 #include "controllers/node/pod_gc.h"
@@ -113,6 +114,10 @@ Json attachmentFor(const Text& volume, const Text& node, const Text& driver) {
               {"source", {{"persistentVolumeName", volume.view()}}}}}};
 }
 
+std::uint64_t volumeDigestOfAttachment(const api::Object& attachment) {
+    return base::hashBytes(api::attachedVolumeOf(attachment));
+}
+
 void onChangeForAttachments(Step& step, Kind kind, const Versioned& before, const Versioned& now) {
     if (!step.state().options.storageDrivers) return;
     const Versioned& object = now ? now : before;
@@ -160,11 +165,12 @@ Outcome reconcileAttaching(Sync& sync) {
     if (!all) return Outcome::Waiting;
     if (!all->ok()) return Outcome::Failed;
     std::vector<api::VolumeAttachment> attachments;
-    api::forEach(all->table, Kind::VolumeAttachment, {}, [&](const Versioned& each) {
-        if (api::attachedVolumeOf(*each.object) != name) return;
-        attachments.push_back(api::readAttachment(*each.object));
+    const std::uint64_t digest = base::hashBytes(name);
+    for (const auto& [each, mark] : sync.step().state().attachments.in(all->table, {})) {
+        if (mark != digest || api::attachedVolumeOf(*each) != name) continue;
+        attachments.push_back(api::readAttachment(*each));
         if (sync.live()) sync.step().add(Loop::Attachment, {{}, each->meta.name});
-    });
+    }
     std::vector<const api::Pod*> pods;
     for (const Versioned& each : seen.referringTo(Kind::Pod, key))
         if (const auto& pod = each.as<api::Pod>(); holdsClaim(pod, key.ns, key.name))

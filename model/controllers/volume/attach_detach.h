@@ -18,6 +18,9 @@ struct DetachRequest {
 };
 using DetachRequests = sim::PersistentMap<api::Text, DetachRequest>; // by the attachment's name
 
+// It gives a digest of the name of the attached volume.
+std::uint64_t volumeDigestOfAttachment(const api::Object& attachment);
+
 void onChangeForAttachments(Step& step, api::Kind kind, const api::Versioned& before,
                             const api::Versioned& now);
 // The key is a claim: asks for an attachment on each node where a pod mounts it.

@@ -37,6 +37,15 @@ base::Json releasePatch(const api::Object& owner, const api::Object& object) {
     return ownersPatch(object, std::move(reference));
 }
 
+// It is a digest of what an object must pass to belong to the owner.
+std::uint64_t testOf(const api::Object& owner, const api::LabelSelector& selector) {
+    std::uint64_t test = base::hashBytes(owner.meta.name, static_cast<std::uint64_t>(owner.kind));
+    if (!selector.matchExpressions.empty()) return base::hashBytes(selector.text(), test);
+    for (const auto& [name, value] : selector.matchLabels)
+        test = base::hashBytes(value, base::hashBytes(name, test));
+    return test;
+}
+
 RequestDraft patch(const api::Object& object, base::Json json) {
     return patchRequest(object.kind, object.meta.ns, object.meta.name,
                         api::PatchType::StrategicMerge, std::move(json));
@@ -47,8 +56,7 @@ RequestDraft patch(const api::Object& object, base::Json json) {
 Outcome claim(Sync& sync, const api::Object& owner, const api::LabelSelector& selector,
               api::Kind kind, Claimed& claimed, const ClaimRules& rules) {
     OncePerMap selected([&](const api::StringMap& labels) { return selector.matches(labels); });
-    const std::uint64_t test = base::hashBytes(
-        selector.text(), base::hashBytes(owner.meta.name, static_cast<std::uint64_t>(owner.kind)));
+    const std::uint64_t test = testOf(owner, selector);
     const auto belongs = [&](const Owned& object) {
         if (object.selectedBy == test) return true;
         if (!selected(object.labels) || (rules.fits && !rules.fits(owner, *object.object.object)))

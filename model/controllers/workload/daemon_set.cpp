@@ -56,6 +56,15 @@ struct DaemonPlace {
     std::vector<const Owned*> pods = {}; // The oldest comes first.
 };
 
+// Each change of a Node asks every set, so the template is read once.
+const DaemonNodes& wishesOf(const api::Object& set) {
+    const auto read = [&](std::optional<DaemonNodes>& wishes) {
+        wishes.emplace(*api::readDaemonSet(set).spec.podTemplate.parse());
+    };
+    thread_local const base::JsonRef nothing = base::shareJson({});
+    return *(set.rest ? set.rest : nothing).memo<std::optional<DaemonNodes>>(read);
+}
+
 // One reconcile (daemon_controller.go, update.go).
 class DaemonSync {
 public:
@@ -67,7 +76,7 @@ public:
         , before_(set.status)
         , awaited_(awaitedKey(Kind::DaemonSet, sync.key()))
         , generation_(set_.meta.annotations.find(api::names::templateGeneration))
-        , wishes_(*spec_.podTemplate.parse())
+        , wishes_(wishesOf(set_))
         , history_(sync, object, spec_.podTemplate, before_.collisionCount,
                    api::names::labelRevisionHash) {}
 
@@ -118,17 +127,24 @@ private:
     }
 
     void findPods() {
+        places_.reserve(claimed_.all().size());
         sync_.seen().forEach(Kind::Node, {}, [&](const Versioned& node) {
             places_.push_back(
                 {.node = node->meta.name, .wish = wishes_.wishFor(node.as<api::Node>())});
         });
         std::map<Text, std::vector<const Owned*>> lost;
         for (const Owned* owned : claimed_.all()) {
-            const Text node = owned->node.empty() ? targetNode(podIn(owned)) : owned->node;
+            const Text target = owned->node.empty() ? targetNode(podIn(owned)) : Text();
+            const Text& node = target.empty() ? owned->node : target;
             if (node.empty() || (owned->terminating && podIn(owned).finished())) continue;
-            const auto place = std::ranges::lower_bound(places_, node, {}, &DaemonPlace::node);
-            (place != places_.end() && place->node == node ? place->pods : lost[node])
-                .push_back(owned);
+            const auto isThere = [&] {
+                return owned->place < places_.size() && places_[owned->place].node == node;
+            };
+            if (!isThere())
+                owned->place = static_cast<std::uint32_t>(
+                    std::ranges::lower_bound(places_, node, {}, &DaemonPlace::node) -
+                    places_.begin());
+            (isThere() ? places_[owned->place].pods : lost[node]).push_back(owned);
         }
         for (auto& [node, pods] : lost) places_.push_back({node, false, {}, std::move(pods)});
         for (DaemonPlace& place : places_)
@@ -379,7 +395,7 @@ private:
     const api::DaemonSetStatus& before_;
     const Key awaited_;
     const Text* generation_; // It counts the changes of the template.
-    const DaemonNodes wishes_;
+    const DaemonNodes& wishes_;
     RevisionHistory history_;
     Text hash_;
     Claimed claimed_;
@@ -392,7 +408,7 @@ private:
 void onDaemonNode(Step& step, const api::Node* before, const api::Node& now) {
     if (before && before->meta.labels == now.meta.labels && *before->taints == *now.taints) return;
     step.seen().forEach(Kind::DaemonSet, {}, [&](const Versioned& set) {
-        const DaemonNodes wishes(*api::readDaemonSet(*set.object).spec.podTemplate.parse());
+        const DaemonNodes& wishes = wishesOf(*set.object);
         const Wish wish = wishes.wishFor(now);
         if (before ? wishes.wishFor(*before) != wish : wish.run)
             step.add(Loop::DaemonSet, {set->meta.ns, set->meta.name});

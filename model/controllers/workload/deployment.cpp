@@ -70,6 +70,14 @@ void onPodDeleted(Step& step, const api::Object& pod) {
 
 } // namespace
 
+bool TemplateMatches::same(const Template& ofDeployment, const Template& ofSet, std::size_t sets) {
+    if (!ofDeployment_.shares(ofDeployment) || answers_->size() > sets) *this = {};
+    for (const auto& [known, answer] : *answers_)
+        if (known.shares(ofSet)) return answer;
+    ofDeployment_ = ofDeployment;
+    return answers_.write().emplace_back(ofSet, sameTemplate(*ofSet, *ofDeployment)).second;
+}
+
 void onChangeForDeployments(Step& step, Kind kind, const Versioned& before, const Versioned& now) {
     if (kind == Kind::Deployment)
         step.add(Loop::Deployment, nameOf(now ? *now.object : *before.object));
@@ -81,8 +89,9 @@ void onChangeForDeployments(Step& step, Kind kind, const Versioned& before, cons
 
 Outcome reconcileDeployment(Sync& sync) {
     const Versioned found = sync.seen().find(Kind::Deployment, sync.key().ns, sync.key().name);
-    if (!found) return Outcome::Done;
-    return Rollout(sync, found).run();
+    if (found) return Rollout(sync, found).run();
+    sync.step().state().templateMatches.erase(sync.key());
+    return Outcome::Done;
 }
 
 Rollout::Rollout(Sync& sync, const Versioned& deployment)

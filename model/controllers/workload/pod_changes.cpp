@@ -1,5 +1,6 @@
 #include "controllers/workload/pod_changes.h"
 
+#include "api/import_marks.h"
 #include "api/kinds/workloads/apps.h"
 #include "controllers/loop/step.h"
 #include "controllers/workload/pod_control.h"
@@ -90,6 +91,8 @@ void onChangeForOwners(const PodOwners& owners, Step& step, Kind kind, const Ver
         const Key key = keyOf(now ? *now.object : *before.object);
         const bool replaced = before && now && before->meta.uid != now->meta.uid;
         if (!now || replaced) step.expectations().forget(awaitedKey(kind, key));
+        if (!before && now->meta.annotations.contains(api::backedOffMark))
+            step.backOffFully(owners.loop, key);
         const bool statusOnly = before && now && before->meta.generation == now->meta.generation;
         step.addAfter(owners.loop, key, statusOnly ? owners.delay : sim::Duration{});
     } else if (kind == Kind::Pod) {

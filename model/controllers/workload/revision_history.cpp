@@ -27,6 +27,21 @@ const Json& dataOf(const Versioned& revision) {
     return data ? *data : nothing;
 }
 
+// Says what a comparison with revisionDataOf() would, without a copy. False may be wrong.
+bool surelyHolds(const Versioned& revision, api::UnparsedTemplate podTemplate) {
+    struct Held {
+        std::optional<std::uint64_t> digest;
+    };
+    const auto read = [&](Held& held) {
+        Json plain = api::codec::follow(dataOf(revision), "spec.template");
+        if (!plain.is_object()) return;
+        plain.erase("$patch");
+        if (revisionDataOf({{&plain}}) == dataOf(revision)) held.digest = base::digestOf(plain);
+    };
+    return podTemplate.json && revision->rest &&
+           revision->rest.memo<Held>(read).digest == base::digestOf(*podTemplate.json);
+}
+
 std::string hashOf(const Json& data, std::int64_t collisions) {
     std::string bytes = data.dump();
     if (collisions > 0) bytes += std::to_string(collisions);
@@ -64,6 +79,10 @@ Outcome RevisionHistory::find(const api::LabelSelector& selector) {
         if (numberOf(a) != numberOf(b)) return numberOf(a) < numberOf(b);
         return wholeSeconds(a->meta.creationTime) < wholeSeconds(b->meta.creationTime);
     });
+    if (!all_.empty() && surelyHolds(all_.back(), template_)) {
+        newest_ = all_.back();
+        return Outcome::Done;
+    }
     const std::int64_t next = all_.empty() ? 1 : numberOf(all_.back()) + 1;
     const Json data = revisionDataOf(template_);
     auto equal = std::find_if(all_.rbegin(), all_.rend(),

@@ -73,10 +73,6 @@ std::string templateDigest(const api::PodTemplate& podTemplate) {
 }
 
 bool sameTemplate(const api::PodTemplate& a, const api::PodTemplate& b) {
-    // A ReplicaSet shares the spec with the template that it was made from.
-    if (a.spec.shares(b.spec) && a.rest == b.rest && a.nodeName == b.nodeName &&
-        a.annotations == b.annotations)
-        return withoutHash(a).labels == withoutHash(b).labels;
     return api::fingerprintOf(withoutHash(a)) == api::fingerprintOf(withoutHash(b));
 }
 
@@ -112,8 +108,9 @@ Outcome Rollout::findReplicaSets(bool createNew) {
     std::vector<RsView> sorted = replicaSets_;
     std::sort(sorted.begin(), sorted.end(),
               [](const RsView& a, const RsView& b) { return madeBefore(*a, *b); });
+    TemplateMatches& matches = sync_.step().state().templateMatches.write(sync_.key());
     const auto match = std::find_if(sorted.begin(), sorted.end(), [&](const RsView& rs) {
-        return sameTemplate(*rs->podTemplate, *d_->podTemplate);
+        return matches.same(d_->podTemplate, rs->podTemplate, sorted.size());
     });
     newest_ = {};
     old_.clear();
