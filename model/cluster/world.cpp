@@ -2,6 +2,7 @@
 
 #include "api/system_objects.h"
 #include "base/hash.h"
+#include "base/prefetch.h"
 #include "base/recover.h"
 #include "cluster/containers/exchanges.h"
 #include "cluster/etcd/etcd_operator.h"
@@ -158,11 +159,21 @@ network::ProcessId World::addProcess(network::MachineId machine, ProcessKind kin
     return id;
 }
 
+// What the next event reads first is on its way while this one is handled.
+void World::fetchFor(const sim::Event& event) const {
+    if (event.target < processes_.size())
+        base::prefetch(&processes_[event.target], sizeof(Process));
+    if (static_cast<EventKind>(event.kind) == EventKind::Deliver)
+        base::prefetch(&envelopes_.peek(static_cast<std::uint32_t>(event.payload)),
+                       sizeof(Envelope));
+}
+
 bool World::step(sim::Time until, Observer& observer) {
     if (queue_.empty() || queue_.top().at > until) return false;
     const sim::Event event = queue_.pop();
     now_ = event.at;
     ++events_;
+    if (!queue_.empty()) fetchFor(queue_.top());
     Step step(*this, observer, 0);
     if (base::recover([&] { step.handle(event); })) step.supervisor().panic(event);
     return true;

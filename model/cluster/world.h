@@ -155,7 +155,9 @@ public:
     bool plugged(network::MachineId id) const { return fabric_.plugged(id); }
     const node::Runtime& runtime(network::MachineId id) const { return *runtimes_[id.value]; }
     const node::KubeletOptions& kubeletOptions() const { return *kubeletOptions_; }
-    const Process& process(network::ProcessId id) const { return processes_[id.value]; }
+    [[gnu::always_inline]] const Process& process(network::ProcessId id) const {
+        return processes_[id.value];
+    }
     const Connection& connection(ConnectionId id) const { return connections_[id.value]; }
     const Connection& connectionOf(const Process& p) const { return connection(p.connection); }
     network::MachineId machineOf(const network::End& end) const {
@@ -275,6 +277,7 @@ private:
     void addMachine(const SavedMachine& saved);
     void restoreMembers(const store::Snapshot& content, Step& step);
     store::Snapshot newestStore() const;
+    void fetchFor(const sim::Event& event) const;
     network::ProcessId addProcess(network::MachineId machine, ProcessKind kind);
 
     std::uint64_t seed_ = 0;

@@ -217,10 +217,10 @@ void Reporter::note(network::ProcessId self, const api::Note& note) {
     if (const auto* written = std::get_if<api::ObjectWritten>(&note)) {
         const api::Object& now = *written->now.object;
         w_.fingerprint_.add(now.digest());
-        const std::string object = objectText(now);
         Change c = changeOf(w_, *written);
         if (!c.worthABeat) return;
-        Beat b = partBeat(self, c.kind, written->userAgent.str(), object, std::move(c.text));
+        Beat b =
+            partBeat(self, c.kind, written->userAgent.str(), objectText(now), std::move(c.text));
         b.fields.insert(b.fields.end(), c.fields.begin(), c.fields.end());
         b.fields.emplace_back(field::name, now.meta.name.str());
         if (written->client.valid()) // where the part is that asked for it

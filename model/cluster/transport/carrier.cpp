@@ -38,7 +38,7 @@ struct NeverSentHere {
 
 } // namespace
 
-void Carrier::transmit(Envelope envelope, sim::Duration after) {
+void Carrier::transmit(Envelope&& envelope, sim::Duration after) {
     if (!w_.stalls_.empty() && waitsBehind(envelope)) return;
     if (std::holds_alternative<ConnectionReset>(envelope.body) && envelope.connection.number != 0 &&
         envelope.to == envelope.origin)
@@ -76,11 +76,11 @@ void Carrier::transmit(Envelope envelope, sim::Duration after) {
     if (observer().wantsMessages()) observer().onSent(envelope);
     if (way.loss != network::Loss::None) return stall(envelope);
     if (way.again < sim::Time::never() && bearsRepeating(envelope.body))
-        arrive(envelope, way.again);
+        arrive(Envelope(envelope), way.again);
     arrive(std::move(envelope), way.at);
 }
 
-void Carrier::arrive(Envelope envelope, sim::Time at) {
+void Carrier::arrive(Envelope&& envelope, sim::Time at) {
     const std::uint32_t target = envelope.to.process().value;
     const std::uint32_t slot = w_.envelopes_.put(std::move(envelope));
     w_.queue_.push({.at = at,
@@ -178,7 +178,7 @@ bool Carrier::dialled(const Envelope& e) const {
     return !stood;
 }
 
-void Carrier::deliver(Envelope envelope) {
+void Carrier::deliver(Envelope&& envelope) {
     const World::Process& to = w_.process(envelope.to.process());
     const World::Machine& machine = w_.machine(to.machine);
     if (!machine.on) return stall(envelope);

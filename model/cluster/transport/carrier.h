@@ -17,7 +17,7 @@ public:
     bool sendToKubelet(network::ProcessId self, std::string_view node, api::MetricsScrape question);
     // Connections whose other end cannot be heard any more are noticed after a while of silence.
     void watchBrokenConnections();
-    void deliver(Envelope envelope);
+    void deliver(Envelope&& envelope);
     void connectTimeout(network::ProcessId balancer, std::uint32_t slot);
     void probeRound(network::ProcessId balancer);
     void connectionCheck(std::uint64_t payload); // of its event
@@ -46,8 +46,8 @@ private:
     network::ProcessId balancerOf(const Connection& c) const;
     // The fate of the envelope is decided by the fabric; its Transit is recorded; it arrives or it
     // is lost.
-    void transmit(Envelope envelope, sim::Duration after = {});
-    void arrive(Envelope envelope, sim::Time at);
+    void transmit(Envelope&& envelope, sim::Duration after = {});
+    void arrive(Envelope&& envelope, sim::Time at);
     // Streams that cannot get through (carrier_streams.cpp).
     bool waitsBehind(const Envelope& envelope);
     void stall(const Envelope& envelope);
