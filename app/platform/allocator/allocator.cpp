@@ -4,6 +4,7 @@
 #include <array>
 #include <cstddef>
 #include <cstdint>
+#include <cstring>
 #include <memory>
 #include <new>
 #include <utility>
@@ -25,15 +26,26 @@ constexpr std::size_t sizeOfBin(std::size_t bin) {
     return bin < word ? word : bin;
 }
 constexpr std::size_t bytesInBin = 16 * 1024;
+constexpr std::uint32_t betweenEmptyings = 1U << 18; // in blocks that came from mimalloc
+constexpr std::size_t cacheLine = 64;
 
 // The API's objects have these sizes. Events and old versions go by the hundred thousand, and their
 // pages become free only if nothing that stays lies between them. So the code that asks for such a
-// block decides its heap, and it never goes through a bin.
+// block decides its heap, and each heap has bins of its own.
+constexpr std::size_t leastApart = 128, mostApart = 256;
 constexpr bool isKeptApart(std::size_t size) {
-    return size >= 128 && size <= 256;
+    return size >= leastApart && size <= mostApart;
 }
 constexpr std::size_t heapsBySize = 16; // Neighbouring sizes get different pages.
 constexpr std::size_t heapsByCaller = 61;
+constexpr std::size_t sizesApart = binOf(mostApart) - binOf(leastApart) + 1;
+constexpr std::size_t blocksInBinApart = 16;
+
+// mimalloc's pages of small blocks have 64 KiB. Two that get one number only share their bins.
+constexpr std::size_t pages = 32 * 1024;
+std::size_t pageOf(const void* block) {
+    return (reinterpret_cast<std::uintptr_t>(block) >> 16) % pages;
+}
 
 struct FreeBlock {
     FreeBlock* next;
@@ -46,22 +58,40 @@ struct Bin {
 // It has no destructor, so that using it costs no test of whether it was made yet.
 struct ThreadMemory {
     std::array<Bin, binOf(largestBinned) + 1> bins;
+    std::array<std::array<Bin, sizesApart>, heapsByCaller> binsApart;
+    std::array<std::uint8_t, pages> callerOfPage = {};
     std::array<mi_heap_t*, heapsBySize + heapsByCaller> heaps = {};
+    std::uint32_t freshBlocks = 0;
     enum class State : std::uint8_t { Unused, Open, Closed } state = State::Unused;
 };
 constinit thread_local ThreadMemory memory;
+
+Bin& binFor(std::size_t size, std::size_t caller) {
+    return isKeptApart(size) ? memory.binsApart[caller][binOf(size) - binOf(leastApart)]
+                             : memory.bins[binOf(size)];
+}
+
+void emptyBins() {
+    const auto empty = [](Bin& bin) {
+        for (; bin.newest; ++bin.room) mi_free(std::exchange(bin.newest, bin.newest->next));
+    };
+    for (Bin& bin : memory.bins) empty(bin);
+    for (auto& bins : memory.binsApart)
+        for (Bin& bin : bins) empty(bin);
+}
 
 class Opening {
 public:
     Opening() {
         memory.state = ThreadMemory::State::Open;
         for (std::size_t bin = 0; bin < memory.bins.size(); ++bin)
-            if (!isKeptApart(sizeOfBin(bin))) memory.bins[bin].room = bytesInBin / sizeOfBin(bin);
+            memory.bins[bin].room = bytesInBin / sizeOfBin(bin);
+        for (auto& bins : memory.binsApart)
+            for (Bin& bin : bins) bin.room = blocksInBinApart;
     }
     // The blocks of a deleted heap stay valid, so other threads may go on using them.
     ~Opening() {
-        for (const Bin& bin : memory.bins)
-            for (FreeBlock* block = bin.newest; block;) mi_free(std::exchange(block, block->next));
+        emptyBins();
         for (mi_heap_t* heap : memory.heaps)
             if (heap) mi_heap_delete(heap);
         memory = {};
@@ -71,14 +101,24 @@ public:
     Opening& operator=(const Opening&) = delete;
 };
 
-[[gnu::noinline]] void* freshBlock(std::size_t number, std::size_t size) {
+[[gnu::noinline]] void* freshBlock(std::size_t size, std::size_t caller) {
     if (memory.state == ThreadMemory::State::Unused) {
         thread_local const Opening opening;
     }
-    mi_heap_t*& heap = memory.heaps[number];
+    // A block at the bottom of a bin would keep its page from becoming free for ever.
+    if (++memory.freshBlocks % betweenEmptyings == 0) emptyBins();
+    mi_heap_t*& heap =
+        memory.heaps[isKeptApart(size) ? heapsBySize + caller : binOf(size) % heapsBySize];
     if (!heap && memory.state == ThreadMemory::State::Open) heap = mi_heap_new();
     void* block = heap ? mi_heap_malloc(heap, size) : nullptr;
-    return block ? block : mi_new(size);
+    if (!block) return mi_new(size);
+    if (isKeptApart(size)) memory.callerOfPage[pageOf(block)] = static_cast<std::uint8_t>(caller);
+    // mimalloc leaves the address of the page's next free block in the first word. That block is
+    // on its way when it is asked for. A wrong address does no harm.
+    const char* next = nullptr;
+    std::memcpy(static_cast<void*>(&next), block, sizeof next);
+    for (std::size_t at = 0; next && at < size; at += cacheLine) __builtin_prefetch(next + at);
+    return block;
 }
 
 // This only reserves addresses, and mimalloc takes them as it needs them. Where addresses are
@@ -102,15 +142,13 @@ public:
 
 void* operator new(std::size_t size) {
     if (size > largestBinned) return mi_new(size);
-    Bin& bin = memory.bins[binOf(size)];
-    if (bin.newest) {
-        ++bin.room;
-        return std::exchange(bin.newest, bin.newest->next);
-    }
-    const auto caller = reinterpret_cast<std::uintptr_t>(__builtin_return_address(0));
-    return freshBlock(isKeptApart(size) ? heapsBySize + caller % heapsByCaller
-                                        : binOf(size) % heapsBySize,
-                      sizeOfBin(binOf(size)));
+    const auto address = reinterpret_cast<std::uintptr_t>(__builtin_return_address(0));
+    const std::size_t caller = address % heapsByCaller;
+    Bin& bin = binFor(size, caller);
+    if (!bin.newest) return freshBlock(sizeOfBin(binOf(size)), caller);
+    ++bin.room;
+    __builtin_prefetch(bin.newest->next);
+    return std::exchange(bin.newest, bin.newest->next);
 }
 
 void operator delete(void* block) noexcept {
@@ -119,8 +157,9 @@ void operator delete(void* block) noexcept {
 
 // The block that was freed last is still in the processor's cache, so it is handed out first.
 void operator delete(void* block, std::size_t size) noexcept {
-    if (!block || size > largestBinned || memory.bins[binOf(size)].room == 0) return mi_free(block);
-    Bin& bin = memory.bins[binOf(size)];
+    if (!block || size > largestBinned) return mi_free(block);
+    Bin& bin = binFor(size, isKeptApart(size) ? memory.callerOfPage[pageOf(block)] : 0);
+    if (bin.room == 0) return mi_free(block);
     --bin.room;
     bin.newest = new (block) FreeBlock{bin.newest};
 }
