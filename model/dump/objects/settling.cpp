@@ -275,6 +275,17 @@ void keepFromCatchingUp(api::Object& object) {
                 [](Json& content) { content["status"]["lastScheduleTime"] = sim::rfc3339({}); });
 }
 
+// A controller that begins anew retries many times a second. It would take what the next evicted
+// pod frees of a quota, which in the real cluster goes to that pod's replacement.
+void markIfBackedOff(api::Object& workload, const std::vector<Pod*>& pods) {
+    const std::int64_t wanted = workload.kind == Kind::DaemonSet
+                                    ? api::readDaemonSet(workload).status.desiredNumberScheduled
+                                    : api::readWorkload(workload).replicas;
+    const auto isActive = [](const Pod* pod) { return controllers::isActive(*pod); };
+    if (std::ranges::count_if(pods, isActive) < wanted)
+        workload.meta.annotations.set(api::backedOffMark, "true");
+}
+
 } // namespace
 
 void settleWorkloads(Objects& objects, document::Origin& origin) {
@@ -313,10 +324,16 @@ void settleWorkloads(Objects& objects, document::Origin& origin) {
                 if (controllers::isActive(*pod) &&
                     !pod->meta.hasFinalizer(controllers::trackingFinalizer))
                     pod->meta.finalizers.write().emplace_back(controllers::trackingFinalizer);
+    std::set<api::Text> withQuota;
+    for (const api::Object* quota : objects.all(Kind::ResourceQuota))
+        withQuota.insert(quota->meta.ns);
     for (const Kind kind :
          {Kind::ReplicaSet, Kind::StatefulSet, Kind::DaemonSet, Kind::ReplicationController})
-        for (api::Object* workload : objects.all(kind))
+        for (api::Object* workload : objects.all(kind)) {
             completeCounts(*workload, pods[nameOf(workload)]);
+            if (withQuota.contains(workload->meta.ns))
+                markIfBackedOff(*workload, pods[nameOf(workload)]);
+        }
     for (api::Deployment* deployment : objects.all<api::Deployment>())
         completeCounts(*deployment, sets[nameOf(deployment)]);
     for (api::Object* cronJob : objects.all(Kind::CronJob)) keepFromCatchingUp(*cronJob);

@@ -1,5 +1,6 @@
 #include "whatif/weak_spots/weak_spots.h"
 
+#include "api/import_marks.h"
 #include "application/wiring/trees.h"
 #include "manifest/write_yaml.h"
 
@@ -31,8 +32,9 @@ void removeToolsNotes(base::Json& manifest) {
     base::Json& notes = fieldAt(manifest, "metadata.annotations");
     std::erase_if(notes.get_ref<base::Json::object_t&>(), [](const auto& note) {
         const std::string_view name = note.first;
-        return name == "maqueta.dev/assumed" || name.ends_with("/applied") ||
-               name.ends_with("/original") || name.find("last-applied") != std::string_view::npos;
+        return name == api::assumedMark || name == api::backedOffMark ||
+               name.ends_with("/applied") || name.ends_with("/original") ||
+               name.find("last-applied") != std::string_view::npos;
     });
     if (notes.empty()) manifest["metadata"].erase("annotations");
 }
