@@ -1,5 +1,6 @@
 #include "whatif/findings.h"
 
+#include "api/kinds/network/service.h"
 #include "api/kinds/pod_disruption_budget.h"
 #include "api/kinds/volumes.h"
 #include "api/kinds/workloads/batch.h"
@@ -46,6 +47,14 @@ Sentence whereAre(const store::Table& table, const std::set<std::string>& nodes,
     return {MAQUETA_TEXT("WhatIf", "on {n} nodes"), {{"n", std::to_string(nodes.size())}}};
 }
 
+bool hasService(const store::Table& table, const api::Pod& pod) {
+    bool any = false;
+    api::forEachObject(table, api::Kind::Service, pod.meta.ns, [&](const api::Object& service) {
+        any = any || api::readService(service).selects(pod.meta.labels);
+    });
+    return any;
+}
+
 class Finder {
 public:
     Finder(const Aftermath& run, Answer& answer)
@@ -74,6 +83,7 @@ public:
         }
         listMoves();
         findBlocked();
+        findDownDaemonSets();
         countFates();
         for (const auto& [workload, track] : witness_.tracks())
             // A CronJob has no pod most of the time.
@@ -338,7 +348,9 @@ private:
             const api::OwnerReference* owner = pod->meta.controller();
             const bool daemon = owner && owner->kind == "DaemonSet";
             // The control plane consists of mirror pods.
-            const bool missed = answer_.controlPlaneStops && !daemon && belongsToItsNode(*pod);
+            const bool missed = daemon ? std::ranges::count(answer_.down, workloadOf(table_, *pod),
+                                                            &Outage::workload) > 0
+                                       : answer_.controlPlaneStops && belongsToItsNode(*pod);
             count(missed ? Fate::Stuck : Fate::NotNeeded, *pod,
                   {"Pod " + nameOf(*pod), answer_.struck});
             daemons = daemons && (daemon || missed);
@@ -348,9 +360,12 @@ private:
                 MAQUETA_TEXT("WhatIf", "{n|runs|run} again {where}"),
                 MAQUETA_TEXT("WhatIf", "{n|finds|find} no room"),
                 MAQUETA_TEXT("WhatIf", "{n|is|are} tied by a disk {where}"),
-                daemons ? MAQUETA_TEXT("WhatIf", "{n|belongs to a DaemonSet and is|belong to "
-                                                 "DaemonSets and are} not needed")
-                        : MAQUETA_TEXT("WhatIf", "{n|is|are} not needed on another node"),
+                !daemons ? MAQUETA_TEXT("WhatIf", "{n|is|are} not needed on another node")
+                : run_.plan.lost.empty()
+                    ? MAQUETA_TEXT("WhatIf", "{n|belongs to a DaemonSet and stays on its node|"
+                                             "belong to DaemonSets and stay on their nodes}")
+                    : MAQUETA_TEXT("WhatIf", "{n|belongs to a DaemonSet and is|belong to "
+                                             "DaemonSets and are} not needed"),
                 answer_.blocked.empty() ? MAQUETA_TEXT("WhatIf", "{n|is|are} not replaced")
                                         : MAQUETA_TEXT("WhatIf", "{n|does|do} not move")};
             entry.says = {
@@ -407,7 +422,36 @@ private:
                           : MAQUETA_TEXT("WhatIf", "All {n} pods were {where}."),
             {{"n", std::to_string(served)}, {"moves", std::to_string(moves)}},
             {{"where", whereAre(table_, nodes, byZone())}}};
+        if (seat.heldByQuota)
+            outage.reason =
+                inARow({outage.reason,
+                        {MAQUETA_TEXT("WhatIf", "A quota refuses the replacement at first, and the "
+                                                "controller tries again only now and then.")}});
         return outage;
+    }
+
+    // An agent is not missed where its nodes are gone, but one that a Service offers is.
+    void findDownDaemonSets() {
+        std::map<Workload, std::vector<PodRef>> lost;
+        for (const PodRef& pod : witness_.leftWithNodes())
+            if (run_.plan.lost.contains(pod->nodeName.str()))
+                lost[workloadOf(table_, *pod)].push_back(pod);
+        for (const auto& [workload, pods] : lost) {
+            const auto track = witness_.tracks().find(workload);
+            if (workload.kind != "DaemonSet" || track == witness_.tracks().end() ||
+                !track->second.served || track->second.serving > 0 ||
+                !hasService(table_, *pods.front()))
+                continue;
+            Outage outage{workload, answer_.struck};
+            outage.cause = Cause::NotEvicted;
+            outage.reason = {MAQUETA_TEXT("WhatIf", "Its Service has no pod left, because a "
+                                                    "DaemonSet's pods stay with their nodes.")};
+            outage.until = untilBack({});
+            outage.why = {"Pod " + nameOf(*pods.front()), answer_.ended};
+            for (const PodRef& pod : pods) outage.nodes.push_back(pod->nodeName.str());
+            std::sort(outage.nodes.begin(), outage.nodes.end());
+            answer_.down.push_back(std::move(outage));
+        }
     }
 
     void listMilestones() {

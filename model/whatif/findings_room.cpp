@@ -172,6 +172,11 @@ void findUnscheduled(const Aftermath& run, Answer& answer) {
     }
 }
 
+std::int64_t replicasOf(const store::Table& table, const Workload& workload) {
+    const api::Object* object = objectOf(table, workload);
+    return object ? api::readWorkload(*object).replicas : 0;
+}
+
 std::int64_t unmadePods(const store::Table& table, const Workload& workload) {
     const api::Object* object = objectOf(table, workload);
     if (!object || !isScalable(workload)) return 0;
@@ -189,8 +194,12 @@ std::int64_t unmadePods(const store::Table& table, const Workload& workload) {
 void findUnmade(const Aftermath& run, Answer& answer) {
     for (const auto& [workload, track] : run.witness.tracks()) {
         if (!track.edited && (track.vacant.empty() || workload.kind == "StatefulSet")) continue;
+        // What was missing before is not the question's fault, unless it asks for another number.
+        const store::Table before = run.before.storeRoot().table;
+        const bool scaled =
+            replicasOf(before, workload) != replicasOf(run.witness.table(), workload);
         const std::int64_t missing = unmadePods(run.witness.table(), workload) -
-                                     unmadePods(run.before.storeRoot().table, workload);
+                                     (scaled && track.edited ? 0 : unmadePods(before, workload));
         if (missing <= 0) continue;
         Fitting fitting(run.after, workload);
         if (fitting.placeOne()) continue;

@@ -1,6 +1,7 @@
 #include "whatif/witness.h"
 
 #include "api/kinds/network/service.h"
+#include "api/kinds/replica_set.h"
 #include "api/kinds/workloads/apps.h"
 #include "api/kinds/workloads/batch.h"
 #include "api/selectors/matching.h"
@@ -40,6 +41,16 @@ bool inheritsFrom(const api::Pod& heir, const api::Pod& gone) {
     const api::OwnerReference *mine = heir.meta.controller(), *its = gone.meta.controller();
     if (!mine || !its || mine->kind == "StatefulSet") return heir.meta.name == gone.meta.name;
     return mine->kind == "ReplicaSet" || mine->uid == its->uid;
+}
+
+bool wasRefusedByQuota(const store::Table& table, const api::Pod& pod) {
+    const api::OwnerReference* owner = pod.meta.controller();
+    if (!owner) return false;
+    const auto* set = api::objectCast<api::ReplicaSet>(
+        objectOf(table, {owner->kind.str(), pod.meta.ns.str(), owner->name.str()}));
+    const api::Condition* failure =
+        set ? api::findCondition(set->status.conditions, "ReplicaFailure") : nullptr;
+    return failure && failure->message.view().find("exceeded quota") != std::string_view::npos;
 }
 
 } // namespace
@@ -200,7 +211,7 @@ void Witness::look() {
         update(it->second, same ? is : nullptr);
         if (!same) pods_.erase(it);
     });
-    for (const api::Pod* pod : newcomers) welcome(*pod);
+    for (const api::Pod* pod : newcomers) welcome(*pod, before);
     countOutages();
 }
 
@@ -215,7 +226,7 @@ void Witness::lookAtNode(const api::Node* was, const api::Node* is) {
     if (evictsPods(is) && !evictsPods(was)) tainted_[name] = nodeNews_ = now;
 }
 
-void Witness::welcome(const api::Pod& pod) {
+void Witness::welcome(const api::Pod& pod, const store::Table& before) {
     Known& known = meet(pod);
     Track& track = known.track->second;
     if (pod.meta.terminating()) return;
@@ -223,6 +234,9 @@ void Witness::welcome(const api::Pod& pod) {
         track.vacant, [&](std::size_t seat) { return inheritsFrom(pod, *seats_[seat].pod); });
     if (vacant != track.vacant.end()) {
         known.seat = *vacant;
+        Seat& seat = seats_[*vacant];
+        if (world_.now() - seat.since > calmOfOpenSeat && wasRefusedByQuota(before, pod))
+            seat.heldByQuota = true;
         track.vacant.erase(vacant);
     } else if (!track.edited) {
         return; // This pod would come without the question, too.

@@ -45,9 +45,10 @@ public:
         PodRef pod;    // This one sits here, or did so last.
         PodRef placed; // This one had a node last.
         State state = State::Filling;
-        sim::Time since = {}; // The seat has not moved on since then.
-        bool lost = false;    // Its pod was on a lost or drained node.
-        bool served = false;  // Its pod served when it was disturbed.
+        sim::Time since = {};     // The seat has not moved on since then.
+        bool lost = false;        // Its pod was on a lost or drained node.
+        bool served = false;      // Its pod served when it was disturbed.
+        bool heldByQuota = false; // A quota has kept it vacant for a while.
 
         const Workload& workload() const { return track->first; }
         bool open() const { return state != State::Settled && state != State::Dropped; }
@@ -105,7 +106,7 @@ private:
     };
     bool serves(const api::Pod& pod) const;
     Known& meet(const api::Pod& pod);
-    void welcome(const api::Pod& pod);
+    void welcome(const api::Pod& pod, const store::Table& before);
     void update(Known& known, const api::Pod* pod);
     void advance(Known& known);
     Seat& seatOf(Known& known);

@@ -12164,6 +12164,10 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
         <translation>Qué pasa con los %1 pods</translation>
     </message>
     <message>
+        <source>What does not run again</source>
+        <translation>Lo que no vuelve a ejecutarse</translation>
+    </message>
+    <message>
         <source>Pods that find no node</source>
         <translation>Pods que no encuentran nodo</translation>
     </message>
@@ -14451,6 +14455,18 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
     <message>
         <source>{n|is|are} tied by a disk {where}</source>
         <translation>{n|depende|dependen} de un disco {where}</translation>
+    </message>
+    <message>
+        <source>Its Service has no pod left, because a DaemonSet&apos;s pods stay with their nodes.</source>
+        <translation>A su Service no le queda ningún pod, porque los pods de un DaemonSet se quedan con sus nodos.</translation>
+    </message>
+    <message>
+        <source>A quota refuses the replacement at first, and the controller tries again only now and then.</source>
+        <translation>Al principio una cuota rechaza el reemplazo, y el controlador solo lo reintenta de vez en cuando.</translation>
+    </message>
+    <message>
+        <source>{n|belongs to a DaemonSet and stays on its node|belong to DaemonSets and stay on their nodes}</source>
+        <translation>{n|es de un DaemonSet y se queda en su nodo|son de DaemonSets y se quedan en sus nodos}</translation>
     </message>
     <message>
         <source>{n|belongs to a DaemonSet and is|belong to DaemonSets and are} not needed</source>

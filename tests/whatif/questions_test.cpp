@@ -143,6 +143,9 @@ std::vector<AskedRow> rowsOfLosses() {
     using C = AskedCluster;
     const char* onDisk =
         R"({"volumes": [{"name": "d", "persistentVolumeClaim": {"claimName": "data"}}]})";
+    const char* starved = R"({"replicas": 2, "selector": {"matchLabels": {"app": "starved"}},
+        "template": {"metadata": {"labels": {"app": "starved"}},
+            "spec": {"containers": [{"name": "c", "image": "registry.example/app:1"}]}}})";
     return {
         {"pods in both zones survive",
          C().web({"a1", "b1"}).runs("DaemonSet", "agent", {"a1", "a2", "b1", "b2"}),
@@ -169,6 +172,38 @@ std::vector<AskedRow> rowsOfLosses() {
          {{losingB1}},
          {"Without b1, 3 workloads go down. 2 of the 3 stay down.", "stays Terminating",
           "has no controller", "Its only pod is replaced on", "2 are not replaced"}},
+        {"a DaemonSet is missed when its Service has no pod left",
+         C().runs("DaemonSet", "edge", {"b1", "b2"})
+             .runs("DaemonSet", "agent", {"b1", "b2"})
+             .has("v1", "Service", "edge",
+                  R"({"selector": {"app": "edge"}, "ports": [{"port": 80}]})"),
+         {{losingB}},
+         {"Without zone b, edge goes down.", "Its Service has no pod left", "2 are not replaced",
+          "2 belong to DaemonSets and are not needed"}},
+        {"a long outage names the quota that causes it",
+         C().web({"b1"})
+             .has("v1", "ResourceQuota", "q", R"({"hard": {"pods": "1"}})")
+             .patch(Json::parse(R"({"status": {"hard": {"pods": "1"}, "used": {"pods": "1"}}})")),
+         {{losingB1}},
+         {"A quota refuses the replacement at first"}},
+        {"scaling counts the pods that were missing before, too",
+         C().has("apps/v1", "ReplicaSet", "starved", starved)
+             .has("v1", "ResourceQuota", "q", R"({"hard": {"pods": "0"}})")
+             .patch(Json::parse(R"({"status": {"hard": {"pods": "0"}, "used": {"pods": "0"}}})")),
+         {{whatif::Scale{{"ReplicaSet", "default", "starved"}, 3}}},
+         {"3 pods find no room"}},
+        {"a drain leaves the pods of DaemonSets where they are",
+         C().runs("DaemonSet", "agent", {"a1", "b1"}).web({"b1"}),
+         {{drainingB1}},
+         {"1 belongs to a DaemonSet and stays on its node"}},
+        {"what a drain frees of a quota goes to the replacements, not to who has long waited",
+         C().web({"b1", "b1", "b1"})
+             .keepsOfWeb(2)
+             .has("apps/v1", "ReplicaSet", "starved", starved)
+             .has("v1", "ResourceQuota", "q", R"({"hard": {"pods": "3"}})")
+             .patch(Json::parse(R"({"status": {"hard": {"pods": "3"}, "used": {"pods": "3"}}})")),
+         {{drainingB1}},
+         {"3 run again"}},
         {"what was down before is not blamed",
          C().web({"b1"}).patch(Json::parse(R"({"status": {
              "conditions": [{"type": "Ready", "status": "False"}],
