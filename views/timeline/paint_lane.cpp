@@ -107,8 +107,8 @@ void TimelineLane::paintGround(QPainter& p) const {
             p.drawText(QRectF(0, laneY(static_cast<Lane>(i)) - 8, s.left - 10, 16),
                        Qt::AlignRight | Qt::AlignVCenter, laneName(static_cast<Lane>(i)));
     }
-    if (window_.isWhole()) return;
-    // Which part of the run this is.
+    // A bar tells which part of the run this is, unless the words of milestones stand in its place.
+    if (window_.isWhole() || (!five_ && !state_.milestones.empty())) return;
     line(s.left, s.right(), 3, Tone::Line, 4);
     const double part = s.width / window_.room();
     line(s.left + window_.from() * part, s.left + window_.to() * part, 3, Tone::InkFaint, 4);

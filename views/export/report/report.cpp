@@ -35,6 +35,7 @@ public:
             writeOutages(*answer);
             writeFates(*answer);
             writeUnplaced(*answer);
+            writeStranded(*answer);
             if (answer->fit) writeFit(*answer->fit, answer->condition);
         }
         if (report_.weakSpots) writeWeakSpots(*report_.weakSpots);
@@ -210,14 +211,19 @@ private:
                            barCell(outage.length ? 0.8 * outage.length->seconds() / longest : 1),
                            {sentenceText(outage.reason)}};
                    });
-        if (!answer.hiccup.services.empty())
-            pages_.paragraph(
-                counted(
-                    answer.hiccup.services.size(),
+        if (answer.hiccup.services.empty()) return;
+        pages_.paragraph(
+            counted(answer.hiccup.services.size(),
                     tr("1 Service loses some requests for %2, until the dead pods are taken out."),
                     tr("%1 Services lose some requests for %2, until the dead pods are taken out."))
-                    .arg(said(whatif::lengthText(answer.hiccup.length))),
-                14);
+                .arg(said(whatif::lengthText(answer.hiccup.length))),
+            14);
+        QStringList names;
+        for (const std::string& name : answer.hiccup.services)
+            if (std::cmp_less(names.size(), mostRows)) names << said(name);
+        if (std::cmp_less(names.size(), answer.hiccup.services.size()))
+            names << QStringLiteral("…");
+        pages_.paragraph(names.join(QStringLiteral(", ")), 13, regular, Tone::InkSoft);
     }
 
     void writeFates(const whatif::Answer& answer) {
@@ -261,6 +267,15 @@ private:
                     {shortage == answer.shortages.end() ? QString() : sentenceText(shortage->rest),
                      said(entry.second.front()->reason)}};
             });
+    }
+
+    void writeStranded(const whatif::Answer& answer) {
+        if (answer.stranded.empty()) return;
+        pages_.heading(tr("What does not run again"));
+        writeTable({{tr("Pod"), 3.4}, {tr("Why"), 6.6}}, answer.stranded,
+                   [](const whatif::Stranded& each) {
+                       return Row{{said(each.pod), {}, true}, {sentenceText(each.reason)}};
+                   });
     }
 
     void writeFit(const whatif::Fit& fit, const base::Sentence& condition) {
