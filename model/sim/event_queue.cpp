@@ -37,9 +37,8 @@ void siftDown(std::vector<Event>& heap, std::size_t hole, const Event& e) {
         if (first >= count) break;
         const std::size_t end = first + 4 < count ? first + 4 : count;
         std::size_t least = first;
-        // No processor could guess which child it is, so this computes it without a jump.
         for (std::size_t child = first + 1; child < end; ++child)
-            least += (child - least) * std::size_t{before(heap[child], heap[least])};
+            if (before(heap[child], heap[least])) least = child;
         if (!before(heap[least], e)) break;
         heap[hole] = heap[least];
         hole = least;
