@@ -2,6 +2,7 @@
 #include <mimalloc.h>
 
 #include <array>
+#include <atomic>
 #include <cstddef>
 #include <cstdint>
 #include <cstring>
@@ -25,7 +26,7 @@ constexpr std::size_t sizeOfBin(std::size_t bin) {
     if (bin > longestExact) return longestExact + (bin - longestExact) * word;
     return bin < word ? word : bin;
 }
-constexpr std::size_t bytesInBin = 16 * 1024;
+constexpr std::size_t bytesInBin = 64 * 1024;
 constexpr std::uint32_t betweenEmptyings = 1U << 18; // in blocks that came from mimalloc
 constexpr std::size_t cacheLine = 64;
 
@@ -39,7 +40,7 @@ constexpr bool isKeptApart(std::size_t size) {
 constexpr std::size_t heapsBySize = 16; // Neighbouring sizes get different pages.
 constexpr std::size_t heapsByCaller = 61;
 constexpr std::size_t sizesApart = binOf(mostApart) - binOf(leastApart) + 1;
-constexpr std::size_t blocksInBinApart = 16;
+constexpr std::size_t blocksInBinApart = 64;
 
 // mimalloc's pages of small blocks have 64 KiB. Two that get one number only share their bins.
 constexpr std::size_t pages = 32 * 1024;
@@ -80,6 +81,21 @@ void emptyBins() {
         for (Bin& bin : bins) empty(bin);
 }
 
+// mimalloc gives free memory back after 25 ms. A run soon needs it again, and then gets it cleared
+// and in small pages. But with a longer delay some never goes back, which only a small process can
+// afford. Other versions have other names for this option.
+void chooseHowLongFreeMemoryStays() {
+#if MI_MALLOC_VERSION == 209
+    constexpr long smallKib = 512L * 1024;
+    static const long usual = mi_option_get(mi_option_decommit_delay);
+    rusage usage{};
+    const bool small = ::getrusage(RUSAGE_SELF, &usage) == 0 && usage.ru_maxrss < smallKib;
+    static std::atomic<long> chosen = usual;
+    if (const long delay = small ? 1000 : usual; chosen.exchange(delay) != delay)
+        mi_option_set(mi_option_decommit_delay, delay);
+#endif
+}
+
 class Opening {
 public:
     Opening() {
@@ -105,8 +121,10 @@ public:
     if (memory.state == ThreadMemory::State::Unused) {
         thread_local const Opening opening;
     }
-    // A block at the bottom of a bin would keep its page from becoming free for ever.
-    if (++memory.freshBlocks % betweenEmptyings == 0) emptyBins();
+    if (++memory.freshBlocks % betweenEmptyings == 0) {
+        emptyBins(); // A block at the bottom of a bin would keep its page from ever becoming free.
+        chooseHowLongFreeMemoryStays();
+    }
     mi_heap_t*& heap =
         memory.heaps[isKeptApart(size) ? heapsBySize + caller : binOf(size) % heapsBySize];
     if (!heap && memory.state == ThreadMemory::State::Open) heap = mi_heap_new();
