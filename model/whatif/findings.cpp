@@ -1,6 +1,5 @@
 #include "whatif/findings.h"
 
-#include "api/kinds/network/service.h"
 #include "api/kinds/pod_disruption_budget.h"
 #include "api/kinds/volumes.h"
 #include "api/kinds/workloads/batch.h"
@@ -47,14 +46,6 @@ Sentence whereAre(const store::Table& table, const std::set<std::string>& nodes,
     return {MAQUETA_TEXT("WhatIf", "on {n} nodes"), {{"n", std::to_string(nodes.size())}}};
 }
 
-bool hasService(const store::Table& table, const api::Pod& pod) {
-    bool any = false;
-    api::forEachObject(table, api::Kind::Service, pod.meta.ns, [&](const api::Object& service) {
-        any = any || api::readService(service).selects(pod.meta.labels);
-    });
-    return any;
-}
-
 class Finder {
 public:
     Finder(const Aftermath& run, Answer& answer)
@@ -83,7 +74,7 @@ public:
         }
         listMoves();
         findBlocked();
-        findDownDaemonSets();
+        findDownDaemonSets(run_, untilBack({}), answer_);
         countFates();
         for (const auto& [workload, track] : witness_.tracks())
             // A CronJob has no pod most of the time.
@@ -428,30 +419,6 @@ private:
                         {MAQUETA_TEXT("WhatIf", "A quota refuses the replacement at first, and the "
                                                 "controller tries again only now and then.")}});
         return outage;
-    }
-
-    // An agent is not missed where its nodes are gone, but one that a Service offers is.
-    void findDownDaemonSets() {
-        std::map<Workload, std::vector<PodRef>> lost;
-        for (const PodRef& pod : witness_.leftWithNodes())
-            if (run_.plan.lost.contains(pod->nodeName.str()))
-                lost[workloadOf(table_, *pod)].push_back(pod);
-        for (const auto& [workload, pods] : lost) {
-            const auto track = witness_.tracks().find(workload);
-            if (workload.kind != "DaemonSet" || track == witness_.tracks().end() ||
-                !track->second.served || track->second.serving > 0 ||
-                !hasService(table_, *pods.front()))
-                continue;
-            Outage outage{workload, answer_.struck};
-            outage.cause = Cause::NotEvicted;
-            outage.reason = {MAQUETA_TEXT("WhatIf", "Its Service has no pod left, because a "
-                                                    "DaemonSet's pods stay with their nodes.")};
-            outage.until = untilBack({});
-            outage.why = {"Pod " + nameOf(*pods.front()), answer_.ended};
-            for (const PodRef& pod : pods) outage.nodes.push_back(pod->nodeName.str());
-            std::sort(outage.nodes.begin(), outage.nodes.end());
-            answer_.down.push_back(std::move(outage));
-        }
     }
 
     void listMilestones() {

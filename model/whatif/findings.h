@@ -19,5 +19,7 @@ struct Aftermath {
 void findOutcomes(const Aftermath& run, Answer& answer);
 // It fills in `nodes`, and `shortages` by the pods that are unplaced.
 void findShortages(const Aftermath& run, Answer& answer);
+// findOutcomes() calls it. It adds each DaemonSet whose Service has lost all its pods.
+void findDownDaemonSets(const Aftermath& run, const base::Sentence& until, Answer& answer);
 
 } // namespace maqueta::whatif

@@ -192,10 +192,10 @@ std::int64_t unmadePods(const store::Table& table, const Workload& workload) {
 
 // The scheduler never hears of a pod that a quota refuses, or that waits for its StatefulSet.
 void findUnmade(const Aftermath& run, Answer& answer) {
+    const store::Table before = run.before.storeRoot().table;
     for (const auto& [workload, track] : run.witness.tracks()) {
         if (!track.edited && (track.vacant.empty() || workload.kind == "StatefulSet")) continue;
         // What was missing before is not the question's fault, unless it asks for another number.
-        const store::Table before = run.before.storeRoot().table;
         const bool scaled =
             replicasOf(before, workload) != replicasOf(run.witness.table(), workload);
         const std::int64_t missing = unmadePods(run.witness.table(), workload) -
