@@ -6988,6 +6988,10 @@
         <translation>El volcado no tiene un Service de DNS con pods, así que los nombres siempre se resuelven.</translation>
     </message>
     <message>
+        <source>If a quota refuses their missing pods, these workloads are assumed to try again only every 1,000 s: {names}.</source>
+        <translation>Si una cuota rechaza los pods que les faltan, se supone que estas cargas de trabajo solo lo reintentan cada 1000 s: {names}.</translation>
+    </message>
+    <message>
         <source>{count} {count|workload wants|workloads want} more pods than the dump has, and the model tries to start them: {names}.</source>
         <translation>{count} {count|carga de trabajo quiere|cargas de trabajo quieren} más pods de los que hay en el volcado, y el modelo intenta arrancarlos: {names}.</translation>
     </message>

@@ -275,15 +275,19 @@ void keepFromCatchingUp(api::Object& object) {
                 [](Json& content) { content["status"]["lastScheduleTime"] = sim::rfc3339({}); });
 }
 
+std::int64_t podsWantedBy(const api::Object& workload) {
+    return workload.kind == Kind::DaemonSet
+               ? api::readDaemonSet(workload).status.desiredNumberScheduled
+               : api::readWorkload(workload).replicas;
+}
+
 // A controller that begins anew retries many times a second. It would take what the next evicted
 // pod frees of a quota, which in the real cluster goes to that pod's replacement.
-void markIfBackedOff(api::Object& workload, const std::vector<Pod*>& pods) {
-    const std::int64_t wanted = workload.kind == Kind::DaemonSet
-                                    ? api::readDaemonSet(workload).status.desiredNumberScheduled
-                                    : api::readWorkload(workload).replicas;
+bool markIfBackedOff(api::Object& workload, const std::vector<Pod*>& pods) {
     const auto isActive = [](const Pod* pod) { return controllers::isActive(*pod); };
-    if (std::ranges::count_if(pods, isActive) < wanted)
-        workload.meta.annotations.set(api::backedOffMark, "true");
+    if (std::ranges::count_if(pods, isActive) >= podsWantedBy(workload)) return false;
+    workload.meta.annotations.set(api::backedOffMark, "true");
+    return true;
 }
 
 } // namespace
@@ -312,10 +316,7 @@ void settleWorkloads(Objects& objects, document::Origin& origin) {
         for (const api::Object* set : objects.all(kind)) {
             const std::vector<Pod*>& own = pods[nameOf(set)];
             Revisions(objects, *set, own, revisions[nameOf(set)]).settle();
-            const std::int64_t wanted =
-                kind == Kind::StatefulSet ? api::readStatefulSet(*set).spec.replicas
-                                          : api::readDaemonSet(*set).status.desiredNumberScheduled;
-            if (std::ssize(own) < wanted) wanting.insert(qualifiedName(*set));
+            if (std::ssize(own) < podsWantedBy(*set)) wanting.insert(qualifiedName(*set));
         }
     // Before Kubernetes 1.26 a Job counted its pods without this finalizer.
     for (const api::Object* job : objects.all(Kind::Job))
@@ -325,14 +326,16 @@ void settleWorkloads(Objects& objects, document::Origin& origin) {
                     !pod->meta.hasFinalizer(controllers::trackingFinalizer))
                     pod->meta.finalizers.write().emplace_back(controllers::trackingFinalizer);
     std::set<api::Text> withQuota;
+    std::set<std::string> backedOff;
     for (const api::Object* quota : objects.all(Kind::ResourceQuota))
         withQuota.insert(quota->meta.ns);
     for (const Kind kind :
          {Kind::ReplicaSet, Kind::StatefulSet, Kind::DaemonSet, Kind::ReplicationController})
         for (api::Object* workload : objects.all(kind)) {
             completeCounts(*workload, pods[nameOf(workload)]);
-            if (withQuota.contains(workload->meta.ns))
-                markIfBackedOff(*workload, pods[nameOf(workload)]);
+            if (withQuota.contains(workload->meta.ns) &&
+                markIfBackedOff(*workload, pods[nameOf(workload)]))
+                backedOff.insert(qualifiedName(*workload));
         }
     for (api::Deployment* deployment : objects.all<api::Deployment>())
         completeCounts(*deployment, sets[nameOf(deployment)]);
@@ -343,6 +346,10 @@ void settleWorkloads(Objects& objects, document::Origin& origin) {
                         "{count} {count|workload wants|workloads want} more pods than the "
                         "dump has, and the model tries to start them: {names}."),
            wanting);
+    tellOf(origin.assumed,
+           MAQUETA_TEXT("Import", "If a quota refuses their missing pods, these workloads are "
+                                  "assumed to try again only every 1,000 s: {names}."),
+           backedOff);
     if (objects.hasAny(Kind::CronJob))
         origin.assumed.push_back({MAQUETA_TEXT(
             "Import",
