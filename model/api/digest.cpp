@@ -6,7 +6,7 @@
 namespace maqueta::api {
 namespace {
 
-// What was added must live as long as the Digester. The fingerprint is complete when that has gone.
+// A Digester reads texts late, so they must outlive it. Its destructor completes the fingerprint.
 class Digester {
 public:
     explicit Digester(sim::Fingerprint& f) : f_(f) {}

@@ -1,8 +1,8 @@
-// The objects of one kind as a list for each namespace, each object with a number that tells much
-// about it. Whoever looks for a few among thousands reads the numbers instead of the objects.
+// ObjectLists keeps the objects of one kind in a list for each namespace. Each object has a mark,
+// such as the bits of its labels. A controller that looks for a few objects reads the marks first.
 //
-// This only saves time: a list has just what the table that is given has. It is brought there by
-// the difference from the table that was given before.
+// This only saves time, because a list always equals the table that the caller gives. The class
+// updates its lists from the difference between that table and the previous one.
 #pragma once
 
 #include "api/object.h"

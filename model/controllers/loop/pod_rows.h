@@ -69,7 +69,7 @@ private:
             ++next_;
             return true;
         }
-        // The same, after it has dropped those before the pod, and another version of it.
+        // Drops the entries before the pod and any other version of it, and then acts as keep().
         bool reach(const api::Object& pod) {
             for (; next_ < list_.size() && list_[next_].pod->meta.name <= pod.meta.name; ++next_)
                 if (keep(pod)) return true;
@@ -92,7 +92,7 @@ private:
     private:
         std::vector<T>& list_;
         std::size_t filled_ = 0, next_ = 0;
-        std::vector<std::pair<std::size_t, T>> waiting_; // They go before that place.
+        std::vector<std::pair<std::size_t, T>> waiting_; // finish() inserts them there.
     };
 
     KeyMap<sim::Cow<Kept>> kept_;

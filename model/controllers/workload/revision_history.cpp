@@ -27,7 +27,8 @@ const Json& dataOf(const Versioned& revision) {
     return data ? *data : nothing;
 }
 
-// Says what a comparison with revisionDataOf() would, without a copy. False may be wrong.
+// It returns true only if the revision holds that template, and copies nothing to find out. After
+// false, the caller must still compare the two in full.
 bool surelyHolds(const Versioned& revision, api::UnparsedTemplate podTemplate) {
     struct Held {
         std::optional<std::uint64_t> digest;

@@ -2,7 +2,7 @@
 // that a decision never looks at all pods (pkg/scheduler/backend/cache).
 //
 // A node has a slot as long as it is known. Besides the nodes the cache keeps columns by slot for
-// the label keys that are used as topologies, and, for selectors that are asked for again and
+// the label keys of topologies and node selectors, and, for selectors that are asked for again and
 // again, how many matching pods each node has. Both are only a faster way to the same answer: what
 // is not tracked is counted when asked.
 #pragma once
