@@ -1,4 +1,6 @@
 // An engineer asks questions of a small imported cluster, and reads the answers.
+#include "api/kinds/event.h"
+#include "api/walk.h"
 #include "cluster/defaults.h"
 #include "document/replay.h"
 #include "dump/import.h"
@@ -114,6 +116,9 @@ private:
     dump::Dump dump_;
 };
 
+const char* const starved = R"({"replicas": 2, "selector": {"matchLabels": {"app": "starved"}},
+        "template": {"metadata": {"labels": {"app": "starved"}},
+            "spec": {"containers": [{"name": "c", "image": "registry.example/app:1"}]}}})";
 const whatif::Lose losingB{{"zone", "b"}};
 const whatif::Lose losingB1{{"node", "b1"}};
 const whatif::Drain drainingB1{{"node", "b1"}};
@@ -143,9 +148,6 @@ std::vector<AskedRow> rowsOfLosses() {
     using C = AskedCluster;
     const char* onDisk =
         R"({"volumes": [{"name": "d", "persistentVolumeClaim": {"claimName": "data"}}]})";
-    const char* starved = R"({"replicas": 2, "selector": {"matchLabels": {"app": "starved"}},
-        "template": {"metadata": {"labels": {"app": "starved"}},
-            "spec": {"containers": [{"name": "c", "image": "registry.example/app:1"}]}}})";
     return {
         {"pods in both zones survive",
          C().web({"a1", "b1"}).runs("DaemonSet", "agent", {"a1", "a2", "b1", "b2"}),
@@ -196,14 +198,6 @@ std::vector<AskedRow> rowsOfLosses() {
          C().runs("DaemonSet", "agent", {"a1", "b1"}).web({"b1"}),
          {{drainingB1}},
          {"1 belongs to a DaemonSet and stays on its node"}},
-        {"what a drain frees of a quota goes to the replacements, not to who has long waited",
-         C().web({"b1", "b1", "b1"})
-             .keepsOfWeb(2)
-             .has("apps/v1", "ReplicaSet", "starved", starved)
-             .has("v1", "ResourceQuota", "q", R"({"hard": {"pods": "3"}})")
-             .patch(Json::parse(R"({"status": {"hard": {"pods": "3"}, "used": {"pods": "3"}}})")),
-         {{drainingB1}},
-         {"3 run again"}},
         {"what was down before is not blamed",
          C().web({"b1"}).patch(Json::parse(R"({"status": {
              "conditions": [{"type": "Ready", "status": "False"}],
@@ -344,6 +338,23 @@ class QuestionsTest : public QObject {
     }
 
 private Q_SLOTS:
+    // Otherwise it would take what a drain frees of the quota from the evicted pods' replacements.
+    void aWorkloadThatAQuotaStarvesRarelyTriesAgain() {
+        history::History history =
+            AskedCluster()
+                .has("apps/v1", "ReplicaSet", "starved", starved)
+                .has("v1", "ResourceQuota", "q", R"({"hard": {"pods": "0"}})")
+                .patch(Json::parse(R"({"status": {"hard": {"pods": "0"}, "used": {"pods": "0"}}})"))
+                .opened();
+        history.advance(history.now() + sim::minutes(5));
+        std::int64_t tries = 0;
+        api::forEachObject(history.world().storeRoot().table, api::Kind::Event, "default",
+                           [&](const api::Object& object) {
+                               const auto& event = api::objectAs<api::Event>(object);
+                               if (event.reason == "FailedCreate") tries += event.count;
+                           });
+        QVERIFY2(tries >= 1 && tries <= 4, std::to_string(tries).c_str());
+    }
     void nodesAreLost() { askAll(rowsOfLosses()); }
     void nodesAreDrained() { askAll(rowsOfDrains()); }
     void morePodsAreWanted() { askAll(rowsOfRoom()); }
