@@ -1,9 +1,10 @@
-// These figures tell how long the picture of an application takes: its layout, and its export.
+// These figures tell how long a diagram takes: its layout, and its export.
 #include "app/bench/bench.h"
 #include "app/platform/child.h"
 #include "app/platform/folders.h"
 #include "app/platform/process.h"
 #include "application/graph_maker.h"
+#include "diagram/export/outline.h"
 #include "diagram/layout/layout.h"
 #include "sim/rng.h"
 
@@ -47,21 +48,22 @@ std::optional<double> medianOfFive(Measure measure) {
     return seconds[2];
 }
 
+double medianMs(const std::function<void()>& work) {
+    return 1e3 * *medianOfFive([&] {
+               const double begin = platform::threadSeconds();
+               work();
+               return platform::threadSeconds() - begin;
+           });
+}
+
 std::optional<Figure> layoutOfWorkloads(int workloads) {
     const std::vector<base::Json> manifests = seededApplication(workloads);
     diagram::LayoutOptions options;
     options.subject = cluster::Subject::Application;
-    const auto msOf = [](const auto& work) {
-        return 1e3 * *medianOfFive([&] {
-                   const double begin = platform::threadSeconds();
-                   work();
-                   return platform::threadSeconds() - begin;
-               });
-    };
     const auto graph = application::graphOf(manifests);
-    return Figure{msOf([&] { diagram::layoutOf({}, options, graph); }),
+    return Figure{medianMs([&] { diagram::layoutOf({}, options, graph); }),
                   "ms",
-                  {{"graph_ms", msOf([&] { application::graphOf(manifests); })}}};
+                  {{"graph_ms", medianMs([&] { application::graphOf(manifests); })}}};
 }
 
 } // namespace
@@ -108,6 +110,18 @@ std::optional<Figure> layout50(Lab&) {
 
 std::optional<Figure> layout500(Lab&) {
     return layoutOfWorkloads(500);
+}
+
+// All pods wait, so that counting them again for each worker would take seconds.
+std::optional<Figure> outlineFull(Lab&) {
+    cluster::Picture picture =
+        cluster::World(cluster::makeTopology(3, FullCluster::nodes), {}, 1).picture();
+    cluster::PodPicture waiting;
+    waiting.ns = "default";
+    waiting.name = waiting.workload = "job";
+    picture.pods.resize(FullCluster::pods, waiting);
+    const diagram::Layout layout = diagram::layoutOf(picture);
+    return Figure{medianMs([&] { diagram::outlineOf(picture, layout); }), "ms"};
 }
 
 // The application has as many workloads as the online boutique, which is no part of the program.

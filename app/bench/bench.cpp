@@ -7,6 +7,7 @@
 #include "app/platform/folders.h"
 #include "app/platform/process.h"
 #include "app/storage/snapshot_file.h"
+#include "store/member.h"
 
 #include <algorithm>
 #include <array>
@@ -49,6 +50,8 @@ that the figures of dumps read, in any size, for `maqueta import`.
   grade_100                           100 hand-ins of ten minutes each are read and judged,
                                       in processor time
   layout_50, layout_500               the graph and the board of so many workloads, in
+                                      processor time
+  outline_full                        the shapes of a text export of the full size, in
                                       processor time
   boot_full, fill_full                all nodes Ready; then all pods Ready
   rss_full                            memory after ten steady minutes more
@@ -241,6 +244,7 @@ constexpr auto benches = std::to_array<Bench>({
     {"grade_100", grade100},
     {"layout_50", layout50},
     {"layout_500", layout500},
+    {"outline_full", outlineFull},
     {"boot_full", [](Lab& lab) { return inSeconds(lab.full.bootSeconds()); }},
     {"fill_full", [](Lab& lab) { return inSeconds(lab.full.fillSeconds()); }},
     {"rss_full", rssFull},

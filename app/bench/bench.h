@@ -88,6 +88,7 @@ std::span<const Bench> growthBenches();
 std::vector<base::Json> seededApplication(int workloads);
 std::optional<Figure> layout50(Lab& lab);
 std::optional<Figure> layout500(Lab& lab);
+std::optional<Figure> outlineFull(Lab& lab);
 std::optional<Figure> exportApplication(Lab& lab);
 
 // A pod is explained from a dump, and the dump is imported (dumps.cpp).

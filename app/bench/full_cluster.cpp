@@ -2,6 +2,7 @@
 
 #include "api/kinds/node.h"
 #include "api/kinds/pod.h"
+#include "api/walk.h"
 
 namespace maqueta::app {
 namespace {

@@ -3,6 +3,7 @@
 #include "app/course/lesson_file.h"
 #include "app/platform/process.h"
 #include "lessons/exercise/grade.h"
+#include "lessons/exercise/start.h"
 
 namespace maqueta::app {
 namespace {

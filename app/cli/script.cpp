@@ -2,7 +2,7 @@
 
 #include "app/platform/paths.h"
 #include "app/storage/snapshot_file.h"
-#include "base/base64.h"
+#include "base/bytes/base64.h"
 #include "base/fields.h"
 #include "document/document.h"
 #include "manifest/read_file.h"

@@ -5,6 +5,7 @@
 #include "app/platform/process.h"
 #include "base/recover.h"
 #include "base/utf8.h"
+#include "lessons/exercise/start.h"
 #include "manifest/read_file.h"
 
 #include <algorithm>

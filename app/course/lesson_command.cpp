@@ -9,6 +9,7 @@
 #include "app/course/lesson_file.h"
 #include "app/storage/document_file.h"
 #include "lessons/exercise/check.h"
+#include "lessons/exercise/start.h"
 #include "manifest/read_file.h"
 
 #include <algorithm>

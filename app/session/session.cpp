@@ -69,8 +69,30 @@ void Session::post(Command command) {
     {
         const std::lock_guard lock(mutex_);
         commands_.push_back(std::move(command));
+        ++posted_;
     }
     wake_.notify_one();
+}
+
+void Session::whenIdle(std::function<void()> then) {
+    awaitIdle(std::move(then), {});
+}
+
+// A round goes to the thread and back, behind all that is queued either way. The session is idle
+// when nothing but this round was posted since the last one.
+void Session::awaitIdle(std::function<void()> then, std::optional<std::uint64_t> lastRound) {
+    const auto back = [this, then = std::move(then), lastRound] {
+        if (lastRound == posted_ - 1) return then();
+        awaitIdle(then, posted_);
+    };
+    post([this, back] {
+        if (player_) {
+            dirty_ = true;
+            tick(0);
+            inspectAgain();
+        }
+        QMetaObject::invokeMethod(this, back, Qt::QueuedConnection);
+    });
 }
 
 void Session::run() {

@@ -172,6 +172,9 @@ public:
     void seek(sim::Time to);
     // The person's language is another one: what the session says is said anew.
     void languageChanged();
+    // Calls `then` on the window's thread when no command is left: also none that the window gives
+    // in answer to an earlier one.
+    void whenIdle(std::function<void()> then);
     // What is to be known about a part; answered by inspected(), again whenever it changes.
     void inspect(const views::Part& part);
     // What each node would say to a pod as the forms make it, at the displayed moment; answered by
@@ -232,6 +235,7 @@ private:
     friend class Recorder; // It reads the run for a teacher who records.
     using Command = std::function<void()>;
     void post(Command command);
+    void awaitIdle(std::function<void()> then, std::optional<std::uint64_t> lastRound);
     void run();
     // After an exception the film pauses and the person is told. The cluster stays.
     void guarded(const Command& command);
@@ -269,7 +273,8 @@ private:
     std::atomic<bool> openingCancelled_ = false;
     std::atomic<bool> announced_ = false;
     std::atomic<int> editsToShow_ = 0;
-    bool quit_ = false; // under mutex_
+    std::atomic<std::uint64_t> posted_ = 0; // commands so far
+    bool quit_ = false;                     // under mutex_
 
     // Used by the thread alone.
     std::unique_ptr<Player> player_;

@@ -10,16 +10,16 @@
 #include "base/json.h"
 #include "base/ref.h"
 #include "base/result.h"
-#include "store/value.h"
+#include "base/stored_value.h"
 
 namespace maqueta::api {
 
-class Object : public store::Value {
+class Object : public base::StoredValue {
 public:
     explicit Object(Kind k) : kind(k) {}
     // The copy is about to be edited: it computes a digest of its own.
     Object(const Object& other)
-        : store::Value(other), kind(other.kind), meta(other.meta), rest(other.rest) {}
+        : base::StoredValue(other), kind(other.kind), meta(other.meta), rest(other.rest) {}
 
     const Kind kind;
     ObjectMeta meta;
@@ -54,14 +54,14 @@ public:
 // a client brought into the store, nobody reads memory that is not there. Where that matters, use
 // objectCast() and look whether it is one.
 template <class T>
-const T& objectAs(const store::Value* value) {
+const T& objectAs(const base::StoredValue* value) {
     const auto* object = static_cast<const Object*>(value);
     if (object && T::holds(object->kind)) return static_cast<const T&>(*object);
     thread_local const base::Ref<const T> nothing(new T);
     return *nothing;
 }
 template <class T>
-const T& objectAs(const store::Value& value) {
+const T& objectAs(const base::StoredValue& value) {
     return objectAs<T>(&value);
 }
 

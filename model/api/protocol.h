@@ -8,6 +8,7 @@
 #include "api/object.h"
 #include "api/selectors/selector.h"
 #include "sim/time.h"
+#include "store/value.h"
 
 #include <cstdint>
 #include <memory>

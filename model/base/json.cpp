@@ -1,6 +1,6 @@
 #include "base/json.h"
 
-#include "base/encoding.h"
+#include "base/bytes/encoding.h"
 #include "base/json_stream.h"
 
 #include <algorithm>

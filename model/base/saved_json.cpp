@@ -1,6 +1,6 @@
 #include "base/saved_json.h"
 
-#include "base/encoding.h"
+#include "base/bytes/encoding.h"
 
 namespace maqueta::base {
 namespace {

@@ -2,15 +2,15 @@
 // table in defaults.h names those that a document may set, each with its source. Plain data.
 #pragma once
 
-#include "api/serving/server.h"
-#include "cluster/kubectl/person.h"
+#include "api/serving/options.h"
+#include "cluster/kubectl/options.h"
 #include "cluster/transport/load_balancer.h"
 #include "controllers/options.h"
 #include "network/fabric.h"
 #include "node/options.h"
-#include "scheduler/scheduler.h"
+#include "scheduler/options.h"
 #include "sim/time.h"
-#include "store/member.h"
+#include "store/options.h"
 
 namespace maqueta::cluster {
 

@@ -6,8 +6,14 @@
 // its inside.
 #pragma once
 
+#include "api/serving/server.h"
+#include "cluster/kubectl/person.h"
 #include "cluster/trace/beat_text.h"
+#include "cluster/transport/message.h"
 #include "cluster/world.h"
+#include "controllers/controller_manager.h"
+#include "scheduler/scheduler.h"
+#include "store/member.h"
 
 #include <optional>
 

@@ -299,12 +299,38 @@ store::Root World::storeRoot() const {
     return best;
 }
 
+void World::forEachDrain(const std::function<void(const Errand&, const DrainProgress*)>& f) const {
+    for (const network::ProcessId id : *terminals_)
+        if (process(id).running) persons_[process(id).index]->forEachDrain(f);
+}
+
+const store::Member& World::member(const Process& p) const {
+    return *members_[p.index];
+}
+
+const api::ApiServer& World::apiServer(const Process& p) const {
+    return *apiServers_[p.index];
+}
+
+const scheduler::Scheduler& World::schedulerOf(const Process& p) const {
+    return *schedulers_[p.index];
+}
+
+const controllers::ControllerManager& World::controllerManagerOf(const Process& p) const {
+    return *controllerManagers_[p.index];
+}
+
 const node::Kubelet& World::kubelet(const Process& p) const {
     return *kubelets_[p.index];
 }
 
 const ExchangeState& World::exchanges() const {
     return *exchanges_;
+}
+
+bool World::leading(const Process& p) const {
+    if (p.kind == ProcessKind::Scheduler) return schedulerOf(p).leading();
+    return p.kind == ProcessKind::ControllerManager && controllerManagerOf(p).leading();
 }
 
 const api::Client* World::clientOf(const Process& p) const {

@@ -7,12 +7,11 @@
 // network. A world lives on one thread.
 #pragma once
 
-#include "api/serving/server.h"
 #include "base/result.h"
 #include "cluster/acts/intervention.h"
 #include "cluster/etcd/quorum.h"
 #include "cluster/etcd/restore_cost.h"
-#include "cluster/kubectl/person.h"
+#include "cluster/etcd/shelf_snapshot.h"
 #include "cluster/load/visitors.h"
 #include "cluster/machines/clock.h"
 #include "cluster/options.h"
@@ -20,36 +19,44 @@
 #include "cluster/topology.h"
 #include "cluster/trace/because_memory.h"
 #include "cluster/trace/trace.h"
+#include "cluster/transport/connection.h"
 #include "cluster/transport/load_balancer.h"
-#include "cluster/transport/message.h"
-#include "controllers/controller_manager.h"
 #include "network/fabric.h"
 #include "node/runtime.h"
-#include "scheduler/scheduler.h"
 #include "sim/cow.h"
 #include "sim/event_queue.h"
 #include "sim/fingerprint.h"
-#include "store/member.h"
 
+#include <functional>
+
+// The parts are only declared, so that a change of one recompiles only the code that reads it.
+namespace maqueta::api {
+class ApiServer;
+class Client;
+} // namespace maqueta::api
+namespace maqueta::controllers {
+class ControllerManager;
+}
 namespace maqueta::node {
 class Kubelet;
+}
+namespace maqueta::scheduler {
+class Scheduler;
+}
+namespace maqueta::store {
+class Member;
 }
 
 namespace maqueta::cluster {
 
-// A saved picture of the store, on the shelf.
-struct ShelfSnapshot {
-    std::uint32_t number = 0; // from 1
-    std::string machine;
-    sim::Time taken;
-    std::string file = {}; // that it was loaded from; empty = it was saved here
-    store::Snapshot content;
-};
-
+struct DrainProgress;
+struct Envelope;
+struct Errand;
 struct ExchangeState;
 struct SavedState;
 struct SavedMachine;
 
+class Person;
 class Step;
 
 class World {
@@ -102,11 +109,7 @@ public:
     RestoreCost restoreCost(std::uint32_t snapshot) const;
     bool personBusy() const;
     // Of every `kubectl drain` that was asked for and has not ended, oldest terminal first.
-    template <class F>
-    void forEachDrain(F&& f) const {
-        for (const network::ProcessId id : *terminals_)
-            if (process(id).running) persons_[process(id).index]->forEachDrain(f);
-    }
+    void forEachDrain(const std::function<void(const Errand&, const DrainProgress*)>& f) const;
     // Only the first terminal of a machine is there when it is switched on; the others are opened
     // while they are needed.
     bool isFurtherTerminal(network::ProcessId id) const {
@@ -180,7 +183,7 @@ public:
     std::uint64_t raftIdOf(network::MachineId machine) const {
         return machines_[machine.value].raftId;
     }
-    const store::Member& member(const Process& p) const { return *members_[p.index]; }
+    const store::Member& member(const Process& p) const;
     // Of a member that does not run: what it will start from.
     const store::Disk& restingDisk(const Process& p) const { return memberDisks_[p.index]; }
     // etcd's membership as the leader counts it; without one, as the member that applied most does.
@@ -200,13 +203,11 @@ public:
     const LoadBalancer& balancer(const Process& p) const { return *balancers_[p.index]; }
     const std::vector<Fault>& faults() const { return *faults_; }
     const std::vector<CutNetwork>& cuts() const { return *cuts_; }
-    const api::ApiServer& apiServer(const Process& p) const { return *apiServers_[p.index]; }
-    const scheduler::Scheduler& schedulerOf(const Process& p) const {
-        return *schedulers_[p.index];
-    }
-    const controllers::ControllerManager& controllerManagerOf(const Process& p) const {
-        return *controllerManagers_[p.index];
-    }
+    const api::ApiServer& apiServer(const Process& p) const;
+    const scheduler::Scheduler& schedulerOf(const Process& p) const;
+    const controllers::ControllerManager& controllerManagerOf(const Process& p) const;
+    // Whether a scheduler or a controller manager acts as the leader; false of other processes.
+    bool leading(const Process& p) const;
     // The client of a scheduler, a controller manager or the person; nullptr of others.
     const api::Client* clientOf(const Process& p) const;
     const node::Kubelet& kubelet(const Process& p) const;

@@ -2,7 +2,7 @@
 // them for people. intervention.cpp names each field once, for all three.
 #pragma once
 
-#include "base/base64.h"
+#include "base/bytes/base64.h"
 #include "base/fields.h"
 #include "base/utf8.h"
 #include "cluster/acts/intervention.h"

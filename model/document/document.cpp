@@ -1,7 +1,7 @@
 #include "document/document.h"
 
 #include "api/validation/name_rules.h"
-#include "base/encoding.h"
+#include "base/bytes/encoding.h"
 #include "base/fields.h"
 #include "base/saved_json.h"
 #include "cluster/etcd/snapshot_bytes.h"

@@ -9,7 +9,6 @@
 #include "base/fields.h"
 #include "base/json.h"
 #include "base/result.h"
-#include "cluster/options.h"
 #include "cluster/topology.h"
 #include "diagram/layout/fleet/fleet_labels.h"
 #include "diagram/notes/note.h"

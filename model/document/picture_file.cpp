@@ -1,6 +1,6 @@
 #include "document/picture_file.h"
 
-#include "base/base64.h"
+#include "base/bytes/base64.h"
 #include "document/packed.h"
 
 #include <algorithm>

@@ -1,6 +1,6 @@
 #include "document/save_point_text.h"
 
-#include "base/base64.h"
+#include "base/bytes/base64.h"
 #include "cluster/etcd/snapshot_bytes.h"
 #include "document/document.h"
 #include "document/packed.h"

@@ -2,7 +2,7 @@
 
 #include "api/http/route.h"
 #include "api/patching/patch.h"
-#include "base/base64.h"
+#include "base/bytes/base64.h"
 #include "base/saved_json.h"
 #include "cluster/etcd/snapshot_bytes.h"
 #include "document/program_output.h"

@@ -83,10 +83,7 @@ struct HasLeader final : Condition {
         for (std::uint32_t i = 0; i < w.processCount(); ++i) {
             const World::Process& p = w.process(network::ProcessId{i});
             if (p.kind != process || !p.running || p.paused) continue;
-            const bool leads = p.kind == ProcessKind::Scheduler
-                                   ? w.schedulerOf(p).leading()
-                                   : w.controllerManagerOf(p).leading();
-            if (leads && w.machine(p.machine).spec.name == holder) return true;
+            if (w.leading(p) && w.machine(p.machine).spec.name == holder) return true;
         }
         return false;
     }

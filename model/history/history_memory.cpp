@@ -1,6 +1,7 @@
 // A History takes checkpoints, estimates their memory, and drops some to stay within its budget.
 #include "history/history.h"
 #include "history/log_bytes.h"
+#include "store/member.h"
 
 #include <algorithm>
 

@@ -4,6 +4,7 @@
 #include "api/system_objects.h"
 #include "api/walk.h"
 #include "cluster/world.h"
+#include "store/member.h"
 
 namespace maqueta::history {
 namespace {

@@ -6,7 +6,7 @@
 #include "api/patching/patch.h"
 #include "api/system_objects.h"
 #include "api/walk.h"
-#include "base/base64.h"
+#include "base/bytes/base64.h"
 #include "manifest/as_manifest.h"
 #include "manifest/secret_placeholder.h"
 #include "manifest/write_yaml.h"

@@ -1,6 +1,6 @@
 #include "manifest/manifest.h"
 
-#include "base/encoding.h"
+#include "base/bytes/encoding.h"
 #include "manifest/folder.h"
 #include "manifest/original_text.h"
 #include "manifest/pasted_text.h"

@@ -1,6 +1,6 @@
 #include "manifest/read_file.h"
 
-#include "base/encoding.h"
+#include "base/bytes/encoding.h"
 
 #include <algorithm>
 #include <array>

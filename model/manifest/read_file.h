@@ -10,8 +10,8 @@
 
 namespace maqueta::manifest {
 
-// Files, pipes and devices alike, as UTF-8 without a byte-order mark (base/encoding.h); one whose
-// name ends in .gz is unpacked. Refuses what is larger than 256 MiB.
+// Files, pipes and devices alike, as UTF-8 without a byte-order mark (base/bytes/encoding.h); one
+// whose name ends in .gz is unpacked. Refuses what is larger than 256 MiB.
 base::Result<std::string> readFile(const std::filesystem::path& path);
 
 // Whether a file's name has one of these endings, such as ".yaml". Windows programs write them in

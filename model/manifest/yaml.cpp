@@ -1,6 +1,6 @@
 #include "manifest/yaml.h"
 
-#include "base/encoding.h"
+#include "base/bytes/encoding.h"
 #include "manifest/pasted_text.h"
 #include "manifest/yaml/yaml_builder.h"
 #include "manifest/yaml/yaml_words.h"

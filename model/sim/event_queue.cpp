@@ -37,8 +37,15 @@ void siftDown(std::vector<Event>& heap, std::size_t hole, const Event& e) {
         if (first >= count) break;
         const std::size_t end = first + 4 < count ? first + 4 : count;
         std::size_t least = first;
-        for (std::size_t child = first + 1; child < end; ++child)
-            if (before(heap[child], heap[least])) least = child;
+        // Which child is the earliest cannot be predicted, so only a tie takes a branch.
+        std::int64_t soonest = heap[first].at.ns;
+        for (std::size_t child = first + 1; child < end; ++child) {
+            const std::int64_t at = heap[child].at.ns;
+            if (at == soonest && heap[child].seq < heap[least].seq) [[unlikely]]
+                least = child;
+            least = at < soonest ? child : least;
+            soonest = std::min(soonest, at);
+        }
         if (!before(heap[least], e)) break;
         heap[hole] = heap[least];
         hole = least;

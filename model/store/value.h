@@ -2,24 +2,15 @@
 #pragma once
 
 #include "base/ref.h"
+#include "base/stored_value.h"
 #include "base/text.h"
 #include "sim/persistent_map.h"
 
-#include <cstddef>
 #include <cstdint>
 
 namespace maqueta::store {
 
-// Derived from by the owner of the content (the API's objects). Never changed once stored; shared
-// by every member, revision, cache and message that refers to it.
-class Value : public base::RefCounted {
-public:
-    virtual ~Value() = default;
-    // Equal contents have equal digests, in every run.
-    virtual std::uint64_t digest() const = 0;
-    // Size on the wire and on disk, in bytes; an estimate is enough, but a fixed one.
-    virtual std::size_t bytes() const = 0;
-};
+using Value = base::StoredValue;
 using ValueRef = base::Ref<const Value>;
 
 using LeaseId = std::int64_t; // 0 = none

@@ -4,6 +4,8 @@
 #include "api/kinds/volumes.h"
 #include "api/kinds/workloads/batch.h"
 #include "api/walk.h"
+#include "cluster/kubectl/drain_progress.h"
+#include "cluster/kubectl/errand.h"
 #include "cluster/world.h"
 #include "expectations/objects.h"
 #include "scheduler/framework/registry.h"

@@ -4,6 +4,7 @@
 #include "api/kinds/node.h"
 #include "api/kinds/pod.h"
 #include "base/result.h"
+#include "store/value.h"
 #include "whatif/answer.h"
 
 namespace maqueta::whatif {

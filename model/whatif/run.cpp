@@ -3,6 +3,8 @@
 #include "api/kinds/workloads/apps.h"
 #include "api/selectors/node_place.h"
 #include "api/walk.h"
+#include "cluster/kubectl/drain_progress.h"
+#include "cluster/kubectl/errand.h"
 #include "cluster/world.h"
 #include "whatif/findings.h"
 #include "whatif/fitting.h"
@@ -37,9 +39,8 @@ bool leadersWork(const cluster::World& world) {
         const cluster::World::Process& p = world.process({i});
         if (!p.running) continue;
         if (p.kind == cluster::ProcessKind::ControllerManager)
-            manager = manager || world.controllerManagerOf(p).leading();
-        if (p.kind == cluster::ProcessKind::Scheduler)
-            scheduler = scheduler || world.schedulerOf(p).leading();
+            manager = manager || world.leading(p);
+        if (p.kind == cluster::ProcessKind::Scheduler) scheduler = scheduler || world.leading(p);
     }
     return manager && scheduler;
 }

@@ -1,6 +1,5 @@
 #include "views/canvas/words.h"
 
-#include "api/client/client.h"
 #include "cluster/picture/pod_table.h"
 #include "diagram/layout/word_width.h"
 #include "views/style/speaking.h"
@@ -115,7 +114,7 @@ QString processState(const cluster::ProcessPicture& process) {
         if (process.mistaken()) return CanvasText::tr("believes: term %1").arg(process.term);
     } else if (process.repeats > 0) {
         //: %1 how often it has asked again, %2 how often it may
-        return CanvasText::tr("asks again, %1 of %2").arg(process.repeats).arg(api::Repeat::most);
+        return CanvasText::tr("asks again, %1 of %2").arg(process.repeats).arg(process.mostRepeats);
     } else if (process.mistaken()) {
         return CanvasText::tr("believes it leads");
     } else if (process.kind == ProcessKind::ApiServer && !process.healthy) {

@@ -4,6 +4,7 @@
 #include "app/playback/open_player.h"
 #include "cluster/defaults.h"
 #include "lessons/exercise/grade.h"
+#include "lessons/exercise/start.h"
 
 #include <algorithm>
 #include <future>

@@ -2,6 +2,7 @@
 
 #include "cluster/transport/load_balancer.h"
 #include "node/kubelet.h"
+#include "store/member.h"
 
 namespace maqueta::app {
 

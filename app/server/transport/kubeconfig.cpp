@@ -3,7 +3,7 @@
 #include "app/platform/files.h"
 #include "app/platform/folders.h"
 #include "app/platform/paths.h"
-#include "base/base64.h"
+#include "base/bytes/base64.h"
 #include "base/json.h"
 #include "manifest/write_yaml.h"
 #include "manifest/yaml.h"

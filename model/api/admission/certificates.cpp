@@ -7,7 +7,7 @@
 #include "api/registry/refusals.h"
 #include "api/validation/name_rules.h"
 #include "api/validation/pem.h"
-#include "base/base64.h"
+#include "base/bytes/base64.h"
 
 #include <algorithm>
 

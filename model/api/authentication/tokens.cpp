@@ -4,7 +4,7 @@
 #include "api/codec/parts.h"
 #include "api/kinds/pod.h"
 #include "api/registry/registry.h"
-#include "base/base64.h"
+#include "base/bytes/base64.h"
 #include "base/hash.h"
 
 #include <algorithm>

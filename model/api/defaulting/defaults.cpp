@@ -4,7 +4,7 @@
 #include "api/custom/definitions.h"
 #include "api/defaulting/pod_spec.h"
 #include "api/registry/node_ports.h"
-#include "base/base64.h"
+#include "base/bytes/base64.h"
 
 #include <algorithm>
 

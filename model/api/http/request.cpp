@@ -5,7 +5,7 @@
 #include "api/serving/failures.h"
 #include "api/validation/field_error.h"
 #include "api/validation/name_rules.h"
-#include "base/base64.h"
+#include "base/bytes/base64.h"
 
 #include <algorithm>
 #include <charconv>

@@ -6,8 +6,8 @@
 #include "api/discovery.h"
 #include "api/kind.h"
 #include "api/walk.h"
-#include "base/base64.h"
-#include "base/sha256.h"
+#include "base/bytes/base64.h"
+#include "base/bytes/sha256.h"
 
 #include <algorithm>
 

@@ -126,4 +126,11 @@ void setEphemeralStatuses(PodStatus& status, const std::vector<ContainerStatus>&
     status.rest = base::shareJson(std::move(rest));
 }
 
+PodSpec::PodSpec() = default;
+PodSpec::PodSpec(const PodSpec&) = default;
+PodSpec::PodSpec(PodSpec&&) noexcept = default;
+PodSpec& PodSpec::operator=(const PodSpec&) = default;
+PodSpec& PodSpec::operator=(PodSpec&&) noexcept = default;
+PodSpec::~PodSpec() = default;
+
 } // namespace maqueta::api

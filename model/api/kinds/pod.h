@@ -60,6 +60,14 @@ struct NodeAffinity {
 };
 
 struct PodSpec {
+    PodSpec();
+    // Defined in one file: who holds a copy need not compile the copying of all that is in it.
+    PodSpec(const PodSpec&);
+    PodSpec(PodSpec&&) noexcept;
+    PodSpec& operator=(const PodSpec&);
+    PodSpec& operator=(PodSpec&&) noexcept;
+    ~PodSpec();
+
     std::vector<Container> initContainers;
     std::vector<Container> containers;
     StringMap nodeSelector;

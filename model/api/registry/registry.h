@@ -11,6 +11,7 @@
 #include "api/admission/options.h"
 #include "api/protocol.h"
 #include "api/registry/object_source.h"
+#include "api/serving/options.h"
 #include "network/ip_range.h"
 #include "sim/rng.h"
 
@@ -19,9 +20,6 @@
 #include <vector>
 
 namespace maqueta::api {
-
-// kubeadm gives --service-cluster-ip-range this value.
-inline constexpr network::IpRange usualServiceRange{network::ip(10, 96, 0, 0), 12};
 
 struct RequestContext {
     sim::Time now;

@@ -3,6 +3,7 @@
 #pragma once
 
 #include "api/object.h"
+#include "store/value.h"
 
 #include <set>
 

@@ -3,7 +3,7 @@
 #include "api/codec/versions.h"
 #include "api/schema/times.h"
 #include "api/schema/tree.h"
-#include "base/base64.h"
+#include "base/bytes/base64.h"
 #include "base/utf8.h"
 #include "sim/time.h"
 

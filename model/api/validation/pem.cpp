@@ -1,6 +1,6 @@
 #include "api/validation/pem.h"
 
-#include "base/base64.h"
+#include "base/bytes/base64.h"
 
 namespace maqueta::api {
 namespace {

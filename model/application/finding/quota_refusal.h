@@ -3,6 +3,7 @@
 #pragma once
 
 #include "application/finding/entry.h"
+#include "store/value.h"
 
 namespace maqueta::application::finding {
 

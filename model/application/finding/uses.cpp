@@ -1,7 +1,7 @@
 // This file finds the ConfigMaps, Secrets and claims that something uses, and the claims' volumes.
 #include "api/kinds/volumes.h"
 #include "application/finding/remedies.h"
-#include "base/base64.h"
+#include "base/bytes/base64.h"
 
 #include <algorithm>
 

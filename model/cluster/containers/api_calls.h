@@ -1,6 +1,7 @@
 // A pod that dials the Service `kubernetes` is answered by an API server of the model.
 #pragma once
 
+#include "api/serving/server.h"
 #include "cluster/world.h"
 
 namespace maqueta::cluster {

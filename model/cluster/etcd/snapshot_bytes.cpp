@@ -5,6 +5,7 @@
 #include "base/hash.h"
 #include "base/json.h"
 #include "base/prefetch.h"
+#include "cluster/etcd/shelf_snapshot.h"
 
 #include <charconv>
 

@@ -10,12 +10,13 @@
 #pragma once
 
 #include "base/result.h"
-#include "cluster/world.h"
 
 #include <string>
 #include <string_view>
 
 namespace maqueta::cluster {
+
+struct ShelfSnapshot;
 
 inline constexpr int snapshotFormat = 1;
 inline constexpr std::uint64_t snapshotChecksumSeed = 0x6d61717565746121ULL;

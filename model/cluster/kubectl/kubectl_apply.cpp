@@ -4,7 +4,7 @@
 #include "api/defaulting/without_defaults.h"
 #include "api/patching/changes.h"
 #include "api/patching/patch.h"
-#include "base/base64.h"
+#include "base/bytes/base64.h"
 #include "cluster/kubectl/errand.h"
 
 namespace maqueta::cluster {

@@ -11,24 +11,12 @@
 #include "api/client/client.h"
 #include "cluster/kubectl/drain_progress.h"
 #include "cluster/kubectl/errand.h"
+#include "cluster/kubectl/options.h"
 #include "sim/persistent_map.h"
 
 #include <vector>
 
 namespace maqueta::cluster {
-
-struct PersonOptions {
-    sim::Duration requestTimeout = sim::seconds(30);
-    sim::Duration retryEvery = sim::seconds(1);
-    int attempts = 10;
-    // Whoever types within this time of the last command means it to follow that one; later ones
-    // get a terminal of their own.
-    sim::Duration patience = sim::seconds(2);
-    // Of a drain: a budget that forbids an eviction is asked again, pods that end are waited for
-    // (kubectl/pkg/drain/drain.go).
-    sim::Duration evictionRetry = sim::seconds(5);
-    sim::Duration drainLook = sim::seconds(1);
-};
 
 // How an errand ended.
 struct ErrandEnd {

@@ -150,4 +150,11 @@ MachineSpec Picture::another(Role role) const {
             .zone = fewest == zones.end() ? std::string() : std::string(fewest->first)};
 }
 
+Picture::Picture() = default;
+Picture::Picture(const Picture&) = default;
+Picture::Picture(Picture&&) noexcept = default;
+Picture& Picture::operator=(const Picture&) = default;
+Picture& Picture::operator=(Picture&&) noexcept = default;
+Picture::~Picture() = default;
+
 } // namespace maqueta::cluster

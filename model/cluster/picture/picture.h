@@ -46,6 +46,7 @@ struct ProcessPicture {
     sim::Duration repeatLeft;
     sim::Duration repeatWait;
     int repeats = 0;
+    int mostRepeats = 0;
     // etcd only
     Membership membership = Membership::None;
     bool heard = false; // by the leader
@@ -107,6 +108,14 @@ struct PictureScope {
 };
 
 struct Picture {
+    Picture();
+    // Defined in one file: who holds a copy need not compile the copying of all that is in it.
+    Picture(const Picture&);
+    Picture(Picture&&) noexcept;
+    Picture& operator=(const Picture&);
+    Picture& operator=(Picture&&) noexcept;
+    ~Picture();
+
     sim::Time now;
     PictureScope scope;
     std::vector<std::string> namespaces; // all that there are

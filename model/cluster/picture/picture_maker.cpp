@@ -4,12 +4,16 @@
 #include "api/authorization/rules.h"
 #include "api/kinds/lease.h"
 #include "api/names.h"
+#include "api/serving/server.h"
 #include "api/treatment.h"
 #include "api/walk.h"
 #include "cluster/picture/traffic_picture_maker.h"
 #include "cluster/picture/workload_picture_maker.h"
 #include "cluster/world.h"
 #include "controllers/autoscaling/node_groups.h"
+#include "controllers/controller_manager.h"
+#include "scheduler/scheduler.h"
+#include "store/member.h"
 
 #include <algorithm>
 
@@ -74,6 +78,7 @@ private:
             if (const api::Client* client = p.running ? w_.clientOf(p) : nullptr) {
                 const api::Client::Rest rest = client->resting();
                 out.repeats = rest.number;
+                out.mostRepeats = api::Repeat::most;
                 if (rest.number > 0) {
                     out.repeatWait = rest.length;
                     out.repeatLeft =

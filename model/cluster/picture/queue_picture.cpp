@@ -2,6 +2,7 @@
 
 #include "base/sentence.h"
 #include "cluster/world.h"
+#include "scheduler/scheduler.h"
 
 namespace maqueta::cluster {
 namespace {

@@ -4,6 +4,7 @@
 #include "cluster/world.h"
 #include "node/kubelet.h"
 #include "scheduler/explain/cluster_input.h"
+#include "scheduler/scheduler.h"
 
 #include <algorithm>
 

@@ -6,7 +6,7 @@
 // data, so that it can leave the world's thread.
 #pragma once
 
-#include "api/protocol.h"
+#include "base/ref.h"
 #include "cluster/acts/intervention.h"
 #include "cluster/trace/beat_field.h"
 #include "network/address.h"
@@ -19,6 +19,10 @@
 #include <string>
 #include <utility>
 #include <vector>
+
+namespace maqueta::api {
+struct Response;
+}
 
 namespace maqueta::cluster {
 
@@ -198,7 +202,8 @@ public:
     virtual void onSent(const Envelope&) {}
     virtual void onArrived(const Envelope&) {}
     // What a real client's request came to (ClientRequest), by the number of the act.
-    virtual void onAnswer(std::uint64_t /*act*/, const api::ResponseRef& /*answer*/) {}
+    virtual void onAnswer(std::uint64_t /*act*/, const base::Ref<const api::Response>& /*answer*/) {
+    }
 };
 
 // Looks away.

@@ -3,7 +3,7 @@
 #include "api/authentication/namespace_objects.h"
 #include "api/authentication/tokens.h"
 #include "api/codec/parts.h"
-#include "base/base64.h"
+#include "base/bytes/base64.h"
 #include "controllers/loop/step.h"
 
 namespace maqueta::controllers {

@@ -7,6 +7,7 @@
 
 #include "api/object.h"
 #include "sim/cow.h"
+#include "store/value.h"
 
 #include <vector>
 

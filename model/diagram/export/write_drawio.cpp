@@ -1,4 +1,4 @@
-#include "base/base64.h"
+#include "base/bytes/base64.h"
 #include "diagram/export/graph_rows.h"
 #include "diagram/export/write_text.h"
 

@@ -1,7 +1,7 @@
 #include "dump/read/dump_reader.h"
 
 #include "api/schema/protobuf.h"
-#include "base/encoding.h"
+#include "base/bytes/encoding.h"
 #include "dump/read/archive.h"
 #include "dump/read/collector.h"
 #include "dump/read/etcd_file.h"

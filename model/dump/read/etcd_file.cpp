@@ -1,6 +1,6 @@
 #include "dump/read/etcd_file.h"
 
-#include "base/sha256.h"
+#include "base/bytes/sha256.h"
 
 #include <map>
 #include <set>

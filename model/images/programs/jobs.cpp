@@ -1,5 +1,5 @@
 // This file has the programs that serve nobody: hello-world, pause and kube-webhook-certgen.
-#include "base/base64.h"
+#include "base/bytes/base64.h"
 #include "base/json.h"
 #include "images/programs/programs.h"
 #include "images/programs/server.h"

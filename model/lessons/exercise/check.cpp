@@ -1,5 +1,6 @@
 #include "lessons/exercise/check.h"
 
+#include "lessons/exercise/start.h"
 #include "lessons/exercise/student_run.h"
 
 #include <algorithm>

@@ -2,6 +2,7 @@
 
 #include "cluster/containers/sessions.h"
 #include "document/replay.h"
+#include "lessons/exercise/start.h"
 #include "lessons/exercise/student_run.h"
 #include "lessons/exercise/tools.h"
 

@@ -3,10 +3,11 @@
 #pragma once
 
 #include "lessons/exercise/hand_in.h"
-#include "lessons/exercise/referee.h"
-#include "lessons/exercise/start.h"
+#include "lessons/exercise/standings.h"
 
 namespace maqueta::lessons {
+
+struct Start;
 
 // It is plain data, and may cross threads. All its moments are those of `replay`.
 struct Grade {

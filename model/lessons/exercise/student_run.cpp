@@ -2,6 +2,7 @@
 
 #include "expectations/trial.h"
 #include "lessons/act_words.h"
+#include "lessons/exercise/start.h"
 
 #include <algorithm>
 

@@ -3,6 +3,8 @@
 #pragma once
 
 #include "lessons/exercise/grade.h"
+#include "lessons/exercise/referee.h"
+#include "lessons/values.h"
 
 namespace maqueta::lessons {
 

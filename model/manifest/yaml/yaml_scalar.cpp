@@ -1,6 +1,6 @@
 #include "manifest/yaml/yaml_scalar.h"
 
-#include "base/base64.h"
+#include "base/bytes/base64.h"
 #include "base/utf8.h"
 
 #include <algorithm>

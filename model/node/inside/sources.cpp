@@ -2,7 +2,7 @@
 
 #include "api/authentication/tokens.h"
 #include "api/codec/parts.h"
-#include "base/base64.h"
+#include "base/bytes/base64.h"
 #include "node/pod/status.h"
 #include "node/pod/words.h"
 

@@ -4,6 +4,7 @@
 #include "api/kinds/pod_rest.h"
 #include "node/options.h"
 #include "node/pod/needs.h"
+#include "store/value.h"
 
 #include <map>
 

@@ -1,6 +1,6 @@
 #include "shell/net/web.h"
 
-#include "base/base64.h"
+#include "base/bytes/base64.h"
 
 namespace maqueta::shell {
 

@@ -4,6 +4,7 @@
 
 #include "api/kinds/node.h"
 #include "api/kinds/pod_disruption_budget.h"
+#include "store/value.h"
 #include "whatif/answer.h"
 
 #include <map>

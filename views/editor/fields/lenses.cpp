@@ -1,6 +1,6 @@
 #include "views/editor/fields/lenses.h"
 
-#include "base/base64.h"
+#include "base/bytes/base64.h"
 #include "base/quantity.h"
 #include "base/terminal/shell_words.h"
 #include "base/utf8.h"

@@ -1,6 +1,6 @@
 #include "views/export/web/web_picture.h"
 
-#include "base/base64.h"
+#include "base/bytes/base64.h"
 #include "diagram/export/outline.h"
 #include "document/packed.h"
 #include "views/canvas/words.h"

@@ -3,7 +3,7 @@
 #include "app/course/course.h"
 #include "app/course/grading.h"
 #include "app/platform/files.h"
-#include "base/encoding.h"
+#include "base/bytes/encoding.h"
 #include "base/saved_json.h"
 #include "views/lessons/results/results_page.h"
 

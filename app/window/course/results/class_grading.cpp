@@ -3,6 +3,7 @@
 #include "app/course/grading.h"
 #include "app/platform/process.h"
 #include "base/recover.h"
+#include "lessons/exercise/start.h"
 #include "lessons/exercise/student_run.h"
 
 #include <QFileInfo>

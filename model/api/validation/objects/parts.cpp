@@ -1,6 +1,6 @@
 // Several kinds share these parts.
 #include "api/validation/objects/rules.h"
-#include "base/base64.h"
+#include "base/bytes/base64.h"
 
 #include <algorithm>
 

@@ -1,6 +1,6 @@
 // These tools treat their input as bytes: they encode, sum, show and copy it.
-#include "base/base64.h"
-#include "base/sha256.h"
+#include "base/bytes/base64.h"
+#include "base/bytes/sha256.h"
 #include "shell/applets/tools.h"
 #include "shell/limits.h"
 

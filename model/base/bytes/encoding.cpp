@@ -1,4 +1,4 @@
-#include "base/encoding.h"
+#include "base/bytes/encoding.h"
 
 #include "base/utf8.h"
 
