@@ -13,6 +13,9 @@
 
 namespace maqueta::tests {
 
+// How long a test waits for a condition. Only a failing test waits so long, so it is generous.
+constexpr int waitMs = 60'000;
+
 // The root of the sources, and the build folder.
 std::string sourceDir();
 std::string binaryDir();

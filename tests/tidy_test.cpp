@@ -1,6 +1,6 @@
 // Small by habit, as a test: no source over 600 lines (the aim is 500), no line over 100 columns,
-// no folder over 30 files, and no mark of unfinished work in what ships. Each rule is itself tested
-// on a planted bad file.
+// no folder over 30 files, no mark of unfinished work in what ships, and no test that waits by the
+// clock. Each rule is itself tested on a planted bad file.
 #include "source_tree.h"
 #include "test_program.h"
 
@@ -60,6 +60,15 @@ void checkMarks(const SourceFile& file, std::vector<Finding>& findings) {
     });
 }
 
+// A fixed pause, or Qt's limit of five seconds, is too short on a busy machine.
+void checkWaits(const SourceFile& file, std::vector<Finding>& findings) {
+    static const QRegularExpression byClock(R"(\b(QTRY_[A-Z2]+\(|q(Wait|Sleep)\((?!0\))))");
+    forEachLine(file.text, [&](int number, std::string_view line) {
+        if (QString::fromStdString(std::string(line)).contains(byClock))
+            findings.push_back({file.path, number, "wait for a condition, with tests::waitMs"});
+    });
+}
+
 // Nobody reads through the recordings and the golden pictures, so they do not count.
 void checkFolders(const std::vector<SourceFile>& files, std::vector<Finding>& findings) {
     std::map<std::string, int> counts;
@@ -76,6 +85,7 @@ std::vector<Finding> check(const std::vector<SourceFile>& files) {
     for (const SourceFile& file : files) {
         if (isCpp(file.path)) checkSize(file, findings);
         if (!file.path.starts_with("tests/")) checkMarks(file, findings);
+        if (file.path.starts_with("tests/") && isCpp(file.path)) checkWaits(file, findings);
     }
     checkFolders(files, findings);
     if (files.empty()) findings.push_back({".", 0, "no files found"});
@@ -137,6 +147,16 @@ private Q_SLOTS:
         const auto findings = check(files);
         QCOMPARE(findings.size(), std::size_t(1));
         QCOMPARE(findings.front().text(), std::string("model/api:0: 31 files"));
+    }
+
+    void aWaitByTheClockIsReported() {
+        const auto findingsOf = [](const std::string& name, const std::string& arguments) {
+            return checkOne("tests/a.cpp", name + "(" + arguments + ");\n").size();
+        };
+        QCOMPARE(findingsOf("QTest::qWait", "200"), std::size_t(1));
+        QCOMPARE(findingsOf("QTRY_VERIFY", "done"), std::size_t(1));
+        QCOMPARE(findingsOf("QTest::qWait", "0"), std::size_t(0));
+        QCOMPARE(findingsOf("QTRY_VERIFY_WITH_TIMEOUT", "done, waitMs"), std::size_t(0));
     }
 
     void anUnfinishedMarkIsReported() {

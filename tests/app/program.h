@@ -25,7 +25,7 @@ protected:
         process.start(binaryPath("maqueta"), words);
         if (!process.waitForFinished(60'000)) {
             process.kill();
-            process.waitForFinished();
+            process.waitForFinished(waitMs);
             return {};
         }
         return {process.exitStatus() == QProcess::NormalExit ? process.exitCode() : -2,

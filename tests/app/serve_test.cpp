@@ -23,7 +23,7 @@ class ServeTest : public maqueta::tests::ProgramTest {
         }
         ~Serving() {
             if (process_.state() != QProcess::NotRunning)
-                process_.kill(), process_.waitForFinished();
+                process_.kill(), process_.waitForFinished(maqueta::tests::waitMs);
         }
         // "export KUBECONFIG=..."
         QString line() {
@@ -115,7 +115,7 @@ private Q_SLOTS:
         QTRY_VERIFY_WITH_TIMEOUT(
             !copies().isEmpty() &&
                 read(QDir(folder_.path()).relativeFilePath(copies().first())).contains("precious"),
-            60'000);
+            maqueta::tests::waitMs);
         QCOMPARE(killed.end(SIGKILL).status, -2);
         const QString copy = copies().first();
 
@@ -249,7 +249,8 @@ private Q_SLOTS:
         const auto exec = [&](const char* line) {
             return type(QString("exec deploy/web -- ") + line);
         };
-        QTRY_VERIFY(exec("curl -s http://web").out.contains("Welcome to nginx!"));
+        QTRY_VERIFY_WITH_TIMEOUT(exec("curl -s http://web").out.contains("Welcome to nginx!"),
+                                 maqueta::tests::waitMs);
         QCOMPARE(exec("curl web -so /dev/null -w %{http_code}").out, "200");
         const Ending unknown = exec("curl nosuch");
         QCOMPARE(unknown.status, 6);
@@ -276,7 +277,7 @@ private Q_SLOTS:
         for (int i = 0; i < 2; ++i)
             QVERIFY(type("get --raw /index.html --server http://" + local).out.contains("nginx!"));
         forward.kill();
-        forward.waitForFinished();
+        forward.waitForFinished(maqueta::tests::waitMs);
 
         QByteArray bytes;
         for (int i = 0; i < 300'000; ++i) bytes += static_cast<char>(i * 7 / 3);

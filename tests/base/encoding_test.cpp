@@ -1,5 +1,5 @@
 // Texts in the encodings that people's programs save them in.
-#include "base/encoding.h"
+#include "base/bytes/encoding.h"
 #include "base/json.h"
 #include "test_program.h"
 

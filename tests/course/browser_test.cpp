@@ -203,11 +203,11 @@ private Q_SLOTS:
         QTRY_VERIFY_WITH_TIMEOUT(heard().contains("When workers fail"), tests::waitMs);
         QCOMPARE(heard().filter(", finished"), QStringList());
         stage_.preferences().setLanguage("es");
-        QTRY_VERIFY(heard().contains("Cuando fallan los workers"));
+        QTRY_VERIFY_WITH_TIMEOUT(heard().contains("Cuando fallan los workers"), tests::waitMs);
         stage_.preferences().setLanguage("en");
-        QTRY_VERIFY(heard().contains("When workers fail"));
+        QTRY_VERIFY_WITH_TIMEOUT(heard().contains("When workers fail"), tests::waitMs);
         stage_.window().activateWindow();
-        QVERIFY(QTest::qWaitForWindowActive(&stage_.window()));
+        QVERIFY(QTest::qWaitForWindowActive(&stage_.window(), tests::waitMs));
         press(Qt::Key_Escape);
         QVERIFY(stage_.canvas()->isVisible());
     }
@@ -248,7 +248,7 @@ private Q_SLOTS:
 
         const QString title = QString::fromStdString(app::loadLesson("start-up")->title.en);
         stage_.key(Qt::Key_K, Qt::ControlModifier);
-        QTRY_VERIFY(QApplication::activePopupWidget());
+        QTRY_VERIFY_WITH_TIMEOUT(QApplication::activePopupWidget(), tests::waitMs);
         auto* letters = QApplication::activePopupWidget()->findChild<QLineEdit*>();
         letters->setText(title);
         QTest::keyClick(letters, Qt::Key_Return);

@@ -2,6 +2,8 @@
 // the browser can resolve no name, so nothing here touches a network.
 #pragma once
 
+#include "test_program.h"
+
 #include <QJsonArray>
 #include <QJsonDocument>
 #include <QJsonObject>
@@ -34,7 +36,7 @@ public:
     ~Chromium() {
         session_.clear();
         call("Browser.close");
-        process_.waitForFinished();
+        process_.waitForFinished(waitMs);
     }
     Q_DISABLE_COPY_MOVE(Chromium)
 

@@ -4,6 +4,7 @@
 #include "app/window/actions/acts.h"
 #include "app/window/course/exercise/exercise_connections.h"
 #include "lessons/exercise/grade.h"
+#include "lessons/exercise/start.h"
 #include "test_program.h"
 #include "views/canvas/canvas_scene.h"
 #include "views/lessons/exercise/exercise_panel.h"
@@ -68,10 +69,10 @@ private Q_SLOTS:
         views::ShellView shell;
         shell.resize(600, 200);
         shell.show();
-        QVERIFY(QTest::qWaitForWindowExposed(&shell));
+        QVERIFY(QTest::qWaitForWindowExposed(&shell, tests::waitMs));
         const QByteArray full(shell.cells().width(), 'x');
         shell.take(QByteArray(40, '\n') + full + "y");
-        QTRY_VERIFY(shell.verticalScrollBar()->isVisible());
+        QTRY_VERIFY_WITH_TIMEOUT(shell.verticalScrollBar()->isVisible(), tests::waitMs);
         QVERIFY2(shell.text().contains(full + "\ny"), qPrintable(shell.text()));
     }
 

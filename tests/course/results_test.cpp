@@ -4,6 +4,7 @@
 #include "app/storage/document_file.h"
 #include "app/window/course/results/replay_pane.h"
 #include "app/window/course/results/results_connections.h"
+#include "lessons/exercise/start.h"
 #include "test_program.h"
 #include "views/lessons/results/results_page.h"
 #include "window/window_stage.h"
@@ -66,7 +67,7 @@ class ResultsTest : public QObject {
         };
         QVERIFY(stage_.withBox([&] { click(button); }, answer));
         stage_.window().activateWindow();
-        QVERIFY(QTest::qWaitForWindowActive(&stage_.window()));
+        QVERIFY(QTest::qWaitForWindowActive(&stage_.window(), waitMs));
     }
 
 private Q_SLOTS:

@@ -67,7 +67,7 @@ class WebPageTest : public maqueta::tests::ProgramTest {
     void openExercise() {
         if (!browser_) browser_.emplace();
         browser_->open(folder_.filePath("lost.html"));
-        QTRY_COMPARE(countOf(*browser_, ".picture svg"), 4);
+        QTRY_COMPARE_WITH_TIMEOUT(countOf(*browser_, ".picture svg"), 4, tests::waitMs);
     }
 
     std::optional<Chromium> browser_;

@@ -5,7 +5,6 @@
 #include "diagram/export/write_text.h"
 #include "test_program.h"
 
-#include <QElapsedTimer>
 #include <QMap>
 #include <QProcess>
 #include <QRegularExpression>
@@ -335,18 +334,14 @@ private Q_SLOTS:
         QVERIFY(diagram::writeMermaid(outline).find("worker-2000") != std::string::npos);
     }
 
-    // However many wait: counting again for each worker takes seconds.
-    void podsAreCountedOnce() {
+    // The row outline_full of `maqueta bench` has the time that this takes.
+    void waitingPodsAreCountedOnNoWorker() {
         Picture picture = clusterOf(5000);
         for (auto& pod : picture.pods) pod.machine = -1;
         picture.pods.resize(150'000, picture.pods.back());
         const diagram::Layout layout = diagram::layoutOf(picture);
-        QElapsedTimer clock;
-        clock.start();
         const diagram::Outline outline = diagram::outlineOf(picture, layout);
-        const qint64 took = clock.elapsed();
         for (const auto& shape : outline.shapes) QVERIFY(!shape.id.starts_with("pods/"));
-        QVERIFY2(took < 400, qPrintable(QStringLiteral("%1 ms").arg(took)));
     }
 
     // What no line orders is put side by side by Graphviz: a page would show it too small to read.

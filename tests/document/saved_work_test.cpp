@@ -2,7 +2,7 @@
 // behaves otherwise.
 #include "app/storage/document_file.h"
 #include "app/storage/snapshot_file.h"
-#include "base/base64.h"
+#include "base/bytes/base64.h"
 #include "cluster/model_number.h"
 #include "document/manifests.h"
 #include "document/notes_json.h"
@@ -10,8 +10,6 @@
 #include "document/save_point_text.h"
 #include "document/shown.h"
 #include "stories/story.h"
-
-#include <QElapsedTimer>
 
 using namespace maqueta;
 using base::Json;

@@ -1,5 +1,5 @@
 // A document for a picture has no value of a Secret, wherever the value had got to.
-#include "base/base64.h"
+#include "base/bytes/base64.h"
 #include "cluster/etcd/snapshot_bytes.h"
 #include "document/packed.h"
 #include "document/secrets.h"

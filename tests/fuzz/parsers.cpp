@@ -3,7 +3,7 @@
 #include "api/codec/codec.h"
 #include "api/schedule.h"
 #include "api/schema/protobuf.h"
-#include "base/base64.h"
+#include "base/bytes/base64.h"
 #include "base/hash.h"
 #include "cluster/etcd/snapshot_bytes.h"
 #include "document/document.h"

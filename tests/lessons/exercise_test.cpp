@@ -1,6 +1,8 @@
 // Students solve the sample exercise well, badly and dishonestly, and each gets the right grade.
 #include "lessons/exercise/check.h"
 #include "lessons/exercise/grade.h"
+#include "lessons/exercise/referee.h"
+#include "lessons/exercise/start.h"
 #include "test_program.h"
 
 #include <QFile>

@@ -1,6 +1,7 @@
 // What clients send that nobody planned for gets the answer that Kubernetes gives, and the cluster
 // goes on. The expected answers were asked of kube-apiserver 1.32.
 #include "base/recover.h"
+#include "cluster/transport/message.h"
 #include "document/document.h"
 #include "manifest/yaml.h"
 #include "server/handler_stage.h"

@@ -164,13 +164,13 @@ private Q_SLOTS:
         });
         connect(&session, &app::Session::manifestsSaved, this, [&] { heard << "saved"; });
         session.openEmpty();
-        QTRY_VERIFY_WITH_TIMEOUT(session.latest(), 60'000);
+        QTRY_VERIFY_WITH_TIMEOUT(session.latest(), tests::waitMs);
         for (const char* name : {"c", "b", "a"}) session.edit(fresh("ConfigMap", name));
         session.act(powerCut());
         const QTemporaryDir folder;
         session.saveManifests(folder.filePath("all.yaml"));
-        QTRY_COMPARE_WITH_TIMEOUT(heard, (QStringList{"c", "b", "a", "saved"}), 60'000);
-        QTRY_COMPARE(session.latest()->edits.size(), 4U);
+        QTRY_COMPARE_WITH_TIMEOUT(heard, (QStringList{"c", "b", "a", "saved"}), tests::waitMs);
+        QTRY_COMPARE_WITH_TIMEOUT(session.latest()->edits.size(), 4U, tests::waitMs);
         QCOMPARE(session.latest()->branches.size(), 1U);
         QFile file(folder.filePath("all.yaml"));
         QVERIFY(file.open(QIODevice::ReadOnly));

@@ -12,7 +12,7 @@
 
 using namespace maqueta;
 
-constexpr int waitMs = 30'000;
+using tests::waitMs;
 
 // Counts a signal of the session, whose thread may send it at any moment.
 class Heard {

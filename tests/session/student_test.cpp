@@ -6,6 +6,7 @@
 #include "app/session/reasons.h"
 #include "application/graph.h"
 #include "lessons/exercise/grade.h"
+#include "lessons/exercise/start.h"
 #include "test_program.h"
 
 #include <QFile>

@@ -27,7 +27,7 @@ class OracleTest : public QObject {
         process.setWorkingDirectory(folder.path());
         process.setStandardInputFile(QProcess::nullDevice());
         process.start(busybox, {"sh", "-c", QString::fromStdString(script)});
-        if (!process.waitForFinished()) return "It did not end.";
+        if (!process.waitForFinished(tests::waitMs)) return "It did not end.";
         return process.readAllStandardOutput().toStdString() + "\nstatus " +
                std::to_string(process.exitCode());
     }

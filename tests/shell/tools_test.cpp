@@ -187,7 +187,7 @@ private Q_SLOTS:
             real.start(busybox, {"sh", "-c", QString::fromStdString(script)});
             real.write(QByteArray::fromStdString(input));
             real.closeWriteChannel();
-            QVERIFY(real.waitForFinished());
+            QVERIFY(real.waitForFinished(tests::waitMs));
             const QByteArray asked = QByteArray::fromStdString(script + " gives ");
             QCOMPARE(asked + QByteArray::fromStdString(tests::LonePod().sh(script, input).out),
                      asked + real.readAllStandardOutput());

@@ -1,5 +1,6 @@
 // etcd on machines of its own: what each of the two sorts of machine takes down with it, and what
 // not.
+#include "api/serving/server.h"
 #include "stories/story.h"
 #include "test_program.h"
 

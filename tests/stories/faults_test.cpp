@@ -1,5 +1,7 @@
 // Faults that last: what each does, how it shows, and that healing it brings the cluster back.
 #include "cluster/saved_state.h"
+#include "scheduler/scheduler.h"
+#include "store/member.h"
 #include "stories/story.h"
 #include "test_program.h"
 

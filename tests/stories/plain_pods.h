@@ -5,6 +5,7 @@
 #include "api/kinds/pod.h"
 #include "api/names.h"
 #include "api/system_objects.h"
+#include "api/walk.h"
 #include "cluster/world.h"
 #include "traffic/policies.h"
 

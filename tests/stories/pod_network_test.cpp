@@ -1,6 +1,7 @@
 // Every node has a part of the cluster's pod network, however many there are, unless the network
 // may not grow.
 #include "api/kinds/event.h"
+#include "api/walk.h"
 #include "cluster/defaults.h"
 #include "stories/story.h"
 #include "test_program.h"

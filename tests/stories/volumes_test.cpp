@@ -2,6 +2,7 @@
 #include "api/kinds/attachments.h"
 #include "api/kinds/event.h"
 #include "api/kinds/volumes.h"
+#include "api/walk.h"
 #include "stories/story.h"
 #include "test_program.h"
 

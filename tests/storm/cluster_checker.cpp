@@ -3,8 +3,10 @@
 #include "api/kinds/node.h"
 #include "api/kinds/pod.h"
 #include "api/names.h"
+#include "api/serving/server.h"
 #include "api/walk.h"
 #include "node/kubelet.h"
+#include "store/member.h"
 #include "traffic/rules.h"
 
 #include <map>

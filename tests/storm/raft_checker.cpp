@@ -1,4 +1,5 @@
 #include "storm/raft_checker.h"
+#include "store/member.h"
 
 #include <algorithm>
 

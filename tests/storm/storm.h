@@ -3,6 +3,7 @@
 #pragma once
 
 #include "document/document.h"
+#include "sim/fingerprint.h"
 #include "storm/court.h"
 
 #include <map>

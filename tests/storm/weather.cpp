@@ -1,5 +1,6 @@
 #include "storm/weather.h"
 
+#include "store/member.h"
 #include "storm/scripts.h"
 
 #include <algorithm>

@@ -1,6 +1,7 @@
 // A canvas on the screen, as large as at the first launch, with a stage's present moment on it.
 #pragma once
 
+#include "test_program.h"
 #include "tests/views/stage.h"
 #include "views/canvas/canvas_view.h"
 
@@ -15,7 +16,7 @@ inline std::unique_ptr<views::CanvasView> openCanvas(Stage& stage) {
     canvas->resize(1300, 640);
     canvas->setFrame(stage.here());
     canvas->show();
-    [&] { QVERIFY(QTest::qWaitForWindowExposed(canvas.get())); }();
+    [&] { QVERIFY(QTest::qWaitForWindowExposed(canvas.get(), waitMs)); }();
     return canvas;
 }
 

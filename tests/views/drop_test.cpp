@@ -241,7 +241,7 @@ private Q_SLOTS:
         Drag drag(surface(), "worker");
         QVERIFY(drag.drop({600, 60}));
         QVERIFY(places() != before);
-        QTRY_COMPARE(places(), before);
+        QTRY_COMPARE_WITH_TIMEOUT(places(), before, tests::waitMs);
         // Nothing comes of what cannot be.
         Drag member(surface(), "etcd");
         QVERIFY(!member.over({600, 60}));

@@ -154,7 +154,7 @@ private Q_SLOTS:
         probe.start(ffprobe,
                     {"-v", "error", "-count_frames", "-show_entries",
                      "stream=width,height,nb_read_frames", "-of", "csv=p=0", file.fileName()});
-        QVERIFY(probe.waitForFinished(30'000));
+        QVERIFY(probe.waitForFinished(tests::waitMs));
         QCOMPARE(probe.readAllStandardError(), QByteArray());
         QCOMPARE(probe.readAllStandardOutput().trimmed(), QByteArray("60,40,20"));
     }

@@ -13,6 +13,7 @@
 #include "cluster/kubectl/kubectl_apply.h"
 #include "manifest/as_manifest.h"
 #include "manifest/manifest.h"
+#include "test_program.h"
 #include "views/canvas/object_ids.h"
 #include "views/editor/editor_panel.h"
 #include "views/editor/form/field_editor.h"
@@ -36,7 +37,7 @@ public:
         panel.resize(1190, 600);
         panel.show();
         panel.activateWindow();
-        (void)QTest::qWaitForWindowActive(&panel);
+        (void)QTest::qWaitForWindowActive(&panel, waitMs);
     }
 
     // Makes what the palette makes, and selects it.

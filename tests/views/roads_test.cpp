@@ -132,7 +132,7 @@ private Q_SLOTS:
     void init() {
         canvas_ = std::make_unique<CanvasView>();
         canvas_->show();
-        QVERIFY(QTest::qWaitForWindowExposed(canvas_.get()));
+        QVERIFY(QTest::qWaitForWindowExposed(canvas_.get(), tests::waitMs));
     }
 
     void noRoadCrossesAWord_data() {

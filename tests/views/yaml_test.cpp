@@ -18,7 +18,6 @@
 #include <QToolButton>
 
 #include <cmath>
-#include <ctime>
 
 using namespace maqueta;
 
@@ -104,7 +103,7 @@ private Q_SLOTS:
         window_->resize(560, 240);
         window_->show();
         window_->activateWindow();
-        QVERIFY(QTest::qWaitForWindowActive(window_.get()));
+        QVERIFY(QTest::qWaitForWindowActive(window_.get(), tests::waitMs));
         show(web());
         text_->setFocus();
         QTest::mouseClick(text_->viewport(), Qt::LeftButton);
@@ -210,7 +209,7 @@ private Q_SLOTS:
         QVERIFY(editor_->text().contains("\n  kind: Deployment\n"));
         key(Qt::Key_Backtab, Qt::ShiftModifier);
         QCOMPARE(editor_->text(), before);
-        QTRY_VERIFY(!editor_->isTyped());
+        QTRY_VERIFY_WITH_TIMEOUT(!editor_->isTyped(), tests::waitMs);
         key(Qt::Key_Escape);
         key(Qt::Key_Tab);
         QVERIFY(!text_->hasFocus());
@@ -292,7 +291,7 @@ private Q_SLOTS:
     void faultsStandAtTheirLines() {
         caretBehind("replicas: 2");
         type(": 3");
-        QTRY_COMPARE(text_->remarks().size(), 1);
+        QTRY_COMPARE_WITH_TIMEOUT(text_->remarks().size(), 1, tests::waitMs);
         QCOMPARE(text_->remarks()[0].line, lineOf("replicas"));
         apply();
         QVERIFY(sent_.empty());
@@ -313,7 +312,8 @@ private Q_SLOTS:
 
         caretBehind("replica");
         type("z");
-        QTRY_VERIFY(text_->remarks().value(0).says.contains("no field spec.replicazs"));
+        QTRY_VERIFY_WITH_TIMEOUT(text_->remarks().value(0).says.contains("no field spec.replicazs"),
+                                 tests::waitMs);
     }
 
     void aMissingFieldIsNamedAndALostCommentIsToldBeforehand() {
@@ -327,7 +327,7 @@ private Q_SLOTS:
         QVERIFY(!warns());
         caretBehind("replicas: 12");
         text_->insertPlainText(" # for the exams");
-        QTRY_VERIFY(warns());
+        QTRY_VERIFY_WITH_TIMEOUT(warns(), tests::waitMs);
         apply();
         editor_->showAnswer(
             {.object = {"Deployment", "shop", "web"},
@@ -338,7 +338,8 @@ private Q_SLOTS:
     void anotherNameOrDocumentMakesAnotherObjectAndSaysSo() {
         caretBehind("name: web");
         type("2");
-        QTRY_VERIFY(text_->remarks().value(0).says.contains("Deployment shop/web stays"));
+        QTRY_VERIFY_WITH_TIMEOUT(
+            text_->remarks().value(0).says.contains("Deployment shop/web stays"), tests::waitMs);
         key(Qt::Key_Backspace);
         text_->appendPlainText("---\napiVersion: v1\nkind: ConfigMap\nmetadata: {name: Pages}");
         apply();
@@ -378,15 +379,11 @@ private Q_SLOTS:
                              {"kind", "ConfigMap"},
                              {"metadata", {{"name", "big"}, {"namespace", "shop"}}},
                              {"data", {{"lines", lines}, {"word", word}}}};
-        const std::clock_t start = std::clock();
         show(big);
         QCoreApplication::processEvents();
-        const std::clock_t shown = std::clock();
         caretBehind("setting0 = a");
         type("nother");
         QCoreApplication::processEvents();
-        const auto ms = [](std::clock_t ticks) { return long(ticks * 1000 / CLOCKS_PER_SEC); };
-        qInfo("shown in %ld ms, six keys in %ld ms", ms(shown - start), ms(std::clock() - shown));
         for (const QString& line : editor_->text().split('\n'))
             QVERIFY(line.size() <= views::longestYamlLine);
         apply();

@@ -31,7 +31,7 @@ private:
             QMouseEvent move(QEvent::MouseMove, p, lane->mapToGlobal(p), Qt::NoButton,
                              Qt::LeftButton, {});
             QApplication::sendEvent(lane, &move);
-            QTest::qWait(15);
+            stage_.settle();
         }
         QTest::mouseRelease(lane, Qt::LeftButton, {}, at(to));
     }
@@ -46,15 +46,9 @@ private:
     }
     // The beat that runs after an act, or a step, is over.
     void rests() {
-        double movie = -1;
-        // On a busy computer a film that runs may stand for a moment, too.
-        const auto stands = [&] {
-            QTest::qWait(60);
-            const auto moment = stage_.session().latest();
-            return std::exchange(movie, moment->frame.movieMs) == moment->frame.movieMs &&
-                   moment->rests;
-        };
-        QVERIFY(QTest::qWaitFor(stands, tests::waitMs));
+        stage_.settle();
+        QTRY_VERIFY_WITH_TIMEOUT(stage_.now().rests, tests::waitMs);
+        stage_.settle();
     }
     // The button in the status bar that names the branch.
     QToolButton* opener() const {
@@ -78,7 +72,7 @@ private:
             for (QAction* action : menu->actions())
                 if (action->menu() && action->text().startsWith(branch)) {
                     tests::clickEntry(menu, action);
-                    QTRY_VERIFY(action->menu()->isVisible());
+                    QTRY_VERIFY_WITH_TIMEOUT(action->menu()->isVisible(), tests::waitMs);
                     done = click(action->menu(), entry);
                 }
             if (!done) menu->close();
@@ -159,7 +153,7 @@ private Q_SLOTS:
                 button->setFocus();
                 QTest::keyClick(button, Qt::Key_Return); // means the button that has the focus
             }
-        QTRY_VERIFY(!form());
+        QTRY_VERIFY_WITH_TIMEOUT(!form(), tests::waitMs);
         QCOMPARE(stage_.now().branches.size(), std::size_t{2});
         choose("branch 2", "Delete");
         QTest::keyClick(form(), Qt::Key_Return);

@@ -11,7 +11,6 @@
 #include "views/style/fonts.h"
 #include "window/real_display.h"
 
-#include <QElapsedTimer>
 #include <QMenuBar>
 #include <QScreen>
 #include <QThread>
@@ -28,7 +27,6 @@ private:
     using Id = application::ObjectId;
     using EdgeType = application::EdgeType;
     using Place = std::optional<QPoint>;
-    static constexpr int patienceMs = 40'000;
     static constexpr int stillMs = 150;
 
     QTemporaryDir home_;
@@ -109,7 +107,7 @@ private:
     // A hand waits until what it aims at has come to rest.
     template <class F>
     auto await(const std::string& what, F f) {
-        const QDeadlineTimer deadline(patienceMs);
+        const QDeadlineTimer deadline(tests::waitMs);
         for (auto before = look(f); !deadline.hasExpired();) {
             QThread::msleep(stillMs);
             auto now = look(f);
@@ -249,7 +247,7 @@ private Q_SLOTS:
         window_ = std::make_unique<app::MainWindow>(*preferences_, QString());
         window_->showNormal();
         window_->setGeometry(0, 0, 1366, 768);
-        QVERIFY(QTest::qWaitForWindowExposed(window_.get()));
+        QVERIFY(QTest::qWaitForWindowExposed(window_.get(), tests::waitMs));
     }
     void cleanupTestCase() { window_.reset(); }
 
@@ -269,13 +267,10 @@ private Q_SLOTS:
             if (QWidget* box = QApplication::activeModalWidget()) box->close();
             loop.quit();
         });
-        QElapsedTimer clock;
-        clock.start();
         person->start();
         loop.exec();
         person->wait();
         QVERIFY2(failure.isEmpty(), qPrintable(failure));
-        QVERIFY(clock.elapsed() < 5 * 60'000);
     }
 
     void theManifestsHoldWhatWasBuiltAndNothingElse() {

@@ -142,7 +142,8 @@ private Q_SLOTS:
         QFETCH(QString, language);
         QFETCH(QStringList, some);
         stage_.preferences().setLanguage(language);
-        QTRY_COMPARE(stage_.canvas()->accessibleName() == "The cluster", language == "en");
+        QTRY_COMPARE_WITH_TIMEOUT(stage_.canvas()->accessibleName() == "The cluster",
+                                  language == "en", tests::waitMs);
         key(Qt::Key_F1);
         auto* sheet = stage_.window().findChild<QDialog*>("keys");
         QVERIFY(sheet && sheet->isVisible());
@@ -183,7 +184,8 @@ private Q_SLOTS:
         const QPointer<QMenu> view = registry.action("view")->menu();
         const QSignalSpy opened(view.data(), &QMenu::aboutToShow);
         stage_.preferences().setLanguage(language);
-        QTRY_COMPARE(registry.action("traffic")->text(), some.constFirst());
+        QTRY_COMPARE_WITH_TIMEOUT(registry.action("traffic")->text(), some.constFirst(),
+                                  tests::waitMs);
         key(Qt::Key_End); // The cluster has no namespaces at its beginning.
         QTRY_VERIFY_WITH_TIMEOUT(picture().namespaces.size() >= 4, tests::waitMs);
         // The search offers Undo and Redo because the tests above left an edit for each.

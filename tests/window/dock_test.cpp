@@ -79,8 +79,8 @@ private Q_SLOTS:
         const QSize low(960, 522);
         window.dock()->close();
         window.resize(low);
-        QTRY_COMPARE(window.size(), low);
-        QTRY_VERIFY(stage_.canvas()->height() >= 310);
+        QTRY_COMPARE_WITH_TIMEOUT(window.size(), low, waitMs);
+        QTRY_VERIFY_WITH_TIMEOUT(stage_.canvas()->height() >= 310, waitMs);
         std::vector<views::Written> words;
         stage_.canvas()->recordWords(&words);
         stage_.canvas()->grab();
@@ -96,7 +96,7 @@ private Q_SLOTS:
         QVERIFY(window.rect().contains(window.statusBar()->geometry()));
         QVERIFY(stage_.canvas()->height() >= 150);
         window.resize(before);
-        QTRY_COMPARE(window.size(), before);
+        QTRY_COMPARE_WITH_TIMEOUT(window.size(), before, waitMs);
     }
 
     // Each link of the chain beside the list moves the time cursor.

@@ -8,6 +8,7 @@
 #include "views/style/system_keys.h"
 #include "window/window_stage.h"
 
+#include <QAbstractButton>
 #include <QComboBox>
 #include <QDialogButtonBox>
 #include <QDir>
@@ -55,15 +56,22 @@ class WindowFilesTest : public QObject {
         const auto answer = [&](QWidget* box) {
             const QPointer<QWidget> asked = qobject_cast<QMessageBox*>(box);
             const auto isGone = [&] { return !asked || !asked->isVisible(); };
-            // On a busy machine a box may not be active yet when the key comes. A button that is
-            // pressed by its key shows it for a moment.
-            for (int i = 0; asked && !answered && i < 10; ++i) {
-                box->activateWindow();
-                if (QTest::qWaitForWindowActive(box))
+            // A new box may not take the first key. A button that is pressed by its key shows it
+            // for a moment.
+            const auto press = [&] {
+                if (isGone()) return true;
+                const auto buttons = box->findChildren<QAbstractButton*>();
+                if (std::any_of(buttons.begin(), buttons.end(),
+                                std::mem_fn(&QAbstractButton::isDown)))
+                    return false;
+                if (box->isActiveWindow())
                     QTest::keyClick(box, key,
                                     key == Qt::Key_Escape ? Qt::NoModifier : Qt::AltModifier);
-                answered = QTest::qWaitFor(isGone, 2000);
-            }
+                else
+                    box->activateWindow();
+                return false;
+            };
+            answered = asked && QTest::qWaitFor(press, tests::waitMs);
             if (!answered) box->close();
         };
         QVERIFY(stage_.withBox([&] { stage_.key(Qt::Key_S, Qt::ControlModifier); }, answer));
@@ -245,7 +253,7 @@ private Q_SLOTS:
                 dialog->findChild<QLineEdit*>()->setText(file("shop.yaml"));
                 auto* save = dialog->findChild<QDialogButtonBox*>()->button(QDialogButtonBox::Save);
                 // It waits until the folder was read.
-                if (QTest::qWaitFor([&] { return save->isEnabled(); }))
+                if (QTest::qWaitFor([&] { return save->isEnabled(); }, tests::waitMs))
                     save->click();
                 else
                     dialog->reject();

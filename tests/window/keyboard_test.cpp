@@ -102,10 +102,10 @@ private Q_SLOTS:
     // The arrows belong to the cut while it is drawn, and to time before and after.
     void aCutIsDrawnByKeysAlone() {
         session().pause();
-        QTRY_VERIFY(now().rests);
+        QTRY_VERIFY_WITH_TIMEOUT(now().rests, waitMs);
         const double before = movie();
         canvas()->beginCut();
-        QTRY_VERIFY(canvas()->hasFocus());
+        QTRY_VERIFY_WITH_TIMEOUT(canvas()->hasFocus(), waitMs);
         const QImage drawn = canvas()->grab().toImage();
         key(Qt::Key_Left);
         stage_.settle();
@@ -135,14 +135,14 @@ private Q_SLOTS:
                           stage_.window().width() >= 1500;
         select("worker-1");
         QVERIFY(!inspector->isVisible()); // a double click may follow
-        QTest::qWait(QApplication::doubleClickInterval() + 200);
+        tests::outlastDoubleClick();
         QCOMPARE(inspector->isVisible(), room);
         if (room && stage_.window().width() < 1500) QCOMPARE(canvas()->zoom(), before);
         canvas()->select({});
         QVERIFY(!inspector->isVisible());
         canvas()->zoomBy(1.5); // now it keeps its size whatever the width
         select("worker-1");
-        QTRY_VERIFY(inspector->isVisible());
+        QTRY_VERIFY_WITH_TIMEOUT(inspector->isVisible(), waitMs);
         canvas()->select({});
         canvas()->fit();
     }

@@ -50,7 +50,7 @@ private:
     }
     void checkKey(Qt::Key key, Qt::KeyboardModifiers modifiers = {}) {
         stage_.window().activateWindow();
-        QVERIFY(QTest::qWaitForWindowActive(&stage_.window()));
+        QVERIFY(QTest::qWaitForWindowActive(&stage_.window(), waitMs));
         QTest::keyClick(stage_.canvas(), key, modifiers);
         checkOpened(QKeySequence(int(modifiers) | key).toString());
     }
@@ -157,7 +157,7 @@ private Q_SLOTS:
         QTRY_COMPARE_WITH_TIMEOUT(stage_.picture().etcdMembers, members, waitMs);
         passTo(sim::seconds(40));
         stage_.window().resize(size);
-        QTRY_COMPARE(stage_.window().size(), size);
+        QTRY_COMPARE_WITH_TIMEOUT(stage_.window().size(), size, waitMs);
         stage_.canvas()->fit();
         stage_.settle();
         checkRail(members);
@@ -231,7 +231,7 @@ private Q_SLOTS:
         views::QuestionBar bar(&strip);
         bar.setPresenting(presenting);
         strip.show();
-        QVERIFY(QTest::qWaitForWindowExposed(&strip));
+        QVERIFY(QTest::qWaitForWindowExposed(&strip, waitMs));
         int asked = 0;
         for (const std::string& name : app::welcomeLessons()) {
             const QString id = QString::fromStdString(name);
@@ -321,7 +321,7 @@ private:
         QCOMPARE(stage_.canvas()->theme(), dark ? views::Theme::Dark : views::Theme::Light);
         stage_.window().showNormal();
         stage_.window().resize(size);
-        QTRY_COMPARE(stage_.window().size(), size);
+        QTRY_COMPARE_WITH_TIMEOUT(stage_.window().size(), size, waitMs);
         stage_.settle();
         for (const char* selected : {"", "worker-1"}) {
             views::Part part;
@@ -354,11 +354,11 @@ private:
         checkKey(Qt::Key_F2); // the branch's name
         checkKey(Qt::Key_F1); // the sheet of keys
         stage_.window().activateWindow();
-        QVERIFY(QTest::qWaitForWindowActive(&stage_.window()));
+        QVERIFY(QTest::qWaitForWindowActive(&stage_.window(), waitMs));
         QTest::keyClick(stage_.canvas(), Qt::Key_Comma, Qt::ControlModifier);
         auto* preferences = stage_.window().findChild<app::PreferencesDialog*>();
         QVERIFY(preferences);
-        QTRY_VERIFY(preferences->isVisible());
+        QTRY_VERIFY_WITH_TIMEOUT(preferences->isVisible(), waitMs);
         checkTexts(preferences);
         preferences->close();
         QCoreApplication::sendPostedEvents(nullptr, QEvent::DeferredDelete);

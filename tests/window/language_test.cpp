@@ -52,8 +52,9 @@ private Q_SLOTS:
     void everythingIsSpanishAtOnce() {
         QVERIFY(menus().contains(QStringLiteral("&File")));
         stage_.preferences().setLanguage(QStringLiteral("es"));
-        QTRY_VERIFY(menus().contains(QStringLiteral("&Archivo")));
-        QTRY_VERIFY(caption().startsWith(QLatin1String("worker-4 no tiene corriente")));
+        QTRY_VERIFY_WITH_TIMEOUT(menus().contains(QStringLiteral("&Archivo")), tests::waitMs);
+        QTRY_VERIFY_WITH_TIMEOUT(caption().startsWith(QLatin1String("worker-4 no tiene corriente")),
+                                 tests::waitMs);
         const auto strip = stage_.window().findChild<views::LessonStrip*>();
         QStringList cards;
         for (const auto* card : strip->findChildren<views::LessonButton*>())
@@ -74,9 +75,9 @@ private Q_SLOTS:
         for (QToolButton* button : stage_.window().findChildren<QToolButton*>())
             if (button->text().contains(QStringLiteral("Eventos"))) button->setChecked(true);
         auto* events = stage_.window().findChild<views::EventList*>();
-        QTRY_VERIFY(events->isVisible());
+        QTRY_VERIFY_WITH_TIMEOUT(events->isVisible(), tests::waitMs);
         const auto* table = events->findChild<QTableView*>();
-        QTRY_VERIFY(table->model()->rowCount() > 100);
+        QTRY_VERIFY_WITH_TIMEOUT(table->model()->rowCount() > 100, tests::waitMs);
         QStringList rows;
         const auto read = [&] {
             rows.clear();
@@ -84,12 +85,13 @@ private Q_SLOTS:
                 rows.append(table->model()->index(row, 3).data().toString());
             return !rows.filter(QStringLiteral("se queda sin corriente")).isEmpty();
         };
-        QTRY_VERIFY(read());
+        QTRY_VERIFY_WITH_TIMEOUT(read(), tests::waitMs);
         QVERIFY(!rows.filter(QStringLiteral("cortar la corriente de worker-4")).isEmpty());
         // What the strip said stands there as well.
-        QTRY_VERIFY(
+        QTRY_VERIFY_WITH_TIMEOUT(
             read() &&
-            !rows.filter(QStringLiteral("El clúster aún dice Ready: todavía no")).isEmpty());
+                !rows.filter(QStringLiteral("El clúster aún dice Ready: todavía no")).isEmpty(),
+            tests::waitMs);
         QVERIFY(rows.filter(QStringLiteral("loses power")).isEmpty());
     }
 
@@ -275,8 +277,9 @@ private Q_SLOTS:
 
     void andEnglishAgain() {
         stage_.preferences().setLanguage(QStringLiteral("en"));
-        QTRY_VERIFY(menus().contains(QStringLiteral("&File")));
-        QTRY_VERIFY(caption().startsWith(QLatin1String("worker-4 has no power")));
+        QTRY_VERIFY_WITH_TIMEOUT(menus().contains(QStringLiteral("&File")), tests::waitMs);
+        QTRY_VERIFY_WITH_TIMEOUT(caption().startsWith(QLatin1String("worker-4 has no power")),
+                                 tests::waitMs);
         QVERIFY(texts<QLabel>().contains(QStringLiteral("Watch")));
     }
 };

@@ -120,7 +120,8 @@ private Q_SLOTS:
             {"quota", "Resource quota", "Cuota"}};
         for (const std::size_t column : {2U, 1U}) {
             stage_.preferences().setLanguage(column == 1 ? "en" : "es");
-            QTRY_COMPARE(canvas()->accessibleName() == "The cluster", column == 1);
+            QTRY_COMPARE_WITH_TIMEOUT(canvas()->accessibleName() == "The cluster", column == 1,
+                                      waitMs);
             for (const auto& row : rows) {
                 const QString first = firstFound(row[0]);
                 QVERIFY2(first.startsWith(row[column]), qPrintable(row[0] + (": " + first)));
@@ -290,11 +291,11 @@ private Q_SLOTS:
         const QPoint at = canvas()->viewport()->mapTo(&stage_.window(), QPoint(3, 3));
         QTest::mousePress(stage_.window().windowHandle(), Qt::LeftButton, {}, at);
         canvas()->select({objectPart("Deployment", "default", "web")});
-        QTest::qWait(2 * QApplication::doubleClickInterval());
+        tests::outlastDoubleClick();
         QVERIFY(!dock()->openPage());
         QTest::mouseRelease(stage_.window().windowHandle(), Qt::LeftButton, {}, at);
         canvas()->select({objectPart("Deployment", "default", "cart")});
-        QTRY_VERIFY(dock()->isOpen(app::DockPages::Page::Edit));
+        QTRY_VERIFY_WITH_TIMEOUT(dock()->isOpen(app::DockPages::Page::Edit), waitMs);
         stage_.settle();
         QVERIFY(stage_.window().findChild<views::SubjectTabs*>()->isVisible());
         QVERIFY(!inspector()->isVisible());
@@ -307,7 +308,7 @@ private Q_SLOTS:
         QCOMPARE(canvas()->subject(), Subject::Application);
         stage_.key(Qt::Key_3);
         auto* offer = stage_.window().captionStrip()->findChild<QToolButton*>("offer");
-        QTRY_VERIFY(offer->isVisible());
+        QTRY_VERIFY_WITH_TIMEOUT(offer->isVisible(), waitMs);
         offer->click();
         QTRY_VERIFY_WITH_TIMEOUT(!offer->isVisible(), waitMs);
         app::Popover* form = formOf(views::partOf(nodesOf("Service").at(0).id), "Visitors…");

@@ -49,7 +49,7 @@ private Q_SLOTS:
     void aFormThatFitsIsWhole() {
         auto* form = formOf(4);
         form->openAt(screen().bottomRight()); // no room there: as near as can be
-        QVERIFY(QTest::qWaitForWindowExposed(form));
+        QVERIFY(QTest::qWaitForWindowExposed(form, tests::waitMs));
         QVERIFY(screen().contains(form->geometry()));
         QVERIFY(!form->findChild<QScrollArea*>()->verticalScrollBar()->isVisible());
         verifyNothingIsSqueezed(*form);
@@ -59,7 +59,7 @@ private Q_SLOTS:
     void oneThatIsHigherThanTheScreenIsScrolled() {
         auto* form = formOf(60);
         form->openAt(screen().center());
-        QVERIFY(QTest::qWaitForWindowExposed(form));
+        QVERIFY(QTest::qWaitForWindowExposed(form, tests::waitMs));
         QVERIFY(screen().contains(form->geometry()));
         verifyNothingIsSqueezed(*form);
         auto* scroll = form->findChild<QScrollArea*>();
@@ -75,7 +75,7 @@ private Q_SLOTS:
         QVERIFY(!inSight(last));
         form->findChild<QPushButton*>()->setFocus();
         QTest::keyClick(form, Qt::Key_Backtab, Qt::ShiftModifier);
-        QTRY_VERIFY(inSight(last));
+        QTRY_VERIFY_WITH_TIMEOUT(inSight(last), tests::waitMs);
         form->close();
     }
 
@@ -86,10 +86,10 @@ private Q_SLOTS:
                                   "to be told to whoever asked for it.");
         });
         form->openAt(screen().center());
-        QVERIFY(QTest::qWaitForWindowExposed(form));
+        QVERIFY(QTest::qWaitForWindowExposed(form, tests::waitMs));
         const int before = form->height();
         form->finish();
-        QTRY_VERIFY(form->height() > before);
+        QTRY_VERIFY_WITH_TIMEOUT(form->height() > before, tests::waitMs);
         verifyNothingIsSqueezed(*form);
         QVERIFY(screen().contains(form->geometry()));
         form->close();

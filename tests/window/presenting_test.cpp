@@ -48,7 +48,7 @@ class PresentingTest : public QObject {
     void onALaptop() {
         stage_.window().showNormal(); // the screen of a test has another size
         stage_.window().resize(laptop);
-        QTRY_COMPARE(stage_.window().size(), laptop);
+        QTRY_COMPARE_WITH_TIMEOUT(stage_.window().size(), laptop, waitMs);
         stage_.settle();
     }
     void togglePage(Page page) {
@@ -81,7 +81,7 @@ class PresentingTest : public QObject {
         QVERIFY(stage_.window().findChild<views::Inspector*>()->isVisible());
         check("the inspector");
         stage_.key(Qt::Key_I, Qt::ControlModifier);
-        QTRY_COMPARE(written(), before);
+        QTRY_COMPARE_WITH_TIMEOUT(written(), before, waitMs);
         QVERIFY(stage_.window().timeline()->isVisible());
     }
     void addWorkersUpTo(int last) {

@@ -1,6 +1,8 @@
 // A test of a real window runs on an X display of its own, where xdotool moves the pointer.
 #pragma once
 
+#include "test_program.h"
+
 #include <QApplication>
 #include <QProcess>
 #include <QStandardPaths>
@@ -21,7 +23,7 @@ int runOnADisplay(int argc, char** argv) {
         !QStandardPaths::findExecutable("xdotool").isEmpty()) {
         server.start("Xvfb",
                      {"-displayfd", "1", "-screen", "0", "1366x768x24", "-nolisten", "tcp"});
-        if (server.waitForStarted() && server.waitForReadyRead(20'000)) {
+        if (server.waitForStarted() && server.waitForReadyRead(waitMs)) {
             displayRuns = true;
             qputenv("DISPLAY", ":" + server.readLine().trimmed());
             qputenv("QT_QPA_PLATFORM", "xcb");
@@ -34,7 +36,7 @@ int runOnADisplay(int argc, char** argv) {
         result = QTest::qExec(&test, argc, argv);
     }
     server.terminate();
-    server.waitForFinished();
+    server.waitForFinished(waitMs);
     return result;
 }
 

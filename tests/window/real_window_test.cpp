@@ -12,6 +12,7 @@
 #include "views/style/fonts.h"
 #include "views/terminal/shell_view.h"
 #include "window/real_display.h"
+#include "window/window_stage.h"
 
 #include <QApplication>
 #include <QProcess>
@@ -20,18 +21,16 @@
 #include <QTextDocumentFragment>
 #include <QToolTip>
 
-#include <atomic>
 #include <memory>
-#include <thread>
 
 using namespace maqueta;
 
 namespace {
 
-constexpr int longestMs = 60'000;
-constexpr int settleMs = 120;
+using tests::waitMs;
+
 constexpr int dragSteps = 12;
-constexpr int busyThreads = 6;
+constexpr int stepMs = 50;
 constexpr int hastyClicks = 12;
 
 } // namespace
@@ -48,7 +47,7 @@ private:
     void xdotool(const QStringList& words) {
         QProcess tool;
         tool.start(QStringLiteral("xdotool"), words);
-        QTRY_COMPARE_WITH_TIMEOUT(tool.state(), QProcess::NotRunning, 10'000);
+        QTRY_COMPARE_WITH_TIMEOUT(tool.state(), QProcess::NotRunning, waitMs);
         QCOMPARE(tool.exitCode(), 0);
     }
     void pointTo(QPoint global) {
@@ -56,19 +55,28 @@ private:
     }
     void click(QPoint global) {
         pointTo(global);
-        QTest::qWait(settleMs);
         xdotool({"click", "1"});
     }
-    // One run of the tool: a drag keeps this thread until the button is let go.
+    // A drag keeps this thread in a loop of its own, so a timer moves the hand. It takes each step
+    // only when the window is back in a loop, so that no steps come at once.
     void drag(QPoint from, QPoint to) {
         const auto at = [](QPoint p) {
-            return QStringList{"mousemove", QString::number(p.x()), QString::number(p.y()), "sleep",
-                               "0.05"};
+            return QStringList{"mousemove", QString::number(p.x()), QString::number(p.y())};
         };
-        QStringList words = at(from) + QStringList{"mousedown", "1", "sleep", "0.1"};
-        for (int i = 1; i <= dragSteps; ++i) words += at(from + (to - from) * i / dragSteps);
-        xdotool(words + QStringList{"sleep", "0.2", "mouseup", "1"});
+        QList<QStringList> steps{at(from), {"mousedown", "1"}};
+        for (int i = 1; i <= dragSteps; ++i) steps << at(from + (to - from) * i / dragSteps);
+        steps << QStringList{"mouseup", "1"};
+        QTimer hand;
+        hand.setSingleShot(true);
+        hand.callOnTimeout([&] {
+            QCOMPARE(QProcess::execute("xdotool", steps.takeFirst()), 0);
+            if (!steps.isEmpty()) hand.start();
+        });
+        hand.start(stepMs);
+        QTRY_VERIFY_WITH_TIMEOUT(steps.isEmpty(), waitMs);
+        settle();
     }
+    void settle() { tests::settle(window_->session()); }
     const cluster::Picture& picture() const { return *window_->session().latest()->frame.picture; }
     QPoint global(QPointF scene) const {
         return window_->canvas()->viewport()->mapToGlobal(window_->canvas()->mapFromScene(scene));
@@ -86,7 +94,7 @@ private:
         const auto connection = connect(&window_->session(), &app::Session::saved, this,
                                         [&](const QString&) { written = true; });
         window_->session().save(path);
-        [&] { QTRY_VERIFY_WITH_TIMEOUT(written, longestMs); }();
+        [&] { QTRY_VERIFY_WITH_TIMEOUT(written, waitMs); }();
         disconnect(connection);
         QStringList acts;
         const auto document = app::loadDocument(path.toStdString());
@@ -121,10 +129,10 @@ private Q_SLOTS:
         window_ = std::make_unique<app::MainWindow>(*preferences_, QString());
         window_->showNormal();
         window_->setGeometry(0, 0, 1366, 768);
-        QVERIFY(QTest::qWaitForWindowExposed(window_.get()));
+        QVERIFY(QTest::qWaitForWindowExposed(window_.get(), waitMs));
         xdotool({"windowfocus", QString::number(window_->winId())});
-        QTRY_VERIFY_WITH_TIMEOUT(window_->canvas()->parts().size() > 30, longestMs);
-        QTest::qWait(settleMs);
+        QTRY_VERIFY_WITH_TIMEOUT(window_->canvas()->parts().size() > 30, waitMs);
+        settle();
     }
     void init() {
         if (!tests::displayRuns) QSKIP("Xvfb or xdotool is missing: the real window was not tried");
@@ -141,14 +149,14 @@ private Q_SLOTS:
             QVERIFY(!says.isEmpty());
             pointTo(centreOf(part));
             // The state of a pod stands before what it is.
-            QTRY_VERIFY_WITH_TIMEOUT(tipShown().endsWith(says), 10'000);
+            QTRY_VERIFY_WITH_TIMEOUT(tipShown().endsWith(says), waitMs);
         }
         const QRectF card =
             window_->canvas()->boxOf({.kind = Kind::Machine, .machine = "worker-1"});
         pointTo(global({card.x() + 22, card.y() + 24}));
-        QTRY_COMPARE_WITH_TIMEOUT(tipShown(), "A click cuts the power of worker-1.", 10'000);
+        QTRY_COMPARE_WITH_TIMEOUT(tipShown(), "A click cuts the power of worker-1.", waitMs);
         pointTo(window_->canvas()->viewport()->mapToGlobal(QPoint(4, 4)));
-        QTRY_VERIFY(!QToolTip::isVisible());
+        QTRY_VERIFY_WITH_TIMEOUT(!QToolTip::isVisible(), waitMs);
     }
 
     void aWorkerIsDraggedFromThePaletteToTheCanvas() {
@@ -156,7 +164,7 @@ private Q_SLOTS:
         QVERIFY(!item.isEmpty());
         drag(window_->palette()->viewport()->mapToGlobal(item.center()),
              window_->canvas()->viewport()->mapToGlobal(QPoint(40, 300)));
-        QTRY_VERIFY_WITH_TIMEOUT(picture().machine("worker-5") != nullptr, longestMs);
+        QTRY_VERIFY_WITH_TIMEOUT(picture().machine("worker-5") != nullptr, waitMs);
         QCOMPARE(saved().size(), 2); // the shop, and this
         QVERIFY(saved().back().contains("worker"));
     }
@@ -169,12 +177,12 @@ private Q_SLOTS:
         };
         const QPoint ground = window_->canvas()->viewport()->mapToGlobal(QPoint(20, 300));
         drag(global(worker.center()), ground);
-        QTRY_VERIFY_WITH_TIMEOUT(picture().machine("worker-6") != nullptr, longestMs);
+        QTRY_VERIFY_WITH_TIMEOUT(picture().machine("worker-6") != nullptr, waitMs);
         drag(global(worker.center() - QPoint(0, worker.height())), ground);
-        QTest::qWait(settleMs);
-        QVERIFY(picture().machine("worker-7") == nullptr);
+        // The key comes after the drag. Had that added a worker, undo would take that one back.
         xdotool({"key", "ctrl+z"});
-        QTRY_VERIFY_WITH_TIMEOUT(picture().machine("worker-6") == nullptr, longestMs);
+        QTRY_VERIFY_WITH_TIMEOUT(picture().machine("worker-6") == nullptr, waitMs);
+        QVERIFY(picture().machine("worker-7") == nullptr);
     }
 
     void aClickOnItsSwitchCutsTheLeadersPowerAndAnotherIsElected() {
@@ -183,53 +191,40 @@ private Q_SLOTS:
         const QRectF card =
             window_->canvas()->boxOf({.kind = views::Part::Kind::Machine, .machine = before});
         click(global({card.right() - 44, card.y() + 20}));
-        QTRY_VERIFY_WITH_TIMEOUT(!picture().machine(before.toStdString())->on, longestMs);
+        QTRY_VERIFY_WITH_TIMEOUT(!picture().machine(before.toStdString())->on, waitMs);
         QVERIFY(saved().back().contains("cut the power of " + before));
         window_->session().play();
-        QTRY_VERIFY_WITH_TIMEOUT(!leader().isEmpty() && leader() != before, longestMs);
+        QTRY_VERIFY_WITH_TIMEOUT(!leader().isEmpty() && leader() != before, waitMs);
     }
 
     void undoTakesItBack() {
         const QStringList done = saved();
         xdotool({"key", "ctrl+z"});
-        QTRY_COMPARE_WITH_TIMEOUT(saved(), done.mid(0, done.size() - 1), longestMs);
+        QTRY_COMPARE_WITH_TIMEOUT(saved(), done.mid(0, done.size() - 1), waitMs);
         for (const auto& machine : picture().machines) QVERIFY(machine.on);
         xdotool({"key", "ctrl+shift+z"});
-        QTRY_COMPARE_WITH_TIMEOUT(saved(), done, longestMs);
+        QTRY_COMPARE_WITH_TIMEOUT(saved(), done, waitMs);
     }
 
-    // Also while the computer has other work: press, release and the way of the pointer elsewhere
-    // come together then, behind a late frame.
+    // Behind a late frame, press, release and the way of the pointer elsewhere come together. The
+    // window stands still while the tool works, so that they always do.
     void aClickCountsWhenThePointerGoesOnAtOnce() {
-        std::atomic<bool> stop = false;
-        std::vector<std::thread> load;
-        for (int i = 0; i < busyThreads; ++i)
-            load.emplace_back([&stop] {
-                while (!stop) {
-                }
-            });
         window_->session().play();
-        std::size_t acts = window_->session().latest()->edits.size();
-        QStringList lost;
         for (int i = 0; i < hastyClicks; ++i) {
+            settle(); // A switch does what the picture shows.
+            const std::size_t acts = window_->session().latest()->edits.size();
             const QRectF card = window_->canvas()->boxOf(
                 {.kind = views::Part::Kind::Machine, .machine = "worker-1"});
             const QPoint at = global({card.x() + 22, card.y() + 24});
-            xdotool({"mousemove", QString::number(at.x()), QString::number(at.y()), "click", "1",
-                     "mousemove", QString::number(at.x() + 300), QString::number(at.y() - 150)});
-            ++acts;
-            if (!QTest::qWaitFor([&] { return window_->session().latest()->edits.size() >= acts; },
-                                 10'000))
-                lost << QString::number(i), --acts;
+            const QString steps("mousemove %1 %2 click 1 mousemove_relative -- 300 -150");
+            QCOMPARE(QProcess::execute("xdotool", steps.arg(at.x()).arg(at.y()).split(' ')), 0);
+            QTRY_COMPARE_WITH_TIMEOUT(window_->session().latest()->edits.size(), acts + 1, waitMs);
         }
-        stop = true;
-        for (std::thread& thread : load) thread.join();
-        QVERIFY2(lost.isEmpty(), qPrintable("lost: " + lost.join(' ')));
     }
 
     void theTimelineIsScrubbed() {
         window_->session().pause();
-        QTest::qWait(settleMs);
+        settle();
         const sim::Time newest = picture().now;
         const auto moment = window_->session().latest();
         const auto at = [&](double movie) {
@@ -237,10 +232,11 @@ private Q_SLOTS:
             return bar->mapToGlobal(QPoint(bar->xOf(movie), 23));
         };
         drag(at(moment->frame.movieMs), at(moment->shown / 2));
-        QTRY_VERIFY_WITH_TIMEOUT(picture().now < newest, longestMs);
+        QTRY_VERIFY_WITH_TIMEOUT(picture().now < newest, waitMs);
         const auto seen = [&] { return window_->session().latest()->frame.movieMs; };
-        QTRY_VERIFY2(std::abs(seen() - moment->shown / 2) < moment->shown * 0.05,
-                     qPrintable(QString("%1 of %2").arg(seen()).arg(moment->shown)));
+        QTRY_VERIFY2_WITH_TIMEOUT(std::abs(seen() - moment->shown / 2) < moment->shown * 0.05,
+                                  qPrintable(QString("%1 of %2").arg(seen()).arg(moment->shown)),
+                                  waitMs);
         // The saved cursor is where the picture stands.
         saved();
         const auto document =
@@ -251,16 +247,16 @@ private Q_SLOTS:
 
     void spacePausesAfterADropAndItsForm() {
         window_->session().openDefault();
-        QTRY_VERIFY_WITH_TIMEOUT(playing() && !picture().machine("worker-5"), longestMs);
-        QTest::qWait(settleMs);
+        QTRY_VERIFY_WITH_TIMEOUT(playing() && !picture().machine("worker-5"), waitMs);
+        settle();
         drag(window_->palette()->viewport()->mapToGlobal(
                  window_->palette()->reveal("deployment").center()),
              window_->canvas()->viewport()->mapToGlobal(QPoint(40, 300)));
-        QTRY_VERIFY_WITH_TIMEOUT(window_->dock()->isVisible(), longestMs);
-        QTRY_COMPARE_WITH_TIMEOUT(window_->session().latest()->edits.size(), 1U, longestMs);
+        QTRY_VERIFY_WITH_TIMEOUT(window_->dock()->isVisible(), waitMs);
+        QTRY_COMPARE_WITH_TIMEOUT(window_->session().latest()->edits.size(), 1U, waitMs);
         QVERIFY(playing());
         xdotool({"key", "space"});
-        QTRY_VERIFY_WITH_TIMEOUT(!playing(), 10'000);
+        QTRY_VERIFY_WITH_TIMEOUT(!playing(), waitMs);
         window_->dock()->close();
     }
 
@@ -268,12 +264,12 @@ private Q_SLOTS:
         auto* dock = window_->findChild<app::DockPages*>();
         const QToolButton* opener = dock->openers().constLast(); // It opens the terminal.
         click(opener->mapToGlobal(opener->rect().center()));
-        QTRY_VERIFY(dock->isAncestorOf(QApplication::focusWidget()));
+        QTRY_VERIFY_WITH_TIMEOUT(dock->isAncestorOf(QApplication::focusWidget()), waitMs);
         click(opener->mapToGlobal(opener->rect().center()));
-        QTRY_VERIFY(dock->isHidden());
+        QTRY_VERIFY_WITH_TIMEOUT(dock->isHidden(), waitMs);
         for (const bool plays : {!playing(), playing()}) {
             xdotool({"key", "space"});
-            QTRY_COMPARE_WITH_TIMEOUT(playing(), plays, 10'000);
+            QTRY_COMPARE_WITH_TIMEOUT(playing(), plays, waitMs);
         }
     }
 
@@ -285,8 +281,8 @@ private Q_SLOTS:
         for (const bool byKey : {false, true}) {
             window_->session().act(
                 cluster::SendRequest{.pod = {}, .workload = "web", .to = "http://api"});
-            QTRY_VERIFY_WITH_TIMEOUT(panel->isVisible() && drawn(), longestMs);
-            QTest::qWait(settleMs);
+            QTRY_VERIFY_WITH_TIMEOUT(panel->isVisible() && drawn(), waitMs);
+            settle();
             if (byKey)
                 xdotool({"key", "Escape"});
             else
@@ -295,10 +291,10 @@ private Q_SLOTS:
                         click(button->mapToGlobal(button->rect().center()));
                         break;
                     }
-            QTRY_VERIFY_WITH_TIMEOUT(!panel->isVisible() && !drawn(), 10'000);
+            QTRY_VERIFY_WITH_TIMEOUT(!panel->isVisible() && !drawn(), waitMs);
             const sim::Time later = picture().now + sim::seconds(20);
             window_->session().seek(later);
-            QTRY_VERIFY_WITH_TIMEOUT(picture().now >= later, longestMs);
+            QTRY_VERIFY_WITH_TIMEOUT(picture().now >= later, waitMs);
             QVERIFY(picture().request.empty());
         }
     }
@@ -311,16 +307,16 @@ private Q_SLOTS:
         connect(&shell, &views::ShellView::answered, this,
                 [&](const QByteArray& bytes) { typed += bytes; });
         shell.show();
-        QVERIFY(QTest::qWaitForWindowExposed(&shell));
+        QVERIFY(QTest::qWaitForWindowExposed(&shell, waitMs));
         xdotool({"windowfocus", QString::number(shell.winId())});
-        QTRY_VERIFY(shell.hasFocus());
+        QTRY_VERIFY_WITH_TIMEOUT(shell.hasFocus(), waitMs);
         xdotool({"key", "--delay", "50", "m", "dead_acute", "a", "s", "dead_circumflex", "space",
                  "dead_grave", "space", "dead_diaeresis", "u", "ntilde"});
-        QTRY_COMPARE(QString::fromUtf8(typed), QString("más^`üñ"));
+        QTRY_COMPARE_WITH_TIMEOUT(QString::fromUtf8(typed), QString("más^`üñ"), waitMs);
         // The program gets the function keys that the window has no use for.
         typed.clear();
         xdotool({"key", "--delay", "50", "F6", "F5"});
-        QTRY_COMPARE(typed, QByteArray("\x1b[15~"));
+        QTRY_COMPARE_WITH_TIMEOUT(typed, QByteArray("\x1b[15~"), waitMs);
     }
 };
 

@@ -145,7 +145,7 @@ private Q_SLOTS:
         auto* form = stage_.window().findChild<app::Popover*>();
         QVERIFY(form && form->isVisible());
         QTest::keyClick(form, Qt::Key_Escape);
-        QTRY_VERIFY(!stage_.window().findChild<app::Popover*>());
+        QTRY_VERIFY_WITH_TIMEOUT(!stage_.window().findChild<app::Popover*>(), tests::waitMs);
         chooseMoment("2:30");
         QTRY_COMPARE_WITH_TIMEOUT(stage_.picture().now, sim::Time{} + sim::seconds(150),
                                   tests::waitMs);
@@ -165,7 +165,7 @@ private Q_SLOTS:
         const sim::Time at = stage_.picture().now;
         QTest::mouseClick(strip()->findChild<QPushButton*>(), Qt::LeftButton);
         arrived();
-        QTRY_VERIFY(!strip()->isVisible());
+        QTRY_VERIFY_WITH_TIMEOUT(!strip()->isVisible(), tests::waitMs);
         QCOMPARE(stage_.picture().now, at);
     }
 

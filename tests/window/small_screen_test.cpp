@@ -61,20 +61,21 @@ private Q_SLOTS:
         const double before = stage_.canvas()->boxOf(card).x();
         stage_.canvas()->select({card});
         stage_.key(Qt::Key_Right, Qt::ControlModifier);
-        QTRY_COMPARE(qRound(stage_.canvas()->boxOf(card).x() - before), 16);
+        QTRY_COMPARE_WITH_TIMEOUT(qRound(stage_.canvas()->boxOf(card).x() - before), 16, waitMs);
     }
 
     void aDeadMachineWearsTwoLabelsUntilThePointerAsksForMore() {
         stage_.session().act(cluster::PowerOff{"worker-4"});
         QTRY_VERIFY_WITH_TIMEOUT(!stage_.picture().machine("worker-4")->on, waitMs);
         stage_.goTo(stage_.picture().now + sim::seconds(25));
-        QTRY_COMPARE(count("Ready\\? NotReady in 0:.."), 1); // when the canvas has that moment
+        QTRY_COMPARE_WITH_TIMEOUT(count("Ready\\? NotReady in 0:.."), 1,
+                                  waitMs); // when the canvas has that moment
         QCOMPARE(count("Ready\\?( .. s)?|. heartbeats are missing"), 0);
         QTest::mouseMove(
             stage_.canvas()->viewport(),
             stage_.centreOf({.kind = views::Part::Kind::Machine, .machine = "worker-4"}) -
                 QPoint(0, 20));
-        QTRY_COMPARE(count("Ready\\?( .. s)?|. heartbeats are missing"), 2);
+        QTRY_COMPARE_WITH_TIMEOUT(count("Ready\\?( .. s)?|. heartbeats are missing"), 2, waitMs);
     }
 
     void everyControlShowsThatItHasTheKeyboard() {
@@ -113,7 +114,8 @@ private Q_SLOTS:
         QTest::mouseMove(surface, to);
         QTest::mouseRelease(surface, Qt::LeftButton, {}, to);
         QVERIFY(stage_.canvas()->boxOf(card).y() > before.y() + 100);
-        QTRY_VERIFY(stage_.canvas()->seen().contains(stage_.canvas()->boxOf(card)));
+        QTRY_VERIFY_WITH_TIMEOUT(stage_.canvas()->seen().contains(stage_.canvas()->boxOf(card)),
+                                 waitMs);
     }
 
     void aVisitorsRequestIsToldAllTheWayBack() {

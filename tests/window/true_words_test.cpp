@@ -26,7 +26,8 @@ class TrueWordsTest : public QObject {
         stage_.session().act(std::move(what));
         QTRY_VERIFY_WITH_TIMEOUT(stage_.now().edits.size() > edits, waitMs);
         stage_.goTo(stage_.picture().now + sim::seconds(seconds));
-        QTRY_VERIFY(stage_.canvas()->currentFrame().picture->now == stage_.picture().now);
+        QTRY_VERIFY_WITH_TIMEOUT(
+            stage_.canvas()->currentFrame().picture->now == stage_.picture().now, waitMs);
     }
     void applyPod(const char* name, base::Json spec) {
         actAndRun(cluster::ApplyObjects{.objects = {{{"apiVersion", "v1"},
@@ -113,7 +114,7 @@ private Q_SLOTS:
     void anotherDocumentKeepsNoCauseOfTheOneBefore() {
         openPage(app::DockPages::Page::Events);
         auto* events = stage_.window().findChild<views::EventList*>();
-        QTRY_VERIFY(events->findChild<views::CauseChain*>());
+        QTRY_VERIFY_WITH_TIMEOUT(events->findChild<views::CauseChain*>(), waitMs);
         events->setBeats(std::make_shared<const std::vector<cluster::Beat>>(), {}, {}, {});
         QVERIFY(!events->findChild<views::CauseChain*>());
     }

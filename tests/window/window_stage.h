@@ -3,6 +3,7 @@
 #pragma once
 
 #include "app/window/main_window.h"
+#include "test_program.h"
 
 #include <QApplication>
 #include <QDragEnterEvent>
@@ -19,7 +20,21 @@
 
 namespace maqueta::tests {
 
-constexpr int waitMs = 30'000;
+// Returns when the session has done what it was told, and the window shows the result.
+inline void settle(app::Session& session) {
+    const auto idle = std::make_shared<bool>(false);
+    session.whenIdle([idle] { *idle = true; });
+    QVERIFY(QTest::qWaitFor([&] { return *idle; }, waitMs));
+}
+
+// Returns when the timers that wait for a double click have fired. Qt fires timers in the order of
+// their deadlines, however late it comes to them.
+inline void outlastDoubleClick() {
+    QTimer later;
+    later.setSingleShot(true);
+    later.start(2 * QApplication::doubleClickInterval());
+    QVERIFY(QTest::qWaitFor([&] { return !later.isActive(); }, waitMs));
+}
 
 // Moves the pointer onto an entry and clicks it. Qt 6.8 closes a menu when it is clicked before the
 // pointer has moved.
@@ -52,7 +67,7 @@ public:
         window_ = std::make_unique<app::MainWindow>(*preferences_, QString());
         window_->showNormal();
         window_->resize(options.size);
-        QVERIFY(QTest::qWaitForWindowActive(window_.get()));
+        QVERIFY(QTest::qWaitForWindowActive(window_.get(), waitMs));
         QTRY_VERIFY_WITH_TIMEOUT(canvas()->parts().size() > 30, waitMs); // the shop runs
         session().pause();
         QTRY_VERIFY_WITH_TIMEOUT(!now().playing, waitMs);
@@ -76,21 +91,11 @@ public:
 
     void key(Qt::Key key, Qt::KeyboardModifiers modifiers = {}) {
         window_->activateWindow(); // a box that was open had it
-        QVERIFY(QTest::qWaitForWindowActive(window_.get()));
+        QVERIFY(QTest::qWaitForWindowActive(window_.get(), waitMs));
         canvas()->setFocus();
         QTest::keyClick(canvas(), key, modifiers);
     }
-    // Returns when the session has done what it was told, and the window shows the result. Each
-    // round makes the session publish a moment. The first may have been under way already, and the
-    // window may answer the second with another command.
-    void settle() const {
-        for (int round = 0; round < 3; ++round) {
-            const auto before = session().latest();
-            session().languageChanged();
-            QVERIFY(QTest::qWaitFor([&] { return session().latest() != before; }, waitMs));
-            QTest::qWait(0);
-        }
-    }
+    void settle() const { tests::settle(session()); }
     void goTo(sim::Time at) {
         session().seek(at);
         QTRY_VERIFY_WITH_TIMEOUT(picture().now == at, waitMs);
@@ -117,8 +122,7 @@ public:
         });
         look.start();
         opens();
-        for (int i = 0; i < 250 && !seen; ++i) QTest::qWait(20);
-        return seen;
+        return QTest::qWaitFor([&] { return seen; }, waitMs);
     }
 
     // A drag, event by event: what the drag and drop machinery of a desktop sends. The mime data

@@ -2,7 +2,7 @@
 #include "api/authentication/namespace_objects.h"
 #include "api/codec/codec.h"
 #include "api/walk.h"
-#include "base/base64.h"
+#include "base/bytes/base64.h"
 #include "cluster/containers/sessions.h"
 #include "cluster/picture/workload_trouble.h"
 #include "manifest/cluster_objects.h"

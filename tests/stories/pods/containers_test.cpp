@@ -1,4 +1,5 @@
 // Containers do what their commands say, with the variables and files that the kubelet gives them.
+#include "api/kinds/event.h"
 #include "cluster/containers/places.h"
 #include "cluster/containers/sessions.h"
 #include "manifest/review.h"

@@ -1,5 +1,6 @@
 // The scenario "Rolling update": to a new image, to one that does not exist, and back.
 #include "api/kinds/replica_set.h"
+#include "api/serving/server.h"
 #include "stories/scenarios/scenario.h"
 #include "test_program.h"
 

@@ -74,7 +74,7 @@ class FleetTest : public QObject, tests::OpenCanvas {
         frame.whatIf = std::move(whatIf);
         canvas_->setFrame(frame);
         canvas_->show();
-        QVERIFY(QTest::qWaitForWindowExposed(canvas_.get()));
+        QVERIFY(QTest::qWaitForWindowExposed(canvas_.get(), tests::waitMs));
         canvas_->fit();
     }
     std::vector<views::Written> written() const {

@@ -52,7 +52,7 @@ private Q_SLOTS:
         views::Inspector inspector;
         inspector.setFacts(podFacts());
         inspector.show();
-        QVERIFY(QTest::qWaitForWindowExposed(&inspector));
+        QVERIFY(QTest::qWaitForWindowExposed(&inspector, tests::waitMs));
         const auto pages = inspector.findChildren<views::FactPage*>();
         QCOMPARE(pages.size(), 2);
         QVERIFY(pages[0]->document()->size().width() <= pages[0]->viewport()->width());

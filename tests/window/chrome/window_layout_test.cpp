@@ -126,8 +126,9 @@ private Q_SLOTS:
         stage_.settle();
         theCanvasHasItsRoom();
         QVERIFY(dock()->height() > views::Dock::leastLength);
-        QTRY_VERIFY(placeOf(page->findChildren<views::Chart*>()[0]).bottom() <=
-                    placeOf(page).bottom());
+        QTRY_VERIFY_WITH_TIMEOUT(placeOf(page->findChildren<views::Chart*>()[0]).bottom() <=
+                                     placeOf(page).bottom(),
+                                 waitMs);
         choose("inspector");
         choose("terminal");
     }

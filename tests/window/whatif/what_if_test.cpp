@@ -40,7 +40,7 @@ private:
         return nullptr;
     }
     void press(const QString& words) {
-        QTRY_VERIFY2(shownButton(words), qPrintable(words));
+        QTRY_VERIFY2_WITH_TIMEOUT(shownButton(words), qPrintable(words), tests::waitMs);
         QTest::mouseClick(shownButton(words), Qt::LeftButton);
         stage_.settle();
     }
@@ -145,7 +145,8 @@ private Q_SLOTS:
         press("ledger-db");
         auto* inspector = stage_.window().findChild<views::Inspector*>();
         QVERIFY(inspector->isVisible());
-        QTRY_VERIFY(inspector->findChild<views::WhyPage*>()->isVisible());
+        QTRY_VERIFY_WITH_TIMEOUT(inspector->findChild<views::WhyPage*>()->isVisible(),
+                                 tests::waitMs);
         QVERIFY(inspector->findChild<QLabel*>("sideTitle")->text().contains("ledger"));
     }
 
@@ -190,7 +191,7 @@ private Q_SLOTS:
         QVERIFY(box->findChild<QTextBrowser*>()->toPlainText().contains("name: invoices"));
         QFile file(stage_.folder() + "/remedy.yaml");
         QVERIFY(saveAs([&] { box->findChild<QPushButton*>("offer")->click(); }, file.fileName()));
-        QTRY_VERIFY(file.exists());
+        QTRY_VERIFY_WITH_TIMEOUT(file.exists(), tests::waitMs);
         QVERIFY(file.open(QIODevice::ReadOnly));
         QVERIFY(file.readAll().contains("replicas: 2"));
     }
