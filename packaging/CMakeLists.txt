@@ -3,7 +3,7 @@ if(WIN32)
     return()
 endif()
 
-# Where an installed Maqueta lives: cmake --install build/release --prefix ...
+# Where an installed Maqueta lives: cmake --install build/package --prefix ...
 include(GNUInstallDirs)
 
 if(TARGET maqueta)

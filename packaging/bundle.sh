@@ -21,10 +21,8 @@ has dpkg-query || die "the archive is made of Debian's packages: run this on Deb
 # shellcheck disable=SC2086,SC2154 # lists of words, from setup.sh
 install_missing $build_packages $window_packages qt6-wayland patchelf debian-archive-keyring
 if [ -z "$program" ]; then
-    configure release
-    say "building (the first time takes minutes, later ones seconds)"
-    cmake --build --preset release --target maqueta
-    program=build/release/maqueta
+    build_program package 1400
+    program=build/package/maqueta
 fi
 kubectl=build/kubectl
 if [ ! -x $kubectl/kubectl ]; then

@@ -9,11 +9,6 @@ done
 # The compiler touches much memory, and takes less time when it gets that in huge pages.
 export GLIBC_TUNABLES=glibc.malloc.hugetlb=1
 
-# Continuous integration has memory to spare, so g++ collects its garbage less often there and is a tenth faster.
-if [ -n "${CI-}" ] && [ "$(uname)" = Linux ] && [ "${1##*/}" != clang++ ]; then
-    set -- "$@" --param ggc-min-heapsize=2097152
-fi
-
 # Without this sloppiness ccache refuses every call that uses a precompiled header. With paths that are relative to the
 # checkout, a second checkout finds what the first one has compiled. In depend mode ccache does not run the
 # preprocessor before each compilation that it has not seen.

@@ -7,8 +7,6 @@ cd "$(dirname "$0")/.."
 
 # shellcheck disable=SC2086,SC2154 # lists of words, from setup.sh
 install_missing $build_packages dpkg-dev file
-configure release
-say "building (the first time takes minutes, later ones seconds)"
-cmake --build --preset release --target maqueta
-cpack --config build/release/CPackConfig.cmake -B build
+build_program package 1400
+cpack --config build/package/CPackConfig.cmake -B build
 rm -rf build/_CPack_Packages

@@ -1,6 +1,6 @@
 #!/bin/sh
-# sh packaging/lint.sh: clang-format, clang-tidy and shellcheck over the sources, tests and scripts included. Prints
-# what they found and exits with 1 when there is anything. Compiles nothing: clang reads each library as one unit.
+# sh packaging/lint.sh: clang-format, clang-tidy, g++'s warnings and shellcheck over the sources, tests and scripts
+# included. Prints what they found and exits with 1 when there is anything. Generates no code.
 set -eu
 
 cd "$(dirname "$0")/.."
@@ -27,16 +27,18 @@ cmake --build --preset tidy --target test_mocs >/dev/null
 tidy=$(command -v clang-tidy-22 || command -v clang-tidy)
 say "$tidy"
 units=$(sed -n 's/^ *"file": "\(.*\)".*/\1/p' build/tidy/compile_commands.json | sort -ru |
-    grep -vE '/(planted|planted_[a-z]*\.dir|\.rcc|embedded|[a-z_]*_autogen)/')
-# Most of the time goes into headers. The layers of the model have a namespace each, so they are read as one unit.
-layers=/build/tidy/CMakeFiles/
-model=$PWD${layers}maqueta_base.dir/Unity/model.cxx
-printf '%s\n' "$units" | grep -F $layers | sed 's/.*/#include "&"/' >"$model"
-# libstdc++ 12 calls what it has deprecated itself, and clang 22 reports that. g++ reports our own such calls.
-printf '%s\n' "$model" "$units" | awk -v layers=$layers 'NR == 1 || !index($0, layers)' |
+    grep -vE '/(planted|planted_[a-z_]*\.dir|\.rcc|embedded|[a-z_]*_autogen)/')
+# libstdc++ 12 calls what it has deprecated itself, and clang 22 reports that. The build reports our own such calls.
+printf '%s\n' "$units" |
     GLIBC_TUNABLES=glibc.malloc.hugetlb=1 xargs -n 1 -P 2 "$tidy" --quiet -p build/tidy \
         --extra-arg=-Wno-deprecated-declarations 2>build/tidy/counts.log ||
     found=1
+
+# The release preset is built with clang. The sanitizers' build shows what g++ says of the simulation, and this the rest.
+configure gcc
+say "g++'s syntax check"
+ninja -C build/gcc -t targets all | sed -n 's/^\(.*\/Unity\/.*\.o\): .*/\1/p' | grep -E '/maqueta(_(model|commands|views|window)_.*)?\.dir/' |
+    xargs ninja -C build/gcc --quiet || found=1
 
 # The sources for Windows are in no build here. They are read as one unit, which may see no header of Linux.
 say "the sources for Windows: MinGW's syntax check, and $tidy"

@@ -24,14 +24,13 @@ if [ ! -f "$fonts/jetbrains-mono.txt" ]; then
 fi
 spanish=$(qmake6 -query QT_INSTALL_TRANSLATIONS)/qtbase_es.qm
 [ -f "$spanish" ] || die "$spanish is missing"
-configure release
-cmake --preset release -D "MAQUETA_BUILT_IN_FILES=$fonts/*.ttf;$spanish" >/dev/null
-say "building (the first time takes minutes, later ones seconds)"
-cmake --build --preset release --target maqueta
+configure package
+cmake --preset package -D "MAQUETA_BUILT_IN_FILES=$fonts/*.ttf;$spanish" >/dev/null
+build_program package 1400
 
 # The environment has a codesign of its own, which cannot sign a bundle.
 PATH=/usr/bin:$PATH
-version=$(sed -n 's/^CMAKE_PROJECT_VERSION:STATIC=//p' build/release/CMakeCache.txt)
+version=$(sed -n 's/^CMAKE_PROJECT_VERSION:STATIC=//p' build/package/CMakeCache.txt)
 work=build/macos
 app=$work/disk/Maqueta.app
 top=$app/Contents
@@ -69,7 +68,7 @@ loaded() {
 }
 
 say "collecting the program and what it needs"
-install -m 755 build/release/maqueta $program
+install -m 755 build/package/maqueta $program
 take_libraries $program
 plugins=$(qmake6 -query QT_INSTALL_PLUGINS)
 for plugin in platforms/libqcocoa platforms/libqoffscreen imageformats/libqsvg iconengines/libqsvgicon; do

@@ -36,9 +36,7 @@ fi
 # shellcheck disable=SC2086,SC2154 # lists of words, from setup.sh
 install_missing $build_packages $window_packages
 install_kubectl
-configure release
-say "building (the first time takes minutes, later ones seconds)"
-cmake --build --preset release --target maqueta
+build_program release 840
 maqueta=build/release/maqueta
 [ -x "$maqueta" ] || die "$maqueta was not built"
 

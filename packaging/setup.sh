@@ -4,7 +4,7 @@
 # 24.04, to where Maqueta builds. It only defines lists and functions, and does nothing by itself. POSIX sh.
 
 # Each word is a dependency as apt reads it, without spaces. Of "a|b", apt takes the first that the system offers.
-build_packages="g++ cmake ninja-build ccache pkg-config
+build_packages="clang g++ cmake ninja-build ccache mold pkg-config
     qt6-base-dev qt6-charts-dev libqt6opengl6-dev|qt6-base-dev(>=6.5) qt6-svg-dev
     qt6-tools-dev qt6-tools-dev-tools qt6-l10n-tools linguist-qt6
     nlohmann-json3-dev libyaml-dev libexpat1-dev zlib1g-dev libmimalloc-dev libre2-dev
@@ -12,7 +12,7 @@ build_packages="g++ cmake ninja-build ccache pkg-config
     libgif-dev libavcodec-dev libavformat-dev libswscale-dev"
 # From Qt 6.7 on, the plugins that read our SVG icons have a package of their own.
 window_packages="fonts-inter fonts-jetbrains-mono qt6-translations-l10n qt6-svg-plugins|libqt6svg6(<<6.7)"
-lint_packages="clang clang-tidy-22|clang-tidy clang-format shellcheck g++-mingw-w64-x86-64-posix"
+lint_packages="clang-tidy-22|clang-tidy clang-format shellcheck g++-mingw-w64-x86-64-posix"
 # Ubuntu has Chromium only as a snap. There the second choice is already installed, and the web page's test skips.
 test_packages="xvfb xauth x11-utils openbox xdotool imagemagick unzip busybox chromium|ubuntu-keyring"
 
@@ -113,4 +113,21 @@ configure() {
     else
         cmake --preset "$1"
     fi
+}
+
+# jobs_of PRESET: how many compilers run at once in a configured build (jobs.cmake).
+jobs_of() { sed -n 's/^MAQUETA_JOBS:INTERNAL=//p' "build/$1/CMakeCache.txt"; }
+
+# build_program PRESET SECONDS: builds the program alone. A first build takes so many seconds of a recent processor.
+build_program() {
+    configure "$1"
+    if [ -x "build/$1/maqueta" ]; then
+        say "building what has changed"
+    else
+        jobs=$(jobs_of "$1")
+        # More jobs than this wait for the longest unit.
+        minutes=$(($2 / (jobs < 8 ? jobs : 8) / 60 + 1))
+        say "building with $jobs job(s): the first time takes about $minutes to $((minutes * 3 / 2 + 1)) minutes"
+    fi
+    NINJA_STATUS='[%f of %t steps, %e s] ' cmake --build --preset "$1" --target maqueta
 }

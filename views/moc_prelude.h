@@ -3,3 +3,5 @@
 #define _GLIBCXX_VISIBILITY(V)
 #define _GLIBCXX_BEGIN_NAMESPACE_VERSION
 #define _GLIBCXX_END_NAMESPACE_VERSION
+// moc needs nothing of the JSON library, and would spend half of its time on it.
+#define INCLUDE_NLOHMANN_JSON_HPP_

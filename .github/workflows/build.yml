@@ -16,10 +16,6 @@ concurrency:
   group: ${{ github.workflow }}-${{ github.ref }}
   cancel-in-progress: ${{ github.event_name == 'pull_request' }}
 
-env:
-  # A unit can take 2 GB to compile, and Ninja would start more of them than a runner has memory for.
-  CMAKE_BUILD_PARALLEL_LEVEL: 3
-
 jobs:
   linux:
     runs-on: ubuntu-24.04

@@ -5,9 +5,8 @@ set -eu
 umask 022
 
 sh packaging/windows/libraries.sh
-configure windows
-say "building (the first time takes minutes, later ones seconds)"
-cmake --build --preset windows --target maqueta maqueta_launcher --parallel "$(nproc)"
+build_program windows 2000
+cmake --build --preset windows --target maqueta_launcher
 
 name=maqueta-$(sed -n 's/^CMAKE_PROJECT_VERSION:STATIC=//p' build/windows/CMakeCache.txt)-windows-x86_64
 work=$(mktemp -d)

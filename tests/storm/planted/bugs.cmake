@@ -66,35 +66,24 @@ plant(api/serving/server_watch.cpp "std::size_t i = changes.firstAfter(" "std::s
 # 20: a server draws its uids from a few only.
 plant(api/registry/create.cpp "return newUid(*context.rng);" "{ sim::Rng few(context.rng->below(1000)); return newUid(storm::planted == 20 ? few : *context.rng); }")
 
-# The copies are linked before the libraries. The linker takes a unit of a library only for a name that is still
-# missing, so an original must not share its unit with a file that is not copied. The few planted files of api and node
-# therefore stay out of the unity batches. The store is copied whole: half of its files are planted, and Raft's calls
-# between them must stay open to inlining. For clang-tidy, which links nothing, each layer stays one unit.
-string(TOUPPER "${CMAKE_BUILD_TYPE}" planted_type)
-set(planted_objects)
-foreach(layer store api node)
-    file(GLOB_RECURSE layer_sources CONFIGURE_DEPENDS RELATIVE ${CMAKE_SOURCE_DIR}/model ${CMAKE_SOURCE_DIR}/model/${layer}/*.cpp)
-    set(planted_sources)
-    foreach(file IN LISTS layer_sources)
-        if(file IN_LIST planted_files)
-            configure_file(${planted_folder}/${file}.draft ${planted_folder}/${file} COPYONLY)
-            list(APPEND planted_sources ${planted_folder}/${file})
-            if(NOT layer STREQUAL "store" AND NOT CMAKE_UNITY_BUILD_BATCH_SIZE EQUAL 0)
-                set_source_files_properties(${CMAKE_SOURCE_DIR}/model/${file} TARGET_DIRECTORY maqueta_${layer}
-                    PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
-            endif()
-        elseif(layer STREQUAL "store")
-            list(APPEND planted_sources ${CMAKE_SOURCE_DIR}/model/${file})
-        endif()
-    endforeach()
-    add_library(planted_${layer} OBJECT ${planted_sources})
-    target_include_directories(planted_${layer} PRIVATE ${CMAKE_SOURCE_DIR}/model)
-    target_link_libraries(planted_${layer} PRIVATE maqueta_options nlohmann_json::nlohmann_json)
-    # The checkers are to find a bug, not the assertions. A header that was precompiled with them does not fit then.
-    if(CMAKE_CXX_FLAGS_${planted_type} MATCHES "NDEBUG")
-        maqueta_precompiled(planted_${layer} maqueta_base)
-    else()
-        target_compile_definitions(planted_${layer} PRIVATE NDEBUG)
+# A function may be inlined anywhere in its unit, so each unit with a planted file is built again as a whole.
+get_target_property(units maqueta_simulation MAQUETA_UNITS)
+foreach(file IN LISTS planted_files)
+    configure_file(${planted_folder}/${file}.draft ${planted_folder}/${file} COPYONLY)
+    maqueta_unit_of(unit ${CMAKE_SOURCE_DIR}/model/${file})
+    set(copy planted_${unit})
+    if(NOT TARGET ${copy})
+        get_property(sources GLOBAL PROPERTY sources_of_${unit})
+        add_library(${copy} OBJECT ${sources})
+        # The checkers are to find a bug, not the assertions.
+        target_compile_definitions(${copy} PRIVATE NDEBUG)
+        target_link_libraries(${copy} PRIVATE maqueta_simulation_usage)
+        target_link_libraries(storm_planted PRIVATE ${copy})
+        maqueta_level(${copy} cold)
+        list(REMOVE_ITEM units ${unit})
     endif()
-    list(APPEND planted_objects $<TARGET_OBJECTS:planted_${layer}>)
+    get_target_property(sources ${copy} SOURCES)
+    list(REMOVE_ITEM sources ${CMAKE_SOURCE_DIR}/model/${file})
+    set_target_properties(${copy} PROPERTIES SOURCES "${sources};${planted_folder}/${file}")
 endforeach()
+maqueta_link_units(storm_planted PRIVATE ${units})

@@ -1,0 +1,133 @@
+# How the sources become libraries. units.cmake has the table that these functions read.
+#
+# A library contains those below it: simulation < model < commands, views < window. Each library NAME has these targets:
+#   maqueta_NAME          what a program links
+#   maqueta_NAME_usage    the include folders, options and third-party libraries of its sources and its users
+#   maqueta_NAME_UNIT     the objects of one row of the table
+
+# maqueta_unit(LIBRARY NAME LEVEL PATH...): a row of the table.
+function(maqueta_unit library name level)
+    set(unit maqueta_${library}_${name})
+    set_property(GLOBAL APPEND PROPERTY units_of_${library} ${unit})
+    set_property(GLOBAL PROPERTY level_of_${unit} ${level})
+    foreach(path IN LISTS ARGN)
+        if(NOT EXISTS ${CMAKE_SOURCE_DIR}/${path})
+            message(FATAL_ERROR "packaging/units.cmake names ${path}, which does not exist")
+        endif()
+        set_property(GLOBAL PROPERTY unit_of_${CMAKE_SOURCE_DIR}/${path} ${unit})
+    endforeach()
+endfunction()
+
+# maqueta_unit_of(RESULT FILE): the unit whose row names the file, or else the nearest folder above it.
+function(maqueta_unit_of result file)
+    set(path ${file})
+    while(NOT path STREQUAL CMAKE_SOURCE_DIR)
+        get_property(unit GLOBAL PROPERTY unit_of_${path})
+        if(unit)
+            set(${result} ${unit} PARENT_SCOPE)
+            return()
+        endif()
+        cmake_path(GET path PARENT_PATH path)
+    endwhile()
+    message(FATAL_ERROR "${file} is in no row of packaging/units.cmake")
+endfunction()
+
+# maqueta_sources(FOLDER... [EXCEPT PATTERN...]) gives the files of these folders to their units.
+function(maqueta_sources)
+    cmake_parse_arguments(PARSE_ARGV 0 arg "" "" EXCEPT)
+    list(TRANSFORM arg_UNPARSED_ARGUMENTS APPEND /*.cpp OUTPUT_VARIABLE sources)
+    list(TRANSFORM arg_UNPARSED_ARGUMENTS APPEND /*.h OUTPUT_VARIABLE headers)
+    file(GLOB_RECURSE files CONFIGURE_DEPENDS ${sources} ${headers})
+    foreach(file IN LISTS files)
+        file(RELATIVE_PATH path ${CMAKE_CURRENT_SOURCE_DIR} ${file})
+        list(JOIN arg_EXCEPT "|" except)
+        if(NOT except OR NOT path MATCHES "${except}")
+            maqueta_unit_of(unit ${file})
+            set_property(GLOBAL APPEND PROPERTY sources_of_${unit} ${file})
+        endif()
+    endforeach()
+endfunction()
+
+# maqueta_level(TARGET LEVEL) optimizes a target as a row of the table says.
+function(maqueta_level target level)
+    if(level STREQUAL "hot")
+        # g++ stops inlining when a unit has grown by 40 %, which a unit of many files soon has.
+        target_compile_options(${target} PRIVATE
+            $<$<AND:$<CONFIG:Release>,$<CXX_COMPILER_ID:GNU>>:--param=inline-unit-growth=100>)
+    elseif(MAQUETA_QUICK_BUILD)
+        target_compile_options(${target} PRIVATE -O0)
+    endif()
+endfunction()
+
+# maqueta_precompiled(TARGET LEVEL HEADER...): the first target of a level precompiles the headers for the others.
+function(maqueta_precompiled target level)
+    if(CMAKE_DISABLE_PRECOMPILE_HEADERS)
+        return()
+    endif()
+    string(SHA1 headers "${level};${ARGN}")
+    get_property(owner GLOBAL PROPERTY owner_of_${headers})
+    if(owner)
+        target_precompile_headers(${target} REUSE_FROM ${owner})
+    else()
+        target_precompile_headers(${target} PRIVATE ${ARGN})
+        set_property(GLOBAL PROPERTY owner_of_${headers} ${target})
+    endif()
+endfunction()
+
+# maqueta_moc(TARGET) runs Qt's moc. Its output is compiled with the other files, which have read the same headers.
+function(maqueta_moc target)
+    set_target_properties(${target} PROPERTIES AUTOMOC ON)
+    set(output ${CMAKE_CURRENT_BINARY_DIR}/${target}_autogen/mocs_compilation.cpp)
+    set_source_files_properties(${output} PROPERTIES HEADER_FILE_ONLY ON)
+    file(CONFIGURE OUTPUT ${target}_mocs.cpp CONTENT "#include \"${target}_autogen/mocs_compilation.cpp\"\n")
+    target_sources(${target} PRIVATE ${CMAKE_CURRENT_BINARY_DIR}/${target}_mocs.cpp)
+endfunction()
+
+# maqueta_link_units(TARGET SCOPE UNIT...) links the objects of units. The linker keeps the first copy of an inline
+# function, so the hot units come first, even before the program's own files. Only options stand there.
+function(maqueta_link_units target scope)
+    foreach(wanted hot cold)
+        foreach(unit IN LISTS ARGN)
+            get_property(level GLOBAL PROPERTY level_of_${unit})
+            if(level STREQUAL wanted)
+                list(APPEND objects $<TARGET_OBJECTS:${unit}>)
+            endif()
+        endforeach()
+    endforeach()
+    target_link_options(${target} ${scope} ${objects})
+    if(scope STREQUAL "INTERFACE")
+        set_property(TARGET ${target} PROPERTY INTERFACE_LINK_DEPENDS ${objects})
+    else()
+        set_property(TARGET ${target} PROPERTY LINK_DEPENDS ${objects})
+    endif()
+endfunction()
+
+# maqueta_library(NAME [ABOVE LIBRARY...] [MOC] [LINKS TARGET...] [PRECOMPILED HEADER...]) makes the targets of a library.
+function(maqueta_library name)
+    cmake_parse_arguments(PARSE_ARGV 1 arg MOC "" "ABOVE;LINKS;PRECOMPILED")
+    set(usage maqueta_${name}_usage)
+    add_library(${usage} INTERFACE)
+    target_link_libraries(${usage} INTERFACE ${arg_LINKS})
+    get_property(units GLOBAL PROPERTY units_of_${name})
+    foreach(unit IN LISTS units)
+        get_property(sources GLOBAL PROPERTY sources_of_${unit})
+        get_property(level GLOBAL PROPERTY level_of_${unit})
+        add_library(${unit} OBJECT ${sources})
+        target_link_libraries(${unit} PRIVATE ${usage})
+        maqueta_level(${unit} ${level})
+        maqueta_precompiled(${unit} ${level} ${arg_PRECOMPILED})
+        if(arg_MOC)
+            maqueta_moc(${unit})
+        endif()
+    endforeach()
+    foreach(library IN LISTS arg_ABOVE)
+        target_link_libraries(${usage} INTERFACE maqueta_${library}_usage)
+        get_target_property(below maqueta_${library} MAQUETA_UNITS)
+        list(PREPEND units ${below})
+    endforeach()
+    list(REMOVE_DUPLICATES units)
+    add_library(maqueta_${name} INTERFACE)
+    set_target_properties(maqueta_${name} PROPERTIES MAQUETA_UNITS "${units}")
+    target_link_libraries(maqueta_${name} INTERFACE ${usage})
+    maqueta_link_units(maqueta_${name} INTERFACE ${units})
+endfunction()
