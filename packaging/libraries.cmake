@@ -7,6 +7,9 @@
 
 # maqueta_unit(LIBRARY NAME LEVEL PATH...): a row of the table.
 function(maqueta_unit library name level)
+    if(NOT library MATCHES "^(simulation|model|commands|views|window)$" OR NOT level MATCHES "^(hot|cold)$")
+        message(FATAL_ERROR "packaging/units.cmake: the row ${name} has an unknown library or level")
+    endif()
     set(unit maqueta_${library}_${name})
     set_property(GLOBAL APPEND PROPERTY units_of_${library} ${unit})
     set_property(GLOBAL PROPERTY level_of_${unit} ${level})
@@ -84,7 +87,8 @@ function(maqueta_moc target)
 endfunction()
 
 # maqueta_link_units(TARGET SCOPE UNIT...) links the objects of units. The linker keeps the first copy of an inline
-# function, so the hot units come first, even before the program's own files. Only options stand there.
+# function, so the hot units come first, even before the program's own files. CMake puts only link options
+# before those, so the objects are passed as options.
 function(maqueta_link_units target scope)
     foreach(wanted hot cold)
         foreach(unit IN LISTS ARGN)

@@ -1,6 +1,6 @@
 #!/bin/sh
 # sh packaging/lint.sh: clang-format, clang-tidy, g++'s warnings and shellcheck over the sources, tests and scripts
-# included. Prints what they found and exits with 1 when there is anything. Generates no code.
+# included. Prints what they found and exits with 1 when there is anything.
 set -eu
 
 cd "$(dirname "$0")/.."

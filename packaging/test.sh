@@ -4,6 +4,12 @@
 # sanitizers have to pass too.
 set -eu
 
+case "$#:${1-}" in
+0:) ;;
+1:-h | 1:--help) echo "usage: sh packaging/test.sh" && exit 0 ;;
+*) echo "error: usage: sh packaging/test.sh" >&2 && exit 2 ;;
+esac
+
 cd "$(dirname "$0")/.."
 . packaging/setup.sh
 
@@ -17,7 +23,7 @@ install_clients || say "clients: not all could be fetched; the tests that need t
 configure release
 jobs=$(jobs_of release)
 if [ -z "${CI-}" ]; then
-    say "building the tests"
+    say "building the tests. After run.sh, building and running them takes about 10 minutes on two cores"
     cmake --build --preset release
     say "testing the release preset: every test"
     exec ctest --preset release --parallel "$jobs"
