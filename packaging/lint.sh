@@ -37,7 +37,7 @@ printf '%s\n' "$units" |
 # The release preset is built with clang. The sanitizers' build shows what g++ says of the simulation, and this the rest.
 configure gcc
 say "g++'s syntax check"
-ninja -C build/gcc -t targets all | sed -n 's/^\(.*\/Unity\/.*\.o\): .*/\1/p' | grep -E '/maqueta(_(model|commands|views|window)_.*)?\.dir/' |
+ninja -C build/gcc -t targets all | sed -n 's/^\(.*\/Unity\/.*\.o\): .*/\1/p' | grep -E '/maqueta_(model|commands|views|window)_.*\.dir/' |
     xargs ninja -C build/gcc --quiet || found=1
 
 # The sources for Windows are in no build here. They are read as one unit, which may see no header of Linux.
