@@ -22,7 +22,7 @@ struct Goal {
         RolloutDone, // or given up
         Moment,
         PartChanges,
-        Expected,
+        Holds,
         AlreadySo // The search has found that the expectation is met at its very beginning.
     };
     Kind kind = Kind::PodReady;

@@ -174,12 +174,12 @@ private Q_SLOTS:
         Player player = running();
         QVERIFY(player.act(powerCut(), player.displayed()).ok);
         const sim::Time cut = now(player);
-        player.runUntil({.kind = app::Goal::Kind::Expected, .expected = expected});
+        player.runUntil({.kind = app::Goal::Kind::Holds, .expected = expected});
         ticksToRun(player);
         QVERIFY(std::abs((now(player) - cut).seconds() - 20) < 0.01);
 
         expected->lasting = {};
-        player.runUntil({.kind = app::Goal::Kind::Expected, .expected = expected});
+        player.runUntil({.kind = app::Goal::Kind::Holds, .expected = expected});
         ticksToRun(player);
         QVERIFY(player.takeNews().value_or(app::Reply()).text.starts_with("This is true already"));
     }

@@ -295,7 +295,7 @@ base::Result<Goal> RunUntilForm::goal() const {
     const auto expected =
         std::make_shared<const expectations::Expectation>(expectations::readExpectation(f));
     if (const auto& error = f.error()) return *error;
-    return Goal{.kind = Goal::Kind::Expected, .expected = expected};
+    return Goal{.kind = Goal::Kind::Holds, .expected = expected};
 }
 
 void RunUntilForm::sayGoal() {
