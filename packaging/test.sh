@@ -17,7 +17,16 @@ cd "$(dirname "$0")/.."
 export QT_QPA_PLATFORM=offscreen LC_ALL=C.UTF-8
 
 # shellcheck disable=SC2086,SC2154 # lists of words, from setup.sh
-install_missing $build_packages $window_packages $test_packages
+install_missing $build_packages $window_packages
+if [ -n "${CI-}" ]; then
+    # Downloads and many tests wait, and builds end on one core. The checks run beside them in the time that is left.
+    configure asan
+    say "building with the address and undefined-behaviour sanitizers"
+    nice -n 10 cmake --build --preset asan --target asan_ci >build/asan.log 2>&1 &
+    sanitizers=$!
+fi
+# shellcheck disable=SC2086,SC2154
+install_missing $test_packages
 install_clients || say "clients: not all could be fetched; the tests that need them are skipped"
 
 configure release
@@ -29,29 +38,24 @@ if [ -z "${CI-}" ]; then
     exec ctest --preset release --parallel "$jobs"
 fi
 
-# Builds end on one core and many tests wait, so the checks run beside them and take the time that is left.
-nice -n 19 sh -ec '
-    sh packaging/lint.sh
-    . packaging/setup.sh
-    configure asan
-    say "building with the address and undefined-behaviour sanitizers"
-    cmake --build --preset asan --target asan_ci' >build/checks.log 2>&1 &
-checks=$!
-status=0
+nice -n 19 sh packaging/lint.sh >build/lint.log 2>&1 &
+lint=$!
 say "building the program and the tests"
 if ! cmake --build --preset release; then
-    wait $checks || cat build/checks.log
+    wait
     die "the build has failed; see above"
 fi
 say "testing the release preset: every test. The results come last"
+status=0
 ctest --preset release --parallel "$jobs" >build/tests.log 2>&1 || status=$?
 failed=
-wait $checks || failed="a check"
-cat build/checks.log
+wait "$sanitizers" || failed="the build with the sanitizers"
+cat build/asan.log
 if [ -z "$failed" ]; then
     say "testing with the sanitizers: the tests labelled asan-ci"
     ctest --preset asan --label-regex '^asan-ci$' --parallel "$jobs" || failed="a test under the sanitizers"
 fi
-cat build/tests.log
+wait $lint || failed="a check of lint.sh"
+cat build/lint.log build/tests.log
 [ -z "$failed" ] || die "$failed has failed; see above"
 exit $status

@@ -3,9 +3,10 @@
 namespace maqueta::base {
 
 Sentence within(Sentence where, const char* pattern, std::string value) {
+    Sentence place{pattern, {{"value", std::move(value)}}};
     return {MAQUETA_TEXT("Refusals", "{where}, {place}"),
             {},
-            {{"where", std::move(where)}, {"place", {pattern, {{"value", std::move(value)}}}}}};
+            {{"where", std::move(where)}, {"place", std::move(place)}}};
 }
 
 Fields::Fields(const Json& object, Sentence place) : object_(object), place_(std::move(place)) {

@@ -56,7 +56,9 @@ bool isMirror(const api::Pod& pod) {
 base::Json mirrorPod(const StaticPod& pod, const NodeConfig& node) {
     const Component& component = componentOf(pod);
     const std::string hash = hashOf(pod, node);
-    base::Json requests = {{"cpu", std::to_string(component.cpuMilli) + "m"}};
+    base::Json container = {{"name", component.name}, {"image", component.image}};
+    base::Json& requests = container["resources"]["requests"];
+    requests["cpu"] = std::to_string(component.cpuMilli) + "m";
     if (!component.memory.empty()) requests["memory"] = component.memory;
     return {{"apiVersion", "v1"},
             {"kind", "Pod"},
@@ -69,10 +71,7 @@ base::Json mirrorPod(const StaticPod& pod, const NodeConfig& node) {
                 {std::string(api::mirrorAnnotation), hash},
                 {"kubernetes.io/config.source", "file"}}}}},
             {"spec",
-             {{"containers",
-               {{{"name", component.name},
-                 {"image", component.image},
-                 {"resources", {{"requests", std::move(requests)}}}}}},
+             {{"containers", base::Json::array({container})},
               {"hostNetwork", true},
               {"nodeName", node.name.str()},
               {"priorityClassName", "system-node-critical"},

@@ -64,7 +64,7 @@ cluster::ApplyObjects putOutOfService(const cluster::MachinePicture& node, bool 
     return {.objects = {{{"apiVersion", "v1"},
                          {"kind", "Node"},
                          {"metadata", {{"name", node.spec.name}}},
-                         {"spec", {{"taints", std::move(taints)}}}}},
+                         {"spec", {{"taints", taints}}}}},
             .title = node.spec.name};
 }
 

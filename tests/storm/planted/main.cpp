@@ -21,27 +21,28 @@ namespace {
 struct Bug {
     int number;
     const char* what;
-    std::string_view promise; // that must be found broken
+    std::string_view promise;    // that must be found broken
+    std::uint64_t firstSeed = 1; // a seed that has caught it, which saves the search
 };
 constexpr Bug bugs[] = {
-    {1, "a member votes for everybody who asks", storm::promise::electionSafety},
+    {1, "a member votes for everybody who asks", storm::promise::electionSafety, 13},
     {2, "a member votes for a candidate whose log is behind", storm::promise::leaderCompleteness},
     {3, "a leader commits what it has itself", storm::promise::durability},
     {4, "a member acknowledges before its disk has synced", storm::promise::durability},
     {5, "a follower keeps conflicting entries", storm::promise::stateMachineSafety},
     {6, "a follower appends without looking at the entry before", storm::promise::logMatching},
     {7, "one member leaves out an entry now and then", storm::promise::stateMachineSafety},
-    {8, "a compaction takes a revision back", storm::promise::monotonic},
+    {8, "a compaction takes a revision back", storm::promise::monotonic, 4},
     {9, "reads are answered from what the member has", storm::promise::linearizability},
     {10, "a write is acknowledged when it is asked for", storm::promise::noLostWrite},
     {11, "a transaction does not compare", storm::promise::linearizability},
     {12, "a watch leaves a revision out", storm::promise::watches},
     {13, "a watch tells a revision twice", storm::promise::watches},
-    {14, "a leader reads without asking whether it leads", storm::promise::linearizability},
+    {14, "a leader reads without asking whether it leads", storm::promise::linearizability, 32},
     {15, "after the first elections nobody asks for votes", storm::promise::convergence},
-    {16, "a pod that has a node is bound again", storm::promise::boundOnce},
-    {17, "a kubelet admits a pod as if nothing else ran", storm::promise::admitted},
-    {18, "a resumed watch leaves out what came first", storm::promise::watches},
+    {16, "a pod that has a node is bound again", storm::promise::boundOnce, 7},
+    {17, "a kubelet admits a pod as if nothing else ran", storm::promise::admitted, 43},
+    {18, "a resumed watch leaves out what came first", storm::promise::watches, 43},
     {19, "a resumed watch tells once more what it told before", storm::promise::watches},
     {20, "a server draws its uids from a few only", storm::promise::ownUid},
 };
@@ -64,7 +65,8 @@ bool caught(const Bug& bug, std::uint64_t seed) {
 }
 
 bool prove(const Bug& bug) {
-    for (std::uint64_t seed = 1; seed <= mostSeeds; ++seed) {
+    for (std::uint64_t tried = 0; tried < mostSeeds; ++tried) {
+        const std::uint64_t seed = (bug.firstSeed - 1 + tried) % mostSeeds + 1;
         if (!caught(bug, seed)) continue;
         std::printf("%d, %s: caught by \"%.*s\" with seed %llu\n", bug.number, bug.what,
                     static_cast<int>(bug.promise.size()), bug.promise.data(),

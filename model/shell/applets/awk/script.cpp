@@ -100,9 +100,9 @@ private:
             if (start.kind == "in" && takes(")")) return {"for", {std::move(start), statement()}};
             expect(";");
             AwkNode condition = optional(";"), onward = optional(")");
-            return {"{",
-                    {std::move(start),
-                     {"while", {std::move(condition), {"{", {statement(), std::move(onward)}}}}}};
+            AwkNode body{"{", {statement(), std::move(onward)}};
+            AwkNode loop{"while", {std::move(condition), std::move(body)}};
+            return {"{", {std::move(start), std::move(loop)}};
         } else if (!atEnd()) {
             printing_ = true;
             parts = list();
