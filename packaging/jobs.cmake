@@ -16,6 +16,16 @@ endforeach()
 
 include(ProcessorCount)
 ProcessorCount(cores)
+# A container may also get only some of the cores' time: so many microseconds in each period.
+if(EXISTS /sys/fs/cgroup/cpu.max)
+    file(STRINGS /sys/fs/cgroup/cpu.max quota)
+    if(quota MATCHES "^([0-9]+) ([0-9]+)$")
+        math(EXPR quota "(${CMAKE_MATCH_1} + ${CMAKE_MATCH_2} - 1) / ${CMAKE_MATCH_2}")
+        if(quota LESS cores)
+            set(cores ${quota})
+        endif()
+    endif()
+endif()
 # MiB: the peak of the largest unit, with a margin.
 if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
     set(memory_of_a_job 3500)
