@@ -21,11 +21,18 @@ using SentenceFields = std::vector<std::pair<std::string, std::string>>;
 std::string fillSentence(std::string_view pattern,
                          const std::function<std::string(std::string_view)>& valueOf);
 
+// std::pair asks how its members are constructed, which Sentence cannot tell while it is defined.
+template <class T>
+struct Named {
+    std::string name;
+    T value;
+};
+
 struct Sentence {
     const char* pattern = "";
     SentenceFields fields = {};
     // Fields that are sentences of their own, and so are said in another language, too.
-    std::vector<std::pair<std::string, Sentence>> parts = {};
+    std::vector<Named<Sentence>> parts = {};
 
     bool empty() const { return *pattern == '\0'; }
 

@@ -21,7 +21,7 @@ Sentence sentenceFromJson(const Json& json, std::set<std::string>& patterns) {
         if (value.is_string())
             sentence.fields.emplace_back(name, value.get<std::string>());
         else
-            sentence.parts.emplace_back(name, sentenceFromJson(value, patterns));
+            sentence.parts.push_back({name, sentenceFromJson(value, patterns)});
     }
     return sentence;
 }

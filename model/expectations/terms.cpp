@@ -44,7 +44,7 @@ Sentence thereAre(std::int64_t count) {
 
 void narrow(Sentence& noun, const char* pattern, std::string value) {
     Sentence narrower{pattern, {noun.fields.front(), {"value", std::move(value)}}};
-    narrower.parts.emplace_back("things", std::move(noun));
+    narrower.parts.push_back({"things", std::move(noun)});
     noun = std::move(narrower);
 }
 

@@ -106,7 +106,7 @@ Wire refuseCall(const Draft& draft, const ObjectId& from, const ObjectId& to) {
         if (edge.from != from || edge.to != to || edge.found.empty()) continue;
         Wire wire = draft.refuse(
             MAQUETA_TEXT("Refusals", "The address of {to} stands {found}. Change it there."));
-        wire.says.parts.emplace_back("found", edge.found);
+        wire.says.parts.push_back({"found", edge.found});
         return wire;
     }
     return draft.refuse(MAQUETA_TEXT("Refusals", "No field of {from} names {to}"));

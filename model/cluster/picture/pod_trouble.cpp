@@ -270,7 +270,7 @@ base::Sentence plainFailure(const store::Root& root, const api::Pod& pod,
 
 std::string unpublishedImageOf(const Trouble& trouble) {
     const base::Sentence& plain = trouble.plain;
-    for (const auto& [name, value] : (plain.parts.empty() ? plain : plain.parts[0].second).fields)
+    for (const auto& [name, value] : (plain.parts.empty() ? plain : plain.parts[0].value).fields)
         if (name == "unpublished") return value;
     return {};
 }

@@ -84,7 +84,7 @@ void Beat::setSentence(base::Sentence sentence) {
     // One within another, such as "heal: {sentence}", has no fields of its own.
     const bool within = !sentence.parts.empty();
     const char* around = sentence.pattern;
-    if (within) sentence = base::Sentence(sentence.parts.front().second);
+    if (within) sentence = base::Sentence(sentence.parts.front().value);
     fields.clear();
     for (auto& one : sentence.fields) fields.push_back(BeatField::ofText(std::move(one)));
     fields.emplace_back(field::sentence, sentence.pattern);

@@ -70,7 +70,7 @@ std::vector<ActRole> rolesOf(const Draft& draft, const Take& take, const Outline
 
 base::Sentence withoutPodNames(base::Sentence sentence, const Take& take) {
     for (auto& field : sentence.fields) field.second = take.nameless(field.second);
-    for (auto& part : sentence.parts) part.second = withoutPodNames(part.second, take);
+    for (auto& part : sentence.parts) part.value = withoutPodNames(part.value, take);
     return sentence;
 }
 
@@ -183,7 +183,7 @@ std::vector<base::Sentence> hintsFrom(const Outline& outline, std::size_t most) 
             if ((name == "machine" || name == "node" || name == "object") && !value.empty() &&
                 std::ranges::find(places, value) == places.end())
                 places.push_back(value);
-        if (steps.empty() || steps.back().parts.front().second.text() != step.what.text())
+        if (steps.empty() || steps.back().parts.front().value.text() != step.what.text())
             steps.push_back({steps.empty() ? MAQUETA_TEXT("Recording", "Try this: {act}.")
                                            : MAQUETA_TEXT("Recording", "Then: {act}."),
                              {},
