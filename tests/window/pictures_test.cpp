@@ -28,10 +28,9 @@ constexpr double mayDiffer = 0.006; // of all pixels: edges of letters on other 
 constexpr int tileSize = 24;
 constexpr double mayDifferInTile = 0.2;
 constexpr int goldenWidth = 640;
-constexpr double mayDifferWithOtherInter = 0.02;
 
-// The pictures were made with Debian 12's Inter. Later versions set every letter a little
-// differently, which adds up over the whole picture.
+// The pictures were made with Debian 12's Inter. Later versions make words a little wider, which
+// moves what stands beside them by a pixel of the reduced picture.
 bool hasInterOfThePictures() {
     const QByteArray revision = QRawFont::fromFont(views::textFont(13)).fontTable("head").mid(4, 4);
     return revision.toHex() == "000304dd";
@@ -46,13 +45,24 @@ struct Difference {
     double tile = 1;  // the same of the tile where it is largest: a word that came or went
 };
 
+// Whether the picture has that colour at the place, or within `reach` pixels of it.
+bool hasNear(const QImage& picture, QPoint at, int reach, QRgb p) {
+    const QRect around = QRect(at, at).adjusted(-reach, -reach, reach, reach) & picture.rect();
+    for (int y = around.top(); y <= around.bottom(); ++y)
+        for (int x = around.left(); x <= around.right(); ++x)
+            if (const QRgb q = picture.pixel(x, y); std::abs(qRed(p) - qRed(q)) <= farApart &&
+                                                    std::abs(qGreen(p) - qGreen(q)) <= farApart &&
+                                                    std::abs(qBlue(p) - qBlue(q)) <= farApart)
+                return true;
+    return false;
+}
+
 Difference apart(const QImage& a, const QImage& b) {
     if (a.size() != b.size()) return {};
+    const int reach = hasInterOfThePictures() ? 0 : 1;
     const auto isOther = [&](int x, int y) {
-        const QRgb p = a.pixel(x, y), q = b.pixel(x, y);
-        return std::abs(qRed(p) - qRed(q)) > farApart ||
-               std::abs(qGreen(p) - qGreen(q)) > farApart ||
-               std::abs(qBlue(p) - qBlue(q)) > farApart;
+        return !hasNear(a, {x, y}, reach, b.pixel(x, y)) ||
+               !hasNear(b, {x, y}, reach, a.pixel(x, y));
     };
     int all = 0, most = 0;
     for (int top = 0; top < a.height(); top += tileSize)
@@ -161,8 +171,7 @@ class PicturesTest : public QObject {
             return small(image.convertToFormat(QImage::Format_RGB32));
         };
         const Difference difference = apart(reduced(seen), reduced(golden));
-        const double most = hasInterOfThePictures() ? mayDiffer : mayDifferWithOtherInter;
-        const bool same = difference.whole <= most && difference.tile <= mayDifferInTile;
+        const bool same = difference.whole <= mayDiffer && difference.tile <= mayDifferInTile;
         const QString beside =
             tests::binaryPath("tests/%1-seen.png").arg(QFileInfo(path).baseName());
         if (!same) seen.save(beside);
