@@ -11,7 +11,8 @@
 namespace maqueta::views {
 
 struct ResultsColumn {
-    enum class Kind : quint8 { Name, Goal, Rule, Questions, Hints, Minutes, Run, Play };
+    // With an underlying type here, lupdate 6.8 loses the namespace of the class below.
+    enum class Kind { Name, Goal, Rule, Questions, Hints, Minutes, Run, Play };
     Kind kind = Kind::Name;
     std::size_t index = 0; // It counts the goals or the rules.
 
