@@ -1,5 +1,6 @@
 // Beats as such, and those that the notes of etcd and of the person become.
 #include "cluster/trace/reporter.h"
+#include "api/codec/codec.h"
 #include "api/system_objects.h"
 #include "api/treatment.h"
 #include "cluster/trace/beat_text.h"
