@@ -74,9 +74,6 @@ if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU" AND CMAKE_CXX_COMPILER_VERSION VERSION_L
     # of two inlined base::Ref to be used after the first one freed it, not seeing that the count says otherwise.
     target_compile_options(maqueta_options INTERFACE -Wno-restrict -Wno-use-after-free
         $<$<CONFIG:Release>:-Wno-stringop-overflow> $<$<CONFIG:Release>:-Wno-array-bounds>)
-elseif(CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
-    # Later versions take every reference that a temporary view returns for one into the view itself.
-    target_compile_options(maqueta_options INTERFACE -Wno-dangling-reference)
 endif()
 
 # maqueta_memory(TARGET) lets a program take its memory from mimalloc, where that is on. It replaces malloc for
