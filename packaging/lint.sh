@@ -20,25 +20,11 @@ shellcheck -x packaging/*.sh packaging/*/*.sh .ci/run || found=1
 say "clang-format"
 find app model views tests \( -name '*.cpp' -o -name '*.h' \) -exec clang-format --dry-run --Werror {} + || found=1
 
-configure tidy
-# What Qt's moc writes is included by the sources.
-find build/tidy -name AutogenInfo.json -exec cmake -E cmake_autogen {} Debug \;
-cmake --build --preset tidy --target test_mocs >/dev/null
 tidy=$(command -v clang-tidy-22 || command -v clang-tidy)
-say "$tidy"
-units=$(sed -n 's/^ *"file": "\(.*\)".*/\1/p' build/tidy/compile_commands.json | sort -ru |
-    grep -vE '/(planted|planted_[a-z_]*\.dir|\.rcc|embedded|[a-z_]*_autogen)/')
-# libstdc++ 12 calls what it has deprecated itself, and clang 22 reports that. The build reports our own such calls.
-printf '%s\n' "$units" |
-    GLIBC_TUNABLES=glibc.malloc.hugetlb=1 xargs -n 1 -P 2 "$tidy" --quiet -p build/tidy \
-        --extra-arg=-Wno-deprecated-declarations 2>build/tidy/counts.log ||
-    found=1
-
-# The release preset is built with clang. The sanitizers' build shows what g++ says of the simulation, and this the rest.
-configure gcc
-say "g++'s syntax check"
-ninja -C build/gcc -t targets all | sed -n 's/^\(.*\/Unity\/.*\.o\): .*/\1/p' | grep -E '/maqueta_(model|commands|views|window)_.*\.dir/' |
-    xargs ninja -C build/gcc --quiet || found=1
+# clang-tidy reads only the precompiled headers of its own version of clang. libstdc++ 12 calls what it has deprecated
+# itself, and clang 22 reports that. The build reports our own such calls.
+cmake --fresh --preset tidy -DCMAKE_CXX_COMPILER="$(dirname "$(realpath "$tidy")")/clang++" \
+    -DCMAKE_CXX_FLAGS=-Wno-deprecated-declarations
 
 # The sources for Windows are in no build here. They are read as one unit, which may see no header of Linux.
 say "the sources for Windows: MinGW's syntax check, and $tidy"
@@ -51,7 +37,22 @@ x86_64-w64-mingw32-g++-posix "$@" -fsyntax-only -Wall -Wextra -Wpedantic -Wshado
     found=1
 cxx=$(dirname "$(x86_64-w64-mingw32-g++-posix -print-libgcc-file-name)")/include/c++
 "$tidy" --quiet $windows/unit.cpp -- "$@" --target=x86_64-w64-mingw32 -nostdinc++ -isystem "$cxx" \
-    -isystem "$cxx/x86_64-w64-mingw32" -Wno-deprecated-declarations 2>>build/tidy/counts.log || found=1
+    -isystem "$cxx/x86_64-w64-mingw32" -Wno-deprecated-declarations 2>build/tidy/counts.log || found=1
+
+# The release preset is built with clang. The sanitizers' build shows what g++ says of the simulation, and this the rest.
+configure gcc
+say "g++'s syntax check"
+ninja -C build/gcc -t targets all | sed -n 's/^\(.*\/Unity\/.*\.o\): .*/\1/p' | grep -E '/maqueta_(model|commands|views|window)_.*\.dir/' |
+    xargs ninja -C build/gcc --quiet || found=1
+
+say "$tidy"
+# What Qt's moc writes is included by the sources.
+find build/tidy -name AutogenInfo.json -exec cmake -E cmake_autogen {} Debug \;
+ninja -C build/tidy -t targets all | sed -n 's/^\(.*\.pch\): .*/\1/p' | xargs ninja -C build/tidy --quiet test_mocs
+sed -n 's/^ *"file": "\(.*\)".*/\1/p' build/tidy/compile_commands.json | sort -u |
+    grep -vE '/(planted|planted_[a-z_]*\.dir|\.rcc|embedded|[a-z_]*_autogen)/|/cmake_pch\.' |
+    GLIBC_TUNABLES=glibc.malloc.hugetlb=1 xargs -n 1 -P 2 "$tidy" --quiet -p build/tidy 2>>build/tidy/counts.log ||
+    found=1
 
 [ "$found" -eq 0 ] || die "the findings are above"
 say "no findings"
