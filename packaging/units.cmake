@@ -27,12 +27,13 @@ maqueta_unit(model      questions   hot    model/application model/dump model/wh
 maqueta_unit(model      lessons     cold   model/lessons model/whatif/weak_spots model/application/editing
                                            model/application/wiring model/diagram/export model/diagram/notes)
 
-maqueta_unit(views      canvas      hot    views/canvas views/style)
+maqueta_unit(views      canvas      hot    views/canvas views/style views/canvas/controls/subject_tabs.cpp
+                                           views/canvas/controls/subject_tabs.h)
 maqueta_unit(views      panels      cold   views)
 maqueta_unit(views      editor      cold   views/editor views/export views/left_out views/canvas/drag
                                            views/canvas/wiring views/canvas/controls views/canvas/notes)
 
-maqueta_unit(window     playback    hot    app/playback)
+maqueta_unit(window     playback    hot    app/playback app/window/panels/status_line.cpp app/window/panels/status_line.h)
 maqueta_unit(window     dialogs     cold   app/window app/window_bench)
 maqueta_unit(window     session     cold   app/session app/kubectl app/picture app/playback/lessons)
 
