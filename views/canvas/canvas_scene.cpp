@@ -61,13 +61,14 @@ void CanvasScene::follow(const cluster::Picture* before) {
     const auto gaugeBefore = gauge_;
     gauge_ = diagram::gaugeOf(picture());
     using diagram::LayoutReuse;
-    const LayoutReuse reuse = before && isNothing(marks_.dragged)
+    // The gauge takes room from the tray. Finding it walks over all pods, so that is done once.
+    const bool sameRoom = gauge_.has_value() == gaugeBefore.has_value();
+    const LayoutReuse reuse = before && sameRoom && isNothing(marks_.dragged)
                                   ? diagram::reuseOf(layout_, *before, picture())
                                   : LayoutReuse::None;
     if (reuse == LayoutReuse::None) return relayout();
     if (reuse == LayoutReuse::AllButPods) placePods();
-    const bool sameGauge = gauge_.has_value() == gaugeBefore.has_value() &&
-                           (!gauge_ || nameOf(*before, *gaugeBefore) == nameOf(picture(), *gauge_));
+    const bool sameGauge = !gauge_ || nameOf(*before, *gaugeBefore) == nameOf(picture(), *gauge_);
     if (reuse == LayoutReuse::All && sameGauge) {
         // Items read from the picture what they show. Only the gauge keeps something of it.
         if (auto* item = gauge_ ? items_.value(gaugeKey(*this)) : nullptr)

@@ -1,7 +1,6 @@
 // A new picture seldom moves anything. This file says when the last layout still holds.
 #include "diagram/layout/fleet/census.h"
 #include "diagram/layout/layout.h"
-#include "diagram/motion/gauge.h"
 
 #include <algorithm>
 
@@ -96,7 +95,7 @@ LayoutReuse reuseOf(const Layout& layout, const Picture& before, const Picture& 
     if (podsStand(before, now) && sameWorkloads(before, now)) return LayoutReuse::All;
     // Tiles keep their places whatever their pods do, and the control plane shows no workloads.
     return layout.fleet && layout.as<ControlPlaneLayout>() && before.routers == now.routers &&
-                   !layout.signs() && gaugeOf(before).has_value() == gaugeOf(now).has_value()
+                   !layout.signs()
                ? LayoutReuse::AllButPods
                : LayoutReuse::None;
 }
