@@ -33,7 +33,7 @@ maqueta_unit(views      panels      cold   views)
 maqueta_unit(views      editor      cold   views/editor views/export views/left_out views/canvas/drag
                                            views/canvas/wiring views/canvas/controls views/canvas/notes)
 
-maqueta_unit(window     playback    hot    app/playback app/window/panels/status_line.cpp app/window/panels/status_line.h)
+maqueta_unit(window     playback    hot    app/playback)
 maqueta_unit(window     dialogs     cold   app/window app/window_bench)
 maqueta_unit(window     session     cold   app/session app/kubectl app/picture app/playback/lessons)
 

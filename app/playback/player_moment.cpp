@@ -36,9 +36,10 @@ views::Caption Player::caption(const cluster::Picture& picture) const {
                 .rest =
                     QCoreApplication::translate("Player", "Ask what happens if a part is lost.")};
     if (!touched_ && !explored_)
-        return {.bold = QCoreApplication::translate("Player", "This cluster is alive."),
+        return {.bold = QCoreApplication::translate("Player", "This cluster is running."),
                 .rest = QCoreApplication::translate(
-                    "Player", "Switch a machine off, drop something on it, or pick a lesson.")};
+                    "Player", "Add a worker, drag in a Deployment, or switch a machine off."),
+                .welcomes = true};
     const diagram::Director::Told* last = told();
     const views::Caption said = captionOf(last);
     if (last && picture.now - last->beat.at >= drainToldAfter && (!lesson_ || lesson_->over()))
@@ -53,7 +54,11 @@ views::Caption Player::caption(const cluster::Picture& picture) const {
     if (!last || !last->rule || (lesson_ && !lesson_->over())) return said;
     std::optional<views::Caption> instead = stuckCaption(picture, last->beat);
     if (old) instead = presentCaption(picture);
-    return instead ? views::Caption{instead->bold, instead->rest, said.beat} : said;
+    return instead ? views::Caption{.bold = instead->bold,
+                                    .rest = instead->rest,
+                                    .beat = said.beat,
+                                    .idle = old}
+                   : said;
 }
 
 views::Caption Player::captionOf(const diagram::Director::Told* told) const {

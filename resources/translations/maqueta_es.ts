@@ -2067,6 +2067,14 @@
         <source>a guess: the provider runs it, and the dump does not show it</source>
         <translation>una suposición: lo gestiona el proveedor y el volcado no lo muestra</translation>
     </message>
+    <message>
+        <source>%1 of %2 up</source>
+        <translation>%1 de %2 en marcha</translation>
+    </message>
+    <message>
+        <source>Views</source>
+        <translation>Vistas</translation>
+    </message>
 </context>
 <context>
     <name>Captions</name>
@@ -8559,6 +8567,293 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
     </message>
 </context>
 <context>
+    <name>MenuTable</name>
+    <message>
+        <source>&amp;File</source>
+        <translation>&amp;Archivo</translation>
+    </message>
+    <message>
+        <source>New</source>
+        <translation>Nuevo</translation>
+    </message>
+    <message>
+        <source>From power-on</source>
+        <translation>Desde el encendido</translation>
+    </message>
+    <message>
+        <source>Open recent</source>
+        <translation>Abrir reciente</translation>
+    </message>
+    <message>
+        <source>&amp;Edit</source>
+        <translation>&amp;Editar</translation>
+    </message>
+    <message>
+        <source>History</source>
+        <translation>Historial</translation>
+    </message>
+    <message>
+        <source>Edit selected</source>
+        <translation>Editar lo seleccionado</translation>
+    </message>
+    <message>
+        <source>Annotate</source>
+        <translation>Anotar</translation>
+    </message>
+    <message>
+        <source>&amp;View</source>
+        <translation>&amp;Ver</translation>
+    </message>
+    <message>
+        <source>Show</source>
+        <translation>Mostrar</translation>
+    </message>
+    <message>
+        <source>Namespace</source>
+        <translation>Namespace</translation>
+    </message>
+    <message>
+        <source>Zoom</source>
+        <translation>Zoom</translation>
+    </message>
+    <message>
+        <source>Panels</source>
+        <translation>Paneles</translation>
+    </message>
+    <message>
+        <source>Arrange</source>
+        <translation>Ordenar</translation>
+    </message>
+    <message>
+        <source>Workers by label</source>
+        <translation>Workers por etiqueta</translation>
+    </message>
+    <message>
+        <source>Align</source>
+        <translation>Alinear</translation>
+    </message>
+    <message>
+        <source>Time</source>
+        <translation>Hora</translation>
+    </message>
+    <message>
+        <source>Run until</source>
+        <translation>Correr hasta que</translation>
+    </message>
+    <message>
+        <source>Branches</source>
+        <translation>Ramas</translation>
+    </message>
+    <message>
+        <source>Timeline</source>
+        <translation>Línea de tiempo</translation>
+    </message>
+    <message>
+        <source>Theme</source>
+        <translation>Tema</translation>
+    </message>
+    <message>
+        <source>Language</source>
+        <translation>Idioma</translation>
+    </message>
+    <message>
+        <source>&amp;Cluster</source>
+        <translation>&amp;Clúster</translation>
+    </message>
+    <message>
+        <source>Add</source>
+        <translation>Añadir</translation>
+    </message>
+    <message>
+        <source>Deploy</source>
+        <translation>Desplegar</translation>
+    </message>
+    <message>
+        <source>Break</source>
+        <translation>Romper</translation>
+    </message>
+    <message>
+        <source>Restore snapshot</source>
+        <translation>Restaurar snapshot</translation>
+    </message>
+    <message>
+        <source>Connect</source>
+        <translation>Conectar</translation>
+    </message>
+    <message>
+        <source>Selected</source>
+        <translation>Lo seleccionado</translation>
+    </message>
+    <message>
+        <source>Settings</source>
+        <translation>Ajustes</translation>
+    </message>
+    <message>
+        <source>&amp;Lessons</source>
+        <translation>&amp;Lecciones</translation>
+    </message>
+    <message>
+        <source>Demonstrations</source>
+        <translation>Demostraciones</translation>
+    </message>
+    <message>
+        <source>Open</source>
+        <translation>Abrir</translation>
+    </message>
+    <message>
+        <source>&amp;Help</source>
+        <translation>A&amp;yuda</translation>
+    </message>
+    <message>
+        <source>Motion</source>
+        <translation>Movimiento</translation>
+    </message>
+    <message>
+        <source>Tab, Enter</source>
+        <translation>Tab, Intro</translation>
+    </message>
+    <message>
+        <source>Walk through the parts, open one</source>
+        <translation>Recorrer las piezas, abrir una</translation>
+    </message>
+    <message>
+        <source>Menu</source>
+        <translation>Menú</translation>
+    </message>
+    <message>
+        <source>What can be done with the part</source>
+        <translation>Qué se puede hacer con la pieza</translation>
+    </message>
+    <message>
+        <source>Del</source>
+        <translation>Supr</translation>
+    </message>
+    <message>
+        <source>Delete the part, repair the fault</source>
+        <translation>Borrar la parte, reparar el fallo</translation>
+    </message>
+    <message>
+        <source>Rename the object or the branch</source>
+        <translation>Renombrar el objeto o la rama</translation>
+    </message>
+    <message>
+        <source>Show or hide the ReplicaSets</source>
+        <translation>Mostrar u ocultar los ReplicaSets</translation>
+    </message>
+    <message>
+        <source>W, Tab, Enter</source>
+        <translation>W, Tab, Intro</translation>
+    </message>
+    <message>
+        <source>Draw an arrow: begin, choose, apply</source>
+        <translation>Flecha: empezar, elegir, aplicar</translation>
+    </message>
+    <message>
+        <source>Ctrl+Enter</source>
+        <translation>Ctrl+Intro</translation>
+    </message>
+    <message>
+        <source>Apply the YAML, end a note</source>
+        <translation>Aplicar el YAML, acabar una nota</translation>
+    </message>
+    <message>
+        <source>Ctrl+Space</source>
+        <translation>Ctrl+Espacio</translation>
+    </message>
+    <message>
+        <source>Complete a field in YAML</source>
+        <translation>Completar un campo en YAML</translation>
+    </message>
+    <message>
+        <source>Ctrl+Shift + arrows</source>
+        <translation>Ctrl+Mayús + flechas</translation>
+    </message>
+    <message>
+        <source>Resize a note, aim an arrow</source>
+        <translation>Estirar una nota, apuntar una flecha</translation>
+    </message>
+    <message>
+        <source>Alt+Shift + arrows</source>
+        <translation>Alt+Mayús + flechas</translation>
+    </message>
+    <message>
+        <source>Move the tail of an arrow</source>
+        <translation>Mover la cola de una flecha</translation>
+    </message>
+    <message>
+        <source>Cancel, deselect, stop presenting</source>
+        <translation>Cancelar, soltar, dejar de presentar</translation>
+    </message>
+    <message>
+        <source>Ctrl + arrows</source>
+        <translation>Ctrl + flechas</translation>
+    </message>
+    <message>
+        <source>Move the selected cards</source>
+        <translation>Mover las tarjetas elegidas</translation>
+    </message>
+    <message>
+        <source>Drag</source>
+        <translation>Arrastrar</translation>
+    </message>
+    <message>
+        <source>Select several machines</source>
+        <translation>Seleccionar varias máquinas</translation>
+    </message>
+    <message>
+        <source>Alt + drag</source>
+        <translation>Alt + arrastrar</translation>
+    </message>
+    <message>
+        <source>Move a card without snapping</source>
+        <translation>Mover una tarjeta sin ajuste</translation>
+    </message>
+    <message>
+        <source>Shift + drop</source>
+        <translation>Mayús + soltar</translation>
+    </message>
+    <message>
+        <source>Pin the pod to that node</source>
+        <translation>Fijar el pod a ese nodo</translation>
+    </message>
+    <message>
+        <source>Space + drag</source>
+        <translation>Espacio + arrastrar</translation>
+    </message>
+    <message>
+        <source>Move the picture (or middle drag)</source>
+        <translation>Mover la imagen (o botón central)</translation>
+    </message>
+    <message>
+        <source>Wheel</source>
+        <translation>Rueda</translation>
+    </message>
+    <message>
+        <source>Zoom in and out</source>
+        <translation>Acercar y alejar</translation>
+    </message>
+    <message>
+        <source>← →, Tab and S</source>
+        <translation>← →, Tab y S</translation>
+    </message>
+    <message>
+        <source>Drawing a cut: its line, its sides</source>
+        <translation>Al dibujar un corte: línea, lados</translation>
+    </message>
+    <message>
+        <source>O, Enter</source>
+        <translation>O, Intro</translation>
+    </message>
+    <message>
+        <source>Drawing a cut: one way, apply</source>
+        <translation>Al dibujar un corte: un sentido, aplicar</translation>
+    </message>
+    <message>
+        <source>Timeline: zoom in, out, show all</source>
+        <translation>Línea de tiempo: acercar, alejar, todo</translation>
+    </message>
+</context>
+<context>
     <name>Messages</name>
     <message>
         <source>bind</source>
@@ -8930,10 +9225,6 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
         <translation>Una máquina que ejecuta pods</translation>
     </message>
     <message>
-        <source>Break it</source>
-        <translation>Romper</translation>
-    </message>
-    <message>
         <source>Power cut</source>
         <translation>Apagón</translation>
     </message>
@@ -9098,10 +9389,6 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
         <translation>Visitantes</translation>
     </message>
     <message>
-        <source>Drop them on the sign of a Service: people outside ask it for something</source>
-        <translation>Suéltalos sobre la señal de un Service: gente de fuera le pide algo</translation>
-    </message>
-    <message>
         <source>Ingress</source>
         <translation>Ingress</translation>
     </message>
@@ -9194,10 +9481,6 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
         <translation>Nota</translation>
     </message>
     <message>
-        <source>Drop it on a thing or on the ground, and write</source>
-        <translation>Suéltala sobre algo o sobre el fondo, y escribe</translation>
-    </message>
-    <message>
         <source>Arrow</source>
         <translation>Flecha</translation>
     </message>
@@ -9212,14 +9495,6 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
     <message>
         <source>Goes around things that belong together</source>
         <translation>Rodea las cosas que van juntas</translation>
-    </message>
-    <message>
-        <source>Ways in</source>
-        <translation>Entradas</translation>
-    </message>
-    <message>
-        <source>What they use</source>
-        <translation>Lo que usan</translation>
     </message>
     <message>
         <source>Rules</source>
@@ -9252,6 +9527,50 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
     <message>
         <source>Leads a Gateway&apos;s visitors to Services, by path or weight</source>
         <translation>Lleva los visitantes de un Gateway a Services, por ruta o por peso</translation>
+    </message>
+    <message>
+        <source>Drop them on a Service: people outside ask it for something</source>
+        <translation>Suéltalos en un Service: gente de fuera le pide algo</translation>
+    </message>
+    <message>
+        <source>Drop it on a thing or on the background, and write</source>
+        <translation>Suéltala sobre algo o sobre el fondo, y escribe</translation>
+    </message>
+    <message>
+        <source>Split the network</source>
+        <translation>Dividir la red</translation>
+    </message>
+    <message>
+        <source>Networking</source>
+        <translation>Red</translation>
+    </message>
+    <message>
+        <source>Config and storage</source>
+        <translation>Configuración y discos</translation>
+    </message>
+    <message>
+        <source>Break</source>
+        <translation>Romper</translation>
+    </message>
+    <message>
+        <source>Add</source>
+        <translation>Añadir</translation>
+    </message>
+    <message>
+        <source>a machine for pods</source>
+        <translation>una máquina para pods</translation>
+    </message>
+    <message>
+        <source>runs your containers</source>
+        <translation>ejecuta contenedores</translation>
+    </message>
+    <message>
+        <source>one address for them</source>
+        <translation>una dirección para ellos</translation>
+    </message>
+    <message>
+        <source>send requests</source>
+        <translation>envían peticiones</translation>
     </message>
 </context>
 <context>
@@ -9400,10 +9719,6 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
         <translation>Otra vez a las %1: %2.</translation>
     </message>
     <message>
-        <source>This cluster is alive.</source>
-        <translation>Este clúster está vivo.</translation>
-    </message>
-    <message>
         <source>etcd&apos;s leader lives on this machine.</source>
         <translation>El líder de etcd vive en esta máquina.</translation>
     </message>
@@ -9442,10 +9757,6 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
     <message>
         <source>%1 was recorded by another version up to %2: there is no picture of it before that.</source>
         <translation>Otra versión grabó %1 hasta %2: no hay imagen de antes de ese momento.</translation>
-    </message>
-    <message>
-        <source>Switch a machine off, drop something on it, or pick a lesson.</source>
-        <translation>Apaga una máquina, suelta algo encima o elige una lección.</translation>
     </message>
     <message numerus="yes">
         <source>%1, and %n more</source>
@@ -9489,6 +9800,14 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
     <message>
         <source>a copy tries it out…</source>
         <translation>una copia lo prueba…</translation>
+    </message>
+    <message>
+        <source>This cluster is running.</source>
+        <translation>Este clúster está en marcha.</translation>
+    </message>
+    <message>
+        <source>Add a worker, drag in a Deployment, or switch a machine off.</source>
+        <translation>Añade un worker, arrastra un Deployment o apaga una máquina.</translation>
     </message>
 </context>
 <context>
@@ -12346,6 +12665,217 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
     </message>
 </context>
 <context>
+    <name>Search</name>
+    <message>
+        <source>new</source>
+        <translation>nuevo</translation>
+    </message>
+    <message>
+        <source>new statefulset and its database running cluster with a blog</source>
+        <translation>nuevo y su base de datos clúster en marcha con un blog</translation>
+    </message>
+    <message>
+        <source>new empty cluster to build an application</source>
+        <translation>nuevo clúster vacío para construir una aplicación</translation>
+    </message>
+    <message>
+        <source>new from power-on</source>
+        <translation>nuevo desde el encendido</translation>
+    </message>
+    <message>
+        <source>new from power-on 3 control planes 4 workers etcd on machines of its own</source>
+        <translation>nuevo desde el encendido 3 control planes 4 workers etcd en máquinas propias</translation>
+    </message>
+    <message>
+        <source>dump kubeconfig context open a cluster</source>
+        <translation>volcado contexto abrir un clúster</translation>
+    </message>
+    <message>
+        <source>manifests.yaml save as manifests</source>
+        <translation>guardar como manifiestos</translation>
+    </message>
+    <message>
+        <source>diagram image screenshot png svg pdf export the picture</source>
+        <translation>diagrama imagen captura exportar la</translation>
+    </message>
+    <message>
+        <source>shortcut launcher</source>
+        <translation>acceso directo</translation>
+    </message>
+    <message>
+        <source>selector probe limits env toleration affinity edit the object</source>
+        <translation>formulario editar el objeto</translation>
+    </message>
+    <message>
+        <source>yaml edit its</source>
+        <translation>yaml editar su</translation>
+    </message>
+    <message>
+        <source>label labels edit its</source>
+        <translation>etiqueta etiquetas editar sus</translation>
+    </message>
+    <message>
+        <source>taint taints edit the of a worker</source>
+        <translation>taint editar los taints de un worker</translation>
+    </message>
+    <message>
+        <source>expose</source>
+        <translation>exponer</translation>
+    </message>
+    <message>
+        <source>clipboard copy the picture</source>
+        <translation>portapapeles copiar la imagen</translation>
+    </message>
+    <message>
+        <source>find an action</source>
+        <translation>buscar una acción</translation>
+    </message>
+    <message>
+        <source>zoom</source>
+        <translation>zoom</translation>
+    </message>
+    <message>
+        <source>zoom 100</source>
+        <translation>zoom 100</translation>
+    </message>
+    <message>
+        <source>zoom larger</source>
+        <translation>zoom más grande</translation>
+    </message>
+    <message>
+        <source>zoom smaller</source>
+        <translation>zoom más pequeño</translation>
+    </message>
+    <message>
+        <source>properties inspector</source>
+        <translation>propiedades inspector</translation>
+    </message>
+    <message>
+        <source>summary story conclusion</source>
+        <translation>resumen historia conclusión</translation>
+    </message>
+    <message>
+        <source>terminal and panels at the side</source>
+        <translation>terminal y paneles al lado</translation>
+    </message>
+    <message>
+        <source>node machine new</source>
+        <translation>nodo máquina nuevo agregar</translation>
+    </message>
+    <message>
+        <source>node add a worker of another size or zone</source>
+        <translation>nodo añadir un worker de otro tamaño o zona</translation>
+    </message>
+    <message>
+        <source>master node add a control-plane machine</source>
+        <translation>maestro nodo añadir una máquina al control plane</translation>
+    </message>
+    <message>
+        <source>member add a machine to etcd</source>
+        <translation>miembro añadir una máquina a etcd</translation>
+    </message>
+    <message>
+        <source>let the cluster order workers autoscaler</source>
+        <translation>dejar que el clúster pida workers cluster autoscaler</translation>
+    </message>
+    <message>
+        <source>deploy container run create</source>
+        <translation>desplegar contenedor ejecutar crear</translation>
+    </message>
+    <message>
+        <source>deploy yaml manifests</source>
+        <translation>desplegar manifiestos</translation>
+    </message>
+    <message>
+        <source>failover kill election outage</source>
+        <translation>conmutación fallo matar elección caída</translation>
+    </message>
+    <message>
+        <source>partition the network</source>
+        <translation>partir la red</translation>
+    </message>
+    <message>
+        <source>latency loss trouble between two machines</source>
+        <translation>latencia pérdida problema entre dos máquinas</translation>
+    </message>
+    <message>
+        <source>fix heal everything</source>
+        <translation>arreglar repararlo todo</translation>
+    </message>
+    <message>
+        <source>backup etcd take snapshot</source>
+        <translation>copia de seguridad respaldo tomar snapshot</translation>
+    </message>
+    <message>
+        <source>restore backup recover</source>
+        <translation>restaurar copia de seguridad respaldo recuperar</translation>
+    </message>
+    <message>
+        <source>save a snapshot as file</source>
+        <translation>guardar un snapshot como archivo</translation>
+    </message>
+    <message>
+        <source>load a snapshot from file</source>
+        <translation>cargar un snapshot de archivo</translation>
+    </message>
+    <message>
+        <source>lose a zone pool or node</source>
+        <translation>perder una zona un grupo o nodo</translation>
+    </message>
+    <message>
+        <source>pdf</source>
+        <translation>informe</translation>
+    </message>
+    <message>
+        <source>kubeconfig let kubectl in</source>
+        <translation>kubeconfig dejar entrar a kubectl</translation>
+    </message>
+    <message>
+        <source>service ingress http url port-forward</source>
+        <translation>navegador</translation>
+    </message>
+    <message>
+        <source>kubelet.readsCommands containers do what their command says</source>
+        <translation>los contenedores hacen lo que dice su comando</translation>
+    </message>
+    <message>
+        <source>one beat forward</source>
+        <translation>un paso adelante</translation>
+    </message>
+    <message>
+        <source>one beat back</source>
+        <translation>un paso atrás</translation>
+    </message>
+    <message>
+        <source>lessons exercises the course</source>
+        <translation>lecciones ejercicios el curso</translation>
+    </message>
+    <message>
+        <source>grade hand-ins results of a class</source>
+        <translation>calificar entregas resultados de una clase</translation>
+    </message>
+    <message>
+        <source>show the lessons under menus</source>
+        <translation>mostrar las lecciones bajo los menús</translation>
+    </message>
+    <message>
+        <source>all signs</source>
+        <translation>todos los signos</translation>
+    </message>
+    <message>
+        <source>exec bash sh terminal open a shell in pod</source>
+        <translation>consola abrir un shell en pod</translation>
+    </message>
+    <message>
+        <source>volume mount cp</source>
+        <translation>volumen</translation>
+    </message>
+    <message>
+        <source>logs</source>
+        <translation>registros</translation>
+    </message>
+</context>
+<context>
     <name>SignText</name>
     <message>
         <source>Tiles of a large cluster</source>
@@ -13648,6 +14178,125 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
     </message>
 </context>
 <context>
+    <name>StoryText</name>
+    <message>
+        <source>%1 min %2 s</source>
+        <translation>%1 min %2 s</translation>
+    </message>
+    <message>
+        <source>%1 ms</source>
+        <translation>%1 ms</translation>
+    </message>
+    <message>
+        <source>%1 s</source>
+        <translation>%1 s</translation>
+    </message>
+    <message>
+        <source>The restore is under way.</source>
+        <translation>La restauración está en curso.</translation>
+    </message>
+    <message>
+        <source>The control plane is down: the cluster takes no changes.</source>
+        <translation>El control plane está caído: el clúster no acepta cambios.</translation>
+    </message>
+    <message>
+        <source>It is not over yet: the control plane is recovering.</source>
+        <translation>Aún no ha terminado: el control plane se está recuperando.</translation>
+    </message>
+    <message>
+        <source>No Scheduler is active, so new pods wait.</source>
+        <translation>Ningún Scheduler está activo, así que los pods nuevos esperan.</translation>
+    </message>
+    <message>
+        <source>No Controller Manager is active, so nothing is replaced.</source>
+        <translation>Ningún Controller Manager está activo, así que nada se reemplaza.</translation>
+    </message>
+    <message>
+        <source>Visitors lost about %1 requests.</source>
+        <translation>Los visitantes perdieron unas %1 peticiones.</translation>
+    </message>
+    <message>
+        <source>Visitors lost a few requests.</source>
+        <translation>Los visitantes perdieron unas pocas peticiones.</translation>
+    </message>
+    <message>
+        <source>Visitors lost nothing.</source>
+        <translation>Los visitantes no perdieron nada.</translation>
+    </message>
+    <message>
+        <source>It took %1.</source>
+        <translation>Tardó %1.</translation>
+    </message>
+    <message>
+        <source>Losing %1 would stop %2, which runs only there.</source>
+        <translation>Perder %1 pararía %2, que solo corre allí.</translation>
+    </message>
+    <message>
+        <source>Losing one more member would stop etcd.</source>
+        <translation>Perder un miembro más pararía etcd.</translation>
+    </message>
+    <message>
+        <source>Losing the last API server would stop all changes.</source>
+        <translation>Perder el último API server pararía todos los cambios.</translation>
+    </message>
+    <message>
+        <source>etcd and every workload would survive one more lost machine.</source>
+        <translation>etcd y todas las cargas sobrevivirían a la pérdida de otra máquina.</translation>
+    </message>
+    <message>
+        <source>No pod stopped.</source>
+        <translation>Ningún pod se paró.</translation>
+    </message>
+    <message>
+        <source>One pod stopped or was not ready.</source>
+        <translation>Un pod se paró o no estuvo listo.</translation>
+    </message>
+    <message>
+        <source>%1 pods stopped or were not ready.</source>
+        <translation>%1 pods se pararon o no estuvieron listos.</translation>
+    </message>
+    <message>
+        <source>It is not over yet: %1 is silent.</source>
+        <translation>Aún no ha terminado: %1 no da señales.</translation>
+    </message>
+    <message>
+        <source>The control plane works, but one pod is missing.</source>
+        <translation>El control plane funciona, pero falta un pod.</translation>
+    </message>
+    <message>
+        <source>The control plane works, but %1 pods are missing.</source>
+        <translation>El control plane funciona, pero faltan %1 pods.</translation>
+    </message>
+    <message>
+        <source>The control plane works, but some visitors get no answer.</source>
+        <translation>El control plane funciona, pero algunos visitantes no reciben respuesta.</translation>
+    </message>
+    <message>
+        <source>The cluster is back at its snapshot.</source>
+        <translation>El clúster ha vuelto a su snapshot.</translation>
+    </message>
+    <message>
+        <source>The cluster survived.</source>
+        <translation>El clúster sobrevivió.</translation>
+    </message>
+    <message>
+        <source>Everything works again.</source>
+        <translation>Todo vuelve a funcionar.</translation>
+    </message>
+    <message>
+        <source>Nothing has been done yet.</source>
+        <translation>Aún no se ha hecho nada.</translation>
+    </message>
+    <message>
+        <source>This action broke nothing.</source>
+        <translation>Esta acción no rompió nada.</translation>
+    </message>
+    <message>
+        <source>There were no visitors.</source>
+        <translation>No había visitantes.</translation>
+    </message>
+</context>
+<context>
     <name>SubjectText</name>
     <message>
         <source>There is no Service yet.</source>
@@ -13670,10 +14319,6 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
         <translation>¿Cómo encuentra su camino una petición?</translation>
     </message>
     <message>
-        <source>Right-click a sign, or drag a pod to one.</source>
-        <translation>Haz clic derecho en un cartel o arrastra un pod a uno.</translation>
-    </message>
-    <message>
         <source>This cluster is empty.</source>
         <translation>Este clúster está vacío.</translation>
     </message>
@@ -13692,6 +14337,10 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
     <message>
         <source>Click a thing to edit it, or drag from its handle to join it.</source>
         <translation>Haz clic en algo para editarlo, o arrastra desde su tirador para unirlo.</translation>
+    </message>
+    <message>
+        <source>Right-click a Service, or drag a pod to one.</source>
+        <translation>Haz clic derecho en un Service, o arrastra un pod hasta uno.</translation>
     </message>
 </context>
 <context>
@@ -15717,118 +16366,6 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
 <context>
     <name>maqueta::app::Acts</name>
     <message>
-        <source>Cut the power</source>
-        <translation>Cortar la corriente</translation>
-    </message>
-    <message>
-        <source>Switch it on</source>
-        <translation>Encender</translation>
-    </message>
-    <message>
-        <source>Pull the cable</source>
-        <translation>Desenchufar el cable de red</translation>
-    </message>
-    <message>
-        <source>Plug the cable in</source>
-        <translation>Enchufar el cable de red</translation>
-    </message>
-    <message>
-        <source>Crash a process</source>
-        <translation>Tumbar un proceso</translation>
-    </message>
-    <message>
-        <source>Start a process</source>
-        <translation>Arrancar un proceso</translation>
-    </message>
-    <message>
-        <source>Save a snapshot of etcd</source>
-        <translation>Guardar un snapshot de etcd</translation>
-    </message>
-    <message>
-        <source>Remove the machine</source>
-        <translation>Quitar la máquina</translation>
-    </message>
-    <message>
-        <source>Uncordon</source>
-        <translation>Uncordon (volver a admitir pods)</translation>
-    </message>
-    <message>
-        <source>Cordon</source>
-        <translation>Cordon (no admitir más pods)</translation>
-    </message>
-    <message>
-        <source>Delete the Node object</source>
-        <translation>Borrar el objeto Node</translation>
-    </message>
-    <message>
-        <source>Crash it: its supervisor starts it again</source>
-        <translation>Tumbarlo: su supervisor lo vuelve a arrancar</translation>
-    </message>
-    <message>
-        <source>Stop it until somebody starts it</source>
-        <translation>Pararlo hasta que alguien lo arranque</translation>
-    </message>
-    <message>
-        <source>Start it</source>
-        <translation>Arrancarlo</translation>
-    </message>
-    <message>
-        <source>Save a snapshot</source>
-        <translation>Guardar un snapshot</translation>
-    </message>
-    <message>
-        <source>Delete the pod</source>
-        <translation>Borrar el pod</translation>
-    </message>
-    <message>
-        <source>Delete the pod at once (grace period 0)</source>
-        <translation>Borrar el pod en el acto (periodo de gracia 0)</translation>
-    </message>
-    <message>
-        <source>Load of its container…</source>
-        <translation>Carga de su contenedor…</translation>
-    </message>
-    <message>
-        <source>Scale…</source>
-        <translation>Escalar…</translation>
-    </message>
-    <message>
-        <source>Set image…</source>
-        <translation>Cambiar la imagen…</translation>
-    </message>
-    <message>
-        <source>Apply files…</source>
-        <translation>Aplicar ficheros…</translation>
-    </message>
-    <message>
-        <source>Add a worker</source>
-        <translation>Añadir un worker</translation>
-    </message>
-    <message>
-        <source>Add a control-plane machine</source>
-        <translation>Añadir una máquina al control plane</translation>
-    </message>
-    <message>
-        <source>Take a snapshot</source>
-        <translation>Tomar un snapshot</translation>
-    </message>
-    <message>
-        <source>Heal everything</source>
-        <translation>Repararlo todo</translation>
-    </message>
-    <message>
-        <source>Delete %1</source>
-        <translation>Borrar %1</translation>
-    </message>
-    <message>
-        <source>Take the machine away, with its disk</source>
-        <translation>Llevarse la máquina, con su disco</translation>
-    </message>
-    <message>
-        <source>Delete the Node object only</source>
-        <translation>Borrar solo el objeto Node</translation>
-    </message>
-    <message>
         <source>This part of the cluster cannot be deleted.</source>
         <translation>Esta parte del clúster no se puede borrar.</translation>
     </message>
@@ -15837,516 +16374,95 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
         <translation>Hace falta una máquina: suéltalo sobre una tarjeta o selecciona una antes.</translation>
     </message>
     <message>
-        <source>Which process crashes?</source>
-        <translation>¿Qué proceso se cae?</translation>
+        <source>Now click where it shall go. Escape leaves it.</source>
+        <translation>Ahora haz clic donde deba ir. Escape lo deja.</translation>
     </message>
     <message>
-        <source>Apply manifests</source>
-        <translation>Aplicar manifiestos</translation>
+        <source>Delete…</source>
+        <translation>Borrar…</translation>
     </message>
+</context>
+<context>
+    <name>maqueta::app::Appearance</name>
     <message>
-        <source>Manifests (*.yaml *.yml *.json);;All files (*)</source>
-        <translation>Manifiestos (*.yaml *.yml *.json);;Todos los ficheros (*)</translation>
+        <source>Preferences…</source>
+        <translation>Preferencias…</translation>
     </message>
     <message>
-        <source>Create</source>
-        <translation>Crear</translation>
+        <source>Present</source>
+        <translation>Presentar</translation>
     </message>
     <message>
-        <source>Image</source>
-        <translation>Imagen</translation>
+        <source>As the desktop</source>
+        <translation>Como el escritorio</translation>
     </message>
     <message>
-        <source>Replicas</source>
-        <translation>Réplicas</translation>
+        <source>Light</source>
+        <translation>Claro</translation>
     </message>
     <message>
-        <source>Which image?</source>
-        <translation>¿Qué imagen?</translation>
+        <source>Dark</source>
+        <translation>Oscuro</translation>
     </message>
     <message>
-        <source>Scale %1</source>
-        <translation>Escalar %1</translation>
+        <source>Everything moves</source>
+        <translation>Todo se mueve</translation>
     </message>
     <message>
-        <source>Scale</source>
-        <translation>Escalar</translation>
+        <source>Reduced: short fades</source>
+        <translation>Reducido: fundidos breves</translation>
     </message>
     <message>
-        <source>Another image for %1</source>
-        <translation>Otra imagen para %1</translation>
+        <source>Edit panel</source>
+        <translation>Panel de edición</translation>
     </message>
     <message>
-        <source>Set image</source>
-        <translation>Cambiar la imagen</translation>
+        <source>Events</source>
+        <translation>Eventos</translation>
     </message>
     <message>
-        <source>Load of %1</source>
-        <translation>Carga de %1</translation>
+        <source>Scheduling queue</source>
+        <translation>Cola del planificador</translation>
     </message>
     <message>
-        <source>Set load</source>
-        <translation>Fijar la carga</translation>
+        <source>Lesson</source>
+        <translation>Lección</translation>
     </message>
     <message>
-        <source>CPU used</source>
-        <translation>CPU usada</translation>
+        <source>Charts</source>
+        <translation>Gráficas</translation>
     </message>
     <message>
-        <source>Memory used</source>
-        <translation>Memoria usada</translation>
+        <source>Terminal</source>
+        <translation>Terminal</translation>
     </message>
     <message>
-        <source>Break something else</source>
-        <translation>Romper otra cosa</translation>
+        <source>Panels at the side</source>
+        <translation>Paneles al lado</translation>
     </message>
     <message>
-        <source>Cut it off from the others…</source>
-        <translation>Aislarla de las demás…</translation>
+        <source>Palette with names</source>
+        <translation>Paleta con nombres</translation>
     </message>
     <message>
-        <source>Partition the network…</source>
-        <translation>Partir la red…</translation>
+        <source>Reset layout</source>
+        <translation>Restablecer la disposición</translation>
     </message>
     <message>
-        <source>Cut its power; its disk stays</source>
-        <translation>Cortar su corriente; su disco se queda</translation>
+        <source>Next panel</source>
+        <translation>Panel siguiente</translation>
     </message>
     <message>
-        <source>Hand etcd&apos;s leadership over to it</source>
-        <translation>Cederle el liderazgo de etcd</translation>
+        <source>Previous panel</source>
+        <translation>Panel anterior</translation>
     </message>
     <message>
-        <source>Restore snapshot %1 into every etcd member…</source>
-        <translation>Restaurar el snapshot %1 en todos los miembros de etcd…</translation>
-    </message>
-    <message>
-        <source>Restore snapshot %1?</source>
-        <translation>¿Restaurar el snapshot %1?</translation>
-    </message>
-    <message>
-        <source>Restore</source>
-        <translation>Restaurar</translation>
-    </message>
-    <message>
-        <source>Objects that come back</source>
-        <translation>Objetos que vuelven</translation>
-    </message>
-    <message>
-        <source>Objects that are lost</source>
-        <translation>Objetos que se pierden</translation>
-    </message>
-    <message>
-        <source>Pods without a record: their containers are ended</source>
-        <translation>Pods sin registro: sus contenedores se terminan</translation>
-    </message>
-    <message>
-        <source>Leases that are out of date</source>
-        <translation>Leases que quedan anticuados</translation>
-    </message>
-    <message>
-        <source>Watches that start again</source>
-        <translation>Watches que empiezan de nuevo</translation>
-    </message>
-    <message>
-        <source>Snapshots of etcd (*.snapshot);;All files (*)</source>
-        <translation>Snapshots de etcd (*.snapshot);;Todos los archivos (*)</translation>
-    </message>
-    <message>
-        <source>Load a snapshot from a file…</source>
-        <translation>Cargar un snapshot de un archivo…</translation>
-    </message>
-    <message>
-        <source>Save snapshot %1 as a file…</source>
-        <translation>Guardar el snapshot %1 como archivo…</translation>
-    </message>
-    <message>
-        <source>There is no snapshot yet: take one first.</source>
-        <translation>Aún no hay ningún snapshot: toma uno primero.</translation>
-    </message>
-    <message>
-        <source>Save snapshot %1</source>
-        <translation>Guardar el snapshot %1</translation>
-    </message>
-    <message>
-        <source>Load a snapshot</source>
-        <translation>Cargar un snapshot</translation>
-    </message>
-    <message>
-        <source>A snapshot of another cluster</source>
-        <translation>Un snapshot de otro clúster</translation>
-    </message>
-    <message>
-        <source>Load it all the same</source>
-        <translation>Cargarlo de todos modos</translation>
-    </message>
-    <message>
-        <source>Raise the revisions by %1</source>
-        <translation>Subir las revisiones en %1</translation>
-    </message>
-    <message>
-        <source>Add a machine to etcd</source>
-        <translation>Añadir una máquina a etcd</translation>
-    </message>
-    <message>
-        <source>Remove %1?</source>
-        <translation>¿Quitar %1?</translation>
-    </message>
-    <message>
-        <source>Remove</source>
-        <translation>Quitar</translation>
-    </message>
-    <message>
-        <source>By force: etcd is not asked</source>
-        <translation>Por la fuerza: no se pregunta a etcd</translation>
-    </message>
-    <message>
-        <source>The machine is pulled out with its disk. Its member is missed until the others take it out of etcd.</source>
-        <translation>La máquina se arranca con su disco. Su miembro falta hasta que los demás lo sacan de etcd.</translation>
-    </message>
-    <message>
-        <source>First its etcd member leaves, and the others must agree. Then the machine goes, with its disk.</source>
-        <translation>Primero sale su miembro de etcd, con el acuerdo de los demás. Después se va la máquina, con su disco.</translation>
-    </message>
-    <message>
-        <source>Etcd does not agree. By force it goes all the same.</source>
-        <translation>etcd no está de acuerdo. Por la fuerza se va de todos modos.</translation>
-    </message>
-    <message>
-        <source>Drain</source>
-        <translation>Drain (desalojar sus pods)</translation>
-    </message>
-    <message>
-        <source>Undo the rollout</source>
-        <translation>Deshacer el rollout</translation>
-    </message>
-    <message>
-        <source>Whose rollout? Select a pod of the Deployment first.</source>
-        <translation>¿De quién es el rollout? Elige antes un pod del Deployment.</translation>
-    </message>
-    <message>
-        <source>Trouble between two machines</source>
-        <translation>Problema entre dos máquinas</translation>
-    </message>
-    <message>
-        <source>Break it</source>
-        <translation>Romper</translation>
-    </message>
-    <message>
-        <source>What</source>
-        <translation>Qué</translation>
-    </message>
-    <message>
-        <source>From</source>
-        <translation>De</translation>
-    </message>
-    <message>
-        <source>To</source>
-        <translation>A</translation>
-    </message>
-    <message>
-        <source>Direction</source>
-        <translation>Sentido</translation>
-    </message>
-    <message>
-        <source>How much</source>
-        <translation>Cuánto</translation>
-    </message>
-    <message>
-        <source>both ways</source>
-        <translation>en ambos sentidos</translation>
-    </message>
-    <message>
-        <source>only from %1 to %2</source>
-        <translation>solo de %1 a %2</translation>
-    </message>
-    <message>
-        <source>A way has two ends: choose two machines.</source>
-        <translation>Un camino tiene dos extremos: elige dos máquinas.</translation>
-    </message>
-    <message>
-        <source>Trouble on the way to another machine…</source>
-        <translation>Problema en el camino a otra máquina…</translation>
-    </message>
-    <message>
-        <source>Trouble between two machines…</source>
-        <translation>Problema entre dos máquinas…</translation>
-    </message>
-    <message>
-        <source>Set an image that does not exist</source>
-        <translation>Poner una imagen que no existe</translation>
-    </message>
-    <message>
-        <source>Delete the %1</source>
-        <translation>Borrar el %1</translation>
-    </message>
-    <message>
-        <source>Load of all its pods…</source>
-        <translation>Carga de todos sus pods…</translation>
-    </message>
-    <message>
-        <source>Its programs…</source>
-        <translation>Sus programas…</translation>
-    </message>
-    <message>
-        <source>Its program…</source>
-        <translation>Su programa…</translation>
-    </message>
-    <message>
-        <source>stops answering: its probes fail</source>
-        <translation>deja de responder: sus sondas fallan</translation>
-    </message>
-    <message>
-        <source>answers again</source>
-        <translation>vuelve a responder</translation>
-    </message>
-    <message>
-        <source>crashes</source>
-        <translation>se cae</translation>
-    </message>
-    <message>
-        <source>runs out of memory</source>
-        <translation>se queda sin memoria</translation>
-    </message>
-    <message>
-        <source>CPU used by all together</source>
-        <translation>CPU usada entre todos</translation>
-    </message>
-    <message>
-        <source>Memory used by each</source>
-        <translation>Memoria usada por cada uno</translation>
-    </message>
-    <message>
-        <source>It is back in service (take its taint away)</source>
-        <translation>Vuelve al servicio (quitar su taint)</translation>
-    </message>
-    <message>
-        <source>It will not come back (out-of-service taint)</source>
-        <translation>No volverá (taint out-of-service)</translation>
-    </message>
-    <message>
-        <source>Send them away</source>
-        <translation>Despedirlos</translation>
-    </message>
-    <message>
-        <source>Visitors…</source>
-        <translation>Visitantes…</translation>
-    </message>
-    <message>
-        <source>answers slowly</source>
-        <translation>responde despacio</translation>
-    </message>
-    <message>
-        <source>Visitors of %1</source>
-        <translation>Visitantes de %1</translation>
-    </message>
-    <message>
-        <source>Let them come</source>
-        <translation>Que vengan</translation>
-    </message>
-    <message>
-        <source> per s</source>
-        <translation> por s</translation>
-    </message>
-    <message>
-        <source>Visits</source>
-        <translation>Visitas</translation>
-    </message>
-    <message>
-        <source>Follow one of them</source>
-        <translation>Seguir a uno de ellos</translation>
-    </message>
-    <message>
-        <source>Follow a visitor&apos;s request</source>
-        <translation>Seguir la petición de un visitante</translation>
-    </message>
-    <message>
-        <source>Follow a request to…</source>
-        <translation>Seguir una petición a…</translation>
-    </message>
-    <message>
-        <source>Who may talk to whom…</source>
-        <translation>Quién puede hablar con quién…</translation>
-    </message>
-    <message>
-        <source>When pods fit nowhere</source>
-        <translation>Cuando los pods no caben en ningún sitio</translation>
-    </message>
-    <message>
-        <source>Apply</source>
-        <translation>Aplicar</translation>
-    </message>
-    <message>
-        <source>none</source>
-        <translation>ninguno</translation>
-    </message>
-    <message>
-        <source>Order at most so many workers</source>
-        <translation>Pedir como máximo tantos workers</translation>
-    </message>
-    <message>
-        <source>Edit %1…</source>
-        <translation>Editar %1…</translation>
-    </message>
-    <message>
-        <source>Edit its labels, taints, zone and size…</source>
-        <translation>Editar sus etiquetas, taints, zona y tamaño…</translation>
-    </message>
-    <message>
-        <source>Create a pod on this node (nodeName)</source>
-        <translation>Crear un pod en este nodo (nodeName)</translation>
-    </message>
-    <message>
-        <source>Add a worker of another size or zone…</source>
-        <translation>Añadir un worker de otro tamaño o zona…</translation>
-    </message>
-    <message>
-        <source>Let the cluster order workers (Cluster Autoscaler)…</source>
-        <translation>Dejar que el clúster pida workers (Cluster Autoscaler)…</translation>
-    </message>
-    <message>
-        <source>ClusterIP: inside the cluster</source>
-        <translation>ClusterIP: dentro del clúster</translation>
-    </message>
-    <message>
-        <source>NodePort: on every node, too</source>
-        <translation>NodePort: también en cada nodo</translation>
-    </message>
-    <message>
-        <source>LoadBalancer: from outside</source>
-        <translation>LoadBalancer: desde fuera</translation>
-    </message>
-    <message>
-        <source>A Service leads to the pods of a workload: make one first.</source>
-        <translation>Un Service lleva a los pods de una carga de trabajo: crea una primero.</translation>
-    </message>
-    <message>
-        <source>Expose a workload</source>
-        <translation>Exponer una carga de trabajo</translation>
-    </message>
-    <message>
-        <source>Expose %1</source>
-        <translation>Exponer %1</translation>
-    </message>
-    <message>
-        <source>Make the Service</source>
-        <translation>Crear el Service</translation>
-    </message>
-    <message>
-        <source>Workload</source>
-        <translation>Carga de trabajo</translation>
-    </message>
-    <message>
-        <source>Port of the Service</source>
-        <translation>Puerto del Service</translation>
-    </message>
-    <message>
-        <source>Port of the pods</source>
-        <translation>Puerto de los pods</translation>
-    </message>
-    <message>
-        <source>Type</source>
-        <translation>Tipo</translation>
-    </message>
-    <message>
-        <source>New worker</source>
-        <translation>Worker nuevo</translation>
-    </message>
-    <message>
-        <source>Add it</source>
-        <translation>Añadirlo</translation>
-    </message>
-    <message>
-        <source>CPUs</source>
-        <translation>CPU</translation>
-    </message>
-    <message>
-        <source>Memory</source>
-        <translation>Memoria</translation>
-    </message>
-    <message>
-        <source>Zone</source>
-        <translation>Zona</translation>
-    </message>
-    <message>
-        <source>Visitors go to a Service: drop them on its sign, under Traffic or Application.</source>
-        <translation>Los visitantes van a un Service: suéltalos sobre su señal, en Tráfico o en Aplicación.</translation>
-    </message>
-    <message>
-        <source>Steady</source>
-        <translation>Constante</translation>
-    </message>
-    <message>
-        <source>With the hours of a day</source>
-        <translation>Según las horas del día</translation>
-    </message>
-    <message>
-        <source>Curve</source>
-        <translation>Curva</translation>
-    </message>
-    <message>
-        <source>It is %1 in the cluster: %2 per s come now, and %3 per s in the evening.</source>
-        <translation>En el clúster son las %1: ahora llegan %2 por s, y al anochecer %3 por s.</translation>
-    </message>
-    <message>
-        <source>Edit…</source>
-        <translation>Editar…</translation>
-    </message>
-    <message>
-        <source>Expose…</source>
-        <translation>Exponer (expose)…</translation>
-    </message>
-    <message>
-        <source>Restart the Scheduler, the Controller Manager and the kubelets</source>
-        <translation>Reiniciar el Scheduler, el Controller Manager y los kubelets</translation>
-    </message>
-    <message>
-        <source>A part that is not restarted waits for changes after the last revision number that it saw. The snapshot has lower numbers, so that part misses changes. Raising the revisions makes it read everything again.</source>
-        <translation>Una parte que no se reinicia espera cambios posteriores al último número de revisión que vio. El snapshot tiene números más bajos, así que esa parte se pierde cambios. Subir las revisiones la obliga a leerlo todo de nuevo.</translation>
-    </message>
-    <message>
-        <source>Open in my browser</source>
-        <translation>Abrir en mi navegador</translation>
-    </message>
-    <message>
-        <source>Select a Service, an Ingress, or a workload that has a Service first.</source>
-        <translation>Selecciona primero un Service, un Ingress o una carga de trabajo que tenga un Service.</translation>
-    </message>
-    <message>
-        <source>Open a shell</source>
-        <translation>Abrir un shell</translation>
-    </message>
-    <message>
-        <source>Files</source>
-        <translation>Archivos</translation>
-    </message>
-    <message>
-        <source>Log</source>
-        <translation>Log</translation>
-    </message>
-    <message>
-        <source>It exists: %1</source>
-        <translation>Sí existe: %1</translation>
-    </message>
-    <message>
-        <source>Restore a snapshot</source>
-        <translation>Restaurar un snapshot</translation>
-    </message>
-    <message>
-        <source>Snapshot %1, taken at %2…</source>
-        <translation>Snapshot %1, tomado en %2…</translation>
+        <source>Page Down and Page Up go step by step; Escape ends.</source>
+        <translation>Av Pág y Re Pág van paso a paso; Escape termina.</translation>
     </message>
 </context>
 <context>
     <name>maqueta::app::BrowserButton</name>
-    <message>
-        <source>%1 is at %2, for this computer alone. The status bar closes the port.</source>
-        <translation>%1 está en %2, solo para este equipo. El puerto se cierra desde la barra de estado.</translation>
-    </message>
-    <message>
-        <source>No browser has opened. %1 is at %2, which the status bar copies.</source>
-        <translation>No se ha abierto ningún navegador. %1 está en %2; la dirección se copia desde la barra de estado.</translation>
-    </message>
     <message>
         <source>Open in my browser</source>
         <translation>Abrir en mi navegador</translation>
@@ -16366,6 +16482,33 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
     <message>
         <source>%1 ports are open</source>
         <translation>%1 puertos abiertos</translation>
+    </message>
+    <message>
+        <source>%1 is at %2, for this computer alone. Its button beside the timeline closes the port.</source>
+        <translation>%1 está en %2, solo para este ordenador. Su botón junto a la línea de tiempo cierra el puerto.</translation>
+    </message>
+    <message>
+        <source>No browser has opened. %1 is at %2, which its button beside the timeline copies.</source>
+        <translation>No se ha abierto ningún navegador. %1 está en %2; su botón junto a la línea de tiempo copia la dirección.</translation>
+    </message>
+</context>
+<context>
+    <name>maqueta::app::ClientCommands</name>
+    <message>
+        <source>Connect kubectl…</source>
+        <translation>Conectar kubectl…</translation>
+    </message>
+    <message>
+        <source>Open in my browser</source>
+        <translation>Abrir en mi navegador</translation>
+    </message>
+    <message>
+        <source>Close the browser&apos;s ports</source>
+        <translation>Cerrar los puertos del navegador</translation>
+    </message>
+    <message>
+        <source>Select a Service, an Ingress, or a workload that has a Service first.</source>
+        <translation>Selecciona primero un Service, un Ingress o una carga de trabajo que tenga un Service.</translation>
     </message>
 </context>
 <context>
@@ -16561,6 +16704,57 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
     </message>
 </context>
 <context>
+    <name>maqueta::app::ContainerCommands</name>
+    <message>
+        <source>Shell in a pod</source>
+        <translation>Shell en un pod</translation>
+    </message>
+    <message>
+        <source>Files of a pod</source>
+        <translation>Archivos de un pod</translation>
+    </message>
+    <message>
+        <source>Log of a pod</source>
+        <translation>Log de un pod</translation>
+    </message>
+    <message>
+        <source>Run container commands</source>
+        <translation>Ejecutar comandos de contenedores</translation>
+    </message>
+    <message>
+        <source>Logs</source>
+        <translation>Logs</translation>
+    </message>
+    <message>
+        <source>Open a shell</source>
+        <translation>Abrir un shell</translation>
+    </message>
+    <message>
+        <source>Files</source>
+        <translation>Archivos</translation>
+    </message>
+    <message>
+        <source>Turn it on</source>
+        <translation>Activar</translation>
+    </message>
+    <message>
+        <source>Turn it off</source>
+        <translation>Desactivar</translation>
+    </message>
+    <message>
+        <source>Containers that start from here on run their command. One that would fail on a real cluster fails here, too.</source>
+        <translation>Los contenedores que arranquen desde ahora ejecutan su comando. El que fallaría en un clúster real también falla aquí.</translation>
+    </message>
+    <message>
+        <source>Containers that start from here on do not run their command. The model assumes that they work.</source>
+        <translation>Los contenedores que arranquen desde ahora no ejecutan su comando. El modelo supone que funcionan.</translation>
+    </message>
+    <message>
+        <source>The cluster goes on from this moment. What came before can still be read, but not played or undone.</source>
+        <translation>El clúster sigue desde este momento. Lo anterior aún se puede leer, pero no reproducir ni deshacer.</translation>
+    </message>
+</context>
+<context>
     <name>maqueta::app::ContainerPages</name>
     <message>
         <source>%1 has no container at this moment.</source>
@@ -16627,6 +16821,26 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
     <message>
         <source>Lesson</source>
         <translation>Lección</translation>
+    </message>
+    <message>
+        <source>Course…</source>
+        <translation>Curso…</translation>
+    </message>
+    <message>
+        <source>Choose a demonstration</source>
+        <translation>Elegir una demostración</translation>
+    </message>
+    <message>
+        <source>Open a lesson…</source>
+        <translation>Abrir una lección…</translation>
+    </message>
+    <message>
+        <source>Open a course folder…</source>
+        <translation>Abrir la carpeta de un curso…</translation>
+    </message>
+    <message>
+        <source>Exercise: open a hint</source>
+        <translation>Ejercicio: abrir una pista</translation>
     </message>
 </context>
 <context>
@@ -16804,6 +17018,42 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
     <message>
         <source>The %1 %2 is made. Application (4) shows it.</source>
         <translation>Se ha creado %1 %2. Se ve en Aplicación (4).</translation>
+    </message>
+    <message>
+        <source>Edit in a form…</source>
+        <translation>Editar en un formulario…</translation>
+    </message>
+    <message>
+        <source>Edit YAML…</source>
+        <translation>Editar YAML…</translation>
+    </message>
+    <message>
+        <source>Edit labels…</source>
+        <translation>Editar etiquetas…</translation>
+    </message>
+    <message>
+        <source>Edit taints…</source>
+        <translation>Editar taints…</translation>
+    </message>
+    <message>
+        <source>Add a note</source>
+        <translation>Añadir una nota</translation>
+    </message>
+    <message>
+        <source>Add an arrow</source>
+        <translation>Añadir una flecha</translation>
+    </message>
+    <message>
+        <source>Add a frame</source>
+        <translation>Añadir un marco</translation>
+    </message>
+    <message>
+        <source>Edit %1…</source>
+        <translation>Editar %1…</translation>
+    </message>
+    <message>
+        <source>Edit…</source>
+        <translation>Editar…</translation>
     </message>
 </context>
 <context>
@@ -16997,6 +17247,208 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
     </message>
 </context>
 <context>
+    <name>maqueta::app::FaultActs</name>
+    <message>
+        <source>Split the network…</source>
+        <translation>Dividir la red…</translation>
+    </message>
+    <message>
+        <source>Trouble between two machines…</source>
+        <translation>Problema entre dos máquinas…</translation>
+    </message>
+    <message>
+        <source>Repair everything</source>
+        <translation>Repararlo todo</translation>
+    </message>
+    <message>
+        <source>Pull the cable</source>
+        <translation>Desenchufar el cable de red</translation>
+    </message>
+    <message>
+        <source>Plug the cable in</source>
+        <translation>Enchufar el cable de red</translation>
+    </message>
+    <message>
+        <source>Break</source>
+        <translation>Romper</translation>
+    </message>
+    <message>
+        <source>Crash a process</source>
+        <translation>Tumbar un proceso</translation>
+    </message>
+    <message>
+        <source>Start a process</source>
+        <translation>Arrancar un proceso</translation>
+    </message>
+    <message>
+        <source>Trouble with another machine…</source>
+        <translation>Problemas con otra máquina…</translation>
+    </message>
+    <message>
+        <source>Split it off…</source>
+        <translation>Separarla de las demás…</translation>
+    </message>
+    <message>
+        <source>Crash it once</source>
+        <translation>Hacerlo caer una vez</translation>
+    </message>
+    <message>
+        <source>Stop it for good</source>
+        <translation>Pararlo del todo</translation>
+    </message>
+    <message>
+        <source>Start it</source>
+        <translation>Arrancarlo</translation>
+    </message>
+    <message>
+        <source>Make it the leader</source>
+        <translation>Hacerlo líder</translation>
+    </message>
+    <message>
+        <source>Which process crashes?</source>
+        <translation>¿Qué proceso se cae?</translation>
+    </message>
+    <message>
+        <source>Trouble between two machines</source>
+        <translation>Problema entre dos máquinas</translation>
+    </message>
+    <message>
+        <source>Break it</source>
+        <translation>Romper</translation>
+    </message>
+    <message>
+        <source>What</source>
+        <translation>Qué</translation>
+    </message>
+    <message>
+        <source>From</source>
+        <translation>De</translation>
+    </message>
+    <message>
+        <source>To</source>
+        <translation>A</translation>
+    </message>
+    <message>
+        <source>Direction</source>
+        <translation>Sentido</translation>
+    </message>
+    <message>
+        <source>How much</source>
+        <translation>Cuánto</translation>
+    </message>
+    <message>
+        <source>both ways</source>
+        <translation>en ambos sentidos</translation>
+    </message>
+    <message>
+        <source>only from %1 to %2</source>
+        <translation>solo de %1 a %2</translation>
+    </message>
+    <message>
+        <source>A way has two ends: choose two machines.</source>
+        <translation>Un camino tiene dos extremos: elige dos máquinas.</translation>
+    </message>
+</context>
+<context>
+    <name>maqueta::app::FileCommands</name>
+    <message>
+        <source>Running cluster with a shop</source>
+        <translation>Clúster en marcha con una tienda</translation>
+    </message>
+    <message>
+        <source>Running cluster with a blog</source>
+        <translation>Clúster con un blog</translation>
+    </message>
+    <message>
+        <source>Blog</source>
+        <translation>Blog</translation>
+    </message>
+    <message>
+        <source>Empty cluster</source>
+        <translation>Clúster vacío</translation>
+    </message>
+    <message>
+        <source>3 control planes, 4 workers</source>
+        <translation>3 control planes, 4 workers</translation>
+    </message>
+    <message>
+        <source>1 control plane, 2 workers</source>
+        <translation>1 control plane, 2 workers</translation>
+    </message>
+    <message>
+        <source>5 control planes, 10 workers</source>
+        <translation>5 control planes, 10 workers</translation>
+    </message>
+    <message>
+        <source>3 control planes, 30 workers</source>
+        <translation>3 control planes, 30 workers</translation>
+    </message>
+    <message>
+        <source>etcd on its own machines</source>
+        <translation>etcd en máquinas propias</translation>
+    </message>
+    <message>
+        <source>Open…</source>
+        <translation>Abrir…</translation>
+    </message>
+    <message>
+        <source>Import a real cluster…</source>
+        <translation>Importar un clúster real…</translation>
+    </message>
+    <message>
+        <source>Save</source>
+        <translation>Guardar</translation>
+    </message>
+    <message>
+        <source>Save as…</source>
+        <translation>Guardar como…</translation>
+    </message>
+    <message>
+        <source>Export picture…</source>
+        <translation>Exportar imagen…</translation>
+    </message>
+    <message>
+        <source>Save as YAML…</source>
+        <translation>Guardar como YAML…</translation>
+    </message>
+    <message>
+        <source>Copy picture</source>
+        <translation>Copiar imagen</translation>
+    </message>
+    <message>
+        <source>Quit</source>
+        <translation>Salir</translation>
+    </message>
+    <message>
+        <source>Show Maqueta in the Start menu</source>
+        <translation>Mostrar Maqueta en el menú Inicio</translation>
+    </message>
+    <message>
+        <source>Show Maqueta in the applications menu</source>
+        <translation>Mostrar Maqueta en el menú de aplicaciones</translation>
+    </message>
+    <message>
+        <source>In this document containers do not run their commands. The Cluster menu turns that on.</source>
+        <translation>En este documento los contenedores no ejecutan sus comandos. Se activa en el menú Clúster.</translation>
+    </message>
+    <message>
+        <source>New cluster</source>
+        <translation>Clúster nuevo</translation>
+    </message>
+    <message>
+        <source>%1 (not saved)</source>
+        <translation>%1 (sin guardar)</translation>
+    </message>
+    <message>
+        <source>A copy</source>
+        <translation>Una copia</translation>
+    </message>
+    <message>
+        <source>A copy: nothing here reaches your cluster</source>
+        <translation>Una copia: nada de lo que pasa aquí llega a tu clúster</translation>
+    </message>
+</context>
+<context>
     <name>maqueta::app::FindAction</name>
     <message>
         <source>Find an action or a part</source>
@@ -17009,6 +17461,13 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
     <message>
         <source>Nothing has such a name.</source>
         <translation>Nada se llama así.</translation>
+    </message>
+</context>
+<context>
+    <name>maqueta::app::FirstSteps</name>
+    <message>
+        <source>First steps</source>
+        <translation>Primeros pasos</translation>
     </message>
 </context>
 <context>
@@ -17047,6 +17506,33 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
     <message>
         <source>Enter adds it</source>
         <translation>Intro lo añade</translation>
+    </message>
+</context>
+<context>
+    <name>maqueta::app::Help</name>
+    <message>
+        <source>Keys</source>
+        <translation>Teclas</translation>
+    </message>
+    <message>
+        <source>All symbols</source>
+        <translation>Todos los símbolos</translation>
+    </message>
+    <message>
+        <source>Glossary</source>
+        <translation>Glosario</translation>
+    </message>
+    <message>
+        <source>About Maqueta</source>
+        <translation>Acerca de Maqueta</translation>
+    </message>
+    <message>
+        <source>Maqueta %1
+A working scale model of a Kubernetes cluster.
+GPL-3.0-or-later</source>
+        <translation>Maqueta %1
+Una maqueta que funciona de un clúster de Kubernetes.
+GPL-3.0-or-later</translation>
     </message>
 </context>
 <context>
@@ -17160,862 +17646,236 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
     </message>
 </context>
 <context>
+    <name>maqueta::app::MachineActs</name>
+    <message>
+        <source>Add a worker</source>
+        <translation>Añadir un worker</translation>
+    </message>
+    <message>
+        <source>Custom worker…</source>
+        <translation>Worker a medida…</translation>
+    </message>
+    <message>
+        <source>Control-plane machine</source>
+        <translation>Máquina del control plane</translation>
+    </message>
+    <message>
+        <source>Machine for etcd</source>
+        <translation>Máquina para etcd</translation>
+    </message>
+    <message>
+        <source>Cluster Autoscaler…</source>
+        <translation>Cluster Autoscaler…</translation>
+    </message>
+    <message>
+        <source>Switch off the leader</source>
+        <translation>Apagar al líder</translation>
+    </message>
+    <message>
+        <source>Cut the power</source>
+        <translation>Cortar la corriente</translation>
+    </message>
+    <message>
+        <source>Switch it on</source>
+        <translation>Encender</translation>
+    </message>
+    <message>
+        <source>Remove the machine</source>
+        <translation>Quitar la máquina</translation>
+    </message>
+    <message>
+        <source>Uncordon</source>
+        <translation>Uncordon (volver a admitir pods)</translation>
+    </message>
+    <message>
+        <source>Cordon</source>
+        <translation>Cordon (no admitir más pods)</translation>
+    </message>
+    <message>
+        <source>Drain</source>
+        <translation>Drain (desalojar sus pods)</translation>
+    </message>
+    <message>
+        <source>Node</source>
+        <translation>Nodo</translation>
+    </message>
+    <message>
+        <source>Create a pod here (nodeName)</source>
+        <translation>Crear un pod aquí (nodeName)</translation>
+    </message>
+    <message>
+        <source>Remove the out-of-service taint</source>
+        <translation>Quitar el taint out-of-service</translation>
+    </message>
+    <message>
+        <source>Taint it as out-of-service</source>
+        <translation>Ponerle el taint out-of-service</translation>
+    </message>
+    <message>
+        <source>Delete the Node object</source>
+        <translation>Borrar el objeto Node</translation>
+    </message>
+    <message>
+        <source>Delete %1</source>
+        <translation>Borrar %1</translation>
+    </message>
+    <message>
+        <source>Cut its power; its disk stays</source>
+        <translation>Cortar su corriente; su disco se queda</translation>
+    </message>
+    <message>
+        <source>Take the machine away, with its disk</source>
+        <translation>Llevarse la máquina, con su disco</translation>
+    </message>
+    <message>
+        <source>Delete the Node object only</source>
+        <translation>Borrar solo el objeto Node</translation>
+    </message>
+    <message>
+        <source>etcd has no leader at this moment.</source>
+        <translation>etcd no tiene líder en este momento.</translation>
+    </message>
+    <message>
+        <source>Add the machine?</source>
+        <translation>¿Añadir la máquina?</translation>
+    </message>
+    <message>
+        <source>Add it</source>
+        <translation>Añadirlo</translation>
+    </message>
+    <message>
+        <source>New worker</source>
+        <translation>Worker nuevo</translation>
+    </message>
+    <message>
+        <source>CPUs</source>
+        <translation>CPU</translation>
+    </message>
+    <message>
+        <source>Memory</source>
+        <translation>Memoria</translation>
+    </message>
+    <message>
+        <source>Zone</source>
+        <translation>Zona</translation>
+    </message>
+    <message>
+        <source>When pods fit nowhere</source>
+        <translation>Cuando los pods no caben en ningún sitio</translation>
+    </message>
+    <message>
+        <source>Apply</source>
+        <translation>Aplicar</translation>
+    </message>
+    <message>
+        <source>none</source>
+        <translation>ninguno</translation>
+    </message>
+    <message>
+        <source>Order at most so many workers</source>
+        <translation>Pedir como máximo tantos workers</translation>
+    </message>
+    <message>
+        <source>Remove %1?</source>
+        <translation>¿Quitar %1?</translation>
+    </message>
+    <message>
+        <source>Remove</source>
+        <translation>Quitar</translation>
+    </message>
+    <message>
+        <source>By force: etcd is not asked</source>
+        <translation>Por la fuerza: no se pregunta a etcd</translation>
+    </message>
+    <message>
+        <source>The machine is pulled out with its disk. Its member is missed until the others take it out of etcd.</source>
+        <translation>La máquina se arranca con su disco. Su miembro falta hasta que los demás lo sacan de etcd.</translation>
+    </message>
+    <message>
+        <source>First its etcd member leaves, and the others must agree. Then the machine goes, with its disk.</source>
+        <translation>Primero sale su miembro de etcd, con el acuerdo de los demás. Después se va la máquina, con su disco.</translation>
+    </message>
+    <message>
+        <source>Etcd does not agree. By force it goes all the same.</source>
+        <translation>etcd no está de acuerdo. Por la fuerza se va de todos modos.</translation>
+    </message>
+</context>
+<context>
     <name>maqueta::app::MainWindow</name>
-    <message>
-        <source>&amp;Lessons</source>
-        <translation>&amp;Lecciones</translation>
-    </message>
-    <message>
-        <source>Show the lessons under the menus</source>
-        <translation>Mostrar las lecciones bajo los menús</translation>
-    </message>
     <message>
         <source>The cluster</source>
         <translation>El clúster</translation>
     </message>
+</context>
+<context>
+    <name>maqueta::app::ObjectActs</name>
     <message>
-        <source>Events</source>
-        <translation>Eventos</translation>
+        <source>ClusterIP: inside the cluster</source>
+        <translation>ClusterIP: dentro del clúster</translation>
     </message>
     <message>
-        <source>Now click where it shall go. Escape leaves it.</source>
-        <translation>Ahora haz clic donde deba ir. Escape lo deja.</translation>
+        <source>NodePort: on every node, too</source>
+        <translation>NodePort: también en cada nodo</translation>
     </message>
     <message>
-        <source>Undo: %1</source>
-        <translation>Deshacer: %1</translation>
+        <source>LoadBalancer: from outside</source>
+        <translation>LoadBalancer: desde fuera</translation>
     </message>
     <message>
-        <source>Redo: %1</source>
-        <translation>Rehacer: %1</translation>
+        <source>Deploy an app</source>
+        <translation>Desplegar una app</translation>
     </message>
     <message>
-        <source>What is it?</source>
-        <translation>¿Qué es?</translation>
-    </message>
-    <message>
-        <source>New cluster</source>
-        <translation>Clúster nuevo</translation>
-    </message>
-    <message>
-        <source>&amp;File</source>
-        <translation>&amp;Archivo</translation>
-    </message>
-    <message>
-        <source>New</source>
-        <translation>Nuevo</translation>
-    </message>
-    <message>
-        <source>Running cluster with a shop</source>
-        <translation>Clúster en marcha con una tienda</translation>
-    </message>
-    <message>
-        <source>From power-on: 3 control planes, 4 workers</source>
-        <translation>Desde el encendido: 3 control planes, 4 workers</translation>
-    </message>
-    <message>
-        <source>From power-on: 1 control plane, 2 workers</source>
-        <translation>Desde el encendido: 1 control plane, 2 workers</translation>
-    </message>
-    <message>
-        <source>From power-on: 5 control planes, 10 workers</source>
-        <translation>Desde el encendido: 5 control planes, 10 workers</translation>
-    </message>
-    <message>
-        <source>From power-on: 3 control planes, 30 workers</source>
-        <translation>Desde el encendido: 3 control planes, 30 workers</translation>
-    </message>
-    <message>
-        <source>Open…</source>
-        <translation>Abrir…</translation>
-    </message>
-    <message>
-        <source>Open recent</source>
-        <translation>Abrir reciente</translation>
-    </message>
-    <message>
-        <source>Save</source>
-        <translation>Guardar</translation>
-    </message>
-    <message>
-        <source>Save as…</source>
-        <translation>Guardar como…</translation>
-    </message>
-    <message>
-        <source>Export the picture…</source>
-        <translation>Exportar la imagen…</translation>
-    </message>
-    <message>
-        <source>Export</source>
-        <translation>Exportar</translation>
-    </message>
-    <message>
-        <source>Quit</source>
-        <translation>Salir</translation>
-    </message>
-    <message>
-        <source>&amp;Edit</source>
-        <translation>&amp;Editar</translation>
-    </message>
-    <message>
-        <source>Undo</source>
-        <translation>Deshacer</translation>
-    </message>
-    <message>
-        <source>Redo</source>
-        <translation>Rehacer</translation>
-    </message>
-    <message>
-        <source>Delete…</source>
-        <translation>Borrar…</translation>
-    </message>
-    <message>
-        <source>&amp;View</source>
-        <translation>&amp;Ver</translation>
-    </message>
-    <message>
-        <source>Fit</source>
-        <translation>Encajar</translation>
-    </message>
-    <message>
-        <source>Actual size</source>
-        <translation>Tamaño real</translation>
-    </message>
-    <message>
-        <source>Larger</source>
-        <translation>Más grande</translation>
-    </message>
-    <message>
-        <source>Smaller</source>
-        <translation>Más pequeño</translation>
-    </message>
-    <message>
-        <source>Palette with names</source>
-        <translation>Paleta con nombres</translation>
-    </message>
-    <message>
-        <source>Inspector</source>
-        <translation>Inspector</translation>
-    </message>
-    <message>
-        <source>Present</source>
-        <translation>Presentar</translation>
-    </message>
-    <message>
-        <source>Theme</source>
-        <translation>Tema</translation>
-    </message>
-    <message>
-        <source>As the desktop</source>
-        <translation>Como el escritorio</translation>
-    </message>
-    <message>
-        <source>Light</source>
-        <translation>Claro</translation>
-    </message>
-    <message>
-        <source>Dark</source>
-        <translation>Oscuro</translation>
-    </message>
-    <message>
-        <source>Language</source>
-        <translation>Idioma</translation>
-    </message>
-    <message>
-        <source>&amp;Cluster</source>
-        <translation>&amp;Clúster</translation>
-    </message>
-    <message>
-        <source>Take snapshot</source>
-        <translation>Tomar snapshot</translation>
-    </message>
-    <message>
-        <source>What is selected</source>
-        <translation>Lo seleccionado</translation>
-    </message>
-    <message>
-        <source>&amp;Time</source>
-        <translation>&amp;Tiempo</translation>
-    </message>
-    <message>
-        <source>Play or pause</source>
-        <translation>Reproducir o pausar</translation>
-    </message>
-    <message>
-        <source>Space</source>
-        <translation>Espacio</translation>
-    </message>
-    <message>
-        <source>One beat forward</source>
-        <translation>Un paso adelante</translation>
-    </message>
-    <message>
-        <source>One beat back</source>
-        <translation>Un paso atrás</translation>
-    </message>
-    <message>
-        <source>To the beginning</source>
-        <translation>Al principio</translation>
-    </message>
-    <message>
-        <source>To the newest moment</source>
-        <translation>Al momento más nuevo</translation>
-    </message>
-    <message>
-        <source>Slower</source>
-        <translation>Más lento</translation>
-    </message>
-    <message>
-        <source>Faster</source>
-        <translation>Más rápido</translation>
-    </message>
-    <message>
-        <source>&amp;Help</source>
-        <translation>A&amp;yuda</translation>
-    </message>
-    <message>
-        <source>Keys</source>
-        <translation>Teclas</translation>
-    </message>
-    <message>
-        <source>About Maqueta</source>
-        <translation>Acerca de Maqueta</translation>
-    </message>
-    <message>
-        <source>Maqueta %1
-A working scale model of a Kubernetes cluster.
-GPL-3.0-or-later</source>
-        <translation>Maqueta %1
-Una maqueta que funciona de un clúster de Kubernetes.
-GPL-3.0-or-later</translation>
-    </message>
-    <message>
-        <source>One event forward</source>
-        <translation>Un evento adelante</translation>
-    </message>
-    <message>
-        <source>One event back</source>
-        <translation>Un evento atrás</translation>
-    </message>
-    <message>
-        <source>Run until</source>
-        <translation>Correr hasta que</translation>
-    </message>
-    <message>
-        <source>Branches</source>
-        <translation>Ramas</translation>
-    </message>
-    <message>
-        <source>Timeline</source>
-        <translation>Línea de tiempo</translation>
-    </message>
-    <message>
-        <source>One lane</source>
-        <translation>Un carril</translation>
-    </message>
-    <message>
-        <source>Five lanes</source>
-        <translation>Cinco carriles</translation>
-    </message>
-    <message>
-        <source>The whole run</source>
-        <translation>Todo el recorrido</translation>
-    </message>
-    <message>
-        <source>History</source>
-        <translation>Historial</translation>
-    </message>
-    <message>
-        <source>at %1, starts %2; %3 is kept</source>
-        <translation>en %1 empieza %2; %3 se conserva</translation>
-    </message>
-    <message>
-        <source>As the architecture</source>
-        <translation>Como la arquitectura</translation>
-    </message>
-    <message>
-        <source>Workers by zone</source>
-        <translation>Workers por zona</translation>
-    </message>
-    <message>
-        <source>Workers in a grid</source>
-        <translation>Workers en cuadrícula</translation>
-    </message>
-    <message>
-        <source>Align left edges</source>
-        <translation>Alinear a la izquierda</translation>
-    </message>
-    <message>
-        <source>Align middles across</source>
-        <translation>Centrar en vertical</translation>
-    </message>
-    <message>
-        <source>Align right edges</source>
-        <translation>Alinear a la derecha</translation>
-    </message>
-    <message>
-        <source>Align upper edges</source>
-        <translation>Alinear arriba</translation>
-    </message>
-    <message>
-        <source>Align middles down</source>
-        <translation>Centrar en horizontal</translation>
-    </message>
-    <message>
-        <source>Align lower edges</source>
-        <translation>Alinear abajo</translation>
-    </message>
-    <message>
-        <source>Spread across</source>
-        <translation>Repartir a lo ancho</translation>
-    </message>
-    <message>
-        <source>Spread down</source>
-        <translation>Repartir a lo alto</translation>
-    </message>
-    <message>
-        <source>Find an action…</source>
-        <translation>Buscar una acción…</translation>
-    </message>
-    <message>
-        <source>Copy</source>
-        <translation>Copiar</translation>
-    </message>
-    <message>
-        <source>Copy the picture</source>
-        <translation>Copiar la imagen</translation>
-    </message>
-    <message>
-        <source>Select all machines</source>
-        <translation>Seleccionar todas las máquinas</translation>
-    </message>
-    <message>
-        <source>Preferences…</source>
-        <translation>Preferencias…</translation>
-    </message>
-    <message>
-        <source>Arrange</source>
-        <translation>Ordenar</translation>
-    </message>
-    <message>
-        <source>Reset layout</source>
-        <translation>Restablecer la disposición</translation>
-    </message>
-    <message>
-        <source>on the canvas</source>
-        <translation>en el lienzo</translation>
-    </message>
-    <message>
-        <source>Copied as YAML</source>
-        <translation>Copiado como YAML</translation>
-    </message>
-    <message>
-        <source>Copied: %1</source>
-        <translation>Copiado: %1</translation>
-    </message>
-    <message>
-        <source>Scheduling queue</source>
-        <translation>Cola del planificador</translation>
-    </message>
-    <message>
-        <source>Lesson</source>
-        <translation>Lección</translation>
-    </message>
-    <message>
-        <source>Charts</source>
-        <translation>Gráficas</translation>
-    </message>
-    <message>
-        <source>Terminal</source>
-        <translation>Terminal</translation>
-    </message>
-    <message>
-        <source>Find action…</source>
-        <translation>Buscar acción…</translation>
-    </message>
-    <message>
-        <source>Save a snapshot as a file…</source>
-        <translation>Guardar un snapshot como archivo…</translation>
-    </message>
-    <message>
-        <source>Load a snapshot from a file…</source>
-        <translation>Cargar un snapshot de un archivo…</translation>
-    </message>
-    <message>
-        <source>From power-on: 3 control planes, 4 workers, etcd on 3 machines of its own</source>
-        <translation>Desde el encendido: 3 control planes, 4 workers, etcd en 3 máquinas propias</translation>
-    </message>
-    <message>
-        <source>Kubernetes knows %1 by this name for life: delete it, and make one with another.</source>
-        <translation>Kubernetes conoce a %1 por este nombre de por vida: bórralo y crea otro con otro nombre.</translation>
-    </message>
-    <message>
-        <source>A process is called after its program.</source>
-        <translation>Un proceso se llama como su programa.</translation>
-    </message>
-    <message>
-        <source>A snapshot goes by its number and revision; saved as a file it has a name.</source>
-        <translation>Un snapshot va por su número y su revisión; guardado como archivo tiene nombre.</translation>
-    </message>
-    <message>
-        <source>A fault is called after what it does.</source>
-        <translation>Un fallo se llama como lo que hace.</translation>
-    </message>
-    <message>
-        <source>There is one of it: its name stays.</source>
-        <translation>Solo hay uno: su nombre se queda.</translation>
-    </message>
-    <message>
-        <source>Workers by label</source>
-        <translation>Workers por etiqueta</translation>
-    </message>
-    <message>
-        <source>Undo the rollout</source>
-        <translation>Deshacer el rollout</translation>
-    </message>
-    <message>
-        <source>Next panel</source>
-        <translation>Panel siguiente</translation>
-    </message>
-    <message>
-        <source>Previous panel</source>
-        <translation>Panel anterior</translation>
-    </message>
-    <message>
-        <source>Motion</source>
-        <translation>Movimiento</translation>
-    </message>
-    <message>
-        <source>Everything moves</source>
-        <translation>Todo se mueve</translation>
-    </message>
-    <message>
-        <source>Reduced: short fades</source>
-        <translation>Reducido: fundidos breves</translation>
-    </message>
-    <message>
-        <source>Page Down and Page Up step by beats; Escape ends.</source>
-        <translation>Av Pág y Re Pág avanzan por momentos; Escape termina.</translation>
-    </message>
-    <message>
-        <source>%1 is called so for the life of this cluster.</source>
-        <translation>%1 se llama así mientras viva este clúster.</translation>
-    </message>
-    <message>
-        <source>Control plane</source>
-        <translation>Control plane</translation>
-    </message>
-    <message>
-        <source>Workloads</source>
-        <translation>Cargas</translation>
-    </message>
-    <message>
-        <source>All signs</source>
-        <translation>Todos los signos</translation>
-    </message>
-    <message>
-        <source>Glossary</source>
-        <translation>Glosario</translation>
-    </message>
-    <message>
-        <source>Traffic</source>
-        <translation>Tráfico</translation>
-    </message>
-    <message>
-        <source>Namespace</source>
-        <translation>Namespace</translation>
-    </message>
-    <message>
-        <source>System pods</source>
-        <translation>Pods del sistema</translation>
-    </message>
-    <message>
-        <source>All</source>
-        <translation>Todos</translation>
-    </message>
-    <message>
-        <source>Let kubectl in…</source>
-        <translation>Dejar entrar a kubectl…</translation>
-    </message>
-    <message>
-        <source>in the palette</source>
-        <translation>en la paleta</translation>
-    </message>
-    <message>
-        <source>Show Maqueta in the applications menu</source>
-        <translation>Mostrar Maqueta en el menú de aplicaciones</translation>
-    </message>
-    <message>
-        <source>Tab, Enter</source>
-        <translation>Tab, Intro</translation>
-    </message>
-    <message>
-        <source>Walk through the parts, open one</source>
-        <translation>Recorrer las piezas, abrir una</translation>
-    </message>
-    <message>
-        <source>Menu</source>
-        <translation>Menú</translation>
-    </message>
-    <message>
-        <source>What can be done with the part</source>
-        <translation>Qué se puede hacer con la pieza</translation>
-    </message>
-    <message>
-        <source>Del</source>
-        <translation>Supr</translation>
-    </message>
-    <message>
-        <source>Delete the part, heal the fault</source>
-        <translation>Borrar la pieza, reparar el fallo</translation>
-    </message>
-    <message>
-        <source>Cancel, deselect, stop presenting</source>
-        <translation>Cancelar, soltar, dejar de presentar</translation>
-    </message>
-    <message>
-        <source>Ctrl + arrows</source>
-        <translation>Ctrl + flechas</translation>
-    </message>
-    <message>
-        <source>Move the selected cards</source>
-        <translation>Mover las tarjetas elegidas</translation>
-    </message>
-    <message>
-        <source>Drag</source>
-        <translation>Arrastrar</translation>
-    </message>
-    <message>
-        <source>Select several machines</source>
-        <translation>Seleccionar varias máquinas</translation>
-    </message>
-    <message>
-        <source>Alt + drag</source>
-        <translation>Alt + arrastrar</translation>
-    </message>
-    <message>
-        <source>Move a card without snapping</source>
-        <translation>Mover una tarjeta sin ajuste</translation>
-    </message>
-    <message>
-        <source>Shift + drop</source>
-        <translation>Mayús + soltar</translation>
-    </message>
-    <message>
-        <source>Pin the pod to that node</source>
-        <translation>Fijar el pod a ese nodo</translation>
-    </message>
-    <message>
-        <source>Space + drag</source>
-        <translation>Espacio + arrastrar</translation>
-    </message>
-    <message>
-        <source>Move the picture (or middle drag)</source>
-        <translation>Mover la imagen (o botón central)</translation>
-    </message>
-    <message>
-        <source>Wheel</source>
-        <translation>Rueda</translation>
-    </message>
-    <message>
-        <source>Zoom in and out</source>
-        <translation>Acercar y alejar</translation>
-    </message>
-    <message>
-        <source>← →, Tab and S</source>
-        <translation>← →, Tab y S</translation>
-    </message>
-    <message>
-        <source>Drawing a cut: its line, its sides</source>
-        <translation>Al dibujar un corte: línea, lados</translation>
-    </message>
-    <message>
-        <source>O, Enter</source>
-        <translation>O, Intro</translation>
-    </message>
-    <message>
-        <source>Drawing a cut: one way, apply</source>
-        <translation>Al dibujar un corte: un sentido, aplicar</translation>
-    </message>
-    <message>
-        <source>Timeline: zoom in, out, show all</source>
-        <translation>Línea de tiempo: acercar, alejar, todo</translation>
-    </message>
-    <message>
-        <source>Empty cluster, to build an application</source>
-        <translation>Clúster vacío, para construir una aplicación</translation>
-    </message>
-    <message>
-        <source>Save as manifests…</source>
-        <translation>Guardar como manifiestos…</translation>
-    </message>
-    <message>
-        <source>Edit the object…</source>
-        <translation>Editar el objeto…</translation>
-    </message>
-    <message>
-        <source>Edit its YAML…</source>
-        <translation>Editar su YAML…</translation>
-    </message>
-    <message>
-        <source>Edit its labels…</source>
-        <translation>Editar sus etiquetas…</translation>
-    </message>
-    <message>
-        <source>Edit the taints of a worker…</source>
-        <translation>Editar los taints de un worker…</translation>
+        <source>Apply files…</source>
+        <translation>Aplicar ficheros…</translation>
     </message>
     <message>
         <source>Expose a workload…</source>
         <translation>Exponer una carga de trabajo (expose)…</translation>
     </message>
     <message>
-        <source>Add a note</source>
-        <translation>Añadir una nota</translation>
+        <source>Expose…</source>
+        <translation>Exponer (expose)…</translation>
     </message>
     <message>
-        <source>Add an arrow</source>
-        <translation>Añadir una flecha</translation>
+        <source>A Service leads to the pods of a workload: make one first.</source>
+        <translation>Un Service lleva a los pods de una carga de trabajo: crea una primero.</translation>
     </message>
     <message>
-        <source>Add a frame</source>
-        <translation>Añadir un marco</translation>
+        <source>Expose a workload</source>
+        <translation>Exponer una carga de trabajo</translation>
     </message>
     <message>
-        <source>Application</source>
-        <translation>Aplicación</translation>
+        <source>Expose %1</source>
+        <translation>Exponer %1</translation>
     </message>
     <message>
-        <source>Tidy up the application</source>
-        <translation>Ordenar la aplicación</translation>
+        <source>Make the Service</source>
+        <translation>Crear el Service</translation>
     </message>
     <message>
-        <source>Next problem</source>
-        <translation>Problema siguiente</translation>
+        <source>Workload</source>
+        <translation>Carga de trabajo</translation>
     </message>
     <message>
-        <source>Previous problem</source>
-        <translation>Problema anterior</translation>
+        <source>Port of the Service</source>
+        <translation>Puerto del Service</translation>
     </message>
     <message>
-        <source>Edit panel</source>
-        <translation>Panel de edición</translation>
+        <source>Port of the pods</source>
+        <translation>Puerto de los pods</translation>
     </message>
     <message>
-        <source>Rename the object or the branch</source>
-        <translation>Renombrar el objeto o la rama</translation>
+        <source>Type</source>
+        <translation>Tipo</translation>
     </message>
     <message>
-        <source>W, Tab, Enter</source>
-        <translation>W, Tab, Intro</translation>
+        <source>Apply manifests</source>
+        <translation>Aplicar manifiestos</translation>
     </message>
     <message>
-        <source>Draw an arrow: begin, choose, apply</source>
-        <translation>Flecha: empezar, elegir, aplicar</translation>
-    </message>
-    <message>
-        <source>Ctrl+Enter</source>
-        <translation>Ctrl+Intro</translation>
-    </message>
-    <message>
-        <source>Apply the YAML, end a note</source>
-        <translation>Aplicar el YAML, acabar una nota</translation>
-    </message>
-    <message>
-        <source>Ctrl+Space</source>
-        <translation>Ctrl+Espacio</translation>
-    </message>
-    <message>
-        <source>Complete a field in YAML</source>
-        <translation>Completar un campo en YAML</translation>
-    </message>
-    <message>
-        <source>Ctrl+Shift + arrows</source>
-        <translation>Ctrl+Mayús + flechas</translation>
-    </message>
-    <message>
-        <source>Resize a note, aim an arrow</source>
-        <translation>Estirar una nota, apuntar una flecha</translation>
-    </message>
-    <message>
-        <source>Alt+Shift + arrows</source>
-        <translation>Alt+Mayús + flechas</translation>
-    </message>
-    <message>
-        <source>Move the tail of an arrow</source>
-        <translation>Mover la cola de una flecha</translation>
-    </message>
-    <message>
-        <source>This has no name of its own.</source>
-        <translation>Esto no tiene nombre propio.</translation>
-    </message>
-    <message>
-        <source>in the cluster</source>
-        <translation>en el clúster</translation>
-    </message>
-    <message>
-        <source>Running cluster with a blog and its database</source>
-        <translation>Clúster en marcha con un blog y su base de datos</translation>
-    </message>
-    <message>
-        <source>Blog</source>
-        <translation>Blog</translation>
-    </message>
-    <message>
-        <source>Terminal and panels at the side</source>
-        <translation>Terminal y paneles al lado</translation>
-    </message>
-    <message>
-        <source>Show or hide the ReplicaSets</source>
-        <translation>Mostrar u ocultar los ReplicaSets</translation>
-    </message>
-    <message>
-        <source>In this document containers do not run their commands. The Cluster menu turns that on.</source>
-        <translation>En este documento los contenedores no ejecutan sus comandos. Se activa en el menú Clúster.</translation>
-    </message>
-    <message>
-        <source>Open in my browser</source>
-        <translation>Abrir en mi navegador</translation>
-    </message>
-    <message>
-        <source>Close the browser&apos;s ports</source>
-        <translation>Cerrar los puertos del navegador</translation>
-    </message>
-    <message>
-        <source>Containers do what their command says</source>
-        <translation>Los contenedores hacen lo que dice su comando</translation>
-    </message>
-    <message>
-        <source>Open a shell in a pod</source>
-        <translation>Abrir un shell en un pod</translation>
-    </message>
-    <message>
-        <source>Files of a pod</source>
-        <translation>Archivos de un pod</translation>
-    </message>
-    <message>
-        <source>Log of a pod</source>
-        <translation>Log de un pod</translation>
-    </message>
-    <message>
-        <source>Turn it on</source>
-        <translation>Activar</translation>
-    </message>
-    <message>
-        <source>Turn it off</source>
-        <translation>Desactivar</translation>
-    </message>
-    <message>
-        <source>Containers that start from here on run their command. One that would fail on a real cluster fails here, too.</source>
-        <translation>Los contenedores que arranquen desde ahora ejecutan su comando. El que fallaría en un clúster real también falla aquí.</translation>
-    </message>
-    <message>
-        <source>Containers that start from here on do not run their command. The model assumes that they work.</source>
-        <translation>Los contenedores que arranquen desde ahora no ejecutan su comando. El modelo supone que funcionan.</translation>
-    </message>
-    <message>
-        <source>The cluster goes on from this moment. What came before can still be read, but not played or undone.</source>
-        <translation>El clúster sigue desde este momento. Lo anterior aún se puede leer, pero no reproducir ni deshacer.</translation>
-    </message>
-    <message>
-        <source>The course…</source>
-        <translation>El curso…</translation>
-    </message>
-    <message>
-        <source>Open a lesson…</source>
-        <translation>Abrir una lección…</translation>
-    </message>
-    <message>
-        <source>Open a course folder…</source>
-        <translation>Abrir la carpeta de un curso…</translation>
-    </message>
-    <message>
-        <source>Record</source>
-        <translation>Grabar</translation>
-    </message>
-    <message>
-        <source>Results of a class…</source>
-        <translation>Resultados de una clase…</translation>
-    </message>
-    <message>
-        <source>Exercise: open a hint</source>
-        <translation>Ejercicio: abrir una pista</translation>
-    </message>
-    <message>
-        <source>Record: sentence, question, goal, hint</source>
-        <translation>Grabar: frase, pregunta, objetivo, pista</translation>
-    </message>
-    <message>
-        <source>Record: the student’s turn</source>
-        <translation>Grabar: el turno del estudiante</translation>
-    </message>
-    <message>
-        <source>Record: end the bold words</source>
-        <translation>Grabar: terminar la negrita</translation>
-    </message>
-    <message>
-        <source>Record: move a card by a beat</source>
-        <translation>Grabar: mover una tarjeta un paso</translation>
-    </message>
-    <message>
-        <source>Show Maqueta in the Start menu</source>
-        <translation>Mostrar Maqueta en el menú Inicio</translation>
-    </message>
-    <message>
-        <source>Open a cluster…</source>
-        <translation>Abrir un clúster…</translation>
-    </message>
-    <message>
-        <source>What if</source>
-        <translation>¿Y si…?</translation>
-    </message>
-    <message>
-        <source>The panel “What if…”</source>
-        <translation>El panel «¿Y si…?»</translation>
-    </message>
-    <message>
-        <source>Lose a zone, a pool or a node…</source>
-        <translation>Perder una zona, un grupo o un nodo…</translation>
-    </message>
-    <message>
-        <source>Drain nodes…</source>
-        <translation>Vaciar nodos…</translation>
-    </message>
-    <message>
-        <source>Upgrade node by node…</source>
-        <translation>Actualizar nodo a nodo…</translation>
-    </message>
-    <message>
-        <source>Scale a workload…</source>
-        <translation>Escalar una carga…</translation>
-    </message>
-    <message>
-        <source>How many more fit?</source>
-        <translation>¿Cuántos más caben?</translation>
-    </message>
-    <message>
-        <source>Weak spots</source>
-        <translation>Puntos débiles</translation>
-    </message>
-    <message>
-        <source>Today or afterwards</source>
-        <translation>Hoy o después</translation>
-    </message>
-    <message>
-        <source>Watch it happen</source>
-        <translation>Ver cómo ocurre</translation>
-    </message>
-    <message>
-        <source>Save as a report…</source>
-        <translation>Guardar como informe…</translation>
-    </message>
-    <message>
-        <source>What if: today or afterwards</source>
-        <translation>¿Y si…?: hoy o después</translation>
-    </message>
-    <message>
-        <source>Find an action, a name, or a label such as app=web</source>
-        <translation>Busca una acción, un nombre o una etiqueta como app=web</translation>
+        <source>Manifests (*.yaml *.yml *.json);;All files (*)</source>
+        <translation>Manifiestos (*.yaml *.yml *.json);;Todos los ficheros (*)</translation>
     </message>
 </context>
 <context>
@@ -18316,6 +18176,26 @@ GPL-3.0-or-later</translation>
         <source>%1 is saved for the class, without your solution. Ctrl+S saves your work.</source>
         <translation>Se ha guardado %1 para la clase, sin tu solución. Ctrl+S guarda tu trabajo.</translation>
     </message>
+    <message>
+        <source>Record</source>
+        <translation>Grabar</translation>
+    </message>
+    <message>
+        <source>Record: sentence, question, goal, hint</source>
+        <translation>Grabar: frase, pregunta, objetivo, pista</translation>
+    </message>
+    <message>
+        <source>Record: the student’s turn</source>
+        <translation>Grabar: el turno del estudiante</translation>
+    </message>
+    <message>
+        <source>Record: end the bold words</source>
+        <translation>Grabar: terminar la negrita</translation>
+    </message>
+    <message>
+        <source>Record: move a card by a beat</source>
+        <translation>Grabar: mover una tarjeta un paso</translation>
+    </message>
 </context>
 <context>
     <name>maqueta::app::RecoveryBar</name>
@@ -18462,8 +18342,12 @@ GPL-3.0-or-later</translation>
         <translation>%1 tiene todas las filas, con sus nombres.</translation>
     </message>
     <message>
-        <source>This is a copy of the run of %1. Lessons › Results of a class leads back.</source>
-        <translation>Esta es una copia de la ejecución de %1. Para volver: Lecciones › Resultados de una clase.</translation>
+        <source>Class results…</source>
+        <translation>Resultados de la clase…</translation>
+    </message>
+    <message>
+        <source>This is a copy of the run of %1. Lessons › Class results leads back.</source>
+        <translation>Esta es una copia de la ejecución de %1. Lecciones › Resultados de la clase lleva de vuelta.</translation>
     </message>
 </context>
 <context>
@@ -18742,6 +18626,52 @@ GPL-3.0-or-later</translation>
     </message>
 </context>
 <context>
+    <name>maqueta::app::Search</name>
+    <message>
+        <source>Search…</source>
+        <translation>Buscar…</translation>
+    </message>
+    <message>
+        <source>Find an action, a name, or a label such as app=web</source>
+        <translation>Busca una acción, un nombre o una etiqueta como app=web</translation>
+    </message>
+    <message>
+        <source>in the palette</source>
+        <translation>en la paleta</translation>
+    </message>
+    <message>
+        <source>on the canvas</source>
+        <translation>en el lienzo</translation>
+    </message>
+    <message>
+        <source>in the cluster</source>
+        <translation>en el clúster</translation>
+    </message>
+</context>
+<context>
+    <name>maqueta::app::Selection</name>
+    <message>
+        <source>Copy</source>
+        <translation>Copiar</translation>
+    </message>
+    <message>
+        <source>Select all machines</source>
+        <translation>Seleccionar todas las máquinas</translation>
+    </message>
+    <message>
+        <source>Details</source>
+        <translation>Detalles</translation>
+    </message>
+    <message>
+        <source>Copied as YAML</source>
+        <translation>Copiado como YAML</translation>
+    </message>
+    <message>
+        <source>Copied: %1</source>
+        <translation>Copiado: %1</translation>
+    </message>
+</context>
+<context>
     <name>maqueta::app::Session</name>
     <message>
         <source>Online shop</source>
@@ -18834,70 +18764,102 @@ GPL-3.0-or-later</translation>
     </message>
 </context>
 <context>
-    <name>maqueta::app::StatusLine</name>
+    <name>maqueta::app::SnapshotActs</name>
     <message>
-        <source>Control plane %1 of %2</source>
-        <translation>Control plane %1 de %2</translation>
+        <source>Snapshots of etcd (*.snapshot);;All files (*)</source>
+        <translation>Snapshots de etcd (*.snapshot);;Todos los archivos (*)</translation>
     </message>
     <message>
-        <source>etcd: two believe they lead, term %1 does</source>
-        <translation>etcd: dos creen liderar, lidera el mandato %1</translation>
+        <source>Restore a snapshot…</source>
+        <translation>Restaurar un snapshot…</translation>
     </message>
     <message>
-        <source>etcd %1 of %2 in touch · %3 needed</source>
-        <translation>etcd: en contacto %1 de %2 · bastan %3</translation>
+        <source>Take a snapshot</source>
+        <translation>Tomar un snapshot</translation>
     </message>
     <message>
-        <source>Workers %1 of %2 Ready</source>
-        <translation>Workers %1 de %2 Ready</translation>
+        <source>Load snapshot from file…</source>
+        <translation>Cargar snapshot de un archivo…</translation>
     </message>
     <message>
-        <source>%1 pods running</source>
-        <translation>%1 pods en marcha</translation>
+        <source>Save snapshot as file…</source>
+        <translation>Guardar snapshot como archivo…</translation>
     </message>
     <message>
-        <source>%1 starting</source>
-        <translation>%1 arrancando</translation>
+        <source>Snapshot %1 · %2…</source>
+        <translation>Snapshot %1 · %2…</translation>
     </message>
     <message>
-        <source>%1 waiting</source>
-        <translation>%1 esperando</translation>
+        <source>Restore snapshot %1…</source>
+        <translation>Restaurar el snapshot %1…</translation>
     </message>
     <message>
-        <source>%1 not ready</source>
-        <translation>%1 no listos</translation>
+        <source>Save snapshot %1 as file…</source>
+        <translation>Guardar snapshot %1 como archivo…</translation>
     </message>
     <message>
-        <source>branch %1</source>
-        <translation>rama %1</translation>
+        <source>Restore snapshot</source>
+        <translation>Restaurar snapshot</translation>
     </message>
     <message>
-        <source>not saved</source>
-        <translation>sin guardar</translation>
+        <source>There is no snapshot yet: take one first.</source>
+        <translation>Aún no hay ningún snapshot: toma uno primero.</translation>
     </message>
     <message>
-        <source>new</source>
-        <translation>nuevo</translation>
+        <source>Save snapshot %1</source>
+        <translation>Guardar el snapshot %1</translation>
     </message>
     <message>
-        <source>saved</source>
-        <translation>guardado</translation>
+        <source>Load a snapshot</source>
+        <translation>Cargar un snapshot</translation>
     </message>
     <message>
-        <source>%1 visits per s · %2 answered</source>
-        <translation>%1 visitas por s · %2 con respuesta</translation>
+        <source>A snapshot of another cluster</source>
+        <translation>Un snapshot de otro clúster</translation>
     </message>
     <message>
-        <source>median %1 ms · p99 %2 ms</source>
-        <translation>mediana %1 ms · p99 %2 ms</translation>
+        <source>Load it all the same</source>
+        <translation>Cargarlo de todos modos</translation>
     </message>
     <message>
-        <source>1 pod running</source>
-        <translation>1 pod en marcha</translation>
+        <source>Restore snapshot %1?</source>
+        <translation>¿Restaurar el snapshot %1?</translation>
     </message>
     <message>
-        <source>A copy: nothing here reaches your cluster</source>
-        <translation>Una copia: nada de lo que pasa aquí llega a tu clúster</translation>
+        <source>Restore</source>
+        <translation>Restaurar</translation>
+    </message>
+    <message>
+        <source>Objects that come back</source>
+        <translation>Objetos que vuelven</translation>
+    </message>
+    <message>
+        <source>Objects that are lost</source>
+        <translation>Objetos que se pierden</translation>
+    </message>
+    <message>
+        <source>Pods without a record: their containers are ended</source>
+        <translation>Pods sin registro: sus contenedores se terminan</translation>
+    </message>
+    <message>
+        <source>Leases that are out of date</source>
+        <translation>Leases que quedan anticuados</translation>
+    </message>
+    <message>
+        <source>Watches that start again</source>
+        <translation>Watches que empiezan de nuevo</translation>
+    </message>
+    <message>
+        <source>Raise the revisions by %1</source>
+        <translation>Subir las revisiones en %1</translation>
+    </message>
+    <message>
+        <source>Restart the Scheduler, the Controller Manager and the kubelets</source>
+        <translation>Reiniciar el Scheduler, el Controller Manager y los kubelets</translation>
+    </message>
+    <message>
+        <source>A part that is not restarted waits for changes after the last revision number that it saw. The snapshot has lower numbers, so that part misses changes. Raising the revisions makes it read everything again.</source>
+        <translation>Una parte que no se reinicia espera cambios posteriores al último número de revisión que vio. El snapshot tiene números más bajos, así que esa parte se pierde cambios. Subir las revisiones la obliga a leerlo todo de nuevo.</translation>
     </message>
 </context>
 <context>
@@ -19008,6 +18970,282 @@ GPL-3.0-or-later</translation>
     </message>
 </context>
 <context>
+    <name>maqueta::app::TimeControls</name>
+    <message>
+        <source>Play or pause</source>
+        <translation>Reproducir o pausar</translation>
+    </message>
+    <message>
+        <source>Space</source>
+        <translation>Espacio</translation>
+    </message>
+    <message>
+        <source>One step forward</source>
+        <translation>Un paso adelante</translation>
+    </message>
+    <message>
+        <source>One step back</source>
+        <translation>Un paso atrás</translation>
+    </message>
+    <message>
+        <source>One event forward</source>
+        <translation>Un evento adelante</translation>
+    </message>
+    <message>
+        <source>One event back</source>
+        <translation>Un evento atrás</translation>
+    </message>
+    <message>
+        <source>To the beginning</source>
+        <translation>Al principio</translation>
+    </message>
+    <message>
+        <source>To the newest moment</source>
+        <translation>Al momento más nuevo</translation>
+    </message>
+    <message>
+        <source>Slower</source>
+        <translation>Más lento</translation>
+    </message>
+    <message>
+        <source>Faster</source>
+        <translation>Más rápido</translation>
+    </message>
+    <message>
+        <source>One lane</source>
+        <translation>Un carril</translation>
+    </message>
+    <message>
+        <source>Five lanes</source>
+        <translation>Cinco carriles</translation>
+    </message>
+    <message>
+        <source>The whole run</source>
+        <translation>Todo el recorrido</translation>
+    </message>
+    <message>
+        <source>Undo</source>
+        <translation>Deshacer</translation>
+    </message>
+    <message>
+        <source>Redo</source>
+        <translation>Rehacer</translation>
+    </message>
+    <message>
+        <source>at %1, starts %2; %3 is kept</source>
+        <translation>en %1 empieza %2; %3 se conserva</translation>
+    </message>
+    <message>
+        <source>branch %1</source>
+        <translation>rama %1</translation>
+    </message>
+    <message>
+        <source>Undo: %1</source>
+        <translation>Deshacer: %1</translation>
+    </message>
+    <message>
+        <source>Redo: %1</source>
+        <translation>Rehacer: %1</translation>
+    </message>
+    <message>
+        <source>%1 is called so for the life of this cluster.</source>
+        <translation>%1 se llama así mientras viva este clúster.</translation>
+    </message>
+    <message>
+        <source>Kubernetes knows %1 by this name for life: delete it, and make one with another.</source>
+        <translation>Kubernetes conoce a %1 por este nombre de por vida: bórralo y crea otro con otro nombre.</translation>
+    </message>
+    <message>
+        <source>A process is called after its program.</source>
+        <translation>Un proceso se llama como su programa.</translation>
+    </message>
+    <message>
+        <source>A snapshot goes by its number and time; saved as a file it has a name.</source>
+        <translation>Un snapshot se conoce por su número y su hora; guardado como archivo tiene nombre.</translation>
+    </message>
+    <message>
+        <source>A fault is called after what it does.</source>
+        <translation>Un fallo se llama como lo que hace.</translation>
+    </message>
+    <message>
+        <source>This has no name of its own.</source>
+        <translation>Esto no tiene nombre propio.</translation>
+    </message>
+    <message>
+        <source>There is one of it: its name stays.</source>
+        <translation>Solo hay uno: su nombre se queda.</translation>
+    </message>
+</context>
+<context>
+    <name>maqueta::app::TrafficActs</name>
+    <message>
+        <source>Who may talk to whom…</source>
+        <translation>Quién puede hablar con quién…</translation>
+    </message>
+    <message>
+        <source>Visitors…</source>
+        <translation>Visitantes…</translation>
+    </message>
+    <message>
+        <source>Follow a visitor&apos;s request</source>
+        <translation>Seguir la petición de un visitante</translation>
+    </message>
+    <message>
+        <source>Follow one of them</source>
+        <translation>Seguir a uno de ellos</translation>
+    </message>
+    <message>
+        <source>Send them away</source>
+        <translation>Despedirlos</translation>
+    </message>
+    <message>
+        <source>Follow a request to</source>
+        <translation>Seguir una petición a</translation>
+    </message>
+    <message>
+        <source>Visitors go to a Service: drop them on its sign, under Traffic or Application.</source>
+        <translation>Los visitantes van a un Service: suéltalos sobre su señal, en Tráfico o en Aplicación.</translation>
+    </message>
+    <message>
+        <source>Visitors of %1</source>
+        <translation>Visitantes de %1</translation>
+    </message>
+    <message>
+        <source>Let them come</source>
+        <translation>Que vengan</translation>
+    </message>
+    <message>
+        <source> per s</source>
+        <translation> por s</translation>
+    </message>
+    <message>
+        <source>Steady</source>
+        <translation>Constante</translation>
+    </message>
+    <message>
+        <source>With the hours of a day</source>
+        <translation>Según las horas del día</translation>
+    </message>
+    <message>
+        <source>Visits</source>
+        <translation>Visitas</translation>
+    </message>
+    <message>
+        <source>Curve</source>
+        <translation>Curva</translation>
+    </message>
+    <message>
+        <source>It is %1 in the cluster: %2 per s come now, and %3 per s in the evening.</source>
+        <translation>En el clúster son las %1: ahora llegan %2 por s, y al anochecer %3 por s.</translation>
+    </message>
+</context>
+<context>
+    <name>maqueta::app::ViewCommands</name>
+    <message>
+        <source>Control plane</source>
+        <translation>Control plane</translation>
+    </message>
+    <message>
+        <source>Workloads</source>
+        <translation>Cargas</translation>
+    </message>
+    <message>
+        <source>Traffic</source>
+        <translation>Tráfico</translation>
+    </message>
+    <message>
+        <source>Application</source>
+        <translation>Aplicación</translation>
+    </message>
+    <message>
+        <source>System pods</source>
+        <translation>Pods del sistema</translation>
+    </message>
+    <message>
+        <source>Zoom in</source>
+        <translation>Acercar</translation>
+    </message>
+    <message>
+        <source>Zoom out</source>
+        <translation>Alejar</translation>
+    </message>
+    <message>
+        <source>Fit</source>
+        <translation>Encajar</translation>
+    </message>
+    <message>
+        <source>Actual size</source>
+        <translation>Tamaño real</translation>
+    </message>
+    <message>
+        <source>Tidy up the application</source>
+        <translation>Ordenar la aplicación</translation>
+    </message>
+    <message>
+        <source>Next problem</source>
+        <translation>Problema siguiente</translation>
+    </message>
+    <message>
+        <source>Previous problem</source>
+        <translation>Problema anterior</translation>
+    </message>
+    <message>
+        <source>As the architecture</source>
+        <translation>Como la arquitectura</translation>
+    </message>
+    <message>
+        <source>Workers by zone</source>
+        <translation>Workers por zona</translation>
+    </message>
+    <message>
+        <source>Workers in a grid</source>
+        <translation>Workers en cuadrícula</translation>
+    </message>
+    <message>
+        <source>Align left edges</source>
+        <translation>Alinear a la izquierda</translation>
+    </message>
+    <message>
+        <source>Align middles across</source>
+        <translation>Centrar en vertical</translation>
+    </message>
+    <message>
+        <source>Align right edges</source>
+        <translation>Alinear a la derecha</translation>
+    </message>
+    <message>
+        <source>Align upper edges</source>
+        <translation>Alinear arriba</translation>
+    </message>
+    <message>
+        <source>Align middles down</source>
+        <translation>Centrar en horizontal</translation>
+    </message>
+    <message>
+        <source>Align lower edges</source>
+        <translation>Alinear abajo</translation>
+    </message>
+    <message>
+        <source>Spread across</source>
+        <translation>Repartir a lo ancho</translation>
+    </message>
+    <message>
+        <source>Spread down</source>
+        <translation>Repartir a lo alto</translation>
+    </message>
+    <message>
+        <source>All</source>
+        <translation>Todos</translation>
+    </message>
+</context>
+<context>
+    <name>maqueta::app::WhatHappened</name>
+    <message>
+        <source>What happened</source>
+        <translation>Qué ha pasado</translation>
+    </message>
+</context>
+<context>
     <name>maqueta::app::WhatIfConnections</name>
     <message>
         <source>Remedies</source>
@@ -19056,6 +19294,50 @@ GPL-3.0-or-later</translation>
     <message>
         <source>Reports (*.pdf)</source>
         <translation>Informes (*.pdf)</translation>
+    </message>
+    <message>
+        <source>What if</source>
+        <translation>¿Y si…?</translation>
+    </message>
+    <message>
+        <source>The panel “What if…”</source>
+        <translation>El panel «¿Y si…?»</translation>
+    </message>
+    <message>
+        <source>Lose zone, pool or node…</source>
+        <translation>Perder zona, grupo o nodo…</translation>
+    </message>
+    <message>
+        <source>Drain nodes…</source>
+        <translation>Vaciar nodos…</translation>
+    </message>
+    <message>
+        <source>Upgrade node by node…</source>
+        <translation>Actualizar nodo a nodo…</translation>
+    </message>
+    <message>
+        <source>Scale a workload…</source>
+        <translation>Escalar una carga…</translation>
+    </message>
+    <message>
+        <source>How many more fit?</source>
+        <translation>¿Cuántos más caben?</translation>
+    </message>
+    <message>
+        <source>Today or afterwards</source>
+        <translation>Hoy o después</translation>
+    </message>
+    <message>
+        <source>Watch it happen</source>
+        <translation>Ver cómo ocurre</translation>
+    </message>
+    <message>
+        <source>Save as a report…</source>
+        <translation>Guardar como informe…</translation>
+    </message>
+    <message>
+        <source>What if: today or afterwards</source>
+        <translation>¿Y si…?: hoy o después</translation>
     </message>
 </context>
 <context>
@@ -19107,6 +19389,129 @@ GPL-3.0-or-later</translation>
     <message>
         <source>%1 more workloads are not in the table.</source>
         <translation>%1 cargas más no están en la tabla.</translation>
+    </message>
+</context>
+<context>
+    <name>maqueta::app::WorkloadActs</name>
+    <message>
+        <source>Undo the rollout</source>
+        <translation>Deshacer el rollout</translation>
+    </message>
+    <message>
+        <source>Break</source>
+        <translation>Romper</translation>
+    </message>
+    <message>
+        <source>Delete the %1</source>
+        <translation>Borrar el %1</translation>
+    </message>
+    <message>
+        <source>Delete</source>
+        <translation>Borrar</translation>
+    </message>
+    <message>
+        <source>Delete the pod</source>
+        <translation>Borrar el pod</translation>
+    </message>
+    <message>
+        <source>Delete without grace period</source>
+        <translation>Borrar sin periodo de gracia</translation>
+    </message>
+    <message>
+        <source>Scale…</source>
+        <translation>Escalar…</translation>
+    </message>
+    <message>
+        <source>Set image…</source>
+        <translation>Cambiar la imagen…</translation>
+    </message>
+    <message>
+        <source>It exists: %1</source>
+        <translation>Sí existe: %1</translation>
+    </message>
+    <message>
+        <source>Stops answering</source>
+        <translation>Deja de responder</translation>
+    </message>
+    <message>
+        <source>Answers slowly</source>
+        <translation>Responde despacio</translation>
+    </message>
+    <message>
+        <source>Answers again</source>
+        <translation>Vuelve a responder</translation>
+    </message>
+    <message>
+        <source>Program crashes</source>
+        <translation>El programa se cae</translation>
+    </message>
+    <message>
+        <source>Out of memory</source>
+        <translation>Sin memoria</translation>
+    </message>
+    <message>
+        <source>Set the load…</source>
+        <translation>Fijar la carga…</translation>
+    </message>
+    <message>
+        <source>Set a missing image</source>
+        <translation>Poner una imagen inexistente</translation>
+    </message>
+    <message>
+        <source>Whose rollout? Select a pod of the Deployment first.</source>
+        <translation>¿De quién es el rollout? Elige antes un pod del Deployment.</translation>
+    </message>
+    <message>
+        <source>Scale %1</source>
+        <translation>Escalar %1</translation>
+    </message>
+    <message>
+        <source>Scale</source>
+        <translation>Escala</translation>
+    </message>
+    <message>
+        <source>Replicas</source>
+        <translation>Réplicas</translation>
+    </message>
+    <message>
+        <source>Another image for %1</source>
+        <translation>Otra imagen para %1</translation>
+    </message>
+    <message>
+        <source>Set image</source>
+        <translation>Cambiar la imagen</translation>
+    </message>
+    <message>
+        <source>Image</source>
+        <translation>Imagen</translation>
+    </message>
+    <message>
+        <source>Which image?</source>
+        <translation>¿Qué imagen?</translation>
+    </message>
+    <message>
+        <source>Load of %1</source>
+        <translation>Carga de %1</translation>
+    </message>
+    <message>
+        <source>Set load</source>
+        <translation>Fijar la carga</translation>
+    </message>
+    <message>
+        <source>CPU used by all together</source>
+        <translation>CPU usada entre todos</translation>
+    </message>
+    <message>
+        <source>CPU used</source>
+        <translation>CPU usada</translation>
+    </message>
+    <message>
+        <source>Memory used by each</source>
+        <translation>Memoria usada por cada uno</translation>
+    </message>
+    <message>
+        <source>Memory used</source>
+        <translation>Memoria usada</translation>
     </message>
 </context>
 <context>
@@ -19280,22 +19685,6 @@ GPL-3.0-or-later</translation>
 <context>
     <name>maqueta::views::CaptionStrip</name>
     <message>
-        <source>Previous beat</source>
-        <translation>Paso anterior</translation>
-    </message>
-    <message>
-        <source>Next beat</source>
-        <translation>Paso siguiente</translation>
-    </message>
-    <message>
-        <source>beat %1 of %2</source>
-        <translation>paso %1 de %2</translation>
-    </message>
-    <message>
-        <source>beat %1</source>
-        <translation>paso %1</translation>
-    </message>
-    <message>
         <source>Previous problem</source>
         <translation>Problema anterior</translation>
     </message>
@@ -19306,6 +19695,14 @@ GPL-3.0-or-later</translation>
     <message>
         <source>problem %1 of %2</source>
         <translation>problema %1 de %2</translation>
+    </message>
+    <message>
+        <source>step %1 of %2</source>
+        <translation>paso %1 de %2</translation>
+    </message>
+    <message>
+        <source>What happened</source>
+        <translation>Qué ha pasado</translation>
     </message>
 </context>
 <context>
@@ -20053,6 +20450,73 @@ GPL-3.0-or-later</translation>
     </message>
 </context>
 <context>
+    <name>maqueta::views::FirstStepsCard</name>
+    <message>
+        <source>Add a worker</source>
+        <translation>Añadir un worker</translation>
+    </message>
+    <message>
+        <source>Click the dashed card beside the workers, or click here.</source>
+        <translation>Haz clic en la tarjeta discontinua junto a los workers, o aquí.</translation>
+    </message>
+    <message>
+        <source>Deploy an app</source>
+        <translation>Desplegar una app</translation>
+    </message>
+    <message>
+        <source>Drag Deployment from the palette onto the picture, or click here.</source>
+        <translation>Arrastra Deployment de la paleta a la imagen, o haz clic aquí.</translation>
+    </message>
+    <message>
+        <source>Switch off the leader</source>
+        <translation>Apagar al líder</translation>
+    </message>
+    <message>
+        <source>Click the switch of the machine with etcd&apos;s leader, or click here.</source>
+        <translation>Haz clic en el interruptor de la máquina con el líder de etcd, o aquí.</translation>
+    </message>
+    <message>
+        <source>Snapshot and restore</source>
+        <translation>Snapshot y restaurar</translation>
+    </message>
+    <message>
+        <source>Take a snapshot, change something, and then restore it.</source>
+        <translation>Toma un snapshot, cambia algo y luego restáuralo.</translation>
+    </message>
+    <message>
+        <source>Export the picture</source>
+        <translation>Exportar la imagen</translation>
+    </message>
+    <message>
+        <source>Click Export at the top, or click here.</source>
+        <translation>Haz clic en Exportar, arriba, o aquí.</translation>
+    </message>
+    <message>
+        <source>First steps</source>
+        <translation>Primeros pasos</translation>
+    </message>
+    <message>
+        <source>%1 of %2</source>
+        <translation>%1 de %2</translation>
+    </message>
+    <message>
+        <source>Close</source>
+        <translation>Cerrar</translation>
+    </message>
+    <message>
+        <source>Close. Help › First steps brings it back.</source>
+        <translation>Cerrar. Ayuda › Primeros pasos lo trae de vuelta.</translation>
+    </message>
+    <message>
+        <source>Or watch a lesson</source>
+        <translation>O mira una lección</translation>
+    </message>
+    <message>
+        <source>done</source>
+        <translation>hecho</translation>
+    </message>
+</context>
+<context>
     <name>maqueta::views::FleetTool</name>
     <message>
         <source>Group by</source>
@@ -20326,21 +20790,6 @@ GPL-3.0-or-later</translation>
     </message>
 </context>
 <context>
-    <name>maqueta::views::LessonStrip</name>
-    <message>
-        <source>Watch</source>
-        <translation>Mira</translation>
-    </message>
-    <message>
-        <source>Hide the lessons; the Lessons menu has them, too</source>
-        <translation>Ocultar las lecciones; también están en el menú Lecciones</translation>
-    </message>
-    <message>
-        <source>Hide the lessons</source>
-        <translation>Ocultar las lecciones</translation>
-    </message>
-</context>
-<context>
     <name>maqueta::views::LogsPage</name>
     <message>
         <source>Container</source>
@@ -20447,6 +20896,10 @@ GPL-3.0-or-later</translation>
         <source>write a note</source>
         <translation>escribir una nota</translation>
     </message>
+    <message>
+        <source>Annotate</source>
+        <translation>Anotar</translation>
+    </message>
 </context>
 <context>
     <name>maqueta::views::NowYouBar</name>
@@ -20478,16 +20931,24 @@ GPL-3.0-or-later</translation>
         <translation>Nombres en la paleta</translation>
     </message>
     <message>
-        <source>Icons only</source>
-        <translation>Solo iconos</translation>
-    </message>
-    <message>
         <source>%1, open group</source>
         <translation>%1, grupo abierto</translation>
     </message>
     <message>
         <source>%1, folded group</source>
         <translation>%1, grupo plegado</translation>
+    </message>
+    <message>
+        <source>Filter</source>
+        <translation>Filtrar</translation>
+    </message>
+    <message>
+        <source>Fewer</source>
+        <translation>Menos</translation>
+    </message>
+    <message>
+        <source>More…</source>
+        <translation>Más…</translation>
     </message>
 </context>
 <context>
@@ -21246,6 +21707,17 @@ GPL-3.0-or-later</translation>
     </message>
 </context>
 <context>
+    <name>maqueta::views::TopBar</name>
+    <message>
+        <source>Search</source>
+        <translation>Buscar</translation>
+    </message>
+    <message>
+        <source>Export</source>
+        <translation>Exportar</translation>
+    </message>
+</context>
+<context>
     <name>maqueta::views::Transport</name>
     <message>
         <source>To the beginning</source>
@@ -21254,10 +21726,6 @@ GPL-3.0-or-later</translation>
     <message>
         <source>Home</source>
         <translation>Inicio</translation>
-    </message>
-    <message>
-        <source>One beat back</source>
-        <translation>Un paso atrás</translation>
     </message>
     <message>
         <source>Left</source>
@@ -21276,20 +21744,8 @@ GPL-3.0-or-later</translation>
         <translation>Espacio</translation>
     </message>
     <message>
-        <source>One beat forward</source>
-        <translation>Un paso adelante</translation>
-    </message>
-    <message>
         <source>Right</source>
         <translation>Derecha</translation>
-    </message>
-    <message>
-        <source>Story %1×</source>
-        <translation>Historia %1×</translation>
-    </message>
-    <message>
-        <source>Clock %1×</source>
-        <translation>Reloj %1×</translation>
     </message>
     <message>
         <source>Speed ([ slower, ] faster)</source>
@@ -21300,20 +21756,28 @@ GPL-3.0-or-later</translation>
         <translation>Velocidad: %1</translation>
     </message>
     <message>
-        <source>Run until…</source>
-        <translation>Correr hasta…</translation>
-    </message>
-    <message>
-        <source>Runs on to the next moment of a kind</source>
-        <translation>Corre hasta el próximo momento de una clase</translation>
-    </message>
-    <message>
         <source>Paced by what happens</source>
         <translation>Al ritmo de lo que pasa</translation>
     </message>
     <message>
         <source>The cluster&apos;s seconds in a second</source>
         <translation>Segundos del clúster por segundo</translation>
+    </message>
+    <message>
+        <source>One step back</source>
+        <translation>Un paso atrás</translation>
+    </message>
+    <message>
+        <source>One step forward</source>
+        <translation>Un paso adelante</translation>
+    </message>
+    <message>
+        <source>Auto %1×</source>
+        <translation>Auto %1×</translation>
+    </message>
+    <message>
+        <source>Real time %1×</source>
+        <translation>Tiempo real %1×</translation>
     </message>
 </context>
 <context>
@@ -21380,6 +21844,17 @@ GPL-3.0-or-later</translation>
     <message>
         <source>All remedies as YAML…</source>
         <translation>Todos los remedios como YAML…</translation>
+    </message>
+</context>
+<context>
+    <name>maqueta::views::WhatHappenedPanel</name>
+    <message>
+        <source>What happened</source>
+        <translation>Qué ha pasado</translation>
+    </message>
+    <message>
+        <source>Close</source>
+        <translation>Cerrar</translation>
     </message>
 </context>
 <context>

@@ -9,7 +9,6 @@
 #include <QLineEdit>
 #include <QMenu>
 #include <QPushButton>
-#include <QStatusBar>
 #include <QToolButton>
 
 using namespace maqueta;
@@ -50,12 +49,7 @@ private:
         QTRY_VERIFY_WITH_TIMEOUT(stage_.now().rests, tests::waitMs);
         stage_.settle();
     }
-    // The button in the status bar that names the branch.
-    QToolButton* opener() const {
-        for (auto* button : stage_.window().statusBar()->findChildren<QToolButton*>())
-            if (button->menu()) return button;
-        return nullptr;
-    }
+    QToolButton* opener() const { return stage_.window().findChild<QToolButton*>("branch"); }
     static bool click(QMenu* menu, const QString& entry) {
         for (QAction* action : menu->actions())
             if (action->text().startsWith(entry) && action->isEnabled()) {

@@ -193,7 +193,8 @@ private Q_SLOTS:
         auto* box = stage_.window().findChild<app::FindAction*>();
         QVERIFY(box);
         for (const app::Action& row : registry.table())
-            if (row.run) some << registry.action(row.id)->text().section('\t', 0, 0);
+            if (row.run && registry.action(row.id)->isEnabled())
+                some << registry.action(row.id)->text().section('\t', 0, 0);
         QVERIFY(some.size() > 70);
         for (const QString& name : some) {
             box->findChild<QLineEdit*>()->setText(name);
@@ -203,6 +204,39 @@ private Q_SLOTS:
         box->close();
         QCoreApplication::sendPostedEvents(nullptr, QEvent::DeferredDelete);
         QVERIFY(view && opened.isEmpty()); // The menus were neither made again nor opened.
+    }
+
+    void noMenuIsLongOrWordy() {
+        int seen = 0;
+        const std::function<void(const QMenu&)> check = [&](const QMenu& menu) {
+            QStringList texts;
+            for (const QAction* entry : menu.actions()) {
+                if (entry->isSeparator() || !entry->isVisible()) continue;
+                texts << entry->text().section('\t', 0, 0);
+                ++seen;
+                // The list of what was done quotes the actions, and "Run until" asks in sentences.
+                if (entry->menu() &&
+                    !QStringList{"history", "runUntil"}.contains(entry->menu()->objectName()))
+                    check(*entry->menu());
+            }
+            QVERIFY2(texts.size() <= 14, qPrintable(texts.join(" | ")));
+            for (const QString& text : texts)
+                QVERIFY2(text.startsWith("Next: ") || text.section(" (", 0, 0).count(' ') < 5,
+                         qPrintable(text));
+        };
+        for (const char* id : {"file", "edit", "view", "cluster", "lessons", "help"}) {
+            QMenu* menu = stage_.window().registry().action(id)->menu();
+            Q_EMIT menu->aboutToShow();
+            check(*menu);
+        }
+        for (const Part& part : stage_.canvas()->parts()
+                                    << views::objectPart("Deployment", "default", "web")) {
+            QMenu menu;
+            menu.addAction("Details");
+            stage_.window().findChild<app::Acts*>()->fillMenu(menu, part, {});
+            check(menu);
+        }
+        QVERIFY(seen > 500);
     }
 
     // A provider's entries stand between the fixed ones, once, however often the menu opens.
@@ -217,11 +251,12 @@ private Q_SLOTS:
             return texts;
         };
         stage_.canvas()->select({});
-        const QStringList plain = entries("cluster");
-        QCOMPARE(plain.constFirst(), "Create");
-        QCOMPARE(plain.constLast(), "Let kubectl in…");
+        QVERIFY(!entries("cluster").contains("Selected"));
         stage_.canvas()->select({{.kind = Part::Kind::Machine, .machine = "worker-2"}});
-        QCOMPARE(entries("cluster"), plain + QStringList({"", "What is selected"}));
+        QVERIFY(entries("cluster").contains("Selected"));
+        const QStringList once = entries("selected");
+        QCOMPARE(once.count("Drain"), 1);
+        QCOMPARE(entries("selected"), once);
         QVERIFY(!entries("file").contains("Open recent"));
         stage_.preferences().addRecentFile("shop.maqueta");
         QVERIFY(entries("file").contains("Open recent"));

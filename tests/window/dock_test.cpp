@@ -7,8 +7,6 @@
 #include "views/style/system_keys.h"
 #include "window/window_stage.h"
 
-#include <QStatusBar>
-
 #include <algorithm>
 
 using namespace maqueta;
@@ -93,7 +91,8 @@ private Q_SLOTS:
         QCoreApplication::processEvents();
         QCOMPARE(window.size(), low);
         QVERIFY(window.minimumSizeHint().height() <= low.height());
-        QVERIFY(window.rect().contains(window.statusBar()->geometry()));
+        QVERIFY(window.rect().contains(
+            window.dock()->mapTo(&window, window.dock()->rect().bottomLeft())));
         QVERIFY(stage_.canvas()->height() >= 150);
         window.resize(before);
         QTRY_COMPARE_WITH_TIMEOUT(window.size(), before, waitMs);

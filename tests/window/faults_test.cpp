@@ -1,6 +1,6 @@
 // Everything that can be broken, by every way that a person has: dropped from the palette, from the
 // menu, with the keyboard alone, and by a script; each shows on what it hits, with an x that heals
-// it, and "Heal everything" heals all.
+// it, and "Repair everything" heals all.
 #include "document/document.h"
 #include "test_program.h"
 #include "window/window_stage.h"
@@ -243,7 +243,7 @@ private Q_SLOTS:
             list->setCurrentRow(at);
             QTest::keyClick(list, Qt::Key_Return);
             checkBroken(row);
-            acts()->healEverything();
+            stage_.trigger("repair");
             checkHealed(row.item);
             undoAll();
             if (QTest::currentTestFailed()) return;
@@ -309,8 +309,8 @@ private Q_SLOTS:
     // Drawn between any two sets, both ways and one way.
     void aPartitionIsDrawn() {
         for (const bool oneWay : {false, true}) {
-            acts()->cutNetwork({"control-plane-1", "worker-1"}, {"control-plane-2", "worker-2"},
-                               oneWay);
+            Q_EMIT stage_.canvas()->cutWanted({"control-plane-1", "worker-1"},
+                                              {"control-plane-2", "worker-2"}, oneWay);
             QTRY_COMPARE_WITH_TIMEOUT(faults(), 1U, waitMs);
             QCOMPARE(stage_.picture().faults[0].oneWay, oneWay);
             QTRY_COMPARE_WITH_TIMEOUT(badges().size(), 1, waitMs);
@@ -334,7 +334,7 @@ private Q_SLOTS:
 
     // Between two machines: asked for by a drop on the network, by one on either of two that are
     // selected, by the keyboard, and by the menu; both ways and one way. It shows on the way
-    // between the two, and the x, Delete and "Heal everything" heal it.
+    // between the two, and the x, Delete and "Repair everything" heal it.
     void aTroubleBetweenTwoMachines() {
         const auto two = [](FaultKind kind, std::int64_t amount, bool oneWay) {
             return cluster::Fault{.kind = kind,
@@ -378,7 +378,7 @@ private Q_SLOTS:
             QVERIFY(QApplication::activePopupWidget());
             QTest::keyClick(QApplication::activePopupWidget(), Qt::Key_Return);
             checkWay(two(info.kind, info.usual, false));
-            acts()->healEverything();
+            stage_.trigger("repair");
             checkHealed(info.name.data());
             undoAll();
             if (QTest::currentTestFailed()) return;
@@ -461,10 +461,10 @@ private Q_SLOTS:
         QMenu menu;
         acts()->fillMenu(menu, {}, {});
         for (QAction* entry : entriesOf(menu))
-            if (entry->text() == "Heal everything") entry->trigger();
+            if (entry->text() == "Repair everything") entry->trigger();
         checkHealed("everything");
         QSignalSpy refused(&stage_.session(), &app::Session::refused);
-        acts()->healEverything();
+        stage_.trigger("repair");
         QTRY_COMPARE_WITH_TIMEOUT(refused.size(), 1, waitMs);
         QVERIFY(refused[0][0].toString().contains("nothing is broken"));
     }

@@ -7,7 +7,6 @@
 
 #include <QFile>
 #include <QMessageBox>
-#include <QStatusBar>
 #include <QUrl>
 
 using namespace maqueta;
@@ -137,12 +136,11 @@ private Q_SLOTS:
         auto* found = stage_.window().findChild<QDialog*>("origin");
         QVERIFY(found->findChild<QTextBrowser*>()->toPlainText().contains("is a guess"));
         found->accept();
-        QStringList status;
-        for (const QLabel* label : stage_.window().statusBar()->findChildren<QLabel*>())
-            if (label->isVisible()) status << label->text();
-        QVERIFY2(status.join('|').contains("live.json · 3 nodes · 20 pods · ") &&
-                     status.contains("A copy: nothing here reaches your cluster"),
-                 qPrintable(status.join('|')));
+        const auto* sign = stage_.window().findChild<QLabel*>("copy");
+        QVERIFY(sign->isVisible());
+        QVERIFY2(sign->toolTip().contains("live.json · 3 nodes · 20 pods · ") &&
+                     sign->toolTip().contains("A copy: nothing here reaches your cluster"),
+                 qPrintable(sign->toolTip()));
         // So Save asks for a name, and cannot replace the dump.
         QVERIFY(stage_.window().findChild<app::DocumentFiles*>()->path().isEmpty());
     }

@@ -3,7 +3,6 @@
 #include "app/window/dialogs/find_action.h"
 #include "app/window/dialogs/popover.h"
 #include "test_program.h"
-#include "views/lessons/lesson_strip.h"
 #include "views/palette/palette_view.h"
 #include "window/window_stage.h"
 
@@ -13,7 +12,6 @@
 #include <QLineEdit>
 #include <QMenu>
 #include <QSignalSpy>
-#include <QStatusBar>
 #include <QTimer>
 
 #include <set>
@@ -65,7 +63,7 @@ private Q_SLOTS:
         stage_.window().dock()->open(stage_.window().dock()->findChild<views::EventList*>());
         const QVector<QWidget*> panels{stage_.window().palette(), canvas(),
                                        stage_.window().timeline(), stage_.window().dock(),
-                                       stage_.window().statusBar()};
+                                       stage_.window().menuWidget()};
         for (const Qt::KeyboardModifiers by : {Qt::NoModifier, Qt::ShiftModifier}) {
             std::set<QWidget*> seen;
             int steps = 0;
@@ -91,12 +89,6 @@ private Q_SLOTS:
         QVERIFY(list && stage_.window().palette()->isAncestorOf(list));
         QVERIFY(list->currentItem());
         QVERIFY(!list->currentItem()->data(Qt::UserRole).toString().isEmpty());
-        QTest::keyClick(list, Qt::Key_F6, Qt::ShiftModifier);
-        const auto* strip = stage_.window().findChild<views::LessonStrip*>();
-        QVERIFY(strip && strip->isVisible());
-        const auto* card = qobject_cast<views::LessonButton*>(QApplication::focusWidget());
-        QVERIFY(card);
-        QCOMPARE(card, strip->findChildren<views::LessonButton*>().constFirst());
     }
 
     // The arrows belong to the cut while it is drawn, and to time before and after.
@@ -149,9 +141,9 @@ private Q_SLOTS:
 
     // Enter does what Space does on whatever is pressed.
     void enterPressesWhatHasTheFocus() {
-        auto* strip = stage_.window().findChild<views::LessonStrip*>();
-        auto* card = strip->findChildren<views::LessonButton*>().constLast();
-        const QSignalBlocker quiet(strip); // no lesson begins here
+        auto* steps = stage_.window().findChild<QWidget*>("firstSteps");
+        auto* card = steps->findChild<QToolButton*>("step");
+        const QSignalBlocker quiet(steps); // no worker is added here
         QSignalSpy clicked(card, &QAbstractButton::clicked);
         card->setFocus();
         QTest::keyClick(card, Qt::Key_Return);

@@ -343,12 +343,9 @@ private:
             checkCanvas();
         }
         stage_.window().dock()->close();
-        auto* acts = stage_.window().findChild<app::Acts*>();
-        QVERIFY(acts);
-        const QPoint at = stage_.window().mapToGlobal(QPoint(400, 300));
-        acts->askExpose({}, at);
+        stage_.trigger("expose");
         checkOpened("Expose");
-        acts->askWorker(at);
+        stage_.trigger("customWorker");
         checkOpened("Add a worker");
         stage_.canvas()->setFocusedPart({});
         checkKey(Qt::Key_F2); // the branch's name

@@ -55,13 +55,8 @@ private Q_SLOTS:
         QTRY_VERIFY_WITH_TIMEOUT(menus().contains(QStringLiteral("&Archivo")), tests::waitMs);
         QTRY_VERIFY_WITH_TIMEOUT(caption().startsWith(QLatin1String("worker-4 no tiene corriente")),
                                  tests::waitMs);
-        const auto strip = stage_.window().findChild<views::LessonStrip*>();
-        QStringList cards;
-        for (const auto* card : strip->findChildren<views::LessonButton*>())
-            cards.append(card->accessibleName());
-        QVERIFY(cards.contains(QStringLiteral("Fallo de un nodo")));
-        QVERIFY(texts<QLabel>().contains(QStringLiteral("Mira")));
-        QVERIFY(texts<QLabel>().filter(QStringLiteral("pods en marcha")).size() == 1);
+        QVERIFY(texts<QLabel>().contains(QStringLiteral("Primeros pasos")));
+        QCOMPARE(stage_.window().findChild<views::SubjectTabs*>()->tabText(2), "Tráfico");
         QVERIFY(stage_.window().palette()->reveal(QStringLiteral("power-cut")).isValid());
         const auto list = stage_.window().palette()->findChild<QListWidget*>();
         QStringList items;

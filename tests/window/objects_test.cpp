@@ -71,13 +71,29 @@ private Q_SLOTS:
     void init() { stage_.open(); }
     void cleanup() { stage_.close(); }
 
-    void thePaletteShowsWhatMakesAtOnceAndFoldsWhatBreaks() {
-        QVERIFY(stage_.window().palette()->isOpen());
+    void thePaletteHasEightEntriesAndAFilterForAll() {
+        const auto shown = [&] {
+            QStringList names;
+            for (int i = 0; i < list()->count(); ++i)
+                if (!list()->item(i)->isHidden()) names << list()->item(i)->text();
+            return names;
+        };
+        QCOMPARE(shown(), QStringList({"Add", "Worker", "Deployment", "Service", "Visitors",
+                                       "Break", "Power cut", "Pull the cable", "Split the network",
+                                       "Crash a process"}));
+        stage_.window().findChild<QToolButton*>("more")->click();
+        QTest::keyClicks(stage_.window().palette()->findChild<QLineEdit*>(), "etcd mach");
+        QCOMPARE(shown(), QStringList{"etcd machine"});
+    }
+
+    void theWholePaletteShowsWhatMakesAtOnceAndFoldsWhatBreaks() {
+        stage_.trigger("application");
+        stage_.settle();
         QList<QImage> icons;
         QListWidgetItem* breaking = nullptr;
         for (int i = 0; i < list()->count(); ++i) {
             QListWidgetItem* row = list()->item(i);
-            if (row->text() == "Break it") breaking = row;
+            if (row->text() == "Break") breaking = row;
             if (!row->isHidden())
                 QVERIFY2(list()->viewport()->rect().contains(list()->visualItemRect(row)),
                          qPrintable(row->text()));
@@ -113,10 +129,21 @@ private Q_SLOTS:
             {"hpa", "Autoscaler", "Autoescalador"},
             {"autoscal", "Autoscaler", "Autoescalador"},
             {"networkpolicy", "Network policy", "Política de red"},
-            {"taint", "Edit the taints", "Editar los taints"},
-            {"label", "Edit its labels", "Editar sus etiquetas"},
+            {"taint", "Edit taints", "Editar taints"},
+            {"label", "Edit labels", "Editar etiquetas"},
             {"namespace", "Namespace", "Namespace"},
-            {"yaml", "Edit its YAML", "Editar su YAML"},
+            {"yaml", "Edit YAML", "Editar YAML"},
+            {"restore", "Restore a snapshot", "Restaurar"},
+            {"backup", "Restore a snapshot", "Restaurar"},
+            {"add node", "Add a worker", "Añadir un worker"},
+            {"deploy", "Deploy an app", "Desplegar"},
+            {"container", "Deploy an app", "Desplegar"},
+            {"kill", "Switch off the leader", "Apagar al líder"},
+            {"failover", "Switch off the leader", "Apagar al líder"},
+            {"diagram", "Export picture", "Exportar"},
+            {"zoom", "Zoom in", "Acercar"},
+            {"heal everything", "Repair everything", "Reparar"},
+            {"let kubectl in", "Connect kubectl", "Conectar"},
             {"quota", "Resource quota", "Cuota"}};
         for (const std::size_t column : {2U, 1U}) {
             stage_.preferences().setLanguage(column == 1 ? "en" : "es");

@@ -56,10 +56,8 @@ private Q_SLOTS:
     void cleanupTestCase() { stage_.close(); }
 
     void whereThereIsNoneThatIsSaid() {
-        QSignalSpy refused(stage_.window().findChild<app::Acts*>(), &app::Acts::refused);
         stage_.key(Qt::Key_S, Qt::ControlModifier | Qt::AltModifier);
-        QCOMPARE(refused.size(), 1);
-        QVERIFY(refused[0][0].toString().contains("take one first"));
+        QVERIFY(stage_.window().captionStrip()->text().contains("take one first"));
     }
 
     void theNewestIsSavedByKey() {
@@ -81,7 +79,7 @@ private Q_SLOTS:
             QMenu menu;
             stage_.window().findChild<app::Acts*>()->fillMenu(menu, photo, {});
             for (QAction* action : menu.actions())
-                if (action->text().contains("Save snapshot 1 as a file")) action->trigger();
+                if (action->text().contains("Save snapshot 1 as file")) action->trigger();
         });
         QTRY_VERIFY_WITH_TIMEOUT(QFile::exists(path("menu.snapshot")), waitMs);
         QFile one(path("one.snapshot")), menu(path("menu.snapshot"));
@@ -158,8 +156,8 @@ private Q_SLOTS:
         stage_.window().findChild<app::Acts*>()->fillMenu(menu, {.kind = Part::Kind::Shelf}, {});
         QStringList entries;
         for (const QAction* action : menu.actions()) entries.append(action->text());
-        QCOMPARE(entries, QStringList({"Restore a snapshot", "Take a snapshot",
-                                       "Load a snapshot from a file…"}));
+        QCOMPARE(entries, QStringList({"Restore snapshot", "Take a snapshot",
+                                       "Load snapshot from file…", "", "Annotate"}));
         QCOMPARE(menu.actions().front()->menu()->actions().size(), qsizetype(shelf()));
     }
 };

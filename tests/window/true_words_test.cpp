@@ -98,10 +98,7 @@ private Q_SLOTS:
         applyPod("lonely", base::Json::parse(R"({"containers": [{"name": "c", "image": "c:1",
             "envFrom": [{"secretRef": {"name": "absent"}}],
             "resources": {"requests": {"memory": "256Mi", "cpu": "5m"}}}]})"));
-        QString tabs;
-        for (const QWidget* tab :
-             stage_.window().findChild<views::SubjectTabs*>()->findChildren<QWidget*>())
-            tabs += tab->accessibleName() + tab->accessibleDescription();
+        const QString tabs = stage_.window().findChild<views::SubjectTabs*>()->tabToolTip(1);
         QVERIFY2(tabs.contains("lonely: 0 of 1"), qPrintable(tabs));
         inspectPod("lonely");
         QTRY_VERIFY_WITH_TIMEOUT(inspectorText().contains("there is no Secret"), waitMs);

@@ -95,6 +95,7 @@ public:
         canvas()->setFocus();
         QTest::keyClick(canvas(), key, modifiers);
     }
+    void trigger(std::string_view action) const { window_->registry().action(action)->trigger(); }
     void settle() const { tests::settle(session()); }
     void goTo(sim::Time at) {
         session().seek(at);

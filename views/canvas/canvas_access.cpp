@@ -155,10 +155,10 @@ QAccessibleInterface* canvasAccess(const QString&, QObject* object) {
 } // namespace
 
 // Qt 6.4 has no announcements, but screen readers say the new description of what has the focus.
-void announce(CanvasView& canvas, const QString& text) {
-    canvas.setAccessibleDescription(text);
+void announce(QWidget& widget, const QString& text) {
+    widget.setAccessibleDescription(text);
     if (!QAccessible::isActive()) return;
-    QAccessibleEvent alert(&canvas, QAccessible::Alert);
+    QAccessibleEvent alert(&widget, QAccessible::Alert);
     QAccessible::updateAccessibility(&alert);
 }
 

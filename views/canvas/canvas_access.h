@@ -9,7 +9,7 @@ namespace maqueta::views {
 class CanvasView;
 
 // Tells screen readers what a gesture would do, or what it has done.
-void announce(CanvasView& canvas, const QString& text);
+void announce(QWidget& widget, const QString& text);
 
 // Called by the first canvas.
 void installCanvasAccess();

@@ -21,8 +21,10 @@ namespace maqueta::views {
 struct Caption {
     QString bold;
     QString rest;
-    int beat = 0; // "beat 4 of 9"; 0 = not numbered
-    int of = 0;   // 0 = not known yet
+    int beat = 0;          // "beat 4 of 9"; 0 = not numbered
+    int of = 0;            // 0 = not known yet
+    bool welcomes = false; // Nobody has done anything yet.
+    bool idle = false;     // The last step lies long back, so this tells of the present.
 };
 
 // An invitation that points at a machine's power switch.

@@ -1,9 +1,10 @@
 #include "views/chrome/caption_strip.h"
 
+#include "views/canvas/canvas_access.h"
 #include "views/style/colours.h"
 #include "views/style/fonts.h"
 
-#include <QEvent>
+#include <QMouseEvent>
 #include <QPainter>
 
 namespace maqueta::views {
@@ -81,8 +82,8 @@ CaptionStrip::CaptionStrip(QWidget* parent)
     next_->setText(QStringLiteral("›"));
     previous_->setFocusPolicy(Qt::NoFocus);
     next_->setFocusPolicy(Qt::NoFocus);
-    connect(previous_, &QToolButton::clicked, this, [this] { step(-1); });
-    connect(next_, &QToolButton::clicked, this, [this] { step(1); });
+    connect(previous_, &QToolButton::clicked, this, [this] { Q_EMIT problemWanted(-1); });
+    connect(next_, &QToolButton::clicked, this, [this] { Q_EMIT problemWanted(1); });
     offer_->setObjectName(QStringLiteral("offer"));
     offer_->hide();
     connect(offer_, &QToolButton::clicked, this, &CaptionStrip::offerTaken);
@@ -96,9 +97,8 @@ CaptionStrip::CaptionStrip(QWidget* parent)
 }
 
 void CaptionStrip::retranslate() {
-    const bool beats = counts_ == Counts::Beats;
-    previous_->setToolTip(beats ? tr("Previous beat") : tr("Previous problem"));
-    next_->setToolTip(beats ? tr("Next beat") : tr("Next problem"));
+    previous_->setToolTip(tr("Previous problem"));
+    next_->setToolTip(tr("Next problem"));
     previous_->setAccessibleName(previous_->toolTip());
     next_->setAccessibleName(next_->toolTip());
 }
@@ -115,9 +115,14 @@ bool CaptionStrip::event(QEvent* event) {
     return QWidget::event(event);
 }
 
-void CaptionStrip::step(int by) {
-    if (counts_ == Counts::Problems) return Q_EMIT problemWanted(by);
-    by > 0 ? Q_EMIT nextWanted() : Q_EMIT previousWanted();
+void CaptionStrip::mouseReleaseEvent(QMouseEvent* event) {
+    if (event->button() == Qt::LeftButton && prompt_.bold.isEmpty() && !field_) Q_EMIT clicked();
+}
+
+void CaptionStrip::announceText() {
+    if (accessibleName() == text()) return;
+    setAccessibleName(text());
+    announce(*this, text());
 }
 
 void CaptionStrip::setOffer(const QString& text) {
@@ -131,7 +136,7 @@ void CaptionStrip::setPrompt(const Caption& prompt, const QString& keys) {
     if (prompt.bold == prompt_.bold && prompt.rest == prompt_.rest && keys == keys_) return;
     prompt_ = prompt;
     keys_ = keys;
-    setAccessibleName(text());
+    announceText();
     placeButtons();
     update();
 }
@@ -146,18 +151,18 @@ void CaptionStrip::setField(QWidget* field) {
 
 int CaptionStrip::numberWidth() const {
     if (!keys_.isEmpty()) return QFontMetrics(panelFont(12)).size(0, keys_).width() + 2 * margin;
-    return counterWidth(presenting_) + (counts_ == Counts::Problems ? scaled(56) : 0);
+    return counterWidth(presenting_) + (counts_ == Counts::Problems ? scaled(92) : 0);
 }
 
 void CaptionStrip::setCaption(const Caption& caption, Counts counts) {
-    if (std::exchange(counts_, counts) != counts) retranslate();
+    if (std::exchange(counts_, counts) != counts) placeButtons();
     if (caption.bold == caption_.bold && caption.rest == caption_.rest &&
         caption.beat == caption_.beat && caption.of == caption_.of)
         return;
     // A presenter who goes on has read what to press.
     if (presenting_ && !refusal_ && caption.beat != caption_.beat) notice_.clear();
     caption_ = caption;
-    setAccessibleName(text());
+    announceText();
     update();
 }
 
@@ -177,7 +182,8 @@ void CaptionStrip::notify(const QString& text, bool refusal) {
     refusal_ = refusal;
     noticeOver_.stop(); // its time begins when it is seen: a window takes a while to open
 
-    setAccessibleName(this->text());
+    announceText();
+    Q_EMIT notified(text, refusal);
     placeButtons();
     update();
 }
@@ -198,11 +204,12 @@ void CaptionStrip::resizeEvent(QResizeEvent*) {
 void CaptionStrip::placeButtons() {
     const QSize size = offer_->sizeHint();
     offer_->setGeometry(
-        {QPoint(width() - 88 - size.width(), (height() - size.height()) / 2), size});
+        {QPoint(width() - margin - size.width(), (height() - size.height()) / 2), size});
     const int y = (height() - 30) / 2;
     next_->setGeometry(width() - 44, y, 30, 30);
     previous_->setGeometry(width() - 76, y, 30, 30);
-    for (QToolButton* arrow : {previous_, next_}) arrow->setVisible(keys_.isEmpty());
+    for (QToolButton* arrow : {previous_, next_})
+        arrow->setVisible(keys_.isEmpty() && counts_ == Counts::Problems);
     // The offer belongs to the caption, and gives way with it.
     offer_->setVisible(!offer_->text().isEmpty() && !field_ && prompt_.bold.isEmpty());
     if (!field_) return;
@@ -220,7 +227,7 @@ void CaptionStrip::paintEvent(QPaintEvent*) {
     p.fillRect(rect(), colour(Tone::Panel, theme_));
     p.setPen(colour(Tone::Line, theme_));
     p.drawLine(0, 0, width(), 0);
-    double px = presenting_ ? 28 : 19;
+    double px = presenting_ ? 28 : 18;
     const double room =
         width() - margin - numberWidth() - keptFree_ - (offer_->isHidden() ? 0 : offer_->width());
     const QString bold = !notice_.isEmpty() ? notice_ : field_ ? QString() : shown().bold;
@@ -259,15 +266,16 @@ void CaptionStrip::paintEvent(QPaintEvent*) {
         p.setFont(panelFont(12));
         p.setPen(colour(Tone::InkSoft, theme_));
         p.drawText(rect().adjusted(0, 0, -margin, 0), Qt::AlignVCenter | Qt::AlignRight, keys_);
-    } else if (caption_.beat > 0) {
-        p.setFont(panelFont(presenting_ ? 16 : 12));
+    } else if (caption_.beat > 0 && offer_->isHidden()) {
+        const bool problems = counts_ == Counts::Problems, counted = problems || caption_.of > 0;
+        QFont font = panelFont(presenting_ ? 16 : 12);
+        font.setUnderline(!counted);
+        p.setFont(font);
         p.setPen(colour(Tone::InkSoft, theme_));
-        const QString beat =
-            counts_ == Counts::Problems ? tr("problem %1 of %2").arg(caption_.beat).arg(caption_.of)
-            : caption_.of > 0           ? tr("beat %1 of %2").arg(caption_.beat).arg(caption_.of)
-                                        : tr("beat %1").arg(caption_.beat);
-        p.drawText(QRectF(width() - numberWidth(), 0, numberWidth() - 84, height()),
-                   Qt::AlignVCenter | Qt::AlignRight, beat);
+        const QString words = problems ? tr("problem %1 of %2") : tr("step %1 of %2");
+        p.drawText(rect().adjusted(0, 0, problems ? -84 : -margin, 0),
+                   Qt::AlignVCenter | Qt::AlignRight,
+                   counted ? words.arg(caption_.beat).arg(caption_.of) : tr("What happened"));
     }
 }
 

@@ -1,5 +1,5 @@
-// The sentence below the scene: its bold half is the essence. With "beat 4" and the way back and
-// forth at its end. A notice (a refusal, "Back to 00:31") takes its place for some seconds.
+// The sentence below the picture: its bold half is the essence. A notice (a refusal, "Back to
+// 00:31") takes its place for some seconds. Screen readers announce both.
 #pragma once
 
 #include "views/canvas/frame.h"
@@ -18,7 +18,7 @@ class CaptionStrip : public QWidget {
 public:
     explicit CaptionStrip(QWidget* parent = nullptr);
 
-    // The number at the end counts these, and the arrows step through them.
+    // The number at the end counts these. Problems have arrows to step through them.
     enum class Counts : quint8 { Beats, Problems };
 
     void setCaption(const Caption& caption, Counts counts = Counts::Beats);
@@ -31,30 +31,31 @@ public:
     void setTheme(Theme theme);
     void setPresenting(bool presenting);
     void notify(const QString& text, bool refusal);
-    // Its right end, with the beat's number and the way back and forth.
-    static int counterWidth(bool presenting) { return scaled(presenting ? 200 : 160); }
+    // Its right end, with the step's number or the way to "What happened".
+    static int counterWidth(bool presenting) { return scaled(presenting ? 150 : 124); }
     // Somebody else needs so much of its right end.
     void keepFree(int width);
     QString text() const; // as it stands there, for whoever listens instead of looking
     bool shownWhole() const { return whole_; } // when it was drawn last
 
-    QSize sizeHint() const override { return {600, scaled(presenting_ ? 66 : 50)}; }
+    QSize sizeHint() const override { return {600, scaled(presenting_ ? 66 : 44)}; }
 
 Q_SIGNALS:
-    void previousWanted();
-    void nextWanted();
     void problemWanted(int step);
     void offerTaken();
+    void clicked();
+    void notified(const QString& text, bool refusal);
 
 protected:
     bool event(QEvent* event) override;
     void paintEvent(QPaintEvent* event) override;
+    void mouseReleaseEvent(QMouseEvent* event) override;
     void resizeEvent(QResizeEvent* event) override;
     void changeEvent(QEvent* event) override;
 
 private:
     void retranslate();
-    void step(int by);
+    void announceText();
     int numberWidth() const;
     void placeButtons();
     const Caption& shown() const { return prompt_.bold.isEmpty() ? caption_ : prompt_; }

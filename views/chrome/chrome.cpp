@@ -15,31 +15,28 @@ namespace maqueta::views {
 QString chromeStyleSheet(Theme theme, double larger) {
     QString sheet = QStringLiteral(R"(
 * { font-size: 13px; }
-QMainWindow, QMenu, QStatusBar, QDialog { background: @panel; color: @ink; }
+QMainWindow, QMenu, QDialog { background: @panel; color: @ink; }
 QWidget#topBar { background: @panel; border-bottom: 1px solid @line; }
 QWidget#topBar QToolButton { padding: 6px 8px; }
 QWidget#requestPanel { background: @panel; border-top: 1px solid @line; }
 QToolButton#leg { border: 1px solid @line2; border-radius: 10px; padding: 2px 10px; }
 QToolButton#leg:checked { background: @ink; color: @canvas; }
-QWidget#lessonStrip { background: @panel; border-bottom: 1px solid @line; }
 QWidget#questionBar, QWidget#runStrip { background: @panel; border: 0; }
 QLabel#question { font-size: 16px; font-weight: 600; color: @ink; }
 QToolButton#answer { background: @panel; border: 1px solid @line2; font-size: 14px; color: @ink; }
 QToolButton#answer:hover { border: 1px solid @ink; }
 QToolButton#answer:focus, QToolButton#skip:focus { background: @hover; color: @ink; }
-QLabel#brand { font-size: 14px; font-weight: 600; color: @ink; }
-QFrame#topLine { background: @line2; border: 0; }
 QToolButton { border: 0; border-radius: 7px; padding: 6px 10px; color: @ink2; background:
     transparent; }
 QToolButton:hover { background: @hover; color: @ink; }
 QToolButton:checked { background: @ink; color: @canvas; }
 QToolButton:disabled { color: @ink3; }
 QToolButton::menu-indicator { image: none; }
-QWidget#topBar QToolButton#find { border: 1px solid @line2; min-width: 150px; }
-QWidget#topBar QToolButton#present { border: 1px solid @ink; color: @ink; }
-QWidget#topBar QToolButton#present:checked { background: @lead; }
+QWidget#topBar QToolButton#find, QWidget#topBar QToolButton#export,
+QWidget#topBar QToolButton#present, QToolButton#more { border: 1px solid @line2; color: @ink; }
+QWidget#topBar QToolButton#export[outlined="true"] { border-color: @lead; background: @road; }
 QMenuBar { background: transparent; border: 0; spacing: 1px; }
-QMenuBar::item { padding: 6px 11px; border-radius: 7px; color: @ink2; background: transparent; }
+QMenuBar::item { padding: 6px 9px; border-radius: 7px; color: @ink; background: transparent; }
 QMenuBar::item:selected { background: @hover; color: @ink; }
 QMenu { border: 1px solid @line2; padding: 4px; }
 QLabel#menuHeading { padding: 5px 14px 3px 14px; color: @ink2; font-weight: 600;
@@ -50,13 +47,14 @@ QMenu::item:disabled { color: @ink3; }
 QMenu::icon { padding-left: 8px; }
 QMenu::separator { height: 1px; background: @line; margin: 4px 8px; }
 QMenu::indicator { left: 6px; width: 12px; height: 12px; }
-QStatusBar { border-top: 1px solid @line; color: @ink2; font-size: 12px; min-height: 24px; }
-QStatusBar::item { border: 0; }
-QStatusBar QLabel { font-size: 12px; color: @ink2; padding: 0 8px; }
-QStatusBar QLabel#clock { color: @ink; font-family: "JetBrains Mono"; }
-QStatusBar QToolButton { font-size: 12px; padding: 2px 6px; }
-QStatusBar QToolButton#branch { border: 1px solid @line2; }
-QStatusBar QToolButton:checked { background: @hover; color: @ink; }
+QToolButton#opener { padding: 5px 6px; }
+QToolButton#opener:checked { background: @hover; color: @ink; }
+QToolButton#branch, QLabel#copy { border: 1px solid @line2; border-radius: 7px; padding: 3px 8px; }
+QFrame#firstSteps { background: @canvas; border: 1px solid @line; border-radius: 10px; }
+QToolButton#step { padding: 3px 1px; color: @ink; font-size: 12px; }
+QToolButton#step:checked { background: @road; font-weight: 600; }
+QListView#story::item { padding: 5px 3px; border-radius: 6px; }
+QListView#story::item:selected { background: @hover; color: @ink; }
 QDialogButtonBox { dialogbuttonbox-buttons-have-icons: 0; }
 QWidget#dock { background: @panel; border-top: 1px solid @line; }
 QTabBar::tab { background: transparent; border: 0; border-bottom: 2px solid transparent;

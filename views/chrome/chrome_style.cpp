@@ -22,7 +22,7 @@ public:
     QIconEngine* clone() const override { return new LineIconEngine(path_); }
     void paint(QPainter* painter, const QRect& box, QIcon::Mode mode, QIcon::State) override {
         const QColor ink = QGuiApplication::palette().color(
-            mode == QIcon::Disabled ? QPalette::Midlight : QPalette::Dark);
+            mode == QIcon::Disabled ? QPalette::Mid : QPalette::Dark);
         const double unit = std::min(box.width(), box.height()) / 20.0;
         painter->save();
         painter->setRenderHint(QPainter::Antialiasing);
@@ -105,7 +105,38 @@ QPainterPath standardSketch(QStyle::StandardPixmap which) {
     }
 }
 
+QPainterPath buttonSketch(ButtonIcon which) {
+    QPainterPath path;
+    switch (which) {
+    case ButtonIcon::Undo:
+        path = strokes({{{7, 3}, {3, 7.5}, {7, 12}}, {{3, 7.5}, {12, 7.5}}});
+        path.arcTo(7, 7.5, 10, 10, 90, -180);
+        path.lineTo(9, 17.5);
+        break;
+    case ButtonIcon::Redo:
+        return QTransform(-1, 0, 0, 1, 20, 0).map(buttonSketch(ButtonIcon::Undo));
+    case ButtonIcon::Search:
+        path = strokes({{{13, 13}, {17.5, 17.5}}});
+        path.addEllipse(QPointF(8.5, 8.5), 6, 6);
+        break;
+    case ButtonIcon::Export:
+        return strokes({{{6, 6.5}, {10, 2.5}, {14, 6.5}},
+                        {{10, 2.5}, {10, 13}},
+                        {{3, 11}, {3, 17.5}, {17, 17.5}, {17, 11}}});
+    case ButtonIcon::Present: return standardSketch(QStyle::SP_ComputerIcon);
+    case ButtonIcon::Events: return standardSketch(QStyle::SP_FileDialogDetailedView);
+    case ButtonIcon::Charts:
+        return strokes({{{3, 3}, {3, 17}, {17, 17}}, {{6, 13}, {10, 8}, {13, 11}, {17, 5}}});
+    case ButtonIcon::Terminal: return strokes({{{3, 5}, {8, 10}, {3, 15}}, {{10, 16}, {17, 16}}});
+    }
+    return path;
+}
+
 } // namespace
+
+QIcon buttonIcon(ButtonIcon which) {
+    return QIcon(new LineIconEngine(buttonSketch(which)));
+}
 
 // Qt's file dialog guesses the widths of its columns, and cuts dates in this program's font.
 void ChromeStyle::polish(QWidget* widget) {
@@ -140,6 +171,7 @@ int ChromeStyle::styleHint(StyleHint hint, const QStyleOption* option, const QWi
     // Only the menus underline their letters, and a list of choices opens below its box.
     if (hint == SH_UnderlineShortcut && widget && widget->window()->inherits("QDialog")) return 0;
     if (hint == SH_ComboBox_Popup) return 0;
+    if (hint == SH_TitleBar_ModifyNotification) return 0; // The title says "not saved".
     return QProxyStyle::styleHint(hint, option, widget, data);
 }
 

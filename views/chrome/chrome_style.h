@@ -6,6 +6,9 @@
 
 namespace maqueta::views {
 
+enum class ButtonIcon : quint8 { Undo, Redo, Search, Export, Present, Events, Charts, Terminal };
+QIcon buttonIcon(ButtonIcon which); // In the same thin lines, for the window's own buttons.
+
 class ChromeStyle final : public QProxyStyle {
 public:
     ChromeStyle() : QProxyStyle(QStringLiteral("Fusion")) {}

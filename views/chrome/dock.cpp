@@ -136,6 +136,7 @@ bool Dock::eventFilter(QObject* watched, QEvent* event) {
 
 QToolButton* Dock::addPage(QWidget* page, Head head) {
     auto* opener = new QToolButton(this);
+    opener->hide();
     opener->setCheckable(true);
     opener->setObjectName(QStringLiteral("opener"));
     opener->setFocusPolicy(Qt::TabFocus);
@@ -220,8 +221,7 @@ void Dock::mark() {
     close_->setHidden(pageHasOwnHead());
     for (int i = 0; i < openers_.size(); ++i) {
         const bool shown = openPage() == pages_->widget(i);
-        openers_[i]->setText((shown ? QStringLiteral("▾ ") : QStringLiteral("▸ ")) +
-                             tabs_->tabText(i));
+        openers_[i]->setText(tabs_->tabText(i));
         openers_[i]->setChecked(shown);
     }
 }

@@ -1,6 +1,5 @@
-// The dock holds pages under tabs, of which none or one is open. It stands below the timeline or
-// beside the canvas, and its owner says where and how large. Each page has a button in the status
-// bar that opens and closes it, so that a small screen shows the canvas alone.
+// The dock holds pages under tabs, of which none or one is open. It stands below the canvas or
+// beside it, and its owner says where and how large.
 #pragma once
 
 #include <QBoxLayout>
@@ -21,9 +20,9 @@ public:
 
     // A page with a head of its own gets the room of the dock's tabs.
     enum class Head { Tabs, Own };
-    // In the order of their tabs. The button belongs to the status bar that it is put into.
+    // In the order of their tabs. The button opens and closes the page, wherever it is put.
     QToolButton* addPage(QWidget* page, Head head = Head::Tabs);
-    // Its tab has an x, and the status bar has no button for it. It is added only once.
+    // Its tab has an x, and it has no button. It is added only once.
     void addPassingPage(QWidget* page);
     void removePage(QWidget* page); // The page stays a child of the dock.
     void setName(const QWidget* page, const QString& name);

@@ -1,61 +1,66 @@
 #include "views/chrome/top_bar.h"
 
 #include "views/style/fonts.h"
-
-#include <QAction>
-#include <QLabel>
+#include "views/style/system_keys.h"
 
 namespace maqueta::views {
 
 TopBar::TopBar(QWidget* parent)
-    : QWidget(parent), row_(new QHBoxLayout(this)), menus_(new QMenuBar(this)) {
+    : QWidget(parent)
+    , row_(new QHBoxLayout(this))
+    , menus_(new QMenuBar(this))
+    , tabs_(new SubjectTabs(this)) {
     setObjectName(QStringLiteral("topBar"));
     setAttribute(Qt::WA_StyledBackground);
-    row_->setContentsMargins(12, 0, 12, 0);
-    row_->setSpacing(2);
-    auto* brand = new QLabel(QStringLiteral("Maqueta"), this);
-    brand->setObjectName(QStringLiteral("brand"));
-    row_->addWidget(brand);
+    row_->setContentsMargins(6, 0, 12, 1);
+    row_->setSpacing(4);
     row_->setSizeConstraint(QLayout::SetNoConstraint);
-    spare_.append(brand);
-    row_->addSpacing(8);
     menus_->setNativeMenuBar(false); // it stands in this row
     menus_->setSizePolicy(QSizePolicy::Fixed, QSizePolicy::Fixed);
     row_->addWidget(menus_);
-}
-
-QMenu* TopBar::addMenu(const QString& name) {
-    return menus_->addMenu(name);
-}
-
-QToolButton* TopBar::addAction(QAction* action) {
-    auto* trigger = new QToolButton(this);
-    trigger->setFocusPolicy(Qt::TabFocus);
-    row_->addWidget(trigger);
-    trigger->setDefaultAction(action);
-    trigger->setObjectName(action->objectName()); // The style sheet names some buttons.
-    spare_.append(trigger);
-    return trigger;
-}
-
-void TopBar::addSeparator() {
-    auto* line = new QFrame(this);
-    line->setObjectName(QStringLiteral("topLine"));
-    line->setFixedSize(1, 22);
-    row_->addSpacing(8);
-    row_->addWidget(line);
-    row_->addSpacing(8);
-    spare_.append(line);
-}
-
-void TopBar::addStretch() {
-    stretchAt_ = row_->count();
+    undo_ = addButton(ButtonIcon::Undo);
+    redo_ = addButton(ButtonIcon::Redo);
     row_->addStretch(1);
+    row_->addWidget(tabs_);
+    row_->addStretch(1);
+    search_ = addButton(ButtonIcon::Search);
+    export_ = addButton(ButtonIcon::Export);
+    present_ = addButton(ButtonIcon::Present);
+}
+
+QToolButton* TopBar::addButton(ButtonIcon icon) {
+    auto* button = new QToolButton(this);
+    button->setFocusPolicy(Qt::TabFocus);
+    button->setIcon(buttonIcon(icon));
+    row_->addWidget(button);
+    return button;
+}
+
+void TopBar::setActions(const Actions& actions) {
+    const std::pair<QToolButton*, QAction*> pairs[] = {{undo_, actions.undo},
+                                                       {redo_, actions.redo},
+                                                       {search_, actions.search},
+                                                       {export_, actions.exportPicture},
+                                                       {present_, actions.present}};
+    for (const auto& [button, action] : pairs) {
+        action->setIcon(button->icon());
+        action->setIconVisibleInMenu(false);
+        button->setDefaultAction(action);
+        button->setObjectName(action->objectName()); // The style sheet names some buttons.
+    }
+    fit();
 }
 
 void TopBar::addSign(QWidget* sign) {
     sign->hide();
-    row_->insertWidget(stretchAt_, sign, 0, Qt::AlignVCenter);
+    row_->insertWidget(row_->indexOf(search_), sign, 0, Qt::AlignVCenter);
+}
+
+void TopBar::setPresenting(bool presenting) {
+    presenting_ = presenting;
+    menus_->setHidden(presenting);
+    tabs_->setPresenting(presenting);
+    fit();
 }
 
 void TopBar::resizeEvent(QResizeEvent* event) {
@@ -63,21 +68,28 @@ void TopBar::resizeEvent(QResizeEvent* event) {
     fit();
 }
 
-// What is hidden first stands first.
+// The menus have all that is hidden.
 void TopBar::fit() {
-    setFixedHeight(scaled(42));
+    setFixedHeight(tabs_->sizeHint().height() + scaled(10));
+    if (!search_->defaultAction()) return;
+    search_->defaultAction()->setIconText(tr("Search") +
+                                          withSystemKeys(QStringLiteral("  Ctrl+K")));
+    export_->defaultAction()->setIconText(tr("Export"));
     menus_->updateGeometry();
-    int wanted = row_->contentsMargins().left() + row_->contentsMargins().right();
-    for (int i = 0; i < row_->count(); ++i) {
-        const QLayoutItem* item = row_->itemAt(i);
-        if (item->widget() && item->isEmpty() && !spare_.contains(item->widget())) continue;
-        wanted += row_->spacing() + (item->widget() ? item->widget()->sizeHint().width()
-                                                    : item->minimumSize().width());
+    const auto crowded = [this] { return row_->sizeHint().width() > width(); };
+    for (QToolButton* button : {undo_, redo_, search_, export_, present_}) {
+        button->setIconSize(QSize(scaled(16), scaled(16)));
+        button->setHidden(presenting_);
     }
-    for (QWidget* widget : spare_) {
-        widget->setVisible(wanted <= width());
-        if (wanted > width()) wanted -= widget->sizeHint().width() + row_->spacing();
-    }
+    for (QToolButton* button : {present_, search_, export_})
+        button->setToolButtonStyle(Qt::ToolButtonTextBesideIcon);
+    for (QToolButton* button : {present_, search_, export_})
+        if (crowded()) button->setToolButtonStyle(Qt::ToolButtonIconOnly);
+    for (QToolButton* button : {redo_, undo_, present_, export_, search_})
+        if (crowded()) button->hide();
+    // With very large text the views keep their room, and the menus fold into their button.
+    menus_->setSizePolicy(crowded() ? QSizePolicy::Preferred : QSizePolicy::Fixed,
+                          QSizePolicy::Fixed);
 }
 
 } // namespace maqueta::views

@@ -1,12 +1,13 @@
-// The one row above everything: the name, the menus, the actions that are always at hand. Whoever
-// owns the actions fills it.
+// The one row above everything: the menus, undo and redo, the four views, and Search, Export and
+// Present.
 #pragma once
+
+#include "views/canvas/controls/subject_tabs.h"
+#include "views/chrome/chrome_style.h"
 
 #include <QHBoxLayout>
 #include <QMenuBar>
 #include <QToolButton>
-#include <QVector>
-#include <QWidget>
 
 namespace maqueta::views {
 
@@ -14,28 +15,36 @@ class TopBar : public QWidget {
     Q_OBJECT
 
 public:
+    struct Actions {
+        QAction *undo, *redo, *search, *exportPicture, *present;
+    };
+
     explicit TopBar(QWidget* parent = nullptr);
 
-    QMenu* addMenu(const QString& name);
-    QToolButton* addAction(QAction* action);
-    void addSeparator();
-    void addStretch();
-    // It stands before the stretch. Its owner shows and hides it, and the buttons give way to it.
+    void addMenu(QMenu* menu) { menus_->addMenu(menu); }
+    void setActions(const Actions& actions);
+    // It stands behind the views. Its owner shows and hides it, and the buttons give way to it.
     void addSign(QWidget* sign);
-    // Hides the buttons that have no room. Call it when the texts or their size have changed.
+    SubjectTabs* tabs() const { return tabs_; }
+    void setPresenting(bool presenting); // Only the views stay.
+    // Takes the words off buttons that have no room, and then hides them. Call it when the texts or
+    // their size have changed.
     void fit();
 
-    QSize minimumSizeHint() const override { return {200, 42}; }
-    QSize sizeHint() const override { return {600, 42}; }
+    QSize minimumSizeHint() const override { return {200, 46}; }
+    QSize sizeHint() const override { return {600, 46}; }
 
 protected:
     void resizeEvent(QResizeEvent* event) override;
 
 private:
+    QToolButton* addButton(ButtonIcon icon);
+
     QHBoxLayout* row_;
     QMenuBar* menus_;
-    int stretchAt_ = -1;
-    QVector<QWidget*> spare_; // hidden where there is no room: the menus have it all
+    SubjectTabs* tabs_;
+    QToolButton *undo_, *redo_, *search_, *export_, *present_;
+    bool presenting_ = false;
 };
 
 } // namespace maqueta::views

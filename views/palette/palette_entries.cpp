@@ -28,8 +28,7 @@ constexpr PaletteRow waysInRows[] = {
     {"service", QT_TRANSLATE_NOOP("Palette", "Service"),
      QT_TRANSLATE_NOOP("Palette", "One address for the pods that it selects")},
     {"visitors", QT_TRANSLATE_NOOP("Palette", "Visitors"),
-     QT_TRANSLATE_NOOP("Palette",
-                       "Drop them on the sign of a Service: people outside ask it for something")},
+     QT_TRANSLATE_NOOP("Palette", "Drop them on a Service: people outside ask it for something")},
 };
 constexpr PaletteRow workloadsRows[] = {
     {"deployment", QT_TRANSLATE_NOOP("Palette", "Deployment"),
@@ -70,7 +69,7 @@ constexpr PaletteRow rulesRows[] = {
 };
 constexpr PaletteRow notesRows[] = {
     {"note", QT_TRANSLATE_NOOP("Palette", "Note"),
-     QT_TRANSLATE_NOOP("Palette", "Drop it on a thing or on the ground, and write")},
+     QT_TRANSLATE_NOOP("Palette", "Drop it on a thing or on the background, and write")},
     {"arrow", QT_TRANSLATE_NOOP("Palette", "Arrow"),
      QT_TRANSLATE_NOOP("Palette", "Points at a thing, and changes nothing in the cluster")},
     {"frame", QT_TRANSLATE_NOOP("Palette", "Frame"),
@@ -92,7 +91,7 @@ constexpr PaletteRow breakingRows[] = {
      QT_TRANSLATE_NOOP("Palette", "Drop it on a process: it ends, and is started again")},
     {"cable", QT_TRANSLATE_NOOP("Palette", "Pull the cable"),
      QT_TRANSLATE_NOOP("Palette", "Drop it on a machine: it runs on, and nobody hears it")},
-    {"partition", QT_TRANSLATE_NOOP("Palette", "Partition"),
+    {"partition", QT_TRANSLATE_NOOP("Palette", "Split the network"),
      QT_TRANSLATE_NOOP("Palette", "Drop it on the network: two sides that do not hear each other")},
     {"silent", QT_TRANSLATE_NOOP("Palette", "Stops answering"),
      QT_TRANSLATE_NOOP("Palette",
@@ -135,6 +134,9 @@ std::vector<PaletteEntry> entriesOfRows(std::span<const PaletteRow> rows) {
             for (const std::string_view word : {object->kind, kind.plural, kind.shortName})
                 entry.keywords += ' ' + toQString(word);
         }
+        if (entry.item == u"partition")
+            entry.keywords +=
+                ' ' + paletteText(QT_TRANSLATE_NOOP("Palette", "Partition")) + " partition";
         offered.push_back(std::move(entry));
     }
     return offered;
@@ -158,17 +160,38 @@ std::vector<PaletteEntry> breakingEntries() {
 
 std::vector<PaletteGroup> paletteGroups() {
     return {
-        {paletteText(QT_TRANSLATE_NOOP("Palette", "Ways in")), false, entriesOfRows(waysInRows)},
+        {paletteText(QT_TRANSLATE_NOOP("Palette", "Networking")), false, entriesOfRows(waysInRows)},
         {paletteText(QT_TRANSLATE_NOOP("Palette", "Workloads")), false,
          entriesOfRows(workloadsRows)},
-        {paletteText(QT_TRANSLATE_NOOP("Palette", "What they use")), false,
+        {paletteText(QT_TRANSLATE_NOOP("Palette", "Config and storage")), false,
          entriesOfRows(usedRows)},
         {paletteText(QT_TRANSLATE_NOOP("Palette", "Rules")), false, entriesOfRows(rulesRows)},
         {paletteText(QT_TRANSLATE_NOOP("Palette", "Notes")), true, entriesOfRows(notesRows)},
         {paletteText(QT_TRANSLATE_NOOP("Palette", "Machines")), true, entriesOfRows(machinesRows)},
-        {paletteText(QT_TRANSLATE_NOOP("Palette", "Break it")), true, breakingEntries()},
+        {paletteText(QT_TRANSLATE_NOOP("Palette", "Break")), true, breakingEntries()},
         {paletteText(QT_TRANSLATE_NOOP("Palette", "Examples")), true, entriesOfRows(examplesRows)},
     };
+}
+
+std::vector<PaletteGroup> shortPaletteGroups() {
+    const std::vector<PaletteGroup> all = paletteGroups();
+    const auto entry = [&](QStringView item, const char* subtitle = "") {
+        PaletteEntry found;
+        for (const PaletteGroup& group : all)
+            for (const PaletteEntry& each : group.entries)
+                if (each.item == item) found = each;
+        found.subtitle = paletteText(subtitle);
+        return found;
+    };
+    return {{paletteText(QT_TRANSLATE_NOOP("Palette", "Add")),
+             false,
+             {entry(u"worker", QT_TRANSLATE_NOOP("Palette", "a machine for pods")),
+              entry(u"deployment", QT_TRANSLATE_NOOP("Palette", "runs your containers")),
+              entry(u"service", QT_TRANSLATE_NOOP("Palette", "one address for them")),
+              entry(u"visitors", QT_TRANSLATE_NOOP("Palette", "send requests"))}},
+            {paletteText(QT_TRANSLATE_NOOP("Palette", "Break")),
+             false,
+             {entry(u"power-cut"), entry(u"cable"), entry(u"partition"), entry(u"crash")}}};
 }
 
 bool isAllowed(const PaletteEntry& entry, const lessons::Tools& tools) {

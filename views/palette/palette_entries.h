@@ -14,6 +14,7 @@ struct PaletteEntry {
     QString name;
     QString tip;
     QString keywords; // The search also finds it by these: its English and its Kubernetes names.
+    QString subtitle = {}; // The short list shows it below the name.
 };
 
 struct PaletteGroup {
@@ -24,6 +25,7 @@ struct PaletteGroup {
 
 // The texts are in the language of this moment.
 std::vector<PaletteGroup> paletteGroups();
+std::vector<PaletteGroup> shortPaletteGroups(); // The eight entries that stand open at first.
 // Returns whether an exercise with these tools allows what the entry does.
 bool isAllowed(const PaletteEntry& entry, const lessons::Tools& tools);
 

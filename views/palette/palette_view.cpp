@@ -12,6 +12,7 @@
 #include <QMimeData>
 #include <QMouseEvent>
 #include <QPainter>
+#include <QStyledItemDelegate>
 #include <QVBoxLayout>
 
 #include <algorithm>
@@ -19,11 +20,15 @@
 namespace maqueta::views {
 namespace {
 
-constexpr int listWidth = 176;
+constexpr int listWidth = 200;
 constexpr int besideAName = 62; // The icon, the margins and the scroll bar take this width.
 constexpr int lowestPaletteRow = 22;
 constexpr int highestPaletteRow = 30;
+constexpr int twoLineRow = 41;
 constexpr int paletteGroupRole = Qt::UserRole + 1;
+constexpr int subtitleRole = Qt::UserRole + 2;
+constexpr int outlinedRole = Qt::UserRole + 3;
+constexpr int keywordsRole = Qt::UserRole + 4;
 
 // A heading has no name.
 QString nameOfRow(const QListWidgetItem& row) {
@@ -44,6 +49,33 @@ QIcon foldIcon(bool unfolded, Theme theme) {
     painter.end();
     return QIcon(pixmap);
 }
+
+// Draws a row's subtitle and its outline.
+class PaletteRowDelegate final : public QStyledItemDelegate {
+public:
+    using QStyledItemDelegate::QStyledItemDelegate;
+
+    void paint(QPainter* p, const QStyleOptionViewItem& option,
+               const QModelIndex& index) const override {
+        QStyledItemDelegate::paint(p, option, index);
+        p->save();
+        const QRect words = option.rect.adjusted(option.decorationSize.width() + 11, 0, 0, -4);
+        p->setFont(panelFont(12));
+        p->setPen(option.palette.color(QPalette::Dark));
+        p->drawText(words, Qt::AlignBottom, index.data(subtitleRole).toString());
+        p->setRenderHint(QPainter::Antialiasing);
+        p->setPen(QPen(option.palette.color(QPalette::Link), 2));
+        if (index.data(outlinedRole).toBool())
+            p->drawRoundedRect(option.rect.adjusted(1, 1, -1, -1), 7, 7);
+        p->restore();
+    }
+
+protected:
+    void initStyleOption(QStyleOptionViewItem* option, const QModelIndex& index) const override {
+        QStyledItemDelegate::initStyleOption(option, index);
+        if (!index.data(subtitleRole).toString().isEmpty()) option->text += QChar::LineSeparator;
+    }
+};
 
 } // namespace
 
@@ -91,14 +123,31 @@ void PaletteList::startDrag(Qt::DropActions) {
 }
 
 PaletteView::PaletteView(QWidget* parent)
-    : QWidget(parent), list_(new PaletteList(this)), fold_(new QToolButton(this)) {
+    : QWidget(parent)
+    , filter_(new QLineEdit(this))
+    , list_(new PaletteList(this))
+    , more_(new QToolButton(this))
+    , unfold_(new QToolButton(this))
+    , cards_(new QWidget(this)) {
     auto* layout = new QVBoxLayout(this);
-    layout->setContentsMargins(6, 2, 3, 2);
-    layout->setSpacing(0);
-    connect(fold_, &QToolButton::clicked, this, [this] { setOpen(!showsNames()); });
-    fold_->setObjectName(QStringLiteral("fold"));
-    layout->addWidget(list_);
-    layout->addWidget(fold_, 0, Qt::AlignRight);
+    layout->setContentsMargins(8, 6, 8, 8);
+    layout->setSpacing(6);
+    layout->addWidget(list_, 1);
+    layout->addWidget(filter_);
+    layout->addWidget(more_);
+    layout->addStretch();
+    layout->addWidget(cards_);
+    layout->addWidget(unfold_);
+    (new QVBoxLayout(cards_))->setContentsMargins(0, 0, 0, 0);
+    filter_->setClearButtonEnabled(true);
+    more_->setObjectName(QStringLiteral("more"));
+    more_->setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Fixed);
+    unfold_->setText(QStringLiteral("»"));
+    for (QToolButton* button : {more_, unfold_}) button->setFocusPolicy(Qt::TabFocus);
+    connect(filter_, &QLineEdit::textChanged, this, &PaletteView::arrangeRows);
+    connect(more_, &QToolButton::clicked, this, [this] { showAll(!all_); });
+    connect(unfold_, &QToolButton::clicked, this, [this] { setOpen(true); });
+    list_->setItemDelegate(new PaletteRowDelegate(list_));
     list_->setObjectName(QStringLiteral("palette"));
     list_->setFocusPolicy(Qt::TabFocus); // a click leaves the focus on the canvas
     list_->setDragEnabled(true);
@@ -134,16 +183,38 @@ void PaletteView::disarm() {
 }
 
 QRect PaletteView::reveal(const QString& item) {
+    filter_->clear();
     for (int i = 0; i < list_->count(); ++i) {
         QListWidgetItem* row = list_->item(i);
         if (nameOfRow(*row) != item) continue;
-        unfolded_.insert(row->data(paletteGroupRole).toInt());
+        if (all_) unfolded_.insert(row->data(paletteGroupRole).toInt());
         arrangeRows();
         list_->setCurrentItem(row);
         list_->scrollToItem(row);
         return list_->visualItemRect(row);
     }
-    return {};
+    if (all_) return {};
+    showAll(true);
+    layout()->activate();
+    return reveal(item);
+}
+
+void PaletteView::showAll(bool all) {
+    if (std::exchange(all_, all) == all) return;
+    filter_->clear();
+    fill();
+}
+
+void PaletteView::setBuilding(bool building) {
+    if (std::exchange(building_, building) != building) showAll(building);
+}
+
+void PaletteView::addCard(QWidget* card) {
+    cards_->layout()->addWidget(card);
+}
+
+void PaletteView::outline(const QString& item) {
+    if (std::exchange(outlined_, item) != item) arrangeRows();
 }
 
 void PaletteView::toggleGroup(const QListWidgetItem& heading) {
@@ -201,41 +272,53 @@ void PaletteView::paintEvent(QPaintEvent*) {
 void PaletteView::fill() {
     setAccessibleName(tr("Palette"));
     list_->setAccessibleName(tr("Palette"));
-    fold_->setText(showsNames() ? QStringLiteral("«") : QStringLiteral("»"));
-    fold_->setToolTip(shownAsIs(showsNames() ? tr("Icons only") : tr("Names in the palette")));
-    fold_->setAccessibleName(fold_->toolTip());
-    list_->clear();
-    foldedRows_ = 0;
+    filter_->setPlaceholderText(tr("Filter"));
+    filter_->setAccessibleName(tr("Filter"));
+    filter_->setVisible(all_ && showsNames());
+    more_->setAccessibleName(all_ ? tr("Fewer") : tr("More…"));
+    more_->setText(showsNames() ? more_->accessibleName()
+                   : all_       ? QStringLiteral("−")
+                                : QStringLiteral("…"));
+    unfold_->setToolTip(tr("Names in the palette"));
+    unfold_->setAccessibleName(unfold_->toolTip());
+    unfold_->setHidden(showsNames());
+    // The width is that of the whole list, so that "More…" moves nothing.
+    std::vector<PaletteGroup> groups = paletteGroups();
     const QFontMetrics letters(panelFont(13));
     namesWidth_ = scaled(listWidth);
-    int index = 0;
-    for (PaletteGroup& group : paletteGroups()) {
+    for (const PaletteGroup& group : groups)
+        for (const PaletteEntry& entry : group.entries)
+            namesWidth_ =
+                std::max(namesWidth_, letters.horizontalAdvance(entry.name) + besideAName);
+    if (!all_) groups = shortPaletteGroups();
+    list_->clear();
+    foldedRows_ = 1;
+    for (int index = 0; index < std::ssize(groups); ++index) {
+        PaletteGroup& group = groups[std::size_t(index)];
         std::erase_if(group.entries, [this](const PaletteEntry& entry) {
             return tools_ && !isAllowed(entry, *tools_);
         });
-        if (group.entries.empty()) {
-            ++index;
-            continue;
-        }
+        if (group.entries.empty()) continue;
         if (showsNames()) addHeading(group, index);
         if (!group.folds) unfolded_.insert(index);
         foldedRows_ += group.folds ? 1 : 1 + int(group.entries.size());
-        for (const PaletteEntry& entry : group.entries) {
-            auto* row = new QListWidgetItem(paletteIcon(itemNamed(entry.item), theme_),
-                                            showsNames() ? entry.name : QString(), list_);
-            row->setData(Qt::UserRole, entry.item);
-            row->setData(paletteGroupRole, index);
-            row->setData(Qt::AccessibleTextRole, entry.name);
-            row->setData(Qt::AccessibleDescriptionRole, entry.tip);
-            const bool named = showsNames() || entry.tip.startsWith(entry.name);
-            row->setToolTip(shownAsIs(named ? entry.tip : entry.name + '\n' + entry.tip));
-            namesWidth_ =
-                std::max(namesWidth_, letters.horizontalAdvance(entry.name) + besideAName);
-        }
-        ++index;
+        for (const PaletteEntry& entry : group.entries) addRow(entry, index);
     }
     setFixedWidth(showsNames() ? namesWidth_ : stripWidth);
     arrangeRows();
+}
+
+void PaletteView::addRow(const PaletteEntry& entry, int group) {
+    auto* row = new QListWidgetItem(paletteIcon(itemNamed(entry.item), theme_),
+                                    showsNames() ? entry.name : QString(), list_);
+    row->setData(Qt::UserRole, entry.item);
+    row->setData(paletteGroupRole, group);
+    row->setData(subtitleRole, showsNames() ? entry.subtitle : QString());
+    row->setData(keywordsRole, entry.name + ' ' + entry.keywords);
+    row->setData(Qt::AccessibleTextRole, entry.name);
+    row->setData(Qt::AccessibleDescriptionRole, entry.tip);
+    const bool named = showsNames() || entry.tip.startsWith(entry.name);
+    row->setToolTip(shownAsIs(named ? entry.tip : entry.name + '\n' + entry.tip));
 }
 
 void PaletteView::addHeading(const PaletteGroup& group, int index) {
@@ -247,24 +330,36 @@ void PaletteView::addHeading(const PaletteGroup& group, int index) {
     if (!group.folds) heading->setTextAlignment(Qt::AlignLeft | Qt::AlignBottom);
 }
 
-// Rows are as high as lets all be seen while the groups are folded.
+// Rows of the whole list are as high as lets all be seen while the groups are folded. The short
+// list is no higher than its rows, so that "More…" follows them.
 void PaletteView::arrangeRows() {
-    const int room = (list_->height() - 2) / foldedRows_;
+    const int room = all_ ? (height() - scaled(80)) / foldedRows_ : QWIDGETSIZE_MAX;
     const int high = std::clamp(room, scaled(lowestPaletteRow), scaled(highestPaletteRow));
+    const QString wanted = filter_->text().trimmed();
+    int total = 4;
     for (int i = 0; i < list_->count(); ++i) {
         QListWidgetItem* row = list_->item(i);
+        const bool heading = nameOfRow(*row).isEmpty();
         const bool unfolded =
             !showsNames() || unfolded_.contains(row->data(paletteGroupRole).toInt());
-        row->setSizeHint({0, showsNames() ? high : highestPaletteRow});
-        if (!nameOfRow(*row).isEmpty()) {
-            row->setHidden(!unfolded);
-        } else if (row->flags().testFlag(Qt::ItemIsEnabled)) {
-            row->setIcon(foldIcon(unfolded, theme_));
-            row->setData(
-                Qt::AccessibleTextRole,
-                (unfolded ? tr("%1, open group") : tr("%1, folded group")).arg(row->text()));
-        }
+        const bool twoLines = !row->data(subtitleRole).toString().isEmpty();
+        row->setSizeHint({0, !showsNames() ? highestPaletteRow
+                             : twoLines    ? scaled(twoLineRow)
+                                           : high});
+        total += row->sizeHint().height();
+        row->setData(outlinedRole, !heading && nameOfRow(*row) == outlined_);
+        row->setHidden(
+            wanted.isEmpty()
+                ? !heading && !unfolded
+                : !row->data(keywordsRole).toString().contains(wanted, Qt::CaseInsensitive));
+        if (!heading || !row->flags().testFlag(Qt::ItemIsEnabled)) continue;
+        row->setIcon(foldIcon(unfolded, theme_));
+        row->setData(Qt::AccessibleTextRole,
+                     (unfolded ? tr("%1, open group") : tr("%1, folded group")).arg(row->text()));
     }
+    list_->setMaximumHeight(all_ ? QWIDGETSIZE_MAX : total);
+    // The whole list needs the cards' room, and so does a low window.
+    cards_->setVisible(showsNames() && !all_ && height() > scaled(420));
 }
 
 } // namespace maqueta::views

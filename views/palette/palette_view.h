@@ -1,11 +1,12 @@
-// The palette shows what can be dragged onto the cluster, as a list in groups or as a strip of
-// icons. A click arms an item for the next click on the canvas; a double click or Enter uses it on
-// what is selected.
+// The palette shows what can be dragged onto the cluster: eight entries at first, and all of them
+// behind "More…", with their names or as a strip of icons. A click arms an item for the next click
+// on the canvas; a double click or Enter uses it on what is selected.
 #pragma once
 
 #include "lessons/lesson.h"
 #include "views/style/theme.h"
 
+#include <QLineEdit>
 #include <QListWidget>
 #include <QSet>
 #include <QToolButton>
@@ -13,6 +14,7 @@
 
 namespace maqueta::views {
 
+struct PaletteEntry;
 struct PaletteGroup;
 
 class PaletteList final : public QListWidget {
@@ -45,6 +47,9 @@ public:
     void setTheme(Theme theme);
     // In an exercise it offers only what these tools allow.
     void setTools(const std::optional<lessons::Tools>& tools);
+    void setBuilding(bool building); // An application is built from the whole list.
+    void addCard(QWidget* card);     // It stands at the bottom while the names are shown.
+    void outline(const QString& item);
     void setOpen(bool open);
     bool isOpen() const { return open_; }
     // The picture needs the room, so an open palette shows its icons alone for the while.
@@ -71,13 +76,21 @@ protected:
 
 private:
     bool showsNames() const { return open_ && !yields_; }
+    void showAll(bool all);
     void fill();
+    void addRow(const PaletteEntry& entry, int group);
     void addHeading(const PaletteGroup& group, int index);
     void arrangeRows();
     void toggleGroup(const QListWidgetItem& heading);
 
+    QLineEdit* filter_;
     PaletteList* list_;
-    QToolButton* fold_;
+    QToolButton* more_;
+    QToolButton* unfold_;
+    QWidget* cards_;
+    bool all_ = false;
+    bool building_ = false;
+    QString outlined_;
     Theme theme_ = Theme::Light;
     std::optional<lessons::Tools> tools_;
     bool cramped_ = false;

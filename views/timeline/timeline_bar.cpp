@@ -14,7 +14,7 @@ namespace {
 
 constexpr int lowBar = 52;
 constexpr int tallBar = 98;
-constexpr int usefulLane = 110;
+constexpr int widthForWords = 860; // Below it the panels' buttons show their icons alone.
 
 } // namespace
 
@@ -22,8 +22,8 @@ TimelineBar::TimelineBar(QWidget* parent)
     : QWidget(parent), transport_(new Transport(this)), lane_(new TimelineLane(this)) {
     setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Fixed);
     auto* row = new QHBoxLayout(this);
-    row->setContentsMargins(0, 1, 0, 0);
-    row->setSpacing(0);
+    row->setContentsMargins(0, 0, 10, 0);
+    row->setSpacing(4);
     row->addWidget(transport_);
     row->addWidget(lane_, 1);
     connect(transport_, &Transport::playToggled, this, &TimelineBar::playToggled);
@@ -31,7 +31,7 @@ TimelineBar::TimelineBar(QWidget* parent)
     connect(transport_, &Transport::stepBack, this, &TimelineBar::stepBack);
     connect(transport_, &Transport::toBegin, this, &TimelineBar::toBegin);
     connect(transport_, &Transport::speedChosen, this, &TimelineBar::speedChosen);
-    connect(transport_, &Transport::runUntilWanted, this, &TimelineBar::runUntilWanted);
+    connect(transport_, &Transport::speedMenuOpens, this, &TimelineBar::speedMenuOpens);
     connect(lane_, &TimelineLane::scrubbed, this, &TimelineBar::scrubbed);
     connect(lane_, &TimelineLane::playToggled, this, &TimelineBar::playToggled);
     connect(lane_, &TimelineLane::stepForward, this, &TimelineBar::stepForward);
@@ -55,9 +55,16 @@ void TimelineBar::setTheme(Theme theme) {
 }
 
 void TimelineBar::addButton(QWidget* button) {
-    // A margin of the layout would stay while the button is hidden.
-    button->setStyleSheet(QStringLiteral("QAbstractButton { margin-right: 12px; }"));
-    layout()->addWidget(button);
+    button->setFocusPolicy(button->inherits("QLabel") ? Qt::NoFocus : Qt::TabFocus);
+    static_cast<QBoxLayout*>(layout())->insertWidget(layout()->count() - int(openers_.size()),
+                                                     button, 0, Qt::AlignVCenter);
+    button->hide();
+}
+
+void TimelineBar::addOpener(QToolButton* opener) {
+    layout()->addWidget(opener);
+    openers_ << opener;
+    opener->show();
 }
 
 void TimelineBar::setLanes(Lanes lanes) {
@@ -94,14 +101,16 @@ void TimelineBar::changeEvent(QEvent* event) {
 }
 
 void TimelineBar::resizeEvent(QResizeEvent*) {
-    transport_->setRoom(width() - scaled(usefulLane));
+    const bool roomy = width() >= scaled(widthForWords);
+    for (QToolButton* opener : std::as_const(openers_)) {
+        opener->setToolButtonStyle(roomy ? Qt::ToolButtonTextBesideIcon : Qt::ToolButtonIconOnly);
+        opener->setIconSize(QSize(scaled(16), scaled(16)));
+    }
 }
 
 void TimelineBar::paintEvent(QPaintEvent*) {
     QPainter p(this);
     p.fillRect(rect(), colour(Tone::Panel, theme_));
-    p.setPen(colour(Tone::Line, theme_));
-    p.drawLine(0, 0, width(), 0);
 }
 
 } // namespace maqueta::views

@@ -5,7 +5,7 @@
 #include "views/timeline/timeline_lane.h"
 #include "views/timeline/transport.h"
 
-#include <QWidget>
+#include <QToolButton>
 
 namespace maqueta::views {
 
@@ -19,7 +19,9 @@ public:
 
     void setState(const TimelineState& state);
     void setTheme(Theme theme);
-    void addButton(QWidget* button); // It stands at the right of the lane.
+    // It stands at the right of the lane. Its owner shows and hides it.
+    void addButton(QWidget* button);
+    void addOpener(QToolButton* opener); // Those of the panels stand last, and never move.
     void setLanes(Lanes lanes);
     Lanes lanes() const { return lanes_; }
     void setPresenting(bool presenting); // larger, for a projector
@@ -37,7 +39,7 @@ Q_SIGNALS:
     void toBegin();
     void scrubbed(double movie);
     void speedChosen(maqueta::diagram::Pacing pacing, double rate);
-    void runUntilWanted(QPoint at);
+    void speedMenuOpens(QMenu* menu);
     void forkChosen(quint32 branch, QPoint at);
 
 protected:
@@ -50,6 +52,7 @@ private:
 
     Transport* transport_;
     TimelineLane* lane_;
+    QList<QToolButton*> openers_;
     Theme theme_ = Theme::Light;
     Lanes lanes_ = Lanes::One;
     bool presenting_ = false;

@@ -7,7 +7,6 @@
 #include "views/style/texts.h"
 
 #include <QEvent>
-#include <QMenu>
 #include <QPainter>
 #include <QPainterPath>
 
@@ -59,7 +58,7 @@ void TransportButton::paintEvent(QPaintEvent*) {
     QPainter p(this);
     p.setRenderHint(QPainter::Antialiasing);
     const QColor ink = colour(Tone::Ink, theme_);
-    if (role_ == Role::Speed || role_ == Role::Until) return paintText(p);
+    if (role_ == Role::Speed) return paintText(p);
     const QRectF box(QPointF(), QSizeF(size()) / factor_);
     const QPointF c = box.center();
     p.scale(factor_, factor_);
@@ -98,15 +97,12 @@ void TransportButton::paintEvent(QPaintEvent*) {
                       role_ == Role::Play ? 20 : 7);
 }
 
-// Pills: the speed's is filled.
 void TransportButton::paintText(QPainter& p) const {
     const QRectF box = QRectF(rect()).adjusted(.5, .5, -.5, -.5);
     p.setPen(colour(underMouse() ? Tone::Ink : Tone::Border, theme_));
-    if (role_ == Role::Speed || underMouse()) p.setBrush(colour(Tone::Hover, theme_));
     p.drawRoundedRect(box, box.height() / 2, box.height() / 2);
-    p.setPen(colour(role_ == Role::Speed ? Tone::Ink : Tone::InkSoft, theme_));
-    p.setFont(role_ == Role::Speed ? textFont(13 * factor_, semiBold)
-                                   : textFont(12 * factor_, medium));
+    p.setPen(colour(Tone::Ink, theme_));
+    p.setFont(textFont(12.5 * factor_, medium));
     p.drawText(box, Qt::AlignCenter, text());
     if (!hasFocus()) return;
     p.setBrush(Qt::NoBrush);
@@ -126,14 +122,12 @@ Transport::Transport(QWidget* parent) : QWidget(parent) {
     play_ = make(Role::Play, [this] { Q_EMIT playToggled(); });
     forward_ = make(Role::Forward, [this] { Q_EMIT stepForward(); });
     speed_ = make(Role::Speed, [this] { chooseSpeed(); });
-    until_ =
-        make(Role::Until, [this] { Q_EMIT runUntilWanted(until_->mapToGlobal(QPoint(0, 0))); });
     retranslate();
     place();
 }
 
 void Transport::setTheme(Theme theme) {
-    for (TransportButton* b : {begin_, back_, play_, forward_, speed_, until_}) b->setTheme(theme);
+    for (TransportButton* b : {begin_, back_, play_, forward_, speed_}) b->setTheme(theme);
 }
 
 void Transport::setShape(int height, bool presenting) {
@@ -142,16 +136,11 @@ void Transport::setShape(int height, bool presenting) {
     place();
 }
 
-void Transport::setRoom(int width) {
-    room_ = width;
-    place();
-}
-
 void Transport::place() {
     const double larger = (presenting_ ? buttonsEnlarge : 1) * boxScale();
     const auto px = [&](double units) { return int(std::lround(units * larger)); };
     const int middle = height_ / 2;
-    for (TransportButton* b : {begin_, back_, play_, forward_, speed_, until_}) b->enlarge(larger);
+    for (TransportButton* b : {begin_, back_, play_, forward_, speed_}) b->enlarge(larger);
     const auto put = [&](TransportButton* button, int x, int w, int h) {
         button->setGeometry(px(x), middle - px(h) / 2, px(w), px(h));
     };
@@ -159,12 +148,8 @@ void Transport::place() {
     put(back_, 48, 32, 32);
     put(play_, 84, 40, 40);
     put(forward_, 128, 32, 32);
-    put(speed_, 168, 100, 27);
-    const int width = QFontMetrics(textFont(13)).horizontalAdvance(until_->text()) + 22;
-    put(until_, 274, width, 27);
-    const int whole = px(274 + width + 2);
-    until_->setHidden(whole > room_);
-    setFixedWidth(whole > room_ ? px(270) : whole);
+    put(speed_, 168, 132, 27);
+    setFixedWidth(px(302));
 }
 
 void Transport::setState(bool playing, diagram::Pacing pacing, double rate) {
@@ -182,18 +167,15 @@ void Transport::retranslate() {
             shownAsIs(keys.isEmpty() ? name : QStringLiteral("%1 (%2)").arg(name, keys)));
     };
     say(begin_, tr("To the beginning"), tr("Home"));
-    say(back_, tr("One beat back"), tr("Left"));
+    say(back_, tr("One step back"), tr("Left"));
     say(play_, playing_ ? tr("Pause") : tr("Play"), tr("Space"));
-    say(forward_, tr("One beat forward"), tr("Right"));
+    say(forward_, tr("One step forward"), tr("Right"));
     play_->setPlaying(playing_);
-    speed_->setText((pacing_ == diagram::Pacing::Story ? tr("Story %1×") : tr("Clock %1×"))
+    speed_->setText((pacing_ == diagram::Pacing::Story ? tr("Auto %1×") : tr("Real time %1×"))
                         .arg(rateText(rate_)));
     speed_->setToolTip(tr("Speed ([ slower, ] faster)"));
     speed_->setAccessibleName(tr("Speed: %1").arg(speed_->text()));
-    until_->setText(tr("Run until…"));
-    until_->setToolTip(tr("Runs on to the next moment of a kind"));
     speed_->update();
-    place();
 }
 
 void Transport::changeEvent(QEvent* event) {
@@ -204,7 +186,8 @@ void Transport::changeEvent(QEvent* event) {
 void Transport::chooseSpeed() {
     QMenu menu(this);
     const auto add = [&](diagram::Pacing pacing, double rate) {
-        const QString text = pacing == diagram::Pacing::Story ? tr("Story %1×") : tr("Clock %1×");
+        const QString text =
+            pacing == diagram::Pacing::Story ? tr("Auto %1×") : tr("Real time %1×");
         QAction* action = menu.addAction(text.arg(rateText(rate)));
         action->setCheckable(true);
         action->setChecked(pacing_ == pacing && rate_ == rate);
@@ -217,6 +200,8 @@ void Transport::chooseSpeed() {
     addHeading(menu, tr("The cluster's seconds in a second"));
     for (const double rate : diagram::speedsOf(diagram::Pacing::Clock))
         add(diagram::Pacing::Clock, rate);
+    menu.addSeparator();
+    Q_EMIT speedMenuOpens(&menu);
     menu.exec(speed_->mapToGlobal(QPoint(0, -menu.sizeHint().height())));
 }
 

@@ -1,12 +1,12 @@
-// The buttons of a player: to the beginning, a beat back, play, a beat forward, the speed, and
-// "Run until…". Each is a button of its own, so that keys and assistive tools reach it.
+// The buttons of a player: to the beginning, a step back, play, a step forward, and the speed.
+// Each is a button of its own, so that keys and assistive tools reach it.
 #pragma once
 
 #include "diagram/motion/film.h"
 #include "views/style/theme.h"
 
 #include <QAbstractButton>
-#include <QWidget>
+#include <QMenu>
 
 namespace maqueta::views {
 
@@ -14,7 +14,7 @@ class TransportButton : public QAbstractButton {
     Q_OBJECT
 
 public:
-    enum class Role { Begin, Back, Play, Forward, Speed, Until };
+    enum class Role { Begin, Back, Play, Forward, Speed };
     TransportButton(Role role, QWidget* parent);
     void setTheme(Theme theme);
     void setPlaying(bool playing);
@@ -41,7 +41,6 @@ public:
     void setState(bool playing, diagram::Pacing pacing, double rate);
     void setTheme(Theme theme);
     void setShape(int height, bool presenting);
-    void setRoom(int width); // "Run until…" gives way when the buttons need more.
     QRect playButton() const { return play_->geometry(); }
 
 public Q_SLOTS:
@@ -52,7 +51,7 @@ Q_SIGNALS:
     void stepForward();
     void stepBack();
     void toBegin();
-    void runUntilWanted(QPoint at); // global: the button's upper left corner
+    void speedMenuOpens(QMenu* menu); // Others may add entries.
     void speedChosen(maqueta::diagram::Pacing pacing, double rate);
 
 protected:
@@ -67,9 +66,7 @@ private:
     TransportButton* play_;
     TransportButton* forward_;
     TransportButton* speed_;
-    TransportButton* until_;
     int height_ = 52;
-    int room_ = QWIDGETSIZE_MAX;
     bool presenting_ = false;
     bool playing_ = false;
     diagram::Pacing pacing_ = diagram::Pacing::Story;

@@ -1,5 +1,7 @@
 #include "app/window/actions/action_registry.h"
 
+#include "app/window/actions/menus.h"
+
 #include <QActionGroup>
 #include <QRegularExpression>
 
@@ -31,29 +33,32 @@ void addProvided(const QMenu& menu, const QStringList& path, const std::shared_p
     }
 }
 
+QByteArrayList entriesOf(const Action& menu) {
+    return QByteArray(menu.entries).split(' ');
+}
+
+std::string_view idOf(const QByteArray& entry) {
+    return entry.constData();
+}
+
 } // namespace
 
-Action Action::submenu(std::string_view id, std::string_view parent, const QString& text) {
-    return {.id = id, .menu = parent, .text = text, .kind = Kind::Menu};
+Action Action::menu(std::string_view id, const QString& text, const char* entries) {
+    return {.id = id, .text = text, .entries = entries, .kind = Kind::Menu};
 }
 
-Action Action::separator(std::string_view menu) {
-    return {.menu = menu, .kind = Kind::Separator};
-}
-
-Action Action::choice(std::string_view id, std::string_view menu, const QString& text, Run run,
-                      Checked checked) {
-    Action row{id, menu, text, {}, std::move(run), std::move(checked)};
+Action Action::choice(std::string_view id, const QString& text, Run run, Test checked) {
+    Action row{id, text, {}, std::move(run), std::move(checked)};
     row.kind = Kind::Choice;
     return row;
 }
 
-Action Action::provider(std::string_view menu, Fill fill) {
-    return {.menu = menu, .fill = std::move(fill), .kind = Kind::Provider};
+Action Action::provider(std::string_view id, Fill fill) {
+    return {.id = id, .fill = std::move(fill), .kind = Kind::Provider};
 }
 
-Action Action::handledByView(const QString& keys, const QString& text) {
-    return {.text = text, .viewKeys = keys, .kind = Kind::ViewKeys};
+Action Action::handledByView(const QString& keys, const QString& text, std::string_view group) {
+    return {.id = group, .text = text, .viewKeys = keys, .kind = Kind::ViewKeys};
 }
 
 QString Action::keysText() const {
@@ -66,27 +71,25 @@ QString Action::keysText() const {
 ActionRegistry::ActionRegistry(std::vector<Action> table, views::TopBar* bar, QWidget* window)
     : QObject(window), table_(std::move(table)) {
     for (const Action& row : table_) {
-        QMenu* menu = row.menu.empty() ? nullptr : action(row.menu)->menu();
         QAction* made = nullptr;
-        if (row.kind == Action::Kind::Menu) {
-            QMenu* below = menu ? menu->addMenu(row.text) : bar->addMenu(row.text);
-            below->setObjectName(QString::fromUtf8(row.id.data(), qsizetype(row.id.size())));
-            connect(below, &QMenu::aboutToShow, this, [this, &row] { refresh(row.id); });
-            made = below->menuAction();
-        } else if (row.kind == Action::Kind::Separator) {
-            made = new QAction(this);
-            made->setSeparator(true);
-            menu->addAction(made);
-        } else if (row.run) {
-            made = makeCommand(row, menu);
-            window->addAction(made);
-        }
+        if (row.kind == Action::Kind::Menu) made = makeMenu(row, window);
+        if (row.run) window->addAction(made = makeCommand(row));
         actions_.push_back(made);
     }
+    for (const QByteArray& entry : entriesOf(*rowOf("bar")))
+        bar->addMenu(action(idOf(entry))->menu());
     showTexts();
 }
 
-QAction* ActionRegistry::makeCommand(const Action& row, QMenu* menu) {
+QAction* ActionRegistry::makeMenu(const Action& row, QWidget* window) {
+    auto* menu = new QMenu(window);
+    menu->setObjectName(QString::fromUtf8(row.id.data(), qsizetype(row.id.size())));
+    new QActionGroup(menu);
+    connect(menu, &QMenu::aboutToShow, this, [this, &row] { refresh(row.id); });
+    return menu->menuAction();
+}
+
+QAction* ActionRegistry::makeCommand(const Action& row) {
     auto* command = new QAction(this);
     command->setObjectName(QString::fromUtf8(row.id.data(), qsizetype(row.id.size())));
     command->setShortcuts(row.keys);
@@ -96,74 +99,90 @@ QAction* ActionRegistry::makeCommand(const Action& row, QMenu* menu) {
         row.run();
         if (row.checked) command->setChecked(row.checked());
     });
-    if (menu) menu->addAction(command);
-    if (row.kind == Action::Kind::Choice) {
-        auto* group = menu->findChild<QActionGroup*>({}, Qt::FindDirectChildrenOnly);
-        command->setActionGroup(group ? group : new QActionGroup(menu));
-    }
     return command;
 }
 
-std::size_t ActionRegistry::indexOf(std::string_view id) const {
-    for (std::size_t i = 0; i < actions_.size(); ++i)
-        if (table_[i].id == id) return i;
-    qFatal("The table of actions has no row \"%s\" yet.", std::string(id).c_str());
+const Action* ActionRegistry::rowOf(std::string_view id) const {
+    const auto row = std::ranges::find(table_, id, &Action::id);
+    return row == table_.end() ? nullptr : &*row;
+}
+
+QAction* ActionRegistry::action(std::string_view id) const {
+    const Action* row = rowOf(id);
+    return row ? actions_[std::size_t(row - table_.data())] : nullptr;
+}
+
+bool ActionRegistry::isChecked(std::string_view id) const {
+    const Action* row = rowOf(id);
+    return row && row->checked();
 }
 
 void ActionRegistry::retranslate(const std::vector<Action>& table) {
     for (std::size_t i = 0; i < table_.size(); ++i) {
         table_[i].text = table.at(i).text;
-        table_[i].buttonText = table[i].buttonText;
         table_[i].viewKeys = table[i].viewKeys;
     }
     showTexts();
 }
 
 void ActionRegistry::showTexts() {
-    for (std::size_t i = 0; i < table_.size(); ++i) {
-        const Action& row = table_[i];
-        if (!actions_[i]) continue;
-        actions_[i]->setText(row.viewKeys.isEmpty() ? row.text : row.text + '\t' + row.viewKeys);
-        actions_[i]->setIconText(row.buttonText);
-    }
+    for (std::size_t i = 0; i < table_.size(); ++i)
+        if (const Action& row = table_[i]; actions_[i])
+            actions_[i]->setText(row.viewKeys.isEmpty() ? row.text
+                                                        : row.text + '\t' + row.viewKeys);
 }
 
-// Brings a menu up to date before it is shown. A submenu without entries is disabled.
+void ActionRegistry::updateEnabled() {
+    for (std::size_t i = 0; i < table_.size(); ++i)
+        if (table_[i].enabled) actions_[i]->setEnabled(table_[i].enabled());
+}
+
 void ActionRegistry::refresh(std::string_view id) {
     QMenu* menu = action(id)->menu();
-    // This deletes only what providers made: the registry owns the actions of the table, and the
-    // table's submenus have names.
+    // This deletes only what providers made: the actions and menus of the table have other owners.
     menu->clear();
-    for (QMenu* below : menu->findChildren<QMenu*>(Qt::FindDirectChildrenOnly))
-        if (below->objectName().isEmpty()) delete below;
-    for (std::size_t i = 0; i < table_.size(); ++i) {
-        const Action& row = table_[i];
-        if (row.menu != id || row.kind == Action::Kind::ViewKeys) continue;
-        if (row.fill)
-            row.fill(*menu);
-        else
-            menu->addAction(actions_[i]);
-        if (row.checked) actions_[i]->setChecked(row.checked());
-        if (row.kind != Action::Kind::Menu) continue;
-        refresh(row.id);
-        actions_[i]->setEnabled(!actions_[i]->menu()->isEmpty());
+    qDeleteAll(menu->findChildren<QMenu*>(Qt::FindDirectChildrenOnly));
+    fill(*menu, id);
+}
+
+// A submenu without entries is disabled.
+void ActionRegistry::fill(QMenu& menu, std::string_view id) {
+    for (const QByteArray& name : entriesOf(*rowOf(id))) {
+        if (name == "-") menu.addSeparator();
+        const Action* row = rowOf(idOf(name));
+        if (row && row->fill) row->fill(menu);
+        QAction* entry = action(idOf(name));
+        if (!entry) continue;
+        menu.addAction(entry);
+        if (row->kind == Action::Kind::Choice)
+            entry->setActionGroup(action(id)->menu()->findChild<QActionGroup*>());
+        if (row->checked) entry->setChecked(row->checked());
+        if (row->kind != Action::Kind::Menu) continue;
+        refresh(row->id);
+        entry->setEnabled(!entry->menu()->isEmpty());
     }
 }
 
 QStringList ActionRegistry::pathOf(std::string_view id) const {
-    if (id.empty()) return {};
-    const Action& row = table_[indexOf(id)];
-    return pathOf(row.menu) << withoutMenuMarks(row.text);
+    const QByteArray name(id.data(), qsizetype(id.size()));
+    for (const Action& menu : table_)
+        if (menu.kind == Action::Kind::Menu && !menu.text.isEmpty() &&
+            entriesOf(menu).contains(name))
+            return pathOf(menu.id) << withoutMenuMarks(menu.text);
+    return {};
 }
 
 std::vector<ActionRegistry::KeyHelp> ActionRegistry::keyHelp() const {
     std::vector<KeyHelp> out;
-    for (const Action& row : table_) {
-        const QString keys = row.keysText();
-        if (keys.isEmpty()) continue;
-        const QStringList path = pathOf(row.menu);
-        out.push_back({path.value(0), keys, joinMenuPath(path.mid(1) << row.text)});
-    }
+    for (const Action& row : table_)
+        if (const QString keys = row.keysText(); !keys.isEmpty())
+            out.push_back({pathOf(row.id).value(0), keys, row.text});
+    QStringList titles;
+    for (const QByteArray& entry : entriesOf(*rowOf("bar")))
+        titles << withoutMenuMarks(rowOf(idOf(entry))->text);
+    titles << QString();
+    std::ranges::stable_sort(out, {},
+                             [&](const KeyHelp& line) { return titles.indexOf(line.menu); });
     return out;
 }
 
@@ -171,16 +190,15 @@ std::vector<Findable> ActionRegistry::findables() const {
     std::vector<Findable> out;
     for (std::size_t i = 0; i < table_.size(); ++i) {
         const Action& row = table_[i];
-        const QStringList path = pathOf(row.menu).mid(1);
         if (row.fill) {
             const auto provided = std::make_shared<QMenu>();
             row.fill(*provided);
-            addProvided(*provided, path, provided, out);
+            addProvided(*provided, pathOf(row.id), provided, out);
         } else if (QAction* command = actions_[i]; row.run && command->isEnabled()) {
-            QStringList detail{joinMenuPath(path), row.keysText()};
+            QStringList detail{joinMenuPath(pathOf(row.id)), row.keysText()};
             detail.removeAll(QString());
             out.push_back({row.text, detail.join(QStringLiteral(" · ")),
-                           [command] { command->trigger(); }, QLatin1String(row.keywords)});
+                           [command] { command->trigger(); }, keywordsOf(row.id)});
         }
     }
     return out;

@@ -1,5 +1,5 @@
-// The registry turns one table of actions into the window's menus and shortcuts, and tells the
-// sheet of keys and the search what there is. The window owns it and writes the table.
+// The registry turns the features' actions and the table of menus into the window's menus and
+// shortcuts, and tells the sheet of keys and the search what there is.
 #pragma once
 
 #include "views/chrome/top_bar.h"
@@ -13,80 +13,81 @@
 
 namespace maqueta::app {
 
-// An Action is one row of the table. A command is written as {id, menu, text, keys, run}; the
-// functions below write the other kinds.
+// A command is written as {id, text, keys, run}; the functions below write the other kinds.
 struct Action {
-    enum class Kind { Command, Choice, Menu, Separator, Provider, ViewKeys };
+    enum class Kind { Command, Choice, Menu, Provider, ViewKeys };
     using Run = std::function<void()>;
-    using Checked = std::function<bool()>;
+    using Test = std::function<bool()>;
     using Fill = std::function<void(QMenu&)>;
 
-    std::string_view id = {};   // It is unique, and becomes the object name.
-    std::string_view menu = {}; // This is the id of an earlier row, or empty for no menu.
+    std::string_view id = {}; // Unique, and the object name of the QAction.
     QString text = {};
     QList<QKeySequence> keys = {}; // The menu shows the first one.
     Run run = {};
-    Checked checked = {};      // A command that has this function shows a tick.
-    QString buttonText = {};   // The top bar shows it in place of the text.
-    QString viewKeys = {};     // A view handles these keys itself, so they are only shown.
-    const char* keywords = ""; // The search also finds it by these words of Kubernetes.
+    Test checked = {};     // A command that has this function shows a tick.
+    Test enabled = {};     // Asked at each moment.
+    QString viewKeys = {}; // A view handles these keys itself, so they are only shown.
     Fill fill = {};
+    const char* entries = ""; // Of a menu: ids, with "-" for a separator.
     Kind kind = Kind::Command;
 
-    // A menu without a parent stands in the menu bar.
-    static Action submenu(std::string_view id, std::string_view parent, const QString& text);
-    static Action separator(std::string_view menu);
+    static Action menu(std::string_view id, const QString& text, const char* entries);
     // The choices of one menu exclude each other.
-    static Action choice(std::string_view id, std::string_view menu, const QString& text, Run run,
-                         Checked checked);
+    static Action choice(std::string_view id, const QString& text, Run run, Test checked);
     // A provider adds the entries that change. It is called whenever the menu or the search opens.
-    static Action provider(std::string_view menu, Fill fill);
-    // The row appears only on the sheet of keys.
-    static Action handledByView(const QString& keys, const QString& text);
+    static Action provider(std::string_view id, Fill fill);
+    // The row appears only on the sheet of keys, under the menu that lists `group`.
+    static Action handledByView(const QString& keys, const QString& text,
+                                std::string_view group = {});
 
     QString keysText() const;
 };
 
-// A Findable is one line of the search.
+// One line of the search.
 struct Findable {
     QString name;
-    QString detail; // It says where the thing is, or which key it has.
+    QString detail; // Where the thing is, or which key it has.
     std::function<void()> run;
     QString keywords = {};
 };
 
 class ActionRegistry : public QObject {
 public:
-    // A KeyHelp is one line of the sheet of keys.
+    // One line of the sheet of keys.
     struct KeyHelp {
-        QString menu; // This is the title in the menu bar, or empty for no menu.
+        QString menu; // The title in the menu bar, or empty for no menu.
         QString keys;
         QString text;
     };
 
-    // The shortcuts belong to the window, so they also work while the bar is hidden.
+    // The menu "bar" fills the menu bar. Entries for which the table has no row are left out. The
+    // shortcuts belong to the window, so they also work while the bar is hidden.
     ActionRegistry(std::vector<Action> table, views::TopBar* bar, QWidget* window);
 
     // Takes the texts from the same table, written in another language.
     void retranslate(const std::vector<Action>& table);
+    void updateEnabled();
+    // Adds the entries of that menu, as they are at this moment.
+    void fill(QMenu& menu, std::string_view id);
 
     const std::vector<Action>& table() const { return table_; }
-    // The id must be in the table.
-    QAction* action(std::string_view id) const { return actions_[indexOf(id)]; }
+    QAction* action(std::string_view id) const; // Null when the table has no such row.
+    bool isChecked(std::string_view id) const;
     std::vector<KeyHelp> keyHelp() const;
-    // Returns everything that can be done at this moment, in the order of the menus.
+    // Everything that can be done at this moment.
     std::vector<Findable> findables() const;
 
 private:
-    std::size_t indexOf(std::string_view id) const;
-    QAction* makeCommand(const Action& row, QMenu* menu);
+    const Action* rowOf(std::string_view id) const;
+    QAction* makeCommand(const Action& row);
+    QAction* makeMenu(const Action& row, QWidget* window);
     void showTexts();
     void refresh(std::string_view id);
-    // Returns the titles from the menu bar down to this menu.
+    // The titles of the menus above this entry, from the menu bar down.
     QStringList pathOf(std::string_view id) const;
 
     std::vector<Action> table_;
-    std::vector<QAction*> actions_; // Each row has one, but it is null for providers and view keys.
+    std::vector<QAction*> actions_; // One for each row; null for providers and view keys.
 };
 
 } // namespace maqueta::app

@@ -124,12 +124,8 @@ void TimeActs::askRemoval(std::uint32_t branch) {
     const BranchInfo& info = moment->branches[branch];
     auto* form =
         new Popover(tr("Delete %1?").arg(QString::fromStdString(info.name)), tr("Delete"), window_);
-    auto* words = new QLabel(
-        tr("What was done there goes with it (acts: %1). This cannot be undone.").arg(info.acts),
-        form);
-    words->setWordWrap(true);
-    words->setMinimumWidth(300);
-    form->form()->addRow(words);
+    form->addWords(
+        tr("What was done there goes with it (acts: %1). This cannot be undone.").arg(info.acts));
     form->onDone([this, branch, name = info.name]() -> QString {
         // Meanwhile the list may be another one.
         const auto then = now();

@@ -54,6 +54,14 @@ Popover::Popover(const QString& title, const QString& doIt, QWidget* parent)
     layout->addLayout(buttons_);
 }
 
+void Popover::addWords(const QString& text) {
+    auto* words = new QLabel(text, this);
+    words->setTextFormat(Qt::PlainText);
+    words->setWordWrap(true);
+    words->setMinimumWidth(340);
+    form_->addRow(words);
+}
+
 QSpinBox* Popover::number(int least, int most, int value, const QString& suffix) {
     auto* box = new QSpinBox(this);
     box->setRange(least, most);

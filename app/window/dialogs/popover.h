@@ -24,6 +24,7 @@ public:
     QFormLayout* form() { return form_; }
     // A box for a number; it is not in the form yet.
     QSpinBox* number(int least, int most, int value, const QString& suffix = {});
+    void addWords(const QString& text); // A row of the form that only says something.
     // Called by the button and by Enter; an empty answer closes, any other is shown as what is
     // wrong.
     void onDone(std::function<QString()> done) { done_ = std::move(done); }

@@ -17,7 +17,7 @@ struct SubjectText {
 };
 
 // It tells the selected problem, else the first of the selected object, else the first of all.
-SubjectCaption problemCaption(const std::vector<application::Problem>& problems,
+views::Caption problemCaption(const std::vector<application::Problem>& problems,
                               const views::Part& selected) {
     const application::ObjectId object = views::idOf(selected.object),
                                 to = views::idOf(selected.to);
@@ -30,9 +30,8 @@ SubjectCaption problemCaption(const std::vector<application::Problem>& problems,
     const QString says = views::sentenceText(told->message);
     const qsizetype pause = says.indexOf(QRegularExpression(QStringLiteral("[,:] ")));
     const qsizetype bold = pause < 0 ? says.size() : pause + 1;
-    return {{says.left(bold), says.mid(bold + 1), int(told - problems.begin()) + 1,
-             int(problems.size())},
-            views::CaptionStrip::Counts::Problems};
+    return {says.left(bold), says.mid(bold + 1), int(told - problems.begin()) + 1,
+            int(problems.size())};
 }
 
 // The way of a request through the control plane is not on the board. So the act itself is told,
@@ -53,16 +52,16 @@ QString lastActToTell(const Moment& moment) {
     return QString::fromStdString(act->text);
 }
 
-SubjectCaption trafficCaption(const views::Frame& frame) {
-    if (frame.picture->services.empty())
-        return {.caption = {SubjectText::tr("There is no Service yet."),
-                            SubjectText::tr("A Service gives pods one address.")},
-                .offer = hasWorkloads(frame) ? SubjectText::tr("Expose a workload…")
-                                             : SubjectText::tr("Create a Service")};
-    // The invitation at the power switch is not on this board, so the sentence invites.
-    if (frame.invitation.machine.isEmpty() || frame.caption.beat != 0) return {frame.caption};
-    return {{SubjectText::tr("How does a request find its way?"),
-             SubjectText::tr("Right-click a sign, or drag a pod to one.")}};
+void tellOfTraffic(Display& display) {
+    if (display.frame.picture->services.empty()) {
+        display.tell({SubjectText::tr("There is no Service yet."),
+                      SubjectText::tr("A Service gives pods one address.")});
+        display.offer = hasWorkloads(display.frame) ? SubjectText::tr("Expose a workload…")
+                                                    : SubjectText::tr("Create a Service");
+    } else if (display.frame.caption.welcomes) {
+        display.tell({SubjectText::tr("How does a request find its way?"),
+                      SubjectText::tr("Right-click a Service, or drag a pod to one.")});
+    }
 }
 
 } // namespace
@@ -74,21 +73,24 @@ bool hasWorkloads(const views::Frame& frame) {
            });
 }
 
-SubjectCaption captionOfSubject(cluster::Subject subject, const Moment& moment,
-                                const views::Part& selected) {
-    const views::Frame& frame = moment.frame;
-    if (subject == cluster::Subject::Traffic) return trafficCaption(frame);
-    if (subject != cluster::Subject::Application || !frame.application) return {frame.caption};
-    if (!frame.application->problems.empty())
-        return problemCaption(frame.application->problems, selected);
-    if (frame.application->nodes.empty())
-        return {{SubjectText::tr("This cluster is empty."),
-                 SubjectText::tr("Its workers wait for pods.")}};
-    if (const QString done = lastActToTell(moment); !done.isEmpty())
-        return {{SubjectText::tr("You did this:"), done + '.'}};
-    if (frame.invitation.machine.isEmpty() || frame.caption.beat != 0) return {frame.caption};
-    return {{SubjectText::tr("This is how the application is built."),
-             SubjectText::tr("Click a thing to edit it, or drag from its handle to join it.")}};
+void tellOfSubject(cluster::Subject subject, const Moment& moment, const views::Part& selected,
+                   Display& display) {
+    const application::Graph* graph = moment.frame.application.get();
+    if (subject == cluster::Subject::Traffic) return tellOfTraffic(display);
+    if (subject != cluster::Subject::Application || !graph) return;
+    if (!graph->problems.empty()) {
+        display.tell(problemCaption(graph->problems, selected));
+        display.counts = views::CaptionStrip::Counts::Problems;
+    } else if (graph->nodes.empty()) {
+        display.tell({SubjectText::tr("This cluster is empty."),
+                      SubjectText::tr("Its workers wait for pods.")});
+    } else if (const QString done = lastActToTell(moment); !done.isEmpty()) {
+        display.tell({SubjectText::tr("You did this:"), done + '.'});
+    } else if (moment.frame.caption.welcomes) {
+        display.tell(
+            {SubjectText::tr("This is how the application is built."),
+             SubjectText::tr("Click a thing to edit it, or drag from its handle to join it.")});
+    }
 }
 
 } // namespace maqueta::app

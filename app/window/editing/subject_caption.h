@@ -1,20 +1,12 @@
-// A subject may have more to say than the story's last beat: the application tells its problems,
-// and a subject that is empty says how to fill it.
+// What Traffic and Application say in the place of the caption: a problem, or how to begin.
 #pragma once
 
-#include "app/playback/moment.h"
-#include "views/chrome/caption_strip.h"
+#include "app/window/feature.h"
 
 namespace maqueta::app {
 
-struct SubjectCaption {
-    views::Caption caption;
-    views::CaptionStrip::Counts counts = views::CaptionStrip::Counts::Beats;
-    QString offer = {}; // A button with this text makes a Service.
-};
-
-SubjectCaption captionOfSubject(cluster::Subject subject, const Moment& moment,
-                                const views::Part& selected);
 bool hasWorkloads(const views::Frame& frame);
+void tellOfSubject(cluster::Subject subject, const Moment& moment, const views::Part& selected,
+                   Display& display);
 
 } // namespace maqueta::app

@@ -219,6 +219,8 @@ void PictureSaver::tellOutcome(const views::ExportOutcome& outcome, const QStrin
         Q_EMIT told(written);
     else
         Q_EMIT refused(outcome.why);
+    if (outcome.kind != views::ExportOutcome::Kind::Cancelled && outcome.why.isEmpty())
+        Q_EMIT exported();
 }
 
 void PictureSaver::write(const views::ExportSource& source, const ExportDialog& wish) {

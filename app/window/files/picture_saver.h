@@ -40,6 +40,7 @@ public:
     void findLessonWith(std::function<std::optional<LessonToExport>()> find);
 
 Q_SIGNALS:
+    void exported();
     void told(const QString& what);
     void refused(const QString& why);
 

@@ -5,6 +5,7 @@
 #include "app/window/panels/own_shell.h"
 #include "application/graph.h"
 #include "scheduler/framework/registry.h"
+#include "views/chrome/chrome_style.h"
 #include "views/lessons/exercise/exercise_state.h"
 
 #include <QEvent>
@@ -37,9 +38,16 @@ DockPages::DockPages(Session& session, QWidget* parent)
     , terminal_(new views::TerminalPage(this, !runsShells()))
     , shell_(makeShellPage(session, this)) {
     if (shell_) terminal_->hide();
-    openers_.append(addPage(editor_, Head::Own));
-    for (const Page page : {Page::Events, Page::Queue, Page::Lesson, Page::Charts, Page::Terminal})
+    const auto addWithButton = [this](Page page, views::ButtonIcon icon) {
         openers_.append(addPage(widgetOf(page)));
+        openers_.last()->setIcon(views::buttonIcon(icon));
+    };
+    addPage(editor_, Head::Own);
+    addWithButton(Page::Events, views::ButtonIcon::Events);
+    addPage(queue_);
+    addPage(lesson_);
+    addWithButton(Page::Charts, views::ButtonIcon::Charts);
+    addWithButton(Page::Terminal, views::ButtonIcon::Terminal);
     nameAll();
     QStringList schedulers;
     for (const scheduler::Profile& profile : scheduler::profiles())

@@ -21,7 +21,7 @@ public:
 
     DockPages(Session& session, QWidget* parent);
 
-    const QVector<QToolButton*>& openers() const { return openers_; } // for the status bar
+    const QVector<QToolButton*>& openers() const { return openers_; } // for the timeline
     views::EditorPanel* editor() const { return editor_; }
     bool isOpen(Page page) const { return openPage() == widgetOf(page); }
     void showPage(Page page) { open(widgetOf(page)); }

@@ -12,7 +12,6 @@ namespace {
 constexpr QSize leastCanvas(560, 280);
 constexpr QSize leastBoard(420, leastCanvas.height());
 constexpr QSize leastPresentedCanvas(760, 420);
-constexpr int canvasBelowCards = 400;
 constexpr int usualDockHeight = 264; // It holds twelve lines of a terminal.
 constexpr int usualFormHeight = 224; // It holds a head and three rows of fields.
 constexpr int lowPageHeight = 174;   // It holds a head, three rows of a table and a foot.
@@ -21,8 +20,7 @@ constexpr int usefulDockWidth = 320;
 constexpr int highWindow = 780;
 constexpr int canvasBesidePanel = 940; // An exercise needs the board more than the palette's names.
 
-const QLatin1String lessonsKey("lessons"), besideKey("dockBeside"), dockHeightKey("dockHeight"),
-    dockWidthKey("dockWidth");
+const QLatin1String besideKey("dockBeside"), dockHeightKey("dockHeight"), dockWidthKey("dockWidth");
 
 QSize roomOf(const QWidget* widget) {
     return widget->sizeHint().expandedTo(widget->minimumSize()).boundedTo(widget->maximumSize());
@@ -48,20 +46,21 @@ WindowLayout::WindowLayout(QWidget* centre, const Views& views, QSettings& setti
     , settings_(settings) {
     canvasRow_->addWidget(views.canvas, 1);
     auto* board = new QVBoxLayout;
-    board->addWidget(views.subjects);
     board->addLayout(canvasRow_, 1);
     board->addWidget(views.request);
     auto* columns = new QHBoxLayout;
     columns->addLayout(board, 1);
     columns->addWidget(views.compare, 1);
-    columns->addWidget(views.inspector);
     rows_->addLayout(columns, 1);
-    rows_->addWidget(views.caption);
-    rows_->addWidget(views.timeline);
     rows_->addWidget(views.dock);
-    // The palette keeps its height when a panel opens.
-    body_->addWidget(views.palette);
-    body_->addLayout(rows_, 1);
+    middle_->addLayout(rows_, 1);
+    right_->addWidget(views.recovery);
+    right_->addLayout(middle_, 1);
+    right_->addWidget(views.caption);
+    right_->addWidget(views.timeline);
+    auto* body = new QHBoxLayout;
+    body->addWidget(views.palette);
+    body->addLayout(right_, 1);
     auto* whole = new QVBoxLayout(centre);
     whole->setContentsMargins(0, 0, 0, 0);
     whole->addWidget(board_);
@@ -69,14 +68,11 @@ WindowLayout::WindowLayout(QWidget* centre, const Views& views, QSettings& setti
     all_ = new QVBoxLayout(board_);
     all_->setContentsMargins(0, 0, 0, 0);
     all_->setSpacing(0); // The layouts inside it inherit this.
-    all_->addWidget(views.lessons);
-    all_->addWidget(views.recovery);
-    all_->addLayout(body_, 1);
+    all_->addLayout(body, 1);
     // Qt would add up what the panels need, and push the window past the screen's edges before
     // any of them has given way.
     centre->setMinimumSize(leastBoard);
 
-    if (!settings_.value(lessonsKey, true).toBool()) cards_ = Cards::Gone;
     connect(views.dock, &views::Dock::pageChanged, this, &WindowLayout::share);
     connect(views.dock, &views::Dock::dragged, this, &WindowLayout::dragDock);
     connect(views.dock, &views::Dock::besideWanted, this, &WindowLayout::setDockBeside);
@@ -86,9 +82,16 @@ WindowLayout::WindowLayout(QWidget* centre, const Views& views, QSettings& setti
 
 // Qt asks for a layout whenever a view comes, goes or wants another size.
 bool WindowLayout::eventFilter(QObject* watched, QEvent* event) {
-    if (watched != centre_ && watched != board_)
-        return filterPage(static_cast<QWidget*>(watched), event);
-    if (event->type() == QEvent::Resize || event->type() == QEvent::LayoutRequest) share();
+    auto* widget = static_cast<QWidget*>(watched);
+    const QEvent::Type type = event->type();
+    if (pages_.contains(widget)) return filterPage(widget, event);
+    if (widget == centre_ || widget == board_) {
+        if (type == QEvent::Resize || type == QEvent::LayoutRequest) share();
+    } else if (type == QEvent::ShowToParent) {
+        showSidePanel(widget);
+    } else if (type == QEvent::HideToParent) {
+        coverSidePanels();
+    }
     return false;
 }
 
@@ -102,7 +105,6 @@ bool WindowLayout::filterPage(QWidget* page, QEvent* event) {
         if (board_->isHidden() == (shownPage() != nullptr)) return false;
         board_->setHidden(shownPage() != nullptr);
         if (!board_->isHidden()) views_.canvas->setFocus();
-        Q_EMIT pageChanged();
         return false;
     case QEvent::ShortcutOverride: {
         const auto* key = static_cast<QKeyEvent*>(event);
@@ -115,10 +117,31 @@ bool WindowLayout::filterPage(QWidget* page, QEvent* event) {
     }
 }
 
-void WindowLayout::addSidePanel(QWidget* panel) {
+void WindowLayout::addSidePanel(QWidget* panel, Stay stay) {
+    auto* cover = new QWidget(board_);
+    auto* inside = new QHBoxLayout(cover);
+    inside->setContentsMargins(0, 0, 0, 0);
+    inside->addWidget(panel);
     panel->hide();
-    body_->addWidget(panel);
-    sidePanels_.append(panel);
+    cover->hide();
+    middle_->addWidget(cover);
+    sidePanels_.append({panel, stay});
+    panel->installEventFilter(this);
+}
+
+void WindowLayout::showSidePanel(QWidget* panel) {
+    std::stable_partition(sidePanels_.begin(), sidePanels_.end(),
+                          [=](const SidePanel& one) { return one.panel == panel; });
+    panel->show();
+    coverSidePanels();
+}
+
+void WindowLayout::coverSidePanels() {
+    bool covered = false;
+    for (const SidePanel& one : std::as_const(sidePanels_)) {
+        one.panel->parentWidget()->setHidden(covered || one.panel->isHidden());
+        covered = covered || !one.panel->isHidden();
+    }
 }
 
 void WindowLayout::addBottomPanel(QWidget* panel) {
@@ -129,7 +152,7 @@ void WindowLayout::addBottomPanel(QWidget* panel) {
 
 void WindowLayout::addBar(QWidget* bar) {
     bar->hide();
-    rows_->insertWidget(rows_->indexOf(views_.timeline), bar);
+    right_->insertWidget(right_->indexOf(views_.caption), bar);
     bars_.append(bar);
 }
 
@@ -146,35 +169,34 @@ void WindowLayout::showBoard() {
     if (QWidget* page = shownPage()) page->hide();
 }
 
+std::function<void()> WindowLayout::withBoard(std::function<void()> run) {
+    return [this, run = std::move(run)] {
+        showBoard();
+        run();
+    };
+}
+
+QList<QWidget*> WindowLayout::panels() const {
+    QList<QWidget*> all{views_.recovery, views_.palette, views_.canvas, views_.compare,
+                        views_.dock};
+    for (const SidePanel& one : sidePanels_) all << one.panel;
+    return all << bars_ << views_.caption << views_.timeline << bottomPanels_ << pages_;
+}
+
 QWidget* WindowLayout::shownPage() const {
     const auto shown = std::ranges::find(pages_, false, &QWidget::isHidden);
     return shown == pages_.end() ? nullptr : *shown;
 }
 
 bool WindowLayout::showsSidePanel() const {
-    return !std::ranges::all_of(sidePanels_, &QWidget::isHidden);
+    return !std::ranges::all_of(sidePanels_, &QWidget::isHidden, &SidePanel::panel);
 }
 
 void WindowLayout::setLook(views::Theme theme, bool presenting) {
     theme_ = theme;
     presenting_ = presenting;
+    views_.palette->setHidden(presenting);
     Q_EMIT lookChanged();
-    share();
-}
-
-void WindowLayout::setBuilding(bool building) {
-    building_ = building;
-    share();
-}
-
-void WindowLayout::personActed() {
-    cards_ = Cards::Gone;
-    share();
-}
-
-void WindowLayout::setLessonsShown(bool shown) {
-    settings_.setValue(lessonsKey, shown);
-    cards_ = shown ? Cards::AskedFor : Cards::Gone;
     share();
 }
 
@@ -188,9 +210,7 @@ void WindowLayout::setDockBeside(bool beside) {
 }
 
 void WindowLayout::reset() {
-    for (const QLatin1String key : {lessonsKey, besideKey, dockHeightKey, dockWidthKey})
-        settings_.remove(key);
-    cards_ = Cards::WhereRoomIs;
+    for (const QLatin1String key : {besideKey, dockHeightKey, dockWidthKey}) settings_.remove(key);
     share();
 }
 
@@ -208,8 +228,12 @@ void WindowLayout::share() {
 
 void WindowLayout::shareWidth(int canvasWidth) {
     views::Dock* dock = views_.dock;
-    const int spare = centre_->width() - canvasWidth - roomTakenBy(views_.inspector).width() -
-                      roomTakenBy(sidePanels_).width();
+    int spare = centre_->width() - canvasWidth;
+    bool staysLong = false;
+    for (const SidePanel& one : std::as_const(sidePanels_)) {
+        if (!one.panel->parentWidget()->isHidden()) spare -= roomOf(one.panel).width();
+        staysLong = staysLong || (one.stay == Stay::Long && !one.panel->isHidden());
+    }
     const int strip = views_.palette->isHidden() ? 0 : views::PaletteView::stripWidth;
     const int useful = views::scaled(usefulDockWidth);
     // A form needs the window's width, and so do two branches that are compared.
@@ -223,7 +247,7 @@ void WindowLayout::shareWidth(int canvasWidth) {
         dock->setBeside(beside);
     }
     const int forDock = beside && !dock->isHidden() ? useful : 0;
-    const int forBoard = showsSidePanel() ? std::max(0, canvasBesidePanel - canvasWidth) : 0;
+    const int forBoard = staysLong ? std::max(0, canvasBesidePanel - canvasWidth) : 0;
     views_.palette->setCramped(views_.palette->wantedWidth() > spare - forDock - forBoard);
     if (!beside) return;
     const int wanted = settings_.value(dockWidthKey, centre_->width() * 2 / 5).toInt();
@@ -241,17 +265,10 @@ void WindowLayout::shareHeight(int leastHeight) {
     const int wanted = chosen > 0 ? chosen : views::scaled(usual);
     const int bottom = roomTakenBy(bottomPanels_).height();
     const int timeline = bottom > 0 ? 0 : roomOf(views_.timeline).height();
-    const int cards = roomOf(views_.lessons).height();
     int height = centre_->height() - timeline - bottom; // The canvas and the dock share it.
-    for (const QWidget* bar : {views_.recovery, views_.subjects, views_.request, views_.caption})
+    for (const QWidget* bar : {views_.recovery, views_.request, views_.caption})
         height -= roomTakenBy(bar).height();
     height -= roomTakenBy(bars_).height();
-
-    const bool welcome = cards_ == Cards::WhereRoomIs && !building_ && !showsSidePanel() &&
-                         height - cards - (below ? wanted : 0) >= canvasBelowCards;
-    const bool withCards = !presenting_ && (welcome || cards_ == Cards::AskedFor);
-    views_.lessons->setHidden(!withCards);
-    if (withCards) height -= cards;
 
     const bool crowded = below ? height - leastHeight < views::scaled(usefulDockHeight)
                                : height < leastHeight && !views_.request->isHidden();

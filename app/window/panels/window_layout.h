@@ -1,6 +1,7 @@
 // WindowLayout puts the views around the canvas, and shares the window's room among them. The
-// canvas keeps a least size. In height the lesson cards give way first, then the dock, and then the
-// timeline. In width the palette's names give way, and then a dock at the side.
+// caption and the timeline stay at the bottom, and panels open above them. The canvas keeps a least
+// size. In height the dock gives way first, and then the timeline. In width the palette's names
+// give way, and then a dock at the side.
 #pragma once
 
 #include "views/chrome/dock.h"
@@ -15,39 +16,37 @@ class WindowLayout final : public QObject {
     Q_OBJECT
 
 public:
-    // All of them come to lie in the centre. The layout shows and hides the lessons and the
-    // timeline, and leaves that to the window for the others.
+    // All of them come to lie in the centre. The layout shows and hides the palette and the
+    // timeline, and leaves that to their owners for the others.
     struct Views {
-        QWidget *lessons, *recovery, *subjects, *canvas, *request, *compare, *inspector, *caption,
-            *timeline;
+        QWidget *recovery, *canvas, *request, *compare, *caption, *timeline;
         views::PaletteView* palette;
         views::Dock* dock;
     };
     WindowLayout(QWidget* centre, const Views& views, QSettings& settings);
 
     // Each of these takes a widget that its owner shows and hides.
-    void addSidePanel(QWidget* panel);   // It stands at the right, as high as the palette.
+    // Side panels share one place at the right: the one that was shown last covers the others.
+    // For one that stays long, the palette gives up its names on a small screen.
+    enum class Stay : quint8 { Briefly, Long };
+    void addSidePanel(QWidget* panel, Stay stay = Stay::Long);
     void addBottomPanel(QWidget* panel); // It stands below all, in the place of the timeline.
-    void addBar(QWidget* bar);           // It stands between the caption and the timeline.
+    void addBar(QWidget* bar);           // It stands above the caption.
     // It stands in the place of everything else, and keeps plain keys from the window's actions.
     // The layout hides it when another page is shown, and in showBoard().
     void addPage(QWidget* page);
     void keepDockLowFor(const QWidget* page) { lowPage_ = page; } // It holds in a low window.
+    void showSidePanel(QWidget* panel); // Also when another one covers it.
     void showBoard();
+    // Returns a function that first brings the picture back from behind a page.
+    std::function<void()> withBoard(std::function<void()> run);
     QWidget* shownPage() const;
     bool showsSidePanel() const;
-    // Returns all that was added, in the order in which F6 goes through it.
-    QList<QWidget*> addedPanels() const { return bars_ + bottomPanels_ + sidePanels_ + pages_; }
+    QList<QWidget*> panels() const; // In the order in which F6 goes through them.
 
     void setLook(views::Theme theme, bool presenting);
     views::Theme theme() const { return theme_; }
     bool isPresenting() const { return presenting_; }
-    // The board of an application has no lessons.
-    void setBuilding(bool building);
-    // Somebody who has acted has found a way in, and can do without the lesson cards.
-    void personActed();
-    // The cards come back until the next act, or stay away for good.
-    void setLessonsShown(bool shown);
     bool dockWantedBeside() const;
     void setDockBeside(bool beside);
     // Forgets all that a person chose.
@@ -55,15 +54,18 @@ public:
 
 Q_SIGNALS:
     void lookChanged(); // It tells of the theme, the size of texts and presenting.
-    void pageChanged();
 
 protected:
     bool eventFilter(QObject* watched, QEvent* event) override;
 
 private:
-    enum class Cards { WhereRoomIs, AskedFor, Gone };
+    struct SidePanel {
+        QWidget* panel; // Its parent is hidden while another panel covers it.
+        Stay stay;
+    };
 
     bool filterPage(QWidget* page, QEvent* event);
+    void coverSidePanels();
     void share();
     void shareWidth(int canvasWidth);
     void shareHeight(int leastHeight);
@@ -75,14 +77,14 @@ private:
     QSettings& settings_;
     QBoxLayout* canvasRow_ = new QHBoxLayout; // The dock stands at the end of this or the next.
     QBoxLayout* rows_ = new QVBoxLayout;
-    QBoxLayout* body_ = new QHBoxLayout;
+    QBoxLayout* middle_ = new QHBoxLayout;
+    QBoxLayout* right_ = new QVBoxLayout;
     QBoxLayout* all_ = nullptr;
-    QList<QWidget*> sidePanels_, bottomPanels_, bars_, pages_;
+    QList<SidePanel> sidePanels_; // The one that was shown last comes first.
+    QList<QWidget*> bottomPanels_, bars_, pages_;
     const QWidget* lowPage_ = nullptr;
     views::Theme theme_ = views::Theme::Light;
-    Cards cards_ = Cards::WhereRoomIs;
     bool presenting_ = false;
-    bool building_ = false;
 };
 
 } // namespace maqueta::app

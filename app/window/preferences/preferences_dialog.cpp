@@ -2,6 +2,8 @@
 
 #include "views/style/file_names.h"
 
+#include <QAction>
+#include <QCheckBox>
 #include <QDialogButtonBox>
 #include <QEvent>
 #include <QHBoxLayout>
@@ -83,6 +85,19 @@ PreferencesDialog::PreferencesDialog(Preferences& preferences, QWidget* parent)
         preferences_.setMotion(static_cast<MotionChoice>(row));
         Q_EMIT motionChosen();
     });
+}
+
+void PreferencesDialog::addSwitch(QAction* action) {
+    auto* box = new QCheckBox(this);
+    const auto follow = [=] {
+        box->setText(action->text());
+        box->setChecked(action->isChecked());
+        box->setEnabled(action->isEnabled());
+    };
+    follow();
+    connect(action, &QAction::changed, box, follow);
+    connect(box, &QCheckBox::clicked, action, &QAction::trigger);
+    form_->addRow(box);
 }
 
 void PreferencesDialog::retranslate() {

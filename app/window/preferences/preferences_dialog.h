@@ -18,6 +18,7 @@ class PreferencesDialog : public QDialog {
 
 public:
     PreferencesDialog(Preferences& preferences, QWidget* parent);
+    void addSwitch(QAction* action); // A check box that follows and triggers it.
     // What going back in time takes at the moment, in bytes.
     void setMemoryUsed(std::size_t bytes);
 

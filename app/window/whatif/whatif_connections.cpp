@@ -3,6 +3,8 @@
 #include "app/platform/files.h"
 #include "app/session/whatif/whatif_desk.h"
 #include "app/window/files/document_files.h"
+#include "app/window/frame/selection.h"
+#include "app/window/frame/view_commands.h"
 #include "app/window/panels/dock_pages.h"
 #include "app/window/panels/window_layout.h"
 #include "views/canvas/canvas_view.h"
@@ -30,33 +32,60 @@ constexpr std::int64_t mostNodesSearchedUnasked = 300;
 
 } // namespace
 
-WhatIfConnections::WhatIfConnections(const CourseViews& views, std::function<bool()> keyIsTaken)
-    : QObject(views.window)
-    , views_(views)
-    , keyIsTaken_(std::move(keyIsTaken))
-    , panel_(new views::WhatIfPanel(views.window->centralWidget()))
-    , page_(new views::WeakSpotsPage(views.dock))
-    , fleet_(views.canvas->findChild<views::FleetTool*>())
+WhatIfConnections::WhatIfConnections(Workspace& workspace)
+    : Feature(workspace)
+    , panel_(new views::WhatIfPanel(workspace.window->centralWidget()))
+    , page_(new views::WeakSpotsPage(workspace.dock))
+    , fleet_(workspace.canvas->findChild<views::FleetTool*>())
     , key_(new QAction(this)) {
-    views.layout->addSidePanel(panel_);
-    views.layout->keepDockLowFor(page_);
+    workspace.layout->addSidePanel(panel_);
+    workspace.layout->keepDockLowFor(page_);
     page_->hide();
     key_->setAutoRepeat(false);
-    views.window->addAction(key_);
+    workspace.window->addAction(key_);
     const auto restyle = [this] {
-        panel_->setLook(views_.layout->theme(), views_.layout->isPresenting());
-        page_->setTheme(views_.layout->theme());
+        panel_->setLook(workspace_.layout->theme(), workspace_.layout->isPresenting());
+        page_->setTheme(workspace_.layout->theme());
     };
     restyle();
-    connect(views.layout, &WindowLayout::lookChanged, this, restyle);
-    connect(views.session, &Session::changed, this, &WhatIfConnections::showMoment);
+    connect(workspace.layout, &WindowLayout::lookChanged, this, restyle);
     // The window has chosen its own subject for the document by then.
-    connect(views.files, &DocumentFiles::opened, this, &WhatIfConnections::showOpened,
+    connect(workspace.files, &DocumentFiles::opened, this, &WhatIfConnections::showOpened,
             Qt::QueuedConnection);
     connect(key_, &QAction::triggered, this, &WhatIfConnections::toggleSide);
     connect(fleet_, &views::FleetTool::lossWanted, this, &WhatIfConnections::loseColumn);
     connectPanel();
     connectPage();
+}
+
+std::vector<Action> WhatIfConnections::actions() {
+    using enum QuestionMenu::Kind;
+    const auto question = [this](std::string_view id, const QString& text,
+                                 const std::vector<QuestionMenu::Kind>& kinds) {
+        return Action{
+            id, text, {}, [=, this] { choose(kinds, workspace_.registry->action(id)->text()); }};
+    };
+    return {
+        Action::menu("whatIf", tr("What if"),
+                     "whatIfPanel - whatIfLost whatIfDrained whatIfUpgraded whatIfScaled whatIfFit "
+                     "weakSpots - todayOrAfterwards watchWhatIf saveReport"),
+        {"whatIfPanel",
+         tr("The panel “What if…”"),
+         {},
+         [this] { togglePanel(); },
+         [this] { return isOpen(); }},
+        question("whatIfLost", tr("Lose zone, pool or node…"), {LoseZone, LosePool, LoseNode}),
+        question("whatIfDrained", tr("Drain nodes…"), {Drain}),
+        question("whatIfUpgraded", tr("Upgrade node by node…"), {Upgrade}),
+        question("whatIfScaled", tr("Scale a workload…"), {Scale}),
+        {"whatIfFit", tr("How many more fit?"), {}, [this] { chooseFit(); }},
+        {"weakSpots", tr("Weak spots"), {}, [this] { showWeakSpots(); }},
+        {"todayOrAfterwards", tr("Today or afterwards"), {}, [this] { toggleSide(); }},
+        {"watchWhatIf", tr("Watch it happen"), {}, [this] { watch(); }},
+        {"saveReport", tr("Save as a report…"), {}, [this] { saveReport(); }},
+        // T is a shortcut only while there is an answer, because Record has it, too.
+        Action::handledByView("T", tr("What if: today or afterwards")),
+    };
 }
 
 void WhatIfConnections::connectPanel() {
@@ -66,14 +95,14 @@ void WhatIfConnections::connectPanel() {
             const auto chosen = [this, also](const whatif::Change& change) {
                 also ? askAlso(change) : ask({.changes = {change}});
             };
-            QuestionMenu(choices, chosen, views_.window).popUp(at);
+            QuestionMenu(choices, chosen, workspace_.window).popUp(at);
         });
     });
     connect(panel_, &WhatIfPanel::questionWanted, this, &WhatIfConnections::ask);
     connect(panel_, &WhatIfPanel::askAgainWanted, this, [this] { tell(&WhatIfDesk::askAgain); });
     connect(panel_, &WhatIfPanel::cancelWanted, this,
             [this] { tell(&WhatIfDesk::cancelQuestion); });
-    connect(panel_, &WhatIfPanel::cancelWindingWanted, views_.session, &Session::cancelRun);
+    connect(panel_, &WhatIfPanel::cancelWindingWanted, workspace_.session, &Session::cancelRun);
     connect(panel_, &WhatIfPanel::fitChoiceWanted, this, &WhatIfConnections::chooseFit);
     connect(panel_, &WhatIfPanel::fitWanted, this, &WhatIfConnections::askFit);
     connect(panel_, &WhatIfPanel::cancelFitWanted, this, [this] { tell(&WhatIfDesk::cancelFit); });
@@ -83,8 +112,8 @@ void WhatIfConnections::connectPanel() {
     connect(panel_, &WhatIfPanel::whyWanted, this, [this](const whatif::Evidence& evidence) {
         const views::Part part = views::partOfEvidence(evidence);
         if (!part) return;
-        views_.session->whatIf([at = evidence.at](WhatIfDesk& desk) { desk.showAt(at); });
-        Q_EMIT whyWanted(part);
+        workspace_.session->whatIf([at = evidence.at](WhatIfDesk& desk) { desk.showAt(at); });
+        workspace_.selection->showWhy(part);
     });
     connect(panel_, &WhatIfPanel::yamlWanted, this, [this] {
         if (!state_->remedy) return;
@@ -101,20 +130,20 @@ void WhatIfConnections::connectPanel() {
 void WhatIfConnections::connectPage() {
     using views::WeakSpotsPage;
     connect(page_, &WeakSpotsPage::titleChanged, this,
-            [this] { views_.dock->setName(page_, page_->title()); });
-    connect(views_.dock, &views::Dock::closeWanted, this, [this](const QWidget* page) {
+            [this] { workspace_.dock->setName(page_, page_->title()); });
+    connect(workspace_.dock, &views::Dock::closeWanted, this, [this](const QWidget* page) {
         if (page != page_) return;
         tell(&WhatIfDesk::cancelSearch);
-        views_.dock->removePage(page_);
+        workspace_.dock->removePage(page_);
     });
     connect(page_, &WeakSpotsPage::searchWanted, this, [this] { tell(&WhatIfDesk::search); });
     connect(page_, &WeakSpotsPage::cancelWanted, this, [this] { tell(&WhatIfDesk::cancelSearch); });
-    connect(page_, &WeakSpotsPage::partWanted, this, &WhatIfConnections::partWanted);
+    connect(page_, &WeakSpotsPage::partWanted, workspace_.selection, &Selection::showDetails);
     connect(page_, &WeakSpotsPage::questionWanted, this, &WhatIfConnections::ask);
     connect(page_, &WeakSpotsPage::remedyWanted, this, [this](const whatif::WeakSpot& spot) {
         if (!open()) return;
-        Q_EMIT began();
-        views_.session->whatIf([spot](WhatIfDesk& desk) { desk.tryRemedy(spot); });
+        showWorkloads();
+        workspace_.session->whatIf([spot](WhatIfDesk& desk) { desk.tryRemedy(spot); });
     });
     connect(page_, &WeakSpotsPage::remediesWanted, this, [this] {
         if (state_->spots)
@@ -123,12 +152,12 @@ void WhatIfConnections::connectPage() {
 }
 
 void WhatIfConnections::tell(void (WhatIfDesk::*wish)()) {
-    views_.caption->notify({}, false); // A notice would hide the answer.
-    views_.session->whatIf(wish);
+    workspace_.caption->notify({}, false); // A notice would hide the answer.
+    workspace_.session->whatIf(wish);
 }
 
 void WhatIfConnections::withChoices(std::function<void(const whatif::Choices&)> then) {
-    views_.session->whatIf([this, then = std::move(then)](const WhatIfDesk& desk) {
+    workspace_.session->whatIf([this, then = std::move(then)](const WhatIfDesk& desk) {
         QMetaObject::invokeMethod(
             this, [then, choices = desk.choices()] { then(choices); }, Qt::QueuedConnection);
     });
@@ -137,26 +166,49 @@ void WhatIfConnections::withChoices(std::function<void(const whatif::Choices&)> 
 // --- what is shown
 
 void WhatIfConnections::showOpened() {
-    const auto moment = views_.session->latest();
+    const auto moment = workspace_.session->latest();
     const bool imported = moment && moment->origin && !moment->exercise;
     panel_->setVisible(imported);
-    views_.dock->removePage(page_);
-    showMoment();
+    workspace_.dock->removePage(page_);
+    workspace_.refresh();
     if (!imported) return;
-    Q_EMIT began();
+    showWorkloads();
     if (moment->origin->nodes <= mostNodesSearchedUnasked) showWeakSpots();
 }
 
-void WhatIfConnections::showMoment() {
-    const auto moment = views_.session->latest();
-    if (!moment || !moment->whatIf) return;
-    panel_->setOrigin(moment->origin);
-    if (std::exchange(state_, moment->whatIf) != moment->whatIf) {
+void WhatIfConnections::showWorkloads() {
+    workspace_.selection->closeDetailsUnlessPinned();
+    workspace_.view->setSubject(cluster::Subject::Workloads);
+}
+
+void WhatIfConnections::prepare(const Moment& moment, Display& display) {
+    const views::WhatIfState* state = moment.whatIf.get();
+    if (!state) return;
+    if (state->end) {
+        display.frame.picture = state->end;
+        display.frame.transits = nullptr;
+        display.frame.settled = true;
+    }
+    if (state->speaks) display.tell(moment.frame.caption);
+    if (state->winding) display.progress.reset(); // The panel tells of it.
+    if (!state->afterwards || moment.run) return;
+    const diagram::MovieMap& film = *moment.frame.film;
+    display.timeline.framed = {film.movieAt(state->answer->began),
+                               film.movieAt(state->answer->ended)};
+    for (const whatif::Milestone& one : state->answer->milestones)
+        display.timeline.milestones.push_back(
+            {film.movieAt(one.from), film.movieAt(one.to), views::sentenceText(one.says)});
+}
+
+void WhatIfConnections::setMoment(const Moment& moment) {
+    if (!moment.whatIf) return;
+    panel_->setOrigin(moment.origin);
+    if (std::exchange(state_, moment.whatIf) != moment.whatIf) {
         panel_->setState(*state_);
         page_->setState(*state_);
     }
-    const bool free = !keyIsTaken_();
-    fleet_->setAsksWhatIf(free && !moment->exercise && (isOpen() || moment->origin));
+    const bool free = !workspace_.registry->isChecked("record");
+    fleet_->setAsksWhatIf(free && !moment.exercise && (isOpen() || moment.origin));
     key_->setShortcut(free && state_->answer ? QKeySequence(Qt::Key_T) : QKeySequence());
 }
 
@@ -165,19 +217,19 @@ bool WhatIfConnections::isOpen() const {
 }
 
 bool WhatIfConnections::open() {
-    const auto moment = views_.session->latest();
+    const auto moment = workspace_.session->latest();
     if (!moment) return false;
     if (moment->exercise || moment->lesson.isExercise) {
-        views_.caption->notify(tr("An exercise has no what-ifs."), true);
+        workspace_.caption->notify(tr("An exercise has no what-ifs."), true);
         return false;
     }
-    panel_->show();
-    showMoment();
+    workspace_.layout->showSidePanel(panel_);
+    workspace_.refresh();
     return true;
 }
 
 void WhatIfConnections::close() {
-    if (panel_->isAncestorOf(views_.window->focusWidget())) views_.canvas->setFocus();
+    if (panel_->isAncestorOf(workspace_.window->focusWidget())) workspace_.canvas->setFocus();
     panel_->hide();
     tell(&WhatIfDesk::close);
 }
@@ -189,19 +241,19 @@ void WhatIfConnections::togglePanel() {
 
 void WhatIfConnections::showWeakSpots() {
     if (!open()) return;
-    views_.dock->addPassingPage(page_);
-    views_.dock->setName(page_, page_->title());
-    views_.dock->open(page_);
-    if (!state_->spots && !state_->searching) views_.session->whatIf(&WhatIfDesk::search);
+    workspace_.dock->addPassingPage(page_);
+    workspace_.dock->setName(page_, page_->title());
+    workspace_.dock->open(page_);
+    if (!state_->spots && !state_->searching) workspace_.session->whatIf(&WhatIfDesk::search);
 }
 
 // --- questions
 
 void WhatIfConnections::ask(const whatif::Question& question) {
     if (!open()) return;
-    views_.caption->notify({}, false);
-    Q_EMIT began();
-    views_.session->whatIf([question](WhatIfDesk& desk) { desk.ask(question); });
+    workspace_.caption->notify({}, false);
+    showWorkloads();
+    workspace_.session->whatIf([question](WhatIfDesk& desk) { desk.ask(question); });
 }
 
 void WhatIfConnections::askAlso(const whatif::Change& change) {
@@ -212,8 +264,8 @@ void WhatIfConnections::askAlso(const whatif::Change& change) {
 }
 
 void WhatIfConnections::askFit(const whatif::Workload& workload) {
-    views_.caption->notify({}, false);
-    views_.session->whatIf([workload](WhatIfDesk& desk) { desk.askFit(workload); });
+    workspace_.caption->notify({}, false);
+    workspace_.session->whatIf([workload](WhatIfDesk& desk) { desk.askFit(workload); });
 }
 
 void WhatIfConnections::choose(const std::vector<QuestionMenu::Kind>& kinds,
@@ -221,14 +273,14 @@ void WhatIfConnections::choose(const std::vector<QuestionMenu::Kind>& kinds,
     if (!open()) return;
     withChoices([this, kinds, prompt](const whatif::Choices& choices) {
         const auto chosen = [this](const whatif::Change& change) { ask({.changes = {change}}); };
-        QuestionMenu(choices, chosen, views_.window).search(kinds, prompt);
+        QuestionMenu(choices, chosen, workspace_.window).search(kinds, prompt);
     });
 }
 
 void WhatIfConnections::chooseFit() {
     if (!open()) return;
     withChoices([this](const whatif::Choices& choices) {
-        QuestionMenu::searchWorkloads(choices, views_.window,
+        QuestionMenu::searchWorkloads(choices, workspace_.window,
                                       [this](const whatif::Workload& one) { askFit(one); });
     });
 }
@@ -247,21 +299,23 @@ void WhatIfConnections::loseColumn(const QString& label, const QString& value,
     ask(question);
 }
 
-void WhatIfConnections::fillMenu(QMenu& menu, const views::Part& part) {
-    const auto moment = views_.session->latest();
+void WhatIfConnections::fillPartMenu(QMenu& menu, const views::Part& part, QPoint) {
+    const auto moment = workspace_.session->latest();
     if (part.kind != views::Part::Kind::Machine || !moment || moment->exercise) return;
     const whatif::Nodes node{"node", part.machine.toStdString()};
     const cluster::MachinePicture* machine = moment->frame.picture->machine(node.value);
     if (!machine || !machine->registered) return;
     menu.addSeparator();
-    menu.addAction(tr("What if it is lost?"), this,
-                   [this, node] { ask({.changes = {whatif::Lose{node}}}); });
-    menu.addAction(tr("What if it is drained?"), this,
-                   [this, node] { ask({.changes = {whatif::Drain{node}}}); });
+    QMenu* below = menu.addMenu(tr("What if"));
+    below->addAction(tr("What if it is lost?"), this,
+                     [this, node] { ask({.changes = {whatif::Lose{node}}}); });
+    below->addAction(tr("What if it is drained?"), this,
+                     [this, node] { ask({.changes = {whatif::Drain{node}}}); });
 }
 
 bool WhatIfConnections::needsAnswer() {
-    if (!state_->answer) views_.caption->notify(tr("Ask a question in “What if…” first."), true);
+    if (!state_->answer)
+        workspace_.caption->notify(tr("Ask a question in “What if…” first."), true);
     return !state_->answer;
 }
 
@@ -277,10 +331,10 @@ void WhatIfConnections::watch() {
 
 QString WhatIfConnections::askPath(const QString& title, const QString& filter,
                                    const QString& name) {
-    QFileDialog dialog(views_.window, title, {}, filter);
+    QFileDialog dialog(workspace_.window, title, {}, filter);
     dialog.setAcceptMode(QFileDialog::AcceptSave);
     dialog.setDefaultSuffix(QFileInfo(name).suffix());
-    if (const QString& own = views_.files->path(); !own.isEmpty())
+    if (const QString& own = workspace_.files->path(); !own.isEmpty())
         dialog.setDirectory(QFileInfo(own).dir());
     dialog.selectFile(name);
     return dialog.exec() == QDialog::Accepted ? dialog.selectedFiles().constFirst() : QString();
@@ -288,7 +342,7 @@ QString WhatIfConnections::askPath(const QString& title, const QString& filter,
 
 void WhatIfConnections::showYaml(const QString& title, const std::string& yaml,
                                  const QString& caveat) {
-    auto* box = new views::NoteBox(title, views_.window);
+    auto* box = new views::NoteBox(title, workspace_.window);
     box->addWords({}, caveat);
     box->addCode(views::toQString(yaml));
     connect(
@@ -308,8 +362,8 @@ void WhatIfConnections::showYaml(const QString& title, const std::string& yaml,
 
 void WhatIfConnections::tellSaved(const views::ExportOutcome& outcome, const QString& path) {
     const bool failed = outcome.kind == views::ExportOutcome::Kind::Failed;
-    views_.caption->notify(failed ? outcome.why : tr("Saved: %1").arg(views::shownPath(path)),
-                           failed);
+    workspace_.caption->notify(failed ? outcome.why : tr("Saved: %1").arg(views::shownPath(path)),
+                               failed);
 }
 
 void WhatIfConnections::saveReport() {
@@ -319,7 +373,7 @@ void WhatIfConnections::saveReport() {
     const QString path = askPath(tr("Save as a report"), tr("Reports (*.pdf)"),
                                  views::portableFileName(about, QStringLiteral(".pdf")));
     if (path.isEmpty()) return;
-    views_.session->whatIf([this, path](WhatIfDesk& desk) {
+    workspace_.session->whatIf([this, path](WhatIfDesk& desk) {
         QMetaObject::invokeMethod(
             this, [this, path, frame = desk.frameForReport()] { writeReport(frame, path); },
             Qt::QueuedConnection);
@@ -327,7 +381,7 @@ void WhatIfConnections::saveReport() {
 }
 
 void WhatIfConnections::writeReport(const views::Frame& frame, const QString& path) {
-    const auto moment = views_.session->latest();
+    const auto moment = workspace_.session->latest();
     const auto state = state_;
     std::optional<whatif::Answer> answer;
     if (state->answer) answer = *state->answer;
@@ -337,7 +391,7 @@ void WhatIfConnections::writeReport(const views::Frame& frame, const QString& pa
         answer->headline = state->remedy->tried->says;
     }
     const views::Report report{.frame = frame,
-                               .name = QFileInfo(views_.files->path()).completeBaseName(),
+                               .name = QFileInfo(workspace_.files->path()).completeBaseName(),
                                .origin = moment->origin.get(),
                                .answer = answer ? &*answer : nullptr,
                                .weakSpots = state->spots.get()};

@@ -1,8 +1,7 @@
 // These connections join the panel "What if…" and the table of weak spots to the session's desk.
-// The window owns them, and its session ends before they do.
 #pragma once
 
-#include "app/window/course/course_views.h"
+#include "app/window/feature.h"
 #include "app/window/whatif/question_menu.h"
 #include "views/canvas/part.h"
 #include "views/whatif/whatif_state.h"
@@ -19,14 +18,18 @@ namespace maqueta::app {
 
 class WhatIfDesk;
 
-class WhatIfConnections final : public QObject {
+class WhatIfConnections final : public Feature {
     Q_OBJECT
 
 public:
-    // `keyIsTaken` says whether something else needs the key T.
-    WhatIfConnections(const CourseViews& views, std::function<bool()> keyIsTaken);
+    explicit WhatIfConnections(Workspace& workspace);
 
-    // The window's actions call these.
+    std::vector<Action> actions() override;
+    void fillPartMenu(QMenu& menu, const views::Part& part, QPoint at) override;
+    void prepare(const Moment& moment, Display& display) override;
+    void setMoment(const Moment& moment) override;
+
+private:
     bool isOpen() const;
     void togglePanel();
     void choose(const std::vector<QuestionMenu::Kind>& kinds, const QString& prompt);
@@ -35,18 +38,10 @@ public:
     void toggleSide();
     void watch();
     void saveReport();
-    void fillMenu(QMenu& menu, const views::Part& part);
-
-Q_SIGNALS:
-    void began(); // The board is to show the nodes and their pods.
-    void partWanted(const maqueta::views::Part& part);
-    void whyWanted(const maqueta::views::Part& part);
-
-private:
+    void showWorkloads();
     void connectPanel();
     void connectPage();
     void showOpened();
-    void showMoment();
     bool open(); // In an exercise it refuses, and says so.
     void close();
     bool needsAnswer();
@@ -61,8 +56,6 @@ private:
     void tellSaved(const views::ExportOutcome& outcome, const QString& path);
     void writeReport(const views::Frame& frame, const QString& path);
 
-    CourseViews views_;
-    std::function<bool()> keyIsTaken_;
     views::WhatIfPanel* panel_;
     views::WeakSpotsPage* page_;
     views::FleetTool* fleet_;

@@ -3,6 +3,7 @@
 #include "test_program.h"
 #include "views/charts/chart.h"
 #include "views/charts/charts_page.h"
+#include "views/guide/what_happened_panel.h"
 #include "views/style/fonts.h"
 #include "views/style/system_keys.h"
 #include "window/window_stage.h"
@@ -57,17 +58,33 @@ private Q_SLOTS:
         views::setPanelScale(1);
     }
 
-    void theLessonCardsGoWithTheFirstActAndCanComeBack() {
-        const auto* cards = child<views::LessonStrip>();
-        QVERIFY(cards->isVisible());
-        stage_.session().act(cluster::PowerOff{"worker-4"});
-        QTRY_VERIFY_WITH_TIMEOUT(!cards->isVisible(), waitMs);
-        stage_.session().undo();
-        stage_.session().pause();
-        stage_.settle();
-        QVERIFY(!cards->isVisible());
-        choose("lessonStrip");
-        QVERIFY(cards->isVisible());
+    void thePictureHasItsHeightAndTheTransportNeverMoves() {
+        QVERIFY(stage_.canvas()->height() >= 600);
+        const auto places = [&] {
+            return QList{placeOf(stage_.window().captionStrip()),
+                         placeOf(stage_.window().timeline())};
+        };
+        const QList<QRect> before = places();
+        for (const char* id :
+             {"events", "editPanel", "charts", "inspector", "whatHappened", "application"}) {
+            choose(id);
+            QCOMPARE(places(), before);
+        }
+        choose("whatHappened");
+        choose("inspector");
+        choose("controlPlane");
+        dock()->close();
+    }
+
+    void onePanelAtTheRightCoversTheOthers() {
+        const QWidget *details = child<views::Inspector>(),
+                      *story = child<views::WhatHappenedPanel>();
+        choose("inspector");
+        choose("whatHappened");
+        QVERIFY(story->isVisible() && !details->isVisible());
+        choose("whatHappened");
+        QVERIFY(!story->isVisible() && details->isVisible());
+        choose("inspector");
     }
 
     void theDockYieldsHoweverFarItIsDragged() {

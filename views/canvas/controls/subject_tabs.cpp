@@ -10,9 +10,9 @@
 #include "views/style/system_keys.h"
 #include "views/style/texts.h"
 
-#include <QEvent>
-#include <QHBoxLayout>
+#include <QKeyEvent>
 #include <QPainter>
+#include <QToolTip>
 
 #include <algorithm>
 #include <cmath>
@@ -22,13 +22,7 @@
 namespace maqueta::views {
 namespace {
 
-constexpr int tabHeight = 34;
-
-struct Line {
-    QString says;
-    bool news = false;
-    QStringList brief = {}; // A narrow tab says the first of these that fits.
-};
+using Line = SubjectTabs::Line;
 
 Line controlPlaneLine(const cluster::Picture& now) {
     int all = 0, serving = 0;
@@ -37,11 +31,12 @@ Line controlPlaneLine(const cluster::Picture& now) {
             ++all;
             serving += p.running && p.healthy;
         }
-    if (now.etcdLeader < 0) return {CanvasText::tr("etcd has no leader"), true};
+    if (now.etcdLeader < 0)
+        return {CanvasText::tr("etcd has no leader"), true, {CanvasText::tr("no leader")}};
     if (serving == all &&
         std::ranges::any_of(now.machines, [](const auto& m) { return m.spec.managed; }))
         return {CanvasText::tr("a guess")};
-    return {CanvasText::tr("%1 of %2").arg(serving).arg(all), serving < all};
+    return {CanvasText::tr("%1 of %2 up").arg(serving).arg(all), serving < all};
 }
 
 // Among many workloads the name of one would hide the others.
@@ -118,137 +113,115 @@ Line applicationLine(const application::Graph* graph) {
     const QString problems = graph->problems.size() == 1
                                  ? CanvasText::tr("1 problem")
                                  : CanvasText::tr("%1 problems").arg(graph->problems.size());
-    return {spaces + QStringLiteral(" · ") + problems, true, {problems}};
+    return {problems, true};
 }
 
 } // namespace
 
-SubjectTab::SubjectTab(int key, QWidget* parent) : QAbstractButton(parent), key_(key) {
-    setCheckable(true);
+SubjectTabs::SubjectTabs(QWidget* parent) : QTabBar(parent) {
     setFocusPolicy(Qt::TabFocus);
-    setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Fixed);
-    setCursor(Qt::PointingHandCursor);
+    setUsesScrollButtons(false);
+    setExpanding(false);
+    setSizePolicy(QSizePolicy::Fixed, QSizePolicy::Fixed);
+    for (std::size_t i = 0; i < lines_.size(); ++i) addTab({});
+    retranslate();
+    const auto choose = [this](int index) {
+        if (index >= 0) Q_EMIT chosen(static_cast<cluster::Subject>(index));
+    };
+    connect(this, &QTabBar::currentChanged, this, choose);
+    // The view in front may lie behind a page.
+    connect(this, &QTabBar::tabBarClicked, this, [=, this](int index) {
+        if (index == currentIndex()) choose(index);
+    });
 }
 
-void SubjectTab::setState(const QString& name, const QString& says, bool news,
-                          const QStringList& brief) {
-    if (name == text() && says == says_ && news == news_) return;
-    setText(name);
-    says_ = says;
-    brief_ = brief;
-    news_ = news;
-    setAccessibleDescription(says);
-    const QString keys = withSystemKeys(QStringLiteral("%1, Alt+%1").arg(key_));
-    setToolTip(shownAsIs(QStringLiteral("%1: %2 (%3)").arg(name, says, keys)));
+void SubjectTabs::retranslate() {
+    setAccessibleName(CanvasText::tr("Views"));
+    const QString names[] = {CanvasText::tr("Control plane"), CanvasText::tr("Workloads"),
+                             CanvasText::tr("Traffic"), CanvasText::tr("Application")};
+    for (int i = 0; i < count(); ++i) setTabText(i, names[i]);
+}
+
+void SubjectTabs::setFrame(const Frame& frame) {
+    picture_ = frame.picture;
+    const std::array lines{controlPlaneLine(*picture_), workloadsLine(*picture_),
+                           trafficLine(*picture_), applicationLine(frame.application.get())};
+    if (std::exchange(lines_, lines) == lines) return;
+    for (int i = 0; i < count(); ++i)
+        setTabToolTip(i, lines_.at(std::size_t(i)).says); // for screen readers
     update();
-}
-
-void SubjectTab::setLook(Theme theme, double enlarged) {
-    theme_ = theme;
-    enlarged_ = enlarged;
-    setFixedHeight(scaled(int(std::lround(tabHeight * enlarged))));
-    update();
-}
-
-void SubjectTab::paintEvent(QPaintEvent*) {
-    QPainter p(this);
-    p.setRenderHint(QPainter::Antialiasing);
-    const bool front = isChecked();
-    const bool marked = hasFocus() || (news_ && !front);
-    const Tone line = marked ? Tone::Leader : front ? Tone::Ink : Tone::Border;
-    p.setPen(QPen(colour(line, theme_), front || marked ? 2 : 1));
-    p.setBrush(colour(front ? Tone::Panel : Tone::Hover, theme_));
-    p.drawRoundedRect(QRectF(rect()).adjusted(1, 1, -1, -1), 9, 9);
-    // The letters of all tabs shrink alike, until the longest name has room.
-    double px = panelPixels(13 * enlarged_), longest = 1;
-    for (const SubjectTab* tab : parent()->findChildren<SubjectTab*>())
-        longest =
-            std::max(longest, QFontMetricsF(textFont(px, semiBold)).horizontalAdvance(tab->text()));
-    const double margin = std::clamp((width() - longest) / 2, 6.0, 14.0);
-    px = std::clamp(std::floor(px * (width() - 2 * margin) / longest), 12.0, px);
-    const QFont bold = textFont(px, semiBold), plain = textFont(px);
-    const double base = height() / 2.0 + QFontMetricsF(bold).capHeight() / 2;
-    p.setFont(bold);
-    p.setPen(colour(Tone::Ink, theme_));
-    p.drawText(QPointF(margin, base),
-               QFontMetricsF(bold).elidedText(text(), Qt::ElideRight, width() - margin - 4));
-    double x = margin + QFontMetricsF(bold).horizontalAdvance(text()) + 12;
-    const double side = scaled(int(20 * enlarged_));
-    const QRectF key(width() - margin - side, (height() - side) / 2, side, side);
-    if (x > key.left()) return; // a narrow tab has room for its name alone
-    p.setPen(QPen(colour(Tone::Border, theme_), 1));
-    p.setBrush(Qt::NoBrush);
-    p.drawRoundedRect(key, 4, 4);
-    p.setFont(panelFont(12 * enlarged_));
-    p.setPen(colour(Tone::InkSoft, theme_));
-    p.drawText(key, Qt::AlignCenter, QString::number(key_));
-    p.setFont(plain);
-    p.setPen(colour(news_ ? Tone::Ink : Tone::InkSoft, theme_));
-    const QFontMetricsF metrics(plain);
-    const double room = key.left() - 8 - x;
-    QString says = says_;
-    for (const QString& shorter : std::as_const(brief_))
-        if (metrics.horizontalAdvance(says) > room) says = shorter;
-    // A few letters say nothing, and the tip has all of it.
-    if (room < std::min(metrics.horizontalAdvance(says), 10 * metrics.averageCharWidth())) return;
-    p.drawText(QPointF(x, base), metrics.elidedText(says, Qt::ElideRight, room));
-}
-
-SubjectTabs::SubjectTabs(QWidget* parent)
-    : QWidget(parent)
-    , tabs_{new SubjectTab(1, this), new SubjectTab(2, this), new SubjectTab(3, this),
-            new SubjectTab(4, this)} {
-    setObjectName(QStringLiteral("subjects"));
-    setAttribute(Qt::WA_StyledBackground);
-    auto* row = new QHBoxLayout(this);
-    row->setContentsMargins(16, 5, 16, 3);
-    row->setSpacing(8);
-    for (std::size_t i = 0; i < tabs_.size(); ++i) {
-        row->addWidget(tabs_[i]);
-        connect(tabs_[i], &QAbstractButton::clicked, this, [this, i] {
-            settle(); // a second click does not take it back
-            Q_EMIT chosen(static_cast<cluster::Subject>(i));
-        });
-    }
-    settle();
-}
-
-void SubjectTabs::setPicture(const cluster::Picture& picture, const application::Graph* graph) {
-    const Line control = controlPlaneLine(picture), workloads = workloadsLine(picture),
-               traffic = trafficLine(picture);
-    tabs_[0]->setState(CanvasText::tr("Control plane"), control.says, control.news);
-    tabs_[1]->setState(CanvasText::tr("Workloads"), workloads.says, workloads.news,
-                       workloads.brief);
-    tabs_[2]->setState(CanvasText::tr("Traffic"), traffic.says, traffic.news, traffic.brief);
-    const Line built = applicationLine(graph);
-    tabs_[3]->setState(CanvasText::tr("Application"), built.says, built.news, built.brief);
 }
 
 void SubjectTabs::setSubject(cluster::Subject subject) {
-    subject_ = subject;
-    settle();
+    const QSignalBlocker quiet(this);
+    setCurrentIndex(int(subject));
 }
 
 void SubjectTabs::setTheme(Theme theme) {
     theme_ = theme;
-    settle();
+    update();
 }
 
 void SubjectTabs::setPresenting(bool presenting) {
-    presenting_ = presenting;
-    settle();
+    enlarged_ = presenting ? 1.25 : 1;
+    retranslate(); // QTabBar measures its tabs again for a new text.
 }
 
-void SubjectTabs::changeEvent(QEvent* event) {
-    if (event->type() == QEvent::StyleChange) settle(); // the size of letters, perhaps
-    QWidget::changeEvent(event);
+QString SubjectTabs::tipOf(int index) const {
+    const QString keys = withSystemKeys(QStringLiteral("%1, Alt+%1").arg(index + 1));
+    QStringList lines{QStringLiteral("%1: %2 (%3)").arg(tabText(index), tabToolTip(index), keys)};
+    if (picture_ && index == int(cluster::Subject::Workloads))
+        lines << nodesAndWhy(*picture_) << podsAndWhy(*picture_);
+    lines.removeAll(QString());
+    return shownAsIs(lines.join('\n'));
 }
 
-void SubjectTabs::settle() {
-    constexpr double forProjector = 1.25;
-    for (std::size_t i = 0; i < tabs_.size(); ++i) {
-        tabs_[i]->setChecked(i == static_cast<std::size_t>(subject_));
-        tabs_[i]->setLook(theme_, presenting_ ? forProjector : 1);
+bool SubjectTabs::event(QEvent* event) {
+    if (event->type() == QEvent::LanguageChange) retranslate();
+    if (event->type() == QEvent::ToolTip) {
+        const auto* help = static_cast<QHelpEvent*>(event);
+        if (const int index = tabAt(help->pos()); index >= 0)
+            QToolTip::showText(help->globalPos(), tipOf(index), this, tabRect(index));
+        return true;
+    }
+    // Elsewhere the arrows move time.
+    if (event->type() == QEvent::ShortcutOverride)
+        if (const int key = static_cast<QKeyEvent*>(event)->key();
+            key == Qt::Key_Left || key == Qt::Key_Right)
+            event->accept();
+    return QTabBar::event(event);
+}
+
+QSize SubjectTabs::tabSizeHint(int index) const {
+    const int words =
+        QFontMetrics(panelFont(13 * enlarged_, semiBold)).horizontalAdvance(tabText(index));
+    return {std::max(words + 28, int(96 * enlarged_)), scaled(int(36 * enlarged_))};
+}
+
+void SubjectTabs::paintEvent(QPaintEvent*) {
+    QPainter p(this);
+    p.setRenderHint(QPainter::Antialiasing);
+    p.setPen(Qt::NoPen);
+    p.setBrush(colour(Tone::Hover, theme_));
+    p.drawRoundedRect(rect(), 9, 9);
+    for (int i = 0; i < count(); ++i) {
+        const Line& line = lines_.at(std::size_t(i));
+        const bool front = i == currentIndex(), tells = line.news && !front;
+        const QRectF box = QRectF(tabRect(i)).adjusted(2.5, 2.5, -2.5, -2.5);
+        p.setPen(colour(hasFocus() ? Tone::Leader : Tone::Border, theme_));
+        p.setBrush(colour(Tone::Panel, theme_));
+        if (front) p.drawRoundedRect(box, 7, 7);
+        p.setFont(panelFont(13 * enlarged_, front ? semiBold : medium));
+        p.setPen(colour(front ? Tone::Ink : Tone::InkSoft, theme_));
+        p.drawText(box, tabText(i), Qt::AlignHCenter | (tells ? Qt::AlignTop : Qt::AlignVCenter));
+        if (!tells) continue;
+        p.setFont(panelFont(12 * enlarged_));
+        p.setPen(colour(Tone::Ink, theme_));
+        QString says = line.says;
+        for (const QString& shorter : line.brief)
+            if (p.fontMetrics().horizontalAdvance(says) > box.width()) says = shorter;
+        p.drawText(box, Qt::AlignHCenter | Qt::AlignBottom,
+                   p.fontMetrics().elidedText(says, Qt::ElideRight, int(box.width())));
     }
 }
 

@@ -1,46 +1,30 @@
-// The subjects of the board as tabs above the canvas: what is in front, and how the others are in
-// one line. A tab that has news gets a coloured outline; nothing changes by itself.
+// The switch between the four views. A view that is not in front and has news says so in a second
+// line. No tab ever changes its size for that.
 #pragma once
 
-#include "cluster/picture/picture.h"
-#include "diagram/layout/layout.h"
+#include "views/canvas/frame.h"
 #include "views/style/theme.h"
 
-#include <QAbstractButton>
-#include <QStringList>
-#include <QWidget>
+#include <QTabBar>
 
 #include <array>
 
 namespace maqueta::views {
 
-class SubjectTab final : public QAbstractButton {
+class SubjectTabs final : public QTabBar {
     Q_OBJECT
 
 public:
-    SubjectTab(int key, QWidget* parent);
-    void setState(const QString& name, const QString& says, bool news,
-                  const QStringList& brief = {});
-    void setLook(Theme theme, double enlarged);
+    // How a view is.
+    struct Line {
+        QString says;
+        bool news = false;
+        QStringList brief = {}; // A tab says the first of these that fits, if `says` does not.
+        friend bool operator==(const Line&, const Line&) = default;
+    };
 
-protected:
-    void paintEvent(QPaintEvent* event) override;
-
-private:
-    int key_;
-    QString says_;
-    QStringList brief_;
-    bool news_ = false;
-    Theme theme_ = Theme::Light;
-    double enlarged_ = 1;
-};
-
-class SubjectTabs final : public QWidget {
-    Q_OBJECT
-
-public:
     explicit SubjectTabs(QWidget* parent = nullptr);
-    void setPicture(const cluster::Picture& picture, const application::Graph* graph = nullptr);
+    void setFrame(const Frame& frame);
     void setSubject(cluster::Subject subject);
     void setTheme(Theme theme);
     void setPresenting(bool presenting);
@@ -49,15 +33,19 @@ Q_SIGNALS:
     void chosen(maqueta::cluster::Subject subject);
 
 protected:
-    void changeEvent(QEvent* event) override;
+    bool event(QEvent* event) override;
+    void paintEvent(QPaintEvent* event) override;
+    QSize tabSizeHint(int index) const override;
+    QSize minimumTabSizeHint(int index) const override { return tabSizeHint(index); }
 
 private:
-    void settle();
+    void retranslate();
+    QString tipOf(int index) const;
 
-    std::array<SubjectTab*, 4> tabs_;
-    cluster::Subject subject_ = cluster::Subject::ControlPlane;
+    std::shared_ptr<const cluster::Picture> picture_;
+    std::array<Line, 4> lines_;
     Theme theme_ = Theme::Light;
-    bool presenting_ = false;
+    double enlarged_ = 1;
 };
 
 } // namespace maqueta::views

@@ -233,9 +233,11 @@ void NoteTool::fillMenu(QMenu& menu, const Part& part) {
     const std::pair<Kind, QString> entries[] = {{Kind::Text, tr("Add a note")},
                                                 {Kind::Arrow, tr("Add an arrow")},
                                                 {Kind::Frame, tr("Add a frame")}};
+    QMenu* below = menu.addMenu(tr("Annotate"));
     for (const auto& entry : entries)
-        menu.addAction(entry.second, this,
-                       [this, kind = entry.first, about, at] { begin(newNote(kind, about, at)); });
+        below->addAction(entry.second, this, [this, kind = entry.first, about, at] {
+            begin(newNote(kind, about, at));
+        });
 }
 
 // --- the keyboard

@@ -1,13 +1,17 @@
 #include "app/window/course/browser/course_connections.h"
 
 #include "app/course/lesson_file.h"
+#include "app/window/course/browser/path_sorter.h"
 #include "app/window/files/document_files.h"
+#include "app/window/files/picture_saver.h"
+#include "app/window/panels/dock_pages.h"
 #include "app/window/panels/window_layout.h"
 #include "views/canvas/canvas_view.h"
 #include "views/chrome/caption_strip.h"
 #include "views/lessons/browser/course_browser.h"
 #include "views/lessons/browser/now_you_bar.h"
 #include "views/lessons/lesson_words.h"
+#include "views/lessons/question_bar.h"
 #include "views/style/as_is.h"
 #include "views/style/trace_words.h"
 
@@ -17,12 +21,9 @@
 
 namespace maqueta::app {
 
-CourseConnections::CourseConnections(const CourseViews& views)
-    : QObject(views.window)
-    , views_(views)
-    , shelf_(views.preferences->settings())
-    , nowYou_(new views::NowYouBar) {
-    WindowLayout* layout = views.layout;
+CourseConnections::CourseConnections(Workspace& workspace)
+    : Feature(workspace), shelf_(workspace.preferences->settings()), nowYou_(new views::NowYouBar) {
+    WindowLayout* layout = workspace.layout;
     layout->addBar(nowYou_);
     const auto dress = [this, layout] {
         nowYou_->setLook(layout->theme(), layout->isPresenting());
@@ -32,31 +33,71 @@ CourseConnections::CourseConnections(const CourseViews& views)
     connect(layout, &WindowLayout::lookChanged, this, dress);
     connect(nowYou_, &views::NowYouBar::nextWanted, this, [this] { startAfter(endedId_); });
     const auto closeNowYou = [this] {
-        if (nowYou_->isAncestorOf(views_.window->focusWidget())) views_.canvas->setFocus();
+        if (nowYou_->isAncestorOf(workspace_.window->focusWidget())) workspace_.canvas->setFocus();
         nowYou_->hide();
     };
     connect(nowYou_, &views::NowYouBar::closeWanted, this, closeNowYou);
-    connect(views.files, &DocumentFiles::opened, this, [this, closeNowYou] {
+    connect(workspace.files, &DocumentFiles::opened, this, [this, closeNowYou] {
         endedId_.clear();
         closeNowYou();
     });
     // The first cluster comes first.
-    connect(views.files, &DocumentFiles::opened, &shelf_, &CourseShelf::read,
+    connect(workspace.files, &DocumentFiles::opened, &shelf_, &CourseShelf::read,
             Qt::SingleShotConnection);
-    connect(views.session, &Session::changed, this, &CourseConnections::followLesson);
     connect(&shelf_, &CourseShelf::changed, this, [this] {
         if (browser_) browser_->setState(shelf_.state());
     });
     connect(&shelf_, &CourseShelf::folderAdded, this, &CourseConnections::browse);
-    connect(&shelf_, &CourseShelf::refused, this, &CourseConnections::refuse);
+    connect(&shelf_, &CourseShelf::refused, this, &CourseConnections::refuseOpening);
+    connectWindow();
+}
+
+void CourseConnections::connectWindow() {
+    using views::QuestionBar;
+    const Workspace& w = workspace_;
+    connect(w.question, &QuestionBar::answered, w.session, &Session::answerQuestion);
+    connect(w.question, &QuestionBar::skipped, w.session, &Session::skipQuestion);
+    connect(w.question, &QuestionBar::roomTaken, w.caption, &views::CaptionStrip::keepFree);
+    connect(w.question, &QuestionBar::lessonWanted, this, &CourseConnections::startVariant);
+    connect(w.dock, &DockPages::courseWanted, this, &CourseConnections::browse);
+    connect(w.paths, &PathSorter::lesson, this, &CourseConnections::start);
+    connect(w.paths, &PathSorter::course, this, [this](const QString& folder) {
+        overCluster([this, folder] { shelf_.addFolder(folder); });
+    });
+}
+
+std::vector<Action> CourseConnections::actions() {
+    const auto lessonKeys = [](const QString& keys, const QString& text) {
+        return Action::handledByView(keys, text, "lessonKeys");
+    };
+    const auto showDemonstrations = [this] {
+        workspace_.registry->action("demonstrations")
+            ->menu()
+            ->popup(workspace_.canvas->mapToGlobal(QPoint()));
+    };
+    return {
+        {"course", tr("Course…"), {}, [this] { browse(); }},
+        Action::provider("nextLesson", [this](QMenu& menu) { fillNext(menu); }),
+        Action::provider("demonstrationList", [this](QMenu& menu) { fillDemonstrations(menu); }),
+        {"lessonStrip", tr("Choose a demonstration"), {}, showDemonstrations},
+        {"openLesson", tr("Open a lesson…"), {}, [this] { chooseLesson(); }},
+        {"openCourse", tr("Open a course folder…"), {}, [this] { chooseFolder(); }},
+        lessonKeys("H", tr("Exercise: open a hint")),
+    };
+}
+
+void CourseConnections::overCluster(const std::function<void()>& show) {
+    if (session().latest()) return show();
+    connect(workspace_.files, &DocumentFiles::opened, this, show, Qt::SingleShotConnection);
+    session().openDefault();
 }
 
 void CourseConnections::makeBrowser() {
     using views::CourseBrowser;
     using views::EntryDetails;
     browser_ = new CourseBrowser;
-    views_.layout->addPage(browser_);
-    browser_->setTheme(views_.layout->theme());
+    workspace_.layout->addPage(browser_);
+    browser_->setTheme(workspace_.layout->theme());
     browser_->setState(shelf_.state());
     connect(browser_, &CourseBrowser::languageChanged, &shelf_, &CourseShelf::changed);
     connect(browser_, &CourseBrowser::startWanted, this, &CourseConnections::start);
@@ -68,11 +109,19 @@ void CourseConnections::makeBrowser() {
     connect(browser_, &CourseBrowser::forgetWanted, &shelf_, &CourseShelf::removeShown);
     connect(browser_, &CourseBrowser::closeWanted, this, [this] {
         browser_->hide();
-        if (resumes_) views_.session->play();
+        if (resumes_) workspace_.session->play();
     });
     const EntryDetails* details = browser_->details();
+    connect(details, &EntryDetails::editWanted, workspace_.layout, &WindowLayout::showBoard);
     connect(details, &EntryDetails::editWanted, this, &CourseConnections::editWanted);
-    connect(details, &EntryDetails::pageWanted, this, &CourseConnections::pageWanted);
+    connect(details, &EntryDetails::pageWanted, this, [this](const QString& name) {
+        workspace_.pictures->exportLesson(LessonToExport::named(name));
+    });
+    // The browser covers the captions.
+    connect(workspace_.caption, &views::CaptionStrip::notified, browser_,
+            [this](const QString& text, bool refusal) {
+                if (!browser_->isHidden() && !text.isEmpty()) browser_->notify(text, refusal);
+            });
     connect(details, &EntryDetails::finishedChosen, this,
             [this](const QString& name, bool is) { shelf_.setFinished(shelf_.named(name), is); });
 }
@@ -80,9 +129,9 @@ void CourseConnections::makeBrowser() {
 void CourseConnections::browse() {
     if (!browser_) makeBrowser();
     if (browser_->isHidden()) {
-        const auto moment = views_.session->latest();
+        const auto moment = workspace_.session->latest();
         resumes_ = moment && moment->playing;
-        views_.session->pause();
+        workspace_.session->pause();
         shelf_.read(); // A teacher may have changed a folder meanwhile.
     }
     browser_->show();
@@ -93,8 +142,9 @@ void CourseConnections::start(const QString& name) {
     errands_.run([name](const std::atomic<bool>*) { return loadLesson(name.toStdString()); },
                  [this, name, wish = ++starts_](const base::Result<lessons::Lesson>& loaded) {
                      if (wish != starts_) return;
-                     if (!loaded) return refuse(views::errorText(loaded.error()));
-                     views_.files->leave([this, name, lesson = *loaded] { begin(name, lesson); });
+                     if (!loaded) return refuseOpening(views::errorText(loaded.error()));
+                     workspace_.files->leave(
+                         [this, name, lesson = *loaded] { begin(name, lesson); });
                  });
 }
 
@@ -102,10 +152,10 @@ void CourseConnections::begin(const QString& name, const lessons::Lesson& lesson
     startedName_ = name;
     startedId_ = QString::fromStdString(lesson.id);
     if (const auto found = shelf_.named(name)) shelf_.show(*found.course);
-    if (QDir::isAbsolutePath(name)) views_.preferences->addRecentFile(name);
-    views_.layout->showBoard();
-    views_.canvas->setFocus();
-    views_.session->openLesson(lesson);
+    if (QDir::isAbsolutePath(name)) workspace_.preferences->addRecentFile(name);
+    workspace_.layout->showBoard();
+    workspace_.canvas->setFocus();
+    workspace_.session->openLesson(lesson);
 }
 
 void CourseConnections::startVariant(const QString& id) {
@@ -113,33 +163,29 @@ void CourseConnections::startVariant(const QString& id) {
     start(found ? QString::fromStdString(found.entry->name) : id);
 }
 
-void CourseConnections::refuse(const QString& why) {
-    if (views_.layout->shownPage() != browser_) views_.layout->showBoard();
-    views_.files->refuseOpening(why);
-}
-
-void CourseConnections::notify(const QString& text, bool refusal) {
-    views_.caption->notify(text, refusal);
-    if (browser_ && !browser_->isHidden()) browser_->notify(text, refusal);
+void CourseConnections::refuseOpening(const QString& why) {
+    if (workspace_.layout->shownPage() != browser_) workspace_.layout->showBoard();
+    workspace_.files->refuseOpening(why);
 }
 
 void CourseConnections::chooseLesson() {
     const QString path = QFileDialog::getOpenFileName(
-        views_.window, tr("Open a lesson"), QFileInfo(lessonFiles().value(0)).path(),
+        workspace_.window, tr("Open a lesson"), QFileInfo(lessonFiles().value(0)).path(),
         tr("Lessons and exercises (*.maqueta-lesson *.json);;All files (*)"));
     if (!path.isEmpty()) start(path);
 }
 
 void CourseConnections::chooseFolder() {
-    const QString folder = QFileDialog::getExistingDirectory(
-        views_.window, tr("Open a course folder"), QString::fromStdString(shelf_.shown().folder));
-    if (!folder.isEmpty()) openFolder(folder);
+    const QString folder =
+        QFileDialog::getExistingDirectory(workspace_.window, tr("Open a course folder"),
+                                          QString::fromStdString(shelf_.shown().folder));
+    if (!folder.isEmpty()) shelf_.addFolder(folder);
 }
 
 void CourseConnections::askAboutReset() {
     QMessageBox box(QMessageBox::Question, tr("Maqueta"),
                     tr("Mark every lesson and exercise of this course as not finished?"),
-                    QMessageBox::Cancel, views_.window);
+                    QMessageBox::Cancel, workspace_.window);
     const QPushButton* reset = box.addButton(tr("&Reset"), QMessageBox::DestructiveRole);
     box.setDefaultButton(QMessageBox::Cancel);
     box.exec();
@@ -154,7 +200,7 @@ CourseShelf::Found CourseConnections::running(const QString& id) const {
 }
 
 QString CourseConnections::shownLesson() const {
-    const auto moment = views_.session->latest();
+    const auto moment = workspace_.session->latest();
     if (!moment || moment->lesson.id.isEmpty()) return {};
     return moment->lesson.id == startedId_ ? startedName_ : moment->lesson.id;
 }
@@ -182,11 +228,10 @@ std::optional<PlaceInCourse> CourseConnections::placeOf(const QString& id) const
     return found ? placeIn(*found.course, found.entry->name) : std::nullopt;
 }
 
-void CourseConnections::followLesson() {
-    const auto moment = views_.session->latest();
-    if (!moment) return;
-    const views::LessonState& lesson = moment->lesson;
-    if (lesson.finished && !lesson.isExercise && !moment->recording) {
+void CourseConnections::setMoment(const Moment& moment) {
+    const views::LessonState& lesson = moment.lesson;
+    workspace_.question->setState(lesson);
+    if (lesson.finished && !lesson.isExercise && !moment.recording) {
         task_ = lesson.nowYou;
         if (std::exchange(endedId_, lesson.id) != lesson.id) {
             markFinished(lesson.id);
@@ -204,7 +249,7 @@ void CourseConnections::showNowYou() {
 
 QStringList CourseConnections::lessonFiles() const {
     QStringList paths;
-    for (const QString& path : views_.preferences->recentFiles())
+    for (const QString& path : workspace_.preferences->recentFiles())
         if (!path.endsWith(QLatin1String(".maqueta"), Qt::CaseInsensitive)) paths << path;
     for (const auto& [course, entry] : shelf_.all())
         if (!course->folder.empty()) paths << QString::fromStdString(entry->name);
@@ -212,11 +257,18 @@ QStringList CourseConnections::lessonFiles() const {
     return paths;
 }
 
-void CourseConnections::fillMenu(QMenu& menu) {
+void CourseConnections::fillNext(QMenu& menu) {
     const CourseEntry* next = shelf_.nextIn(shelf_.shown());
     if (!next || next->title.empty()) return;
     menu.addAction(views::menuAsIs(tr("Next: %1").arg(views::inLanguage(next->title))), this,
                    [this, name = QString::fromStdString(next->name)] { start(name); });
+}
+
+void CourseConnections::fillDemonstrations(QMenu& menu) {
+    for (const std::string& id : welcomeLessons())
+        if (const auto found = shelf_.named(QString::fromStdString(id)))
+            menu.addAction(views::menuAsIs(views::inLanguage(found.entry->title)), this,
+                           [this, id] { start(QString::fromStdString(id)); });
 }
 
 std::vector<Findable> CourseConnections::findables() {

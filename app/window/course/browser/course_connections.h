@@ -1,9 +1,8 @@
 // It shows the course, starts its lessons and those of files, and offers what comes next.
 #pragma once
 
-#include "app/window/actions/action_registry.h"
 #include "app/window/course/browser/course_shelf.h"
-#include "app/window/course/course_views.h"
+#include "app/window/feature.h"
 
 namespace maqueta::views {
 class CourseBrowser;
@@ -12,11 +11,15 @@ class NowYouBar;
 
 namespace maqueta::app {
 
-class CourseConnections final : public QObject {
+class CourseConnections final : public Feature {
     Q_OBJECT
 
 public:
-    explicit CourseConnections(const CourseViews& views);
+    explicit CourseConnections(Workspace& workspace);
+
+    std::vector<Action> actions() override;
+    std::vector<Findable> findables() override;
+    void setMoment(const Moment& moment) override;
 
     void browse();
     // `name` is the id of a built-in lesson, or a path.
@@ -26,12 +29,9 @@ public:
     // These two mean the entry that follows the running one in its course, if there is one.
     QString titleAfter(const QString& id) const;
     void startAfter(const QString& id);
-    void chooseLesson();
-    void chooseFolder();
-    void openFolder(const QString& folder) { shelf_.addFolder(folder); }
     void markFinished(const QString& id);
-    // The browser says it, too, while it covers the captions.
-    void notify(const QString& text, bool refusal);
+    // A page needs a cluster behind it, and at the program's start there is none.
+    void overCluster(const std::function<void()>& show);
 
     // Returns the name of the lesson that is being told, as start() takes it, or an empty one.
     QString shownLesson() const;
@@ -41,25 +41,24 @@ public:
     QStringList lessonFiles() const;
     // Those in course folders are known a moment after the program has started.
     void whenFilesAreKnown(const std::function<void()>& then) { shelf_.whenRead(then); }
-    // It adds the entry that comes next, if there is one.
-    void fillMenu(QMenu& menu);
-    std::vector<Findable> findables();
 
 Q_SIGNALS:
     void editWanted(const QString& lesson);
-    void pageWanted(const QString& lesson);
 
 private:
+    void connectWindow();
     void makeBrowser();
+    void chooseLesson();
+    void chooseFolder();
+    void fillNext(QMenu& menu);
+    void fillDemonstrations(QMenu& menu);
     void begin(const QString& name, const lessons::Lesson& lesson);
-    void refuse(const QString& why);
+    void refuseOpening(const QString& why);
     void askAboutReset();
-    void followLesson();
     void showNowYou();
     CourseShelf::Found running(const QString& id) const;
     const CourseEntry* entryAfter(const QString& id) const;
 
-    CourseViews views_;
     CourseShelf shelf_;
     views::CourseBrowser* browser_ = nullptr; // It is made when it is first shown.
     views::NowYouBar* nowYou_;

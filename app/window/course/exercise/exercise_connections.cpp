@@ -3,8 +3,8 @@
 #include "app/window/course/browser/course_connections.h"
 #include "app/window/course/results/replay_pane.h"
 #include "app/window/files/document_files.h"
+#include "app/window/frame/view_commands.h"
 #include "app/window/panels/window_layout.h"
-#include "lessons/exercise/tools.h"
 #include "views/canvas/canvas_view.h"
 #include "views/lessons/exercise/exercise_panel.h"
 #include "views/lessons/exercise/hand_in_dialog.h"
@@ -53,38 +53,35 @@ QString handInFileName(const QString& exercise, const QString& student) {
 
 } // namespace
 
-ExerciseConnections::ExerciseConnections(const CourseViews& views)
-    : QObject(views.window)
-    , views_(views)
-    , panel_(new views::ExercisePanel(views.window->centralWidget()))
-    , marks_(new views::GoalMarks(*views.canvas))
+ExerciseConnections::ExerciseConnections(Workspace& workspace, CourseConnections& course)
+    : Feature(workspace)
+    , course_(course)
+    , panel_(new views::ExercisePanel(workspace.window->centralWidget()))
+    , marks_(new views::GoalMarks(*workspace.canvas))
     , skip_(new QToolButton)
     , hint_(new QAction(this)) {
     using views::ExercisePanel;
-    Session* session = views.session;
-    views.layout->addSidePanel(panel_);
+    Session* session = workspace.session;
+    workspace.layout->addSidePanel(panel_);
     skip_->setObjectName(QStringLiteral("offer"));
-    skip_->setFocusPolicy(Qt::TabFocus);
-    views.timeline->addButton(skip_);
-    skip_->hide();
+    workspace.timeline->addButton(skip_);
     hint_->setAutoRepeat(false); // A key that is held must not use up the hints.
-    views.window->addAction(hint_);
+    workspace.window->addAction(hint_);
     const auto restyle = [this] {
-        panel_->setLook(views_.layout->theme(), views_.layout->isPresenting());
+        panel_->setLook(workspace_.layout->theme(), workspace_.layout->isPresenting());
     };
     restyle();
     retranslate();
-    skip_->installEventFilter(this);
 
-    connect(views.layout, &WindowLayout::lookChanged, this, restyle);
-    connect(session, &Session::changed, this, &ExerciseConnections::showMoment);
+    connect(workspace.layout, &WindowLayout::lookChanged, this, restyle);
+    connect(this, &ExerciseConnections::solved, &course, &CourseConnections::markFinished);
     connect(session, &Session::failedCopyReady, this, &ExerciseConnections::showFailedCopy);
     // The window has chosen its own subject for the document by then.
-    connect(views.files, &DocumentFiles::opened, this, &ExerciseConnections::showOpened,
+    connect(workspace.files, &DocumentFiles::opened, this, &ExerciseConnections::showOpened,
             Qt::QueuedConnection);
     connect(session, &Session::handedIn, this, &ExerciseConnections::noteHandedIn);
     connect(panel_, &ExercisePanel::nextWanted, this, [this] {
-        if (state_) views_.course->startAfter(state_->id);
+        if (state_) course_.startAfter(state_->id);
     });
     connect(skip_, &QToolButton::clicked, session, &Session::skipToTurn);
     connect(hint_, &QAction::triggered, this, &ExerciseConnections::openHint);
@@ -97,13 +94,8 @@ ExerciseConnections::ExerciseConnections(const CourseViews& views)
             [session](int goal) { session->askFailedCopy(std::size_t(goal)); });
     connect(panel_, &ExercisePanel::chosen, this, &ExerciseConnections::choose);
     connect(marks_, &views::GoalMarks::clicked, this, &ExerciseConnections::choose);
-    connect(views.timeline->lane(), &views::TimelineLane::goalChosen, this,
+    connect(workspace.timeline->lane(), &views::TimelineLane::goalChosen, this,
             &ExerciseConnections::choose);
-}
-
-bool ExerciseConnections::eventFilter(QObject*, QEvent* event) {
-    if (event->type() == QEvent::LanguageChange) retranslate();
-    return false;
 }
 
 void ExerciseConnections::retranslate() {
@@ -111,7 +103,7 @@ void ExerciseConnections::retranslate() {
 }
 
 void ExerciseConnections::openHint() {
-    views_.session->openHint();
+    workspace_.session->openHint();
 }
 
 void ExerciseConnections::showOpened() {
@@ -121,44 +113,39 @@ void ExerciseConnections::showOpened() {
     panel_->setChosen(-1);
     awaitedAt_.reset();
     panel_->setHandedIn({});
-    showMoment();
+    workspace_.refresh();
     showState();
     // A hand-in has a student's name, and opens without its path.
-    if (!state_ || state_->student.isEmpty() || !views_.files->path().isEmpty()) return;
-    if (!views_.session->latest()->changed) noteHandedIn();
+    if (!state_ || state_->student.isEmpty() || !workspace_.files->path().isEmpty()) return;
+    if (!workspace_.session->latest()->changed) noteHandedIn();
 }
 
 void ExerciseConnections::noteHandedIn() {
     if (!state_) return;
-    const sim::Time now = views_.session->latest()->frame.picture->now;
+    const sim::Time now = workspace_.session->latest()->frame.picture->now;
     awaitedAt_ = state_->trying ? std::optional(now) : std::nullopt;
     panel_->setHandedIn(views::HandedIn{state_->met(), state_->broken(), now});
 }
 
-void ExerciseConnections::showMoment() {
-    const auto moment = views_.session->latest();
-    if (!moment) return;
-    skip_->setVisible(moment->lesson.isExercise);
-    if (std::exchange(state_, moment->exercise) != moment->exercise) showState();
-    if (awaitedAt_ && !moment->changed && awaitedAt_ == moment->frame.picture->now) noteHandedIn();
+void ExerciseConnections::setMoment(const Moment& moment) {
+    skip_->setVisible(moment.lesson.isExercise);
+    if (std::exchange(state_, moment.exercise) != moment.exercise) showState();
+    if (awaitedAt_ && !moment.changed && awaitedAt_ == moment.frame.picture->now) noteHandedIn();
     // A student goes on with the subject that the film has ended with.
-    std::optional<cluster::Subject> subject = moment->lesson.subject;
+    std::optional<cluster::Subject> subject = moment.lesson.subject;
     if (state_ && !subject_) subject = state_->subject;
-    if (subject && std::exchange(subject_, subject) != subject) Q_EMIT subjectWanted(*subject);
+    if (subject && std::exchange(subject_, subject) != subject)
+        workspace_.view->setSubject(*subject);
 }
 
 void ExerciseConnections::showState() {
     hint_->setShortcut(state_ ? QKeySequence(Qt::Key_H) : QKeySequence()); // Record has H, too.
-    views_.palette->setTools(state_ ? std::optional(state_->tools) : std::nullopt);
-    const bool snapshots = !state_ || lessons::allowed(cluster::SaveSnapshot{}, state_->tools).ok();
-    for (const char* id : {"takeSnapshot", "loadSnapshot"})
-        if (auto* action = views_.window->findChild<QAction*>(QLatin1String(id)))
-            action->setEnabled(snapshots);
+    workspace_.palette->setTools(state_ ? std::optional(state_->tools) : std::nullopt);
     showMarks();
     if (!state_) return panel_->hide();
-    const auto place = views_.course->placeOf(state_->id);
+    const auto place = course_.placeOf(state_->id);
     panel_->setPlace(place ? place->number : 0, place ? place->of : 0);
-    panel_->setNext(views_.course->titleAfter(state_->id));
+    panel_->setNext(course_.titleAfter(state_->id));
     panel_->setState(*state_);
     panel_->show();
     if (state_->solved() && !state_->trying && !std::exchange(toldSolved_, true))
@@ -174,7 +161,7 @@ void ExerciseConnections::showMarks() {
         if (const auto at = rule < 0 ? state_->goals[mark.id].metAt : state_->rules[rule].brokenAt)
             onLane.push_back({mark, *at});
     }
-    views_.timeline->lane()->setGoals(std::move(onLane));
+    workspace_.timeline->lane()->setGoals(std::move(onLane));
 }
 
 // The thing of a goal may stand on another subject's board alone.
@@ -184,21 +171,22 @@ void ExerciseConnections::choose(int index) {
     panel_->setChosen(chosen_);
     showMarks();
     if (chosen_ < 0) return;
-    views_.timeline->lane()->revealGoal(index);
+    workspace_.timeline->lane()->revealGoal(index);
     const qsizetype rule = index - state_->goals.size();
     const views::Part part = rule < 0 ? state_->goals[index].part : state_->rules.value(rule).part;
     if (!part) return;
     using enum cluster::Subject;
-    const cluster::Subject before = views_.canvas->subject();
+    const cluster::Subject before = workspace_.canvas->subject();
     for (const cluster::Subject next : {Workloads, Traffic, Application, ControlPlane, before})
-        if (views_.canvas->boxOf(part).isNull()) views_.canvas->setSubject(next);
-    if (views_.canvas->subject() != before) Q_EMIT subjectWanted(views_.canvas->subject());
-    views_.canvas->reveal(views_.canvas->boxOf(part));
+        if (workspace_.canvas->boxOf(part).isNull()) workspace_.canvas->setSubject(next);
+    if (workspace_.canvas->subject() != before)
+        workspace_.view->setSubject(workspace_.canvas->subject());
+    workspace_.canvas->reveal(workspace_.canvas->boxOf(part));
 }
 
 void ExerciseConnections::showFailedCopy(const std::shared_ptr<const document::Document>& copy,
                                          sim::Time begin, const QString& says) {
-    auto* dialog = new QDialog(views_.window);
+    auto* dialog = new QDialog(workspace_.window);
     dialog->setAttribute(Qt::WA_DeleteOnClose);
     dialog->setObjectName(QStringLiteral("failedCopy"));
     dialog->setWindowTitle(tr("The copy that failed"));
@@ -213,9 +201,9 @@ void ExerciseConnections::showFailedCopy(const std::shared_ptr<const document::D
     auto* close = new QPushButton(tr("Close"), dialog);
     connect(close, &QPushButton::clicked, dialog, &QDialog::reject);
     pane->addButton(close);
-    pane->setSubject(views_.canvas->subject());
-    pane->setPresenting(views_.layout->isPresenting());
-    pane->setReducedMotion(views_.preferences->reducedMotion());
+    pane->setSubject(workspace_.canvas->subject());
+    pane->setPresenting(workspace_.layout->isPresenting());
+    pane->setReducedMotion(workspace_.preferences->reducedMotion());
     auto* column = new QVBoxLayout(dialog);
     column->addWidget(heading);
     column->addWidget(note);
@@ -223,34 +211,34 @@ void ExerciseConnections::showFailedCopy(const std::shared_ptr<const document::D
     const sim::Time end = copy->cursor + afterFailure;
     pane->open(copy, {.begin = begin, .end = end, .acts = {begin}, .errors = {{copy->cursor, end}}},
                copy->cursor);
-    dialog->resize(views_.window->size() * 0.85);
-    if (views_.session->latest()->playing)
-        connect(dialog, &QDialog::finished, views_.session, &Session::play);
-    views_.session->pause();
+    dialog->resize(workspace_.window->size() * 0.85);
+    if (workspace_.session->latest()->playing)
+        connect(dialog, &QDialog::finished, workspace_.session, &Session::play);
+    workspace_.session->pause();
     dialog->open();
 }
 
 // Time stands still meanwhile, so that the file has what the dialog says.
 void ExerciseConnections::handIn() {
     if (!state_) return;
-    Session* session = views_.session;
+    Session* session = workspace_.session;
     const bool played = session->latest()->playing;
     session->pause();
-    QSettings& settings = views_.preferences->settings();
+    QSettings& settings = workspace_.preferences->settings();
     const QString exercise = state_->id;
     views::HandInDialog asks(state_->student.isEmpty() ? settings.value(studentNameKey).toString()
                                                        : state_->student,
-                             views_.window);
+                             workspace_.window);
     asks.setState(*state_);
     connect(session, &Session::changed, &asks, [this, &asks] {
         if (state_) asks.setState(*state_);
     });
     if (asks.exec() == QDialog::Accepted) {
         settings.setValue(studentNameKey, asks.name());
-        QFileDialog where(views_.window, tr("Hand in"), {}, tr("Hand-ins (*.maqueta)"));
+        QFileDialog where(workspace_.window, tr("Hand in"), {}, tr("Hand-ins (*.maqueta)"));
         where.setAcceptMode(QFileDialog::AcceptSave);
         where.setDefaultSuffix(handInEnding.mid(1));
-        if (const QString& own = views_.files->path(); !own.isEmpty())
+        if (const QString& own = workspace_.files->path(); !own.isEmpty())
             where.setDirectory(QFileInfo(own).dir());
         where.selectFile(handInFileName(exercise, asks.name()));
         while (where.exec() == QDialog::Accepted) {

@@ -1,7 +1,7 @@
 // It joins a student's panel, the board and the timeline to the session.
 #pragma once
 
-#include "app/window/course/course_views.h"
+#include "app/window/feature.h"
 #include "cluster/picture/subject.h"
 #include "sim/time.h"
 
@@ -23,25 +23,22 @@ class GoalMarks;
 
 namespace maqueta::app {
 
-class ExerciseConnections final : public QObject {
+class CourseConnections;
+class ExerciseConnections final : public Feature {
     Q_OBJECT
 
 public:
-    explicit ExerciseConnections(const CourseViews& views);
+    ExerciseConnections(Workspace& workspace, CourseConnections& course);
 
-    void openHint();
+    void setMoment(const Moment& moment) override;
+    void retranslate() override;
 
 Q_SIGNALS:
-    void subjectWanted(maqueta::cluster::Subject subject);
     void solved(const QString& id);
 
-protected:
-    bool eventFilter(QObject* watched, QEvent* event) override;
-
 private:
-    void retranslate();
+    void openHint();
     void showOpened();
-    void showMoment();
     void showState();
     void showMarks();
     void choose(int index); // The goals count from 0, and the rules follow them.
@@ -50,7 +47,7 @@ private:
     void handIn();
     void noteHandedIn();
 
-    CourseViews views_;
+    CourseConnections& course_;
     views::ExercisePanel* panel_;
     views::GoalMarks* marks_;
     QToolButton* skip_;

@@ -13,14 +13,14 @@ namespace maqueta::app {
 using views::GoalPopover;
 using views::GoalSign;
 
-GoalConnections::GoalConnections(const CourseViews& views, Recorder& recorder, DraftEdits& edits,
+GoalConnections::GoalConnections(Workspace& workspace, Recorder& recorder, DraftEdits& edits,
                                  views::RecordingPanel& panel, QObject* parent)
     : QObject(parent)
-    , views_(views)
+    , workspace_(workspace)
     , recorder_(recorder)
     , edits_(edits)
     , panel_(panel)
-    , marks_(new views::GoalMarks(*views.canvas)) {
+    , marks_(new views::GoalMarks(*workspace.canvas)) {
     connect(&recorder, &Recorder::offered, this, &GoalConnections::offer);
     connect(marks_, &views::GoalMarks::clicked, &panel, &views::RecordingPanel::typeOverGoal);
 }
@@ -34,8 +34,8 @@ void GoalConnections::setShown(bool shown) {
 
 void GoalConnections::ask(const views::Part& part) {
     asked_ = part;
-    views_.session->pause();
-    views_.caption->notify({}, false);
+    workspace_.session->pause();
+    workspace_.caption->notify({}, false);
     recorder_.askOffers(part);
 }
 
@@ -44,7 +44,7 @@ void GoalConnections::offer(const views::Part& part, const lessons::Offers& offe
     const QString thing = views::sentenceText(offers.about);
     if (offers.list.empty()) {
         if (offers.complete)
-            views_.caption->notify(
+            workspace_.caption->notify(
                 tr("This has no goal to offer. Try a machine, a workload or a Service."), false);
         return;
     }
@@ -54,7 +54,7 @@ void GoalConnections::offer(const views::Part& part, const lessons::Offers& offe
         lines.append({views::sentenceText(one.says), views::sentenceText(one.atStart), one.changed,
                       one.mayLast, one.mayBeRule});
     if (popover_) return popover_->setLines(lines);
-    popover_ = new GoalPopover(thing, views_.window);
+    popover_ = new GoalPopover(thing, workspace_.window);
     popover_->setLines(lines);
     connect(popover_, &GoalPopover::changed, this, &GoalConnections::showDraft);
     connect(popover_, &GoalPopover::taken, this, &GoalConnections::take);
@@ -63,13 +63,14 @@ void GoalConnections::offer(const views::Part& part, const lessons::Offers& offe
         asked_.reset();
         showDraft();
     });
-    const QWidget* surface = views_.canvas->viewport();
+    const QWidget* surface = workspace_.canvas->viewport();
     const QRect room(surface->mapToGlobal(QPoint()), surface->size());
-    const QRectF box = views_.canvas->boxOf(part);
+    const QRectF box = workspace_.canvas->boxOf(part);
     popover_->openAt(
-        box.isNull() ? room
-                     : views_.canvas->mapFromScene(box).boundingRect().translated(room.topLeft()),
-        {room.topLeft(), QPoint(room.right(), views_.window->geometry().bottom())});
+        box.isNull()
+            ? room
+            : workspace_.canvas->mapFromScene(box).boundingRect().translated(room.topLeft()),
+        {room.topLeft(), QPoint(room.right(), workspace_.window->geometry().bottom())});
     showDraft();
 }
 
@@ -90,7 +91,7 @@ void GoalConnections::take() {
     if (!chosen) return;
     edits_.step(tr("add a goal"), [&] {
         if (const base::Status added = recorder_.addGoal(*chosen, holding()); !added)
-            views_.caption->notify(views::errorText(added.error()), true);
+            workspace_.caption->notify(views::errorText(added.error()), true);
     });
 }
 

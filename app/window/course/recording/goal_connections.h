@@ -1,8 +1,8 @@
 // This lets a teacher choose goals in the popover, and shows them on the board.
 #pragma once
 
-#include "app/window/course/course_views.h"
 #include "app/window/course/recording/draft_edits.h"
+#include "app/window/feature.h"
 #include "views/lessons/recording/goal_popover.h"
 #include "views/lessons/recording/recording_panel.h"
 
@@ -14,7 +14,7 @@ class GoalConnections final : public QObject {
     Q_OBJECT
 
 public:
-    GoalConnections(const CourseViews& views, Recorder& recorder, DraftEdits& edits,
+    GoalConnections(Workspace& workspace, Recorder& recorder, DraftEdits& edits,
                     views::RecordingPanel& panel, QObject* parent);
 
     void setShown(bool shown);
@@ -27,7 +27,7 @@ private:
     lessons::Holding holding() const;
     void take();
 
-    CourseViews views_;
+    Workspace& workspace_;
     Recorder& recorder_;
     DraftEdits& edits_;
     views::RecordingPanel& panel_;

@@ -1,6 +1,7 @@
 #include "app/window/course/recording/pin_connections.h"
 
 #include "app/session/session.h"
+#include "app/window/frame/view_commands.h"
 #include "views/canvas/canvas_view.h"
 #include "views/chrome/caption_strip.h"
 #include "views/lessons/lesson_words.h"
@@ -17,15 +18,15 @@ using lessons::Draft;
 using lessons::Pin;
 using views::PinSign;
 
-PinConnections::PinConnections(const CourseViews& views, Recorder& recorder, DraftEdits& edits,
+PinConnections::PinConnections(Workspace& workspace, Recorder& recorder, DraftEdits& edits,
                                views::RecordingBar& bar, QObject* parent)
     : QObject(parent)
-    , views_(views)
+    , workspace_(workspace)
     , recorder_(recorder)
     , edits_(edits)
     , bar_(bar)
-    , picker_(new views::BoardPicker(*views.canvas))
-    , field_(new views::WordsEdit("captionField", views.caption)) {
+    , picker_(new views::BoardPicker(*workspace.canvas))
+    , field_(new views::WordsEdit("captionField", workspace.caption)) {
     using views::PinLane, views::TimelineBar, views::Transport;
     field_->hide();
     // Pins move on the lane when the film grows or gets another pace.
@@ -34,20 +35,23 @@ PinConnections::PinConnections(const CourseViews& views, Recorder& recorder, Dra
     placesSoon_.callOnTimeout(this, [this] {
         if (shown_ && RecordingWords::row(recorder_, chosen_).pins != row_.pins) showDraft();
     });
-    connect(bar.transport(), &Transport::playToggled, views.timeline, &TimelineBar::playToggled);
-    connect(bar.transport(), &Transport::stepForward, views.timeline, &TimelineBar::stepForward);
-    connect(bar.transport(), &Transport::stepBack, views.timeline, &TimelineBar::stepBack);
-    connect(bar.transport(), &Transport::toBegin, views.timeline, &TimelineBar::toBegin);
-    connect(bar.transport(), &Transport::speedChosen, views.timeline, &TimelineBar::speedChosen);
-    connect(bar.transport(), &Transport::runUntilWanted, views.timeline,
-            &TimelineBar::runUntilWanted);
-    connect(bar.lane(), &PinLane::scrubbed, views.session, &Session::scrub);
+    connect(bar.transport(), &Transport::playToggled, workspace.timeline,
+            &TimelineBar::playToggled);
+    connect(bar.transport(), &Transport::stepForward, workspace.timeline,
+            &TimelineBar::stepForward);
+    connect(bar.transport(), &Transport::stepBack, workspace.timeline, &TimelineBar::stepBack);
+    connect(bar.transport(), &Transport::toBegin, workspace.timeline, &TimelineBar::toBegin);
+    connect(bar.transport(), &Transport::speedChosen, workspace.timeline,
+            &TimelineBar::speedChosen);
+    connect(bar.transport(), &Transport::speedMenuOpens, workspace.timeline,
+            &TimelineBar::speedMenuOpens);
+    connect(bar.lane(), &PinLane::scrubbed, workspace.session, &Session::scrub);
     connect(bar.lane(), &PinLane::dragBegins, this, [this] { bar_.lane()->setStops(stops()); });
     connect(bar.lane(), &PinLane::moved, this, &PinConnections::move);
     connect(bar.lane(), &PinLane::chosen, this, &PinConnections::focus);
     connect(&bar, &views::RecordingBar::cardMade, this, &PinConnections::connectCard);
     connect(&bar, &views::RecordingBar::addWanted, this, &PinConnections::add);
-    connect(views.session, &Session::changed, this, &PinConnections::showMoment);
+    connect(workspace.session, &Session::changed, this, &PinConnections::showMoment);
     connect(picker_, &views::BoardPicker::left, this, &PinConnections::leave);
     connect(picker_, &views::BoardPicker::picked, this, [this](const views::Part& part, bool also) {
         chosen_ == CardId::goals ? Q_EMIT goalWanted(part) : pointAt(part, also);
@@ -60,7 +64,7 @@ PinConnections::PinConnections(const CourseViews& views, Recorder& recorder, Dra
         facts.rest = field_->words();
         write(facts, QStringLiteral("sentence"));
     });
-    connect(field_, &views::WordsEdit::finished, this, [this] { views_.canvas->setFocus(); });
+    connect(field_, &views::WordsEdit::finished, this, [this] { workspace_.canvas->setFocus(); });
 }
 
 void PinConnections::connectCard(views::PinCard* card) {
@@ -85,7 +89,7 @@ void PinConnections::connectCard(views::PinCard* card) {
         const std::size_t before = recorder_.draft().hints.size();
         edits_.step(tr("make hints"), [this] { recorder_.makeHints(); });
         if (recorder_.draft().hints.size() > before) return focus(CardId::ofHint(before));
-        views_.caption->notify(tr("There is no further hint to make of these acts."), false);
+        workspace_.caption->notify(tr("There is no further hint to make of these acts."), false);
     });
 }
 
@@ -97,8 +101,8 @@ void PinConnections::setShown(bool shown) {
     for (const PinSign sign :
          {PinSign::Sentence, PinSign::Question, PinSign::Turn, PinSign::Goals, PinSign::Hint})
         if (shown) {
-            keys_.append(views_.window->addAction({}, views::pinSignKey(sign), this,
-                                                  [this, sign] { add(sign); }));
+            keys_.append(workspace_.window->addAction({}, views::pinSignKey(sign), this,
+                                                      [this, sign] { add(sign); }));
             keys_.back()->setAutoRepeat(false);
         }
     showDraft();
@@ -119,7 +123,7 @@ std::optional<double> PinConnections::movieOf(const QString& id) const {
 std::vector<double> PinConnections::stops() const {
     std::vector<double> movies{0};
     for (const lessons::Spot& stop : recorder_.stops()) movies.push_back(recorder_.movieOf(stop));
-    movies.push_back(views_.session->latest()->shown);
+    movies.push_back(workspace_.session->latest()->shown);
     std::ranges::sort(movies);
     return movies;
 }
@@ -139,7 +143,7 @@ void PinConnections::showDraft() {
     QVector<views::Part> lit;
     if (points)
         for (const std::string& part : pin->eye) lit.append(views::partNamed(part));
-    if (std::exchange(lit_, lit) != lit) views_.canvas->light(lit);
+    if (std::exchange(lit_, lit) != lit) workspace_.canvas->light(lit);
     // The cursor follows a chosen pin that has moved.
     if (const auto movie = movieOf(chosen_); movie && *movie != target_ && chosen_ != CardId::goals)
         goTo(*movie);
@@ -147,7 +151,7 @@ void PinConnections::showDraft() {
 }
 
 void PinConnections::showMoment() {
-    const auto moment = views_.session->latest();
+    const auto moment = workspace_.session->latest();
     if (!shown_ || !moment) return;
     bar_.setTime({.film = moment->frame.film,
                   .beats = moment->beats,
@@ -172,23 +176,23 @@ void PinConnections::showCaption() {
     };
     const auto chosen = std::ranges::find(row_.cards, chosen_, &views::PinFacts::id);
     const bool typing = chosen != row_.cards.end() && tells(*chosen);
-    if (!typing && field_->hasFocus()) views_.canvas->setFocus();
-    views_.caption->setField(typing ? field_ : nullptr);
+    if (!typing && field_->hasFocus()) workspace_.canvas->setFocus();
+    workspace_.caption->setField(typing ? field_ : nullptr);
     if (typing) {
         field_->setSentence(chosen->bold, chosen->rest, language_);
         field_->setInvitation(tr("Type the sentence here, or in its card."));
         const QString bold = tr("Ctrl+B ends the bold half");
-        return views_.caption->setPrompt({}, chosen->sign == PinSign::Begin
-                                                 ? bold
-                                                 : bold + '\n' + tr("A click on the board points"));
+        return workspace_.caption->setPrompt(
+            {}, chosen->sign == PinSign::Begin ? bold
+                                               : bold + '\n' + tr("A click on the board points"));
     }
     if (chosen_ == CardId::goals)
-        return views_.caption->setPrompt({tr("Click what must be true at the end."),
-                                          tr("Free ground stands for the whole cluster.")},
-                                         tr("Space lets time run") + '\n' +
-                                             tr("Esc stops choosing"));
+        return workspace_.caption->setPrompt({tr("Click what must be true at the end."),
+                                              tr("Free ground stands for the whole cluster.")},
+                                             tr("Space lets time run") + '\n' +
+                                                 tr("Esc stops choosing"));
     views::Caption told;
-    const auto moment = views_.session->latest();
+    const auto moment = workspace_.session->latest();
     for (const views::PinFacts& card : std::as_const(row_.cards)) {
         if (!moment || !tells(card) || !card.trouble.isEmpty()) continue;
         const views::Caption its{QString::fromStdString(card.bold.in(language_)),
@@ -197,24 +201,24 @@ void PinConnections::showCaption() {
         if (since >= 0 && since < diagram::MovieMap::readingMs(int((its.bold + its.rest).size())))
             told = its;
     }
-    views_.caption->setPrompt(told);
+    workspace_.caption->setPrompt(told);
 }
 
 void PinConnections::goTo(double movie) {
-    const auto moment = views_.session->latest();
+    const auto moment = workspace_.session->latest();
     target_ = movie;
     arrived_ = false;
-    views_.session->pause();
-    if (moment->playing || moment->frame.movieMs != movie) return views_.session->scrub(movie);
+    workspace_.session->pause();
+    if (moment->playing || moment->frame.movieMs != movie) return workspace_.session->scrub(movie);
     arrived_ = true;
 }
 
 void PinConnections::choose(const QString& id) {
     const bool other = std::exchange(chosen_, id) != id;
-    if (!id.isEmpty()) views_.caption->notify({}, false);
+    if (!id.isEmpty()) workspace_.caption->notify({}, false);
     if (const auto movie = movieOf(id)) goTo(*movie);
     const Pin* pin = recorder_.draft().pin(CardId::pinOf(id));
-    if (other && pin && pin->subject) Q_EMIT subjectWanted(*pin->subject);
+    if (other && pin && pin->subject) workspace_.view->setSubject(*pin->subject);
     showDraft();
 }
 
@@ -224,12 +228,12 @@ void PinConnections::focus(const QString& id) {
 }
 
 void PinConnections::leave() {
-    views_.canvas->setFocus();
+    workspace_.canvas->setFocus();
     choose({});
 }
 
 void PinConnections::add(PinSign sign) {
-    const auto moment = views_.session->latest();
+    const auto moment = workspace_.session->latest();
     const double movie = moment->frame.movieMs;
     if (sign == PinSign::Goals) return chooseGoals();
     if (sign == PinSign::Hint) return addHint(movie);
@@ -243,8 +247,8 @@ void PinConnections::add(PinSign sign) {
         Pin* pin = draft.pin(id);
         if (!pin) return;
         // The class starts with the subject that the teacher had in front.
-        if (draft.pins.size() == 1 && !draft.origin) draft.subject = views_.canvas->subject();
-        if (kind != Pin::Kind::Turn) pin->subject = views_.canvas->subject();
+        if (draft.pins.size() == 1 && !draft.origin) draft.subject = workspace_.canvas->subject();
+        if (kind != Pin::Kind::Turn) pin->subject = workspace_.canvas->subject();
         recorder_.setDraft(std::move(draft));
     });
     if (kind == Pin::Kind::Turn) return leave();
@@ -254,21 +258,21 @@ void PinConnections::add(PinSign sign) {
 
 // Goals are chosen where the solution is over. The cursor stays if it is there already.
 void PinConnections::chooseGoals() {
-    const auto moment = views_.session->latest();
+    const auto moment = workspace_.session->latest();
     double over = movieOf(CardId::goals).value_or(0);
     for (const views::LanePin& pin : std::as_const(row_.pins))
         if (pin.sign == PinSign::Acts && pin.movie > std::max(over, moment->frame.movieMs))
             over = moment->shown;
     chosen_ = CardId::goals;
-    views_.caption->notify({}, false);
+    workspace_.caption->notify({}, false);
     goTo(std::max(over, moment->frame.movieMs));
-    views_.canvas->setFocus();
+    workspace_.canvas->setFocus();
     showDraft();
 }
 
 // Hints open in the order of their pins. It returns the hint's index.
 std::size_t PinConnections::placeHint(Draft& draft, lessons::Hint hint, double movie) const {
-    const sim::Time at = views_.session->latest()->frame.film->simulatedAt(movie);
+    const sim::Time at = workspace_.session->latest()->frame.film->simulatedAt(movie);
     const auto index = std::ranges::upper_bound(draft.hintTimes, at) - draft.hintTimes.begin();
     draft.hintTimes.insert(draft.hintTimes.begin() + index, at);
     draft.hints.insert(draft.hints.begin() + index, std::move(hint));
@@ -278,10 +282,10 @@ std::size_t PinConnections::placeHint(Draft& draft, lessons::Hint hint, double m
 void PinConnections::addHint(double movie) {
     Draft draft = recorder_.draft();
     if (!draft.first(Pin::Kind::Turn))
-        return views_.caption->notify(
+        return workspace_.caption->notify(
             tr("A hint belongs to an exercise. Press T where the students take over."), true);
     if (draft.hints.size() >= lessons::mostHints)
-        return views_.caption->notify(
+        return workspace_.caption->notify(
             tr("An exercise has %1 hints at most.").arg(lessons::mostHints), true);
     draft.hintTimes = RecordingWords::hintTimes(recorder_);
     const std::size_t index = placeHint(draft, {}, movie);
@@ -319,7 +323,7 @@ void PinConnections::move(const QString& id, double movie) {
             moved = CardId::ofHint(placeHint(draft, hint, movie));
             recorder_.setDraft(std::move(draft));
         } else if (id == CardId::begin) {
-            draft.begin = views_.session->latest()->frame.film->simulatedAt(movie);
+            draft.begin = workspace_.session->latest()->frame.film->simulatedAt(movie);
             recorder_.setDraft(std::move(draft));
         } else if (id == CardId::goals) {
             recorder_.addPin(Pin::Kind::End, movie);
@@ -362,7 +366,7 @@ void PinConnections::pointAt(const views::Part& part, bool also) {
     } else {
         pin->eye = {name};
     }
-    pin->subject = views_.canvas->subject();
+    pin->subject = workspace_.canvas->subject();
     edits_.set(tr("point at a thing"), draft);
 }
 

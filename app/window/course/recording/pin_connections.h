@@ -5,9 +5,9 @@
 // also stays while time runs, because a solution may need some more.
 #pragma once
 
-#include "app/window/course/course_views.h"
 #include "app/window/course/recording/draft_edits.h"
 #include "app/window/course/recording/recording_words.h"
+#include "app/window/feature.h"
 #include "views/lessons/recording/board_picker.h"
 #include "views/lessons/recording/recording_bar.h"
 
@@ -19,7 +19,7 @@ class PinConnections final : public QObject {
     Q_OBJECT
 
 public:
-    PinConnections(const CourseViews& views, Recorder& recorder, DraftEdits& edits,
+    PinConnections(Workspace& workspace, Recorder& recorder, DraftEdits& edits,
                    views::RecordingBar& bar, QObject* parent);
 
     void setShown(bool shown);
@@ -29,7 +29,6 @@ public:
 
 Q_SIGNALS:
     void goalWanted(const maqueta::views::Part& part); // No part means the whole cluster.
-    void subjectWanted(maqueta::cluster::Subject subject);
 
 private:
     void connectCard(views::PinCard* card);
@@ -50,7 +49,7 @@ private:
     void pointAt(const views::Part& part, bool also);
     void askGoalOfHint(std::size_t index, QPoint at);
 
-    CourseViews views_;
+    Workspace& workspace_;
     Recorder& recorder_;
     DraftEdits& edits_;
     views::RecordingBar& bar_;

@@ -1,9 +1,12 @@
 #include "app/window/course/recording/recording_connections.h"
 
 #include "app/course/lesson_file.h"
+#include "app/window/course/browser/course_connections.h"
 #include "app/window/course/recording/goal_connections.h"
 #include "app/window/course/recording/pin_connections.h"
 #include "app/window/files/document_files.h"
+#include "app/window/files/picture_saver.h"
+#include "app/window/frame/view_commands.h"
 #include "app/window/panels/dock_pages.h"
 #include "app/window/panels/window_layout.h"
 #include "views/canvas/canvas_view.h"
@@ -11,52 +14,53 @@
 #include "views/chrome/top_bar.h"
 #include "views/lessons/lesson_words.h"
 #include "views/style/file_names.h"
+#include "views/style/system_keys.h"
 #include "views/style/trace_words.h"
 
 #include <QFileDialog>
 #include <QMainWindow>
 #include <QMessageBox>
 #include <QPushButton>
-#include <QStatusBar>
 
 namespace maqueta::app {
 
 using views::RecordingPanel;
 
-RecordingConnections::RecordingConnections(const CourseViews& views)
-    : QObject(views.window)
-    , views_(views)
-    , recorder_(new Recorder(*views.session, this))
-    , edits_(new DraftEdits(*recorder_, *views.session, this))
-    , sign_(new views::RecordingSign(views.top))
-    , panel_(new RecordingPanel(views.window))
-    , bar_(new views::RecordingBar(views.window))
-    , pins_(new PinConnections(views, *recorder_, *edits_, *bar_, this))
-    , goals_(new GoalConnections(views, *recorder_, *edits_, *panel_, this)) {
-    views.top->addSign(sign_);
-    views.layout->addSidePanel(panel_);
-    views.layout->addBottomPanel(bar_);
+RecordingConnections::RecordingConnections(Workspace& workspace, CourseConnections& course)
+    : Feature(workspace)
+    , course_(course)
+    , recorder_(new Recorder(*workspace.session, this))
+    , edits_(new DraftEdits(*recorder_, *workspace.session, this))
+    , sign_(new views::RecordingSign(workspace.top))
+    , panel_(new RecordingPanel(workspace.window))
+    , bar_(new views::RecordingBar(workspace.window))
+    , pins_(new PinConnections(workspace, *recorder_, *edits_, *bar_, this))
+    , goals_(new GoalConnections(workspace, *recorder_, *edits_, *panel_, this)) {
+    workspace.top->addSign(sign_);
+    workspace.layout->addSidePanel(panel_);
+    workspace.layout->addBottomPanel(bar_);
     connect(recorder_, &Recorder::activeChanged, this, &RecordingConnections::showPanels);
     connect(recorder_, &Recorder::changed, this, &RecordingConnections::showDraft);
     connect(recorder_, &Recorder::checkChanged, this, &RecordingConnections::showCheck);
     connect(recorder_, &Recorder::failed, this,
-            [this](const QString& why) { views_.caption->notify(why, true); });
+            [this](const QString& why) { workspace_.caption->notify(why, true); });
     connect(edits_, &DraftEdits::changed, this, [this] {
         savesWhenChecked_ = false;
         showDraft();
     });
     connect(pins_, &PinConnections::goalWanted, goals_, &GoalConnections::ask);
-    connect(pins_, &PinConnections::subjectWanted, this, &RecordingConnections::subjectWanted);
-    connect(views.layout, &WindowLayout::lookChanged, this, &RecordingConnections::showPanels);
-    connect(views.dock, &views::Dock::pageChanged, this, &RecordingConnections::shareHeight);
+    connect(&course, &CourseConnections::editWanted, this, &RecordingConnections::edit);
+    workspace.pictures->findLessonWith([this] { return lessonToExport(); });
+    connect(workspace.layout, &WindowLayout::lookChanged, this, &RecordingConnections::showPanels);
+    connect(workspace.dock, &views::Dock::pageChanged, this, &RecordingConnections::shareHeight);
     // The recorder has heard of it first. Pins would slide away below a film that plays.
-    connect(views.session, &Session::opened, this, [this] {
+    connect(workspace.session, &Session::opened, this, [this] {
         edits_->forget();
         if (!recorder_->active()) return;
-        views_.session->pause();
-        Q_EMIT subjectWanted(recorder_->draft().subject);
+        workspace_.session->pause();
+        workspace_.view->setSubject(recorder_->draft().subject);
     });
-    connect(views.files, &DocumentFiles::documentNeeded, this, &RecordingConnections::comeBack);
+    connect(workspace.files, &DocumentFiles::documentNeeded, this, &RecordingConnections::comeBack);
     connect(sign_, &QToolButton::clicked, this, [this] {
         if (recorder_->trying()) return comeBack();
         QMenu menu(sign_);
@@ -64,7 +68,7 @@ RecordingConnections::RecordingConnections(const CourseViews& views)
         menu.exec(sign_->mapToGlobal(sign_->rect().bottomLeft()));
     });
     connectPanel();
-    views.window->installEventFilter(this);
+    workspace.window->installEventFilter(this);
 }
 
 void RecordingConnections::connectPanel() {
@@ -77,11 +81,11 @@ void RecordingConnections::connectPanel() {
             [this] { pins_->add(views::PinSign::Goals); });
     connect(panel_, &RecordingPanel::tryWanted, this, &RecordingConnections::tryAsStudent);
     connect(panel_, &RecordingPanel::saveForClassWanted, this, &RecordingConnections::saveForClass);
-    connect(panel_, &RecordingPanel::saveWorkWanted, views_.files, &DocumentFiles::save);
+    connect(panel_, &RecordingPanel::saveWorkWanted, workspace_.files, &DocumentFiles::save);
 }
 
 void RecordingConnections::fillSignMenu(QMenu& menu) {
-    menu.addAction(tr("Save your work, to go on later"), views_.files, &DocumentFiles::save);
+    menu.addAction(tr("Save your work, to go on later"), workspace_.files, &DocumentFiles::save);
     menu.addAction(tr("Save for the class…"), this, &RecordingConnections::saveForClass);
     if (const auto lesson = recorder_->lesson(); lesson && lesson->exercise)
         menu.addAction(tr("Export with the solution, for another teacher…"), this,
@@ -98,12 +102,28 @@ bool RecordingConnections::eventFilter(QObject*, QEvent* event) {
     return false;
 }
 
-bool RecordingConnections::isRecording() const {
-    return recorder_->active();
+std::vector<Action> RecordingConnections::actions() {
+    const auto keys = [](const QString& names, const QString& text) {
+        return Action::handledByView(views::withSystemKeys(names), text, "lessonKeys");
+    };
+    return {
+        {"record", tr("Record"), {}, [this] { record(); }, [this] { return recorder_->active(); }},
+        keys("N, Q, G, H", tr("Record: sentence, question, goal, hint")),
+        keys("T", tr("Record: the student’s turn")),
+        keys("Ctrl+B", tr("Record: end the bold words")),
+        keys("Ctrl + ← →", tr("Record: move a card by a beat")),
+    };
 }
 
-base::Result<lessons::Lesson> RecordingConnections::lesson() const {
-    return recorder_->lesson();
+// The draft as it stands, or else the lesson that is being told.
+std::optional<LessonToExport> RecordingConnections::lessonToExport() const {
+    if (recorder_->active()) {
+        const base::Result<lessons::Lesson> made = recorder_->lesson();
+        return LessonToExport{made ? QString::fromStdString(made->id) : QString(),
+                              [made] { return base::Result<lessons::Lesson>(made); }};
+    }
+    const QString name = course_.shownLesson();
+    return name.isEmpty() ? std::nullopt : std::optional(LessonToExport::named(name));
 }
 
 QString RecordingConnections::undoText() const {
@@ -123,22 +143,22 @@ bool RecordingConnections::redo() {
 }
 
 void RecordingConnections::record() {
-    const auto moment = views_.session->latest();
+    const auto moment = workspace_.session->latest();
     if (!moment) return;
     if (recorder_->trying()) return comeBack();
     if (recorder_->active()) return end();
     // The run of an exercise holds what was done to the cluster before the student's turn.
     if (moment->exercise || moment->lesson.isExercise)
-        return views_.caption->notify(
+        return workspace_.caption->notify(
             tr("Not in this exercise: open another cluster to record one of your own."), true);
-    recorder_->start(views_.canvas->subject());
+    recorder_->start(workspace_.canvas->subject());
 }
 
 void RecordingConnections::edit(const QString& lesson) {
     auto loaded = loadLesson(lesson.toStdString());
-    if (!loaded) return views_.caption->notify(views::errorText(loaded.error()), true);
-    views_.files->leave([this, opened = *std::move(loaded)] {
-        views_.layout->showBoard();
+    if (!loaded) return workspace_.caption->notify(views::errorText(loaded.error()), true);
+    workspace_.files->leave([this, opened = *std::move(loaded)] {
+        workspace_.layout->showBoard();
         recorder_->edit(opened);
     });
 }
@@ -148,7 +168,7 @@ void RecordingConnections::end() {
     if (!draft.pins.empty() || !draft.title.empty() || !draft.goals.empty()) {
         QMessageBox box(QMessageBox::Question, tr("End the recording"),
                         tr("Throw the sentences, goals and hints of this recording away?"),
-                        QMessageBox::Cancel, views_.window);
+                        QMessageBox::Cancel, workspace_.window);
         box.setInformativeText(tr("The cluster and its run stay, and so do the lesson files that "
                                   "you have saved."));
         const QPushButton* away = box.addButton(tr("&Throw away"), QMessageBox::DestructiveRole);
@@ -170,10 +190,10 @@ void RecordingConnections::showPanels() {
                             : title.en.empty()                   ? lessons::Language::Spanish
                                                                  : lessons::Language::English);
     }
-    const bool shown = active && !recorder_->trying() && !views_.layout->isPresenting();
-    const QWidget* focus = views_.window->focusWidget();
+    const bool shown = active && !recorder_->trying() && !workspace_.layout->isPresenting();
+    const QWidget* focus = workspace_.window->focusWidget();
     if (!shown && (panel_->isAncestorOf(focus) || bar_->isAncestorOf(focus)))
-        views_.canvas->setFocus();
+        workspace_.canvas->setFocus();
     savesWhenChecked_ = false;
     sign_->setVisible(active);
     panel_->setVisible(shown);
@@ -183,22 +203,21 @@ void RecordingConnections::showPanels() {
     shareHeight();
     showDraft();
     showCheck();
-    views_.top->fit();
+    workspace_.top->fit();
 }
 
 // The board keeps half of the window's height, and an open dock gets what the cards can spare.
 void RecordingConnections::shareHeight() {
     constexpr int dockRoom = 150;
-    const bool dockBelow = !views_.dock->isHidden() && !views_.dock->isBeside();
-    bar_->setRoom(views_.window->height() / 2 - views_.top->height() -
-                  views_.caption->sizeHint().height() -
-                  views_.window->statusBar()->sizeHint().height() -
+    const bool dockBelow = !workspace_.dock->isHidden() && !workspace_.dock->isBeside();
+    bar_->setRoom(workspace_.window->height() / 2 - workspace_.top->height() -
+                  workspace_.caption->sizeHint().height() -
                   (dockBelow ? views::scaled(dockRoom) : 0));
 }
 
 void RecordingConnections::showDraft() {
     const lessons::Draft& draft = recorder_->draft();
-    views_.files->setLoss(
+    workspace_.files->setLoss(
         !recorder_->active() ? QString()
         : draft.first(lessons::Pin::Kind::Turn)
             ? tr("Save keeps your work: the recording, with your solution. Discard loses what is "
@@ -211,7 +230,7 @@ void RecordingConnections::showDraft() {
                                                                  : tr("Recording a lesson");
     if (says != sign_->text()) {
         sign_->setText(says);
-        views_.top->fit();
+        workspace_.top->fit();
     }
     panel_->setDraft(draft, recorder_->outline().tools);
     panel_->setNextStep(RecordingWords::nextStep(*recorder_), recorder_->check().passed());
@@ -233,8 +252,8 @@ void RecordingConnections::showCheck() {
 
 void RecordingConnections::tryAsStudent() {
     if (const auto lesson = recorder_->lesson(); !lesson)
-        return views_.caption->notify(views::errorText(lesson.error()), true);
-    changedBeforeTrying_ = views_.session->latest()->changed;
+        return workspace_.caption->notify(views::errorText(lesson.error()), true);
+    changedBeforeTrying_ = workspace_.session->latest()->changed;
     recorder_->tryAsStudent();
 }
 
@@ -242,7 +261,7 @@ void RecordingConnections::tryAsStudent() {
 void RecordingConnections::comeBack() {
     if (!recorder_->trying()) return;
     recorder_->backToRecording();
-    views_.files->setChanged(changedBeforeTrying_);
+    workspace_.files->setChanged(changedBeforeTrying_);
 }
 
 void RecordingConnections::saveForClass() {
@@ -250,7 +269,7 @@ void RecordingConnections::saveForClass() {
     if (check.passed()) return save(Copy::ForClass);
     const QString why = RecordingWords::failure(check);
     savesWhenChecked_ = why.isEmpty();
-    views_.caption->notify(
+    workspace_.caption->notify(
         why.isEmpty()
             ? tr("It is saved as soon as its check has passed.")
             : tr("It is not ready for a class, but Ctrl+S saves the recording as it is. %1")
@@ -261,7 +280,7 @@ void RecordingConnections::saveForClass() {
 bool RecordingConnections::mayOutdateHandIns() {
     QMessageBox box(QMessageBox::Warning, tr("Save for the class"),
                     tr("Earlier hand-ins will not be graded against this version."),
-                    QMessageBox::Save | QMessageBox::Cancel, views_.window);
+                    QMessageBox::Save | QMessageBox::Cancel, workspace_.window);
     box.setInformativeText(
         tr("Its start, goals, rules or tools have changed. If students have the earlier file, keep "
            "it to grade their work, and save this one under another name."));
@@ -271,15 +290,15 @@ bool RecordingConnections::mayOutdateHandIns() {
 // A draft that is no lesson yet can only be saved in its document.
 void RecordingConnections::save(Copy copy) {
     const auto lesson = recorder_->lesson();
-    if (!lesson) return views_.files->save();
+    if (!lesson) return workspace_.files->save();
     const bool own = copy == Copy::Own;
     if (!own && recorder_->outdatesHandIns(*lesson) && !mayOutdateHandIns()) return;
     const QString ending =
         QString::fromUtf8(lessons::fileEnding.data(), lessons::fileEnding.size());
     const QString folderKey =
         own ? QStringLiteral("recording/ownFolder") : QStringLiteral("recording/classFolder");
-    QSettings& settings = views_.preferences->settings();
-    QFileDialog dialog(views_.window,
+    QSettings& settings = workspace_.preferences->settings();
+    QFileDialog dialog(workspace_.window,
                        own ? tr("Export with the solution") : tr("Save for the class"),
                        settings.value(folderKey).toString(), tr("Lessons (*.maqueta-lesson)"));
     dialog.setAcceptMode(QFileDialog::AcceptSave);
@@ -292,16 +311,16 @@ void RecordingConnections::save(Copy copy) {
     if (!path.endsWith(ending, Qt::CaseInsensitive)) {
         path += ending;
         if (QFileInfo::exists(path))
-            return views_.caption->notify(tr("%1 is there already.").arg(views::shownPath(path)),
-                                          true);
+            return workspace_.caption->notify(
+                tr("%1 is there already.").arg(views::shownPath(path)), true);
     }
     settings.setValue(folderKey, QFileInfo(path).absolutePath());
     const base::Status saved =
         saveLesson(own ? *lesson : lessons::forClass(*lesson), path.toStdString());
-    if (!saved) return views_.caption->notify(views::errorText(saved.error()), true);
+    if (!saved) return workspace_.caption->notify(views::errorText(saved.error()), true);
     recorder_->noteSaved(*lesson, !own);
     const QString file = QFileInfo(path).fileName();
-    views_.caption->notify(
+    workspace_.caption->notify(
         !lesson->exercise ? tr("%1 is saved.").arg(file)
         : own ? tr("%1 is saved. It holds your solution, so do not hand it out.").arg(file)
               : tr("%1 is saved for the class, without your solution. Ctrl+S saves your work.")

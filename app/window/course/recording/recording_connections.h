@@ -2,7 +2,7 @@
 // while a draft is open, and tries and saves what they make. README.md tells how the parts fit.
 #pragma once
 
-#include "app/window/course/course_views.h"
+#include "app/window/feature.h"
 #include "lessons/lesson.h"
 
 #include <QObject>
@@ -17,32 +17,24 @@ class RecordingSign;
 
 namespace maqueta::app {
 
+class CourseConnections;
 class DraftEdits;
+struct LessonToExport;
 class GoalConnections;
 class PinConnections;
 class Recorder;
 
-class RecordingConnections final : public QObject {
+class RecordingConnections final : public Feature {
     Q_OBJECT
 
 public:
-    explicit RecordingConnections(const CourseViews& views);
+    RecordingConnections(Workspace& workspace, CourseConnections& course);
 
-    // It begins with the run that is shown, or ends the recording.
-    void record();
-    // It opens a built-in lesson or a file, to be changed.
-    void edit(const QString& lesson);
-    bool isRecording() const;
-    base::Result<lessons::Lesson> lesson() const; // It is made of the draft as it stands.
-
-    // These return nothing, or false, when the last change was not one of the draft.
-    QString undoText() const;
-    QString redoText() const;
-    bool undo();
-    bool redo();
-
-Q_SIGNALS:
-    void subjectWanted(maqueta::cluster::Subject subject);
+    std::vector<Action> actions() override;
+    QString undoText() const override;
+    QString redoText() const override;
+    bool undo() override;
+    bool redo() override;
 
 protected:
     bool eventFilter(QObject* watched, QEvent* event) override;
@@ -50,6 +42,9 @@ protected:
 private:
     enum class Copy : quint8 { ForClass, Own };
 
+    void record();                    // Begins with the run that is shown, or ends the recording.
+    void edit(const QString& lesson); // Opens a built-in lesson or a file, to be changed.
+    std::optional<LessonToExport> lessonToExport() const;
     void connectPanel();
     void showPanels();
     void showDraft();
@@ -63,7 +58,7 @@ private:
     bool mayOutdateHandIns();
     void save(Copy copy);
 
-    CourseViews views_;
+    CourseConnections& course_;
     Recorder* recorder_;
     DraftEdits* edits_;
     views::RecordingSign* sign_;

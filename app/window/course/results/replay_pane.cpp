@@ -36,7 +36,6 @@ ReplayPane::ReplayPane(QWidget* parent)
     caption_->setWordWrap(true);
     caption_->setAlignment(Qt::AlignTop);
     caption_->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
-    transport_->setRoom(0); // A replay ends where its run ended, so it has no "Run until…".
     auto* frame = new QFrame(this);
     frame->setObjectName(QStringLiteral("popover"));
     auto* framed = new QVBoxLayout(frame);

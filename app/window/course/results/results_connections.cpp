@@ -3,9 +3,11 @@
 #include "app/course/grading.h"
 #include "app/platform/files.h"
 #include "app/window/course/browser/course_connections.h"
+#include "app/window/course/browser/path_sorter.h"
 #include "app/window/course/results/class_grading.h"
 #include "app/window/course/results/replay_pane.h"
 #include "app/window/files/document_files.h"
+#include "app/window/frame/view_commands.h"
 #include "app/window/panels/window_layout.h"
 #include "views/chrome/caption_strip.h"
 #include "views/lessons/lesson_words.h"
@@ -42,8 +44,16 @@ cluster::Subject subjectAtTurn(const lessons::Lesson& lesson) {
 
 } // namespace
 
-ResultsConnections::ResultsConnections(const CourseViews& views)
-    : QObject(views.window), views_(views) {}
+ResultsConnections::ResultsConnections(Workspace& workspace, CourseConnections& course)
+    : Feature(workspace), course_(course) {
+    connect(workspace.paths, &PathSorter::handIns, this, [this](const QStringList& paths) {
+        course_.overCluster([=, this] { course_.whenFilesAreKnown([=, this] { open(paths); }); });
+    });
+}
+
+std::vector<Action> ResultsConnections::actions() {
+    return {{"results", tr("Class results…"), {}, [this] { choose(); }}};
+}
 
 void ResultsConnections::choose() {
     if (page_ && page_->isHidden() && !grading_->files().isEmpty()) return showPage();
@@ -53,7 +63,7 @@ void ResultsConnections::choose() {
 void ResultsConnections::open(const QStringList& paths) {
     if (!page_) makePage();
     grading_->clear();
-    grading_->add(paths, views_.course->lessonFiles());
+    grading_->add(paths, course_.lessonFiles());
     showPage();
 }
 
@@ -61,13 +71,13 @@ void ResultsConnections::makePage() {
     using views::ResultsPage;
     grading_ = new ClassGrading(this);
     replay_ = new ReplayPane;
-    page_ = new ResultsPage(replay_, views_.window);
+    page_ = new ResultsPage(replay_, workspace_.window);
     replay_->addButton(page_->panel().firstErrorButton());
-    views_.layout->addPage(page_);
+    workspace_.layout->addPage(page_);
     page_->setAcceptDrops(true);
     page_->installEventFilter(this);
-    connect(views_.layout, &WindowLayout::lookChanged, page_, [this] { showLook(); });
-    connect(page_, &ResultsPage::boardWanted, views_.layout, &WindowLayout::showBoard);
+    connect(workspace_.layout, &WindowLayout::lookChanged, page_, [this] { showLook(); });
+    connect(page_, &ResultsPage::boardWanted, workspace_.layout, &WindowLayout::showBoard);
     connect(page_, &ResultsPage::addWanted, this, &ResultsConnections::askForHandIns);
     connect(page_, &ResultsPage::csvWanted, this, &ResultsConnections::saveCsv);
     connect(page_, &ResultsPage::classWanted, this, &ResultsConnections::askForClass);
@@ -80,7 +90,7 @@ void ResultsConnections::makePage() {
     });
     connect(page_, &ResultsPage::runShown, this, [this](bool sameMoment) {
         const lessons::Grade& grade = *page_->shownGrade();
-        replay_->setReducedMotion(views_.preferences->reducedMotion());
+        replay_->setReducedMotion(workspace_.preferences->reducedMotion());
         replay_->setSubject(subjectAtTurn(*page_->results().lesson()));
         replay_->open(grade.replay, views::marksOf(grade),
                       sameMoment ? replay_->now() : lessons::momentToShow(grade));
@@ -108,14 +118,14 @@ void ResultsConnections::connectGrading() {
 }
 
 void ResultsConnections::showPage() {
-    views_.session->pause();
+    workspace_.session->pause();
     page_->show();
     page_->setFocus();
 }
 
 void ResultsConnections::showLook() {
-    page_->setLook(views_.layout->theme(), views_.layout->isPresenting());
-    replay_->setPresenting(views_.layout->isPresenting());
+    page_->setLook(workspace_.layout->theme(), workspace_.layout->isPresenting());
+    replay_->setPresenting(workspace_.layout->isPresenting());
 }
 
 void ResultsConnections::showState() {
@@ -181,19 +191,19 @@ QString ResultsConnections::nearFolder() const {
 
 void ResultsConnections::askForClass() {
     const QString folder = QFileDialog::getExistingDirectory(
-        views_.window, tr("The folder with the hand-ins"), nearFolder());
+        workspace_.window, tr("The folder with the hand-ins"), nearFolder());
     if (!folder.isEmpty()) open({folder});
 }
 
 void ResultsConnections::askForHandIns() {
     const QStringList files = QFileDialog::getOpenFileNames(
-        views_.window, tr("Add hand-ins"), nearFolder(), tr("Hand-ins (*.maqueta)"));
-    if (!files.isEmpty()) grading_->add(files, views_.course->lessonFiles());
+        workspace_.window, tr("Add hand-ins"), nearFolder(), tr("Hand-ins (*.maqueta)"));
+    if (!files.isEmpty()) grading_->add(files, course_.lessonFiles());
 }
 
 void ResultsConnections::askForExercise() {
     const QString file =
-        QFileDialog::getOpenFileName(views_.window, tr("Your own file of the exercise"),
+        QFileDialog::getOpenFileName(workspace_.window, tr("Your own file of the exercise"),
                                      nearFolder(), tr("Exercises (*.maqueta-lesson)"));
     if (!file.isEmpty()) grading_->useExercise(file);
 }
@@ -202,11 +212,11 @@ void ResultsConnections::askForExercise() {
 void ResultsConnections::drop(const QStringList& paths) {
     if (std::ranges::any_of(paths, [](const QString& path) { return QFileInfo(path).isDir(); }))
         return open(paths);
-    grading_->add(paths, views_.course->lessonFiles());
+    grading_->add(paths, course_.lessonFiles());
 }
 
 void ResultsConnections::saveCsv() {
-    QFileDialog dialog(views_.window, tr("Save as CSV"), nearFolder(), tr("Tables (*.csv)"));
+    QFileDialog dialog(workspace_.window, tr("Save as CSV"), nearFolder(), tr("Tables (*.csv)"));
     dialog.setAcceptMode(QFileDialog::AcceptSave);
     dialog.setDefaultSuffix(QStringLiteral("csv"));
     dialog.selectFile(
@@ -230,20 +240,19 @@ void ResultsConnections::openOnBoard() {
     if (!grade) return;
     document::Document run = *grade->replay;
     run.cursor = replay_->now();
-    const QString says =
-        tr("This is a copy of the run of %1. Lessons › Results of a class leads back.")
-            .arg(page_->shownName());
+    const QString says = tr("This is a copy of the run of %1. Lessons › Class results leads back.")
+                             .arg(page_->shownName());
     const cluster::Subject subject = subjectAtTurn(*page_->results().lesson());
-    views_.files->leave([=, this] {
+    workspace_.files->leave([=, this] {
         // The window clears the caption's notice when a run opens, so this one comes after that.
         connect(
-            views_.files, &DocumentFiles::opened, this,
+            workspace_.files, &DocumentFiles::opened, this,
             [=, this] {
-                Q_EMIT subjectWanted(subject);
-                views_.caption->notify(says, false);
+                workspace_.view->setSubject(subject);
+                workspace_.caption->notify(says, false);
             },
             Qt::SingleShotConnection);
-        views_.session->openRun(run);
+        workspace_.session->openRun(run);
     });
 }
 

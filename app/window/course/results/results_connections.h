@@ -1,7 +1,7 @@
 // It grades hand-ins, and shows the results in the place of the board.
 #pragma once
 
-#include "app/window/course/course_views.h"
+#include "app/window/feature.h"
 #include "cluster/picture/subject.h"
 
 #include <QObject>
@@ -13,27 +13,25 @@ class ResultsPage;
 
 namespace maqueta::app {
 
+class CourseConnections;
 class ClassGrading;
 class ReplayPane;
 
-class ResultsConnections final : public QObject {
+class ResultsConnections final : public Feature {
     Q_OBJECT
 
 public:
-    explicit ResultsConnections(const CourseViews& views);
+    ResultsConnections(Workspace& workspace, CourseConnections& course);
 
-    // It goes back to the results that there are, or else asks for a folder.
-    void choose();
+    std::vector<Action> actions() override;
     // The paths are hand-ins or folders of them, and one may be their exercise.
     void open(const QStringList& paths);
-
-Q_SIGNALS:
-    void subjectWanted(maqueta::cluster::Subject subject);
 
 protected:
     bool eventFilter(QObject* watched, QEvent* event) override;
 
 private:
+    void choose(); // Goes back to the results that there are, or else asks for a folder.
     void makePage();
     void connectGrading();
     void showPage();
@@ -48,7 +46,7 @@ private:
     void drop(const QStringList& paths);
     QString nearFolder() const; // Dialogs begin there.
 
-    CourseViews views_;
+    CourseConnections& course_;
     // These are made when they are first needed.
     ClassGrading* grading_ = nullptr;
     views::ResultsPage* page_ = nullptr;

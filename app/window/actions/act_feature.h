@@ -1,0 +1,35 @@
+// A feature that does things to the cluster. Each ends in one cluster::Intervention that is handed
+// to the session; nothing here changes a cluster.
+#pragma once
+
+#include "app/window/feature.h"
+
+namespace maqueta::app {
+
+class ActFeature : public Feature {
+public:
+    using Feature::Feature;
+
+    // Turns the marks of hands() and kubectl() into icons, and disables what an exercise refuses.
+    static void sign(QMenu& menu);
+
+protected:
+    // The two kinds of act have two icons: hands always work, requests can fail. An entry is
+    // disabled where an exercise refuses acts `like` its own. One without only looks.
+    using Like = std::optional<cluster::Intervention>;
+    QString hands(const QString& text, const Like& like = cluster::InjectFault{}) const;
+    QString kubectl(const QString& text, const Like& like = cluster::DeleteObject{}) const;
+    Action::Test allowed(const cluster::Intervention& like) const; // for Action::enabled
+    static QString withKey(const QString& text, QKeyCombination key);
+    static bool hasPods(const views::Part& part); // It is a pod, or may own some.
+
+    void act(cluster::Intervention what) const;
+    std::shared_ptr<const cluster::Picture> picture() const; // Null until a cluster is open.
+    views::Part selected() const;
+    QPoint centre() const;
+
+private:
+    bool refuses(const Like& like) const;
+};
+
+} // namespace maqueta::app

@@ -1,0 +1,306 @@
+#include "app/window/actions/fault_acts.h"
+
+#include "app/window/dialogs/popover.h"
+#include "views/canvas/canvas_view.h"
+#include "views/canvas/words.h"
+#include "views/chrome/chrome.h"
+#include "views/style/trace_words.h"
+
+#include <QComboBox>
+
+namespace maqueta::app {
+
+using views::Part;
+
+namespace {
+
+QString faultName(cluster::FaultKind kind) {
+    return views::faultText(cluster::info(kind).texts.menu);
+}
+
+QString unitOf(std::string_view unit) {
+    return unit == "percent" ? QStringLiteral("%") : views::toQString(unit);
+}
+
+} // namespace
+
+FaultActs::FaultActs(Workspace& workspace) : ActFeature(workspace) {
+    connect(workspace.canvas, &views::CanvasView::healWanted, this, &FaultActs::heal);
+    connect(workspace.canvas, &views::CanvasView::cutWanted, this, &FaultActs::cutNetwork);
+}
+
+std::vector<Action> FaultActs::actions() {
+    const Action::Test mayBreak = allowed(cluster::InjectFault{});
+    const auto askPair = [this] {
+        askLink(cluster::FaultKind::Latency, selectedPair().value(0), selectedPair().value(1),
+                centre());
+    };
+    return {
+        {"partition",
+         tr("Split the network…"),
+         {},
+         [this] { workspace_.canvas->beginCut(); },
+         {},
+         mayBreak},
+        {"linkTrouble", tr("Trouble between two machines…"), {}, askPair, {}, mayBreak},
+        {"repair",
+         tr("Repair everything"),
+         {},
+         [this] { act(cluster::HealEverything{}); },
+         {},
+         allowed(cluster::HealEverything{})},
+    };
+}
+
+void FaultActs::fillPartMenu(QMenu& menu, const Part& part, QPoint at) {
+    if (part.kind == Part::Kind::Machine) fillMachineMenu(menu, part, at);
+    if (part.kind == Part::Kind::Process) fillProcessMenu(menu, part);
+}
+
+void FaultActs::fillMachineMenu(QMenu& menu, const Part& part, QPoint at) {
+    const std::string name = part.machine.toStdString();
+    const auto now = picture();
+    const auto* m = now ? now->machine(name) : nullptr;
+    if (!m || !m->exists) return;
+    menu.addSeparator();
+    menu.addAction(m->plugged ? hands(tr("Pull the cable"))
+                              : hands(tr("Plug the cable in"), cluster::PlugCable{}),
+                   this, [this, machine = *m] { toggleCable(machine); });
+    QMenu* more = menu.addMenu(hands(tr("Break")));
+    QMenu* crash = more->addMenu(hands(tr("Crash a process")));
+    QMenu* start = menu.addMenu(hands(tr("Start a process"), cluster::StartProcess{}));
+    for (const auto& p : now->processes) {
+        if (now->machines[p.machine].spec.name != name) continue;
+        const cluster::ProcessKind kind = p.kind;
+        if (p.running)
+            crash->addAction(views::toQString(cluster::text(kind)), this, [=, this] {
+                act(cluster::CrashProcess{name, kind, false});
+            });
+        else
+            start->addAction(views::toQString(cluster::text(kind)), this, [=, this] {
+                act(cluster::StartProcess{name, kind});
+            });
+    }
+    fillFaults(*more, cluster::FaultPlace::Machine, {.machine = name});
+    fillFaults(*more, cluster::FaultPlace::Link, {.machine = name});
+    more->addAction(hands(tr("Trouble with another machine…")), this, [=, this] {
+        askLink(cluster::FaultKind::Latency, part.machine, partnerOf(part.machine), at);
+    });
+    more->addAction(hands(tr("Split it off…")), this,
+                    [=, this] { workspace_.canvas->beginCut({part.machine}); });
+    crash->setEnabled(!crash->isEmpty());
+    start->menuAction()->setVisible(m->on && !start->isEmpty());
+}
+
+void FaultActs::fillProcessMenu(QMenu& menu, const Part& part) {
+    const auto now = picture();
+    if (!now) return;
+    const std::string name = part.machine.toStdString();
+    const cluster::ProcessKind kind = part.process;
+    bool running = false;
+    bool leads = false;
+    for (const auto& p : now->processes)
+        if (p.kind == kind && now->machines[p.machine].spec.name == name) {
+            running = p.running;
+            leads = p.leads;
+        }
+    if (running) {
+        menu.addAction(hands(tr("Crash it once")), this, [=, this] {
+            act(cluster::CrashProcess{name, kind, false});
+        });
+        menu.addAction(hands(tr("Stop it for good")), this, [=, this] {
+            act(cluster::CrashProcess{name, kind, true});
+        });
+        fillFaults(menu, cluster::FaultPlace::Process, {.machine = name, .process = kind});
+    } else {
+        menu.addAction(hands(tr("Start it"), cluster::StartProcess{}), this, [=, this] {
+            act(cluster::StartProcess{name, kind});
+        });
+    }
+    if (kind == cluster::ProcessKind::Etcd && running && !leads)
+        menu.addAction(hands(tr("Make it the leader"), cluster::MoveLeader{}), this,
+                       [=, this] { act(cluster::MoveLeader{name}); });
+}
+
+void FaultActs::fillFaults(QMenu& menu, cluster::FaultPlace place, const cluster::Fault& where) {
+    for (const cluster::FaultInfo& info : cluster::allFaults()) {
+        if (info.place != place) continue;
+        cluster::Fault fault = where;
+        fault.kind = info.kind;
+        fault.amount = info.usual;
+        QString text = faultName(info.kind);
+        if (info.usual > 0)
+            text += QStringLiteral(" (%1 %2)").arg(info.usual).arg(unitOf(info.unit));
+        menu.addAction(hands(text), this, [=, this] { act(cluster::InjectFault{fault}); });
+    }
+}
+
+bool FaultActs::use(const Drop& drop) {
+    const Part& target = drop.target;
+    const auto is = [&](views::Tool tool) { return drop.item == views::DragItem(tool); };
+    const std::string name = target.machine.toStdString();
+    const auto now = picture();
+    const auto* machine = now ? now->machine(name) : nullptr;
+    const auto* fault = std::get_if<views::NewFault>(&drop.item);
+    const auto crash = [=, this](cluster::ProcessKind kind) {
+        act(cluster::CrashProcess{name, kind, false});
+    };
+    if (is(views::Tool::Partition))
+        workspace_.canvas->beginCut(machine ? QStringList{target.machine} : QStringList{});
+    else if (fault && (machine || target.kind == Part::Kind::Network))
+        useFault(fault->kind, target, drop.at);
+    else if (machine && is(views::Tool::PowerCut))
+        act(cluster::PowerOff{name});
+    else if (machine && is(views::Tool::Cable))
+        toggleCable(*machine);
+    else if (machine && is(views::Tool::Crash))
+        target.kind == Part::Kind::Process
+            ? crash(target.process)
+            : askProcess(tr("Which process crashes?"), name, drop.at, crash);
+    else
+        return false;
+    return true;
+}
+
+void FaultActs::toggleCable(const cluster::MachinePicture& machine) {
+    if (machine.plugged) return act(cluster::PullCable{machine.spec.name});
+    act(cluster::PlugCable{machine.spec.name});
+}
+
+QStringList FaultActs::selectedPair() const {
+    QStringList machines;
+    for (const Part& part : workspace_.canvas->selection())
+        if (part.kind == Part::Kind::Machine) machines << part.machine;
+    return machines.size() == 2 ? machines : QStringList();
+}
+
+QString FaultActs::partnerOf(const QString& machine) const {
+    QStringList pair = selectedPair();
+    return pair.removeOne(machine) ? pair.first() : QString();
+}
+
+void FaultActs::useFault(cluster::FaultKind kind, const Part& target, QPoint at) {
+    const cluster::FaultInfo& info = cluster::info(kind);
+    const bool ofLink = info.place == cluster::FaultPlace::Link;
+    const QString partner = ofLink ? partnerOf(target.machine) : QString();
+    if (ofLink && (target.kind == Part::Kind::Network || !partner.isEmpty()))
+        return askLink(kind, target.machine, partner, at);
+    cluster::Fault fault{
+        .kind = kind, .machine = target.machine.toStdString(), .amount = info.usual};
+    const bool ofProcess = info.place == cluster::FaultPlace::Process;
+    if (ofProcess) fault.process = target.process;
+    if (!ofProcess || target.kind == Part::Kind::Process) return act(cluster::InjectFault{fault});
+    askProcess(faultName(kind), fault.machine, at, [=, this](cluster::ProcessKind process) {
+        cluster::Fault own = fault;
+        own.process = process;
+        act(cluster::InjectFault{own});
+    });
+}
+
+void FaultActs::askProcess(const QString& title, const std::string& machine, QPoint at,
+                           const std::function<void(cluster::ProcessKind)>& chosen) {
+    const auto now = picture();
+    if (!now) return;
+    QMenu menu(workspace_.window);
+    views::addHeading(menu, title);
+    for (const auto& p : now->processes) {
+        if (now->machines[p.machine].spec.name != machine || !p.running) continue;
+        const cluster::ProcessKind kind = p.kind;
+        menu.addAction(views::toQString(cluster::text(kind)), this, [=] { chosen(kind); });
+    }
+    menu.exec(at);
+}
+
+void FaultActs::askLink(cluster::FaultKind kind, const QString& from, const QString& to,
+                        QPoint at) {
+    const auto now = picture();
+    if (!now) return;
+    auto* form = new Popover(tr("Trouble between two machines"), tr("Break it"), workspace_.window);
+    const auto choice = [&](const char* name) {
+        auto* box = new QComboBox(form);
+        box->setObjectName(QString::fromLatin1(name));
+        box->setSizeAdjustPolicy(QComboBox::AdjustToContents); // what it says changes
+        box->setMinimumWidth(120); // on a small screen it gives way, not its name
+        return box;
+    };
+    QComboBox* what = choice("what");
+    for (const cluster::FaultInfo& info : cluster::allFaults())
+        if (info.place == cluster::FaultPlace::Link)
+            what->addItem(faultName(info.kind), static_cast<int>(info.kind));
+    what->setCurrentIndex(what->findData(static_cast<int>(kind)));
+    QComboBox* one = choice("from");
+    QComboBox* other = choice("to");
+    for (const cluster::MachinePicture& m : now->machines) {
+        if (!m.exists) continue;
+        const QString name = QString::fromStdString(m.spec.name);
+        one->addItem(name);
+        other->addItem(name);
+    }
+    // Without a choice the first two that talk a lot: where etcd lives.
+    const auto begin = [&](QComboBox* box, const QString& wanted, int otherwise) {
+        const int index = box->findText(wanted);
+        box->setCurrentIndex(index >= 0 ? index : std::min(otherwise, box->count() - 1));
+    };
+    int first = 0;
+    for (const cluster::MachinePicture& m : now->machines) {
+        if (m.spec.role == now->etcdRole) break;
+        first += m.exists;
+    }
+    begin(one, from, first);
+    begin(other, to, one->currentIndex() == first ? first + 1 : first);
+    QComboBox* way = choice("way");
+    way->addItem(QString(), false);
+    way->addItem(QString(), true);
+    auto* strength = new QSpinBox(form);
+    strength->setObjectName(QStringLiteral("strength"));
+    form->form()->addRow(tr("What"), what);
+    form->form()->addRow(tr("From"), one);
+    form->form()->addRow(tr("To"), other);
+    form->form()->addRow(tr("Direction"), way);
+    form->form()->addRow(tr("How much"), strength);
+    const auto kindNow = [=] {
+        return static_cast<cluster::FaultKind>(what->currentData().toInt());
+    };
+    const auto amounts = [=] {
+        const cluster::FaultInfo& info = cluster::info(kindNow());
+        strength->setRange(static_cast<int>(info.least), static_cast<int>(info.most));
+        strength->setSuffix(QLatin1Char(' ') + unitOf(info.unit));
+        strength->setValue(static_cast<int>(info.usual));
+    };
+    const auto ways = [=] {
+        way->setItemText(0, tr("both ways"));
+        way->setItemText(1, tr("only from %1 to %2").arg(one->currentText(), other->currentText()));
+        form->fitForm();
+    };
+    connect(what, &QComboBox::currentIndexChanged, form, amounts);
+    connect(one, &QComboBox::currentIndexChanged, form, ways);
+    connect(other, &QComboBox::currentIndexChanged, form, ways);
+    amounts();
+    ways();
+    form->onDone([=, this]() -> QString {
+        if (one->currentText() == other->currentText())
+            return tr("A way has two ends: choose two machines.");
+        act(cluster::InjectFault{{.kind = kindNow(),
+                                  .machine = one->currentText().toStdString(),
+                                  .other = other->currentText().toStdString(),
+                                  .amount = strength->value(),
+                                  .oneWay = way->currentData().toBool()}});
+        return {};
+    });
+    form->openAt(at);
+}
+
+void FaultActs::heal(int fault) {
+    const auto now = picture();
+    const auto index = static_cast<std::size_t>(fault);
+    if (now && index < now->faults.size()) act(now->faults[index].heal);
+}
+
+void FaultActs::cutNetwork(const QStringList& sideA, const QStringList& sideB, bool oneWay) {
+    cluster::CutNetwork cut{.sideA = {}, .sideB = {}, .oneWay = oneWay};
+    for (const QString& name : sideA) cut.sideA.push_back(name.toStdString());
+    for (const QString& name : sideB) cut.sideB.push_back(name.toStdString());
+    act(std::move(cut));
+}
+
+} // namespace maqueta::app

@@ -1,0 +1,216 @@
+#include "app/window/actions/object_acts.h"
+
+#include "app/input/built_in_files.h"
+#include "app/window/dialogs/import_review.h"
+#include "app/window/dialogs/popover.h"
+#include "app/window/frame/view_commands.h"
+#include "application/editing/expose.h"
+#include "application/wiring/wire.h"
+#include "manifest/manifest.h"
+#include "views/canvas/canvas_view.h"
+#include "views/canvas/object_ids.h"
+#include "views/canvas/words.h"
+#include "views/palette/palette_entries.h"
+#include "views/style/trace_words.h"
+
+#include <QComboBox>
+#include <QFileDialog>
+
+namespace maqueta::app {
+
+using views::Part;
+
+namespace {
+
+constexpr int highestPort = 65'535;
+
+// A pod that names its node passes the Scheduler by.
+void pinToNode(base::Json& workload, const std::string& node) {
+    base::Json* spec = &workload["spec"];
+    for (const char* around : {"jobTemplate", "template"})
+        if (spec->contains(around)) spec = &(*spec)[around]["spec"];
+    (*spec)["nodeName"] = node;
+}
+
+QComboBox* serviceTypes(QWidget* parent) {
+    auto* box = new QComboBox(parent);
+    box->addItem(ObjectActs::tr("ClusterIP: inside the cluster"), "ClusterIP");
+    box->addItem(ObjectActs::tr("NodePort: on every node, too"), "NodePort");
+    box->addItem(ObjectActs::tr("LoadBalancer: from outside"), "LoadBalancer");
+    return box;
+}
+
+} // namespace
+
+ObjectActs::ObjectActs(Workspace& workspace) : ActFeature(workspace) {
+    connect(workspace.canvas, &views::CanvasView::dragBegan, this,
+            [this](const views::DragItem& item) {
+                if (std::holds_alternative<views::NewObject>(item) && views::isWorkload(item))
+                    session().judgeNewPod();
+            });
+}
+
+std::vector<Action> ObjectActs::actions() {
+    const Action::Test mayApply = allowed(cluster::ApplyObjects{});
+    return {
+        {"deployApp", tr("Deploy an app"), {}, [this] { create("Deployment"); }, {}, mayApply},
+        Action::provider("kinds", [this](QMenu& menu) { fillKinds(menu); }),
+        {"applyFiles", tr("Apply files…"), {}, [this] { askFiles(); }, {}, mayApply},
+        {"expose", tr("Expose a workload…"), {}, [this] { askExpose(selected(), centre()); }},
+    };
+}
+
+// A submenu for each group of the palette that has kinds or examples.
+void ObjectActs::fillKinds(QMenu& menu) {
+    for (const views::PaletteGroup& group : views::paletteGroups()) {
+        QMenu* below = nullptr;
+        for (const views::PaletteEntry& entry : group.entries) {
+            const views::DragItem item = views::itemNamed(entry.item);
+            if (!std::holds_alternative<views::NewObject>(item) &&
+                !std::holds_alternative<views::Example>(item))
+                continue;
+            if (!below) below = menu.addMenu(kubectl(group.name));
+            below->addAction(entry.name, this, [this, item] { use({item, {}, centre()}); });
+        }
+    }
+    sign(menu);
+}
+
+// The menu of a pod's workload has it for the pods that have one.
+void ObjectActs::fillPartMenu(QMenu& menu, const Part& part, QPoint at) {
+    const auto now = picture();
+    const auto* pod = now && part.kind == Part::Kind::Pod
+                          ? now->pod(part.object.ns.toStdString(), part.object.name.toStdString())
+                          : nullptr;
+    if (pod ? pod->workloadKind == "Pod"
+            : part.kind == Part::Kind::Object && views::makesPods(part.object))
+        menu.addAction(kubectl(tr("Expose…")), this, [=, this] { askExpose(part, at); });
+}
+
+bool ObjectActs::use(const Drop& drop) {
+    if (const auto* object = std::get_if<views::NewObject>(&drop.item))
+        create(object->kind, drop.target, drop.pinned ? drop.target.machine : QString());
+    else if (const auto* example = std::get_if<views::Example>(&drop.item))
+        applyExample(example->name);
+    else
+        return false;
+    return true;
+}
+
+bool ObjectActs::remove(const Part& part, QPoint) {
+    if (part.kind != Part::Kind::Pod && part.kind != Part::Kind::Object) return false;
+    act(cluster::DeleteObject{part.object.kind.toStdString(),
+                              part.object.ns.toStdString(),
+                              part.object.name.toStdString(),
+                              {}});
+    return true;
+}
+
+void ObjectActs::edit(const cluster::EditObjects& what) {
+    workspace_.canvas->settlePlaces(); // The units keep their places, whatever the edit adds.
+    notify({});
+    session().edit(what);
+}
+
+std::shared_ptr<const application::Graph> ObjectActs::graph() const {
+    const auto moment = session().latest();
+    return moment ? moment->frame.application : nullptr;
+}
+
+void ObjectActs::create(std::string_view kind, const Part& target, const QString& node) {
+    const auto now = picture();
+    const auto objects = graph();
+    if (!now || !objects) return;
+    application::ObjectId onto = views::idOf(views::partnerOfNew(kind, target, *now).object);
+    if (onto.empty() && !now->scope.ns.empty()) onto = {"Namespace", {}, now->scope.ns};
+    application::Wire made =
+        application::wireNew(*objects, std::string(kind), onto, application::Use::Environment,
+                             views::servicesWithVisitors(*now));
+    if (!made) return refuse(views::sentenceText(made.says));
+    if (!node.isEmpty()) pinToNode(made.act.edits.front().after, node.toStdString());
+    if (!workspace_.view->draws(std::string(kind)))
+        workspace_.view->show(cluster::Subject::Application);
+    edit(made.act);
+}
+
+void ObjectActs::askExpose(const Part& part, QPoint at) {
+    const auto now = picture();
+    const auto objects = graph();
+    if (!now || !objects) return;
+    const application::ObjectId meant =
+        views::idOf(views::partnerOfNew("Service", part, *now).object);
+    std::vector<const application::Node*> workloads;
+    for (const application::Node& node : objects->nodes)
+        if (node.as<application::Workload>() && (meant.empty() || node.id == meant))
+            workloads.push_back(&node);
+    if (workloads.empty())
+        return refuse(tr("A Service leads to the pods of a workload: make one first."));
+    auto* form = new Popover(meant.empty() ? tr("Expose a workload")
+                                           : tr("Expose %1").arg(views::toQString(meant.name)),
+                             tr("Make the Service"), workspace_.window);
+    auto* which = new QComboBox(form);
+    for (const application::Node* node : workloads)
+        which->addItem(QStringLiteral("%1 · %2").arg(views::toQString(node->id.name),
+                                                     views::toQString(node->id.ns)));
+    auto* port = form->number(1, highestPort, 1);
+    auto* target = form->number(1, highestPort, 1);
+    auto* type = serviceTypes(form);
+    const auto offerPort = [=](int index) {
+        const auto& manifest = workloads[std::size_t(index)]->manifest;
+        const auto known = application::portsToExpose(manifest ? *manifest : base::Json());
+        for (QSpinBox* box : {port, target})
+            box->setValue(known.empty() ? 80 : known.front().first);
+    };
+    offerPort(0);
+    connect(which, &QComboBox::currentIndexChanged, form, offerPort);
+    if (meant.empty())
+        form->form()->addRow(tr("Workload"), which);
+    else
+        which->hide();
+    form->form()->addRow(tr("Port of the Service"), port);
+    form->form()->addRow(tr("Port of the pods"), target);
+    form->form()->addRow(tr("Type"), type);
+    // The function holds the graph, because the list points into it.
+    form->onDone([=, this, held = objects]() -> QString {
+        const auto made =
+            application::expose(*held, workloads[std::size_t(which->currentIndex())]->id,
+                                {.type = type->currentData().toString().toStdString(),
+                                 .port = port->value(),
+                                 .targetPort = target->value()});
+        if (!made) return views::errorText(made.error());
+        edit(*made);
+        return {};
+    });
+    form->openBeside(at);
+}
+
+void ObjectActs::askFiles() {
+    applyFiles(QFileDialog::getOpenFileNames(workspace_.window, tr("Apply manifests"), {},
+                                             tr("Manifests (*.yaml *.yml *.json);;All files (*)")));
+}
+
+void ObjectActs::applyFiles(const QStringList& paths) {
+    if (paths.isEmpty()) return;
+    auto* review = new ImportReview(session(), paths, workspace_.window);
+    connect(review, &ImportReview::applied, this, [this](const cluster::ApplyObjects& objects) {
+        act(objects);
+        workspace_.view->show(cluster::Subject::Application);
+    });
+}
+
+void ObjectActs::applyExample(const QString& name) {
+    const auto example = exampleFiles().find(name.toStdString() + ".yaml");
+    if (example == exampleFiles().end()) return;
+    auto objects = manifest::readManifestText(example->second, name.toStdString());
+    if (!objects) {
+        refuse(views::errorText(objects.error()));
+        return;
+    }
+    cluster::ApplyObjects apply;
+    apply.title = name.toStdString();
+    for (manifest::ManifestObject& object : *objects)
+        apply.objects.push_back(std::move(object.json));
+    act(std::move(apply));
+}
+
+} // namespace maqueta::app

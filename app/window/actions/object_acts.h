@@ -1,0 +1,33 @@
+// Makes new objects, from the palette, from examples and from files.
+#pragma once
+
+#include "app/window/actions/act_feature.h"
+
+namespace maqueta::app {
+
+class ObjectActs final : public ActFeature {
+    Q_OBJECT
+
+public:
+    explicit ObjectActs(Workspace& workspace);
+
+    // Makes a new object at once, and joins it to the target where it can. Its pods go to `node`.
+    void create(std::string_view kind, const views::Part& target = {}, const QString& node = {});
+    // Offers a Service for a workload or for that of a pod. For any other part it asks for which.
+    void askExpose(const views::Part& part, QPoint at);
+    void askFiles();
+    void applyFiles(const QStringList& paths);
+
+    std::vector<Action> actions() override;
+    void fillPartMenu(QMenu& menu, const views::Part& part, QPoint at) override;
+    bool use(const Drop& drop) override;
+    bool remove(const views::Part& part, QPoint at) override;
+
+private:
+    void fillKinds(QMenu& menu);
+    void applyExample(const QString& name);
+    void edit(const cluster::EditObjects& what);
+    std::shared_ptr<const application::Graph> graph() const; // Null when there is none.
+};
+
+} // namespace maqueta::app

@@ -1,0 +1,203 @@
+#include "app/window/actions/snapshot_acts.h"
+
+#include "app/window/dialogs/popover.h"
+#include "views/canvas/canvas_view.h"
+#include "views/canvas/words.h"
+
+#include <QCheckBox>
+#include <QFileDialog>
+
+namespace maqueta::app {
+
+using views::Part;
+
+namespace {
+
+QString snapshotFilter() {
+    return SnapshotActs::tr("Snapshots of etcd (*.snapshot);;All files (*)");
+}
+
+} // namespace
+
+SnapshotActs::SnapshotActs(Workspace& workspace) : ActFeature(workspace) {
+    connect(workspace.canvas, &views::CanvasView::snapshotWanted, this,
+            [this] { act(cluster::SaveSnapshot{}); });
+    connect(&session(), &Session::snapshotForeign, this, &SnapshotActs::askForeignSnapshot);
+}
+
+std::vector<Action> SnapshotActs::actions() {
+    constexpr auto ctrlAlt = Qt::CTRL | Qt::ALT;
+    const auto restore = [this] {
+        if (const auto snapshot = snapshotOf(selected().snapshot))
+            askRestore(snapshot->number, centre());
+    };
+    return {
+        {"restore",
+         tr("Restore a snapshot…"),
+         {},
+         restore,
+         {},
+         allowed(cluster::RestoreSnapshot{})},
+        {"takeSnapshot",
+         tr("Take a snapshot"),
+         {},
+         [this] { act(cluster::SaveSnapshot{}); },
+         {},
+         allowed(cluster::SaveSnapshot{})},
+        Action::provider("snapshotList",
+                         [this](QMenu& menu) {
+                             fillRestores(menu, centre());
+                             sign(menu);
+                         }),
+        {"loadSnapshot",
+         tr("Load snapshot from file…"),
+         {ctrlAlt | Qt::Key_O},
+         [this] { askSnapshotFile(); },
+         {},
+         allowed(cluster::LoadSnapshot{})},
+        {"saveSnapshot",
+         tr("Save snapshot as file…"),
+         {ctrlAlt | Qt::Key_S},
+         [this] { saveSnapshotAs(selected().snapshot); }},
+    };
+}
+
+void SnapshotActs::fillRestores(QMenu& menu, QPoint at) {
+    const auto now = picture();
+    if (!now) return;
+    for (const cluster::SnapshotPicture& s : now->snapshots) {
+        const QString text =
+            tr("Snapshot %1 · %2…").arg(s.number).arg(views::toQString(sim::clockText(s.taken, 0)));
+        menu.addAction(hands(text, cluster::RestoreSnapshot{}), this,
+                       [this, at, number = s.number] { askRestore(number, at); });
+    }
+}
+
+void SnapshotActs::fillPartMenu(QMenu& menu, const Part& part, QPoint at) {
+    const auto now = picture();
+    if (!now) return;
+    const auto* machine = now->machine(part.machine.toStdString());
+    const bool shelf = part.kind == Part::Kind::Shelf || part.kind == Part::Kind::Snapshot;
+    const bool etcd = part.kind == Part::Kind::Process
+                          ? part.process == cluster::ProcessKind::Etcd
+                          : machine && machine->exists && machine->spec.role == now->etcdRole;
+    if (part.kind == Part::Kind::Snapshot) {
+        menu.addAction(
+            hands(tr("Restore snapshot %1…").arg(part.snapshot), cluster::RestoreSnapshot{}), this,
+            [=, this] { askRestore(part.snapshot, at); });
+        menu.addAction(hands(tr("Save snapshot %1 as file…").arg(part.snapshot), std::nullopt),
+                       this, [=, this] { saveSnapshotAs(part.snapshot); });
+        menu.addSeparator();
+    }
+    // The picture has room for the newest snapshots alone, so the menu offers all.
+    if (shelf && !now->snapshots.empty())
+        fillRestores(*menu.addMenu(hands(tr("Restore snapshot"), cluster::RestoreSnapshot{})), at);
+    if (shelf || etcd)
+        menu.addAction(hands(tr("Take a snapshot"), cluster::SaveSnapshot{}), this,
+                       [=, this] { act(cluster::SaveSnapshot{part.machine.toStdString()}); });
+    if (shelf)
+        menu.addAction(hands(tr("Load snapshot from file…"), cluster::LoadSnapshot{}), this,
+                       [this] { askSnapshotFile(); });
+}
+
+bool SnapshotActs::use(const Drop& drop) {
+    const auto* file = std::get_if<views::DroppedFile>(&drop.item);
+    if (const auto* snapshot = std::get_if<views::ShelvedSnapshot>(&drop.item))
+        askRestore(snapshot->number, drop.at);
+    else if (file && file->holds == views::DroppedFile::Holds::Snapshot)
+        session().loadSnapshot(file->path);
+    else
+        return false;
+    return true;
+}
+
+std::optional<cluster::SnapshotPicture> SnapshotActs::snapshotOf(std::uint32_t number) const {
+    const auto now = picture();
+    if (!now || now->snapshots.empty()) {
+        refuse(tr("There is no snapshot yet: take one first."));
+        return {};
+    }
+    const auto found = std::ranges::find(now->snapshots, number, &cluster::SnapshotPicture::number);
+    return found == now->snapshots.end() ? now->snapshots.back() : *found;
+}
+
+void SnapshotActs::saveSnapshotAs(std::uint32_t number) {
+    const auto snapshot = snapshotOf(number);
+    if (!snapshot) return;
+    QFileDialog dialog(workspace_.window, tr("Save snapshot %1").arg(snapshot->number), {},
+                       snapshotFilter());
+    dialog.setAcceptMode(QFileDialog::AcceptSave);
+    dialog.setDefaultSuffix(QStringLiteral("snapshot"));
+    dialog.selectFile(QStringLiteral("etcd-%1.snapshot").arg(snapshot->revision));
+    if (dialog.exec() == QDialog::Accepted)
+        session().saveSnapshot(snapshot->number, dialog.selectedFiles().constFirst());
+}
+
+void SnapshotActs::askSnapshotFile() {
+    const QString path = QFileDialog::getOpenFileName(workspace_.window, tr("Load a snapshot"), {},
+                                                      snapshotFilter());
+    if (!path.isEmpty()) session().loadSnapshot(path);
+}
+
+void SnapshotActs::askForeignSnapshot(const QString& path, const QString& why) {
+    auto* form = new Popover(tr("A snapshot of another cluster"), tr("Load it all the same"),
+                             workspace_.window);
+    form->addWords(why);
+    form->onDone([=, this] {
+        session().loadSnapshot(path, true);
+        return QString();
+    });
+    form->openAt(centre());
+}
+
+void SnapshotActs::askRestore(std::uint32_t snapshot, QPoint at) {
+    connect(
+        &session(), &Session::restoreJudged, this,
+        [=, this](std::uint32_t judged, const cluster::RestoreCost& cost) {
+            if (judged == snapshot) showRestore(snapshot, cost, at);
+        },
+        Qt::SingleShotConnection);
+    session().judgeRestore(snapshot);
+}
+
+void SnapshotActs::showRestore(std::uint32_t snapshot, const cluster::RestoreCost& cost,
+                               QPoint at) {
+    auto* form =
+        new Popover(tr("Restore snapshot %1?").arg(snapshot), tr("Restore"), workspace_.window);
+    const std::pair<QString, std::size_t> rows[] = {
+        {tr("Objects that come back"), cost.returning},
+        {tr("Objects that are lost"), cost.lost},
+        {tr("Pods without a record: their containers are ended"), cost.orphaned},
+        {tr("Leases that are out of date"), cost.leases},
+        {tr("Watches that start again"), cost.watches}};
+    for (const auto& [what, count] : rows) {
+        auto* number = new QLabel(views::groupedText(static_cast<std::int64_t>(count)), form);
+        number->setAlignment(Qt::AlignRight | Qt::AlignVCenter);
+        form->form()->addRow(what, number);
+    }
+    auto* bump = new QCheckBox(
+        tr("Raise the revisions by %1").arg(views::groupedText(cluster::usualRevisionBump)), form);
+    auto* restart =
+        new QCheckBox(tr("Restart the Scheduler, the Controller Manager and the kubelets"), form);
+    restart->setChecked(true);
+    auto* why =
+        new QLabel(tr("A part that is not restarted waits for changes after the last revision "
+                      "number that it saw. The snapshot has lower numbers, so that part misses "
+                      "changes. Raising the revisions makes it read everything again."),
+                   form);
+    why->setWordWrap(true);
+    why->setObjectName(QStringLiteral("soft"));
+    form->form()->addRow(restart);
+    form->form()->addRow(bump);
+    form->form()->addRow(why);
+    form->onDone([=, this] {
+        act(cluster::RestoreSnapshot{.snapshot = snapshot,
+                                     .bumpRevision =
+                                         bump->isChecked() ? cluster::usualRevisionBump : 0,
+                                     .restartOthers = restart->isChecked()});
+        return QString();
+    });
+    form->openAt(at);
+}
+
+} // namespace maqueta::app

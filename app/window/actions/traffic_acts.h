@@ -1,0 +1,28 @@
+// Visitors, requests that somebody follows, and who may talk to whom.
+#pragma once
+
+#include "app/window/actions/act_feature.h"
+
+namespace maqueta::app {
+
+class TrafficActs final : public ActFeature {
+    Q_OBJECT
+
+public:
+    using ActFeature::ActFeature;
+
+    std::vector<Action> actions() override;
+    void fillPartMenu(QMenu& menu, const views::Part& part, QPoint at) override;
+    bool use(const Drop& drop) override;
+    bool remove(const views::Part& part, QPoint at) override;
+
+private:
+    void fillVisitorsMenu(QMenu& menu, const views::Part& part);
+    void fillRequests(QMenu& menu, const views::Part& part);
+    void request(const views::Part& from, const std::string& ns, const std::string& service);
+    void askVisitors(const views::Part& part, QPoint at);
+    std::string aimOf(const views::Part& sign) const;
+    void showWhoTalks();
+};
+
+} // namespace maqueta::app

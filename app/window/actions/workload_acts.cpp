@@ -1,0 +1,220 @@
+#include "app/window/actions/workload_acts.h"
+
+#include "app/window/actions/acts.h"
+#include "app/window/dialogs/popover.h"
+#include "cluster/picture/pod_table.h"
+#include "cluster/picture/pod_trouble.h"
+#include "views/canvas/words.h"
+#include "views/style/as_is.h"
+
+#include <QLineEdit>
+#include <set>
+
+namespace maqueta::app {
+
+using views::Part;
+
+namespace {
+
+constexpr QKeyCombination undoRolloutKey = Qt::CTRL | Qt::SHIFT | Qt::Key_U;
+
+bool isOneOf(const QString& kind, std::initializer_list<const char*> kinds) {
+    return std::any_of(kinds.begin(), kinds.end(),
+                       [&](const char* each) { return kind == QLatin1String(each); });
+}
+
+bool hasRollouts(const Part& part) {
+    return isOneOf(part.object.kind, {"Deployment", "StatefulSet", "DaemonSet"});
+}
+
+// The copies and the image that a workload has now.
+struct Present {
+    int replicas = 1;
+    QString image;
+};
+Present presentOf(const cluster::Picture* now, const Part& part) {
+    if (!now) return {};
+    const std::string ns = part.object.ns.toStdString(), name = part.object.name.toStdString();
+    if (part.object.is(api::Kind::Deployment))
+        for (const auto& d : now->deployments)
+            if (d.ns == ns && d.name == name) return {d.replicas, QString::fromStdString(d.image)};
+    for (const auto& w : now->workloads)
+        if (w.ns == ns && w.name == name && w.kind == part.object.kind.toStdString())
+            return {w.wanted, QString::fromStdString(w.image)};
+    return {};
+}
+
+} // namespace
+
+std::vector<Action> WorkloadActs::actions() {
+    return {{"undoRollout", tr("Undo the rollout"), {undoRolloutKey}, [this] {
+                 undoRollout(selected());
+             }}};
+}
+
+void WorkloadActs::fillPartMenu(QMenu& menu, const Part& part, QPoint at) {
+    if (part.kind == Part::Kind::Object) fillRollouts(menu, part, at);
+    if (hasPods(part)) {
+        fillImages(menu, part);
+        fillTroubles(*menu.addMenu(hands(tr("Break"), std::nullopt)), part, at);
+    }
+    if (part.kind == Part::Kind::Pod) fillPodMenu(menu, part, at);
+    if (part.kind != Part::Kind::Object) return;
+    const cluster::DeleteObject deletion{part.object.kind.toStdString(),
+                                         part.object.ns.toStdString(),
+                                         part.object.name.toStdString(),
+                                         {}};
+    menu.addAction(kubectl(tr("Delete the %1").arg(part.object.kind)), this,
+                   [=, this] { act(deletion); });
+}
+
+void WorkloadActs::fillPodMenu(QMenu& menu, const Part& part, QPoint at) {
+    const std::string ns = part.object.ns.toStdString(), name = part.object.name.toStdString();
+    QMenu* deletions = menu.addMenu(kubectl(tr("Delete")));
+    deletions->addAction(kubectl(tr("Delete the pod")), this, [=, this] {
+        act(cluster::DeleteObject{"Pod", ns, name, {}});
+    });
+    deletions->addAction(kubectl(tr("Delete without grace period")), this, [=, this] {
+        act(cluster::DeleteObject{"Pod", ns, name, 0});
+    });
+    const auto now = picture();
+    const cluster::PodPicture* pod = now ? now->pod(ns, name) : nullptr;
+    if (!pod || pod->workloadKind == "Pod") return;
+    const Part owner = views::objectPart(pod->workloadKind, pod->ns, pod->workload);
+    menu.addSeparator();
+    workspace_.acts->fillMenu(
+        *menu.addMenu(views::menuAsIs(owner.object.kind + ' ' + owner.object.name)), owner, at);
+}
+
+void WorkloadActs::fillRollouts(QMenu& menu, const Part& part, QPoint at) {
+    if (isOneOf(part.object.kind,
+                {"Deployment", "StatefulSet", "ReplicaSet", "ReplicationController"}))
+        menu.addAction(kubectl(tr("Scale…")), this, [=, this] { askScale(part, at); })
+            ->setPriority(QAction::HighPriority);
+    if (hasRollouts(part))
+        menu.addAction(kubectl(tr("Set image…")), this, [=, this] { askImage(part, at); })
+            ->setPriority(QAction::HighPriority);
+    if (part.object.is(api::Kind::Deployment))
+        menu.addAction(kubectl(withKey(tr("Undo the rollout"), undoRolloutKey)), this,
+                       [=, this] { undoRollout(part); });
+}
+
+void WorkloadActs::fillImages(QMenu& menu, const Part& part) {
+    const auto now = picture();
+    if (!now) return;
+    const std::string ns = part.object.ns.toStdString(), name = part.object.name.toStdString();
+    std::set<std::string> images;
+    const auto table = cluster::podTableOf(*now);
+    for (const std::uint32_t index : table->unwell())
+        if (const cluster::PodPicture& pod = now->pods[index];
+            pod.trouble && pod.ns == ns &&
+            (part.kind == Part::Kind::Pod ? pod.name : pod.workload) == name)
+            images.insert(cluster::unpublishedImageOf(*pod.trouble));
+    images.erase("");
+    for (const std::string& image : images) {
+        const QString text = tr("It exists: %1").arg(views::menuAsIs(views::toQString(image)));
+        menu.addAction(hands(text, cluster::PublishImage{}), this,
+                       [=, this] { act(cluster::PublishImage{image}); })
+            ->setPriority(QAction::HighPriority);
+    }
+}
+
+void WorkloadActs::fillTroubles(QMenu& menu, const Part& part, QPoint at) {
+    using How = cluster::Misbehave::How;
+    const std::pair<QString, How> ways[] = {{tr("Stops answering"), How::Silent},
+                                            {tr("Answers slowly"), How::Slow},
+                                            {tr("Answers again"), How::Well},
+                                            {tr("Program crashes"), How::Crash},
+                                            {tr("Out of memory"), How::OutOfMemory}};
+    for (const auto& [text, how] : ways)
+        menu.addAction(hands(text), this, [this, part, way = how] { misbehave(part, way); });
+    menu.addAction(hands(tr("Set the load…")), this, [=, this] { askUsage(part, at); });
+    if (!hasRollouts(part)) return;
+    menu.addAction(kubectl(tr("Set a missing image")), this, [=, this] {
+        act(cluster::SetImage{.kind = part.object.kind.toStdString(),
+                              .ns = part.object.ns.toStdString(),
+                              .name = part.object.name.toStdString(),
+                              .container = {},
+                              .image = "nginx:does-not-exist"});
+    });
+}
+
+bool WorkloadActs::use(const Drop& drop) {
+    const auto* trouble = std::get_if<views::Trouble>(&drop.item);
+    if (trouble) misbehave(drop.target, trouble->how);
+    return trouble != nullptr;
+}
+
+void WorkloadActs::misbehave(const Part& part, cluster::Misbehave::How how) {
+    cluster::Misbehave what{
+        .ns = part.object.ns.toStdString(), .pod = {}, .workload = {}, .container = {}, .how = how};
+    (part.kind == Part::Kind::Object ? what.workload : what.pod) = part.object.name.toStdString();
+    act(std::move(what));
+}
+
+void WorkloadActs::undoRollout(const Part& part) {
+    const auto now = picture();
+    if (!now) return;
+    const std::string ns = part.object.ns.toStdString();
+    std::string name = part.object.name.toStdString();
+    if (part.kind == Part::Kind::Pod)
+        if (const cluster::PodPicture* pod = now->pod(ns, name)) name = pod->workload;
+    for (const auto& d : now->deployments)
+        if (part && d.ns == ns && d.name == name)
+            return act(cluster::UndoRollout{.ns = ns, .name = name});
+    refuse(tr("Whose rollout? Select a pod of the Deployment first."));
+}
+
+void WorkloadActs::askScale(const Part& part, QPoint at) {
+    auto* form = new Popover(tr("Scale %1").arg(part.object.name), tr("Scale"), workspace_.window);
+    auto* replicas = form->number(0, 10'000, presentOf(picture().get(), part).replicas);
+    form->form()->addRow(tr("Replicas"), replicas);
+    form->onDone([=, this]() -> QString {
+        act(cluster::ScaleObject{.kind = part.object.kind.toStdString(),
+                                 .ns = part.object.ns.toStdString(),
+                                 .name = part.object.name.toStdString(),
+                                 .replicas = replicas->value()});
+        return {};
+    });
+    form->openAt(at);
+}
+
+void WorkloadActs::askImage(const Part& part, QPoint at) {
+    auto* form = new Popover(tr("Another image for %1").arg(part.object.name), tr("Set image"),
+                             workspace_.window);
+    auto* image = new QLineEdit(presentOf(picture().get(), part).image, form);
+    form->form()->addRow(tr("Image"), image);
+    form->onDone([=, this]() -> QString {
+        if (image->text().trimmed().isEmpty()) return tr("Which image?");
+        act(cluster::SetImage{.kind = part.object.kind.toStdString(),
+                              .ns = part.object.ns.toStdString(),
+                              .name = part.object.name.toStdString(),
+                              .container = {},
+                              .image = image->text().trimmed().toStdString()});
+        return {};
+    });
+    form->openAt(at);
+}
+
+void WorkloadActs::askUsage(const Part& part, QPoint at) {
+    const bool whole = part.kind == Part::Kind::Object;
+    auto* form =
+        new Popover(tr("Load of %1").arg(part.object.name), tr("Set load"), workspace_.window);
+    auto* cpu = form->number(0, 256'000, whole ? 1000 : 500, QStringLiteral(" m"));
+    auto* memory = form->number(0, 4'000'000, 256, QStringLiteral(" Mi"));
+    form->form()->addRow(whole ? tr("CPU used by all together") : tr("CPU used"), cpu);
+    form->form()->addRow(whole ? tr("Memory used by each") : tr("Memory used"), memory);
+    form->onDone([=, this]() -> QString {
+        cluster::SetUsage load{.ns = part.object.ns.toStdString(),
+                               .pod = {},
+                               .container = {},
+                               .cpuMilli = cpu->value(),
+                               .memoryBytes = std::int64_t{memory->value()} << 20};
+        (whole ? load.workload : load.pod) = part.object.name.toStdString();
+        act(std::move(load));
+        return {};
+    });
+    form->openAt(at);
+}
+
+} // namespace maqueta::app

@@ -1,0 +1,32 @@
+// Scales, updates, troubles and deletes pods and what makes them.
+#pragma once
+
+#include "app/window/actions/act_feature.h"
+
+namespace maqueta::app {
+
+class WorkloadActs final : public ActFeature {
+    Q_OBJECT
+
+public:
+    using ActFeature::ActFeature;
+
+    std::vector<Action> actions() override;
+    void fillPartMenu(QMenu& menu, const views::Part& part, QPoint at) override;
+    bool use(const Drop& drop) override;
+
+private:
+    void fillPodMenu(QMenu& menu, const views::Part& part, QPoint at);
+    void fillRollouts(QMenu& menu, const views::Part& part, QPoint at);
+    // Offers "It exists" for each image of the part's pods that the catalogue holds to be none.
+    void fillImages(QMenu& menu, const views::Part& part);
+    void fillTroubles(QMenu& menu, const views::Part& part, QPoint at);
+    void misbehave(const views::Part& part, cluster::Misbehave::How how);
+    // kubectl rollout undo, of the Deployment that the part is or belongs to.
+    void undoRollout(const views::Part& part);
+    void askScale(const views::Part& part, QPoint at);
+    void askImage(const views::Part& part, QPoint at);
+    void askUsage(const views::Part& part, QPoint at);
+};
+
+} // namespace maqueta::app

@@ -1,0 +1,100 @@
+#include "app/window/clients/client_commands.h"
+
+#include "app/window/clients/browser_button.h"
+#include "app/window/dialogs/clients_box.h"
+#include "views/canvas/words.h"
+#include "views/style/as_is.h"
+#include "views/timeline/timeline_bar.h"
+
+namespace maqueta::app {
+
+using views::Part;
+
+namespace {
+
+void addWishesOf(const cluster::Picture& now, const cluster::RouterPicture& router,
+                 QVector<BrowserWish>& wishes) {
+    for (const auto& [host, path] : now.placesBehind(router))
+        wishes.append({.name = views::toQString(host + path),
+                       .to = views::toQString("ingress/" + host),
+                       .path = views::toQString(path)});
+    if (wishes.isEmpty()) wishes.append({.name = views::toQString(router.name), .to = "ingress/*"});
+}
+
+void addWishesOf(const cluster::ServicePicture& service, QVector<BrowserWish>& wishes) {
+    const QString name = views::toQString(service.name);
+    for (const std::string& port : service.ports) {
+        if (!port.ends_with("/TCP")) continue;
+        const QString number = views::toQString(port).section('/', 0, 0);
+        wishes.append({.name = service.ports.size() > 1 ? name + ':' + number : name,
+                       .to = "service/" + views::toQString(service.ns) + '/' + name,
+                       .port = number.toInt()});
+    }
+}
+
+} // namespace
+
+QVector<BrowserWish> browserWishes(const cluster::Picture* now, const Part& part) {
+    QVector<BrowserWish> wishes;
+    if (!now) return wishes;
+    const std::string ns = part.object.ns.toStdString();
+    std::string name = part.object.name.toStdString();
+    if (part.object.isRouter()) {
+        if (const auto* router = now->router(part.object.kind.toStdString(), ns, name))
+            addWishesOf(*now, *router, wishes);
+    } else if (part.object.is(api::Kind::Service)) {
+        if (const auto* service = now->service(ns, name)) addWishesOf(*service, wishes);
+    } else {
+        if (part.kind == views::Part::Kind::Pod)
+            if (const cluster::PodPicture* pod = now->pod(ns, name)) name = pod->workload;
+        for (const cluster::ServicePicture& service : now->services)
+            if (service.leadsTo(ns, name)) addWishesOf(service, wishes);
+    }
+    return wishes;
+}
+
+ClientCommands::ClientCommands(Workspace& workspace)
+    : ActFeature(workspace), ports_(new BrowserButton(session(), workspace.timeline)) {
+    workspace.timeline->addButton(ports_);
+    connect(ports_, &BrowserButton::told, this, &ClientCommands::notify);
+}
+
+std::vector<Action> ClientCommands::actions() {
+    return {
+        {"letClientsIn", tr("Connect kubectl…"), {}, [this] { letClientsIn(); }},
+        {"openInBrowser", tr("Open in my browser"), {}, [this] { openInBrowser(selected()); }},
+        {"closeBrowserPorts",
+         tr("Close the browser's ports"),
+         {},
+         [this] { ports_->closePorts(); }},
+    };
+}
+
+void ClientCommands::fillPartMenu(QMenu& menu, const Part& part, QPoint) {
+    if (part.kind != Part::Kind::Object) return;
+    const QVector<BrowserWish> wishes = browserWishes(picture().get(), part);
+    const QString text = hands(tr("Open in my browser"), std::nullopt);
+    QMenu* below = wishes.size() > 1 ? menu.addMenu(text) : nullptr;
+    for (const BrowserWish& wish : wishes)
+        (below ? below : &menu)
+            ->addAction(below ? views::menuAsIs(wish.name) : text, this,
+                        [this, wish] { session().openBrowserPort(wish); });
+}
+
+void ClientCommands::openInBrowser(const views::Part& part) {
+    const QVector<BrowserWish> wishes = browserWishes(picture().get(), part);
+    if (wishes.isEmpty())
+        refuse(tr("Select a Service, an Ingress, or a workload that has a Service first."));
+    else
+        session().openBrowserPort(wishes.first());
+}
+
+void ClientCommands::letClientsIn() {
+    auto* box = workspace_.window->findChild<ClientsBox*>();
+    if (!box) box = new ClientsBox(session(), workspace_.window);
+    box->show();
+    box->raise();
+    box->activateWindow();
+}
+
+} // namespace maqueta::app

@@ -1,0 +1,243 @@
+#include "app/window/files/file_commands.h"
+
+#include "app/desktop/menu_entry.h"
+#include "app/window/actions/acts.h"
+#include "app/window/actions/object_acts.h"
+#include "app/window/course/browser/path_sorter.h"
+#include "app/window/dialogs/cluster_boxes.h"
+#include "app/window/files/cluster_opener.h"
+#include "app/window/files/document_files.h"
+#include "app/window/files/picture_saver.h"
+#include "app/window/frame/selection.h"
+#include "app/window/frame/view_commands.h"
+#include "app/window/panels/dock_pages.h"
+#include "app/window/panels/window_layout.h"
+#include "document/origin.h"
+#include "views/lessons/exercise/exercise_state.h"
+#include "views/style/as_is.h"
+#include "views/style/file_names.h"
+#include "views/style/trace_words.h"
+#include "views/timeline/timeline_bar.h"
+
+#include <QApplication>
+#include <QFileInfo>
+#include <QMessageBox>
+#include <QThread>
+
+namespace maqueta::app {
+namespace {
+
+// Adds the entry when it is missing and removes it otherwise, without making the window wait.
+void changeMenuEntry(QAction* action, QWidget* window) {
+    action->setEnabled(false);
+    const auto done = std::make_shared<base::Status>();
+    QThread* thread = QThread::create([done, wanted = menuEntry() != MenuEntry::Added] {
+        *done = wanted ? addMenuEntry() : removeMenuEntry();
+    });
+    QObject::connect(thread, &QThread::finished, thread, &QObject::deleteLater);
+    QObject::connect(qApp, &QCoreApplication::aboutToQuit, thread, [thread] { thread->wait(); });
+    QObject::connect(thread, &QThread::finished, action, [action, window, done] {
+        action->setEnabled(true);
+        action->setChecked(menuEntry() == MenuEntry::Added);
+        if (done->ok()) return;
+        auto* box = new QMessageBox(QMessageBox::Warning, action->text(),
+                                    views::errorText(done->error()), QMessageBox::Ok, window);
+        box->setTextFormat(Qt::PlainText);
+        box->setAttribute(Qt::WA_DeleteOnClose);
+        box->open();
+    });
+    thread->start();
+}
+
+} // namespace
+
+FileCommands::FileCommands(Workspace& workspace, ObjectActs& objects)
+    : Feature(workspace)
+    , objects_(objects)
+    , clusters_(new ClusterOpener(session(), *workspace.files, workspace.window))
+    , copy_(new QLabel) {
+    DocumentFiles* files = workspace.files;
+    copy_->setObjectName(QStringLiteral("copy"));
+    workspace.timeline->addButton(copy_);
+    connect(files, &DocumentFiles::opened, this, &FileCommands::showOpened);
+    connect(files, &DocumentFiles::pathChanged, this, &FileCommands::showTitle);
+    connect(files, &DocumentFiles::told, this, &FileCommands::notify);
+    connect(files, &DocumentFiles::refused, this, &FileCommands::refuse);
+    connect(workspace.pictures, &PictureSaver::told, this, &FileCommands::notify);
+    connect(workspace.pictures, &PictureSaver::refused, this, &FileCommands::refuse);
+    // Qt would give the focus to what is next to the bar.
+    connect(files, &DocumentFiles::recoveryOver, this, [this] { workspace_.canvas->setFocus(); });
+    connect(files, &DocumentFiles::chosen, workspace.paths, &PathSorter::open);
+    connect(workspace.paths, &PathSorter::others, this, &FileCommands::openOthers);
+    files->begin();
+    showTitle();
+}
+
+std::vector<Action> FileCommands::newActions() {
+    const auto leaving = [this](const Action::Run& open) {
+        return [=, this] { workspace_.files->leave(open); };
+    };
+    const auto powerOn = [=, this](int controlPlanes, int workers, int etcd = 0) {
+        return leaving(
+            [=, this] { session().openNew(cluster::makeTopology(controlPlanes, workers, etcd)); });
+    };
+    return {
+        {"newShop", tr("Running cluster with a shop"), {QKeySequence::New}, leaving([this] {
+             session().openDefault();
+         })},
+        {"newBlog", tr("Running cluster with a blog"), {}, leaving([this] {
+             session().openExample("blog.yaml", tr("Blog"));
+         })},
+        {"newEmpty", tr("Empty cluster"), {Qt::CTRL | Qt::SHIFT | Qt::Key_N}, leaving([this] {
+             openEmpty();
+         })},
+        {"newUsual", tr("3 control planes, 4 workers"), {}, powerOn(3, 4)},
+        {"newSmall", tr("1 control plane, 2 workers"), {}, powerOn(1, 2)},
+        {"newLarge", tr("5 control planes, 10 workers"), {}, powerOn(5, 10)},
+        {"newWide", tr("3 control planes, 30 workers"), {}, powerOn(3, 30)},
+        {"newExternalEtcd", tr("etcd on its own machines"), {}, powerOn(3, 4, 3)},
+    };
+}
+
+std::vector<Action> FileCommands::actions() {
+    constexpr auto ctrlShift = Qt::CTRL | Qt::SHIFT;
+    const Workspace* w = &workspace_;
+    std::vector<Action> rows = newActions();
+    rows.insert(
+        rows.end(),
+        {
+            {"open", tr("Open…"), {QKeySequence::Open}, [=] { w->files->chooseAndOpen(); }},
+            Action::provider("recentFiles", [this](QMenu& menu) { fillRecentFiles(menu); }),
+            {"openCluster", tr("Import a real cluster…"), {}, [this] { clusters_->choose(); }},
+            {"save", tr("Save"), {QKeySequence::Save}, [=] { w->files->save(); }},
+            {"saveAs", tr("Save as…"), {ctrlShift | Qt::Key_S}, [=] { w->files->saveAs(); }},
+            {"export",
+             tr("Export picture…"),
+             {Qt::CTRL | Qt::Key_E},
+             [=] { w->session->askPicture(); }},
+            {"saveManifests", tr("Save as YAML…"), {}, [=] { w->files->saveAsManifests(); }},
+            {"copyPicture",
+             tr("Copy picture"),
+             {ctrlShift | Qt::Key_C},
+             [=] { w->pictures->copy(); }},
+            {"quit", tr("Quit"), {Qt::CTRL | Qt::Key_Q}, [=] { w->window->close(); }},
+        });
+    if (menuEntry() != MenuEntry::OfSystem)
+        rows.push_back({"menuEntry",
+                        menuIsStartMenu() ? tr("Show Maqueta in the Start menu")
+                                          : tr("Show Maqueta in the applications menu"),
+                        {},
+                        [=] { changeMenuEntry(w->registry->action("menuEntry"), w->window); },
+                        [] { return menuEntry() == MenuEntry::Added; }});
+    return rows;
+}
+
+void FileCommands::fillRecentFiles(QMenu& menu) {
+    for (const QString& path : workspace_.preferences->recentFiles()) {
+        const QFileInfo file(path);
+        menu.addAction(views::menuAsIs(file.fileName() + "  –  " + views::shownPath(file.path())),
+                       this, [this, path] {
+                           if (isLessonFile(path)) return workspace_.paths->open({path});
+                           workspace_.files->leave([this, path] { session().open(path); });
+                       });
+    }
+}
+
+bool FileCommands::use(const Drop& drop) {
+    using enum views::DroppedFile::Holds;
+    const auto* file = std::get_if<views::DroppedFile>(&drop.item);
+    if (!file || file->holds == Snapshot) return false;
+    if (file->holds == Document)
+        workspace_.files->leave([this, path = file->path] { session().open(path); });
+    else if (file->path.isEmpty())
+        objects_.askFiles();
+    else
+        openOthers({file->path});
+    return true;
+}
+
+// The Edit panel is open from the start, so that the diagram keeps its size while one builds.
+void FileCommands::openEmpty() {
+    session().openEmpty();
+    workspace_.view->show(cluster::Subject::Application);
+    workspace_.dock->showPage(DockPages::Page::Edit);
+    workspace_.canvas->setFocus();
+}
+
+// Manifests are applied, and a snapshot joins the others. A document or a dump takes the cluster's
+// place.
+void FileCommands::openOthers(const QStringList& paths) {
+    const bool manifests = std::ranges::all_of(paths, [](const QString& path) {
+        return std::get<views::DroppedFile>(views::itemOfFile(path)).holds ==
+               views::DroppedFile::Holds::Manifests;
+    });
+    workspace_.layout->showBoard();
+    if (manifests) return clusters_->openIfDump(paths, [this, paths] { openManifests(paths); });
+    if (!session().latest()) return session().open(paths.constFirst());
+    workspace_.acts->drop(
+        {views::itemOfFile(paths.constFirst()), {}, workspace_.selection->centreOfCanvas()});
+}
+
+void FileCommands::openManifests(const QStringList& paths) {
+    if (session().latest()) return objects_.applyFiles(paths);
+    session().openEmpty();
+    workspace_.view->show(cluster::Subject::Application);
+    connect(
+        workspace_.files, &DocumentFiles::opened, this,
+        [this, paths] { objects_.applyFiles(paths); }, Qt::SingleShotConnection);
+}
+
+void FileCommands::showOpened() {
+    workspace_.layout->showBoard();
+    wasRecorded_ = saidRecorded_ = false;
+    const auto moment = session().latest();
+    // An earlier notice spoke of the cluster before.
+    notify(!moment || moment->readsCommands ? QString()
+                                            : tr("In this document containers do not run their "
+                                                 "commands. The Cluster menu turns that on."));
+    workspace_.selection->clear();
+}
+
+void FileCommands::setMoment(const Moment& moment) {
+    showWhereRecorded(moment);
+    const QString lesson = moment.exercise ? moment.exercise->title : moment.lesson.title;
+    if (lessonTitle_ == lesson && changed_ == moment.changed && origin_ == moment.origin.get())
+        return;
+    if (changed_ != moment.changed) workspace_.files->setChanged(moment.changed);
+    lessonTitle_ = lesson;
+    changed_ = moment.changed;
+    origin_ = moment.origin.get();
+    showTitle();
+}
+
+// Another version made the document: what it ran can be read, and is not run again.
+void FileCommands::showWhereRecorded(const Moment& moment) {
+    if (!moment.runBegins) return;
+    const bool entered = !std::exchange(wasRecorded_, moment.recorded) && moment.recorded;
+    if (std::exchange(saidRecorded_, true) && !entered) return;
+    notify(DocumentFiles::whyRunBeginsLater(moment));
+}
+
+void FileCommands::showTitle() {
+    const QFileInfo file(workspace_.files->path());
+    const auto moment = session().latest();
+    const document::Origin* origin = moment ? moment->origin.get() : nullptr;
+    QStringList names{lessonTitle_, file.fileName()};
+    if (origin && names.last().isEmpty()) names << QString::fromStdString(origin->source);
+    names.removeAll(QString());
+    QString name = names.isEmpty() ? tr("New cluster") : names.join(QStringLiteral(" · "));
+    workspace_.pictures->setName(file.completeBaseName());
+    // Qt takes "[*]" for the place of the mark of changes, unless it is doubled.
+    name.replace(QLatin1String("[*]"), QLatin1String("[*][*]"));
+    if (changed_) name = tr("%1 (not saved)").arg(name);
+    workspace_.window->setWindowTitle(name + QStringLiteral("[*] – Maqueta"));
+    workspace_.window->setWindowModified(changed_);
+    copy_->setVisible(origin != nullptr);
+    if (!origin) return;
+    copy_->setText(tr("A copy"));
+    copy_->setToolTip(views::shownAsIs(tr("A copy: nothing here reaches your cluster") + '\n' +
+                                       QString::fromStdString(origin->source) + " · " +
+                                       countsOf(*origin)));
+}
+
+} // namespace maqueta::app

@@ -1,0 +1,191 @@
+#include "app/window/frame/view_commands.h"
+
+#include "app/window/frame/selection.h"
+#include "app/window/panels/dock_pages.h"
+#include "app/window/panels/window_layout.h"
+#include "app/window/preferences/preferences.h"
+#include "views/canvas/canvas_view.h"
+#include "views/request/request_panel.h"
+#include "views/style/as_is.h"
+#include "views/style/system_keys.h"
+#include "views/terminal/shell_view.h"
+
+namespace maqueta::app {
+
+using cluster::Subject;
+using views::CanvasView;
+
+ViewCommands::ViewCommands(Workspace& workspace) : Feature(workspace) {
+    views::SubjectTabs* tabs = workspace.top->tabs();
+    connect(tabs, &views::SubjectTabs::chosen, this, [this](Subject subject) {
+        workspace_.layout->showBoard();
+        showByKey(subject);
+    });
+    connect(workspace.canvas, &CanvasView::cardsMoved, this, [this](const views::CardMoves& moves) {
+        std::vector<CardPlace> places;
+        for (const auto& [machine, at] : moves)
+            places.push_back({machine.toStdString(), std::pair{at.x(), at.y()}});
+        moveCards(std::move(places));
+    });
+    connect(workspace.request, &views::RequestPanel::momentWanted, &session(), &Session::seek);
+    connect(workspace.request, &views::RequestPanel::closeWanted, &session(),
+            &Session::closeRequest);
+    connect(&session(), &Session::openedWhileBuilding, this,
+            [this] { show(Subject::Application); });
+    scope_.system = workspace.preferences->settings().value("systemPods", false).toBool();
+    session().setScope(scope_);
+}
+
+std::vector<Action> ViewCommands::actions() {
+    using enum views::Alignment;
+    using views::Arrangement;
+    CanvasView* canvas = workspace_.canvas;
+    // A terminal takes plain digits for itself, so each view has its digit with Alt, too.
+    const auto view = [this](std::string_view id, const QString& text, Subject which) {
+        const auto digit = Qt::Key(Qt::Key_1 + int(which));
+        return Action{
+            id, text, {digit, views::subjectKey | digit}, [=, this] { showByKey(which); }};
+    };
+    const auto inApplication = [this](const Action::Run& run) {
+        return [=, this] {
+            show(Subject::Application);
+            run();
+        };
+    };
+    const auto arranged = [this](Arrangement how) { return [=, this] { arrange(how); }; };
+    const auto aligned = [=](views::Alignment how) { return [=] { canvas->align(how); }; };
+    const auto toggleSystem = [this] {
+        scope_.system = !scope_.system;
+        applyScope();
+    };
+    return {
+        view("controlPlane", tr("Control plane"), Subject::ControlPlane),
+        view("workloads", tr("Workloads"), Subject::Workloads),
+        view("traffic", tr("Traffic"), Subject::Traffic),
+        view("application", tr("Application"), Subject::Application),
+        Action::provider("namespaces", [this](QMenu& menu) { fillNamespaces(menu); }),
+        {"systemPods", tr("System pods"), {}, toggleSystem, [this] { return scope_.system; }},
+        {"zoomIn", tr("Zoom in"), {QKeySequence::ZoomIn}, [=] { canvas->zoomBy(1.25); }},
+        {"zoomOut", tr("Zoom out"), {QKeySequence::ZoomOut}, [=] { canvas->zoomBy(0.8); }},
+        {"fit", tr("Fit"), {Qt::CTRL | Qt::Key_0}, [=] { canvas->fit(); }},
+        {"actualSize", tr("Actual size"), {Qt::CTRL | Qt::Key_1}, [=] { canvas->actualSize(); }},
+        {"tidyUp", tr("Tidy up the application"), {Qt::CTRL | Qt::Key_L}, inApplication([=] {
+             canvas->tidyUp();
+         })},
+        {"nextProblem", tr("Next problem"), {Qt::Key_F8}, inApplication([=] {
+             canvas->showProblem(1);
+         })},
+        {"previousProblem", tr("Previous problem"), {Qt::SHIFT | Qt::Key_F8}, inApplication([=] {
+             canvas->showProblem(-1);
+         })},
+        {"byRole", tr("As the architecture"), {}, arranged(Arrangement::Architecture)},
+        {"byZone", tr("Workers by zone"), {}, arranged(Arrangement::ByZone)},
+        Action::provider("labels", [this](QMenu& menu) { fillLabels(menu); }),
+        {"inGrid", tr("Workers in a grid"), {}, arranged(Arrangement::Grid)},
+        {"alignLeft", tr("Align left edges"), {}, aligned(Left)},
+        {"alignCentre", tr("Align middles across"), {}, aligned(Centre)},
+        {"alignRight", tr("Align right edges"), {}, aligned(Right)},
+        {"alignTop", tr("Align upper edges"), {}, aligned(Top)},
+        {"alignMiddle", tr("Align middles down"), {}, aligned(Middle)},
+        {"alignBottom", tr("Align lower edges"), {}, aligned(Bottom)},
+        {"spreadAcross", tr("Spread across"), {}, aligned(Across)},
+        {"spreadDown", tr("Spread down"), {}, aligned(Down)},
+    };
+}
+
+// A request that somebody has just begun to follow brings Traffic forward, once.
+void ViewCommands::setMoment(const Moment&) {
+    const views::Frame& frame = workspace_.canvas->currentFrame();
+    workspace_.top->tabs()->setFrame(frame);
+    workspace_.request->setPicture(*frame.picture);
+    const auto& request = frame.picture->request;
+    if (request.empty() || request.front().began == followed_) return;
+    followed_ = request.front().began;
+    setSubject(Subject::Traffic);
+}
+
+void ViewCommands::setSubject(Subject subject) {
+    const bool builds = subject == Subject::Application;
+    workspace_.canvas->setSubject(subject);
+    workspace_.top->tabs()->setSubject(subject);
+    session().setBuilding(builds);
+    workspace_.palette->setBuilding(builds);
+    // The panel was opened for building, and would only say that nothing is selected.
+    if (!builds && workspace_.dock->isOpen(DockPages::Page::Edit) && !workspace_.selection->part())
+        workspace_.dock->close();
+}
+
+void ViewCommands::show(Subject subject) {
+    setSubject(subject);
+    workspace_.refresh();
+    workspace_.canvas->setFocus();
+}
+
+// Somebody who types commands, or walks through the tabs, keeps the focus.
+void ViewCommands::showByKey(Subject subject) {
+    QWidget* focus = workspace_.window->focusWidget();
+    const bool types = workspace_.dock->isOpen(DockPages::Page::Terminal) ||
+                       qobject_cast<views::ShellView*>(focus);
+    show(subject);
+    if ((types && workspace_.dock->isAncestorOf(focus)) || focus == workspace_.top->tabs())
+        focus->setFocus();
+}
+
+bool ViewCommands::draws(const std::string& kind) const {
+    const Subject subject = workspace_.canvas->subject();
+    const bool entry = kind == "Service" || traffic::isRouterKind(kind);
+    return subject == Subject::Application || views::isWorkloadKind(kind) ||
+           (entry && subject == Subject::Traffic);
+}
+
+void ViewCommands::setNamespace(const QString& ns) {
+    scope_.ns = ns.toStdString();
+    applyScope();
+}
+
+// The choice holds for the next cluster, too; a namespace only as long as the program runs.
+void ViewCommands::applyScope() {
+    workspace_.preferences->settings().setValue("systemPods", scope_.system);
+    session().setScope(scope_);
+}
+
+void ViewCommands::arrange(views::Arrangement how, const QString& label) {
+    const auto moment = session().latest();
+    if (!moment) return;
+    std::map<std::string, CardPlace> places; // of every machine, so that nothing is left over
+    for (const auto& machine : moment->frame.picture->machines)
+        places[machine.spec.name] = {machine.spec.name, {}};
+    for (const auto& [machine, at] : workspace_.canvas->placesOf(how, label))
+        places[machine.toStdString()].at = std::pair{at.x(), at.y()};
+    std::vector<CardPlace> all;
+    for (auto& [name, place] : places) all.push_back(std::move(place));
+    moveCards(std::move(all));
+    workspace_.canvas->fit();
+}
+
+void ViewCommands::moveCards(std::vector<CardPlace> places) {
+    notify({}); // It spoke of an earlier move.
+    session().moveCards(std::move(places));
+}
+
+void ViewCommands::fillNamespaces(QMenu& menu) {
+    const auto entry = [&](const QString& text, const QString& ns) {
+        QAction* action = menu.addAction(text, this, [this, ns] { setNamespace(ns); });
+        action->setCheckable(true);
+        action->setChecked(scope_.ns == ns.toStdString());
+    };
+    entry(tr("All"), {});
+    menu.addSeparator();
+    if (const auto moment = session().latest())
+        for (const std::string& ns : moment->frame.picture->namespaces)
+            entry(views::menuAsIs(QString::fromStdString(ns)), QString::fromStdString(ns));
+}
+
+// Offers the labels that tell the workers of this moment apart.
+void ViewCommands::fillLabels(QMenu& menu) {
+    for (const QString& key : workspace_.canvas->labelKeys())
+        menu.addAction(views::menuAsIs(key), this,
+                       [this, key] { arrange(views::Arrangement::ByLabel, key); });
+}
+
+} // namespace maqueta::app

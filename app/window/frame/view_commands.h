@@ -1,0 +1,35 @@
+// What the canvas shows: which of the four views, of which namespace, how large and how arranged.
+#pragma once
+
+#include "app/window/feature.h"
+#include "views/canvas/arrange.h"
+
+namespace maqueta::app {
+
+class ViewCommands final : public Feature {
+    Q_OBJECT
+
+public:
+    explicit ViewCommands(Workspace& workspace);
+
+    void setSubject(cluster::Subject subject);
+    void show(cluster::Subject subject); // It also gives the canvas the focus.
+    bool draws(const std::string& kind) const;
+    void setNamespace(const QString& ns); // An empty one stands for all.
+
+    std::vector<Action> actions() override;
+    void setMoment(const Moment& moment) override;
+
+private:
+    void showByKey(cluster::Subject subject);
+    void applyScope();
+    void arrange(views::Arrangement how, const QString& label = {});
+    void moveCards(std::vector<CardPlace> places);
+    void fillNamespaces(QMenu& menu);
+    void fillLabels(QMenu& menu);
+
+    cluster::PictureScope scope_;
+    sim::Time followed_ = sim::Time::never(); // the beginning of the request that was shown last
+};
+
+} // namespace maqueta::app

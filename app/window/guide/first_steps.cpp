@@ -1,0 +1,109 @@
+#include "app/window/guide/first_steps.h"
+
+#include "app/window/files/picture_saver.h"
+#include "app/window/panels/window_layout.h"
+#include "app/window/preferences/preferences.h"
+#include "views/canvas/canvas_view.h"
+
+#include <QStyle>
+
+namespace maqueta::app {
+namespace {
+
+const QLatin1String stepsOpenKey("firstSteps/open"), stepsDoneKey("firstSteps/done");
+
+} // namespace
+
+FirstSteps::FirstSteps(Workspace& workspace)
+    : Feature(workspace)
+    , card_(new views::FirstStepsCard)
+    , done_(workspace.preferences->settings().value(stepsDoneKey).toUInt())
+    , open_(workspace.preferences->settings().value(stepsOpenKey, true).toBool()) {
+    using views::FirstStepsCard;
+    workspace.palette->addCard(card_);
+    card_->setDone(done_);
+    card_->setVisible(open_);
+    connect(card_, &FirstStepsCard::chosen, this, &FirstSteps::perform);
+    connect(card_, &FirstStepsCard::closeWanted, this, [this] { setOpen(false); });
+    connect(card_, &FirstStepsCard::lessonWanted, this, [this] {
+        if (const QAction* lessons = workspace_.registry->action("demonstrations"))
+            lessons->menu()->popup(card_->mapToGlobal(card_->rect().topRight()));
+    });
+    connect(workspace.pictures, &PictureSaver::exported, this, [this] { tick(Step::Export); });
+    connect(&session(), &Session::opened, this, [this] { leader_.clear(); });
+}
+
+std::vector<Action> FirstSteps::actions() {
+    return {{"firstSteps",
+             tr("First steps"),
+             {},
+             [this] { setOpen(!open_); },
+             [this] { return open_; }}};
+}
+
+void FirstSteps::setOpen(bool open) {
+    open_ = open;
+    workspace_.preferences->settings().setValue(stepsOpenKey, open);
+    if (open) workspace_.palette->setOpen(true);
+    workspace_.canvas->setFocus();
+    workspace_.refresh();
+}
+
+void FirstSteps::perform(int step) {
+    const auto moment = session().latest();
+    if (!moment) return;
+    const bool hasSnapshot = !moment->frame.picture->snapshots.empty();
+    const std::array ids{"addWorker", "deployApp", "failover",
+                         hasSnapshot ? "restore" : "takeSnapshot", "export"};
+    workspace_.registry->action(ids.at(std::size_t(step)))->trigger();
+}
+
+void FirstSteps::tick(Step step) {
+    if (done_[step]) return;
+    card_->setDone(done_.set(step));
+    workspace_.preferences->settings().setValue(stepsDoneKey, uint(done_.to_ulong()));
+    QMetaObject::invokeMethod(this, workspace_.refresh, Qt::QueuedConnection);
+}
+
+// An exercise has a task of its own.
+void FirstSteps::setMoment(const Moment& moment) {
+    const cluster::Picture& now = *moment.frame.picture;
+    card_->setVisible(open_ && !moment.exercise && !moment.lesson.isExercise && !moment.recording);
+    const bool ownCluster = moment.lesson.id.isEmpty() && !moment.origin;
+    outline(card_->isVisible() && ownCluster ? card_->next() : Step::StepCount,
+            !now.snapshots.empty());
+    if (card_->isHidden()) return;
+    const auto* leader = now.machine(leader_);
+    if (leader && !leader->on && !moment.edits.empty()) tick(Step::Failover);
+    if (now.etcdLeader >= 0)
+        leader_ = now.machines[now.processes[std::size_t(now.etcdLeader)].machine].spec.name;
+    if (std::exchange(read_, moment.frame.beats) != moment.frame.beats) readBeats(moment);
+}
+
+// What came before a person's first action is not theirs.
+void FirstSteps::readBeats(const Moment& moment) {
+    using enum cluster::BeatKind;
+    const auto first = std::ranges::find_if(
+        moment.edits, [](const EditInfo& edit) { return edit.at && !edit.undone; });
+    if (first == moment.edits.end()) return;
+    for (const cluster::Beat& beat : *moment.frame.beats) {
+        if (beat.at < *first->at) continue;
+        if (beat.kind == MachineAdded &&
+            beat.get(cluster::field::role) == cluster::text(cluster::Role::Worker))
+            tick(Step::AddWorker);
+        if (beat.kind == ObjectCreated &&
+            views::isWorkloadKind(beat.object.substr(0, beat.object.find(' '))))
+            tick(Step::Deploy);
+        if (beat.kind == RestoreDone) tick(Step::Restore);
+    }
+}
+
+void FirstSteps::outline(Step step, bool) {
+    workspace_.palette->outline(step == Step::Deploy ? QStringLiteral("deployment") : QString());
+    auto* button = workspace_.top->findChild<QToolButton*>(QStringLiteral("export"));
+    if (button->property("outlined").toBool() == (step == Step::Export)) return;
+    button->setProperty("outlined", step == Step::Export);
+    button->style()->polish(button);
+}
+
+} // namespace maqueta::app

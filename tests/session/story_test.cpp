@@ -1,0 +1,94 @@
+// What "What happened" concludes from a run.
+#include "app/playback/story.h"
+#include "session/player_stage.h"
+#include "test_program.h"
+
+using namespace maqueta;
+
+class ConclusionTest : public tests::PlayerStage {
+    Q_OBJECT
+
+    static void act(app::Player& player, cluster::Intervention what) {
+        QVERIFY(player.act(std::move(what), player.displayed()).ok);
+    }
+    static QString concluded(app::Player& player, double seconds) {
+        player.setSpeed(diagram::Pacing::Clock, 60);
+        playUntil(player, at(seconds));
+        const views::Story story = app::storyOf(*player.moment());
+        return story.verdict + ' ' + story.findings.join(' ');
+    }
+    static std::string leader(const app::Player& player) {
+        const cluster::Picture now = player.history().world().picture();
+        return now.machines[now.processes[std::size_t(now.etcdLeader)].machine].spec.name;
+    }
+    static void begins(const QString& said, const char* wanted) {
+        QVERIFY2(said.startsWith(wanted), qPrintable(said));
+    }
+
+private Q_SLOTS:
+    void anActionThatBreaksNothingHasNoConclusion() {
+        app::Player player = running();
+        begins(concluded(player, 45), "Nothing has been done yet.");
+        act(player, scale(4));
+        begins(concluded(player, 70), "This action broke nothing.");
+    }
+
+    void theClusterSurvivesOneLeaderAndNotTwo() {
+        app::Player player = running();
+        const std::string first = leader(player);
+        act(player, cluster::PowerOff{first});
+        const QString said = concluded(player, 150);
+        begins(said, "The cluster survived. No pod stopped. There were no visitors. It took ");
+        QVERIFY2(said.endsWith("Losing one more member would stop etcd."), qPrintable(said));
+        QVERIFY(app::storyOf(*player.moment()).steps.size() >= 3);
+        act(player, cluster::PowerOff{leader(player)});
+        begins(concluded(player, 200),
+               "The control plane is down: the cluster takes no changes. No pod");
+        act(player, cluster::PowerOn{first});
+        begins(concluded(player, 300), "The cluster survived.");
+    }
+
+    void aLostWorkerIsNotSurvivedBeforeItsPodsAreBack() {
+        app::Player player = running();
+        act(player, powerCut());
+        begins(concluded(player, 50), "It is not over yet: worker-1 is silent.");
+        begins(concluded(player, 150), "The control plane works, but ");
+        const QString said = concluded(player, 480);
+        begins(said, "The cluster survived.");
+        QVERIFY2(said.contains("stopped or w") && said.contains("It took 5 min") &&
+                     said.endsWith("Losing worker-2 would stop web, which runs only there."),
+                 qPrintable(said));
+        player.seek(at(60));
+        begins(app::storyOf(*player.moment()).verdict, "It is not over yet");
+    }
+
+    void visitorsLoseWhatGoesToADeadPod() {
+        app::Player player = running();
+        act(player, cluster::ApplyObjects{.objects = {base::Json::parse(R"({"apiVersion": "v1",
+            "kind": "Service", "metadata": {"name": "web"},
+            "spec": {"selector": {"app": "web"}, "ports": [{"port": 80}]}})")},
+                                          .title = "web"});
+        act(player,
+            cluster::SetVisitors{.name = "web", .to = "service/default/web", .perSecond = 10});
+        concluded(player, 70);
+        act(player, cluster::PowerOff{leader(player)});
+        QVERIFY(concluded(player, 180).contains("Visitors lost nothing."));
+        act(player, powerCut());
+        const QString said = concluded(player, 300);
+        // One or two of three pods, for the 40 to 60 s until the node is NotReady.
+        const int lost = said.section("lost about ", 1).section(' ', 0, 0).toInt();
+        QVERIFY2(lost > 100 && lost < 450, qPrintable(said));
+    }
+
+    void aRestoreEndsAtItsSnapshot() {
+        app::Player player = running();
+        act(player, cluster::SaveSnapshot{});
+        concluded(player, 50);
+        act(player, cluster::RestoreSnapshot{.snapshot = 1});
+        begins(app::storyOf(*player.moment()).verdict, "The restore is under way.");
+        begins(concluded(player, 140), "The cluster is back at its snapshot.");
+    }
+};
+
+MAQUETA_TEST(ConclusionTest)
+#include "story_test.moc"

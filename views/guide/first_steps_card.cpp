@@ -1,0 +1,116 @@
+#include "views/guide/first_steps_card.h"
+
+#include "views/style/fonts.h"
+#include "views/style/glyphs.h"
+
+#include <QBoxLayout>
+#include <QEvent>
+#include <QGuiApplication>
+#include <QPainter>
+
+namespace maqueta::views {
+namespace {
+
+// A ring with the step's number, or a disc with a tick. It keeps a gap to the words.
+QIcon stepIcon(int number, bool done) {
+    const QPalette colours = QGuiApplication::palette();
+    const QColor ink = colours.color(QPalette::WindowText);
+    QPixmap pixmap(96, 80);
+    pixmap.fill(Qt::transparent);
+    QPainter p(&pixmap);
+    p.setRenderHint(QPainter::Antialiasing);
+    p.scale(4, 4);
+    p.translate(10, 10);
+    p.setPen(QPen(ink, 1.3));
+    if (done) p.setBrush(ink);
+    p.drawEllipse(QPointF(), 9, 9);
+    p.setFont(textFont(12, semiBold));
+    if (done)
+        p.strokePath(tickGlyph(4.5), QPen(colours.color(QPalette::Base), 2));
+    else
+        p.drawText(QRectF(-9, -9, 18, 18), Qt::AlignCenter, QString::number(number));
+    p.end();
+    return QIcon(pixmap);
+}
+
+} // namespace
+
+FirstStepsCard::FirstStepsCard(QWidget* parent)
+    : QFrame(parent), title_(new QLabel(this)), count_(new QLabel(this)) {
+    const auto button = [this](const char* name, auto clicked) {
+        auto* made = new QToolButton(this);
+        made->setObjectName(QLatin1String(name));
+        made->setFocusPolicy(Qt::TabFocus);
+        connect(made, &QToolButton::clicked, this, clicked);
+        return made;
+    };
+    setObjectName(QStringLiteral("firstSteps"));
+    title_->setObjectName(QStringLiteral("heading"));
+    count_->setObjectName(QStringLiteral("aside"));
+    auto* column = new QVBoxLayout(this);
+    column->setContentsMargins(3, 6, 3, 6);
+    column->setSpacing(0);
+    auto* head = new QHBoxLayout;
+    column->addLayout(head);
+    for (int step = 0; step < StepCount; ++step) {
+        QToolButton* row = button("step", [this, step] { Q_EMIT chosen(step); });
+        row->setToolButtonStyle(Qt::ToolButtonTextBesideIcon);
+        row->setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Fixed);
+        row->setCheckable(true);
+        connect(row, &QToolButton::clicked, this, &FirstStepsCard::fill);
+        column->addWidget(steps_.at(std::size_t(step)) = row);
+    }
+    lesson_ = button("underlined", &FirstStepsCard::lessonWanted);
+    column->addWidget(lesson_, 0, Qt::AlignHCenter);
+    close_ = button("cross", &FirstStepsCard::closeWanted);
+    close_->setText(QStringLiteral("×"));
+    head->setContentsMargins(5, 0, 0, 3);
+    head->setSpacing(4);
+    head->addWidget(title_, 1);
+    head->addWidget(count_);
+    head->addWidget(close_);
+    fill();
+}
+
+void FirstStepsCard::setDone(Steps done) {
+    if (std::exchange(done_, done) != done) fill();
+}
+
+FirstStepsCard::Step FirstStepsCard::next() const {
+    std::size_t step = 0;
+    while (step < StepCount && done_[step]) ++step;
+    return Step(step);
+}
+
+void FirstStepsCard::changeEvent(QEvent* event) {
+    if (event->type() == QEvent::LanguageChange || event->type() == QEvent::StyleChange) fill();
+    QFrame::changeEvent(event);
+}
+
+void FirstStepsCard::fill() {
+    const std::pair<QString, QString> texts[] = {
+        {tr("Add a worker"), tr("Click the dashed card beside the workers, or click here.")},
+        {tr("Deploy an app"),
+         tr("Drag Deployment from the palette onto the picture, or click here.")},
+        {tr("Switch off the leader"),
+         tr("Click the switch of the machine with etcd's leader, or click here.")},
+        {tr("Snapshot and restore"), tr("Take a snapshot, change something, and then restore it.")},
+        {tr("Export the picture"), tr("Click Export at the top, or click here.")}};
+    setAccessibleName(tr("First steps"));
+    title_->setText(accessibleName());
+    count_->setText(tr("%1 of %2").arg(done_.count()).arg(done_.size()));
+    close_->setAccessibleName(tr("Close"));
+    close_->setToolTip(tr("Close. Help › First steps brings it back."));
+    lesson_->setText(tr("Or watch a lesson"));
+    for (std::size_t i = 0; i < steps_.size(); ++i) {
+        QToolButton* row = steps_.at(i);
+        row->setText(texts[i].first);
+        row->setToolTip(texts[i].second);
+        row->setAccessibleDescription(done_[i] ? tr("done") : texts[i].second);
+        row->setIcon(stepIcon(int(i) + 1, done_[i]));
+        row->setIconSize(QSize(scaled(22), scaled(19)));
+        row->setChecked(i == next());
+    }
+}
+
+} // namespace maqueta::views

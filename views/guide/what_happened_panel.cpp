@@ -1,0 +1,69 @@
+#include "views/guide/what_happened_panel.h"
+
+#include "views/style/fonts.h"
+
+#include <QBoxLayout>
+
+namespace maqueta::views {
+
+WhatHappenedPanel::WhatHappenedPanel(QWidget* parent)
+    : QWidget(parent)
+    , title_(new QLabel(this))
+    , close_(new QToolButton(this))
+    , list_(new QListWidget(this))
+    , conclusion_(new QLabel(this)) {
+    setObjectName(QStringLiteral("side"));
+    setAttribute(Qt::WA_StyledBackground);
+    setSizePolicy(QSizePolicy::Fixed, QSizePolicy::Ignored);
+    title_->setObjectName(QStringLiteral("sideTitle"));
+    close_->setText(QStringLiteral("×"));
+    close_->setFocusPolicy(Qt::TabFocus);
+    list_->setObjectName(QStringLiteral("story"));
+    list_->setWordWrap(true);
+    list_->setFocusPolicy(Qt::TabFocus);
+    list_->setVerticalScrollMode(QAbstractItemView::ScrollPerPixel);
+    list_->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
+    conclusion_->setObjectName(QStringLiteral("nextStep"));
+    conclusion_->setWordWrap(true);
+    conclusion_->setTextFormat(Qt::RichText);
+    auto* head = new QHBoxLayout;
+    head->addWidget(title_, 1);
+    head->addWidget(close_);
+    auto* column = new QVBoxLayout(this);
+    column->setContentsMargins(14, 10, 10, 12);
+    column->addLayout(head);
+    column->addWidget(list_, 1);
+    column->addWidget(conclusion_);
+    const auto choose = [this](const QListWidgetItem* row) {
+        Q_EMIT stepWanted(steps_[list_->row(row)].seq);
+    };
+    connect(list_, &QListWidget::itemClicked, this, choose);
+    connect(list_, &QListWidget::itemActivated, this, choose);
+    connect(close_, &QToolButton::clicked, this, &WhatHappenedPanel::closeWanted);
+}
+
+QSize WhatHappenedPanel::sizeHint() const {
+    return {scaled(300), 0};
+}
+
+void WhatHappenedPanel::setStory(const Story& story) {
+    title_->setText(tr("What happened"));
+    list_->setAccessibleName(title_->text());
+    close_->setAccessibleName(tr("Close"));
+    QString html = "<b>" + story.verdict.toHtmlEscaped() + "</b>";
+    for (const QString& finding : story.findings) html += "<br>" + finding.toHtmlEscaped();
+    conclusion_->setText(html);
+    if (steps_ == story.steps) return;
+    steps_ = story.steps;
+    list_->clear();
+    for (const Story::Step& step : std::as_const(steps_)) {
+        auto* row = new QListWidgetItem(step.delay + QStringLiteral("  ·  ") + step.text, list_);
+        if (step.reached)
+            list_->setCurrentItem(row);
+        else
+            row->setForeground(palette().placeholderText());
+    }
+    list_->scrollToItem(list_->currentItem());
+}
+
+} // namespace maqueta::views
