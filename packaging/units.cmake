@@ -31,7 +31,8 @@ maqueta_unit(views      canvas      hot    views/canvas views/style views/canvas
                                            views/canvas/controls/subject_tabs.h)
 maqueta_unit(views      panels      cold   views)
 maqueta_unit(views      editor      cold   views/editor views/export views/left_out views/canvas/drag
-                                           views/canvas/wiring views/canvas/controls views/canvas/notes)
+                                           views/canvas/wiring views/canvas/controls views/canvas/notes
+                                           views/canvas/tools)
 
 maqueta_unit(window     playback    hot    app/playback app/window/panels/status_line.cpp app/window/panels/status_line.h)
 maqueta_unit(window     dialogs     cold   app/window app/window_bench)

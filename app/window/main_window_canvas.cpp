@@ -15,7 +15,6 @@ void MainWindow::connectCanvas() {
     connect(canvas_, &CanvasView::contextMenuWanted, this, &MainWindow::contextMenu);
     connect(canvas_, &CanvasView::deleteWanted, this,
             [this](const views::Part& part) { acts_->remove(part, centreOfCanvas()); });
-    connect(canvas_, &CanvasView::snapshotWanted, this, [this] { acts_->takeSnapshot(); });
     connect(&session_, &Session::snapshotForeign, this,
             [this](const QString& path, const QString& why) {
                 acts_->askForeignSnapshot(path, why, centreOfCanvas());

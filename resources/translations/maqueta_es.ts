@@ -19257,24 +19257,8 @@ GPL-3.0-or-later</translation>
 <context>
     <name>maqueta::views::CanvasView</name>
     <message>
-        <source>Pods never move; delete it and its ReplicaSet makes another.</source>
-        <translation>Los pods nunca se mudan; bórralo y su ReplicaSet creará otro.</translation>
-    </message>
-    <message>
         <source>The cluster</source>
         <translation>El clúster</translation>
-    </message>
-    <message>
-        <source>%1. A click heals it.</source>
-        <translation>%1. Un clic lo repara.</translation>
-    </message>
-    <message>
-        <source>A click cuts the power of %1.</source>
-        <translation>Un clic corta la corriente de %1.</translation>
-    </message>
-    <message>
-        <source>A click switches %1 on.</source>
-        <translation>Un clic enciende %1.</translation>
     </message>
 </context>
 <context>
@@ -20545,6 +20529,17 @@ GPL-3.0-or-later</translation>
     </message>
 </context>
 <context>
+    <name>maqueta::views::PowerTool</name>
+    <message>
+        <source>A click cuts the power of %1.</source>
+        <translation>Un clic corta la corriente de %1.</translation>
+    </message>
+    <message>
+        <source>A click switches %1 on.</source>
+        <translation>Un clic enciende %1.</translation>
+    </message>
+</context>
+<context>
     <name>maqueta::views::QuestionBar</name>
     <message>
         <source>Skip</source>
@@ -21186,6 +21181,17 @@ GPL-3.0-or-later</translation>
     <message>
         <source>%1: %2 points</source>
         <translation>%1: %2 puntos</translation>
+    </message>
+</context>
+<context>
+    <name>maqueta::views::SelectTool</name>
+    <message>
+        <source>Pods never move; delete it and its ReplicaSet makes another.</source>
+        <translation>Los pods nunca se mudan; bórralo y su ReplicaSet creará otro.</translation>
+    </message>
+    <message>
+        <source>%1. A click heals it.</source>
+        <translation>%1. Un clic lo repara.</translation>
     </message>
 </context>
 <context>

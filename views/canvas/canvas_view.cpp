@@ -1,49 +1,32 @@
 #include "views/canvas/canvas_view.h"
 
-#include "diagram/board/board.h"
+#include "diagram/layout/areas.h"
 #include "views/canvas/canvas_access.h"
 #include "views/canvas/canvas_scene.h"
-#include "views/canvas/controls/cut_editor.h"
 #include "views/canvas/controls/minimap.h"
 #include "views/canvas/controls/plate_opener.h"
 #include "views/canvas/differences.h"
 #include "views/canvas/fleet/fleet_item.h"
 #include "views/canvas/fleet/fleet_painter.h"
 #include "views/canvas/overlay.h"
+#include "views/canvas/tools/card_mover.h"
+#include "views/canvas/tools/cut_tool.h"
+#include "views/canvas/tools/power_tool.h"
+#include "views/canvas/tools/select_tool.h"
+#include "views/canvas/tools/zoom_tool.h"
 #include "views/canvas/wiring/board_edits.h"
 #include "views/canvas/wiring/drop_tool.h"
 #include "views/canvas/wiring/name_editor.h"
 #include "views/canvas/wiring/remedy_tool.h"
 #include "views/canvas/wiring/unit_mover.h"
 #include "views/canvas/wiring/wire_tool.h"
-#include "views/canvas/words.h"
 #include "views/style/as_is.h"
 
 #include <QAccessible>
-#include <QEvent>
 #include <QKeyEvent>
-#include <QPaintEvent>
 #include <QToolTip>
 
-#include <cmath>
-
 namespace maqueta::views {
-namespace {
-
-constexpr double smallestScale = 0.08;
-constexpr double largestScale = 4;
-constexpr double largestFitted = 1.6;
-
-// Returns the shortest shift that brings a box into a room, or else its top left corner.
-QPointF shiftInto(const QRectF& room, const QRectF& box) {
-    const auto shift = [](double low, double high, double least, double most) {
-        return std::max(least - low, std::min(0.0, most - high));
-    };
-    return {shift(box.left(), box.right(), room.left(), room.right()),
-            shift(box.top(), box.bottom(), room.top(), room.bottom())};
-}
-
-} // namespace
 
 CanvasView::CanvasView(QWidget* parent)
     : QGraphicsView(parent)
@@ -53,12 +36,17 @@ CanvasView::CanvasView(QWidget* parent)
             [this](QPointF centre) { pan(viewport()->rect().center() - mapFromScene(centre)); });
     connect(this, &CanvasView::selectionChanged, scene_, &CanvasScene::followSelection);
     setScene(scene_);
+    selector_ = new SelectTool(*this);
+    cards_ = new CardMover(*this, *selector_);
+    new PowerTool(*this);
     edits_ = new BoardEdits(*this);
+    zoom_ = new ZoomTool(*this, *edits_);
+    cuts_ = new CutTool(*this);
+    drops_ = new DropTool(*this, *edits_, *cuts_);
     new NameEditor(*this, *edits_);
     new UnitMover(*this, *edits_);
-    wires_ = new WireTool(*this, *edits_);
+    new WireTool(*this, *edits_);
     remedies_ = new RemedyTool(*this, *edits_);
-    drops_ = new DropTool(*this, *edits_);
     opener_ = new PlateOpener(*this, [this] {
         ofSubject_.reset();
         showFrame();
@@ -66,8 +54,6 @@ CanvasView::CanvasView(QWidget* parent)
     Look look = scene_->look();
     look.stock = &stock_;
     scene_->setLook(look);
-    awaited_.setSingleShot(true);
-    connect(&awaited_, &QTimer::timeout, this, [this] { endDrag(); });
     setFrameShape(QFrame::NoFrame);
     setViewportUpdateMode(QGraphicsView::FullViewportUpdate);
     viewport()->setAttribute(Qt::WA_OpaquePaintEvent); // The scene's ground covers all of it.
@@ -94,15 +80,12 @@ CanvasView::~CanvasView() {
 
 void CanvasView::setFrame(const Frame& frame) {
     // What was moved has arrived; until then the picture shows where it goes.
-    if (gesture_ != Gesture::MoveCards && frame.layout != frame_.layout) preview_ = nullptr;
+    if (!cards_->busy() && frame.layout != frame_.layout) preview_ = nullptr;
     frame_ = frame;
     showFrame();
 }
 
 void CanvasView::showFrame() {
-    if (awaited_.isActive() && frame_.picture &&
-        frame_.picture->machines.size() != scene_->picture().machines.size())
-        endDrag(); // it has come
     const auto reach = [this] {
         return std::pair(scene_->extent(), toQt(scene_->layout().bounds));
     };
@@ -135,13 +118,9 @@ std::shared_ptr<const diagram::LayoutOptions> CanvasView::shownOptions() {
     return ofSubject_ = std::make_shared<const diagram::LayoutOptions>(std::move(options));
 }
 
-// The picture must not shrink below the pointer, and a board holds still while all of it is seen.
+// The picture must not shrink below the pointer.
 void CanvasView::followExtent() {
-    if (gesture_ == Gesture::MoveCards || busyTool() || !std::exchange(outgrown_, false)) return;
-    if (fitted_ && (edits_->arriving() || !keepBoardInSight()))
-        fit();
-    else
-        seenChanged();
+    if (!busyTool() && std::exchange(outgrown_, false)) zoom_->followExtent();
 }
 
 QRectF CanvasView::roomForBoard() const {
@@ -150,16 +129,6 @@ QRectF CanvasView::roomForBoard() const {
         scene_->board() && !workers.isNull())
         room.setBottom(workers.top());
     return room;
-}
-
-bool CanvasView::keepBoardInSight() {
-    if (!scene_->board()) return false;
-    const QRectF room = roomForBoard().adjusted(-1, -1, 1, 1), all = toQt(scene_->layout().bounds);
-    if (all.width() > room.width() || all.height() > room.height()) return false;
-    const double air = std::min(14 / zoom(), (room.width() - all.width()) / 2);
-    setSceneRect(sceneRect().translated(-shiftInto(room, all.adjusted(-air, 0, air, 0))));
-    seenChanged();
-    return true;
 }
 
 void CanvasView::preview(diagram::LayoutOptions options) {
@@ -195,8 +164,8 @@ void CanvasView::setPresenting(bool presenting) {
 void CanvasView::setSubject(cluster::Subject subject) {
     if (subject == subject_) return;
     subject_ = subject;
-    for (CanvasTool* tool : std::as_const(tools_)) tool->cancel();
-    const DragItem armed = armed_;
+    cancelTools();
+    const DragItem armed = drops_->armed();
     arm({});
     setFocusedPart({});
     showFrame();
@@ -212,7 +181,7 @@ void CanvasView::setTextScale(double scale) {
     Look look = scene_->look();
     look.letters = scale;
     scene_->setLook(look);
-    if (fitted_) fit();
+    refit();
 }
 
 void CanvasView::light(const QVector<Part>& parts) {
@@ -237,18 +206,41 @@ void CanvasView::select(const QVector<Part>& parts) {
     Q_EMIT selectionChanged(parts);
 }
 
+void CanvasView::selectAll() {
+    QVector<Part> machines = parts();
+    machines.removeIf([](const Part& part) { return part.kind != Part::Kind::Machine; });
+    select(machines);
+}
+
+Part CanvasView::current() const {
+    return focusedPart() ? focusedPart() : selection().value(0);
+}
+
+void CanvasView::setOpinions(const QVector<NodeOpinion>& opinions) {
+    if (isNothing(scene_->marks().dragged)) return;
+    scene_->editMarks().context.opinions = opinions;
+    scene_->update();
+}
+
+void CanvasView::setVictims(const QVector<Part>& pods) {
+    if (pods == scene_->marks().victims) return;
+    scene_->editMarks().victims = pods;
+    scene_->update();
+}
+
+QStringList CanvasView::labelKeys() const {
+    QStringList keys;
+    if (scene_->empty()) return keys;
+    for (const std::string& key : diagram::labelsThatTellApart(scene_->picture()))
+        keys << QString::fromStdString(key);
+    return keys;
+}
+
 Part CanvasView::partAt(QPoint viewportPoint) const {
     return scene_->partAt(mapToScene(viewportPoint));
 }
 
 // --- zoom
-
-void CanvasView::scaleChanged() {
-    Look look = scene_->look();
-    look.scale = transform().m11();
-    scene_->setLook(look);
-    seenChanged();
-}
 
 QRectF CanvasView::seen() const {
     return mapToScene(viewport()->rect()).boundingRect();
@@ -267,7 +259,7 @@ double CanvasView::zoom() const {
 }
 
 bool CanvasView::keepsItsSizeIn(int width) const {
-    return !fitted_ || scene_->empty() ||
+    return !zoom_->fitted() || scene_->empty() ||
            scene_->keepsItsShapeIn(QSize(width, viewport()->height()));
 }
 
@@ -279,50 +271,37 @@ void CanvasView::seenChanged() {
 }
 
 void CanvasView::fit() {
-    fitted_ = true;
-    if (scene_->empty()) return;
-    const CanvasScene::Fit fit = scene_->fitInto(viewport()->size(), largestFitted);
-    setTransform(QTransform::fromScale(fit.scale, fit.scale));
-    setSceneRect(fit.seen);
-    scaleChanged();
-    if (!selection().isEmpty()) reveal(boxOf(selection().constFirst())); // It may have to scroll.
+    zoom_->fit();
+}
+
+void CanvasView::refit() {
+    if (zoom_->fitted()) fit();
 }
 
 void CanvasView::actualSize() {
-    zoomTo(viewport()->rect().center(), 1);
+    zoom_->zoomTo(viewport()->rect().center(), 1);
 }
 
 void CanvasView::zoomBy(double factor) {
-    zoomTo(viewport()->rect().center(), transform().m11() * factor);
+    zoom_->zoomTo(viewport()->rect().center(), zoom() * factor);
 }
 
-// What is under the pointer stays under it.
-void CanvasView::zoomTo(QPoint viewportPoint, double scale) {
-    const std::optional<diagram::Fleet>& fleet = scene_->layout().fleet;
-    const double largest = std::max(largestScale, fleet ? fleet->largestScale() : 0);
-    const double next = std::clamp(scale, smallestScale, largest);
-    if (next == transform().m11()) return;
-    const QPointF anchor = mapToScene(viewportPoint);
-    fitted_ = false;
-    setTransform(QTransform::fromScale(next, next));
-    const QPointF corner = anchor - QPointF(viewportPoint) / next;
-    setSceneRect(QRectF(corner, QSizeF(viewport()->width() / next, viewport()->height() / next)));
-    scaleChanged();
+void CanvasView::pan(QPoint by) {
+    zoom_->pan(by);
+}
+
+void CanvasView::reveal(const QRectF& box) {
+    zoom_->reveal(box);
 }
 
 void CanvasView::resizeEvent(QResizeEvent* event) {
     QGraphicsView::resizeEvent(event);
-    // A panel that opens beside a board leaves it as it is, unless it would hide a part of it.
-    const bool byPanel = std::exchange(windowSize_, window()->size()) == window()->size();
-    if (fitted_ && !(byPanel && edits_->building())) return fit();
-    setSceneRect(QRectF(sceneRect().topLeft(), QSizeF(viewport()->size()) / zoom()));
-    seenChanged();
-    if (fitted_ && !keepBoardInSight()) fit();
+    zoom_->followResize();
 }
 
 void CanvasView::showEvent(QShowEvent* event) {
     QGraphicsView::showEvent(event);
-    if (fitted_) fit();
+    refit();
 }
 
 // --- focus among the parts
@@ -341,18 +320,6 @@ QRectF CanvasView::boxOf(const Part& part) const {
 
 QString CanvasView::spoken(const Part& part) const {
     return scene_->spoken(part);
-}
-
-void CanvasView::reveal(const QRectF& box) {
-    if (box.isNull() || (fitted_ && roomForBoard().contains(box))) return;
-    // The line of workers lies over the foot of a board, and goes where the view goes.
-    if (scene_->board() && boxOf({.kind = Part::Kind::Network}).contains(box)) return;
-    const double air = 12 / zoom();
-    const QPoint by =
-        (shiftInto(roomForBoard(), box.adjusted(-air, -air, air, air)) * zoom()).toPoint();
-    const bool fitted = fitted_; // A picture that has to scroll still follows its room.
-    if (!by.isNull()) pan(by);
-    fitted_ = fitted;
 }
 
 void CanvasView::showPart(const Part& part) {
@@ -404,9 +371,154 @@ bool CanvasView::focusNextPrevChild(bool next) {
     return true;
 }
 
-// Keys of a cut that are shortcuts of the window otherwise.
+// --- tools
+
+void CanvasView::arm(const DragItem& item) {
+    drops_->arm(item);
+}
+
+bool CanvasView::use(const DragItem& item) {
+    return drops_->use(item);
+}
+
+void CanvasView::beginCut(const QStringList& oneSide) {
+    if (scene_->empty()) return;
+    cuts_->begin(scene_->layout().highway.centre().x, oneSide);
+    // A menu that asked for it gives the focus back to somebody else first.
+    QTimer::singleShot(0, this, [this] { setFocus(); });
+}
+
+bool CanvasView::cutting() const {
+    return cuts_->active();
+}
+
+void CanvasView::align(Alignment how) {
+    cards_->align(how);
+}
+
+CardMoves CanvasView::placesOf(Arrangement how, const QString& label) const {
+    return cards_->placesOf(how, label);
+}
+
+void CanvasView::showProblem(int step) {
+    remedies_->showProblem(step);
+}
+
+void CanvasView::tidyUp() {
+    edits_->tidyUp();
+}
+
+void CanvasView::settlePlaces() {
+    edits_->settle();
+}
+
+void CanvasView::showAnswer(const EditAnswer& answer) {
+    edits_->answer(answer);
+}
+
+QString CanvasView::hintFor(const Part& part) const {
+    QStringList hints;
+    for (const CanvasTool* tool : tools_) hints << tool->hintFor(part);
+    hints.removeAll(QString());
+    return hints.join('\n');
+}
+
+void CanvasView::fillMenu(QMenu& menu, const Part& part) {
+    if (scene_->empty()) return;
+    for (CanvasTool* tool : std::as_const(tools_)) tool->fillMenu(menu, part);
+}
+
+CanvasTool* CanvasView::busyTool() const {
+    for (CanvasTool* tool : tools_)
+        if (tool->busy()) return tool;
+    return nullptr;
+}
+
+void CanvasView::cancelTools(const CanvasTool* except) {
+    pressed_ = false;
+    for (CanvasTool* tool : std::as_const(tools_))
+        if (tool != except) tool->cancel();
+}
+
+template <class Event>
+CanvasTool* CanvasView::offer(bool (CanvasTool::*handler)(const Event&), const Event& event) {
+    if (scene_->empty()) return nullptr;
+    if (CanvasTool* busy = busyTool(); busy && (busy->*handler)(event)) return busy;
+    if (busyTool()) return nullptr;
+    for (CanvasTool* tool : QList(tools_)) // A tool may raise itself.
+        if ((tool->*handler)(event)) return tool;
+    return nullptr;
+}
+
+// --- events
+
+void CanvasView::mousePressEvent(QMouseEvent* event) {
+    if (event->button() != Qt::LeftButton) return;
+    pressedAt_ = event->pos();
+    pressed_ = true;
+    offer(event->type() == QEvent::MouseButtonPress ? &CanvasTool::press : &CanvasTool::doubleClick,
+          *event);
+}
+
+void CanvasView::mouseDoubleClickEvent(QMouseEvent* event) {
+    mousePressEvent(event);
+}
+
+void CanvasView::mouseMoveEvent(QMouseEvent* event) {
+    pressed_ = pressed_ && event->buttons() & Qt::LeftButton; // A menu may have taken the release.
+    if (const CanvasTool* taker = offer(&CanvasTool::move, *event)) {
+        if (pressed_) cancelTools(taker); // The press has become this tool's drag.
+    } else if (!scene_->empty()) {
+        hover(partAt(event->pos()));
+        for (const CanvasTool* tool : std::as_const(tools_))
+            if (const auto shape = tool->cursorAt(event->pos()))
+                return viewport()->setCursor(*shape);
+    }
+}
+
+void CanvasView::mouseReleaseEvent(QMouseEvent* event) {
+    if (event->button() != Qt::LeftButton) return;
+    pressed_ = false;
+    if (offer(&CanvasTool::release, *event)) followExtent();
+}
+
+void CanvasView::hover(const Part& part) {
+    if (std::exchange(scene_->editMarks().hovered, part) == part) return;
+    QToolTip::hideText(); // it was about the part before
+    scene_->update();
+}
+
+void CanvasView::contextMenuEvent(QContextMenuEvent* event) {
+    if (scene_->empty() || busyTool()) return;
+    if (event->reason() == QContextMenuEvent::Mouse) {
+        const Part part = partAt(event->pos());
+        if (part && !selection().contains(part)) selector_->click(part);
+        Q_EMIT contextMenuWanted(part, event->globalPos());
+        return;
+    }
+    const QPointF at = boxOf(current()).center();
+    Q_EMIT contextMenuWanted(current(), viewport()->mapToGlobal(mapFromScene(at)));
+}
+
+void CanvasView::keyPressEvent(QKeyEvent* event) {
+    if (CanvasTool* busy = busyTool(); busy && event->key() == Qt::Key_Escape)
+        busy->cancel();
+    else if (!offer(&CanvasTool::key, *event))
+        return event->ignore(); // the window's
+    followExtent();
+}
+
+void CanvasView::keyReleaseEvent(QKeyEvent* event) {
+    if (event->key() == Qt::Key_Shift) offer(&CanvasTool::key, *event);
+    event->ignore();
+}
+
 bool CanvasView::event(QEvent* event) {
     if (event->type() == QEvent::LanguageChange) scene_->fitWords();
+    if (event->type() == QEvent::FocusIn || event->type() == QEvent::FocusOut) {
+        scene_->editMarks().hasKeys = event->type() == QEvent::FocusIn;
+        scene_->update();
+    }
     if (event->type() == QEvent::KeyPress && busyTool()) { // Qt would keep Tab for itself.
         keyPressEvent(static_cast<QKeyEvent*>(event));
         return true;
@@ -416,14 +528,6 @@ bool CanvasView::event(QEvent* event) {
         event->accept();
         return true;
     }
-    if (event->type() == QEvent::ShortcutOverride && cut_) {
-        const int key = static_cast<QKeyEvent*>(event)->key();
-        for (const int own : {Qt::Key_Left, Qt::Key_Right, Qt::Key_O, Qt::Key_S, Qt::Key_Escape})
-            if (key == own) {
-                event->accept(); // the scene would take that back
-                return true;
-            }
-    }
     return QGraphicsView::event(event);
 }
 
@@ -431,15 +535,14 @@ bool CanvasView::viewportEvent(QEvent* event) {
     // QGraphicsView would ask the scene's items, and never the viewport.
     if (event->type() == QEvent::ToolTip) {
         const auto* help = static_cast<QHelpEvent*>(event);
-        QToolTip::showText(help->globalPos(), paragraphAsIs(tipAt(help->pos())), viewport());
+        QString tip;
+        if (!scene_->empty() && !busyTool())
+            for (const CanvasTool* tool : std::as_const(tools_))
+                if (tip.isEmpty()) tip = tool->tipAt(help->pos());
+        QToolTip::showText(help->globalPos(), paragraphAsIs(tip), viewport());
         return true;
     }
-    if (event->type() == QEvent::Leave && hovered_) {
-        hovered_ = {};
-        scene_->editMarks().hovered = {};
-        scene_->update();
-        Q_EMIT partHovered({});
-    }
+    if (event->type() == QEvent::Leave) hover({});
     return QGraphicsView::viewportEvent(event);
 }
 
@@ -449,38 +552,22 @@ void CanvasView::setDifferences(const QVector<Part>& parts) {
     viewport()->update();
 }
 
-// Over everything: what a drag would do, the rubber band, a cut that is drawn.
 void CanvasView::drawForeground(QPainter* painter, const QRectF&) {
-    const Look& look = scene_->look();
+    if (scene_->empty()) return;
     painter->save();
-    if (!scene_->empty()) {
-        Drawing d(*painter, look);
-        drawGhost(d, *scene_);
-        drawOpinions(d, *scene_);
+    {
+        Drawing d(*painter, scene_->look());
         drawVictims(d, *scene_);
-        drawGuides(d, guides_);
-        if (cut_) cut_->drawScene(d);
         for (const CanvasTool* tool : std::as_const(tools_)) tool->drawScene(d);
     }
     painter->resetTransform();
-    Look plain = look;
+    Look plain = scene_->look();
     plain.scale = 1;
     Drawing d(*painter, plain);
     paintDifferences(d, differences_, [this](const Part& part) {
         return QRectF(mapFromScene(boxOf(part)).boundingRect());
     });
-    // The whole picture takes what is dragged.
-    if (!awaited_.isActive() && scene_->verdictFor({}).ground)
-        d.box(QRectF(viewport()->rect()).adjusted(2, 2, -2, -2), 6, {}, look(Tone::Leader), 2);
-    if (band_.isValid())
-        d.box(QRectF(band_).adjusted(0.5, 0.5, -0.5, -0.5), 2, look(Tone::Leader, 0.12),
-              look(Tone::Leader), 1);
-    const bool good = scene_->verdictFor(scene_->marks().dropTarget).accepted;
-    drawDragLabel(d, {.at = dragAt_, .says = dragSays_, .note = forkNote_, .good = good},
-                  viewport()->size());
-    if (cut_) cut_->drawBar(d, viewport()->size());
-    if (!scene_->empty())
-        for (const CanvasTool* tool : std::as_const(tools_)) tool->drawView(d);
+    for (const CanvasTool* tool : std::as_const(tools_)) tool->drawView(d);
     painter->restore();
 }
 

@@ -1,12 +1,8 @@
 // The picture of the cluster, in a window. It observes and asks, decides nothing: what a person
 // does with it comes out as signals. Every item on it is a projection of the frame.
 //
-// Keys: Tab and Shift+Tab walk through the parts, Enter opens, Menu opens the context menu, Delete
-// asks for removal, F2 renames, Ctrl+0 fits, Ctrl+1 shows 100 %, Ctrl+arrows nudge cards, Ctrl+A
-// selects all machines. Wheel zooms at the pointer, middle drag and Space drag pan, dragging on
-// empty ground selects. While a cut is drawn: Left and Right move its line, S changes the side of
-// the focused machine, O makes it one-way, Enter applies it, Escape leaves it. The gestures on the
-// board of an application are tools (wiring/README.md), which get each event first.
+// Tab and Shift+Tab walk through the parts, and Menu opens the context menu. Every other key and
+// every gesture belongs to a CanvasTool (tools/README.md).
 #pragma once
 
 #include "cluster/acts/edit_objects.h"
@@ -18,7 +14,6 @@
 #include "views/style/theme.h"
 
 #include <QGraphicsView>
-#include <QTimer>
 #include <QVector>
 
 #include <memory>
@@ -31,13 +26,14 @@ namespace maqueta::views {
 class BoardEdits;
 class CanvasScene;
 class CanvasTool;
-class CutEditor;
-class Drawing;
+class CardMover;
+class CutTool;
 class DropTool;
 class Minimap;
 class PlateOpener;
 class RemedyTool;
-class WireTool;
+class SelectTool;
+class ZoomTool;
 struct EditAnswer;
 struct Written;
 
@@ -119,7 +115,7 @@ public:
     void setVictims(const QVector<Part>& pods);
     // Draws the line of a cut, between ramps, to be moved, turned and applied or left.
     void beginCut(const QStringList& oneSide = {});
-    bool cutting() const { return cut_ != nullptr; }
+    bool cutting() const;
     // Of the selected machines, two at least.
     void align(Alignment how);
     // By a label: `label` is its key, one of labelKeys().
@@ -131,6 +127,7 @@ public:
 
 public Q_SLOTS:
     void fit();
+    void refit(); // Fits, unless somebody has zoomed or panned.
     void actualSize();
     void zoomBy(double factor);
     void selectAll();
@@ -143,12 +140,10 @@ public Q_SLOTS:
 
 Q_SIGNALS:
     void selectionChanged(const QVector<maqueta::views::Part>& parts);
-    void partHovered(const maqueta::views::Part& part);
     void activated(const maqueta::views::Part& part);   // double click, Enter
     void powerToggled(const QString& machine, bool on); // `on`: what is wished
     void contextMenuWanted(const maqueta::views::Part& part, const QPoint& globalPosition);
     void deleteWanted(const maqueta::views::Part& part);
-    void snapshotWanted(); // the camera button
     void dragBegan(const maqueta::views::DragItem& item);
     void placed();                    // the armed item was used
     void refused(const QString& why); // it cannot be there
@@ -168,11 +163,8 @@ Q_SIGNALS:
     void placesSettled(const std::map<std::string, maqueta::diagram::Point>& places);
 
 protected:
-    void wheelEvent(QWheelEvent* event) override;
     void keyPressEvent(QKeyEvent* event) override;
     void keyReleaseEvent(QKeyEvent* event) override;
-    void focusInEvent(QFocusEvent* event) override;
-    void focusOutEvent(QFocusEvent* event) override;
     void mousePressEvent(QMouseEvent* event) override;
     void mouseMoveEvent(QMouseEvent* event) override;
     void mouseReleaseEvent(QMouseEvent* event) override;
@@ -180,10 +172,6 @@ protected:
     void contextMenuEvent(QContextMenuEvent* event) override;
     void resizeEvent(QResizeEvent* event) override;
     void showEvent(QShowEvent* event) override;
-    void dragEnterEvent(QDragEnterEvent* event) override;
-    void dragMoveEvent(QDragMoveEvent* event) override;
-    void dragLeaveEvent(QDragLeaveEvent* event) override;
-    void dropEvent(QDropEvent* event) override;
     bool focusNextPrevChild(bool next) override;
     bool event(QEvent* event) override;
     bool viewportEvent(QEvent* event) override;
@@ -191,88 +179,40 @@ protected:
 
 private:
     friend class CanvasTool;
+    friend class ZoomTool;
 
-    enum class Gesture : quint8 { None, Click, Switch, Camera, Zone, Band, MoveCards };
-
-    void zoomTo(QPoint viewportPoint, double scale);
-    void scaleChanged();
-    CanvasTool* busyTool() const;
-    // Returns the tool that has taken the event, or null.
-    template <class Event>
-    CanvasTool* offer(bool (CanvasTool::*handler)(const Event&), const Event& event) {
-        if (CanvasTool* busy = busyTool()) return (busy->*handler)(event) ? busy : nullptr;
-        for (CanvasTool* tool : std::as_const(tools_))
-            if ((tool->*handler)(event)) return tool;
-        return nullptr;
-    }
+    void showFrame();
     std::shared_ptr<const diagram::LayoutOptions> shownOptions();
     void followExtent();
-    // Shifts the view as little as it takes. Returns false when only another zoom would do.
-    bool keepBoardInSight();
-    void hover(QPoint viewportPoint);
-    bool isFar(QPoint at) const; // from where the button was pressed: a drag, no click
-    void beginDrag(QPoint globalPosition);
-    void dragSnapshot();
-    void dragPod();
-    void dragPart(const QString& item, const std::function<void(Drawing&)>& draw);
-    void beginMove();
-    void moveCards(QPoint at, bool snap);
-    void finishMove();
-    void cancelMove();
-    void nudge(QPointF by);
-    QVector<std::pair<QString, QRectF>> movable() const; // selected cards, or the current one
-    QVector<QRectF> cardsBut(const QVector<std::pair<QString, QRectF>>& moving) const;
-    void showFrame();
-    void finishCut(bool apply);
-    void pressInCut(QPoint at);
-    bool cutKey(QKeyEvent* event);
-    QString tipAt(QPoint viewportPoint) const;
     void seenChanged(); // another part of the picture is in view
-    Part dropPartAt(QPoint viewportPoint) const;
-    void beginDrop(const maqueta::views::DragItem& item);
-    void endDrag();
-    void dragOnScene(const maqueta::views::DragItem& item);
-    DropVerdict dragOver(QPoint at, Qt::KeyboardModifiers keys);
-    bool dropAt(QPoint at);
-    void toggle(const QString& machine);
-    void clickSelect(const Part& part, bool add);
-    QString switchAt(QPoint viewportPoint) const;
-    const cluster::MachinePicture* machineOf(const QString& name) const;
+    void hover(const Part& part);
+    CanvasTool* busyTool() const;
+    void cancelTools(const CanvasTool* except = nullptr);
+    // Returns the tool that has taken the event, or null.
+    template <class Event>
+    CanvasTool* offer(bool (CanvasTool::*handler)(const Event&), const Event& event);
 
     CanvasScene* scene_ = nullptr;
     Stock stock_;
     QVector<Part> differences_;
-    bool fitted_ = true; // follows the window's size until somebody zooms or pans
-    bool panning_ = false;
-    bool spaceHeld_ = false;
-    Gesture gesture_ = Gesture::None;
     QPoint pressedAt_;
-    QPoint lastPan_;
-    Part pressedPart_;
-    QString pressedSwitch_; // the machine whose switch was pressed
-    QRect band_;            // in the viewport
-    Part hovered_;
-    QString dragSays_; // what the label at the pointer says
-    QPoint dragAt_;
-    DragItem armed_;
-    QTimer awaited_; // runs from a machine's drop until it is there: its room is kept
+    bool pressed_ = false;
     QString forkNote_;
     Frame frame_; // as it came; while cards are moved the scene has another layout
-    QVector<std::pair<QString, QRectF>> moving_; // where they were
-    QVector<QLineF> guides_;
     std::shared_ptr<const diagram::LayoutOptions> preview_;
     cluster::Subject subject_ = cluster::Subject::ControlPlane;
     // The scene gets `ofSubject_`, which is made from `givenOptions_`.
     std::shared_ptr<const diagram::LayoutOptions> givenOptions_;
     std::shared_ptr<const diagram::LayoutOptions> ofSubject_;
     bool outgrown_ = false; // The picture has changed its extent since it was fitted.
-    QSize windowSize_;
     QVector<Part> lit_;
-    std::unique_ptr<CutEditor> cut_;
     Minimap* minimap_ = nullptr;
     QVector<CanvasTool*> tools_; // They are in the order in which they are asked.
     BoardEdits* edits_ = nullptr;
-    WireTool* wires_ = nullptr;
+    SelectTool* selector_ = nullptr;
+    CardMover* cards_ = nullptr;
+    ZoomTool* zoom_ = nullptr;
+    CutTool* cuts_ = nullptr;
     RemedyTool* remedies_ = nullptr;
     DropTool* drops_ = nullptr;
     PlateOpener* opener_ = nullptr;

@@ -1,6 +1,5 @@
 #include "views/canvas/overlay.h"
 
-#include "views/canvas/controls/cut_editor.h"
 #include "views/canvas/items/fault_item.h"
 #include "views/canvas/items/workloads/pod_item.h"
 #include "views/canvas/words.h"
@@ -12,13 +11,6 @@ namespace {
 
 constexpr int podsOfDeployment = 3; // what the form offers
 constexpr double podStep = 48;
-
-std::int32_t indexOf(const cluster::Picture& picture, const QString& machine) {
-    const std::string name = machine.toStdString();
-    for (std::size_t i = 0; i < picture.machines.size(); ++i)
-        if (picture.machines[i].spec.name == name) return static_cast<std::int32_t>(i);
-    return -1;
-}
 
 void dashed(Drawing& d, const QRectF& box, double corner) {
     QPainterPath path;
@@ -50,7 +42,8 @@ void drawNewPods(Drawing& d, const CanvasScene& scene, int count) {
     QPointF at = tray ? toQt(tray->placeOf(tray->waiting.size())) : QPointF();
     double radius = 11, step = 30;
     const std::int32_t machine =
-        marks.context.pinned ? indexOf(scene.picture(), marks.dropTarget.machine) : -1;
+        marks.context.pinned ? scene.picture().machineIndex(marks.dropTarget.machine.toStdString())
+                             : -1;
     if (machine >= 0) {
         const diagram::WorkerCard* card = layout.worker(static_cast<std::uint32_t>(machine));
         if (!card || card->podArea.empty()) return;
@@ -81,7 +74,8 @@ void drawHands(Drawing& d, const CanvasScene& scene) {
     const Marks& marks = scene.marks();
     const DragItem& item = marks.dragged;
     const QRectF target = scene.boxOf(marks.dropTarget);
-    const std::int32_t machine = indexOf(scene.picture(), marks.dropTarget.machine);
+    const std::int32_t machine =
+        scene.picture().machineIndex(marks.dropTarget.machine.toStdString());
     if (target.isNull() || machine < 0 || !scene.verdictFor(marks.dropTarget).accepted) return;
     const QRectF card = toQt(scene.layout().boxOf(static_cast<std::uint32_t>(machine)));
     if (item == DragItem(Tool::PowerCut)) {
@@ -106,11 +100,6 @@ void drawGhost(Drawing& d, const CanvasScene& scene) {
     const DragItem& item = scene.marks().dragged;
     if (isNothing(item) || scene.empty()) return;
     if (!scene.newcomer().isEmpty()) return drawNewcomer(d, scene.newcomer(), item);
-    if (item == DragItem(Tool::Partition)) {
-        if (scene.marks().dropTarget.kind == Part::Kind::Network)
-            CutEditor::drawLine(d, scene, CutEditor::snapped(scene, scene.marks().dragAt.x()));
-        return;
-    }
     if (isWorkload(item))
         return drawNewPods(d, scene,
                            item == DragItem(NewObject{"Pod"}) || item == DragItem(NewObject{"Job"})
@@ -124,7 +113,7 @@ void drawOpinions(Drawing& d, const CanvasScene& scene) {
     // Tiles have no room for them. The label at the pointer tells of the one below it.
     if (marks.context.pinned || scene.layout().fleet) return;
     for (const NodeOpinion& opinion : marks.context.opinions) {
-        const std::int32_t machine = indexOf(scene.picture(), opinion.node);
+        const std::int32_t machine = scene.picture().machineIndex(opinion.node.toStdString());
         if (machine < 0) continue;
         drawVerdict(d, scene.upperEdgeOf(static_cast<std::uint32_t>(machine)), opinion);
     }
@@ -142,41 +131,6 @@ void drawVictims(Drawing& d, const CanvasScene& scene) {
         d.dot(corner, sign, d(Tone::Panel), d(Tone::Failed), d.look().stroke(1.4));
         d.strokeAt(corner, crossGlyph(sign * 0.45), d(Tone::Failed), d.look().stroke(1.8));
     }
-}
-
-void drawGuides(Drawing& d, const QVector<QLineF>& guides) {
-    for (const QLineF& guide : guides) {
-        QPainterPath path(guide.p1());
-        path.lineTo(guide.p2());
-        d.stroke(path, d(Tone::Leader), 1.2, {6, 4});
-    }
-}
-
-void drawDragLabel(Drawing& d, const DragLabel& label, const QSizeF& view) {
-    if (label.says.isEmpty()) return;
-    const Words words{.px = 13,
-                      .weight = medium,
-                      .ink = d(Tone::Canvas),
-                      .widest = view.width() - 48,
-                      .above = true};
-    const Words note{.px = 12, .ink = d(Tone::Canvas), .widest = view.width() - 48, .above = true};
-    const bool two = !label.note.isEmpty() && label.good;
-    const double wide =
-        std::min(view.width() - 16,
-                 24 + std::max(d.width(label.says, words), two ? d.width(label.note, note) : 0.0) +
-                     (label.good ? 0 : 20));
-    QRectF box(label.at.x() + 16, label.at.y() + 18, wide, two ? 48 : 28);
-    box.moveRight(std::min(box.right(), view.width() - 8));
-    box.moveLeft(std::max(box.left(), 8.0));
-    box.moveBottom(std::min(box.bottom(), view.height() - 8));
-    d.box(box, 8, d(Tone::Ink));
-    double x = box.x() + 12;
-    if (!label.good) { // a cross as well as the words
-        d.strokeAt({x + 6, box.y() + 14}, crossGlyph(4.5), d(Tone::Canvas), 2.2);
-        x += 20;
-    }
-    d.text({x, box.y() + 14 + 13 * 0.36}, label.says, words);
-    if (two) d.text({x, box.y() + 34 + 12 * 0.36}, label.note, note);
 }
 
 void drawVerdict(Drawing& d, const QRectF& card, const NodeOpinion& opinion) {

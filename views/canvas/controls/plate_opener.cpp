@@ -43,7 +43,7 @@ void PlateOpener::toggle(const Part& part) {
 }
 
 bool PlateOpener::press(const QMouseEvent& event) {
-    const QPoint at = event.position().toPoint();
+    const QPoint at = event.pos();
     if (!handleAt(at)) return false;
     toggle(view().partAt(at));
     return true;

@@ -9,11 +9,9 @@
 namespace maqueta::views {
 namespace {
 
+// The target is that machine, or a process of it.
 const cluster::MachinePicture* machineOf(const Part& target, const cluster::Picture& picture) {
-    const std::string name = target.machine.toStdString();
-    for (const auto& machine : picture.machines)
-        if (machine.spec.name == name) return &machine;
-    return nullptr;
+    return picture.machine(target.machine.toStdString());
 }
 
 bool hostsEtcd(const Part& target, const cluster::Picture& picture) {
@@ -29,11 +27,6 @@ bool isBare(const Part& target, const cluster::Picture& picture) {
 
 DropVerdict bare(const Part& target) {
     return {false, DropText::tr("%1 is a Node object without a machine").arg(target.machine)};
-}
-
-// A machine, or a process of it.
-bool onMachine(const Part& target) {
-    return target.kind == Part::Kind::Machine || target.kind == Part::Kind::Process;
 }
 
 const cluster::ProcessPicture* processOn(const QString& machine, cluster::ProcessKind kind,
@@ -65,32 +58,26 @@ bool diskLost(const cluster::MachinePicture& machine, const cluster::Picture& pi
 
 DropVerdict powerCut(const Part& target, const cluster::Picture& picture) {
     const auto* machine = machineOf(target, picture);
-    if (!machine || !onMachine(target))
-        return {false, DropText::tr("Power belongs to machines: drop it on a card")};
+    if (!machine) return {false, DropText::tr("Power belongs to machines: drop it on a card")};
     if (!machine->on) return {false, DropText::tr("%1 has no power already").arg(target.machine)};
     return {true, DropText::tr("Cut the power of %1").arg(target.machine)};
 }
 
 DropVerdict cable(const Part& target, const cluster::Picture& picture) {
     const auto* machine = machineOf(target, picture);
-    if (!machine || !onMachine(target))
-        return {false, DropText::tr("A cable belongs to a machine: drop it on a card")};
+    if (!machine) return {false, DropText::tr("A cable belongs to a machine: drop it on a card")};
     return {true, machine->plugged ? DropText::tr("Pull the cable of %1").arg(target.machine)
                                    : DropText::tr("Plug the cable of %1 in").arg(target.machine)};
 }
 
 DropVerdict crash(const Part& target, const cluster::Picture& picture) {
     const auto* machine = machineOf(target, picture);
-    if (!machine || !onMachine(target))
-        return {false, DropText::tr("Drop it on a process or on a machine")};
+    if (!machine) return {false, DropText::tr("Drop it on a process or on a machine")};
     if (!machine->on) return {false, DropText::tr("Nothing runs on %1").arg(target.machine)};
     if (const QString why = stopped(target, picture); !why.isEmpty()) return {false, why};
-    if (target.kind == Part::Kind::Process) {
-        const auto name = cluster::text(target.process);
-        return {true,
-                DropText::tr("Crash %1 on %2")
-                    .arg(QString::fromUtf8(name.data(), qsizetype(name.size())), target.machine)};
-    }
+    if (target.kind == Part::Kind::Process)
+        return {true, DropText::tr("Crash %1 on %2")
+                          .arg(toQString(cluster::text(target.process)), target.machine)};
     return {true, DropText::tr("Crash a process of %1…").arg(target.machine)};
 }
 
@@ -113,7 +100,7 @@ DropVerdict program(const Trouble& trouble, const Part& target, const cluster::P
 }
 
 DropVerdict snapshot(quint32 number, const Part& target, const cluster::Picture& picture) {
-    if (onMachine(target) && hostsEtcd(target, picture))
+    if (hostsEtcd(target, picture))
         return {true, DropText::tr("Restore snapshot %1 into every etcd member").arg(number)};
     return {false,
             DropText::tr("A snapshot is restored into etcd: drop it on a machine with a member")};
@@ -125,7 +112,7 @@ DropVerdict fault(cluster::FaultKind kind, const Part& target, const cluster::Pi
     const bool ofProcess = info.place == cluster::FaultPlace::Process;
     if (target.kind == Part::Kind::Network && info.place == cluster::FaultPlace::Link)
         return {true, DropText::tr("Choose the two machines between which it is…")};
-    if (!machine || !onMachine(target))
+    if (!machine)
         return {false, ofProcess ? DropText::tr("Drop it on a process or on a machine")
                        : info.place == cluster::FaultPlace::Link
                            ? DropText::tr("Drop it on a machine, or on the network between two")
@@ -159,7 +146,7 @@ DropVerdict fault(cluster::FaultKind kind, const Part& target, const cluster::Pi
 // What Shift and the Scheduler's plugins make of a node below the pointer.
 DropVerdict workload(const Part& target, const cluster::Picture& picture,
                      const DropContext& context) {
-    const auto* machine = onMachine(target) ? machineOf(target, picture) : nullptr;
+    const auto* machine = machineOf(target, picture);
     const bool node = machine && machine->registered;
     if (context.pinned) {
         if (!node) return {false, DropText::tr("To pin a pod, drop it on a worker")};

@@ -9,7 +9,6 @@
 #include "views/canvas/object_ids.h"
 #include "views/style/system_keys.h"
 
-#include <QApplication>
 #include <QMenu>
 #include <QMouseEvent>
 
@@ -124,8 +123,8 @@ void NoteTool::takeDrop(const DragItem& item, const Part& target, QPointF at) {
     if (!wanted) return;
     const diagram::Note note = newNote(wanted->kind, {target}, {at.x(), at.y()});
     // An entry of the palette that was armed is placed by a press, which may go on as a drag.
-    if (pressing_)
-        gesture_ = Gesture{.note = note, .pressed = *pressing_};
+    if (isPressed())
+        gesture_ = Gesture{.note = note};
     else
         begin(note);
 }
@@ -141,30 +140,25 @@ void NoteTool::begin(const diagram::Note& note) {
 
 bool NoteTool::press(const QMouseEvent& event) {
     if (field_) finishTyping();
-    const QPoint at = event.position().toPoint();
-    if (!isNothing(scene().marks().dragged)) {
-        pressing_ = at;
-        QTimer::singleShot(0, this, [this] { pressing_.reset(); });
-        return false;
-    }
+    const QPoint at = event.pos();
     const auto grip = gripAt(at);
     const Part part = grip ? view().selection().value(0) : view().partAt(at);
     const auto note = placed(part);
     if (!note || event.modifiers() & (Qt::ControlModifier | Qt::ShiftModifier)) return false;
     view().setFocusedPart({});
     view().select({part});
-    gesture_ = Gesture{note->note, note, grip.value_or(diagram::Grip{}), at};
+    gesture_ = Gesture{note->note, note, grip.value_or(diagram::Grip{})};
     return true;
 }
 
 bool NoteTool::move(const QMouseEvent& event) {
-    const QPoint at = event.position().toPoint();
+    const QPoint at = event.pos();
     if (!gesture_ || field_) return busy();
     Gesture& now = *gesture_;
-    now.moved = now.moved || (at - now.pressed).manhattanLength() >= qApp->startDragDistance();
+    now.moved = now.moved || isDrag(event);
     if (!now.moved || (!now.was && now.note.kind == diagram::Note::Kind::Text)) return true;
     const diagram::Things things = thingsFor(now.note.kind);
-    const diagram::Point from = scenePoint(now.pressed), to = scenePoint(at);
+    const diagram::Point from = scenePoint(pressedAt()), to = scenePoint(at);
     now.note = now.was ? diagram::pullGrip(*now.was, now.grip, to - from, things,
                                            scene().look().px(diagram::noteWords))
                        : diagram::holdDrawnNote(now.note, from, to, things);
@@ -173,7 +167,6 @@ bool NoteTool::move(const QMouseEvent& event) {
 }
 
 bool NoteTool::release(const QMouseEvent&) {
-    pressing_.reset();
     if (!gesture_ || field_) return false;
     const Gesture done = *std::exchange(gesture_, std::nullopt);
     if (!done.was)
@@ -184,7 +177,7 @@ bool NoteTool::release(const QMouseEvent&) {
 }
 
 bool NoteTool::doubleClick(const QMouseEvent& event) {
-    const auto note = placed(view().partAt(event.position().toPoint()));
+    const auto note = placed(view().partAt(event.pos()));
     if (note) type({note->note, note});
     return note.has_value();
 }
@@ -257,11 +250,8 @@ bool NoteTool::key(const QKeyEvent& event) {
 }
 
 bool NoteTool::nudge(const diagram::PlacedNote& note, const QKeyEvent& event) {
-    const int code = event.key();
-    const diagram::Point by =
-        diagram::Point{double((code == Qt::Key_Right) - (code == Qt::Key_Left)),
-                       double((code == Qt::Key_Down) - (code == Qt::Key_Up))} *
-        gridStep;
+    const QPointF step = stepOfKey(event.key()) * gridStep;
+    const diagram::Point by{step.x(), step.y()};
     const auto held = event.modifiers() & ~Qt::KeypadModifier;
     const bool end = held == (Qt::ControlModifier | Qt::ShiftModifier);
     const bool beginning = held == (Qt::AltModifier | Qt::ShiftModifier) &&

@@ -47,7 +47,6 @@ private:
         diagram::Note note;                          // It is what the note would be now.
         std::optional<diagram::PlacedNote> was = {}; // A new note has none.
         diagram::Grip grip = {};
-        QPoint pressed = {};
         bool moved = false;
     };
 
@@ -71,7 +70,6 @@ private:
 
     std::optional<Gesture> gesture_;
     NoteField* field_ = nullptr;
-    std::optional<QPoint> pressing_; // The button is down here, and the canvas has the press.
 };
 
 } // namespace maqueta::views

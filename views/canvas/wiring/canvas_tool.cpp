@@ -2,14 +2,40 @@
 
 #include "views/canvas/canvas_view.h"
 
+#include <QApplication>
+#include <QMouseEvent>
+
 namespace maqueta::views {
 
 CanvasTool::CanvasTool(CanvasView& canvas) : QObject(&canvas), view_(canvas) {
     canvas.tools_.prepend(this);
+    canvas.installEventFilter(this);
+    canvas.viewport()->installEventFilter(this);
 }
 
 CanvasScene& CanvasTool::scene() const {
     return *view_.scene_;
+}
+
+QPoint CanvasTool::pressedAt() const {
+    return view_.pressedAt_;
+}
+
+bool CanvasTool::isPressed() const {
+    return view_.pressed_;
+}
+
+bool CanvasTool::isDrag(const QMouseEvent& event) const {
+    return (event.buttons() | event.button()) & Qt::LeftButton &&
+           (event.pos() - pressedAt()).manhattanLength() >= QApplication::startDragDistance();
+}
+
+void CanvasTool::cancelOthers() const {
+    view_.cancelTools(this);
+}
+
+void CanvasTool::raise() {
+    view_.tools_.move(view_.tools_.indexOf(this), 0);
 }
 
 } // namespace maqueta::views

@@ -1,6 +1,7 @@
 // A tool takes some of the pointer's and the keyboard's events from a canvas, and draws over its
 // picture. The canvas owns it. The tool that was made last is asked first, and one that is busy is
-// asked alone. A handler returns true when it has used the event.
+// asked alone. A handler returns true when it has used the event. Other events of the canvas and
+// its viewport come to eventFilter().
 #pragma once
 
 #include "views/canvas/part.h"
@@ -51,6 +52,13 @@ public:
 protected:
     CanvasView& view() const { return view_; }
     CanvasScene& scene() const;
+    QPoint pressedAt() const; // The last press of the left button.
+    // Returns whether the left button is down, and no drag has come of that yet.
+    bool isPressed() const;
+    // Returns whether the pointer has gone too far from pressedAt() for a click.
+    bool isDrag(const QMouseEvent& event) const;
+    void cancelOthers() const;
+    void raise(); // This tool is asked first from now on.
 
 private:
     CanvasView& view_;

@@ -3,8 +3,12 @@
 #include "application/graph_maker.h"
 #include "views/canvas/canvas_scene.h"
 #include "views/canvas/canvas_view.h"
+#include "views/canvas/overlay.h"
+#include "views/canvas/tools/cut_tool.h"
 #include "views/canvas/wiring/board_edits.h"
 #include "views/canvas/wiring/board_geometry.h"
+
+#include <QDropEvent>
 
 #include <algorithm>
 
@@ -13,6 +17,8 @@ namespace {
 
 constexpr int farthestGhost = 20; // The ghost looks for room within so many steps of the grid.
 constexpr QMarginsF roomToGrow{8, 8, 16, 32}; // A new unit soon gets a rule or a line.
+constexpr double smallestDrop = 32;           // pixels
+constexpr int longestWaitMs = 1000;           // for a machine that was dropped
 
 QSizeF sizeOfNew(const cluster::EditObjects& act) {
     std::vector<base::Json> manifests;
@@ -24,15 +30,88 @@ QSizeF sizeOfNew(const cluster::EditObjects& act) {
 
 } // namespace
 
+DropTool::DropTool(CanvasView& canvas, BoardEdits& edits, CutTool& cuts)
+    : AimingTool(canvas), edits_(edits), cuts_(cuts) {
+    connect(&awaited_, &QTimer::timeout, this, &DropTool::cancel);
+}
+
+bool DropTool::eventFilter(QObject*, QEvent* event) {
+    switch (event->type()) {
+    case QEvent::DragEnter: {
+        auto* enter = static_cast<QDropEvent*>(event);
+        const DragItem item = draggedItem(enter->mimeData());
+        enter->ignore();
+        if (begin(item)) enter->acceptProposedAction();
+        return true;
+    }
+    case QEvent::DragMove:
+    case QEvent::Drop: {
+        const auto* drag = static_cast<QDropEvent*>(event);
+        dragOver(drag->position().toPoint(), drag->modifiers());
+        event->setAccepted(event->type() == QEvent::Drop ? drop() : label_.good);
+        return true;
+    }
+    case QEvent::DragLeave: cancel(); return true;
+    case QEvent::ToolTip: return !isNothing(armed_);
+    default: return false;
+    }
+}
+
+// A click instead of a drag: for hands that cannot hold a button down.
+void DropTool::arm(const DragItem& item) {
+    if (std::exchange(armed_, item) == item) return;
+    cancel();
+    if (begin(item)) view().viewport()->setCursor(Qt::CrossCursor);
+}
+
+bool DropTool::press(const QMouseEvent& event) {
+    if (!move(event)) return false;
+    if (!label_.good) { // it stays armed
+        Q_EMIT view().refused(label_.says);
+        return true;
+    }
+    armed_ = {};
+    Q_EMIT view().placed();
+    drop();
+    return true;
+}
+
+bool DropTool::move(const QMouseEvent& event) {
+    if (isNothing(armed_)) return false;
+    dragOver(event.pos(), event.modifiers());
+    return true;
+}
+
 application::Wire DropTool::judge(const application::ObjectId& id, application::Use use) const {
     return application::wireNew(*scene().board()->graph, kind_, id, use,
                                 servicesWithVisitors(scene().picture()));
 }
 
-bool DropTool::begin(const DragItem& item) {
+bool DropTool::aimsOnBoard(const DragItem& item) {
     const auto* made = std::get_if<NewObject>(&item);
     if (!made || !scene().board() || !scene().board()->graph) return false;
     kind_ = made->kind;
+    return true;
+}
+
+// The picture makes room for a machine, or takes it back.
+void DropTool::showOnScene(const DragItem& item) {
+    const diagram::Box before = scene().layout().bounds;
+    scene().drag(item);
+    if (scene().layout().bounds != before) view().refit();
+}
+
+bool DropTool::begin(const DragItem& item) {
+    if (isNothing(item) || scene().empty()) return false;
+    awaited_.stop();
+    cuts_.finish(false);
+    cancelOthers();
+    raise();
+    if (!aimsOnBoard(item)) {
+        showOnScene(item);
+        Q_EMIT view().dragBegan(item);
+        return true;
+    }
     size_ = sizeOfNew(judge({}, {}).act);
     const double larger = scene().board()->larger;
     size_ = {size_.width() * std::max(scene().wider(), larger), size_.height() * larger};
@@ -69,32 +148,59 @@ QRectF DropTool::freeBoxAt(QPointF at, const application::ObjectId& ns) const {
     return {};
 }
 
-DropVerdict DropTool::dragOver(QPoint at, Qt::KeyboardModifiers held) {
+void DropTool::dragOver(QPoint at, Qt::KeyboardModifiers held) {
+    const QPointF point = view().mapToScene(at);
+    if (kind_.empty()) {
+        Marks& marks = scene().editMarks();
+        marks.dragAt = point;
+        marks.context.pinned = isWorkload(marks.dragged) && (held & Qt::ShiftModifier);
+        marks.dropTarget = scene().dropPartAt(point, pixels(smallestDrop));
+        const DropVerdict verdict = scene().verdictFor(marks.dropTarget);
+        label_ = {.says = verdict.says, .good = verdict.accepted};
+        if (label_.good && !view().forkNote().isEmpty()) label_.lines << view().forkNote();
+        target_.box = {point, QSizeF(pixels(16), pixels(16))}; // The label clears the pointer.
+        scene().update();
+        return;
+    }
     Target target = targetAt(at);
     ghost_ = {};
     if (target.id.empty()) {
-        const QPointF point = view().mapToScene(at);
         target.id = namespaceNear(*scene().board(), point);
         // A quota is a part of its namespace's frame.
         if (kind_ != "ResourceQuota") ghost_ = freeBoxAt(point, target.id);
         target.box = ghost_.isNull() ? QRectF(point, QSizeF(0, 0)) : ghost_;
     }
     aimAt(target, held);
-    return {bool(wire_), label_.says};
 }
 
 bool DropTool::drop() {
-    std::optional<diagram::Point> place;
-    if (!ghost_.isNull()) place = {ghost_.x() / scene().wider(), ghost_.y()};
-    const application::Wire wire = finishAiming();
-    edits_.send(wire, place);
-    return bool(wire);
+    if (!kind_.empty()) {
+        view().setFocus();
+        std::optional<diagram::Point> place;
+        if (!ghost_.isNull()) place = {ghost_.x() / scene().wider(), ghost_.y()};
+        const application::Wire wire = finishAiming();
+        edits_.send(wire, place);
+        return bool(wire);
+    }
+    const Marks marks = scene().marks();
+    const bool taken = std::exchange(label_, {}).good;
+    machines_ = scene().picture().machines.size();
+    if (taken && !scene().newcomer().isEmpty())
+        awaited_.start(longestWaitMs);
+    else
+        cancel();
+    if (!taken) return false;
+    view().setFocus(); // Space pauses from now on, also after a form that the drop opens
+    if (std::holds_alternative<NewVisitors>(marks.dragged)) edits_.settle();
+    if (marks.dragged == DragItem(Tool::Partition))
+        cuts_.begin(marks.dragAt.x());
+    else
+        Q_EMIT view().dropped(marks.dragged, marks.dropTarget, marks.dragAt, marks.context.pinned);
+    return true;
 }
 
 bool DropTool::use(const DragItem& item) {
-    const auto* made = std::get_if<NewObject>(&item);
-    if (!made || !scene().board() || !scene().board()->graph) return false;
-    kind_ = made->kind;
+    if (!aimsOnBoard(item)) return false;
     const application::ObjectId onto = objectOfPart(*scene().board(), view().current());
     application::Wire wire = onto.empty() ? application::Wire{} : judge(onto, {});
     if (!wire) {
@@ -108,17 +214,32 @@ bool DropTool::use(const DragItem& item) {
 }
 
 void DropTool::cancel() {
+    awaited_.stop();
     kind_.clear();
     ghost_ = {};
     AimingTool::cancel();
+    showOnScene({});
 }
 
 void DropTool::follow() {
-    if (active() && (!scene().board() || !scene().board()->graph)) cancel();
+    const bool arrived = awaited_.isActive() && scene().picture().machines.size() != machines_;
+    if (arrived || (!kind_.empty() && (!scene().board() || !scene().board()->graph))) cancel();
     AimingTool::follow();
 }
 
+void DropTool::drawScene(Drawing& d) const {
+    const Marks& marks = scene().marks();
+    if (marks.dragged == DragItem(Tool::Partition) && label_.good)
+        cuts_.drawLine(d, cuts_.snapped(marks.dragAt.x()));
+    drawGhost(d, scene());
+    drawOpinions(d, scene());
+    AimingTool::drawScene(d);
+}
+
 void DropTool::drawView(Drawing& d) const {
+    // The whole picture takes what is dragged.
+    if (!awaited_.isActive() && scene().verdictFor({}).ground)
+        d.box(view().viewport()->rect().adjusted(2, 2, -2, -2), 6, {}, d(Tone::Leader), 2);
     drawLabel(d, label_);
 }
 

@@ -82,8 +82,8 @@ void NameEditor::fillMenu(QMenu& menu, const Part& part) {
                        [this, part] { open(part); });
 }
 
-bool NameEditor::eventFilter(QObject*, QEvent* event) {
-    if (named_.empty()) return false;
+bool NameEditor::eventFilter(QObject* watched, QEvent* event) {
+    if (watched != field_ || named_.empty()) return false;
     if (event->type() == QEvent::FocusOut) {
         const Qt::FocusReason reason = static_cast<QFocusEvent*>(event)->reason();
         if (reason != Qt::PopupFocusReason && reason != Qt::ActiveWindowFocusReason) apply();

@@ -102,19 +102,19 @@ void RemedyTool::showProblem(int step) {
 }
 
 bool RemedyTool::press(const QMouseEvent& event) {
-    pressed_ = bool(offerAt(event.position().toPoint()));
+    pressed_ = bool(offerAt(event.pos()));
     return pressed_;
 }
 
 bool RemedyTool::release(const QMouseEvent& event) {
     if (!std::exchange(pressed_, false)) return false;
-    if (const application::Wire offer = offerAt(event.position().toPoint())) edits_.send(offer);
+    if (const application::Wire offer = offerAt(event.pos())) edits_.send(offer);
     return true;
 }
 
 // The first of the two clicks has applied it.
 bool RemedyTool::doubleClick(const QMouseEvent& event) {
-    return bool(offerAt(event.position().toPoint()));
+    return bool(offerAt(event.pos()));
 }
 
 bool RemedyTool::key(const QKeyEvent& event) {

@@ -8,7 +8,6 @@
 #include "views/canvas/wiring/wire_label.h"
 #include "views/style/texts.h"
 
-#include <QApplication>
 #include <QKeyEvent>
 
 namespace maqueta::views {
@@ -98,24 +97,22 @@ Obstacle UnitMover::obstacle(QPointF shift) const {
     return Obstacle::None;
 }
 
-bool UnitMover::press(const QMouseEvent& event) {
+bool UnitMover::press(const QMouseEvent&) {
     if (!scene().board()) return false;
-    pressedAt_ = event.position().toPoint();
-    grabbed_ = view().mapToScene(pressedAt_);
+    grabbed_ = view().mapToScene(pressedAt());
     moving_ = unitsAt(grabbed_);
     return false;
 }
 
 bool UnitMover::move(const QMouseEvent& event) {
     if (moving_.empty() || !(event.buttons() & Qt::LeftButton)) return false;
-    const QPoint at = event.position().toPoint();
     if (!busy()) {
-        if ((at - pressedAt_).manhattanLength() < QApplication::startDragDistance()) return false;
+        if (!isDrag(event)) return false;
         edits_.settle();
         toImage_ = view().viewportTransform();
         image_ = view().viewport()->grab();
     }
-    QPointF shift = view().mapToScene(at) - grabbed_;
+    QPointF shift = view().mapToScene(event.pos()) - grabbed_;
     shift.rx() /= scene().wider();
     const QPointF corner = toQt(scene().board()->places.at(*moving_.begin()));
     shift_ = event.modifiers() & Qt::AltModifier ? shift : onGrid(corner + shift) - corner;

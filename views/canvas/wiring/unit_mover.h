@@ -39,7 +39,6 @@ private:
 
     BoardEdits& edits_;
     std::set<std::string> moving_;
-    QPoint pressedAt_;
     QPointF grabbed_;
     QPixmap image_; // The viewport looked so when the drag began.
     QTransform toImage_;

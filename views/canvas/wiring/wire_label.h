@@ -1,4 +1,4 @@
-// The dark label says beforehand what a gesture on the board will do, or why it cannot.
+// The dark label says beforehand what a gesture will do, or why it cannot.
 #pragma once
 
 #include "application/wiring/wire.h"

@@ -47,8 +47,6 @@ diagram::Road wireRoad(QPointF from, bool across, const QRectF& to, double bend)
 } // namespace
 
 WireTool::WireTool(CanvasView& canvas, BoardEdits& edits) : AimingTool(canvas), edits_(edits) {
-    canvas.installEventFilter(this);
-    canvas.viewport()->installEventFilter(this);
     scrolling_.setInterval(16);
     connect(&scrolling_, &QTimer::timeout, this, [this] { scrollAtEdge(); });
 }
@@ -103,27 +101,25 @@ void WireTool::hover(QPoint at) {
 
 // A click on a handle still selects what lies there.
 bool WireTool::press(const QMouseEvent& event) {
-    pressedAt_ = event.position().toPoint();
     if (busy()) {
-        pointAt(pressedAt_, event.modifiers());
+        pointAt(pressedAt(), event.modifiers());
         apply();
         return true;
     }
-    if (scene().board()) hover(pressedAt_);
-    pressed_ = handleAt(pressedAt_);
+    if (scene().board()) hover(pressedAt());
+    pressed_ = handleAt(pressedAt());
     return false;
 }
 
 bool WireTool::move(const QMouseEvent& event) {
     if (!scene().board()) return false;
-    const QPoint at = event.position().toPoint();
+    const QPoint at = event.pos();
     if (!busy()) {
         if (!(event.buttons() & Qt::LeftButton)) {
             pressed_.reset();
             hover(at);
         }
-        if (!pressed_ || (at - pressedAt_).manhattanLength() < QApplication::startDragDistance())
-            return false;
+        if (!pressed_ || !isDrag(event)) return false;
         edits_.settle();
         from_ = pressed_->id;
         beginAiming(pressed_->at);
@@ -138,7 +134,7 @@ bool WireTool::release(const QMouseEvent& event) {
         pressed_.reset();
         return false;
     }
-    pointAt(event.position().toPoint(), event.modifiers());
+    pointAt(event.pos(), event.modifiers());
     apply();
     return true;
 }

@@ -57,7 +57,6 @@ private:
     BoardEdits& edits_;
     application::ObjectId hovered_;
     std::optional<Handle> pressed_;
-    QPoint pressedAt_;
     QPoint pointer_;
     application::ObjectId from_;
     QTimer scrolling_;

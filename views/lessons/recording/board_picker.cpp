@@ -2,22 +2,20 @@
 
 #include "views/canvas/canvas_view.h"
 
-#include <QApplication>
 #include <QKeyEvent>
 
 namespace maqueta::views {
 
-bool BoardPicker::press(const QMouseEvent& event) {
-    pressedAt_ = event.position().toPoint();
+bool BoardPicker::press(const QMouseEvent&) {
+    pressed_ = true;
     return mode_ == Mode::Choosing;
 }
 
 bool BoardPicker::release(const QMouseEvent& event) {
-    const std::optional<QPoint> at = std::exchange(pressedAt_, {});
-    if (mode_ == Mode::Off || !at) return false;
+    if (!std::exchange(pressed_, false) || mode_ == Mode::Off) return false;
     const bool choosing = mode_ == Mode::Choosing;
-    if ((event.position().toPoint() - *at).manhattanLength() < QApplication::startDragDistance())
-        Q_EMIT picked(view().partAt(*at),
+    if (!isDrag(event))
+        Q_EMIT picked(view().partAt(pressedAt()),
                       event.modifiers().testAnyFlags(Qt::ShiftModifier | Qt::ControlModifier));
     return choosing;
 }

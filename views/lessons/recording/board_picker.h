@@ -31,7 +31,7 @@ Q_SIGNALS:
 
 private:
     Mode mode_ = Mode::Off;
-    std::optional<QPoint> pressedAt_;
+    bool pressed_ = false;
 };
 
 } // namespace maqueta::views

@@ -1,8 +1,12 @@
-#include "views/canvas/controls/cut_editor.h"
+#include "views/canvas/tools/cut_tool.h"
 
+#include "views/canvas/canvas_scene.h"
+#include "views/canvas/canvas_view.h"
 #include "views/canvas/words.h"
 #include "views/style/glyphs.h"
 #include "views/style/texts.h"
+
+#include <QMouseEvent>
 
 #include <algorithm>
 
@@ -25,15 +29,15 @@ QPainterPath arrow(QPointF from, QPointF to) {
 
 } // namespace
 
-QVector<CutEditor::Stop> CutEditor::stops(const CanvasScene& scene) {
+QVector<CutTool::Stop> CutTool::stops() const {
     QVector<Stop> out;
     const auto add = [&](std::uint32_t machine, const diagram::Road& ramp, double fallback) {
-        const auto& shown = scene.picture().machines[machine];
+        const auto& shown = scene().picture().machines[machine];
         if (!shown.exists) return; // a Node object alone has no side
         out.append(
             {toQString(shown.spec.name), ramp.points.empty() ? fallback : ramp.points.back().x});
     };
-    const diagram::Layout& layout = scene.layout();
+    const diagram::Layout& layout = scene().layout();
     for (const auto& card : layout.controlPlanes())
         add(card.machine, card.ramp, card.box.centre().x);
     for (const auto& card : layout.workers) add(card.machine, card.ramp, card.box.centre().x);
@@ -44,58 +48,110 @@ QVector<CutEditor::Stop> CutEditor::stops(const CanvasScene& scene) {
 }
 
 // Between every two ramps that are not in line.
-QVector<double> CutEditor::places(const CanvasScene& scene) {
-    const QVector<Stop> ramps = stops(scene);
+QVector<double> CutTool::places() const {
+    const QVector<Stop> ramps = stops();
     QVector<double> out;
     for (qsizetype i = 1; i < ramps.size(); ++i)
         if (ramps[i].x - ramps[i - 1].x > 1) out.append((ramps[i].x + ramps[i - 1].x) / 2);
-    if (out.isEmpty()) out.append(scene.layout().highway.centre().x);
+    if (out.isEmpty()) out.append(scene().layout().highway.centre().x);
     return out;
 }
 
-double CutEditor::snapped(const CanvasScene& scene, double x) {
-    const QVector<double> all = places(scene);
+double CutTool::snapped(double x) const {
+    const QVector<double> all = places();
     return *std::min_element(all.cbegin(), all.cend(),
                              [x](double a, double b) { return std::abs(a - x) < std::abs(b - x); });
 }
 
-CutEditor::CutEditor(const CanvasScene& scene, double x, const QStringList& oneSide)
-    : scene_(scene) {
+void CutTool::begin(double x, const QStringList& oneSide) {
+    raise();
+    active_ = true;
+    direction_ = Direction::Both;
     moveLine(x);
-    if (oneSide.isEmpty()) return;
-    sideA_ = QSet<QString>(oneSide.cbegin(), oneSide.cend());
+    if (!oneSide.isEmpty()) sideA_ = {oneSide.cbegin(), oneSide.cend()};
+    scene().update();
 }
 
-void CutEditor::moveLine(double x) {
-    x_ = snapped(scene_, x);
+void CutTool::finish(bool apply) {
+    if (apply && !complete()) return;
+    active_ = false;
+    scene().update();
+    const bool fromB = direction_ == Direction::FromB;
+    if (apply) Q_EMIT view().cutWanted(side(!fromB), side(fromB), direction_ != Direction::Both);
+}
+
+bool CutTool::press(const QMouseEvent& event) {
+    if (!active_) return false;
+    const QPoint at = event.pos();
+    const QPointF point = view().mapToScene(at), arrows(x_, scene().layout().highway.centre().y);
+    const Part part = view().partAt(at);
+    if (apply_.contains(at) || cancel_.contains(at))
+        finish(apply_.contains(at));
+    else if (turn_.contains(at) || QLineF(point, arrows).length() <= arrowReach + 4)
+        turn();
+    else if (part.kind == Part::Kind::Network)
+        moveLine(point.x());
+    else
+        toggle(part.machine);
+    scene().update();
+    return true;
+}
+
+bool CutTool::key(const QKeyEvent& event) {
+    if (!active_) return false;
+    switch (event.key()) {
+    case Qt::Key_Left: stepLine(-1); break;
+    case Qt::Key_Right: stepLine(1); break;
+    case Qt::Key_O: turn(); break;
+    case Qt::Key_S: toggle(view().current().machine); break;
+    case Qt::Key_Return:
+    case Qt::Key_Enter: finish(true); break;
+    case Qt::Key_Escape: finish(false); break;
+    default: return false;
+    }
+    scene().update();
+    return true;
+}
+
+// Tooltips would tell what a click usually does, and the keys of a cut are shortcuts of the window.
+bool CutTool::eventFilter(QObject*, QEvent* event) {
+    if (!active_) return false;
+    if (event->type() != QEvent::ShortcutOverride) return event->type() == QEvent::ToolTip;
+    const QList<int> own{Qt::Key_Left, Qt::Key_Right, Qt::Key_O, Qt::Key_S, Qt::Key_Escape};
+    event->setAccepted(own.contains(static_cast<QKeyEvent*>(event)->key()));
+    return event->isAccepted();
+}
+
+void CutTool::moveLine(double x) {
+    x_ = snapped(x);
     sideA_.clear();
-    for (const Stop& stop : stops(scene_))
+    for (const Stop& stop : stops())
         if (stop.x < x_) sideA_.insert(stop.machine);
 }
 
-void CutEditor::stepLine(int by) {
-    const QVector<double> all = places(scene_);
+void CutTool::stepLine(int by) {
+    const QVector<double> all = places();
     const qsizetype now = all.indexOf(x_);
     moveLine(all[std::clamp<qsizetype>(now + by, 0, all.size() - 1)]);
 }
 
-void CutEditor::toggle(const QString& machine) {
+void CutTool::toggle(const QString& machine) {
     if (!sideA_.remove(machine)) sideA_.insert(machine);
 }
 
-void CutEditor::turn() {
+void CutTool::turn() {
     direction_ = static_cast<Direction>((static_cast<int>(direction_) + 1) % 3);
 }
 
-QStringList CutEditor::side(bool a) const {
+QStringList CutTool::side(bool a) const {
     QStringList out;
-    for (const Stop& stop : stops(scene_))
+    for (const Stop& stop : stops())
         if (sideA_.contains(stop.machine) == a) out.append(stop.machine);
     return out;
 }
 
-void CutEditor::drawLine(Drawing& d, const CanvasScene& scene, double x) {
-    const QRectF road = toQt(scene.layout().highway);
+void CutTool::drawLine(Drawing& d, double x) const {
+    const QRectF road = toQt(scene().layout().highway);
     QPainterPath line(QPointF(x, road.top() - 16));
     bool right = true;
     for (double y = road.top() - 4; y < road.bottom() + 16; y += 12, right = !right)
@@ -105,13 +161,14 @@ void CutEditor::drawLine(Drawing& d, const CanvasScene& scene, double x) {
     d.stroke(line, d(Tone::Partitioned), d.look().stroke(3.4));
 }
 
-void CutEditor::drawScene(Drawing& d) const {
-    const auto& machines = scene_.picture().machines;
+void CutTool::drawScene(Drawing& d) const {
+    if (!active_) return;
+    const auto& machines = scene().picture().machines;
     for (std::uint32_t i = 0; i < machines.size(); ++i) {
         const auto role = machines[i].spec.role;
         if (role == cluster::Role::Client || role == cluster::Role::LoadBalancer) continue;
         if (!machines[i].exists) continue;
-        const QRectF box = toQt(scene_.layout().boxOf(i));
+        const QRectF box = toQt(scene().layout().boxOf(i));
         const bool a = sideA_.contains(toQString(machines[i].spec.name));
         const Tone tone = sideTone(a);
         d.box(box, 12, d.look()(tone, 0.14), d(tone), d.look().stroke(2.4));
@@ -127,8 +184,8 @@ void CutEditor::drawScene(Drawing& d) const {
                 .align = Qt::AlignHCenter,
                 .above = true});
     }
-    drawLine(d, scene_, x_);
-    const QPointF at(x_, scene_.layout().highway.centre().y);
+    drawLine(d, x_);
+    const QPointF at(x_, scene().layout().highway.centre().y);
     d.dot(at, arrowReach, d(Tone::Panel), d(Tone::Partitioned), d.look().stroke(2));
     const QPointF left = at - QPointF(13, 0), right = at + QPointF(13, 0);
     const QColor ink = d(Tone::Ink);
@@ -138,11 +195,8 @@ void CutEditor::drawScene(Drawing& d) const {
         d.stroke(arrow(right + QPointF(0, 5), left + QPointF(0, 5)), ink, 2);
 }
 
-bool CutEditor::arrowsAt(QPointF at) const {
-    return QLineF(at, {x_, scene_.layout().highway.centre().y}).length() <= arrowReach + 4;
-}
-
-void CutEditor::drawBar(Drawing& d, const QSizeF& view) {
+void CutTool::drawView(Drawing& d) const {
+    if (!active_) return;
     const Words words{.px = 13, .ink = d(Tone::Canvas), .above = true};
     const Words strong{.px = 13, .weight = semiBold, .ink = d(Tone::Canvas), .above = true};
     QString says = DropText::tr(
@@ -160,7 +214,7 @@ void CutEditor::drawBar(Drawing& d, const QSizeF& view) {
     QRectF* const boxes[] = {&turn_, &apply_, &cancel_};
     double w = d.width(says, words) + 28;
     for (const QString& label : labels) w += d.width(label, strong) + 32;
-    const QRectF bar((view.width() - w) / 2, 10, w, barHeight);
+    const QRectF bar((view().viewport()->width() - w) / 2, 10, w, barHeight);
     d.box(bar, 10, d(Tone::Ink));
     double x = bar.x() + 14;
     x += d.text({x, bar.center().y() + 13 * 0.36}, says, words) + 8;
@@ -171,12 +225,6 @@ void CutEditor::drawBar(Drawing& d, const QSizeF& view) {
         d.text({x + 12, bar.center().y() + 13 * 0.36}, labels[i], strong);
         x += width + 8;
     }
-}
-
-CutEditor::Hit CutEditor::barAt(QPointF at) const {
-    if (apply_.contains(at)) return Hit::Apply;
-    if (cancel_.contains(at)) return Hit::Cancel;
-    return turn_.contains(at) ? Hit::Direction : Hit::None;
 }
 
 } // namespace maqueta::views

@@ -1,0 +1,57 @@
+// Draws a cut of the network: a line across the highway that snaps between ramps, the side of
+// every machine, and the direction. Left and Right move the line, S changes the side of the focused
+// machine, O makes the cut one-way, Enter applies it, and Escape leaves it. The tool is never busy,
+// so that Tab and the window's other keys go on working.
+#pragma once
+
+#include "views/canvas/wiring/canvas_tool.h"
+
+#include <QRectF>
+#include <QSet>
+
+namespace maqueta::views {
+
+class CutTool final : public CanvasTool {
+public:
+    using CanvasTool::CanvasTool;
+
+    // The line stands next to x. It decides the sides, unless one is given.
+    void begin(double x, const QStringList& oneSide = {});
+    void finish(bool apply);
+    bool active() const { return active_; }
+    // Returns the place between two ramps that is next to x.
+    double snapped(double x) const;
+    void drawLine(Drawing& d, double x) const;
+
+    bool press(const QMouseEvent& event) override;
+    bool doubleClick(const QMouseEvent& event) override { return press(event); }
+    bool key(const QKeyEvent& event) override;
+    void drawScene(Drawing& d) const override;
+    void drawView(Drawing& d) const override;
+
+protected:
+    bool eventFilter(QObject* watched, QEvent* event) override;
+
+private:
+    enum class Direction : quint8 { Both, FromA, FromB }; // whose messages are lost
+    struct Stop {
+        QString machine;
+        double x;
+    };
+    QVector<Stop> stops() const;
+    QVector<double> places() const;
+    void moveLine(double x); // snaps; all machines take the side that they are on
+    void stepLine(int by);
+    void toggle(const QString& machine);
+    void turn(); // both ways, one, the other
+    QStringList side(bool a) const;
+    bool complete() const { return !side(true).isEmpty() && !side(false).isEmpty(); }
+
+    bool active_ = false;
+    double x_ = 0;
+    QSet<QString> sideA_;
+    Direction direction_ = Direction::Both;
+    mutable QRectF turn_, apply_, cancel_; // The buttons were last drawn there, in pixels.
+};
+
+} // namespace maqueta::views

@@ -1,0 +1,42 @@
+// Selects parts with a click, a rubber band or keys, and asks to open, rename or remove them. It
+// starts the drag of a snapshot, or of a request from a pod, which DropTool ends. It is asked last,
+// and takes every press that is left.
+#pragma once
+
+#include "views/canvas/wiring/canvas_tool.h"
+
+#include <QRect>
+
+namespace maqueta::views {
+
+class SelectTool final : public CanvasTool {
+    Q_OBJECT
+
+public:
+    using CanvasTool::CanvasTool;
+
+    void click(const Part& part, bool add = false);
+    // The button is down on this part, or on the ground, and no drag has come of that yet.
+    const std::optional<Part>& pressed() const { return pressed_; }
+    bool onZone() const { return onZone_; }
+
+    bool busy() const override { return band_.has_value(); }
+    void cancel() override;
+    bool press(const QMouseEvent& event) override;
+    bool move(const QMouseEvent& event) override;
+    bool release(const QMouseEvent& event) override;
+    bool doubleClick(const QMouseEvent& event) override;
+    bool key(const QKeyEvent& event) override;
+    QString tipAt(QPoint at) const override;
+    std::optional<Qt::CursorShape> cursorAt(QPoint at) const override;
+    void drawView(Drawing& d) const override;
+
+private:
+    void startDrag(const Part& part);
+
+    std::optional<Part> pressed_;
+    bool onZone_ = false;
+    std::optional<QRect> band_; // in the viewport
+};
+
+} // namespace maqueta::views

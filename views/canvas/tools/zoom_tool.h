@@ -1,0 +1,52 @@
+// Decides which part of the picture is in sight. The picture fits the view until somebody zooms or
+// pans. The wheel zooms at the pointer, the middle button and Space with the left one pan, Ctrl+0
+// fits, and Ctrl+1 shows 100 %. The pointer's events are filtered, so that they also work during
+// the gesture of another tool.
+#pragma once
+
+#include "views/canvas/wiring/canvas_tool.h"
+
+#include <QRectF>
+
+class QWheelEvent;
+
+namespace maqueta::views {
+
+class BoardEdits;
+
+class ZoomTool final : public CanvasTool {
+public:
+    ZoomTool(CanvasView& canvas, const BoardEdits& edits) : CanvasTool(canvas), edits_(edits) {}
+
+    bool fitted() const { return fitted_; }
+    void fit();
+    // What is at that point of the viewport stays there.
+    void zoomTo(QPoint at, double scale);
+    void pan(QPoint by);
+    void reveal(const QRectF& box);
+    void followExtent();
+    void followResize();
+
+    bool key(const QKeyEvent& event) override;
+    std::optional<Qt::CursorShape> cursorAt(QPoint at) const override;
+
+protected:
+    bool eventFilter(QObject* watched, QEvent* event) override;
+
+private:
+    void show(double scale, const QRectF& seen);
+    // Shifts the view as little as it takes. Returns false when only another zoom would do.
+    bool keepBoardInSight();
+    void wheel(const QWheelEvent& event);
+    bool panWith(const QMouseEvent& event);
+    void showCursor();
+
+    const BoardEdits& edits_;
+    bool fitted_ = true;
+    QSize windowSize_;
+    bool spaceHeld_ = false;
+    Qt::MouseButton panning_ = Qt::NoButton;
+    QPoint pointer_;
+};
+
+} // namespace maqueta::views
