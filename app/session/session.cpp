@@ -6,12 +6,11 @@
 #include "app/playback/player.h"
 #include "app/server/browser/browser_port.h"
 #include "app/session/containers/container_desk.h"
+#include "app/session/drop_preview.h"
 #include "app/session/embedded_server.h"
 #include "app/session/whatif/whatif_desk.h"
-#include "application/editing/new_object.h"
 #include "base/recover.h"
 #include "cluster/defaults.h"
-#include "cluster/query/verdict.h"
 #include "manifest/manifest.h"
 #include "views/style/trace_words.h"
 
@@ -446,24 +445,10 @@ void Session::whatIf(std::function<void(WhatIfDesk&)> wish) {
     });
 }
 
-void Session::judgeNewPod() {
-    post([this] {
-        if (!player_) return;
-        const base::Json pod = application::newObject("Pod", {}, {}, "new-pod").edits.front().after;
-        const auto verdict = cluster::explainManifest(player_->history().world(), pod);
-        QVector<views::NodeOpinion> opinions;
-        if (verdict) {
-            const auto top = std::count_if(verdict->nodes.begin(), verdict->nodes.end(),
-                                           [](const auto& node) { return node.top; });
-            for (const cluster::NodeVerdict& node : verdict->nodes)
-                opinions.append({.node = QString::fromStdString(node.node),
-                                 .fits = node.feasible,
-                                 .points = node.total,
-                                 .best = node.top,
-                                 .tied = node.top && top > 1,
-                                 .why = QString::fromStdString(node.message)});
-        }
-        Q_EMIT judged(opinions);
+void Session::judgeNewPod(views::NewObject item) {
+    post([this, item, moment = latest()] {
+        if (player_ && moment)
+            Q_EMIT judged(previewDrop(player_->history().world(), moment->frame, item));
     });
 }
 

@@ -177,9 +177,8 @@ public:
     void whenIdle(std::function<void()> then);
     // What is to be known about a part; answered by inspected(), again whenever it changes.
     void inspect(const views::Part& part);
-    // What each node would say to a pod as the forms make it, at the displayed moment; answered by
-    // judged().
-    void judgeNewPod();
+    // What the drop of a workload would bring at the displayed moment; answered by judged().
+    void judgeNewPod(views::NewObject item);
     // What restoring the snapshot would cost at the displayed moment; answered by restoreJudged().
     void judgeRestore(std::uint32_t snapshot);
     // What would become of these files, applied at the displayed moment; answered by reviewed().
@@ -220,7 +219,7 @@ Q_SIGNALS:
     void serverClosed(const QString& why); // "" = as it was asked
     void browserPortOpened(const maqueta::app::BrowserWish& wish, int port);
     void inspected(const maqueta::app::Inspection& inspection);
-    void judged(const QVector<maqueta::views::NodeOpinion>& opinions);
+    void judged(const maqueta::views::NewPods& pods);
     void snapshotForeign(const QString& path, const QString& why);
     void reviewed(const QStringList& files,
                   const std::shared_ptr<const maqueta::manifest::Review>& review);

@@ -40,8 +40,9 @@ void MainWindow::connectCanvas() {
     });
     connect(canvas_, &CanvasView::renameWanted, this, &MainWindow::rename);
     connect(canvas_, &CanvasView::dragBegan, this, [this](const views::DragItem& item) {
-        if (std::holds_alternative<views::NewObject>(item) && views::isWorkload(item))
-            session_.judgeNewPod();
+        if (const auto* object = std::get_if<views::NewObject>(&item);
+            object && views::isWorkload(item))
+            session_.judgeNewPod(*object);
     });
     connect(
         canvas_, &CanvasView::dropped, this,

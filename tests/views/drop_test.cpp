@@ -120,9 +120,10 @@ private Q_SLOTS:
         QSignalSpy began(canvas_.get(), &CanvasView::dragBegan);
         Drag drag(surface(), "pod");
         QCOMPARE(began.size(), 1);
-        canvas_->setOpinions({{.node = "worker-1", .fits = true, .points = 621, .best = true},
-                              {.node = "worker-2", .fits = true, .points = 601},
-                              {.node = "worker-3", .why = "Insufficient cpu"}});
+        canvas_->setOpinions({1,
+                              {{.node = "worker-1", .fits = true, .points = 621, .best = true},
+                               {.node = "worker-2", .fits = true, .points = 601},
+                               {.node = "worker-3", .why = "Insufficient cpu"}}});
         drag.over(bareSpotOf("worker-3"));
         std::vector<views::Written> all = words();
         const auto says = [&](const QString& text) { return wordsThatSay(all, text) != nullptr; };
@@ -132,14 +133,24 @@ private Q_SLOTS:
         QVERIFY(says("Insufficient cpu"));
         // Where several have as many, none has the most.
         canvas_->setOpinions(
-            {{.node = "worker-1", .fits = true, .points = 621, .best = true, .tied = true},
-             {.node = "worker-2", .fits = true, .points = 621, .best = true, .tied = true},
-             {.node = "worker-3", .why = "Insufficient cpu"}});
+            {1,
+             {{.node = "worker-1", .fits = true, .points = 621, .best = true, .tied = true},
+              {.node = "worker-2", .fits = true, .points = 621, .best = true, .tied = true},
+              {.node = "worker-3", .why = "Insufficient cpu"}}});
         drag.over(bareSpotOf("worker-2"));
         all = words();
         QVERIFY(says("621 points, a tie"));
         QVERIFY(says("worker-2 shares the most points, 621"));
         QVERIFY(!says("621 points, the most"));
+    }
+
+    void aControlPlaneMachineSaysWhatItMeansForEtcd() {
+        Drag drag(surface(), "control-plane");
+        QVERIFY(drag.over({600, 60}));
+        const auto all = words();
+        const views::Written* label = wordsThatSay(all, "4 members are no safer than 3");
+        QVERIFY(label);
+        QCOMPARE(label->shown, label->wanted);
     }
 
     void whatIsTooSmallIsHitFromBesideIt() {

@@ -216,9 +216,9 @@ Part CanvasView::current() const {
     return focusedPart() ? focusedPart() : selection().value(0);
 }
 
-void CanvasView::setOpinions(const QVector<NodeOpinion>& opinions) {
+void CanvasView::setOpinions(const NewPods& pods) {
     if (isNothing(scene_->marks().dragged)) return;
-    scene_->editMarks().context.opinions = opinions;
+    scene_->editMarks().context = {pods, scene_->marks().context.pinned};
     scene_->update();
 }
 

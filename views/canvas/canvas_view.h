@@ -109,8 +109,8 @@ public:
     // What an act would start at this moment, as the label of a drag says it; empty = nothing new.
     void setForkNote(const QString& note) { forkNote_ = note; }
     const QString& forkNote() const { return forkNote_; }
-    // What each node says to the pod that is being dragged; the answer to dragBegan().
-    void setOpinions(const QVector<NodeOpinion>& opinions);
+    // The pods that the dragged item would bring, and what each node says; answers dragBegan().
+    void setOpinions(const NewPods& pods);
     // Pods that make room for the selected one, or could.
     void setVictims(const QVector<Part>& pods);
     // Draws the line of a cut, between ramps, to be moved, turned and applied or left.

@@ -9,7 +9,6 @@
 namespace maqueta::views {
 namespace {
 
-constexpr int podsOfDeployment = 3; // what the form offers
 constexpr double podStep = 48;
 
 void dashed(Drawing& d, const QRectF& box, double corner) {
@@ -35,12 +34,13 @@ void drawNewcomer(Drawing& d, const QRectF& box, const DragItem& item) {
 }
 
 // Pods begin in the tray, unless they are pinned.
-void drawNewPods(Drawing& d, const CanvasScene& scene, int count) {
+void drawNewPods(Drawing& d, const CanvasScene& scene) {
     const Marks& marks = scene.marks();
     const diagram::Layout& layout = scene.layout();
     const diagram::Tray* tray = layout.tray();
     QPointF at = tray ? toQt(tray->placeOf(tray->waiting.size())) : QPointF();
     double radius = 11, step = 30;
+    int count = marks.context.count;
     const std::int32_t machine =
         marks.context.pinned ? scene.picture().machineIndex(marks.dropTarget.machine.toStdString())
                              : -1;
@@ -51,6 +51,7 @@ void drawNewPods(Drawing& d, const CanvasScene& scene, int count) {
         at = card->pods.empty() ? QPointF(card->podArea.x + radius, card->podArea.y + radius)
                                 : toQt(card->pods.back().at) + QPointF(podStep, 0);
         step = podStep;
+        if (marks.dragged == DragItem(NewObject{"DaemonSet"})) count = 1;
     }
     for (int i = 0; i < count; ++i, at += QPointF(step, 0)) {
         if (machine < 0 && (!tray || at.x() > tray->box.right() - radius)) break;
@@ -100,11 +101,7 @@ void drawGhost(Drawing& d, const CanvasScene& scene) {
     const DragItem& item = scene.marks().dragged;
     if (isNothing(item) || scene.empty()) return;
     if (!scene.newcomer().isEmpty()) return drawNewcomer(d, scene.newcomer(), item);
-    if (isWorkload(item))
-        return drawNewPods(d, scene,
-                           item == DragItem(NewObject{"Pod"}) || item == DragItem(NewObject{"Job"})
-                               ? 1
-                               : podsOfDeployment);
+    if (isWorkload(item)) return drawNewPods(d, scene);
     drawHands(d, scene);
 }
 

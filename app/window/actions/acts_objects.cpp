@@ -52,11 +52,7 @@ void Acts::create(std::string_view kind, const Part& target, const QString& node
     const auto now = picture();
     const auto objects = graph();
     if (!now || !objects) return;
-    application::ObjectId onto = views::idOf(views::partnerOfNew(kind, target, *now).object);
-    if (onto.empty() && !now->scope.ns.empty()) onto = {"Namespace", {}, now->scope.ns};
-    application::Wire made =
-        application::wireNew(*objects, std::string(kind), onto, application::Use::Environment,
-                             views::servicesWithVisitors(*now));
+    application::Wire made = views::wireOfDrop(kind, target, *now, *objects);
     if (!made) return Q_EMIT refused(views::sentenceText(made.says));
     if (!node.isEmpty()) pinToNode(made.act.edits.front().after, node.toStdString());
     Q_EMIT creating(views::toQString(kind));

@@ -1,5 +1,6 @@
 #include "views/canvas/drag/drop.h"
 
+#include "views/canvas/object_ids.h"
 #include "views/canvas/words.h"
 #include "views/style/texts.h"
 #include "views/style/trace_words.h"
@@ -207,6 +208,14 @@ Part partnerOfNew(std::string_view kind, const Part& target, const cluster::Pict
         return pod ? objectPart(pod->workloadKind, pod->ns, pod->workload) : Part{};
     }
     return target.kind == Part::Kind::Object && makesPods(target.object) ? target : Part{};
+}
+
+application::Wire wireOfDrop(std::string_view kind, const Part& target,
+                             const cluster::Picture& picture, const application::Graph& graph) {
+    application::ObjectId onto = idOf(partnerOfNew(kind, target, picture).object);
+    if (onto.empty() && !picture.scope.ns.empty()) onto = {"Namespace", {}, picture.scope.ns};
+    return application::wireNew(graph, std::string(kind), onto, application::Use::Environment,
+                                servicesWithVisitors(picture));
 }
 
 std::vector<application::ObjectId> servicesWithVisitors(const cluster::Picture& picture) {

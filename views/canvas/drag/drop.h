@@ -1,7 +1,7 @@
 // What can be dropped where, and what the label at the pointer says before release.
 #pragma once
 
-#include "application/object_id.h"
+#include "application/wiring/wire.h"
 #include "cluster/picture/picture.h"
 #include "views/canvas/drag/drag_item.h"
 #include "views/canvas/part.h"
@@ -26,9 +26,14 @@ struct NodeOpinion {
     QString why = {};  // of a node that is ruled out
 };
 
-struct DropContext {
+// What the drop of a workload would bring.
+struct NewPods {
+    int count = 0;
+    QVector<NodeOpinion> opinions = {}; // about the first of them
+};
+
+struct DropContext : NewPods {
     bool pinned = false; // Shift is held
-    QVector<NodeOpinion> opinions;
 
     const NodeOpinion* of(const QString& node) const {
         for (const NodeOpinion& opinion : opinions)
@@ -41,6 +46,9 @@ struct DropContext {
 // Service for a router, and for most others a workload, also through one of its pods. It returns
 // none where the new object stands alone.
 Part partnerOfNew(std::string_view kind, const Part& target, const cluster::Picture& picture);
+// Returns what the drop of a new object writes, on any subject without a board.
+application::Wire wireOfDrop(std::string_view kind, const Part& target,
+                             const cluster::Picture& picture, const application::Graph& graph);
 // A new policy keeps these Services open.
 std::vector<application::ObjectId> servicesWithVisitors(const cluster::Picture& picture);
 // Says whether the object is a pod, or of a built-in kind that makes pods.
