@@ -27,8 +27,9 @@ class ConclusionTest : public tests::PlayerStage {
 
 private Q_SLOTS:
     void anActionThatBreaksNothingHasNoConclusion() {
+        app::Player fresh(cluster(), {});
+        begins(concluded(fresh, 20), "Nothing has been done yet.");
         app::Player player = running();
-        begins(concluded(player, 45), "Nothing has been done yet.");
         act(player, scale(4));
         begins(concluded(player, 70), "This action broke nothing.");
     }

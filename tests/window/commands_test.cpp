@@ -229,8 +229,9 @@ private Q_SLOTS:
             Q_EMIT menu->aboutToShow();
             check(*menu);
         }
-        for (const Part& part : stage_.canvas()->parts()
-                                    << views::objectPart("Deployment", "default", "web")) {
+        QVector<Part> parts = stage_.canvas()->parts();
+        parts << views::objectPart("Deployment", "default", "web");
+        for (const Part& part : parts) {
             QMenu menu;
             menu.addAction("Details");
             stage_.window().findChild<app::Acts*>()->fillMenu(menu, part, {});

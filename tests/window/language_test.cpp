@@ -275,7 +275,7 @@ private Q_SLOTS:
         QTRY_VERIFY_WITH_TIMEOUT(menus().contains(QStringLiteral("&File")), tests::waitMs);
         QTRY_VERIFY_WITH_TIMEOUT(caption().startsWith(QLatin1String("worker-4 has no power")),
                                  tests::waitMs);
-        QVERIFY(texts<QLabel>().contains(QStringLiteral("Watch")));
+        QVERIFY(texts<QLabel>().contains(QStringLiteral("First steps")));
     }
 };
 

@@ -61,7 +61,7 @@ private:
     app::Popover* formOf(const Part& part, const QString& entry) {
         QMenu menu;
         stage_.window().findChild<app::Acts*>()->fillMenu(menu, part, {400, 300});
-        for (QAction* action : menu.actions())
+        for (QAction* action : menu.findChildren<QAction*>())
             if (action->text() == entry) action->trigger();
         return qobject_cast<app::Popover*>(QApplication::activePopupWidget());
     }

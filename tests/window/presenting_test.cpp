@@ -73,8 +73,8 @@ class PresentingTest : public QObject {
             check(name);
             const QWidget* dock = stage_.window().dock();
             QVERIFY(dock->isVisible() && dock->height() >= 150);
-            QCOMPARE(dock->mapTo(&stage_.window(), dock->rect().bottomLeft()).y(),
-                     laptop.height() - 1);
+            QCOMPARE(dock->mapToGlobal(QPoint(0, dock->height())).y(),
+                     stage_.window().captionStrip()->mapToGlobal(QPoint()).y());
             togglePage(page);
         }
         stage_.key(Qt::Key_I, Qt::ControlModifier);

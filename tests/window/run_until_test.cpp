@@ -24,21 +24,25 @@ private:
 
     QAbstractButton* opener() const {
         for (auto* button : stage_.window().timeline()->findChildren<QAbstractButton*>())
-            if (button->text().startsWith("Run until")) return button;
+            if (button->text().startsWith("Auto") || button->text().startsWith("Real time"))
+                return button;
         return nullptr;
     }
-    // Opens the menu at its button and clicks the entry that begins so.
+    // Opens the menu of the speed, and in its submenu "Run until" clicks the entry that begins so.
     void choose(const QString& entry) {
         bool clicked = false;
         const auto pick = [&](QWidget* box) {
-            auto* menu = qobject_cast<QMenu*>(box);
+            QAction* last = box->actions().last();
+            tests::clickEntry(qobject_cast<QMenu*>(box), last);
+            QMenu* menu = last->menu();
+            QTRY_VERIFY_WITH_TIMEOUT(menu->isVisible(), tests::waitMs);
             for (QAction* action : menu->actions())
                 if (action->text().startsWith(entry) && action->isEnabled()) {
                     tests::clickEntry(menu, action);
                     clicked = true;
                     return;
                 }
-            menu->close();
+            box->close();
         };
         QVERIFY(stage_.withBox([&] { QTest::mouseClick(opener(), Qt::LeftButton); }, pick));
         QVERIFY2(clicked, qPrintable("No such entry: " + entry));

@@ -159,7 +159,7 @@ constexpr std::pair<std::string_view, const char*> keywordTable[] = {
     {"lessonStrip", QT_TRANSLATE_NOOP("Search", "show the lessons under menus")},
     {"signs", QT_TRANSLATE_NOOP("Search", "all signs")},
     {"openShell", QT_TRANSLATE_NOOP("Search", "exec bash sh terminal open a shell in pod")},
-    {"podFiles", QT_TRANSLATE_NOOP("Search", "volume mount cp")},
+    {"podFiles", QT_TRANSLATE_NOOP("Search", "mounted volumes cp")},
     {"podLog", QT_TRANSLATE_NOOP("Search", "logs")},
 };
 

@@ -45,9 +45,10 @@ QComboBox* serviceTypes(QWidget* parent) {
 ObjectActs::ObjectActs(Workspace& workspace) : ActFeature(workspace) {
     connect(workspace.canvas, &views::CanvasView::dragBegan, this,
             [this](const views::DragItem& item) {
-                if (std::holds_alternative<views::NewObject>(item) && views::isWorkload(item))
-                    session().judgeNewPod();
+                const auto* object = std::get_if<views::NewObject>(&item);
+                if (object && views::isWorkload(item)) session().judgeNewPod(*object);
             });
+    connect(&session(), &Session::judged, workspace.canvas, &views::CanvasView::setOpinions);
 }
 
 std::vector<Action> ObjectActs::actions() {
@@ -121,11 +122,7 @@ void ObjectActs::create(std::string_view kind, const Part& target, const QString
     const auto now = picture();
     const auto objects = graph();
     if (!now || !objects) return;
-    application::ObjectId onto = views::idOf(views::partnerOfNew(kind, target, *now).object);
-    if (onto.empty() && !now->scope.ns.empty()) onto = {"Namespace", {}, now->scope.ns};
-    application::Wire made =
-        application::wireNew(*objects, std::string(kind), onto, application::Use::Environment,
-                             views::servicesWithVisitors(*now));
+    application::Wire made = views::wireOfDrop(kind, target, *now, *objects);
     if (!made) return refuse(views::sentenceText(made.says));
     if (!node.isEmpty()) pinToNode(made.act.edits.front().after, node.toStdString());
     if (!workspace_.view->draws(std::string(kind)))

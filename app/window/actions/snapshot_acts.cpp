@@ -20,8 +20,6 @@ QString snapshotFilter() {
 } // namespace
 
 SnapshotActs::SnapshotActs(Workspace& workspace) : ActFeature(workspace) {
-    connect(workspace.canvas, &views::CanvasView::snapshotWanted, this,
-            [this] { act(cluster::SaveSnapshot{}); });
     connect(&session(), &Session::snapshotForeign, this, &SnapshotActs::askForeignSnapshot);
 }
 

@@ -26,7 +26,7 @@ KeysSheet::KeysSheet(const ActionRegistry& registry, QWidget* parent) : QDialog(
             columns[column] << QStringLiteral("<td colspan=2><big><b>%1</b></big></td>")
                                    .arg(menu.isEmpty() ? tr("Canvas and timeline") : menu);
         }
-        columns[column] << QStringLiteral("<td><b>%1</b>&nbsp;</td><td>%2&nbsp;&nbsp;&nbsp;</td>")
+        columns[column] << QStringLiteral("<td><b>%1</b>&nbsp;</td><td>%2&nbsp;</td>")
                                .arg(keys.toHtmlEscaped(), does.toHtmlEscaped());
     }
     QString text = QStringLiteral("<table style=\"white-space:nowrap\"><tr>");
@@ -37,7 +37,7 @@ KeysSheet::KeysSheet(const ActionRegistry& registry, QWidget* parent) : QDialog(
     setObjectName(QStringLiteral("keys"));
     setWindowTitle(tr("Keys"));
     auto* layout = new QVBoxLayout(this);
-    layout->setContentsMargins(20, 16, 20, 16);
+    layout->setContentsMargins(14, 16, 14, 16);
     layout->addWidget(new QLabel(text + QStringLiteral("</tr></table>"), this));
     auto* buttons = new QDialogButtonBox(QDialogButtonBox::Close, this);
     layout->addWidget(buttons);

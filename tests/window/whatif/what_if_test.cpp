@@ -148,6 +148,7 @@ private Q_SLOTS:
         QTRY_VERIFY_WITH_TIMEOUT(inspector->findChild<views::WhyPage*>()->isVisible(),
                                  tests::waitMs);
         QVERIFY(inspector->findChild<QLabel*>("sideTitle")->text().contains("ledger"));
+        Q_EMIT inspector->closeWanted(); // It covers the answer.
     }
 
     void itCanBeWatchedUpToItsEnd() {
