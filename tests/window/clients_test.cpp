@@ -64,7 +64,7 @@ private Q_SLOTS:
         Q_EMIT cluster->aboutToShow();
         QAction* lets = nullptr;
         for (QAction* action : cluster->actions())
-            if (action->text() == "Let kubectl in…") lets = action;
+            if (action->text() == "Connect kubectl…") lets = action;
         QVERIFY(lets);
         lets->trigger();
         QTRY_VERIFY_WITH_TIMEOUT(line().startsWith("export KUBECONFIG=/"), waitMs);

@@ -1,4 +1,4 @@
-// The dock: one page at a time, opened from the status bar, the menu and by keys; the terminal's
+// The dock: one page at a time, opened by its buttons, the menu and by keys; the terminal's
 // acts are acts like any other; the charts show what the picture shows.
 #include "test_program.h"
 #include "views/charts/chart.h"

@@ -8,11 +8,53 @@
 #include <QStandardPaths>
 #include <QTemporaryDir>
 #include <QTest>
+#include <QTimer>
 
 namespace maqueta::tests {
 
 // Without Xvfb or xdotool the test runs on the usual platform, and should skip itself.
 inline bool displayRuns = false;
+
+namespace hand {
+
+// The window goes on while the tool works.
+inline void xdotool(const QStringList& words) {
+    QProcess tool;
+    tool.start(QStringLiteral("xdotool"), words);
+    QTRY_COMPARE_WITH_TIMEOUT(tool.state(), QProcess::NotRunning, waitMs);
+    QCOMPARE(tool.exitCode(), 0);
+}
+
+inline void pointTo(QPoint global) {
+    xdotool({"mousemove", QString::number(global.x()), QString::number(global.y())});
+}
+
+inline void click(QPoint global) {
+    pointTo(global);
+    xdotool({"click", "1"});
+}
+
+// A drag keeps this thread in a loop of its own, so a timer moves the hand. It takes each step
+// only when the window is back in a loop, so that no steps come at once.
+inline void drag(QPoint from, QPoint to) {
+    constexpr int dragSteps = 12, stepMs = 50;
+    const auto at = [](QPoint p) {
+        return QStringList{"mousemove", QString::number(p.x()), QString::number(p.y())};
+    };
+    QList<QStringList> steps{at(from), {"mousedown", "1"}};
+    for (int i = 1; i <= dragSteps; ++i) steps << at(from + (to - from) * i / dragSteps);
+    steps << QStringList{"mouseup", "1"};
+    QTimer hand;
+    hand.setSingleShot(true);
+    hand.callOnTimeout([&] {
+        QCOMPARE(QProcess::execute("xdotool", steps.takeFirst()), 0);
+        if (!steps.isEmpty()) hand.start();
+    });
+    hand.start(stepMs);
+    QTRY_VERIFY_WITH_TIMEOUT(steps.isEmpty(), waitMs);
+}
+
+} // namespace hand
 
 template <class Test>
 int runOnADisplay(int argc, char** argv) {

@@ -28,9 +28,10 @@ using namespace maqueta;
 namespace {
 
 using tests::waitMs;
+using tests::hand::click;
+using tests::hand::pointTo;
+using tests::hand::xdotool;
 
-constexpr int dragSteps = 12;
-constexpr int stepMs = 50;
 constexpr int hastyClicks = 12;
 
 } // namespace
@@ -43,37 +44,8 @@ private:
     std::unique_ptr<app::Preferences> preferences_;
     std::unique_ptr<app::MainWindow> window_;
 
-    // The window goes on while the tool works.
-    void xdotool(const QStringList& words) {
-        QProcess tool;
-        tool.start(QStringLiteral("xdotool"), words);
-        QTRY_COMPARE_WITH_TIMEOUT(tool.state(), QProcess::NotRunning, waitMs);
-        QCOMPARE(tool.exitCode(), 0);
-    }
-    void pointTo(QPoint global) {
-        xdotool({"mousemove", QString::number(global.x()), QString::number(global.y())});
-    }
-    void click(QPoint global) {
-        pointTo(global);
-        xdotool({"click", "1"});
-    }
-    // A drag keeps this thread in a loop of its own, so a timer moves the hand. It takes each step
-    // only when the window is back in a loop, so that no steps come at once.
     void drag(QPoint from, QPoint to) {
-        const auto at = [](QPoint p) {
-            return QStringList{"mousemove", QString::number(p.x()), QString::number(p.y())};
-        };
-        QList<QStringList> steps{at(from), {"mousedown", "1"}};
-        for (int i = 1; i <= dragSteps; ++i) steps << at(from + (to - from) * i / dragSteps);
-        steps << QStringList{"mouseup", "1"};
-        QTimer hand;
-        hand.setSingleShot(true);
-        hand.callOnTimeout([&] {
-            QCOMPARE(QProcess::execute("xdotool", steps.takeFirst()), 0);
-            if (!steps.isEmpty()) hand.start();
-        });
-        hand.start(stepMs);
-        QTRY_VERIFY_WITH_TIMEOUT(steps.isEmpty(), waitMs);
+        tests::hand::drag(from, to);
         settle();
     }
     void settle() { tests::settle(window_->session()); }

@@ -53,6 +53,8 @@ public:
         app::ThemeChoice theme = app::ThemeChoice::Light;
         std::optional<app::MotionChoice> motion = {}; // none = as the desktop has it
         std::optional<int> textSize = {};
+        // On a display without a window manager nobody else gives the window the focus.
+        std::function<void(const QWidget&)> activate = {};
     };
 
     void open() { open(Options()); }
@@ -67,6 +69,8 @@ public:
         window_ = std::make_unique<app::MainWindow>(*preferences_, QString());
         window_->showNormal();
         window_->resize(options.size);
+        if (options.activate && QTest::qWaitForWindowExposed(window_.get(), waitMs))
+            options.activate(*window_);
         QVERIFY(QTest::qWaitForWindowActive(window_.get(), waitMs));
         QTRY_VERIFY_WITH_TIMEOUT(canvas()->parts().size() > 30, waitMs); // the shop runs
         session().pause();

@@ -76,7 +76,7 @@ std::vector<Action> MachineActs::actions() {
          mayAdd},
         {"addEtcd", tr("Machine for etcd"), {}, [this] { askToAdd(Etcd); }, {}, hasEtcdMachines},
         {"autoscaler",
-         tr("Cluster Autoscaler…"),
+         tr("Order workers automatically…"),
          {},
          [this] { askAutoscaler(centre()); },
          {},

@@ -1,5 +1,5 @@
 // On a laptop the canvas keeps its room and its tabs, wherever the dock stands and however it is
-// dragged, and the lesson cards go once a person has acted.
+// dragged, and the caption and the timeline never move.
 #include "test_program.h"
 #include "views/charts/chart.h"
 #include "views/charts/charts_page.h"
