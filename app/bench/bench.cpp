@@ -87,6 +87,9 @@ With a window, at 1920x1080 and drawn by the processor:
                                       and from a name or a label to the painted hits
   frame_drag_p95                      a frame while a unit is moved or an arrow is drawn
                                       among 50 workloads
+  rest_playing, rest_exercise         the share of a core that an untouched window takes
+                                      with the default cluster, and in an exercise
+  rest_paused, rest_hidden            the same while it is paused, and while it is hidden
   export_application                  12 workloads from their manifests to an SVG, in
                                       processor time
 

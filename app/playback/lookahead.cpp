@@ -49,12 +49,14 @@ void Lookahead::runTo(history::History& history, sim::Time until, const Seen& se
     director_.quietUntil(world_.now(), shown_);
 }
 
-void Lookahead::runAhead(history::History& history, double movie) {
+bool Lookahead::runAhead(history::History& history, double movie) {
     const auto begin = std::chrono::steady_clock::now();
     const sim::Time farthest = history.now() + farthestAhead;
-    while (film().fixedEnd() < movie && world_.now() < farthest &&
-           std::chrono::steady_clock::now() - begin < workAhead)
+    while (film().fixedEnd() < movie && world_.now() < farthest) {
+        if (std::chrono::steady_clock::now() - begin >= workAhead) return false;
         runTo(history, std::min(farthest, world_.now() + slice));
+    }
+    return true;
 }
 
 void Lookahead::reshoot(const history::History& history, double movie) {

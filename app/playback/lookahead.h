@@ -28,7 +28,8 @@ public:
     void runTo(history::History& history, sim::Time until, const Seen& seen = {});
     // Runs the lookahead until the film is known up to that movie time, but works for one tick at
     // most. A quiet stretch of film is shortened only when its end is known.
-    void runAhead(history::History& history, double movie);
+    // Returns false when it ran out of time.
+    bool runAhead(history::History& history, double movie);
     // Throws away the film after that movie time and makes it anew, because the run has changed.
     void reshoot(const history::History& history, double movie);
 

@@ -110,6 +110,17 @@ bool Player::tick(double wallMs) {
     return true;
 }
 
+Activity Player::activity() const {
+    if (run_ || awaited_ || waitsForEdit_ || hurried_ || filmLags_ ||
+        (exercise_ && exercise_->working()))
+        return Activity::Work;
+    if (rests()) return Activity::None;
+    if (inLesson()) return Activity::Lesson;
+    const bool beatIsNear = film().beatAt(movie_ - diagram::longestHopMs) !=
+                            film().beatAt(movie_ + diagram::longestHopMs);
+    return beatIsNear ? Activity::Events : Activity::Routine;
+}
+
 bool Player::moveOn(double wallMs) {
     if (run_) {
         workOnRun();
@@ -124,12 +135,12 @@ bool Player::moveOn(double wallMs) {
         return true;
     }
     if (!playing_ && !pauseAt_) {
-        lookahead_.runAhead(history_, movie_ + filmAheadMs);
+        filmLags_ = !lookahead_.runAhead(history_, movie_ + filmAheadMs);
         return false;
     }
     if (lesson_ && lesson_->explains(wallMs)) return true;
     const double step = pacing_ == diagram::Pacing::Story ? wallMs * rate_ : wallMs;
-    lookahead_.runAhead(history_, movie_ + step + filmAheadMs);
+    filmLags_ = !lookahead_.runAhead(history_, movie_ + step + filmAheadMs);
     double next = movie_ + step;
     // What was shown keeps the pace that it was filmed with; seen again, it goes by the clock too.
     if (pacing_ == diagram::Pacing::Clock && movie_ < shown())

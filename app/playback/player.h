@@ -5,6 +5,7 @@
 // The history's cursor is always the displayed moment, so an act happens at what the person saw.
 #pragma once
 
+#include "app/playback/activity.h"
 #include "app/playback/awaited_edits.h"
 #include "app/playback/compared_branch.h"
 #include "app/playback/edit_list.h"
@@ -63,6 +64,7 @@ public:
 
     // Moves the picture on by that many milliseconds of wall time; false when nothing moved.
     bool tick(double wallMs);
+    Activity activity() const;
     void play();
     void pause();
     bool playing() const { return playing_; }
@@ -223,6 +225,7 @@ private:
     bool playing_ = false;
     bool awaited_ = false; // by a client
     bool waitsForEdit_ = false;
+    bool filmLags_ = false;         // The lookahead has work left.
     std::optional<double> hurried_; // For so many more milliseconds it may lag behind the clock.
     bool pausedByUndo_ = false;     // Then the next edit plays on.
     AwaitedEdits awaitedEdits_;

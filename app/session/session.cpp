@@ -21,8 +21,8 @@ namespace {
 
 using Clock = std::chrono::steady_clock;
 
-constexpr auto frameTime = std::chrono::microseconds(16'667);
-constexpr double longestTickMs = 100; // after a pause of the computer the film does not jump
+constexpr auto frameTime = FramePacer::frameTime;
+constexpr auto longestDelay = 5 * frameTime; // after a pause of the computer the film does not jump
 constexpr int framesBetweenInspections = 12;
 constexpr sim::Time calmMoment{sim::seconds(60).ns};
 
@@ -97,13 +97,14 @@ void Session::awaitIdle(std::function<void()> then, std::optional<std::uint64_t>
 void Session::run() {
     auto last = Clock::now();
     auto nextFrame = last;
+    std::optional<Clock::duration> interval;
     for (;;) {
         std::deque<Command> commands;
         std::optional<double> scrub;
         {
             std::unique_lock lock(mutex_);
             const auto due = [&] { return quit_ || !commands_.empty() || scrub_; };
-            if (player_)
+            if (interval)
                 wake_.wait_until(lock, nextFrame, due);
             else
                 wake_.wait(lock, due);
@@ -121,15 +122,27 @@ void Session::run() {
             player_->pause();
             if (player_->scrub(*scrub, &newerWish_)) dirty_ = true;
         });
+        if (dirty_) pacer_.noteChange();
         const auto now = Clock::now();
-        if (now < nextFrame) {
-            if (!commands.empty() || scrub) continue;
-        }
-        const double ms = std::chrono::duration<double, std::milli>(now - last).count();
-        last = now;
-        nextFrame = std::max(nextFrame + frameTime, now + frameTime / 4);
-        guarded([&] { tick(std::min(ms, longestTickMs)); });
+        const auto before = std::exchange(interval, pacer_.interval(activity()));
+        if (!interval) continue;
+        // After a rest the film goes on from what was seen last.
+        if (*interval == frameTime && before != frameTime) last = nextFrame = now;
+        if (!before) nextFrame = now;
+        if (now < nextFrame) continue;
+        const std::chrono::duration<double, std::milli> passed =
+            std::min(now - std::exchange(last, now), *interval + longestDelay);
+        guarded([&] { tick(passed.count()); });
+        pacer_.noteFrame();
+        interval = pacer_.interval(activity());
+        if (interval) nextFrame = std::max(nextFrame + *interval, now + *interval / 4);
     }
+}
+
+Activity Session::activity() const {
+    if (whatIfs_->working()) return Activity::Work;
+    const bool listens = server_ || !browserPorts_.empty();
+    return std::max(player_->activity(), listens ? Activity::Routine : Activity::None);
 }
 
 void Session::guarded(const Command& command) {
@@ -216,6 +229,7 @@ void Session::setScope(const cluster::PictureScope& scope) {
 }
 
 void Session::take(std::unique_ptr<Player> player) {
+    pacer_.noteChange();
     dropCopy(); // of what was left
     if (prompt_) prompt_->interrupt();
     prompt_.reset();
@@ -296,7 +310,8 @@ void Session::openServer() {
             return;
         }
         if (!server_) {
-            auto server = EmbeddedServer::open(*player_, [this] { post([] {}); });
+            auto server =
+                EmbeddedServer::open(*player_, [this] { post([this] { dirty_ = true; }); });
             if (!server) {
                 Q_EMIT serverClosed(views::errorText(server.error()));
                 return;
@@ -455,6 +470,7 @@ void Session::judgeNewPod(views::NewObject item) {
 void Session::inspect(const views::Part& part) {
     post([this, part] {
         inspected_ = part;
+        pacer_.noteChange();
         reasons_.forget(); // the language may be another one
         lastInspection_ = {};
         if (player_) inspectAgain();

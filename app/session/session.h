@@ -9,6 +9,7 @@
 #include "app/playback/moment.h"
 #include "app/session/browser_wish.h"
 #include "app/session/containers/shell_screen.h"
+#include "app/session/frame_pacer.h"
 #include "app/session/inspection.h"
 #include "app/session/seen_file.h"
 #include "cluster/etcd/restore_cost.h"
@@ -61,6 +62,7 @@ public:
 
     // The newest moment; null until something was opened.
     std::shared_ptr<const Moment> latest() const;
+    FramePacer& pacer() { return pacer_; }
 
     // The default cluster, with a small shop running on it, at a calm moment.
     void openDefault();
@@ -236,6 +238,7 @@ private:
     void post(Command command);
     void awaitIdle(std::function<void()> then, std::optional<std::uint64_t> lastRound);
     void run();
+    Activity activity() const;
     // After an exception the film pauses and the person is told. The cluster stays.
     void guarded(const Command& command);
     void tick(double ms);
@@ -273,7 +276,8 @@ private:
     std::atomic<bool> announced_ = false;
     std::atomic<int> editsToShow_ = 0;
     std::atomic<std::uint64_t> posted_ = 0; // commands so far
-    bool quit_ = false;                     // under mutex_
+    FramePacer pacer_{[this] { post([] {}); }};
+    bool quit_ = false; // under mutex_
 
     // Used by the thread alone.
     std::unique_ptr<Player> player_;

@@ -10,6 +10,7 @@
 namespace maqueta::app {
 
 void Session::showAtOnce() {
+    pacer_.noteChange();
     publish();
     inspectAgain();
 }

@@ -31,6 +31,7 @@ MainWindow::MainWindow(Preferences& preferences, const QString& file) {
     workspace_.refresh = [this] { showMoment(); };
     compose();
     connect(&session_, &Session::changed, this, &MainWindow::showMoment);
+    installEventFilter(&session_.pacer());
     connect(&session_, &Session::refused, this,
             [this](const QString& why) { captionStrip()->notify(why, true); });
     connect(&session_, &Session::told, this,

@@ -76,6 +76,8 @@ struct Stage {
         preferences = std::make_unique<Preferences>(settings.path());
         window = std::make_unique<MainWindow>(*preferences, file);
         window->resize(fullHd);
+        person.callOnTimeout([this] { window->session().pacer().noteInput(); });
+        person.start(1000);
     }
     bool waitFor(const std::function<bool()>& done, int longestMs = timeoutMs) {
         QDeadlineTimer limit(longestMs);
@@ -107,6 +109,7 @@ struct Stage {
     TimedApplication app;
     std::unique_ptr<Preferences> preferences;
     std::unique_ptr<MainWindow> window;
+    QTimer person; // Without input the window would come to rest, and paint fewer frames.
 };
 
 } // namespace maqueta::app

@@ -214,6 +214,47 @@ std::optional<Figure> frameDrag(Lab&) {
     return Figure{std::max(wiring, moving), "ms", {{"arrow_ms", wiring}, {"unit_ms", moving}}};
 }
 
+// The share of a core that the whole process takes once the untouched window has come to rest.
+std::optional<Figure> shareAtRest(void (*prepare)(MainWindow&)) {
+    useSoftwareRendering();
+    Stage stage;
+    stage.person.stop();
+    stage.window->show();
+    if (!stage.waitFor([&] { return stage.moment() != nullptr; })) return {};
+    prepare(*stage.window);
+    const auto idle = [](std::chrono::seconds length) {
+        QEventLoop loop;
+        QTimer::singleShot(length, &loop, &QEventLoop::quit);
+        loop.exec();
+    };
+    idle(FramePacer::restAfter + std::chrono::seconds(5));
+    stage.app.watch(stage.window.get());
+    const auto begin = WallClock::now();
+    const double used = platform::processSeconds();
+    idle(std::chrono::seconds(10));
+    const double seconds = msSince(begin) / 1000;
+    return Figure{100 * (platform::processSeconds() - used) / seconds,
+                  "%",
+                  {{"frames_per_s", double(stage.app.busyFrames.size()) / seconds}}};
+}
+
+std::optional<Figure> restPlaying(Lab&) {
+    return shareAtRest([](MainWindow&) {});
+}
+
+std::optional<Figure> restExercise(Lab&) {
+    return shareAtRest(
+        [](MainWindow& window) { window.session().openLesson(QStringLiteral("find-no-answer")); });
+}
+
+std::optional<Figure> restPaused(Lab&) {
+    return shareAtRest([](MainWindow& window) { window.session().pause(); });
+}
+
+std::optional<Figure> restHidden(Lab&) {
+    return shareAtRest([](MainWindow& window) { window.hide(); });
+}
+
 std::optional<Figure> start(Lab&) {
     useSoftwareRendering();
     std::vector<double> taken;
@@ -239,6 +280,10 @@ constexpr auto benches = std::to_array<Bench>({
     {"start", start},
     {"input_to_paint_p99", inputToPaint},
     {"frame_drag_p95", frameDrag},
+    {"rest_playing", restPlaying},
+    {"rest_exercise", restExercise},
+    {"rest_paused", restPaused},
+    {"rest_hidden", restHidden},
     {"export_application", exportApplication},
     {"frame_full_p95", frameFull},
     {"select_full", selectFull},

@@ -131,6 +131,11 @@ bool ExerciseWork::work(const history::History& history, bool rests) {
     return false;
 }
 
+bool ExerciseWork::working() const {
+    return std::ranges::any_of(trials_,
+                               [](const auto& each) { return each.second.running().has_value(); });
+}
+
 ExerciseState ExerciseWork::stateAt(const history::History& history, bool rests) {
     const lessons::Lesson& lesson = handIn_.lesson;
     const lessons::Referee& referee = track_->follow(history);

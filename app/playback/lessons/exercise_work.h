@@ -36,6 +36,7 @@ public:
 
     // The other functions need begun(). This one returns whether there is something else to show.
     bool work(const history::History& history, bool rests);
+    bool working() const;
     // While the film plays, several frames share one state.
     std::shared_ptr<const views::ExerciseState> state(const history::History& history, bool rests);
 

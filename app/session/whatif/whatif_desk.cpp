@@ -178,7 +178,7 @@ bool WhatIfDesk::work() {
     const auto speed = player_.speed();
     branch_.restoreSpeed();
     if (speed != player_.speed()) return true;
-    if (!trial_ && !run_ && !fitRun_ && !search_) return false;
+    if (!working()) return false;
     if (outdated()) {
         cancelQuestion();
         fitRun_.reset();

@@ -41,6 +41,7 @@ public:
 
     // Returns true when the next moment would tell something else.
     bool work();
+    bool working() const { return trial_ || run_ || fitRun_ || search_; }
     // A picture costs more than a slice of the run, so a film that nobody sees yet gets few.
     bool holdsPictureBack() const;
     void addTo(Moment& moment);

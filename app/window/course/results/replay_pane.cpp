@@ -28,6 +28,8 @@ ReplayPane::ReplayPane(QWidget* parent)
     , transport_(new views::Transport(this))
     , buttons_(new QHBoxLayout) {
     session_->setMemoryBudget(replayMemory);
+    setAttribute(Qt::WA_Hover);
+    installEventFilter(&session_->pacer());
     canvas_->setAttribute(Qt::WA_TransparentForMouseEvents);
     canvas_->setFocusPolicy(Qt::NoFocus);
     canvas_->setAcceptDrops(false);

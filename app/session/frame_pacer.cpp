@@ -1,0 +1,60 @@
+#include "app/session/frame_pacer.h"
+
+#include "app/platform/process.h"
+
+#include <QEvent>
+
+#include <algorithm>
+#include <utility>
+
+namespace maqueta::app {
+namespace {
+
+constexpr double coreShareAtRest = 0.07;
+constexpr double longestRestSeconds = 0.25;
+constexpr std::chrono::milliseconds hiddenInterval{500};
+// Some answers follow a change by a few ticks, such as the reasons of a pod in a large cluster.
+constexpr std::chrono::seconds ticksAfterChange{2};
+// A pod that keeps crashing has events for ever.
+constexpr std::chrono::minutes restDespiteEventsAfter{2};
+
+} // namespace
+
+void FramePacer::noteInput() {
+    const Clock::time_point now = Clock::now();
+    if (now - input_.exchange(now) >= restAfter) wake_();
+}
+
+bool FramePacer::eventFilter(QObject*, QEvent* event) {
+    const QEvent::Type type = event->type();
+    // These two reach a window from all of its widgets.
+    if (type == QEvent::HoverMove || type == QEvent::ShortcutOverride) noteInput();
+    if (type == QEvent::Hide || type == QEvent::Show) hidden_ = type == QEvent::Hide;
+    if (type == QEvent::Show) {
+        input_ = Clock::now();
+        wake_();
+    }
+    return false;
+}
+
+void FramePacer::noteFrame() {
+    const double now = platform::processSeconds();
+    const double taken = std::min(now - std::exchange(processSeconds_, now), longestRestSeconds);
+    frameSeconds_ += (taken - frameSeconds_) / 16;
+}
+
+std::optional<FramePacer::Clock::duration> FramePacer::interval(Activity activity) const {
+    const Clock::time_point now = Clock::now();
+    if (activity == Activity::Work || now - changed_ < ticksAfterChange) return frameTime;
+    if (activity == Activity::None) return std::nullopt;
+    if (hidden_) return hiddenInterval;
+    const Clock::duration untouched = now - std::max(changed_, input_.load());
+    if (activity == Activity::Lesson || untouched < restAfter ||
+        (activity == Activity::Events && untouched < restDespiteEventsAfter))
+        return frameTime;
+    const std::chrono::duration<double> interval(
+        std::min(frameSeconds_ / coreShareAtRest, longestRestSeconds));
+    return std::max<Clock::duration>(frameTime, duration_cast<Clock::duration>(interval));
+}
+
+} // namespace maqueta::app

@@ -1,0 +1,43 @@
+// Decides how often the cluster's thread ticks, so that a window at rest is quiet. As an event
+// filter of the window, it learns whether that is hidden and whether somebody uses it.
+#pragma once
+
+#include "app/playback/activity.h"
+
+#include <QObject>
+
+#include <atomic>
+#include <chrono>
+#include <functional>
+#include <optional>
+
+namespace maqueta::app {
+
+class FramePacer final : public QObject {
+public:
+    using Clock = std::chrono::steady_clock;
+    static constexpr std::chrono::microseconds frameTime{16'667};
+    static constexpr std::chrono::seconds restAfter{10};
+
+    // `wake` is called when interval() may have become shorter.
+    explicit FramePacer(std::function<void()> wake) : wake_(std::move(wake)) {}
+
+    void noteInput();
+    bool eventFilter(QObject* watched, QEvent* event) override;
+
+    // Only the cluster's thread calls these.
+    void noteChange() { changed_ = Clock::now(); }
+    void noteFrame();
+    // Returns nothing when no tick is needed.
+    std::optional<Clock::duration> interval(Activity activity) const;
+
+private:
+    std::function<void()> wake_;
+    std::atomic<bool> hidden_ = false;
+    std::atomic<Clock::time_point> input_;
+    Clock::time_point changed_;
+    double processSeconds_ = 0;
+    double frameSeconds_ = 0; // moving average of the processor time of a frame, on all threads
+};
+
+} // namespace maqueta::app
