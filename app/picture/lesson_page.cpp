@@ -116,7 +116,7 @@ private:
 
     // The hints stay in the program, because a hand-in counts those that were opened.
     void giveTask(const lessons::Exercise& exercise) {
-        player_.skipToTurn();
+        player_.lesson().skipToTurn();
         player_.pause();
         WebStep& step = addLast(ExportText::tr("Your turn"), exercise.task);
         step.lists = {{ExportText::tr("Goals"), goalTexts(exercise.goals), true},

@@ -1,20 +1,10 @@
-// Time: playing, steps, seeking, speed and "Run until…".
 #include "app/playback/player.h"
 
-#include "diagram/motion/pose.h"
-
 #include <algorithm>
-#include <cmath>
-#include <utility>
 
 namespace maqueta::app {
 namespace {
 
-constexpr double filmAheadMs = 4000;
-// A request travels for this long at most while a command waits, at this many times its pace.
-constexpr double hurriedLagMs = 1800;
-constexpr double hurriedRate = 6;
-constexpr sim::Duration lessonAhead = sim::minutes(20); // longer than any wait that one tells of
 constexpr sim::Duration longestBoot = sim::seconds(60);
 
 bool everyNodeReady(const cluster::Picture& picture) {
@@ -34,57 +24,29 @@ history::History begun(document::Document& document, cluster::Configuration conf
 Player::Player(document::Document document, cluster::Configuration configuration,
                std::optional<history::History> replayed, const document::Progress& progress,
                sim::Time begin)
-    : document_(std::move(document))
-    , history_(begun(document_, std::move(configuration)))
-    , lookahead_(history_)
-    , edits_(history_.journal(), begin) {
-    showCanvas();
-    if (const auto handIn = lessons::handInOf(document_); handIn && handIn->lesson.exercise)
-        comparedVeil_ = veil_.emplace(handIn->lesson.exercise->tools);
-    if (!document_.recording.is_null())
-        recording_ = std::make_shared<const base::Json>(std::exchange(document_.recording, {}));
-    const sim::Time cursor = std::max(document_.cursor, begin);
+    : Playhead(begun(document, std::move(configuration)))
+    , editor_(std::move(document), EditList(history_.journal(), begin)) {
+    const sim::Time cursor = std::max(editor_.document().cursor, begin);
     if (replayed) history_ = *std::move(replayed);
     const auto advance = [this](sim::Time to) { history_.advance(to); };
     if (!document::runInSteps(history_.now(), cursor, advance, progress)) return;
-    touched_ = !history_.journal().path().empty();
+    if (!history_.journal().path().empty()) editor_.touch();
     const auto shoot = [this](sim::Time to) { lookahead_.runTo(history_, to); };
     if (begin > lookahead_.reached()) {
         const sim::Time before = begin - sim::nanoseconds(1);
         if (!document::runInSteps(lookahead_.reached(), before, shoot, progress)) return;
         lookahead_.beginAt(begin);
         lookahead_.runTo(history_, begin);
-        touched_ = true;
+        editor_.touch();
     }
     if (!document::runInSteps(lookahead_.reached(), cursor, shoot, progress)) return;
     movie_ = film().movieAt(history_.now());
     lookahead_.show(movie_);
 }
 
-document::Document Player::document() const {
-    document::Document out = document_;
-    out.journal = history_.journal();
-    out.cursor = history_.now();
-    if (exercise_) out.handIn = exercise_->handIn(history_);
-    if (recording_) out.recording = *recording_;
-    return out;
-}
-
-void Player::setRecording(base::Json recording) {
-    if (recording_ ? *recording_ == recording : recording.is_null()) return;
-    recording_ =
-        recording.is_null() ? nullptr : std::make_shared<const base::Json>(std::move(recording));
-    setChanged();
-}
-
-void Player::runTo(sim::Time to) {
-    lookahead_.runTo(history_, to);
-    history_.advance(to);
-    movie_ = film().movieAt(to);
-    lookahead_.show(movie_);
-}
-
-void Player::prepare(std::vector<base::Json> objects, std::string title, sim::Time calm) {
+Player::Player(document::Document document, std::vector<base::Json> objects, std::string title,
+               sim::Time calm)
+    : Player(std::move(document), {}) {
     const sim::Time latest = history_.now() + longestBoot;
     while (history_.now() < latest && !everyNodeReady(history_.world().picture()))
         history_.advance(history_.now() + sim::milliseconds(500));
@@ -95,327 +57,26 @@ void Player::prepare(std::vector<base::Json> objects, std::string title, sim::Ti
         static_cast<void>(status);
     }
     runTo(std::max(calm, history_.now()));
-    edits_.clear();
-    touched_ = explored_ = changed_ = false;
 }
 
-// --- playing
-
-bool Player::tick(double wallMs) {
-    const bool moved = moveOn(wallMs);
-    if (!exercise_) return moved;
-    if (exercise_->begun()) return exercise_->work(history_, rests() && !moved) || moved;
-    if (history_.now() <= exercise_->turn()) return moved;
-    skipToTurn();
-    return true;
-}
-
+// A cluster that never settles is tried again and again, which must not keep the window busy.
 Activity Player::activity() const {
-    if (run_ || awaited_ || waitsForEdit_ || hurried_ || filmLags_ ||
-        (exercise_ && exercise_->working()))
-        return Activity::Work;
-    if (rests()) return Activity::None;
-    if (inLesson()) return Activity::Lesson;
-    const bool beatIsNear = film().beatAt(movie_ - diagram::longestHopMs) !=
-                            film().beatAt(movie_ + diagram::longestHopMs);
-    return beatIsNear ? Activity::Events : Activity::Routine;
+    const Activity film = Playhead::activity();
+    if (!lesson_.exercise() || !lesson_.exercise()->working()) return film;
+    return film == Activity::None ? Activity::Work : std::max(film, Activity::Events);
 }
 
-bool Player::moveOn(double wallMs) {
-    if (run_) {
-        workOnRun();
-        return true;
-    }
-    if (awaited_ || waitsForEdit_) {
-        goByTheClock(wallMs);
-        return true;
-    }
-    if (hurried_) {
-        hurry(wallMs);
-        return true;
-    }
-    if (!playing_ && !pauseAt_) {
-        filmLags_ = !lookahead_.runAhead(history_, movie_ + filmAheadMs);
-        return false;
-    }
-    if (lesson_ && lesson_->explains(wallMs)) return true;
-    const double step = pacing_ == diagram::Pacing::Story ? wallMs * rate_ : wallMs;
-    filmLags_ = !lookahead_.runAhead(history_, movie_ + step + filmAheadMs);
-    double next = movie_ + step;
-    // What was shown keeps the pace that it was filmed with; seen again, it goes by the clock too.
-    if (pacing_ == diagram::Pacing::Clock && movie_ < shown())
-        next = film().movieAt(film().simulatedAt(movie_) +
-                              sim::nanoseconds(std::llround(wallMs * rate_ * 1e6)));
-    next = std::min(next, film().end());
-    const auto question = lesson_ ? lesson_->nextQuestion(film(), movie_) : std::nullopt;
-    if (question && next >= *question) {
-        next = std::max(movie_, *question);
-        lesson_->ask(film(), movie_);
-        pause();
-    }
-    if (const auto turn = movieOfTurn(); turn && next >= *turn) {
-        next = *turn;
-        if (movie_ >= *turn) {
-            if (!lesson_->lingers(told(), movie_, step)) skipToTurn();
-            return true;
-        }
-    }
-    if (pauseAt_ && next >= *pauseAt_) {
-        next = *pauseAt_;
-        pauseAt_.reset();
-        playing_ = false;
-    }
-    if (next <= movie_) return false;
-    movie_ = next;
-    lookahead_.show(movie_);
-    sim::Time at = film().simulatedAt(movie_);
-    if (movieOfTurn()) at = std::min(at, exercise_->turn()); // Rounding must not pass the turn.
-    if (at > history_.now()) history_.advance(at);
-    return true;
+document::Document Player::document() const {
+    document::Document out = editor_.document();
+    out.journal = history_.journal();
+    out.cursor = history_.now();
+    if (lesson_.exercise()) out.handIn = lesson_.exercise()->handIn(history_);
+    if (editor_.recording()) out.recording = *editor_.recording();
+    return out;
 }
 
-// The film keeps its own pace: whoever goes back to this part sees it told.
-void Player::goByTheClock(double wallMs) {
-    const sim::Time to = history_.now() + sim::nanoseconds(std::llround(wallMs * 1e6));
-    lookahead_.runTo(history_, to);
-    history_.advance(to);
-    movie_ = std::max(movie_, film().movieAt(to));
-    lookahead_.show(movie_);
-}
-
-// A film that plays by the clock at full speed or more is quick enough as it is.
-void Player::setHurried(bool hurried) {
-    const bool quick = playing_ && pacing_ == diagram::Pacing::Clock && rate_ >= 1;
-    hurried_ = hurried && !quick ? std::optional(hurriedLagMs) : std::nullopt;
-}
-
-// A request takes milliseconds, so by the clock alone nobody would see it travel.
-void Player::hurry(double wallMs) {
-    const double next = movie_ + wallMs * hurriedRate;
-    lookahead_.runAhead(history_, next + filmAheadMs);
-    const sim::Time at = film().simulatedAt(next);
-    if (*hurried_ <= 0 || next > film().end() || (at - history_.now()).seconds() * 1000 >= wallMs)
-        return goByTheClock(wallMs);
-    *hurried_ -= wallMs;
-    movie_ = next;
-    lookahead_.show(movie_);
-    if (at > history_.now()) history_.advance(at);
-}
-
-bool Player::knowsWhatComes() const {
-    return run_ || (lesson_ && !lesson_->over()) || movie_ < shown() ||
-           history_.journal().forksAt(history_.now());
-}
-
-bool Player::timePasses() const {
-    constexpr double soonMs = 500;
-    constexpr sim::Duration oneWrite = sim::milliseconds(50);
-    if (!playing_) return false;
-    const bool story = pacing_ == diagram::Pacing::Story;
-    const diagram::Director::Told* said = told();
-    // A film that is made anew does not wait for the end of a sentence.
-    if (story && said && said->rule &&
-        movie_ < said->movie +
-                     diagram::MovieMap::readingMs(diagram::captionLength(*said->rule, said->beat)))
-        return false;
-    return film().simulatedAt(movie_ + soonMs * (story ? rate_ : 1)) - history_.now() >= oneWrite;
-}
-
-void Player::play() {
-    cancelRun();
-    skipQuestion();
-    playing_ = true;
-    pausedByUndo_ = false;
-    pauseAt_.reset(); // of a step that still runs
-}
-
-void Player::pause() {
-    cancelRun();
-    playing_ = waitsForEdit_ = pausedByUndo_ = false;
-    hurried_.reset();
-    pauseAt_.reset();
-}
-
-void Player::setSpeed(diagram::Pacing pacing, double rate) {
-    pacing_ = pacing;
-    rate_ = rate;
-    storyRate_.reset();
-    hurried_.reset();
-    lookahead_.setPacing(pacing, rate);
-    // What was filmed ahead had the old pace.
-    reshootAfterShown();
-}
-
-void Player::changeSpeed(bool faster) {
-    setSpeed(pacing_, diagram::nextSpeed(pacing_, rate_, faster));
-}
-
-// Nothing can be filmed before the moment where the run begins.
-void Player::reshoot(double movie) {
-    movie_ = std::max(movie, movieOfBegin());
-    lookahead_.reshoot(history_, movie_);
-    if (run_) run_->lookAgain();
-    lists_.forget();
-}
-
-void Player::reshootAfterShown() {
-    const double movie = movie_;
-    history_.seek(film().simulatedAt(shown()));
-    reshoot(shown());
-    if (movie < shown()) scrub(movie);
-}
-
-// --- steps
-
-void Player::stepForward() {
-    skipQuestion();
-    pause();
-    explored_ = true;
-    lookahead_.runAhead(history_, movie_ + filmAheadMs);
-    auto next = nextStop();
-    const sim::Time farthest =
-        history_.now() + (inLesson() ? lessonAhead : Lookahead::farthestAhead);
-    while (!next && lookahead_.reached() < farthest) {
-        lookahead_.runTo(history_, lookahead_.reached() + Lookahead::slice);
-        next = nextStop();
-    }
-    pauseAt_ = next.value_or(film().end());
-}
-
-void Player::stepBack() {
-    pause();
-    const std::optional<double> beat = film().previousBeat(movie_);
-    if (!lesson_ || lesson_->over()) return void(scrub(beat.value_or(0)));
-    // From within a beat to the one before it, at last to where the stage is ready. What went on
-    // after the last one is gone through beat by beat, as forwards.
-    const diagram::Director::Told* before = nullptr;
-    const diagram::Director::Told* here = nullptr;
-    for (const diagram::Director::Told& one : lookahead_.director().told()) {
-        if (one.movie > movie_) break;
-        if (one.cue > 0) before = std::exchange(here, &one);
-    }
-    if (const double last = here ? settled(*here) : 0; !inLesson() && movie_ > last)
-        return void(scrub(std::max(beat.value_or(0), last)));
-    scrub(before ? settled(*before) : film().movieAt(lesson_->begin()));
-}
-
-// What appears or flashes there has come to rest a little later, before the next one is told.
-double Player::settled(const diagram::Director::Told& told) const {
-    double end = told.movie + diagram::flashMs;
-    for (const diagram::Director::Told& next : lookahead_.director().told())
-        if (next.cue > 0 && next.movie > told.movie) end = std::min(end, next.movie - 1);
-    return std::max(end, told.movie);
-}
-
-// A lesson is told in beats of its own.
-std::optional<double> Player::nextStop() const {
-    if (!inLesson()) return film().nextBeat(movie_);
-    for (const diagram::Director::Told& one : lookahead_.director().told())
-        if (one.cue > 0 && one.movie > movie_) return settled(one);
-    return std::nullopt;
-}
-
-// To the sentence about it, when one is said at once: what comes before tells of a hand alone.
-void Player::runOneBeatWhenPaused() {
-    if (playing_) return;
-    stepForward();
-    for (const diagram::Director::Told& one : lookahead_.director().told())
-        if (one.movie > movie_ && one.beat.at == history_.now()) {
-            pauseAt_ = one.movie;
-            return;
-        }
-}
-
-void Player::stepEvent() {
-    pause();
-    explored_ = true;
-    const sim::Time from = history_.now();
-    if (lookahead_.reached() <= from + Lookahead::slice)
-        lookahead_.runTo(history_, from + Lookahead::slice);
-    while (!history_.advanceToEvent(lookahead_.reached()) &&
-           lookahead_.reached() < from + Lookahead::farthestAhead)
-        lookahead_.runTo(history_, lookahead_.reached() + Lookahead::slice);
-    movie_ = film().movieAt(history_.now());
-    lookahead_.show(movie_);
-}
-
-void Player::stepEventBack() {
-    pause();
-    explored_ = true;
-    history_.backToEvent();
-    if (history_.now() < film().begin()) history_.seek(film().begin());
-    movie_ = film().movieAt(history_.now());
-}
-
-// --- seeking
-
-// Before the moment where the run begins there is only what was told: the picture stays.
-bool Player::scrub(double movie, const std::atomic<bool>* stop) {
-    skipQuestion();
-    movie_ = std::clamp(movie, 0.0, std::max(shown(), movie_));
-    explored_ |= movie_ < shown();
-    pauseAt_.reset();
-    hurried_.reset();
-    const sim::Time at = std::max(film().simulatedAt(movie_), history_.begin());
-    history_.seek(at, stop);
-    return history_.now() == at;
-}
-
-void Player::seek(sim::Time to) {
-    cancelRun();
-    if (to > lookahead_.reached()) lookahead_.runTo(history_, to);
-    lookahead_.show(film().movieAt(to));
-    scrub(film().movieAt(to));
-}
-
-// --- "Run until…"
-
-void Player::runUntil(const Goal& goal) {
-    pause();
-    const sim::Time known = film().simulatedAt(shown());
-    if (goal.kind == Goal::Kind::Moment && goal.at <= known) return seek(goal.at);
-    GoalRun run(goal, history_);
-    // What was shown already is known; what was filmed ahead is not, and is filmed again.
-    const cluster::RecordSeq last = film().beatAt(movie_);
-    for (const cluster::Beat& beat : history_.beats()) {
-        if (beat.seq <= last || beat.at < begin() || beat.at > known || !run.sees(beat)) continue;
-        scrub(film().movieOf(beat.seq).value_or(movie_));
-        return;
-    }
-    reshootAfterShown();
-    run_ = std::move(run);
-}
-
-void Player::cancelRun() {
-    if (!run_) return;
-    const bool winding = run_->winds();
-    run_.reset();
-    if (winding) {
-        movie_ = film().movieAt(history_.now());
-        lookahead_.show(movie_);
-    } else {
-        reshootAfterShown();
-    }
-}
-
-void Player::workOnRun() {
-    const GoalRun::State state = run_->work(lookahead_, history_);
-    if (state == GoalRun::State::Missed) {
-        news_ = Reply{.ok = false, .text = goalMissed(run_->goal()).toStdString()};
-        return cancelRun();
-    }
-    if (!run_->winds()) return;
-    movie_ = film().movieAt(history_.now());
-    if (state == GoalRun::State::Arrived) {
-        // At the beat itself, not at the first of several of its instant.
-        movie_ = film().movieOf(run_->beat()).value_or(movie_);
-        run_.reset();
-    }
-    lookahead_.show(movie_);
-}
-
-std::optional<Reply> Player::takeNews() {
-    return std::exchange(news_, std::nullopt);
+std::optional<FailedCopy> Player::failedCopy(std::size_t goal) const {
+    return lesson_.exercise() ? lesson_.exercise()->failedCopy(goal, document()) : std::nullopt;
 }
 
 } // namespace maqueta::app

@@ -65,7 +65,7 @@ ServedCluster::Time EmbeddedServer::time() const {
 }
 
 base::Status EmbeddedServer::act(cluster::Intervention what) {
-    return player_->actForClient(std::move(what));
+    return player_->actions().actForClient(std::move(what));
 }
 
 } // namespace maqueta::app

@@ -35,7 +35,7 @@ public:
     const history::History& history() const override { return player_->history(); }
     base::Status act(cluster::Intervention what) override;
     base::Status permits(const cluster::Intervention& what) const override {
-        return player_->permits(what);
+        return player_->lesson().permits(what);
     }
     Time time() const override;
 

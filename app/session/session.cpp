@@ -202,9 +202,10 @@ void Session::inspectAgain() {
     tellFiles();
     if (!inspected_) return;
     const auto moment = latest();
-    Inspection inspection = app::inspect(player_->history(), reasons_, inspected_,
-                                         moment ? moment->frame.application.get() : nullptr,
-                                         player_->hidesCauses(), player_->wholePicture());
+    Inspection inspection =
+        app::inspect(player_->history(), reasons_, inspected_,
+                     moment ? moment->frame.application.get() : nullptr,
+                     player_->lesson().hidesCauses(), player_->moments().wholePicture());
     const sim::Time begin = player_->begin();
     std::erase_if(inspection.events, [&](const cluster::Beat& beat) { return beat.at < begin; });
     std::erase_if(inspection.because,
@@ -217,14 +218,14 @@ void Session::inspectAgain() {
 void Session::setMemoryBudget(std::size_t bytes) {
     post([this, bytes] {
         memoryBudget_ = bytes;
-        if (player_) player_->setMemoryBudget(bytes), dirty_ = true;
+        if (player_) player_->branches().setMemoryBudget(bytes), dirty_ = true;
     });
 }
 
 void Session::setScope(const cluster::PictureScope& scope) {
     post([this, scope] {
         scope_ = scope;
-        if (player_) player_->setScope(scope), dirty_ = true;
+        if (player_) player_->moments().setScope(scope), dirty_ = true;
     });
 }
 
@@ -240,8 +241,8 @@ void Session::take(std::unique_ptr<Player> player) {
     toldRefused_ = toldReplaced_ = 0;
     player_ = std::move(player);
     whatIfs_ = std::make_shared<WhatIfDesk>(*player_);
-    player_->setMemoryBudget(memoryBudget_);
-    player_->setScope(scope_);
+    player_->branches().setMemoryBudget(memoryBudget_);
+    player_->moments().setScope(scope_);
     player_->setBuilding(building_);
 }
 
@@ -260,8 +261,8 @@ void Session::openEmpty() {
 void Session::openPrepared(std::vector<base::Json> objects, const QString& title) {
     document::Document document;
     document.topology = cluster::defaultTopology();
-    take(std::make_unique<Player>(std::move(document), cluster::Configuration{}));
-    player_->prepare(std::move(objects), title.toStdString(), calmMoment);
+    take(std::make_unique<Player>(std::move(document), std::move(objects), title.toStdString(),
+                                  calmMoment));
     player_->play();
     publish();
     Q_EMIT opened({}, false);
@@ -280,7 +281,7 @@ void Session::openNew(cluster::Topology topology) {
 
 void Session::answerQuestion(int number) {
     post([this, number] {
-        if (player_ && number >= 0) player_->answer(static_cast<std::size_t>(number));
+        if (player_ && number >= 0) player_->lesson().answer(static_cast<std::size_t>(number));
         dirty_ = true;
     });
 }
@@ -293,13 +294,14 @@ void Session::skipQuestion() {
 
 void Session::closeRequest() {
     post([this] {
-        if (player_) player_->closeRequest(), dirty_ = true;
+        if (player_) player_->moments().closeRequest(), dirty_ = true;
     });
 }
 
 void Session::act(cluster::Intervention what) {
     post([this, what = std::move(what), at = displayed()]() mutable {
-        if (player_) answer(player_->act(std::move(what), at.value_or(player_->displayed())));
+        if (player_)
+            answer(player_->actions().act(std::move(what), at.value_or(player_->displayed())));
     });
 }
 
@@ -333,31 +335,31 @@ void Session::closeServer() {
 
 void Session::switchTo(std::uint32_t branch) {
     post([this, branch] {
-        if (player_) answer(player_->switchTo(branch));
+        if (player_) answer(player_->branches().switchTo(branch));
     });
 }
 
 void Session::renameBranch(std::uint32_t branch, const QString& name) {
     post([this, branch, name = name.trimmed().toStdString()] {
-        if (player_) player_->renameBranch(branch, name), dirty_ = true;
+        if (player_) player_->branches().rename(branch, name), dirty_ = true;
     });
 }
 
 void Session::removeBranch(std::uint32_t branch) {
     post([this, branch] {
-        if (player_) answer(player_->removeBranch(branch));
+        if (player_) answer(player_->branches().remove(branch));
     });
 }
 
 void Session::compareWith(std::uint32_t branch) {
     post([this, branch] {
-        if (player_) answer(player_->compareWith(branch));
+        if (player_) answer(player_->branches().compareWith(branch));
     });
 }
 
 void Session::stopComparing() {
     post([this] {
-        if (player_) player_->stopComparing(), dirty_ = true;
+        if (player_) player_->branches().stopComparing(), dirty_ = true;
     });
 }
 
@@ -447,7 +449,7 @@ void Session::seek(sim::Time to) {
 void Session::languageChanged() {
     post([this] {
         if (!player_) return;
-        player_->languageChanged();
+        player_->moments().languageChanged();
         containers_->forget();
         dirty_ = true;
         inspectAgain();

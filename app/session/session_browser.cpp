@@ -14,7 +14,7 @@ public:
     explicit BrowsedCluster(Player& player) : player_(player) {}
     const history::History& history() const override { return player_.history(); }
     base::Status act(cluster::Intervention what) override {
-        return player_.actForClient(std::move(what));
+        return player_.actions().actForClient(std::move(what));
     }
 
 private:

@@ -69,7 +69,7 @@ void Session::tellFiles() {
 void Session::setReadsCommands(bool reads) {
     post([this, reads] {
         if (!player_) return;
-        if (player_->exercise())
+        if (player_->lesson().exercise())
             return Q_EMIT refused(tr("Not in this exercise: its settings stay as they are"));
         auto document = document::withSetting(player_->documentToKeep(), "kubelet.readsCommands",
                                               reads ? 1 : 0);
@@ -80,7 +80,7 @@ void Session::setReadsCommands(bool reads) {
         take(openPlayer(*std::move(document), *configuration,
                         [](sim::Duration, sim::Duration) { return true; }));
         file_ = std::move(file);
-        player_->setChanged();
+        player_->editor().setChanged();
         player_->play(); // The control plane needs a moment to come up from a saved state.
         showAtOnce();
     });

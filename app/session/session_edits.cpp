@@ -16,7 +16,7 @@ void Session::showAtOnce() {
 }
 
 void Session::tellEditAnswers(bool giveUp) {
-    const std::vector<views::EditAnswer> answers = player_->takeEditAnswers(giveUp);
+    const std::vector<views::EditAnswer> answers = player_->actions().takeEditAnswers(giveUp);
     if (!answers.empty()) showAtOnce();
     for (const views::EditAnswer& one : answers) Q_EMIT editAnswered(one);
 }
@@ -29,7 +29,7 @@ void Session::edit(cluster::EditObjects what) {
             Q_EMIT editAnswered({.message = tr("No cluster is open.")});
             return;
         }
-        answer(player_->edit(std::move(what)));
+        answer(player_->actions().edit(std::move(what)));
         tellEditAnswers();
     });
 }
@@ -44,56 +44,57 @@ void Session::setBuilding(bool building) {
 
 void Session::moveCards(std::vector<CardPlace> cards) {
     post([this, cards = std::move(cards)] {
-        if (player_) player_->moveCards(cards), dirty_ = true;
+        if (player_) player_->editor().moveCards(cards), dirty_ = true;
     });
 }
 
 void Session::keepPlaces(std::map<std::string, diagram::Point> places) {
     post([this, places = std::move(places)] {
-        if (player_) player_->keepPlaces(places), dirty_ = true;
+        if (player_) player_->editor().keepPlaces(places), dirty_ = true;
     });
 }
 
 void Session::setNotes(std::vector<diagram::Note> notes, const QString& what) {
     post([this, notes = std::move(notes), what]() mutable {
-        if (player_) answer(player_->setNotes(std::move(notes), what.toStdString()));
+        if (player_) answer(player_->editor().setNotes(std::move(notes), what));
     });
 }
 
 void Session::setGroupBy(std::string label) {
     post([this, label = std::move(label)] {
-        if (player_) player_->setGroupBy(label), dirty_ = true;
+        if (player_) player_->editor().setGroupBy(label), dirty_ = true;
     });
 }
 
 void Session::setFleetLabels(diagram::FleetLabels labels) {
     post([this, labels = std::move(labels)] {
-        if (player_) player_->setFleetLabels(labels), dirty_ = true;
+        if (player_) player_->editor().setFleetLabels(labels), dirty_ = true;
     });
 }
 
 void Session::actTogether(std::vector<cluster::Intervention> acts) {
     post([this, acts = std::move(acts), at = displayed()]() mutable {
         if (player_)
-            answer(player_->actTogether(std::move(acts), at.value_or(player_->displayed())));
+            answer(
+                player_->actions().actTogether(std::move(acts), at.value_or(player_->displayed())));
     });
 }
 
 void Session::undo() {
     post([this] {
-        if (player_) answer(player_->undo()), showAtOnce();
+        if (player_) answer(player_->actions().undo()), showAtOnce();
     });
 }
 
 void Session::redo() {
     post([this] {
-        if (player_) answer(player_->redo()), showAtOnce();
+        if (player_) answer(player_->actions().redo()), showAtOnce();
     });
 }
 
 void Session::undoTo(std::size_t done) {
     post([this, done] {
-        if (player_) answer(player_->undoTo(done)), showAtOnce();
+        if (player_) answer(player_->actions().undoTo(done)), showAtOnce();
     });
 }
 

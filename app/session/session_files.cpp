@@ -73,7 +73,7 @@ void Session::tellResumed(const Resumed& resumed) {
     if (resumed.redone)
         Q_EMIT told(tr("Another version of Maqueta saved this work, so the acts of its last branch "
                        "were done again. Its file stays as it is."));
-    if (!player_->exercise() && endsWithEdit(player_->history().journal()))
+    if (!player_->lesson().exercise() && endsWithEdit(player_->history().journal()))
         Q_EMIT openedWhileBuilding();
 }
 
@@ -107,12 +107,12 @@ void Session::openKept(const QString& path, const QString& before) {
             }
         }
         take(std::move(resumed.player));
-        player_->setChanged();
+        player_->editor().setChanged();
         // It is one copy or the other's at every moment.
         if (!copy_.isEmpty()) {
             std::error_code failed;
             std::filesystem::rename(path.toStdString(), copy_.toStdString(), failed);
-            if (!failed) autosaved_ = player_->changes();
+            if (!failed) autosaved_ = player_->editor().changes();
         }
         publish();
         Q_EMIT opened({}, true);
@@ -140,7 +140,8 @@ void Session::save(const QString& path, const Saving& how) {
             return;
         }
         // A program that is killed between the two never leaves a copy that is older than the file.
-        if (autosaved_ != 0 && autosaved_ != player_->changes() && !writeCopy()) dropCopy();
+        if (autosaved_ != 0 && autosaved_ != player_->editor().changes() && !writeCopy())
+            dropCopy();
         const base::Status status =
             platform::replaceFile(file, text, {.evenReadOnly = how.overReadOnly});
         if (!status) {
@@ -149,7 +150,7 @@ void Session::save(const QString& path, const Saving& how) {
         }
         dropCopy();
         file_ = SeenFile(path, text);
-        player_->saved();
+        player_->editor().saved();
         dirty_ = true;
         Q_EMIT saved(path);
         if (const auto warning = document::warningOfSave(document, file))
@@ -182,7 +183,8 @@ void Session::keepCopyAt(const QString& path) {
 
 void Session::autosave() {
     post([this] {
-        if (!player_ || !player_->changed() || player_->changes() == autosaved_) return;
+        if (!player_ || !player_->editor().changed() || player_->editor().changes() == autosaved_)
+            return;
         // A copy that cannot be written is no reason to disturb; the person's own file is
         // untouched.
         static_cast<void>(writeCopy());
@@ -191,7 +193,7 @@ void Session::autosave() {
 
 base::Status Session::writeCopy() {
     if (copy_.isEmpty()) return {};
-    const std::uint64_t changes = player_->changes();
+    const std::uint64_t changes = player_->editor().changes();
     const base::Status status = writeRecoveryCopy(copy_.toStdString(), player_->document());
     if (status) autosaved_ = changes;
     return status;

@@ -47,7 +47,7 @@ void Session::loadSnapshot(const QString& path, bool anyCluster) {
                     Q_EMIT snapshotForeign(path, views::errorText(own.error()));
                     return;
                 }
-        answer(player_->act(
+        answer(player_->actions().act(
             cluster::LoadSnapshot{.file = name,
                                   .content = std::make_shared<const std::string>(*std::move(bytes)),
                                   .anyCluster = anyCluster},

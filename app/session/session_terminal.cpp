@@ -10,10 +10,11 @@ void Session::command(const QString& line) {
     const auto perform = [this](cluster::Intervention what, sim::Time at) -> base::Status {
         // Some acts of the prompt are those of the board, and do not show that a terminal made
         // them.
-        if (const base::Status status = player_->permits(cluster::ExecInContainer{}); !status)
+        if (const base::Status status = player_->lesson().permits(cluster::ExecInContainer{});
+            !status)
             return base::Error{views::errorText(status.error()).toStdString()};
         if (at > player_->history().now()) player_->seek(at);
-        const Reply reply = player_->act(std::move(what), player_->displayed());
+        const Reply reply = player_->actions().act(std::move(what), player_->displayed());
         dirty_ = true;
         if (!reply.ok) return base::Error{reply.text, {}, 0, 0};
         answer(reply);

@@ -92,7 +92,7 @@ std::optional<Figure> picturesOf(document::Document document, const cluster::Int
     if (!configuration) return {};
     Player player(std::move(document), *configuration);
     player.play();
-    if (!player.act(act, player.displayed()).ok) return {};
+    if (!player.actions().act(act, player.displayed()).ok) return {};
     std::vector<double> taken;
     for (std::size_t i = 0; i < frames; ++i) {
         const double begin = busyMs();

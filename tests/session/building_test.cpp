@@ -31,8 +31,8 @@ class BuildingTest : public tests::PlayerStage {
         return {{{before, after}}};
     }
     static views::EditAnswer answerAtOnce(Player& player, const cluster::EditObjects& act) {
-        player.edit(act);
-        const std::vector<views::EditAnswer> answers = player.takeEditAnswers();
+        player.actions().edit(act);
+        const std::vector<views::EditAnswer> answers = player.actions().takeEditAnswers();
         return answers.size() == 1 ? answers.front()
                                    : views::EditAnswer{.message = "not one answer"};
     }
@@ -46,11 +46,11 @@ private Q_SLOTS:
         QCOMPARE(answer.object.text(), "ConfigMap default/a");
         QVERIFY(answerAtOnce(player, changed(player, "/spec/replicas", 1)).ok);
         QCOMPARE(player.moment()->undoText, "change the replicas of Deployment default/web");
-        player.undoTo(1);
+        player.actions().undoTo(1);
         QVERIFY(has(player, made));
-        player.undo();
+        player.actions().undo();
         QVERIFY(!has(player, made));
-        player.redo();
+        player.actions().redo();
         QVERIFY(has(player, made));
         QCOMPARE(player.moment()->branches.size(), 1U);
     }
@@ -84,23 +84,23 @@ private Q_SLOTS:
         QCOMPARE(answer.object.name, "web");
         QCOMPARE(answer.causes.front().pointer, pointer);
         QVERIFY(answerAtOnce(player, changed(player, "/spec/replicas", 3)).ok); // It has 3.
-        QVERIFY(player.moment()->edits.empty() && !player.changed());
+        QVERIFY(player.moment()->edits.empty() && !player.editor().changed());
         QCOMPARE(fingerprint(player), before);
     }
 
     void withoutTheApiTheAnswersComeLaterAndInOrder() {
         Player player = running();
         for (const char* machine : {"control-plane-1", "control-plane-2", "control-plane-3"})
-            player.act(powerCut(machine), player.displayed());
+            player.actions().act(powerCut(machine), player.displayed());
         player.seek(now(player) + sim::seconds(30));
         player.pause();
-        player.edit(fresh("ConfigMap", "a"));
-        player.edit({});
-        std::vector<views::EditAnswer> answers = player.takeEditAnswers();
+        player.actions().edit(fresh("ConfigMap", "a"));
+        player.actions().edit({});
+        std::vector<views::EditAnswer> answers = player.actions().takeEditAnswers();
         QVERIFY(answers.empty());
         for (int i = 0; i < 600 && answers.empty(); ++i) {
             player.tick(100);
-            answers = player.takeEditAnswers();
+            answers = player.actions().takeEditAnswers();
         }
         QCOMPARE(answers.size(), 2U);
         QVERIFY(!answers[0].ok && !answers[0].message.isEmpty());
@@ -113,12 +113,12 @@ private Q_SLOTS:
         Player player = running();
         player.setSpeed(diagram::Pacing::Story, 2);
         player.setBuilding(true);
-        for (int i = 0; i < 9; ++i) player.edit(fresh("Secret", "s" + std::to_string(i)));
+        for (int i = 0; i < 9; ++i) player.actions().edit(fresh("Secret", "s" + std::to_string(i)));
         player.play();
-        player.undo();
-        QVERIFY(!player.playing() && player.redo().ok && player.playing());
-        player.undo();
-        player.edit(fresh("Deployment", "hello"));
+        player.actions().undo();
+        QVERIFY(!player.playing() && player.actions().redo().ok && player.playing());
+        player.actions().undo();
+        player.actions().edit(fresh("Deployment", "hello"));
         QVERIFY(player.playing());
         play(player, 10'000, 100);
         QCOMPARE(player.moment()->frame.picture->deployments.front().available, 2);
@@ -129,29 +129,29 @@ private Q_SLOTS:
     void placesNotesAndGroupsAreUndoneWithTheActs() {
         Player player = running();
         const auto layout = [&] { return *player.moment()->frame.layout; };
-        player.keepPlaces({{web.text(), {10, 20}}, {"Service/default/s", {1, 2}}});
-        QVERIFY(player.moment()->edits.empty() && !player.changed());
-        player.moveCards({{web.text(), std::pair{30.0, 40.0}}, {"Service/default/s", {}}});
+        player.editor().keepPlaces({{web.text(), {10, 20}}, {"Service/default/s", {1, 2}}});
+        QVERIFY(player.moment()->edits.empty() && !player.editor().changed());
+        player.editor().moveCards({{web.text(), std::pair{30.0, 40.0}}, {"Service/default/s", {}}});
         QCOMPARE(player.moment()->undoText, "move 2 units");
-        QVERIFY(!player.setNotes({{.text = std::string(1001, 'x')}}, "add a note").ok);
-        QVERIFY(player.setNotes({{.id = 1, .from = {web.text()}}}, "add a note").ok);
+        QVERIFY(!player.editor().setNotes({{.text = std::string(1001, 'x')}}, "add a note").ok);
+        QVERIFY(player.editor().setNotes({{.id = 1, .from = {web.text()}}}, "add a note").ok);
 
         const auto graph = player.moment()->frame.application;
         QCOMPARE(answerAtOnce(player, *application::rename(*graph, web, "shop")).object.name,
                  "shop");
         QCOMPARE(layout().positions.at("Deployment/default/shop").x, 30.0);
         QCOMPARE(layout().notes.front().from.thing, "Deployment/default/shop");
-        player.setGroupBy("app");
+        player.editor().setGroupBy("app");
         QVERIFY(layout().positions.empty() && player.document().groupBy == "app");
 
-        QCOMPARE(player.undo().text, "Undone: group by app.");
-        player.undo();
+        QCOMPARE(player.actions().undo().text, "Undone: group by app.");
+        player.actions().undo();
         QCOMPARE(layout().positions.at(web.text()).x, 30.0);
         QCOMPARE(layout().notes.front().from.thing, web.text());
-        QCOMPARE(player.undo().text, "Undone: add a note.");
-        player.undo();
+        QCOMPARE(player.actions().undo().text, "Undone: add a note.");
+        player.actions().undo();
         QVERIFY(layout().notes.empty() && layout().positions.at(web.text()).x == 10);
-        player.undoTo(3);
+        player.actions().undoTo(3);
         QVERIFY(Player(player.document(), {}).moment()->frame.layout->notes == layout().notes);
     }
 

@@ -8,11 +8,12 @@ using namespace maqueta;
 class CaptionsTest : public tests::PlayerStage {
     Q_OBJECT
 
-    static app::Player lessonPlayer(const QString& id) {
+    static std::unique_ptr<app::Player> lessonPlayer(const QString& id) {
         const auto lesson = app::loadLesson(id.toStdString());
         const auto performance = lessons::perform(*lesson);
-        app::Player player(lessons::documentOf(*lesson, *performance), {});
-        player.startLesson(*lesson, *performance);
+        auto player = std::make_unique<app::Player>(lessons::documentOf(*lesson, *performance),
+                                                    cluster::Configuration{});
+        player->lesson().start(*lesson, *performance);
         return player;
     }
     static std::shared_ptr<const app::Moment> nextBeat(app::Player& player) {
@@ -25,16 +26,16 @@ private Q_SLOTS:
     void withoutAMajorityTheEssentialSentenceStays() {
         const QString essential = "Nothing can be changed now.";
         app::Player player = running();
-        QVERIFY(player.act(powerCut("control-plane-1"), player.displayed()).ok);
-        QVERIFY(player.act(powerCut("control-plane-2"), player.displayed()).ok);
+        QVERIFY(player.actions().act(powerCut("control-plane-1"), player.displayed()).ok);
+        QVERIFY(player.actions().act(powerCut("control-plane-2"), player.displayed()).ok);
         playUntil(player, at(200));
         QCOMPARE(player.moment()->frame.caption.bold, essential);
         QCOMPARE(player.moment()->frame.caption.rest, "The 3 pods keep running.");
-        QVERIFY(player.act(powerCut("worker-1"), player.displayed()).ok);
+        QVERIFY(player.actions().act(powerCut("worker-1"), player.displayed()).ok);
         playUntil(player, at(300));
         QCOMPARE(player.moment()->frame.caption.bold, essential);
         QCOMPARE(player.moment()->frame.caption.rest, "Pods that run keep running.");
-        QVERIFY(player.act(cluster::PowerOn{"control-plane-1"}, player.displayed()).ok);
+        QVERIFY(player.actions().act(cluster::PowerOn{"control-plane-1"}, player.displayed()).ok);
         playUntil(player, at(400));
         QVERIFY(player.moment()->frame.caption.bold != essential);
     }
@@ -43,7 +44,7 @@ private Q_SLOTS:
         app::Player player = running();
         const cluster::SetVisitors visitors{
             .name = "people", .to = "service/default/web", .perSecond = 1};
-        QVERIFY(player.act(visitors, player.displayed()).ok);
+        QVERIFY(player.actions().act(visitors, player.displayed()).ok);
         play(player, 1500, 50);
         QCOMPARE(player.moment()->frame.caption.bold, "Visitors come to web.");
         QCOMPARE(player.moment()->frame.caption.rest, "They send 1 request a second to its pods.");
@@ -54,11 +55,12 @@ private Q_SLOTS:
         const auto budget = base::Json::parse(R"({"apiVersion": "policy/v1",
             "kind": "PodDisruptionBudget", "metadata": {"name": "all"},
             "spec": {"maxUnavailable": 0, "selector": {}}})");
-        QVERIFY(player.act(cluster::ApplyObjects{{budget}, "all"}, player.displayed()).ok);
+        QVERIFY(
+            player.actions().act(cluster::ApplyObjects{{budget}, "all"}, player.displayed()).ok);
         playUntil(player, player.history().now() + sim::seconds(5));
         const cluster::Picture now = player.history().world().picture();
         const std::string node = now.machines[std::size_t(now.pods[0].machine)].spec.name;
-        QVERIFY(player.act(cluster::Drain{node}, player.displayed()).ok);
+        QVERIFY(player.actions().act(cluster::Drain{node}, player.displayed()).ok);
         playUntil(player, player.history().now() + sim::seconds(18));
         QCOMPARE(player.moment()->frame.caption.rest, "the budget all lets no more pods go.");
     }
@@ -67,7 +69,7 @@ private Q_SLOTS:
         app::Player player = running();
         player.setSpeed(diagram::Pacing::Clock, 1);
         const cluster::ScaleObject more{.name = "web", .replicas = 8};
-        QVERIFY(player.act(more, player.displayed()).ok);
+        QVERIFY(player.actions().act(more, player.displayed()).ok);
         playUntil(player, player.history().now() + sim::seconds(20));
         const auto moment = player.moment();
         QCOMPARE(moment->frame.picture->deployments[0].available, 8);
@@ -78,7 +80,7 @@ private Q_SLOTS:
     void anOldSentenceGivesWayToThePresent() {
         app::Player player = running();
         const cluster::ScaleObject fewer{.name = "web", .replicas = 1};
-        QVERIFY(player.act(fewer, player.displayed()).ok);
+        QVERIFY(player.actions().act(fewer, player.displayed()).ok);
         playUntil(player, at(200));
         QCOMPARE(player.moment()->frame.caption.bold, "The cluster is calm.");
         QCOMPARE(player.moment()->frame.caption.rest, "One pod is running.");
@@ -90,10 +92,11 @@ private Q_SLOTS:
                                {"kind", "ResourceQuota"},
                                {"metadata", {{"name", "few"}}},
                                {"spec", {{"hard", {{"pods", "3"}}}}}};
-        QVERIFY(player.act(cluster::ApplyObjects{{quota}, "quota"}, player.displayed()).ok);
+        QVERIFY(
+            player.actions().act(cluster::ApplyObjects{{quota}, "quota"}, player.displayed()).ok);
         playUntil(player, at(50));
         const cluster::SetImage update{.name = "web", .container = {}, .image = "web:v2"};
-        QVERIFY(player.act(update, player.displayed()).ok);
+        QVERIFY(player.actions().act(update, player.displayed()).ok);
         player.setSpeed(diagram::Pacing::Clock, 100);
         for (const double seconds : {655.0, 2500.0}) { // The deadline passes after 600 s.
             playUntil(player, at(seconds));
@@ -104,7 +107,8 @@ private Q_SLOTS:
     }
 
     void aFastLessonShortensOnlyToWholeSentences() {
-        app::Player player = lessonPlayer("scheduling");
+        const auto played = lessonPlayer("scheduling");
+        app::Player& player = *played;
         player.setSpeed(diagram::Pacing::Story, 4);
         int shortened = 0;
         for (int beat = 0; beat < 10; ++beat) {
@@ -117,7 +121,8 @@ private Q_SLOTS:
 
     void aRefusalIsToldAfterItsReason() {
         using cluster::Question;
-        app::Player player = lessonPlayer("service-without-pods");
+        const auto played = lessonPlayer("service-without-pods");
+        app::Player& player = *played;
         const auto picture = nextBeat(player)->frame.picture;
         const cluster::RequestLeg& leg = picture->request.at(0);
         QVERIFY(leg[Question::Where].given(picture->now));
@@ -128,7 +133,8 @@ private Q_SLOTS:
     }
 
     void theRequestOfTheFirstLessonCrossesTheNetwork() {
-        app::Player player = lessonPlayer("request");
+        const auto played = lessonPlayer("request");
+        app::Player& player = *played;
         for (int beat = 0; beat < 3; ++beat) nextBeat(player);
         const cluster::RequestLeg leg = nextBeat(player)->frame.picture->request.at(0);
         QVERIFY(!leg.toNode.empty() && leg.toNode != leg.node);

@@ -13,12 +13,12 @@ class EditsStory : public PlayerStage {
 private Q_SLOTS:
     void actingInThePastStartsABranchAndKeepsTheOldFuture() {
         Player player = running();
-        QVERIFY(player.act(powerCut(), player.displayed()).ok);
+        QVERIFY(player.actions().act(powerCut(), player.displayed()).ok);
         player.seek(at(100));
         const std::string future = fingerprint(player);
 
         player.seek(at(38));
-        const app::Reply answer = player.act(scale(5), player.displayed());
+        const app::Reply answer = player.actions().act(scale(5), player.displayed());
         QVERIFY(answer.ok);
         QCOMPARE(answer.text, std::string("branch 2 starts at 00:38; main is kept."));
         QCOMPARE(branch(player), std::string("branch 2"));
@@ -26,7 +26,7 @@ private Q_SLOTS:
         QVERIFY(alive(player, "worker-1"));
         QVERIFY(fingerprint(player) != future);
 
-        player.switchTo(0);
+        player.branches().switchTo(0);
         player.seek(at(100));
         QVERIFY(!alive(player, "worker-1"));
         QCOMPARE(fingerprint(player), future);
@@ -37,10 +37,10 @@ private Q_SLOTS:
         play(player, 1000, 16);
         const std::string before = fingerprint(player);
         const sim::Time done = now(player);
-        QVERIFY(player.act(powerCut(), player.displayed()).ok);
+        QVERIFY(player.actions().act(powerCut(), player.displayed()).ok);
         playUntil(player, done + sim::seconds(30));
 
-        const app::Reply answer = player.undo();
+        const app::Reply answer = player.actions().undo();
         QVERIFY(answer.ok);
         QCOMPARE(QString::fromStdString(answer.text),
                  QString("Back to %1, before: cut the power of worker-1.")
@@ -62,7 +62,7 @@ private Q_SLOTS:
             request.session = command;
             request.body =
                 std::make_shared<const base::Json>(base::Json{{"metadata", {{"name", name}}}});
-            QVERIFY(player.actForClient(std::move(request)).ok());
+            QVERIFY(player.actions().actForClient(std::move(request)).ok());
             playUntil(player, now(player) + sim::seconds(1));
         };
         const std::string before = fingerprint(player);
@@ -76,26 +76,26 @@ private Q_SLOTS:
                  QString("kubectl: create ConfigMap default/a, and 1 more"));
         QCOMPARE(QString::fromStdString(edits[1].text),
                  QString("kubectl: create ConfigMap default/c"));
-        QVERIFY(player.undo().ok);
+        QVERIFY(player.actions().undo().ok);
         QVERIFY(fingerprint(player) != before);
-        QVERIFY(player.undo().ok);
+        QVERIFY(player.actions().undo().ok);
         QCOMPARE(fingerprint(player), before);
-        QVERIFY(player.redo().ok);
+        QVERIFY(player.actions().redo().ok);
         QCOMPARE(player.history().journal().path().size(), acts + 2);
     }
 
     void redoPlaysTheActAgainAtItsOwnTime() {
         Player player = running();
         const sim::Time done = now(player);
-        QVERIFY(player.act(powerCut(), player.displayed()).ok);
+        QVERIFY(player.actions().act(powerCut(), player.displayed()).ok);
         player.seek(at(100));
         const std::string future = fingerprint(player);
         const std::size_t beats = player.history().beats().size();
-        QVERIFY(player.undo().ok);
+        QVERIFY(player.actions().undo().ok);
         player.seek(done + sim::seconds(5)); // looks around in the world without it
         QVERIFY(alive(player, "worker-1"));
 
-        QVERIFY(player.redo().ok);
+        QVERIFY(player.actions().redo().ok);
         QCOMPARE(player.history().journal().path().back()->at, done);
         QVERIFY(!alive(player, "worker-1"));
         player.seek(at(100));
@@ -106,39 +106,39 @@ private Q_SLOTS:
 
     void aMovedCardIsUndoneInPlace() {
         Player player = running();
-        QVERIFY(player.act(powerCut(), player.displayed()).ok);
+        QVERIFY(player.actions().act(powerCut(), player.displayed()).ok);
         playUntil(player, at(45));
         const sim::Time shown = now(player);
-        player.moveCards({{"worker-2", std::pair{100.0, 200.0}}});
-        QCOMPARE(player.undo().text, std::string("worker-2 is back in its place."));
+        player.editor().moveCards({{"worker-2", std::pair{100.0, 200.0}}});
+        QCOMPARE(player.actions().undo().text, std::string("worker-2 is back in its place."));
         QCOMPARE(now(player), shown);
         QVERIFY(player.document().layout.empty());
         // The list is one: the next undo takes the act back.
-        QVERIFY(player.undo().ok);
+        QVERIFY(player.actions().undo().ok);
         QVERIFY(alive(player, "worker-1"));
     }
 
     void undoingABranchsOnlyActShowsTheOneThatItGrewOutOf() {
         Player player = running();
-        QVERIFY(player.act(powerCut(), player.displayed()).ok);
+        QVERIFY(player.actions().act(powerCut(), player.displayed()).ok);
         player.seek(at(100));
         const double shown = player.moment()->shown;
         player.seek(at(38));
-        QVERIFY(player.act(scale(5), player.displayed()).ok);
-        QVERIFY(player.undo().ok);
+        QVERIFY(player.actions().act(scale(5), player.displayed()).ok);
+        QVERIFY(player.actions().undo().ok);
         QCOMPARE(branch(player), std::string("main"));
         QCOMPARE(now(player), at(38));
         QCOMPARE(player.moment()->shown, shown); // its future is there, as it was seen
 
-        QVERIFY(player.redo().ok);
+        QVERIFY(player.actions().redo().ok);
         QCOMPARE(branch(player), std::string("branch 2"));
         QCOMPARE(now(player), at(38));
         // Twice: the branch's act, then the one of main; and both again.
-        QVERIFY(player.undo().ok);
-        QVERIFY(player.undo().ok);
+        QVERIFY(player.actions().undo().ok);
+        QVERIFY(player.actions().undo().ok);
         QVERIFY(player.history().journal().path(0).size() == 1); // the shop is the beginning
-        QCOMPARE(player.undo().text, std::string());
-        QVERIFY(player.undoTo(2).ok);
+        QCOMPARE(player.actions().undo().text, std::string());
+        QVERIFY(player.actions().undoTo(2).ok);
         QCOMPARE(branch(player), std::string("branch 2"));
         const auto edits = player.moment()->edits;
         QCOMPARE(edits.size(), std::size_t{2});
@@ -150,41 +150,41 @@ private Q_SLOTS:
     void branchesAreNamedSwitchedAndDeleted() {
         Player player = running();
         player.seek(at(60));
-        QVERIFY(player.act(powerCut(), player.displayed()).ok);
+        QVERIFY(player.actions().act(powerCut(), player.displayed()).ok);
         player.seek(at(45));
         QCOMPARE(player.moment()->fork, std::string("branch 2"));
-        QVERIFY(player.act(scale(5), player.displayed()).ok);
+        QVERIFY(player.actions().act(scale(5), player.displayed()).ok);
         player.seek(at(50));
         const double otherShown = player.moment()->shown;
         const std::string five = fingerprint(player);
-        player.renameBranch(1, "five of them");
+        player.branches().rename(1, "five of them");
         QCOMPARE(player.moment()->branch, std::string("five of them"));
-        QVERIFY(!player.removeBranch(1).ok); // it is shown
-        QVERIFY(player.switchTo(0).ok);
+        QVERIFY(!player.branches().remove(1).ok); // it is shown
+        QVERIFY(player.branches().switchTo(0).ok);
         QCOMPARE(now(player), at(50));
-        QVERIFY(!player.removeBranch(0).ok);
+        QVERIFY(!player.branches().remove(0).ok);
         QVERIFY(fingerprint(player) != five);
 
-        QVERIFY(player.switchTo(1).ok);
+        QVERIFY(player.branches().switchTo(1).ok);
         QCOMPARE(fingerprint(player), five);
         QCOMPARE(player.moment()->shown, otherShown);
-        QVERIFY(player.switchTo(0).ok);
-        QVERIFY(player.removeBranch(1).ok);
+        QVERIFY(player.branches().switchTo(0).ok);
+        QVERIFY(player.branches().remove(1).ok);
         QCOMPARE(player.moment()->branches.size(), std::size_t{1});
         QCOMPARE(player.moment()->edits.size(), std::size_t{1});
     }
 
     void twoBranchesAreComparedInStep() {
         Player player = running();
-        QVERIFY(player.act(powerCut(), player.displayed()).ok);
+        QVERIFY(player.actions().act(powerCut(), player.displayed()).ok);
         player.seek(at(100));
         const std::string there = fingerprint(player);
         const auto dark = player.moment()->frame.picture;
         player.seek(at(38));
-        QVERIFY(player.act(scale(5), player.displayed()).ok);
+        QVERIFY(player.actions().act(scale(5), player.displayed()).ok);
         player.seek(at(70));
         QVERIFY(!player.moment()->comparison);
-        QVERIFY(player.compareWith(0).ok);
+        QVERIFY(player.branches().compareWith(0).ok);
         for (const double seconds : {70.0, 100.0, 45.0, 30.0}) {
             player.seek(at(seconds));
             const auto moment = player.moment();
@@ -205,7 +205,7 @@ private Q_SLOTS:
         // It is the branch itself, not something like it.
         player.seek(at(100));
         QCOMPARE(player.moment()->comparison->frame.picture->etcdRevision, dark->etcdRevision);
-        QVERIFY(player.switchTo(0).ok);
+        QVERIFY(player.branches().switchTo(0).ok);
         QVERIFY(!player.moment()->comparison);
         player.seek(at(100));
         QCOMPARE(fingerprint(player), there);
@@ -213,16 +213,17 @@ private Q_SLOTS:
 
     void twoBranchesShareOneMemoryBudget() {
         Player player = running();
-        QVERIFY(player.act(powerCut(), player.displayed()).ok);
+        QVERIFY(player.actions().act(powerCut(), player.displayed()).ok);
         player.seek(at(600));
         player.seek(at(38));
-        QVERIFY(player.act(scale(5), player.displayed()).ok);
+        QVERIFY(player.actions().act(scale(5), player.displayed()).ok);
         player.seek(at(3600));
         constexpr std::size_t budget = std::size_t{16} << 20;
-        QVERIFY2(player.memoryUsed() > budget, std::to_string(player.memoryUsed()).c_str());
-        player.setMemoryBudget(budget);
-        QVERIFY(player.memoryUsed() <= budget);
-        QVERIFY(player.compareWith(0).ok);
+        QVERIFY2(player.branches().memoryUsed() > budget,
+                 std::to_string(player.branches().memoryUsed()).c_str());
+        player.branches().setMemoryBudget(budget);
+        QVERIFY(player.branches().memoryUsed() <= budget);
+        QVERIFY(player.branches().compareWith(0).ok);
         player.moment();
         player.seek(at(3900));
         QVERIFY(player.moment()->memoryUsed <= budget);
@@ -233,21 +234,21 @@ private Q_SLOTS:
     void aBranchOfAnOpenedDocumentIsFilmedWhenItIsShown() {
         Player player = running();
         player.seek(at(60));
-        QVERIFY(player.act(powerCut(), player.displayed()).ok);
+        QVERIFY(player.actions().act(powerCut(), player.displayed()).ok);
         player.seek(at(80));
         const std::string future = fingerprint(player);
         player.seek(at(45));
-        QVERIFY(player.act(scale(5), player.displayed()).ok);
+        QVERIFY(player.actions().act(scale(5), player.displayed()).ok);
         player.seek(at(70));
 
         Player opened(player.document(), {});
         QCOMPARE(fingerprint(opened), fingerprint(player));
-        QVERIFY(opened.switchTo(0).ok);
+        QVERIFY(opened.branches().switchTo(0).ok);
         QCOMPARE(now(opened), at(60)); // as far as its acts go
         opened.seek(at(80));
         QCOMPARE(fingerprint(opened), future);
         QCOMPARE(opened.history().beats().size(), [&] {
-            player.switchTo(0);
+            player.branches().switchTo(0);
             player.seek(at(80));
             return player.history().beats().size();
         }());
@@ -256,7 +257,8 @@ private Q_SLOTS:
     void aRefusedActLeavesNoMark() {
         Player player = running();
         const std::string before = fingerprint(player);
-        const app::Reply answer = player.act(cluster::PowerOff{"worker-9"}, player.displayed());
+        const app::Reply answer =
+            player.actions().act(cluster::PowerOff{"worker-9"}, player.displayed());
         QVERIFY(!answer.ok);
         QVERIFY(!answer.text.empty());
         QCOMPARE(fingerprint(player), before);
@@ -267,7 +269,7 @@ private Q_SLOTS:
     // While the film stands still a hand's act runs until its sentence is said, and no farther.
     void whatIsDonePausedIsTold() {
         Player player = running();
-        QVERIFY(player.act(powerCut("worker-1"), player.displayed()).ok);
+        QVERIFY(player.actions().act(powerCut("worker-1"), player.displayed()).ok);
         const auto standsStill = [&] {
             for (int ticks = 0; player.tick(16); ++ticks)
                 if (ticks > 1000) return false;
@@ -278,13 +280,13 @@ private Q_SLOTS:
         QVERIFY2(player.moment()->frame.caption.bold.startsWith(QLatin1String("worker-1")),
                  qPrintable(player.moment()->frame.caption.bold));
         // At that very moment another one: nothing has happened in between.
-        QVERIFY(player.act(powerCut("worker-2"), player.displayed()).ok);
+        QVERIFY(player.actions().act(powerCut("worker-2"), player.displayed()).ok);
         QVERIFY(standsStill());
         QVERIFY2(player.moment()->frame.caption.bold.startsWith(QLatin1String("worker-2")),
                  qPrintable(player.moment()->frame.caption.bold));
         QCOMPARE(now(player), acted);
         // What is asked of the API is told as it sets out.
-        QVERIFY(player.act(scale(5), player.displayed()).ok);
+        QVERIFY(player.actions().act(scale(5), player.displayed()).ok);
         QVERIFY(standsStill());
         QVERIFY2(player.moment()->frame.caption.bold.contains(QLatin1String("web")),
                  qPrintable(player.moment()->frame.caption.bold));

@@ -23,7 +23,7 @@ class FilmStory : public PlayerStage {
     // Three pods run, and somebody wants none.
     static document::Document emptied() {
         Player player = running();
-        [&] { QVERIFY(player.act(scale(0), player.displayed()).ok); }();
+        [&] { QVERIFY(player.actions().act(scale(0), player.displayed()).ok); }();
         return player.document();
     }
     static views::PictureOptions aPod(const Player& player) {

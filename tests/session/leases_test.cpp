@@ -154,17 +154,17 @@ private Q_SLOTS:
         client.leadFor(20);
         const std::string before = fingerprint(player);
         const sim::Time done = now(player);
-        QVERIFY(player.act(scale(4), player.displayed()).ok);
+        QVERIFY(player.actions().act(scale(4), player.displayed()).ok);
         client.leadFor(80);
         const sim::Time end = now(player);
         const std::string future = fingerprint(player);
         QVERIFY(std::holds_alternative<cluster::ClientRequest>(
             player.history().journal().path().back()->what));
-        QVERIFY(player.undo().ok);
+        QVERIFY(player.actions().undo().ok);
         QCOMPARE(fingerprint(player), before);
         client.jumped();
         client.leadFor(4);
-        QVERIFY(player.redo().ok);
+        QVERIFY(player.actions().redo().ok);
         QCOMPARE(now(player), done);
         player.seek(end);
         QCOMPARE(fingerprint(player), future);
@@ -179,7 +179,7 @@ private Q_SLOTS:
             player.seek(at(50));
             const qsizetype before = sentences(player).size();
             player.play();
-            player.act(powerCut(), player.displayed());
+            player.actions().act(powerCut(), player.displayed());
             while (now(player) < at(200) && !QTest::currentTestFailed()) {
                 if (withClient)
                     client.leadFor(2);

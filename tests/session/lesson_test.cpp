@@ -29,7 +29,7 @@ class LessonPlayed : public QObject {
         out.player =
             std::make_unique<Player>(lessons::documentOf(*lesson, *performance),
                                      *cluster::configured(lesson->stage.cluster.settings.values));
-        out.player->startLesson(*lesson, *performance);
+        out.player->lesson().start(*lesson, *performance);
         return out;
     }
     // Ticks until the condition holds, passing questions over; wall milliseconds, or -1.
@@ -164,7 +164,7 @@ private Q_SLOTS:
         const views::LessonQuestion question = player.moment()->lesson.question;
         QCOMPARE(question.answers.size(), 3);
         QCOMPARE(question.answers[1].part.machine, QStringLiteral("worker-2"));
-        player.answer(0);
+        player.lesson().answer(0);
         player.tick(16);
         QVERIFY(!player.moment()->lesson.right);
         QVERIFY(player.moment()->lesson.verdict.contains(QStringLiteral("worker-2")));
@@ -180,7 +180,7 @@ private Q_SLOTS:
         Player& player = *played.player;
         QVERIFY(playUntil(player, beat(2)) >= 0);
         QVERIFY(player.moment()->undoText.empty());
-        QVERIFY(player.act(cluster::PowerOn{"worker-4"}, player.displayed()).ok);
+        QVERIFY(player.actions().act(cluster::PowerOn{"worker-4"}, player.displayed()).ok);
         auto moment = player.moment();
         QVERIFY(moment->lesson.id.isEmpty());
         QVERIFY(moment->frame.focus.isEmpty());
@@ -191,8 +191,8 @@ private Q_SLOTS:
         QCOMPARE(path.size(), played.performance.stageActs + 2);
         QVERIFY(std::holds_alternative<cluster::PowerOn>(path.back()->what));
         // The script's own act can be taken back, too.
-        QVERIFY(player.undo().ok);
-        QVERIFY(player.undo().ok);
+        QVERIFY(player.actions().undo().ok);
+        QVERIFY(player.actions().undo().ok);
         QVERIFY(player.history().world().picture().machine("worker-4")->on);
         QVERIFY(player.moment()->undoText.empty());
     }

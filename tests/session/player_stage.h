@@ -18,9 +18,7 @@ protected:
         return document;
     }
     static Player running() {
-        Player player(cluster(), {});
-        player.prepare({Story::deployment("web", 3, "100m", "64Mi")}, "web", at(40));
-        return player;
+        return Player(cluster(), {Story::deployment("web", 3, "100m", "64Mi")}, "web", at(40));
     }
     static constexpr sim::Time at(double seconds) {
         return sim::Time{static_cast<std::int64_t>(seconds * 1e9)};

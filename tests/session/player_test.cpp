@@ -37,12 +37,12 @@ private Q_SLOTS:
         QFETCH(double, tickMs);
         QFETCH(int, ticksAFrame);
         Player reference = running();
-        QVERIFY(reference.act(powerCut(), reference.displayed()).ok);
+        QVERIFY(reference.actions().act(powerCut(), reference.displayed()).ok);
         play(reference, 8000, 16);
         reference.seek(at(90));
 
         Player other = running();
-        QVERIFY(other.act(powerCut(), other.displayed()).ok);
+        QVERIFY(other.actions().act(powerCut(), other.displayed()).ok);
         play(other, 8000, tickMs, ticksAFrame);
         other.seek(at(90));
         QCOMPARE(fingerprint(other), fingerprint(reference));
@@ -55,7 +55,7 @@ private Q_SLOTS:
         const app::Displayed seen = player.displayed();
         play(player, 300, 16); // the picture went on while the act was on its way
         QVERIFY(now(player) > seen.at);
-        QVERIFY(player.act(powerCut(), seen).ok);
+        QVERIFY(player.actions().act(powerCut(), seen).ok);
         const auto path = player.history().journal().path();
         QCOMPARE(path.back()->at, seen.at);
         // Nothing had been done in between: no branch was needed.
@@ -67,7 +67,7 @@ private Q_SLOTS:
         play(player, 1000, 16);
         const sim::Time shown = now(player);
         QVERIFY(player.moment()->frame.film->simulatedEnd() > shown);
-        QVERIFY(player.act(powerCut(), player.displayed()).ok);
+        QVERIFY(player.actions().act(powerCut(), player.displayed()).ok);
         player.seek(at(100));
 
         // The same act without anybody having looked ahead.
@@ -83,7 +83,7 @@ private Q_SLOTS:
 
     void scrubbingWhilePlayingAlwaysShowsOneMoment() {
         Player player = running();
-        QVERIFY(player.act(powerCut(), player.displayed()).ok);
+        QVERIFY(player.actions().act(powerCut(), player.displayed()).ok);
         playUntil(player, at(60));
         player.play();
         const double end = player.moment()->shown;
@@ -112,10 +112,10 @@ private Q_SLOTS:
 
     void savedAndOpenedItIsTheSameMoment() {
         Player player = running();
-        QVERIFY(player.act(powerCut(), player.displayed()).ok);
+        QVERIFY(player.actions().act(powerCut(), player.displayed()).ok);
         player.seek(at(70));
-        QVERIFY(player.act(scale(4), player.displayed()).ok);
-        player.moveCards({{"worker-2", std::pair{10.0, 20.0}}});
+        QVERIFY(player.actions().act(scale(4), player.displayed()).ok);
+        player.editor().moveCards({{"worker-2", std::pair{10.0, 20.0}}});
         player.seek(at(90));
 
         const QTemporaryDir folder;
@@ -172,7 +172,7 @@ private Q_SLOTS:
         auto expected =
             std::make_shared<expectations::Expectation>(expectations::readExpectation(f));
         Player player = running();
-        QVERIFY(player.act(powerCut(), player.displayed()).ok);
+        QVERIFY(player.actions().act(powerCut(), player.displayed()).ok);
         const sim::Time cut = now(player);
         player.runUntil({.kind = app::Goal::Kind::Holds, .expected = expected});
         ticksToRun(player);
@@ -186,7 +186,7 @@ private Q_SLOTS:
 
     void runUntilANodeIsNotReadyStopsAtThatBeat() {
         Player player = running();
-        QVERIFY(player.act(powerCut(), player.displayed()).ok);
+        QVERIFY(player.actions().act(powerCut(), player.displayed()).ok);
         const sim::Time cut = now(player);
         player.runUntil({.kind = app::Goal::Kind::NodeNotReady});
         ticksToRun(player);
@@ -214,7 +214,7 @@ private Q_SLOTS:
 
     void runUntilTheSelectedThingChanges() {
         Player player = running();
-        QVERIFY(player.act(scale(4), player.displayed()).ok);
+        QVERIFY(player.actions().act(scale(4), player.displayed()).ok);
         const views::Part part = views::objectPart("Deployment", "default", "web");
         player.runUntil({.kind = app::Goal::Kind::PartChanges, .part = part});
         ticksToRun(player);

@@ -81,8 +81,8 @@ private Q_SLOTS:
     void aDecisionOfAnotherVersionKeepsItsTotals() {
         document::Document made;
         made.topology = cluster::makeTopology(1, 3);
-        app::Player player(made, {});
-        player.prepare({Story::deployment("web", 4, "300m", "1Gi")}, "web", {sim::seconds(40).ns});
+        app::Player player(made, {Story::deployment("web", 4, "300m", "1Gi")}, "web",
+                           {sim::seconds(40).ns});
         base::Json saved = base::Json::parse(document::toText(player.documentToKeep()));
         saved["model"] = saved["model"].get<int>() - 1;
         const auto older = document::fromJson(saved, "older.maqueta");

@@ -16,11 +16,11 @@ class RecordedStory : public PlayerStage {
     static Player reopened() {
         Player player = running();
         player.seek(at(90));
-        player.act(powerCut(), player.displayed());
+        player.actions().act(powerCut(), player.displayed());
         player.seek(at(95));
         player.scrub(player.history().journal().path().empty() ? 0 : player.displayed().movie / 2);
         player.seek(at(60));
-        player.act(scale(5), player.displayed());
+        player.actions().act(scale(5), player.displayed());
         player.seek(at(70));
         const auto document = tests::fromOtherModel(player.documentToKeep());
         if (!document) qFatal("%s", document.error().text().c_str());
@@ -49,22 +49,22 @@ private Q_SLOTS:
     void anActInTheRecordingHappensWhereTheRunBegins() {
         Player player = reopened();
         player.scrub(player.shown() / 2);
-        QVERIFY(player.act(scale(2), player.displayed()).ok);
+        QVERIFY(player.actions().act(scale(2), player.displayed()).ok);
         QCOMPARE(player.history().journal().path().back()->at, at(70));
         QVERIFY(!player.moment()->recorded);
-        QVERIFY(player.undo().ok);
+        QVERIFY(player.actions().undo().ok);
         QCOMPARE(now(player), at(70));
-        QVERIFY(player.undo().text.empty()); // nothing is left to undo
+        QVERIFY(player.actions().undo().text.empty()); // nothing is left to undo
     }
 
     void theOtherBranchGoesOnFromItsEnd() {
         Player player = reopened();
-        QVERIFY(!player.compareWith(0).ok); // there is no picture of it at this moment
-        QVERIFY(player.switchTo(0).ok);
+        QVERIFY(!player.branches().compareWith(0).ok); // there is no picture of it at this moment
+        QVERIFY(player.branches().switchTo(0).ok);
         QVERIFY(now(player) >= at(90));
         QVERIFY(!alive(player, "worker-1"));
         QVERIFY(!player.moment()->captions->empty());
-        QVERIFY(player.switchTo(1).ok);
+        QVERIFY(player.branches().switchTo(1).ok);
         QVERIFY(alive(player, "worker-1"));
     }
 };

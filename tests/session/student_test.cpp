@@ -30,7 +30,7 @@ class StudentAtWork : public QObject {
     }
     static std::unique_ptr<Player> atTurn(const lessons::Lesson& lesson) {
         auto player = *app::lessonPlayer(lesson, patiently());
-        player->skipToTurn();
+        player->lesson().skipToTurn();
         player->pause();
         return player;
     }
@@ -38,8 +38,8 @@ class StudentAtWork : public QObject {
         player.seek(player.history().now() + sim::seconds(seconds));
     }
     static app::Reply scale(Player& player, int replicas) {
-        return player.act(cluster::ScaleObject{.name = "web", .replicas = replicas},
-                          player.displayed());
+        return player.actions().act(cluster::ScaleObject{.name = "web", .replicas = replicas},
+                                    player.displayed());
     }
     // It waits for the trials.
     static views::ExerciseState stateOf(Player& player) {
@@ -83,7 +83,7 @@ private Q_SLOTS:
         QVERIFY(scale(*player, 3).text.starts_with("Not in this exercise yet"));
         bool told = false;
         for (int ticks = 0; ticks < 5000 && !player->moment()->exercise; ++ticks) {
-            player->answer(0);
+            player->lesson().answer(0);
             player->tick(50);
             told = told || player->moment()->frame.caption.beat == 1;
         }
@@ -94,7 +94,7 @@ private Q_SLOTS:
         wait(*player, 10);
         const std::vector<std::function<void()>> waysBack{
             [&] { player->scrub(-1); }, [&] { player->seek({}); }, [&] { player->stepBack(); },
-            [&] { player->stepEventBack(); }, [&] { player->undoTo(0); }};
+            [&] { player->stepEventBack(); }, [&] { player->actions().undoTo(0); }};
         for (const auto& back : waysBack) {
             back();
             const auto moment = player->moment();
@@ -112,7 +112,7 @@ private Q_SLOTS:
         const auto player = atTurn(lesson);
         const auto fault = document::interventionFromJson(base::Json::parse(
             R"({"act": "inject-fault", "fault": "slow-disk", "machine": "control-plane-1"})"));
-        QVERIFY(player->act(*fault, player->displayed()).ok);
+        QVERIFY(player->actions().act(*fault, player->displayed()).ok);
         wait(*player, 90);
         const auto moment = player->moment();
         QVERIFY(!moment->captions->empty() && !moment->frame.picture->faults.empty());
@@ -129,7 +129,8 @@ private Q_SLOTS:
             web["spec"]["template"]["spec"]["nodeSelector"] = {{"disk", "fast"}};
             base::Json service = lesson.stage.objects.back();
             service["spec"]["selector"] = {{"app", "wbe"}};
-            player->act(cluster::ApplyObjects{{web, service}, "faults"}, player->displayed());
+            player->actions().act(cluster::ApplyObjects{{web, service}, "faults"},
+                                  player->displayed());
             wait(*player, 20);
             const views::Frame frame = player->moment()->frame;
             std::string said;
@@ -169,16 +170,19 @@ private Q_SLOTS:
         const std::size_t acts = player->history().journal().pathLength();
         const std::string refusal = "Not in this exercise";
         QVERIFY(scale(*player, 3).text.starts_with(refusal));
-        QVERIFY(!player
-                     ->actTogether({cluster::SendRequest{}, cluster::PowerOff{"worker-1"}},
-                                   player->displayed())
+        QVERIFY(!player->actions()
+                     .actTogether({cluster::SendRequest{}, cluster::PowerOff{"worker-1"}},
+                                  player->displayed())
                      .ok);
+        QVERIFY(player->actions()
+                    .actForClient(cluster::ExecInContainer{})
+                    .error()
+                    .message.starts_with(refusal));
+        player->actions().edit({.edits = {{.after = lesson.stage.objects.front()}}});
         QVERIFY(
-            player->actForClient(cluster::ExecInContainer{}).error().message.starts_with(refusal));
-        player->edit({.edits = {{.after = lesson.stage.objects.front()}}});
-        QVERIFY(player->takeEditAnswers().at(0).message.toStdString().starts_with(refusal));
+            player->actions().takeEditAnswers().at(0).message.toStdString().starts_with(refusal));
         QCOMPARE(player->history().journal().pathLength(), acts);
-        QVERIFY(!player->changed());
+        QVERIFY(!player->editor().changed());
     }
 
     void theGoalsFollowTheCursorThroughBranchesAndUndo() {
@@ -190,7 +194,7 @@ private Q_SLOTS:
         wait(*player, 50);
         compareWithGrade(*player, lesson_, 2, 1);
 
-        QVERIFY(!player->goBackBefore(0).text.empty());
+        QVERIFY(!player->lesson().goBackBefore(0).text.empty());
         QCOMPARE(player->history().now().ns, (player->begin() + sim::seconds(3)).ns);
         compareWithGrade(*player, lesson_, 0, 0);
         scale(*player, 3);
@@ -199,14 +203,14 @@ private Q_SLOTS:
         wait(*player, -35);
         compareWithGrade(*player, lesson_, 1, 0);
         QVERIFY(stateOf(*player).goals[1].sign.part > 0);
-        player->undo();
+        player->actions().undo();
         wait(*player, 20);
         compareWithGrade(*player, lesson_, 0, 0);
 
-        player->switchTo(0);
+        player->branches().switchTo(0);
         wait(*player, 45);
         compareWithGrade(*player, lesson_, 2, 1);
-        player->startAgain();
+        player->lesson().startAgain();
         QCOMPARE(player->history().now().ns, player->begin().ns);
         wait(*player, 20);
         compareWithGrade(*player, lesson_, 0, 0);
@@ -233,9 +237,9 @@ private Q_SLOTS:
     void savedWorkOpensInItsExerciseAlsoFromAnotherModel() {
         const auto player = atTurn(lesson_);
         scale(*player, 3); // It has the very moment of the turn.
-        player->openHint();
-        player->openHint();
-        player->setStudent("Seat 3");
+        player->lesson().openHint();
+        player->lesson().openHint();
+        player->lesson().setStudent("Seat 3");
         wait(*player, 50);
         const views::ExerciseState before = stateOf(*player);
         QVERIFY(before.solved() && before.hints.size() == 1);
@@ -252,7 +256,7 @@ private Q_SLOTS:
         file["handIn"]["format"] = 99;
         const app::Resumed plain =
             app::resumedPlayer(*document::fromJson(file, "file"), {}, patiently());
-        QVERIFY(plain.whyPlain && !plain.player->exercise());
+        QVERIFY(plain.whyPlain && !plain.player->lesson().exercise());
         QVERIFY(plain.player->document().handIn == file["handIn"]);
     }
 };

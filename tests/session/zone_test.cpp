@@ -17,13 +17,14 @@ private Q_SLOTS:
     void aZoneLosesItsPowerInOneStep() {
         tests::Player player = running();
         const std::size_t before = player.moment()->edits.size();
-        QVERIFY(player.actTogether({powerCut("worker-1"), powerCut("worker-2")}, player.displayed())
+        QVERIFY(player.actions()
+                    .actTogether({powerCut("worker-1"), powerCut("worker-2")}, player.displayed())
                     .ok);
         QCOMPARE(withoutPower(player), 2);
         QCOMPARE(player.moment()->edits.size(), before + 1);
-        player.undo();
+        player.actions().undo();
         QCOMPARE(withoutPower(player), 0);
-        player.redo();
+        player.actions().redo();
         QCOMPARE(withoutPower(player), 2);
     }
 
@@ -31,10 +32,10 @@ private Q_SLOTS:
         tests::Player player = running();
         QVERIFY(!document::toJson(player.document()).contains("nodeRows"));
         const diagram::FleetLabels chosen{"disk", "team"};
-        player.setFleetLabels(chosen);
+        player.editor().setFleetLabels(chosen);
         QVERIFY(player.moment()->frame.options().fleet == chosen);
         QVERIFY(document::fromJson(document::toJson(player.document()), "a")->fleet == chosen);
-        QCOMPARE(player.undo().text, "Undone: group the nodes anew.");
+        QCOMPARE(player.actions().undo().text, "Undone: group the nodes anew.");
         QVERIFY(player.moment()->frame.options().fleet == diagram::FleetLabels{});
     }
 };

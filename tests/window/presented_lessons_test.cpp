@@ -76,7 +76,7 @@ private Q_SLOTS:
         const auto performance = lessons::perform(*lesson);
         QVERIFY(performance.ok());
         app::Player player(lessons::documentOf(*lesson, *performance), {});
-        player.startLesson(*lesson, *performance);
+        player.lesson().start(*lesson, *performance);
         for (int steps = 0; steps < 40 && !player.moment()->lesson.finished; ++steps) {
             player.stepForward();
             for (int ticks = 1; ticks < 5000 && !player.moment()->rests; ++ticks) {

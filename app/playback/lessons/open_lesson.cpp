@@ -60,7 +60,7 @@ lessonPlayer(const lessons::Lesson& lesson, lessons::Performance performance, co
                         : sim::Time{};
     auto player =
         openPlayer(lessons::documentOf(lesson, performance), *configuration, how.progress, begin);
-    if (player) player->startLesson(lesson, std::move(performance));
+    if (player) player->lesson().start(lesson, std::move(performance));
     return player;
 }
 
@@ -97,7 +97,8 @@ Resumed resumedPlayer(document::Document document, const cluster::Configuration&
         handIn->hints = grade.hints;
         out = {openPlayer(std::move(document), *ofReplay, how.progress, grade.turn), true};
     }
-    if (out.player && !out.player->resumeExercise(*std::move(handIn), how.progress)) return {};
+    if (out.player && !out.player->lesson().resumeExercise(*std::move(handIn), how.progress))
+        return {};
     out.sealed = sealed;
     return out;
 }

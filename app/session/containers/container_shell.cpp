@@ -53,7 +53,7 @@ ContainerShell::ContainerShell(Player& player, ShellWish wish) : wish_(std::move
     if (look.spec() != look.pod()->spec->containers.data()) command_ += " -c " + exec.container;
     command_ += " -- " + program;
     run_ = look.run().id;
-    if (const base::Status status = player.actForClient(exec); !status) {
+    if (const base::Status status = player.actions().actForClient(exec); !status) {
         screen_.notice = tr("No shell can be opened: %1.").arg(views::errorText(status.error()));
         return;
     }
@@ -74,11 +74,12 @@ const shell::Session* ContainerShell::sessionIn(const cluster::World& world) con
 
 base::Status ContainerShell::send(Player& player, std::string bytes,
                                   cluster::WriteToContainer::Then then) {
-    return player.actForClient(cluster::WriteToContainer{.ns = wish_.pod.ns.toStdString(),
-                                                         .pod = wish_.pod.name.toStdString(),
-                                                         .session = wish_.id.toStdString(),
-                                                         .bytes = std::move(bytes),
-                                                         .then = then});
+    return player.actions().actForClient(
+        cluster::WriteToContainer{.ns = wish_.pod.ns.toStdString(),
+                                  .pod = wish_.pod.name.toStdString(),
+                                  .session = wish_.id.toStdString(),
+                                  .bytes = std::move(bytes),
+                                  .then = then});
 }
 
 Reply ContainerShell::type(Player& player, std::string_view keys) {

@@ -172,7 +172,7 @@ void Recorder::readRun() {
     s.session.post([this, &session = s.session, desk = s.desk, back = wayBack(&s.session)] {
         if (!session.player_ || desk->player) return;
         const history::History& history = session.player_->history();
-        const std::tuple key(session.player_->changes(), history.journal().current(),
+        const std::tuple key(session.player_->editor().changes(), history.journal().current(),
                              history.journal().pathLength());
         if (!desk->footage || std::exchange(desk->footageOf, key) != key) {
             lessons::Footage footage = lessons::footageOf(session.player_->document());
@@ -319,7 +319,7 @@ void Recorder::tryAsStudent() {
                 Q_EMIT failed(views::errorText(why));
             });
         // The recording's copy must outlast the try, so the session forgets where that is.
-        if (session.player_->changed()) static_cast<void>(session.writeCopy());
+        if (session.player_->editor().changed()) static_cast<void>(session.writeCopy());
         session.tellEditAnswers(true);
         desk->copy = std::exchange(session.copy_, {});
         desk->autosaved = std::exchange(session.autosaved_, 0);
@@ -341,7 +341,7 @@ void Recorder::backToRecording() {
         session.copy_ = desk->copy;
         session.autosaved_ = desk->autosaved;
         session.file_ = desk->file;
-        session.player_->languageChanged();
+        session.player_->moments().languageChanged();
         session.publish();
     });
     Q_EMIT activeChanged();

@@ -54,31 +54,31 @@ void Session::openRun(document::Document document, sim::Time begin) {
 
 void Session::setRecording(base::Json recording) {
     post([this, recording = std::move(recording)]() mutable {
-        if (player_) player_->setRecording(std::move(recording)), dirty_ = true;
+        if (player_) player_->editor().setRecording(std::move(recording)), dirty_ = true;
     });
 }
 
 void Session::skipToTurn() {
     post([this] {
-        if (player_) player_->skipToTurn(), dirty_ = true;
+        if (player_) player_->lesson().skipToTurn(), dirty_ = true;
     });
 }
 
 void Session::openHint() {
     post([this] {
-        if (player_) player_->openHint(), dirty_ = true;
+        if (player_) player_->lesson().openHint(), dirty_ = true;
     });
 }
 
 void Session::startAgain() {
     post([this] {
-        if (player_) answer(player_->startAgain());
+        if (player_) answer(player_->lesson().startAgain());
     });
 }
 
 void Session::goBackBefore(std::size_t rule) {
     post([this, rule] {
-        if (player_) answer(player_->goBackBefore(rule));
+        if (player_) answer(player_->lesson().goBackBefore(rule));
     });
 }
 
@@ -92,8 +92,8 @@ void Session::askFailedCopy(std::size_t goal) {
 
 void Session::handIn(const QString& path, const QString& name) {
     post([this, path, name] {
-        if (!player_ || !player_->exercise()) return;
-        player_->setStudent(name.toStdString());
+        if (!player_ || !player_->lesson().exercise()) return;
+        player_->lesson().setStudent(name.toStdString());
         document::Document work = player_->documentToKeep();
         lessons::seal(work);
         const std::string file = path.toStdString();
@@ -101,7 +101,7 @@ void Session::handIn(const QString& path, const QString& name) {
         const base::Status written = text ? platform::replaceFile(file, *text) : text.error();
         if (!written) return Q_EMIT saveFailed(path, views::errorText(written.error()));
         dropCopy();
-        player_->saved();
+        player_->editor().saved();
         dirty_ = true;
         Q_EMIT handedIn(path);
     });

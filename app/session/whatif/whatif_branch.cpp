@@ -57,13 +57,14 @@ bool WhatIfBranch::isSpoiled() const {
 }
 
 void WhatIfBranch::remove(std::uint32_t branch) {
-    static_cast<void>(player_.removeBranch(branch)); // It stays when another has grown out of it.
+    static_cast<void>(
+        player_.branches().remove(branch)); // It stays when another has grown out of it.
 }
 
 void WhatIfBranch::make(const whatif::Answer& answer, std::string name) {
     if (answer.acts.empty()) return;
     const history::Journal& journal = player_.history().journal();
-    player_.visit(journal.current(), answer.began);
+    player_.branches().visit(journal.current(), answer.began);
     // A document that was opened may have the same what-if from an earlier day.
     for (auto i = static_cast<std::uint32_t>(journal.branches().size()); i-- > 1;)
         if (const history::Branch& old = journal.branches()[i];
@@ -75,7 +76,8 @@ void WhatIfBranch::make(const whatif::Answer& answer, std::string name) {
     acts_ = acts.size();
     name_ = std::move(name);
     rate_ = rateToWatch(answer.ended - answer.struck);
-    firstAct_ = journal.branches()[player_.addBranch(name_, std::move(acts))].acts.front().number;
+    firstAct_ =
+        journal.branches()[player_.branches().add(name_, std::move(acts))].acts.front().number;
     showAt(answer.ended);
 }
 
@@ -98,7 +100,7 @@ void WhatIfBranch::leave() {
 void WhatIfBranch::showToday() {
     if (leadsThroughIt()) {
         const history::Branch& branch = player_.history().journal().branches()[*find()];
-        player_.visit(branch.parent, branch.forkedAt);
+        player_.branches().visit(branch.parent, branch.forkedAt);
     }
     restoreSpeed();
 }
@@ -117,7 +119,7 @@ void WhatIfBranch::showAt(sim::Time at) {
     if (!own) return;
     const bool enters = !isShown();
     if (enters && !speedOfToday_) speedOfToday_ = player_.speed();
-    player_.visit(*own, at);
+    player_.branches().visit(*own, at);
     if (enters) player_.setSpeed(diagram::Pacing::Clock, rate_);
 }
 

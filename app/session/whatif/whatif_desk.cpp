@@ -69,12 +69,12 @@ bool WhatIfDesk::forget() {
     afterwards_.reset();
     marksAfterwards_.reset();
     end_.reset();
-    return !player_.exercise();
+    return !player_.lesson().exercise();
 }
 
 void WhatIfDesk::takeToday() {
     branch_.drop();
-    player_.holdForQuestion();
+    player_.actions().hold();
     today_ = player_.history().world();
     askedAfter_ = branch_.actsOfToday();
 }
@@ -123,7 +123,7 @@ void WhatIfDesk::startFit(const cluster::World& world) {
 }
 
 void WhatIfDesk::search() {
-    if (player_.exercise()) return;
+    if (player_.lesson().exercise()) return;
     if (!answered()) branch_.showToday();
     known_.spots.reset();
     searchedAfter_ = branch_.actsOfToday();

@@ -1,0 +1,243 @@
+#include "app/playback/actions.h"
+
+#include "app/server/handler/leases.h"
+#include "application/object_id.h"
+#include "cluster/acts/edit_summary.h"
+#include "views/style/trace_words.h"
+
+#include <QCoreApplication>
+
+#include <algorithm>
+
+namespace maqueta::app {
+namespace {
+
+QString undoneOnCanvas(const Edit& edit, const history::Journal& journal) {
+    const std::vector<CardPlace>& places = edit.after.places;
+    if (places.empty() || edit.after.groupBy || isUnitKey(places.front().key))
+        return QCoreApplication::translate("Player", "Undone: %1.")
+            .arg(QString::fromStdString(EditList::nameOf(edit, journal)));
+    if (places.size() == 1)
+        return QCoreApplication::translate("Player", "%1 is back in its place.")
+            .arg(QString::fromStdString(places.front().key));
+    return QCoreApplication::translate("Player", "%n machines are back in their places.", nullptr,
+                                       static_cast<int>(places.size()));
+}
+
+// A renamed object keeps its place and its notes.
+CanvasChange afterRenaming(const document::Document& document, const cluster::EditObjects& act) {
+    CanvasChange change{.notes = document.notes};
+    for (const auto& [old, name] : cluster::renamedIn(act)) {
+        const std::string from = application::ObjectId{old.kind, old.ns, old.name}.text();
+        const std::string to = application::ObjectId{old.kind, old.ns, name}.text();
+        if (const auto place = document.layout.find(from); place != document.layout.end())
+            change.places.insert(change.places.end(), {{to, place->second}, {from, {}}});
+        for (diagram::Note& note : *change.notes) {
+            if (note.from.thing == from) note.from.thing = to;
+            if (note.to.thing == from) note.to.thing = to;
+            std::ranges::replace(note.around, from, to);
+        }
+    }
+    return change;
+}
+
+} // namespace
+
+Reply Actions::act(cluster::Intervention what, const Displayed& seen) {
+    return actTogether({std::move(what)}, seen);
+}
+
+Reply Actions::actTogether(std::vector<cluster::Intervention> acts, const Displayed& seen) {
+    if (acts.empty()) return {};
+    for (const cluster::Intervention& what : acts)
+        if (const base::Status status = lesson_.permits(what); !status)
+            return {.ok = false, .text = views::errorText(status.error()).toStdString()};
+    // A renewal that came since the frame that the person saw does not put them into the past.
+    const history::Journal& journal = history_.journal();
+    const bool overtaken = !playhead_.knowsWhatComes() && journal.forksAt(seen.at) &&
+                           renewsLease(journal.pathAct(journal.pathLength() - 1)->what);
+    // The frame may be one of an exercise's film, which has ended since.
+    const bool ofEndedFilm =
+        lesson_.exercise() && (seen.at < playhead_.begin() || seen.movie > playhead_.shown());
+    Reply told;
+    if (const base::Status status = perform(
+            std::move(acts.front()), overtaken || ofEndedFilm ? playhead_.displayed() : seen, told);
+        !status)
+        return {.ok = false, .text = views::errorText(status.error()).toStdString()};
+    for (std::size_t i = 1; i < acts.size(); ++i)
+        if (history_.act(std::move(acts[i])))
+            edits_.joinAct(journal.pathAct(journal.pathLength() - 1)->number);
+    if (acts.size() > 1) playhead_.reshoot(playhead_.movie_);
+    playhead_.runOneBeatWhenPaused();
+    return told;
+}
+
+// A renewal is in the journal, so that the run can be replayed. But nobody did it: it is no edit,
+// and changes the document no more than playing on does.
+base::Status Actions::renewLease(cluster::Intervention what) {
+    base::Status status = history_.act(std::move(what));
+    if (status) playhead_.reshoot(playhead_.movie_);
+    return status;
+}
+
+base::Status Actions::actForClient(cluster::Intervention what) {
+    if (base::Status status = lesson_.permits(what); !status) return status;
+    if (renewsLease(what) && !playhead_.knowsWhatComes()) return renewLease(std::move(what));
+    Reply told;
+    base::Status status = perform(std::move(what), playhead_.displayed(), told);
+    if (!told.text.empty()) playhead_.news_ = std::move(told);
+    return status;
+}
+
+// `told`: what the person has to know of it.
+base::Status Actions::perform(cluster::Intervention what, const Displayed& seen, Reply& told) {
+    playhead_.cancelRun();
+    if (seen.at != history_.now()) history_.seek(seen.at);
+    lesson_.end();
+    if (std::holds_alternative<cluster::SendRequest>(what)) moments_.showRequests();
+    const std::uint32_t branch = history_.journal().current();
+    std::optional<Lookahead::BranchFilm> old;
+    if (history_.journal().forksAt(seen.at)) old = lookahead_.branchFilm();
+    if (base::Status status = history_.act(std::move(what)); !status) {
+        playhead_.movie_ = seen.movie;
+        return status;
+    }
+    const history::Journal& journal = history_.journal();
+    if (journal.current() != branch) told.text = branches_.forked(branch, std::move(old), seen.at);
+    playhead_.reshoot(seen.movie);
+    edits_.addAct(journal.path().back()->number, journal);
+    editor_.touch();
+    editor_.setChanged();
+    return {};
+}
+
+Reply Actions::edit(cluster::EditObjects what) {
+    if (const base::Status status = lesson_.permits(what); !status) {
+        awaitedEdits_.refuse(what, status.error());
+        return {};
+    }
+    playhead_.cancelRun();
+    history_.advance(history_.now()); // An act comes after every event of its moment.
+    if (!awaitedEdits_.tryOut(history_, what)) return {};
+    Reply told;
+    if (const base::Status status = perform(what, playhead_.displayed(), told); !status)
+        return {.ok = false, .text = views::errorText(status.error()).toStdString()};
+    edits_.attach(editor_.changeCanvas(afterRenaming(editor_.document(), what)));
+    awaitedEdits_.await(history_, std::move(what));
+    if (playhead_.pausedByUndo_) playhead_.play();
+    playhead_.waitsForEdit_ = !goToAnswer(edits_.done().back().act);
+    return told;
+}
+
+bool Actions::goToAnswer(std::uint64_t number) {
+    const std::optional<sim::Time> answered = answeredSoon(history_.world(), number);
+    if (!answered) return false;
+    playhead_.pauseAt_.reset();
+    playhead_.runTo(*answered);
+    return true;
+}
+
+std::vector<views::EditAnswer> Actions::takeEditAnswers(bool giveUp) {
+    std::vector<views::EditAnswer> answers = awaitedEdits_.takeAnswers(history_, giveUp);
+    if (awaitedEdits_.empty()) playhead_.waitsForEdit_ = false;
+    return answers;
+}
+
+void Actions::hold() {
+    playhead_.pause();
+    lesson_.end();
+    history_.advance(history_.now()); // An act comes after every event of its moment.
+}
+
+Reply Actions::undo() {
+    if (edits_.done().empty()) return {};
+    const Edit edit = edits_.done().back();
+    Reply answer;
+    editor_.changeCanvas(edit.before);
+    if (edit.act == 0) {
+        answer.text = undoneOnCanvas(edit, history_.journal()).toStdString();
+    } else {
+        const bool played = playhead_.playing_ || playhead_.pausedByUndo_;
+        answer = undoAct(edit.act);
+        playhead_.pausedByUndo_ = played;
+    }
+    edits_.undid();
+    editor_.setChanged();
+    return answer;
+}
+
+// Time moves to just before the act. A branch that began with it has nothing of its own then: the
+// one that it grew out of is shown again, with its future. But a student stays in the new try.
+Reply Actions::undoAct(std::uint64_t number) {
+    const history::Journal& journal = history_.journal();
+    const std::uint32_t branch = *journal.branchOf(number);
+    const sim::Time at = journal.act(number)->at;
+    if (branch != journal.current()) branches_.show(branch, at);
+    playhead_.pause();
+    // The further acts of its edit, and the renewals of Leases that came after it, go with it.
+    const auto taken = history_.undo(number);
+    assert(taken);
+    playhead_.reshoot(playhead_.film().movieAt(history_.now()));
+    const history::Branch& own = journal.branches()[branch];
+    if (branch != 0 && own.undone == own.acts.size() && !lesson_.exercise())
+        branches_.show(own.parent, at);
+    return {.text =
+                QCoreApplication::translate("Player", "Back to %1, before: %2.")
+                    .arg(QString::fromStdString(sim::clockText(taken->at, 0)),
+                         QString::fromStdString(EditList::nameOf(edits_.done().back(), journal)))
+                    .toStdString()};
+}
+
+Reply Actions::redo() {
+    const std::optional<Edit> edit = edits_.nextRedo(history_.journal());
+    if (!edit) return {};
+    Reply answer;
+    const bool played = playhead_.pausedByUndo_;
+    editor_.changeCanvas(edit->after);
+    if (edit->act == 0) {
+        answer.text = QCoreApplication::translate("Player", "Again: %1.")
+                          .arg(QString::fromStdString(EditList::nameOf(*edit, history_.journal())))
+                          .toStdString();
+    } else {
+        answer = redoAct(edit->act);
+        for (const std::uint64_t number : edit->more) redoAct(number);
+    }
+    edits_.redid(*edit);
+    playhead_.pausedByUndo_ = played;
+    // Whoever builds wants to see the pods of the last edit start.
+    if (played && playhead_.storyRate_ && !edits_.nextRedo(history_.journal())) playhead_.play();
+    editor_.setChanged();
+    return answer;
+}
+
+Reply Actions::redoAct(std::uint64_t number) {
+    const history::Journal& journal = history_.journal();
+    const sim::Time at = journal.act(number)->at;
+    const std::uint32_t branch = *journal.branchOf(number);
+    if (branch != journal.current()) branches_.show(branch, at);
+    // The film is needed up to the act, as if it had been watched.
+    if (at > lookahead_.reached()) lookahead_.runTo(history_, at);
+    const double movie = playhead_.film().movieAt(at);
+    const auto again = history_.redo();
+    assert(again && again->number == number);
+    // The renewals that went with it come back with it, and lie ahead.
+    while (journal.nextRedo() && renewsLease(journal.nextRedo()->what)) history_.redo();
+    if (history_.now() != at) history_.seek(at);
+    playhead_.reshoot(movie);
+    if (!std::holds_alternative<cluster::EditObjects>(again->what) || !goToAnswer(number))
+        playhead_.runOneBeatWhenPaused();
+    return {.text = QCoreApplication::translate("Player", "Again at %1: %2.")
+                        .arg(QString::fromStdString(sim::clockText(again->at, 0)),
+                             QString::fromStdString(EditList::nameOf({.act = number}, journal)))
+                        .toStdString()};
+}
+
+Reply Actions::undoTo(std::size_t done) {
+    Reply last;
+    while (last.ok && edits_.done().size() > done) last = undo();
+    while (last.ok && edits_.done().size() < done && edits_.nextRedo(history_.journal()))
+        last = redo();
+    return last;
+}
+
+} // namespace maqueta::app

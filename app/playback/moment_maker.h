@@ -1,0 +1,45 @@
+// Makes what a player shows: the moment as it crosses to the window.
+#pragma once
+
+#include "app/playback/lessons/lesson_run.h"
+#include "app/playback/shared_lists.h"
+#include "application/graph_maker.h"
+#include "cluster/picture/picture_maker.h"
+
+namespace maqueta::app {
+
+class MomentMaker {
+public:
+    MomentMaker(Playhead& playhead, DocumentEditor& editor, Branches& branches, LessonRun& lesson)
+        : playhead_(playhead), editor_(editor), branches_(branches), run_(lesson) {}
+
+    std::shared_ptr<Moment> moment();
+    void setScope(const cluster::PictureScope& scope) { pictures_.setScope(scope); }
+    cluster::Picture wholePicture() { return pictures_.makeWhole(history_.world()); }
+    // Pictures do without the request that is followed, until time goes back to before it.
+    void closeRequest();
+    void showRequests() { closedRequest_ = sim::Time::never(); }
+    void languageChanged() { lists_.forgetWords(), editor_.edits().forgetWords(); }
+
+private:
+    sim::Time trailBegin() const;
+    views::Caption caption(const cluster::Picture& picture) const;
+    views::Caption captionOf(const diagram::Director::Told* told) const;
+    views::Invitation invitation(const cluster::Picture& picture) const;
+
+    Playhead& playhead_;
+    DocumentEditor& editor_;
+    Branches& branches_;
+    LessonRun& run_;
+    const history::History& history_ = playhead_.history_;
+    const Lookahead& lookahead_ = playhead_.lookahead_;
+    const double& movie_ = playhead_.movie_;
+    const std::optional<LessonShow>& lesson_ = playhead_.lesson_;
+    sim::Time closedRequest_ = sim::Time::never(); // when it began
+    cluster::PictureMaker pictures_;
+    application::GraphMaker graphs_;
+    SharedLists lists_;
+    std::uint64_t listsOfReshoot_ = 0;
+};
+
+} // namespace maqueta::app

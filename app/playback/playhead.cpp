@@ -1,0 +1,353 @@
+#include "app/playback/playhead.h"
+
+#include "diagram/motion/pose.h"
+
+#include <algorithm>
+#include <cmath>
+#include <utility>
+
+namespace maqueta::app {
+namespace {
+
+constexpr double filmAheadMs = 4000;
+// A request travels for this long at most while a command waits, at this many times its pace.
+constexpr double hurriedLagMs = 1800;
+constexpr double hurriedRate = 6;
+constexpr sim::Duration lessonAhead = sim::minutes(20); // longer than any wait that one tells of
+
+} // namespace
+
+void Playhead::runTo(sim::Time to) {
+    lookahead_.runTo(history_, to);
+    history_.advance(to);
+    movie_ = film().movieAt(to);
+    lookahead_.show(movie_);
+}
+
+Activity Playhead::activity() const {
+    if (run_ || awaited_ || waitsForEdit_ || hurried_ || filmLags_) return Activity::Work;
+    if (rests()) return Activity::None;
+    if (inLesson()) return Activity::Lesson;
+    const bool beatIsNear = film().beatAt(movie_ - diagram::longestHopMs) !=
+                            film().beatAt(movie_ + diagram::longestHopMs);
+    return beatIsNear ? Activity::Events : Activity::Routine;
+}
+
+bool Playhead::moveOn(double wallMs) {
+    if (run_) {
+        workOnRun();
+        return true;
+    }
+    if (awaited_ || waitsForEdit_) {
+        goByTheClock(wallMs);
+        return true;
+    }
+    if (hurried_) {
+        hurry(wallMs);
+        return true;
+    }
+    if (!playing_ && !pauseAt_) {
+        filmLags_ = !lookahead_.runAhead(history_, movie_ + filmAheadMs);
+        return false;
+    }
+    if (lesson_ && lesson_->explains(wallMs)) return true;
+    const double step = pacing_ == diagram::Pacing::Story ? wallMs * rate_ : wallMs;
+    filmLags_ = !lookahead_.runAhead(history_, movie_ + step + filmAheadMs);
+    double next = movie_ + step;
+    // What was shown keeps the pace that it was filmed with; seen again, it goes by the clock too.
+    if (pacing_ == diagram::Pacing::Clock && movie_ < shown())
+        next = film().movieAt(film().simulatedAt(movie_) +
+                              sim::nanoseconds(std::llround(wallMs * rate_ * 1e6)));
+    next = std::min(next, film().end());
+    const auto question = lesson_ ? lesson_->nextQuestion(film(), movie_) : std::nullopt;
+    if (question && next >= *question) {
+        next = std::max(movie_, *question);
+        lesson_->ask(film(), movie_);
+        pause();
+    }
+    if (const auto turn = movieOfTurn(); turn && next >= *turn) {
+        next = *turn;
+        if (movie_ >= *turn) {
+            turnIsDue_ = !lesson_->lingers(told(), movie_, step);
+            return true;
+        }
+    }
+    if (pauseAt_ && next >= *pauseAt_) {
+        next = *pauseAt_;
+        pauseAt_.reset();
+        playing_ = false;
+    }
+    if (next <= movie_) return false;
+    movie_ = next;
+    lookahead_.show(movie_);
+    sim::Time at = film().simulatedAt(movie_);
+    if (movieOfTurn()) at = std::min(at, *turn_); // Rounding must not pass the turn.
+    if (at > history_.now()) history_.advance(at);
+    return true;
+}
+
+std::optional<double> Playhead::movieOfTurn() const {
+    if (!turn_ || lookahead_.reached() <= *turn_) return std::nullopt;
+    return std::max(film().movieAt(*turn_), lesson_->movieOfLastBeat(film()));
+}
+
+// The film keeps its own pace: whoever goes back to this part sees it told.
+void Playhead::goByTheClock(double wallMs) {
+    const sim::Time to = history_.now() + sim::nanoseconds(std::llround(wallMs * 1e6));
+    lookahead_.runTo(history_, to);
+    history_.advance(to);
+    movie_ = std::max(movie_, film().movieAt(to));
+    lookahead_.show(movie_);
+}
+
+// A film that plays by the clock at full speed or more is quick enough as it is.
+void Playhead::setHurried(bool hurried) {
+    const bool quick = playing_ && pacing_ == diagram::Pacing::Clock && rate_ >= 1;
+    hurried_ = hurried && !quick ? std::optional(hurriedLagMs) : std::nullopt;
+}
+
+// A request takes milliseconds, so by the clock alone nobody would see it travel.
+void Playhead::hurry(double wallMs) {
+    const double next = movie_ + wallMs * hurriedRate;
+    lookahead_.runAhead(history_, next + filmAheadMs);
+    const sim::Time at = film().simulatedAt(next);
+    if (*hurried_ <= 0 || next > film().end() || (at - history_.now()).seconds() * 1000 >= wallMs)
+        return goByTheClock(wallMs);
+    *hurried_ -= wallMs;
+    movie_ = next;
+    lookahead_.show(movie_);
+    if (at > history_.now()) history_.advance(at);
+}
+
+bool Playhead::knowsWhatComes() const {
+    return run_ || (lesson_ && !lesson_->over()) || movie_ < shown() ||
+           history_.journal().forksAt(history_.now());
+}
+
+bool Playhead::timePasses() const {
+    constexpr double soonMs = 500;
+    constexpr sim::Duration oneWrite = sim::milliseconds(50);
+    if (!playing_) return false;
+    const bool story = pacing_ == diagram::Pacing::Story;
+    const diagram::Director::Told* said = told();
+    // A film that is made anew does not wait for the end of a sentence.
+    if (story && said && said->rule &&
+        movie_ < said->movie +
+                     diagram::MovieMap::readingMs(diagram::captionLength(*said->rule, said->beat)))
+        return false;
+    return film().simulatedAt(movie_ + soonMs * (story ? rate_ : 1)) - history_.now() >= oneWrite;
+}
+
+void Playhead::play() {
+    cancelRun();
+    if (lesson_) lesson_->skipQuestion();
+    playing_ = true;
+    pausedByUndo_ = false;
+    pauseAt_.reset(); // of a step that still runs
+}
+
+void Playhead::playUntil(sim::Time end) {
+    play();
+    if (end <= lookahead_.reached() || end <= history_.end()) pauseAt_ = film().movieAt(end);
+}
+
+void Playhead::pause() {
+    cancelRun();
+    playing_ = waitsForEdit_ = pausedByUndo_ = false;
+    hurried_.reset();
+    pauseAt_.reset();
+}
+
+void Playhead::setSpeed(diagram::Pacing pacing, double rate) {
+    pacing_ = pacing;
+    rate_ = rate;
+    storyRate_.reset();
+    hurried_.reset();
+    lookahead_.setPacing(pacing, rate);
+    // What was filmed ahead had the old pace.
+    reshootAfterShown();
+}
+
+void Playhead::changeSpeed(bool faster) {
+    setSpeed(pacing_, diagram::nextSpeed(pacing_, rate_, faster));
+}
+
+void Playhead::setBuilding(bool building) {
+    if (building && pacing_ == diagram::Pacing::Story && (!lesson_ || lesson_->over())) {
+        const double rate = rate_;
+        setSpeed(diagram::Pacing::Clock, 1);
+        storyRate_ = rate;
+    } else if (!building && storyRate_) {
+        setSpeed(diagram::Pacing::Story, *storyRate_);
+    }
+}
+
+// Nothing can be filmed before the moment where the run begins.
+void Playhead::reshoot(double movie) {
+    movie_ = std::max(movie, movieOfBegin());
+    lookahead_.reshoot(history_, movie_);
+    if (run_) run_->lookAgain();
+    ++reshoots_;
+}
+
+void Playhead::reshootAfterShown() {
+    const double movie = movie_;
+    history_.seek(film().simulatedAt(shown()));
+    reshoot(shown());
+    if (movie < shown()) scrub(movie);
+}
+
+// --- steps
+
+void Playhead::stepForward() {
+    if (lesson_) lesson_->skipQuestion();
+    pause();
+    explored_ = true;
+    lookahead_.runAhead(history_, movie_ + filmAheadMs);
+    auto next = nextStop();
+    const sim::Time farthest =
+        history_.now() + (inLesson() ? lessonAhead : Lookahead::farthestAhead);
+    while (!next && lookahead_.reached() < farthest) {
+        lookahead_.runTo(history_, lookahead_.reached() + Lookahead::slice);
+        next = nextStop();
+    }
+    pauseAt_ = next.value_or(film().end());
+}
+
+void Playhead::stepBack() {
+    pause();
+    const std::optional<double> beat = film().previousBeat(movie_);
+    if (!lesson_ || lesson_->over()) return void(scrub(beat.value_or(0)));
+    // From within a beat to the one before it, at last to where the stage is ready. What went on
+    // after the last one is gone through beat by beat, as forwards.
+    const diagram::Director::Told* before = nullptr;
+    const diagram::Director::Told* here = nullptr;
+    for (const diagram::Director::Told& one : lookahead_.director().told()) {
+        if (one.movie > movie_) break;
+        if (one.cue > 0) before = std::exchange(here, &one);
+    }
+    if (const double last = here ? settled(*here) : 0; !inLesson() && movie_ > last)
+        return void(scrub(std::max(beat.value_or(0), last)));
+    scrub(before ? settled(*before) : film().movieAt(lesson_->begin()));
+}
+
+// What appears or flashes there has come to rest a little later, before the next one is told.
+double Playhead::settled(const diagram::Director::Told& told) const {
+    double end = told.movie + diagram::flashMs;
+    for (const diagram::Director::Told& next : lookahead_.director().told())
+        if (next.cue > 0 && next.movie > told.movie) end = std::min(end, next.movie - 1);
+    return std::max(end, told.movie);
+}
+
+// A lesson is told in beats of its own.
+std::optional<double> Playhead::nextStop() const {
+    if (!inLesson()) return film().nextBeat(movie_);
+    for (const diagram::Director::Told& one : lookahead_.director().told())
+        if (one.cue > 0 && one.movie > movie_) return settled(one);
+    return std::nullopt;
+}
+
+// To the sentence about it, when one is said at once: what comes before tells of a hand alone.
+void Playhead::runOneBeatWhenPaused() {
+    if (playing_) return;
+    stepForward();
+    for (const diagram::Director::Told& one : lookahead_.director().told())
+        if (one.movie > movie_ && one.beat.at == history_.now()) {
+            pauseAt_ = one.movie;
+            return;
+        }
+}
+
+void Playhead::stepEvent() {
+    pause();
+    explored_ = true;
+    const sim::Time from = history_.now();
+    if (lookahead_.reached() <= from + Lookahead::slice)
+        lookahead_.runTo(history_, from + Lookahead::slice);
+    while (!history_.advanceToEvent(lookahead_.reached()) &&
+           lookahead_.reached() < from + Lookahead::farthestAhead)
+        lookahead_.runTo(history_, lookahead_.reached() + Lookahead::slice);
+    movie_ = film().movieAt(history_.now());
+    lookahead_.show(movie_);
+}
+
+void Playhead::stepEventBack() {
+    pause();
+    explored_ = true;
+    history_.backToEvent();
+    if (history_.now() < film().begin()) history_.seek(film().begin());
+    movie_ = film().movieAt(history_.now());
+}
+
+// --- seeking
+
+// Before the moment where the run begins there is only what was told: the picture stays.
+bool Playhead::scrub(double movie, const std::atomic<bool>* stop) {
+    if (lesson_) lesson_->skipQuestion();
+    movie_ = std::clamp(movie, 0.0, std::max(shown(), movie_));
+    explored_ |= movie_ < shown();
+    pauseAt_.reset();
+    hurried_.reset();
+    const sim::Time at = std::max(film().simulatedAt(movie_), history_.begin());
+    history_.seek(at, stop);
+    return history_.now() == at;
+}
+
+void Playhead::seek(sim::Time to) {
+    cancelRun();
+    if (to > lookahead_.reached()) lookahead_.runTo(history_, to);
+    lookahead_.show(film().movieAt(to));
+    scrub(film().movieAt(to));
+}
+
+// --- "Run until…"
+
+void Playhead::runUntil(const Goal& goal) {
+    pause();
+    const sim::Time known = film().simulatedAt(shown());
+    if (goal.kind == Goal::Kind::Moment && goal.at <= known) return seek(goal.at);
+    GoalRun run(goal, history_);
+    // What was shown already is known; what was filmed ahead is not, and is filmed again.
+    const cluster::RecordSeq last = film().beatAt(movie_);
+    for (const cluster::Beat& beat : history_.beats()) {
+        if (beat.seq <= last || beat.at < begin() || beat.at > known || !run.sees(beat)) continue;
+        scrub(film().movieOf(beat.seq).value_or(movie_));
+        return;
+    }
+    reshootAfterShown();
+    run_ = std::move(run);
+}
+
+void Playhead::cancelRun() {
+    if (!run_) return;
+    const bool winding = run_->winds();
+    run_.reset();
+    if (winding) {
+        movie_ = film().movieAt(history_.now());
+        lookahead_.show(movie_);
+    } else {
+        reshootAfterShown();
+    }
+}
+
+void Playhead::workOnRun() {
+    const GoalRun::State state = run_->work(lookahead_, history_);
+    if (state == GoalRun::State::Missed) {
+        news_ = Reply{.ok = false, .text = goalMissed(run_->goal()).toStdString()};
+        return cancelRun();
+    }
+    if (!run_->winds()) return;
+    movie_ = film().movieAt(history_.now());
+    if (state == GoalRun::State::Arrived) {
+        // At the beat itself, not at the first of several of its instant.
+        movie_ = film().movieOf(run_->beat()).value_or(movie_);
+        run_.reset();
+    }
+    lookahead_.show(movie_);
+}
+
+std::optional<Reply> Playhead::takeNews() {
+    return std::exchange(news_, std::nullopt);
+}
+
+} // namespace maqueta::app

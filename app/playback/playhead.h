@@ -1,0 +1,117 @@
+// The displayed moment and how it moves: playing, steps, seeking, speed and "Run until…". No thread
+// and no wall clock inside: time is handed in, so a test plays at any frame rate.
+//
+// The history's cursor is always the displayed moment, so an act happens at what the person saw.
+#pragma once
+
+#include "app/playback/activity.h"
+#include "app/playback/goal_run.h"
+#include "app/playback/lessons/lesson_show.h"
+#include "app/playback/lookahead.h"
+#include "app/playback/moment.h"
+
+#include <atomic>
+
+namespace maqueta::app {
+
+class Playhead {
+public:
+    const history::History& history() const { return history_; }
+    Displayed displayed() const { return {movie_, history_.now()}; }
+    sim::Time begin() const { return film().begin(); } // Nothing earlier is shown.
+    double shown() const { return lookahead_.shown(); }
+
+    void play();
+    void playUntil(sim::Time end);
+    void pause();
+    bool playing() const { return playing_; }
+    void setSpeed(diagram::Pacing pacing, double rate);
+    std::pair<diagram::Pacing, double> speed() const { return {pacing_, rate_}; }
+    void changeSpeed(bool faster);
+    // While somebody builds, the film goes by the clock. A speed that they choose meanwhile stays.
+    void setBuilding(bool building);
+    void stepForward();
+    void stepBack();
+    // To the moment of the next or previous event: anything at all that happens in the cluster.
+    void stepEvent();
+    void stepEventBack();
+    // Moves the picture; `stop` ends the work early when a newer wish has come (false then).
+    bool scrub(double movie, const std::atomic<bool>* stop = nullptr);
+    void seek(sim::Time to);
+
+    // "Run until…": the cluster runs ahead while the picture waits, in ticks; then the film goes
+    // there at full speed. Cancelled, by whatever else moves time, the picture stays where it is.
+    void runUntil(const Goal& goal);
+    bool runsToGoal() const { return run_.has_value(); }
+    void cancelRun();
+    // What is to be said about a run that ended without its goal, once.
+    std::optional<Reply> takeNews();
+
+    // Whether an act would replace something: what was shown or done after the displayed moment,
+    // the rest of a lesson, or a run to a goal.
+    bool knowsWhatComes() const;
+    // Whether the film plays, and is not lingering over a message or a sentence.
+    bool timePasses() const;
+    // While a client waits for the cluster's answer, time passes as on its own clock, whatever the
+    // pace of the film is, and also while the film stands still.
+    void setAwaited(bool awaited) { awaited_ = awaited; }
+    // While a command of a shell waits, the film runs by itself and is soon as fast as the clock.
+    // That ends as soon as the person moves time or chooses a speed.
+    void setHurried(bool hurried);
+
+protected:
+    explicit Playhead(history::History history)
+        : history_(std::move(history)), lookahead_(history_) {}
+
+    bool moveOn(double wallMs);
+    Activity activity() const;
+    // Runs the cluster to that time without showing anything on the way.
+    void runTo(sim::Time to);
+    const diagram::MovieMap& film() const { return lookahead_.film(); }
+
+    history::History history_;
+    Lookahead lookahead_;
+    double movie_ = 0;
+
+private:
+    // Whoever changes the run must also move the film. Nobody else may do that.
+    friend class Actions;
+    friend class Branches;
+    friend class LessonRun;
+    friend class MomentMaker;
+
+    void runOneBeatWhenPaused();
+    void goByTheClock(double wallMs);
+    void hurry(double wallMs);
+    void reshoot(double movie);
+    void reshootAfterShown();
+    double movieOfBegin() const { return film().movieAt(history_.begin()); }
+    const diagram::Director::Told* told() const { return lookahead_.director().captionAt(movie_); }
+    bool inLesson() const { return lesson_ && lesson_->goesOn(told()); }
+    double settled(const diagram::Director::Told& told) const; // in movie time
+    std::optional<double> nextStop() const; // of a step by beats, as far as the film is known
+    bool rests() const { return !playing_ && !pauseAt_ && !run_ && !hurried_; }
+    void workOnRun();
+    std::optional<double> movieOfTurn() const; // It is known while an exercise's film nears it.
+
+    bool playing_ = false;
+    bool awaited_ = false; // by a client
+    bool waitsForEdit_ = false;
+    bool filmLags_ = false;           // The lookahead has work left.
+    std::optional<double> hurried_;   // For so many more milliseconds it may lag behind the clock.
+    bool pausedByUndo_ = false;       // Then the next edit plays on.
+    std::optional<double> storyRate_; // It comes back when the building ends.
+    std::optional<double> pauseAt_;   // a step that runs
+    std::optional<GoalRun> run_;
+    std::optional<Reply> news_;
+    diagram::Pacing pacing_ = diagram::Pacing::Story;
+    double rate_ = 1;
+    bool explored_ = false; // somebody moved through the time of the first cluster, so its beats
+                            // get sentences, too
+    std::uint64_t reshoots_ = 0;
+    std::optional<LessonShow> lesson_;
+    std::optional<sim::Time> turn_; // The film of an exercise holds there until the student begins.
+    bool turnIsDue_ = false;
+};
+
+} // namespace maqueta::app
