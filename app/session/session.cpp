@@ -1,29 +1,31 @@
 #include "app/session/session.h"
 
+#include "app/course/lesson_file.h"
 #include "app/input/built_in_files.h"
-#include "app/kubectl/prompt.h"
-#include "app/platform/process.h"
-#include "app/playback/player.h"
-#include "app/server/browser/browser_port.h"
-#include "app/session/containers/container_desk.h"
-#include "app/session/drop_preview.h"
-#include "app/session/embedded_server.h"
-#include "app/session/whatif/whatif_desk.h"
-#include "base/recover.h"
+#include "app/platform/files.h"
+#include "app/playback/lessons/open_lesson.h"
+#include "app/playback/open_player.h"
+#include "app/storage/document_file.h"
+#include "app/storage/recovery_copy.h"
 #include "cluster/defaults.h"
+#include "document/manifests.h"
+#include "document/picture_file.h"
+#include "document/saved_states.h"
 #include "manifest/manifest.h"
+#include "views/lessons/lesson_words.h"
 #include "views/style/trace_words.h"
 
-#include <chrono>
+#include <QDeadlineTimer>
+#include <QFile>
+#include <QScopeGuard>
+
+#include <filesystem>
 
 namespace maqueta::app {
 namespace {
 
-using Clock = std::chrono::steady_clock;
-
-constexpr auto frameTime = FramePacer::frameTime;
-constexpr auto longestDelay = 5 * frameTime; // after a pause of the computer the film does not jump
-constexpr int framesBetweenInspections = 12;
+constexpr std::chrono::milliseconds openingUntold{700}; // most documents are open by then
+constexpr std::chrono::milliseconds openingToldEvery{100};
 constexpr sim::Time calmMoment{sim::seconds(60).ns};
 
 std::vector<base::Json> objectsOfExample(const std::string& file) {
@@ -34,28 +36,327 @@ std::vector<base::Json> objectsOfExample(const std::string& file) {
     return out;
 }
 
+// Visitors who came after it belong to the building.
+bool endsWithEdit(const history::Journal& journal) {
+    bool edit = false;
+    for (const history::Act* act : journal.path())
+        if (!std::holds_alternative<cluster::SetVisitors>(act->what))
+            edit = std::holds_alternative<cluster::EditObjects>(act->what);
+    return edit;
+}
+
 } // namespace
 
-Session::Session(QObject* parent)
-    : QObject(parent), containers_(std::make_unique<ContainerDesk>()) {
-    thread_ = std::thread([this] { platform::onLargeStack([this] { run(); }); });
-}
+Session::Session(QObject* parent) : QObject(parent) {}
 
 Session::~Session() {
-    {
-        const std::lock_guard lock(mutex_);
-        quit_ = true;
-        newerWish_ = true;
-        openingCancelled_ = true;
-    }
-    wake_.notify_one();
-    thread_.join();
+    closing_ = true;
+    cancelOpening();
 }
 
-std::shared_ptr<const Moment> Session::latest() const {
-    const std::lock_guard lock(mutex_);
-    return latest_;
+// --- opening
+
+std::unique_ptr<Player> Session::take(std::unique_ptr<Player> player) {
+    files_.dropCopy(); // of what was left
+    files_.seen = {};
+    player->branches().setMemoryBudget(memoryBudget_);
+    player->moments().setScope(scope_);
+    player->setBuilding(building_);
+    return thread_.take(std::move(player));
 }
+
+void Session::show(std::unique_ptr<Player> player) {
+    take(std::move(player));
+    thread_.publish();
+    Q_EMIT opened({}, false);
+}
+
+void Session::openDefault() {
+    openExample("shop.yaml", tr("Online shop"));
+}
+
+void Session::openExample(const std::string& file, const QString& title) {
+    thread_.post([this, file, title] { openPrepared(objectsOfExample(file), title); });
+}
+
+void Session::openEmpty() {
+    thread_.post([this] { openPrepared({}, {}); });
+}
+
+void Session::openPrepared(std::vector<base::Json> objects, const QString& title) {
+    document::Document document;
+    document.topology = cluster::defaultTopology();
+    auto player = std::make_unique<Player>(std::move(document), std::move(objects),
+                                           title.toStdString(), calmMoment);
+    player->play();
+    show(std::move(player));
+}
+
+void Session::openNew(cluster::Topology topology) {
+    thread_.post([this, topology = std::move(topology)]() mutable {
+        document::Document document;
+        document.topology = std::move(topology);
+        auto player = std::make_unique<Player>(std::move(document), cluster::Configuration{});
+        player->play();
+        show(std::move(player));
+    });
+}
+
+void Session::openLesson(const QString& name) {
+    thread_.post([this, name] {
+        auto lesson = loadLesson(name.toStdString());
+        if (lesson)
+            showLesson(*lesson);
+        else
+            thread_.refuse(lesson.error());
+    });
+}
+
+void Session::openLesson(lessons::Lesson lesson) {
+    thread_.post([this, lesson = std::move(lesson)] { showLesson(lesson); });
+}
+
+void Session::showLesson(const lessons::Lesson& lesson) {
+    const QString title = views::inLanguage(lesson.title);
+    auto player = lessonPlayer(lesson, openingOf(title, {}));
+    if (!player) return Q_EMIT openFailed(title, views::errorText(player.error()));
+    if (!*player) return Q_EMIT openCancelled();
+    show(*std::move(player));
+}
+
+void Session::openRun(document::Document document, sim::Time begin) {
+    skipStartOfImport(document);
+    thread_.post([this, begin, document = std::move(document)] {
+        const auto configuration = cluster::configured(document.settings.values);
+        if (!configuration) return thread_.refuse(configuration.error());
+        const Opening how = openingOf(tr("the run"), {});
+        auto player =
+            std::make_unique<Player>(document, *configuration, std::nullopt, how.progress, begin);
+        if (*how.stop) return Q_EMIT openCancelled();
+        show(std::move(player));
+    });
+}
+
+Opening Session::openingOf(const QString& name, const QString& length) {
+    openingCancelled_ = false;
+    if (closing_) cancelOpening();
+    auto progress = [this, name, length, quiet = QDeadlineTimer(openingUntold)](
+                        sim::Duration done, sim::Duration all) mutable {
+        if (quiet.hasExpired()) {
+            Q_EMIT opening(name, done.seconds() / all.seconds(), length);
+            quiet.setRemainingTime(openingToldEvery);
+        }
+        return !openingCancelled_;
+    };
+    return {progress, &openingCancelled_};
+}
+
+Resumed Session::read(const QString& path) {
+    auto document = loadDocument(path.toStdString());
+    if (!document) {
+        Q_EMIT openFailed(path, views::errorText(document.error()));
+        return {};
+    }
+    auto configuration = cluster::configured(document->settings.values);
+    if (!configuration) {
+        Q_EMIT openFailed(path, views::errorText(configuration.error()));
+        return {};
+    }
+    skipStartOfImport(*document);
+    const QString length = QString::fromStdString(sim::clockText(document->cursor, 0));
+    Resumed resumed = resumedPlayer(*std::move(document), *configuration, openingOf(path, length));
+    if (!resumed.player) Q_EMIT openCancelled();
+    return resumed;
+}
+
+void Session::tellResumed(const Resumed& resumed) {
+    if (resumed.whyPlain)
+        Q_EMIT refused(tr("The document is open without its exercise: %1")
+                           .arg(views::errorText(*resumed.whyPlain)));
+    if (resumed.redone)
+        Q_EMIT told(tr("Another version of Maqueta saved this work, so the acts of its last branch "
+                       "were done again. Its file stays as it is."));
+    if (!thread_.player()->lesson().exercise() &&
+        endsWithEdit(thread_.player()->history().journal()))
+        Q_EMIT openedWhileBuilding();
+}
+
+void Session::open(const QString& path) {
+    thread_.post([this, path] {
+        SeenFile seen = SeenFile::at(path); // before it is read: a later change is noticed
+        Resumed resumed = read(path);
+        if (!resumed.player) return;
+        take(std::move(resumed.player));
+        thread_.player()->play();
+        thread_.publish();
+        // A picture and a hand-in stay as they are, and work that was done again lacks the file's
+        // other branches. What is saved goes to a document of its own.
+        const bool apart = isPictureFile(path.toStdString()) || resumed.sealed || resumed.redone;
+        if (!apart) files_.seen = std::move(seen);
+        Q_EMIT opened(apart ? QString() : path, false);
+        tellResumed(resumed);
+    });
+}
+
+void Session::openKept(const QString& path, const QString& before) {
+    thread_.post([this, path, before] {
+        Resumed resumed = read(path);
+        if (!resumed.player) return;
+        if (thread_.player() && !before.isEmpty()) {
+            const base::Status kept = platform::replaceFile(
+                before.toStdString(), document::fileText(thread_.player()->document()));
+            if (!kept) {
+                Q_EMIT openFailed(path, views::errorText(kept.error()));
+                return;
+            }
+        }
+        take(std::move(resumed.player));
+        thread_.player()->editor().setChanged();
+        // It is one copy or the other's at every moment.
+        if (!files_.copy.isEmpty()) {
+            std::error_code failed;
+            std::filesystem::rename(path.toStdString(), files_.copy.toStdString(), failed);
+            if (!failed) files_.autosaved = thread_.player()->editor().changes();
+        }
+        thread_.publish();
+        Q_EMIT opened({}, true);
+        tellResumed(resumed);
+    });
+}
+
+void Session::setReadsCommands(bool reads) {
+    thread_.change([this, reads](Player& player) {
+        if (player.lesson().exercise())
+            return Q_EMIT refused(tr("Not in this exercise: its settings stay as they are"));
+        auto document =
+            document::withSetting(player.documentToKeep(), "kubelet.readsCommands", reads ? 1 : 0);
+        if (!document) return thread_.refuse(document.error());
+        const auto configuration = cluster::configured(document->settings.values);
+        if (!configuration) return thread_.refuse(configuration.error());
+        SeenFile file = std::move(files_.seen);
+        take(openPlayer(*std::move(document), *configuration,
+                        [](sim::Duration, sim::Duration) { return true; }));
+        files_.seen = std::move(file);
+        thread_.player()->editor().setChanged();
+        thread_.player()->play(); // The control plane needs a moment to come up from a saved state.
+        thread_.showAtOnce();
+    });
+}
+
+// --- saving
+
+void Session::save(const QString& path, const Saving& how) {
+    thread_.change([this, path, how](Player& player) {
+        const std::string file = path.toStdString();
+        const document::Document document = player.documentToKeep();
+        const auto checked = document::checkedFileText(document, file);
+        if (!checked) return Q_EMIT saveFailed(path, views::errorText(checked.error()));
+        const std::string& text = *checked;
+        if (!how.overOthers && files_.seen.changed(path, text)) return Q_EMIT changedOnDisk(path);
+        if (!how.overReadOnly && platform::isReadOnly(file)) return Q_EMIT readOnly(path);
+        // A program that is killed between the two never leaves a copy that is older than the file.
+        if (files_.autosaved != 0 && files_.autosaved != player.editor().changes() &&
+            !files_.writeCopy(player))
+            files_.dropCopy();
+        const base::Status status =
+            platform::replaceFile(file, text, {.evenReadOnly = how.overReadOnly});
+        if (!status) return Q_EMIT saveFailed(path, views::errorText(status.error()));
+        files_.dropCopy();
+        files_.seen = SeenFile(path, text);
+        player.editor().saved();
+        Q_EMIT saved(path);
+        if (const auto warning = document::warningOfSave(document, file)) thread_.refuse(*warning);
+    });
+}
+
+void Session::handIn(const QString& path, const QString& name) {
+    thread_.change([this, path, name](Player& player) {
+        if (!player.lesson().exercise()) return;
+        player.lesson().setStudent(name.toStdString());
+        document::Document work = player.documentToKeep();
+        lessons::seal(work);
+        const std::string file = path.toStdString();
+        const auto text = document::checkedFileText(work, file);
+        const base::Status written = text ? platform::replaceFile(file, *text) : text.error();
+        if (!written) return Q_EMIT saveFailed(path, views::errorText(written.error()));
+        files_.dropCopy();
+        player.editor().saved();
+        Q_EMIT handedIn(path);
+    });
+}
+
+void Session::saveManifests(const QString& path) {
+    thread_.change([this, path](Player& player) {
+        const manifest::ClusterYaml yaml = document::manifestsOf(player.history());
+        if (yaml.text.empty())
+            return Q_EMIT saveFailed(path,
+                                     tr("Nothing is deployed, so there are no manifests to save."));
+        if (const base::Status status = platform::replaceFile(path.toStdString(), yaml.text);
+            !status)
+            return Q_EMIT saveFailed(path, views::errorText(status.error()));
+        Q_EMIT manifestsSaved(path);
+        QStringList leftOut;
+        for (const std::string& object : yaml.leftOut) leftOut << QString::fromStdString(object);
+        if (!leftOut.isEmpty())
+            Q_EMIT refused(tr("These are left out, because a picture did not hold their values: %1")
+                               .arg(leftOut.join(QStringLiteral(", "))));
+    });
+}
+
+void Session::keepCopyAt(const QString& path) {
+    thread_.post([this, path] { files_.copy = path; });
+}
+
+void Session::autosave() {
+    thread_.post([this] {
+        Player* player = thread_.player();
+        if (!player || !player->editor().changed() ||
+            player->editor().changes() == files_.autosaved)
+            return;
+        // A copy that cannot be written is no reason to disturb; the person's own file is
+        // untouched.
+        static_cast<void>(files_.writeCopy(*player));
+    });
+}
+
+base::Status Session::Files::writeCopy(Player& player) {
+    if (copy.isEmpty()) return {};
+    const std::uint64_t changes = player.editor().changes();
+    const base::Status status = writeRecoveryCopy(copy.toStdString(), player.document());
+    if (status) autosaved = changes;
+    return status;
+}
+
+void Session::Files::dropCopy() {
+    if (autosaved != 0) QFile::remove(copy);
+    autosaved = 0;
+}
+
+// --- settings, which also hold for what is opened later
+
+void Session::setMemoryBudget(std::size_t bytes) {
+    thread_.post([this, bytes] { memoryBudget_ = bytes; });
+    change(&Branches::setMemoryBudget, bytes);
+}
+
+void Session::setScope(const cluster::PictureScope& scope) {
+    thread_.post([this, scope] { scope_ = scope; });
+    change(&MomentMaker::setScope, scope);
+}
+
+void Session::setBuilding(bool building) {
+    thread_.post([this, building] {
+        if (std::exchange(building_, building) == building || !thread_.player()) return;
+        thread_.player()->setBuilding(building);
+        thread_.markDirty();
+    });
+}
+
+void Session::languageChanged() {
+    thread_.change([this](Player&) { thread_.languageChanged(); });
+}
+
+// --- acts and time
 
 std::optional<Displayed> Session::displayed() const {
     if (editsToShow_ > 0) return std::nullopt;
@@ -64,314 +365,41 @@ std::optional<Displayed> Session::displayed() const {
     return Displayed{moment->frame.movieMs, moment->frame.picture->now};
 }
 
-void Session::post(Command command) {
-    {
-        const std::lock_guard lock(mutex_);
-        commands_.push_back(std::move(command));
-        ++posted_;
-    }
-    wake_.notify_one();
-}
-
-void Session::whenIdle(std::function<void()> then) {
-    awaitIdle(std::move(then), {});
-}
-
-// A round goes to the thread and back, behind all that is queued either way. The session is idle
-// when nothing but this round was posted since the last one.
-void Session::awaitIdle(std::function<void()> then, std::optional<std::uint64_t> lastRound) {
-    const auto back = [this, then = std::move(then), lastRound] {
-        if (lastRound == posted_ - 1) return then();
-        awaitIdle(then, posted_);
-    };
-    post([this, back] {
-        if (player_) {
-            dirty_ = true;
-            tick(0);
-            inspectAgain();
-        }
-        QMetaObject::invokeMethod(this, back, Qt::QueuedConnection);
+void Session::actTogether(std::vector<cluster::Intervention> acts) {
+    thread_.change([this, acts = std::move(acts), at = displayed()](Player& player) mutable {
+        thread_.tell(
+            player.actions().actTogether(std::move(acts), at.value_or(player.displayed())));
     });
 }
 
-void Session::run() {
-    auto last = Clock::now();
-    auto nextFrame = last;
-    std::optional<Clock::duration> interval;
-    for (;;) {
-        std::deque<Command> commands;
-        std::optional<double> scrub;
-        {
-            std::unique_lock lock(mutex_);
-            const auto due = [&] { return quit_ || !commands_.empty() || scrub_; };
-            if (interval)
-                wake_.wait_until(lock, nextFrame, due);
-            else
-                wake_.wait(lock, due);
-            if (quit_) return;
-            commands.swap(commands_);
-            scrub.swap(scrub_);
-            newerWish_ = false;
-        }
-        for (const Command& command : commands) guarded(command);
-        if (!player_) continue;
-        guarded([&] {
-            if (server_) server_->attend(*player_);
-            attendBrowser();
-            if (!scrub) return;
-            player_->pause();
-            if (player_->scrub(*scrub, &newerWish_)) dirty_ = true;
-        });
-        if (dirty_) pacer_.noteChange();
-        const auto now = Clock::now();
-        const auto before = std::exchange(interval, pacer_.interval(activity()));
-        if (!interval) continue;
-        // After a rest the film goes on from what was seen last.
-        if (*interval == frameTime && before != frameTime) last = nextFrame = now;
-        if (!before) nextFrame = now;
-        if (now < nextFrame) continue;
-        const std::chrono::duration<double, std::milli> passed =
-            std::min(now - std::exchange(last, now), *interval + longestDelay);
-        guarded([&] { tick(passed.count()); });
-        pacer_.noteFrame();
-        interval = pacer_.interval(activity());
-        if (interval) nextFrame = std::max(nextFrame + *interval, now + *interval / 4);
-    }
-}
-
-Activity Session::activity() const {
-    if (whatIfs_->working()) return Activity::Work;
-    const bool listens = server_ || !browserPorts_.empty();
-    return std::max(player_->activity(), listens ? Activity::Routine : Activity::None);
-}
-
-void Session::guarded(const Command& command) {
-    const auto thrown = base::recover(command);
-    if (!thrown) return;
-    // The next frame must not do the same again.
-    if (player_) player_->pause();
-    inspected_ = {};
-    containers_->filesWish = {};
-    if (prompt_) prompt_->interrupt();
-    if (whatIfs_) whatIfs_->cancelAll();
-    Q_EMIT refused(views::errorText(base::internalError(*thrown)));
-}
-
-void Session::tick(double ms) {
-    if (whatIfs_->work()) dirty_ = true;
-    if (player_->tick(ms)) dirty_ = true;
-    if (const auto news = player_->takeNews()) answer(*news);
-    if (player_->history().refusedActs().size() > toldRefused_) tellRefusedActs();
-    if (player_->history().replacedPods() > toldReplaced_) tellReplacedPods();
-    if (prompt_) prompt_->movedOn();
-    tellEditAnswers();
-    if (dirty_ && !whatIfs_->holdsPictureBack()) publish();
-    if (++sinceInspection_ >= framesBetweenInspections) inspectAgain();
-}
-
-void Session::publish() {
-    dirty_ = false;
-    tellScreens();
-    auto moment = player_->moment();
-    whatIfs_->addTo(*moment);
-    {
-        const std::lock_guard lock(mutex_);
-        latest_ = std::move(moment);
-    }
-    if (announced_.exchange(true)) return; // the window has not looked at the last one yet
-    QMetaObject::invokeMethod(
-        this,
-        [this] {
-            announced_ = false;
-            Q_EMIT changed();
-        },
-        Qt::QueuedConnection);
-}
-
-void Session::answer(const Reply& answer) {
-    dirty_ = true;
-    const QString text = QString::fromStdString(answer.text);
-    if (!answer.ok)
-        Q_EMIT refused(text);
-    else if (!text.isEmpty())
-        Q_EMIT told(text);
-}
-
-void Session::inspectAgain() {
-    sinceInspection_ = 0;
-    tellFiles();
-    if (!inspected_) return;
-    const auto moment = latest();
-    Inspection inspection =
-        app::inspect(player_->history(), reasons_, inspected_,
-                     moment ? moment->frame.application.get() : nullptr,
-                     player_->lesson().hidesCauses(), player_->moments().wholePicture());
-    const sim::Time begin = player_->begin();
-    std::erase_if(inspection.events, [&](const cluster::Beat& beat) { return beat.at < begin; });
-    std::erase_if(inspection.because,
-                  [&](const cluster::Cause& cause) { return cause.beat.at < begin; });
-    if (sameFacts(inspection, lastInspection_)) return;
-    lastInspection_ = inspection;
-    Q_EMIT inspected(inspection);
-}
-
-void Session::setMemoryBudget(std::size_t bytes) {
-    post([this, bytes] {
-        memoryBudget_ = bytes;
-        if (player_) player_->branches().setMemoryBudget(bytes), dirty_ = true;
+void Session::edit(cluster::EditObjects what) {
+    ++editsToShow_;
+    thread_.post([this, what = std::move(what)]() mutable {
+        const auto shown = qScopeGuard([this] { --editsToShow_; });
+        if (!thread_.player()) return Q_EMIT editAnswered({.message = tr("No cluster is open.")});
+        thread_.tell(thread_.player()->actions().edit(std::move(what)));
+        thread_.tellEditAnswers();
     });
 }
 
-void Session::setScope(const cluster::PictureScope& scope) {
-    post([this, scope] {
-        scope_ = scope;
-        if (player_) player_->moments().setScope(scope), dirty_ = true;
+void Session::undo() {
+    thread_.change([this](Player& player) {
+        thread_.tell(player.actions().undo());
+        thread_.showAtOnce();
     });
 }
 
-void Session::take(std::unique_ptr<Player> player) {
-    pacer_.noteChange();
-    dropCopy(); // of what was left
-    if (prompt_) prompt_->interrupt();
-    prompt_.reset();
-    containers_->forget();
-    if (server_) server_->clusterGoes();
-    if (player_) tellEditAnswers(true);
-    file_ = {};
-    toldRefused_ = toldReplaced_ = 0;
-    player_ = std::move(player);
-    whatIfs_ = std::make_shared<WhatIfDesk>(*player_);
-    player_->branches().setMemoryBudget(memoryBudget_);
-    player_->moments().setScope(scope_);
-    player_->setBuilding(building_);
-}
-
-void Session::openDefault() {
-    openExample("shop.yaml", tr("Online shop"));
-}
-
-void Session::openExample(const std::string& file, const QString& title) {
-    post([this, file, title] { openPrepared(objectsOfExample(file), title); });
-}
-
-void Session::openEmpty() {
-    post([this] { openPrepared({}, {}); });
-}
-
-void Session::openPrepared(std::vector<base::Json> objects, const QString& title) {
-    document::Document document;
-    document.topology = cluster::defaultTopology();
-    take(std::make_unique<Player>(std::move(document), std::move(objects), title.toStdString(),
-                                  calmMoment));
-    player_->play();
-    publish();
-    Q_EMIT opened({}, false);
-}
-
-void Session::openNew(cluster::Topology topology) {
-    post([this, topology = std::move(topology)]() mutable {
-        document::Document document;
-        document.topology = std::move(topology);
-        take(std::make_unique<Player>(std::move(document), cluster::Configuration{}));
-        player_->play();
-        publish();
-        Q_EMIT opened({}, false);
+void Session::redo() {
+    thread_.change([this](Player& player) {
+        thread_.tell(player.actions().redo());
+        thread_.showAtOnce();
     });
 }
 
-void Session::answerQuestion(int number) {
-    post([this, number] {
-        if (player_ && number >= 0) player_->lesson().answer(static_cast<std::size_t>(number));
-        dirty_ = true;
-    });
-}
-
-void Session::skipQuestion() {
-    post([this] {
-        if (player_) player_->play(), dirty_ = true;
-    });
-}
-
-void Session::closeRequest() {
-    post([this] {
-        if (player_) player_->moments().closeRequest(), dirty_ = true;
-    });
-}
-
-void Session::act(cluster::Intervention what) {
-    post([this, what = std::move(what), at = displayed()]() mutable {
-        if (player_)
-            answer(player_->actions().act(std::move(what), at.value_or(player_->displayed())));
-    });
-}
-
-void Session::openServer() {
-    post([this] {
-        if (!player_) { // there is nothing to come in to yet
-            Q_EMIT serverClosed({});
-            return;
-        }
-        if (!server_) {
-            auto server =
-                EmbeddedServer::open(*player_, [this] { post([this] { dirty_ = true; }); });
-            if (!server) {
-                Q_EMIT serverClosed(views::errorText(server.error()));
-                return;
-            }
-            server_ = *std::move(server);
-        }
-        Q_EMIT serverOpened(QString::fromStdString(server_->kubeconfig().path()));
-    });
-}
-
-void Session::closeServer() {
-    post([this] {
-        if (!server_) return;
-        server_.reset();
-        if (player_) player_->setAwaited(false);
-        Q_EMIT serverClosed({});
-    });
-}
-
-void Session::switchTo(std::uint32_t branch) {
-    post([this, branch] {
-        if (player_) answer(player_->branches().switchTo(branch));
-    });
-}
-
-void Session::renameBranch(std::uint32_t branch, const QString& name) {
-    post([this, branch, name = name.trimmed().toStdString()] {
-        if (player_) player_->branches().rename(branch, name), dirty_ = true;
-    });
-}
-
-void Session::removeBranch(std::uint32_t branch) {
-    post([this, branch] {
-        if (player_) answer(player_->branches().remove(branch));
-    });
-}
-
-void Session::compareWith(std::uint32_t branch) {
-    post([this, branch] {
-        if (player_) answer(player_->branches().compareWith(branch));
-    });
-}
-
-void Session::stopComparing() {
-    post([this] {
-        if (player_) player_->branches().stopComparing(), dirty_ = true;
-    });
-}
-
-void Session::play() {
-    post([this] {
-        if (player_) player_->play(), dirty_ = true;
-    });
-}
-
-void Session::pause() {
-    post([this] {
-        if (player_) player_->pause(), dirty_ = true;
+void Session::undoTo(std::size_t done) {
+    thread_.change([this, done](Player& player) {
+        thread_.tell(player.actions().undoTo(done));
+        thread_.showAtOnce();
     });
 }
 
@@ -381,102 +409,6 @@ void Session::togglePlay() {
         pause();
     else
         play();
-}
-
-void Session::setSpeed(diagram::Pacing pacing, double rate) {
-    post([this, pacing, rate] {
-        if (player_) player_->setSpeed(pacing, rate), dirty_ = true;
-    });
-}
-
-void Session::changeSpeed(bool faster) {
-    post([this, faster] {
-        if (player_) player_->changeSpeed(faster), dirty_ = true;
-    });
-}
-
-void Session::stepForward() {
-    post([this] {
-        if (player_) player_->stepForward(), dirty_ = true;
-    });
-}
-
-void Session::stepBack() {
-    post([this] {
-        if (player_) player_->stepBack(), dirty_ = true;
-    });
-}
-
-void Session::stepEvent() {
-    post([this] {
-        if (player_) player_->stepEvent(), dirty_ = true;
-    });
-}
-
-void Session::stepEventBack() {
-    post([this] {
-        if (player_) player_->stepEventBack(), dirty_ = true;
-    });
-}
-
-void Session::runUntil(const Goal& goal) {
-    post([this, goal] {
-        if (player_) player_->runUntil(goal), dirty_ = true;
-    });
-}
-
-void Session::cancelRun() {
-    post([this] {
-        if (player_) player_->cancelRun(), dirty_ = true;
-    });
-}
-
-void Session::scrub(double movie) {
-    {
-        const std::lock_guard lock(mutex_);
-        scrub_ = movie;
-        newerWish_ = true;
-    }
-    wake_.notify_one();
-}
-
-void Session::seek(sim::Time to) {
-    post([this, to] {
-        if (player_) player_->seek(to), dirty_ = true;
-    });
-}
-
-void Session::languageChanged() {
-    post([this] {
-        if (!player_) return;
-        player_->moments().languageChanged();
-        containers_->forget();
-        dirty_ = true;
-        inspectAgain();
-    });
-}
-
-void Session::whatIf(std::function<void(WhatIfDesk&)> wish) {
-    post([this, wish = std::move(wish)] {
-        if (player_) wish(*whatIfs_), showAtOnce();
-    });
-}
-
-void Session::judgeNewPod(views::NewObject item) {
-    post([this, item, moment = latest()] {
-        if (player_ && moment)
-            Q_EMIT judged(previewDrop(player_->history().world(), moment->frame, item));
-    });
-}
-
-void Session::inspect(const views::Part& part) {
-    post([this, part] {
-        inspected_ = part;
-        pacer_.noteChange();
-        reasons_.forget(); // the language may be another one
-        lastInspection_ = {};
-        if (player_) inspectAgain();
-    });
 }
 
 } // namespace maqueta::app

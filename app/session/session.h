@@ -1,51 +1,19 @@
 // The cluster on its own thread, and the window's only way to it.
 //
 // Everything a person does is put into a queue and carried out there; what there is to see comes
-// back as moments, at most sixty a second. The world never leaves that thread: its reference
-// counts are not atomic. Signals are delivered on the thread that owns the session.
+// back as moments, at most sixty a second. Signals are delivered on the thread that owns the
+// session.
 #pragma once
 
-#include "app/playback/goal.h"
-#include "app/playback/moment.h"
-#include "app/session/browser_wish.h"
-#include "app/session/containers/shell_screen.h"
-#include "app/session/frame_pacer.h"
-#include "app/session/inspection.h"
+#include "app/session/cluster_thread.h"
 #include "app/session/seen_file.h"
-#include "cluster/etcd/restore_cost.h"
-#include "cluster/query/who_talks.h"
-#include "diagram/layout/fleet/fleet_labels.h"
-#include "history/history_options.h"
-#include "lessons/lesson.h"
-#include "manifest/review.h"
-#include "views/canvas/drag/drop.h"
-#include "views/editor/edit_answer.h"
-#include "views/export/picture_export.h"
-#include "views/files/file_facts.h"
 
-#include <QObject>
-#include <QString>
-
-#include <atomic>
-#include <condition_variable>
-#include <deque>
-#include <functional>
-#include <map>
-#include <mutex>
-#include <thread>
+#include <QPointer>
 
 namespace maqueta::app {
 
-class BrowserPort;
-struct ContainerDesk;
-class EmbeddedServer;
 struct Opening;
-class Player;
 struct Resumed;
-class WhatIfDesk;
-namespace kubectl {
-class Prompt;
-}
 
 // The person has confirmed these overwrites.
 struct Saving {
@@ -61,8 +29,51 @@ public:
     ~Session() override;
 
     // The newest moment; null until something was opened.
-    std::shared_ptr<const Moment> latest() const;
-    FramePacer& pacer() { return pacer_; }
+    std::shared_ptr<const Moment> latest() const { return thread_.latest(); }
+    FramePacer& pacer() { return thread_.pacer(); }
+
+    // Runs `work(player)` on the cluster's thread, and hands its result to `then` on this one,
+    // unless `context` is gone. Nothing happens while no cluster is open.
+    template <class Work, class Then>
+    void ask(Work work, QObject* context, Then then) {
+        thread_.post([this, work, then, context = QPointer(context)] {
+            if (!thread_.player()) return;
+            auto reply = [then, context, answer = work(*thread_.player())]() mutable {
+                if (context) then(std::move(answer));
+            };
+            QMetaObject::invokeMethod(this, std::move(reply), Qt::QueuedConnection);
+        });
+    }
+    // Calls a function of a part of the player on the cluster's thread, and shows the result. The
+    // person is told its Reply, if it returns one: change(&Branches::remove, 2).
+    template <class Part, class Result, class... Parameters>
+    void change(Result (Part::*function)(Parameters...), std::decay_t<Parameters>... arguments) {
+        thread_.change([=, this](Player& player) mutable {
+            const auto call = [&] {
+                return (player.part<Part>().*function)(std::move(arguments)...);
+            };
+            Reply reply;
+            if constexpr (std::is_same_v<Result, Reply>)
+                reply = call();
+            else
+                call();
+            thread_.tell(reply);
+        });
+    }
+    // Returns a slot that calls change() with the arguments of its signal.
+    template <class Part, class Result, class... Parameters>
+    auto slot(Result (Part::*function)(Parameters...)) {
+        return [=, this](Parameters... arguments) { change(function, arguments...); };
+    }
+    // Returns what a feature keeps on the cluster's thread (session_service.h).
+    template <class Service>
+    Service& service() {
+        return thread_.service<Service>();
+    }
+    ClusterThread& clusterThread() { return thread_; }
+    // Calls `then` on the window's thread when no command is left: also none that the window gives
+    // in answer to an earlier one.
+    void whenIdle(std::function<void()> then) { thread_.whenIdle(std::move(then)); }
 
     // The default cluster, with a small shop running on it, at a calm moment.
     void openDefault();
@@ -78,21 +89,6 @@ public:
     void openLesson(lessons::Lesson lesson);
     // Shows a run that has no file, paused at its cursor. Its timeline begins at `begin`.
     void openRun(document::Document document, sim::Time begin = {});
-    // The document keeps a teacher's recording, and Moment::recording has it. Null removes it.
-    void setRecording(base::Json recording);
-    // A student does these in an exercise.
-    void skipToTurn();
-    void openHint();
-    void startAgain();
-    void goBackBefore(std::size_t rule);  // A branch starts before the rule was broken.
-    void askFailedCopy(std::size_t goal); // failedCopyReady() answers.
-    // Writes the work under the student's name. It then counts as saved, but the file does not
-    // become the document's. handedIn() or saveFailed() answers.
-    void handIn(const QString& path, const QString& name);
-    // The answer to the question that the film holds at; or it is passed over.
-    void answerQuestion(int number);
-    void skipQuestion();
-    void closeRequest(); // the one that is followed leaves the picture
     // A long run is told by opening() until opened(), openFailed() or openCancelled() comes.
     void open(const QString& path);
     // What was open before stays.
@@ -111,90 +107,46 @@ public:
     void keepCopyAt(const QString& path);
     // Writes the copy, silently, when something changed since the last one.
     void autosave();
+    // Writes the work under the student's name. It then counts as saved, but the file does not
+    // become the document's. handedIn() or saveFailed() answers.
+    void handIn(const QString& path, const QString& name);
+    // The run begins anew at the displayed moment, with kubelet.readsCommands on or off.
+    void setReadsCommands(bool reads);
 
     // For checkpoints and beats of what is open, now and later.
     void setMemoryBudget(std::size_t bytes);
     // Of the picture: which namespaces it has.
     void setScope(const cluster::PictureScope& scope);
+    // While somebody builds an application, the film goes by the clock and is not told.
+    void setBuilding(bool building);
+    // The person's language is another one: what the session says is said anew.
+    void languageChanged();
 
     // At the moment that is displayed.
-    void act(cluster::Intervention what);
+    void act(cluster::Intervention what) { actTogether({std::move(what)}); }
     void actTogether(std::vector<cluster::Intervention> acts); // They are undone in one step.
     // Each edit gets one editAnswered(), in their order, after its frame and its inspection. One
     // that changes nothing, or that the API refuses for what it says, leaves no step to undo.
     void edit(cluster::EditObjects what);
-    // While somebody builds an application, the film goes by the clock and is not told.
-    void setBuilding(bool building);
-    // Each of these three is one step of undo. `what` names it: "add a note".
-    void moveCards(std::vector<CardPlace> cards);
-    void setNotes(std::vector<diagram::Note> notes, const QString& what);
-    void setGroupBy(std::string label); // The units lose their places with it.
-    void setFleetLabels(diagram::FleetLabels labels);
-    // The layout chose these places. They join the saved ones, and are no step of undo.
-    void keepPlaces(std::map<std::string, diagram::Point> places);
-    // A line at the terminal's prompt; answered by printed(), then commandEnded().
-    void command(const QString& line);
-    void interruptCommand(); // It ends a command that follows the film.
-    // shellShown() tells the screen of a shell whenever it changes, until the shell is closed.
-    void openShell(const ShellWish& wish);
-    void typeInShell(const QString& id, const QByteArray& keys);
-    void resizeShell(const QString& id, int columns);
-    void closeShell(const QString& id);
-    // filesRead() answers, and again whenever they change.
-    void lookAtFiles(const views::FilesWish& wish);
-    // The run begins anew at the displayed moment, with kubelet.readsCommands on or off.
-    void setReadsCommands(bool reads);
-    // Lets kubectl and other clients in; answered by serverOpened() or serverClosed().
-    void openServer();
-    void closeServer();
-    // browserPortOpened() answers, also when the port is open already.
-    void openBrowserPort(const BrowserWish& wish);
-    void closeBrowserPort(const BrowserWish& wish);
     void undo();
     void redo();
     void undoTo(std::size_t done); // until that many entries of Moment::edits are done
-    void switchTo(std::uint32_t branch);
-    void renameBranch(std::uint32_t branch, const QString& name);
-    void removeBranch(std::uint32_t branch);
-    void compareWith(std::uint32_t branch); // beside the shown one; see Moment::comparison
-    void stopComparing();
-    void play();
-    void pause();
+
+    void play() { change(&Playhead::play); }
+    void pause() { change(&Playhead::pause); }
     void togglePlay();
-    void setSpeed(diagram::Pacing pacing, double rate);
+    void setSpeed(diagram::Pacing pacing, double rate) {
+        change(&Playhead::setSpeed, pacing, rate);
+    }
     // The next speed above or below; each call counts, also while a picture is late.
-    void changeSpeed(bool faster);
-    void stepForward();
-    void stepBack();
-    void stepEvent();
-    void stepEventBack();
-    void runUntil(const Goal& goal);
-    void cancelRun();
-    void scrub(double movie); // the latest wish wins
-    void seek(sim::Time to);
-    // The person's language is another one: what the session says is said anew.
-    void languageChanged();
-    // Calls `then` on the window's thread when no command is left: also none that the window gives
-    // in answer to an earlier one.
-    void whenIdle(std::function<void()> then);
-    // What is to be known about a part; answered by inspected(), again whenever it changes.
-    void inspect(const views::Part& part);
-    // What the drop of a workload would bring at the displayed moment; answered by judged().
-    void judgeNewPod(views::NewObject item);
-    // What restoring the snapshot would cost at the displayed moment; answered by restoreJudged().
-    void judgeRestore(std::uint32_t snapshot);
-    // What would become of these files, applied at the displayed moment; answered by reviewed().
-    void review(const QStringList& files);
-    // Who may talk to whom at the displayed moment; answered by talkKnown().
-    void askWhoTalks();
-    // The desk of what-ifs hears this on the session's thread. Moment::whatIf tells what it knows.
-    void whatIf(std::function<void(WhatIfDesk&)> wish);
-    // What leaves as a picture, of the displayed moment; answered by pictureReady().
-    void askPicture();
-    // A snapshot of the shelf as a file; and a file's comes to the shelf, at the displayed moment.
-    // One of another etcd cluster is answered by snapshotForeign() unless `anyCluster`.
-    void saveSnapshot(std::uint32_t number, const QString& path);
-    void loadSnapshot(const QString& path, bool anyCluster = false);
+    void changeSpeed(bool faster) { change(&Playhead::changeSpeed, faster); }
+    void stepForward() { change(&Playhead::stepForward); }
+    void stepBack() { change(&Playhead::stepBack); }
+    void stepEvent() { change(&Playhead::stepEvent); }
+    void stepEventBack() { change(&Playhead::stepEventBack); }
+    void runUntil(const Goal& goal) { change(&Playhead::runUntil, goal); }
+    void scrub(double movie) { thread_.scrub(movie); } // The latest call wins.
+    void seek(sim::Time to) { change(&Playhead::seek, to); }
 
 Q_SIGNALS:
     void changed();                                   // latest() is another one
@@ -212,98 +164,42 @@ Q_SIGNALS:
     void readOnly(const QString& path);
     void refused(const QString& why);
     void told(const QString& what);
-    void printed(const QString& text);
-    void commandEnded();
-    void lineWanted(const QString& sign); // A shell in a container gets the next command line.
-    void shellShown(const maqueta::app::ShellScreen& screen);
-    void filesRead(const maqueta::views::FileFacts& facts);
-    void serverOpened(const QString& kubeconfig);
-    void serverClosed(const QString& why); // "" = as it was asked
-    void browserPortOpened(const maqueta::app::BrowserWish& wish, int port);
-    void inspected(const maqueta::app::Inspection& inspection);
-    void judged(const maqueta::views::NewPods& pods);
-    void snapshotForeign(const QString& path, const QString& why);
-    void reviewed(const QStringList& files,
-                  const std::shared_ptr<const maqueta::manifest::Review>& review);
-    void talkKnown(const std::shared_ptr<const maqueta::cluster::WhoTalks>& rules);
-    void pictureReady(const std::shared_ptr<const maqueta::views::ExportSource>& source);
-    // The copy is worth seeing from `begin` to its cursor.
-    void failedCopyReady(const std::shared_ptr<const maqueta::document::Document>& copy,
-                         maqueta::sim::Time begin, const QString& says);
-    void restoreJudged(std::uint32_t snapshot, const maqueta::cluster::RestoreCost& cost);
 
 private:
-    friend class Recorder; // It reads the run for a teacher who records.
-    using Command = std::function<void()>;
-    void post(Command command);
-    void awaitIdle(std::function<void()> then, std::optional<std::uint64_t> lastRound);
-    void run();
-    Activity activity() const;
-    // After an exception the film pauses and the person is told. The cluster stays.
-    void guarded(const Command& command);
-    void tick(double ms);
-    void answer(const Reply& answer);
-    void publish();
-    void inspectAgain();
-    void tellScreens();
-    void tellFiles();
-    void attendBrowser();
-    bool browserWaits() const;
-    void showAtOnce(); // It publishes the frame and the inspection without waiting for a tick.
-    void tellEditAnswers(bool giveUp = false);
+    friend class Recorder; // It puts the document aside while a teacher tries a lesson.
+
+    struct Files {
+        SeenFile seen;               // the document's
+        QString copy;                // see keepCopyAt()
+        std::uint64_t autosaved = 0; // DocumentEditor::changes() of the last copy
+
+        base::Status writeCopy(Player& player);
+        void dropCopy();
+    };
+
     void openPrepared(std::vector<base::Json> objects, const QString& title);
-    void take(std::unique_ptr<Player> player);
+    std::unique_ptr<Player> take(std::unique_ptr<Player> player); // It returns the one before.
+    void show(std::unique_ptr<Player> player);                    // It has no file.
     void showLesson(const lessons::Lesson& lesson);
     Resumed read(const QString& path); // Without a player, a signal tells why.
     void tellResumed(const Resumed& resumed);
     // Returns what tells opening() of long work, and ends it when the person cancels.
     Opening openingOf(const QString& name, const QString& length);
-    base::Status writeCopy();
-    void dropCopy();
-    void tellRefusedActs();
-    void tellReplacedPods();
     // Returns what the person saw. It returns nothing while the cluster comes up, and while an edit
     // is about to move the film on.
     std::optional<Displayed> displayed() const;
 
-    mutable std::mutex mutex_;
-    std::condition_variable wake_;
-    std::deque<Command> commands_;         // under mutex_
-    std::optional<double> scrub_;          // under mutex_
-    std::shared_ptr<const Moment> latest_; // under mutex_
-    std::atomic<bool> newerWish_ = false;
     std::atomic<bool> openingCancelled_ = false;
-    std::atomic<bool> announced_ = false;
+    std::atomic<bool> closing_ = false;
     std::atomic<int> editsToShow_ = 0;
-    std::atomic<std::uint64_t> posted_ = 0; // commands so far
-    FramePacer pacer_{[this] { post([] {}); }};
-    bool quit_ = false; // under mutex_
 
-    // Used by the thread alone.
-    std::unique_ptr<Player> player_;
-    views::Part inspected_;
-    Inspection lastInspection_;
-    ReasonsDesk reasons_;
-    int sinceInspection_ = 0;
-    bool dirty_ = false;
+    // Used by the cluster's thread alone.
     bool building_ = false;
     std::size_t memoryBudget_ = history::HistoryOptions{}.memoryBudget;
     cluster::PictureScope scope_;
-    QString copy_;                // see keepCopyAt()
-    std::uint64_t autosaved_ = 0; // Player::changes() of the last copy
-    SeenFile file_;               // the document's
-    // The person was told of this many of History::refusedActs().
-    std::size_t toldRefused_ = 0;
-    std::size_t toldReplaced_ = 0; // how many replaced pods the person was told of
+    Files files_;
 
-    std::unique_ptr<EmbeddedServer> server_;  // for clients; null = closed
-    std::unique_ptr<kubectl::Prompt> prompt_; // It reads the history of player_.
-    std::shared_ptr<WhatIfDesk> whatIfs_;     // It works on player_, and goes with it.
-    std::unique_ptr<ContainerDesk> containers_;
-    std::map<QString, std::unique_ptr<BrowserPort>> browserPorts_;
-
-    std::thread thread_;
-    std::jthread reading_; // manifests to be reviewed
+    ClusterThread thread_{*this}; // It ends before the other members go.
 };
 
 } // namespace maqueta::app

@@ -36,7 +36,7 @@ MainWindow::MainWindow(Preferences& preferences, const QString& file) {
             [this](const QString& why) { captionStrip()->notify(why, true); });
     connect(&session_, &Session::told, this,
             [this](const QString& what) { captionStrip()->notify(what, false); });
-    connect(running_, &views::RunStrip::cancelled, &session_, &Session::cancelRun);
+    connect(running_, &views::RunStrip::cancelled, &session_, session_.slot(&Playhead::cancelRun));
     workspace_.view = new ViewCommands(workspace_);
     workspace_.selection = new Selection(workspace_);
     workspace_.acts = new Acts(workspace_);
@@ -191,7 +191,7 @@ void MainWindow::keyPressEvent(QKeyEvent* event) {
     }
     if (event->key() == Qt::Key_Escape) {
         if (workspace_.layout->isPresenting()) return registry().action("present")->trigger();
-        if (canvas()->selection().isEmpty()) session_.closeRequest();
+        if (canvas()->selection().isEmpty()) session_.change(&MomentMaker::closeRequest);
         workspace_.selection->clear();
     }
     // On the canvas it counts when it is released, because holding it pans.

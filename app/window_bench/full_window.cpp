@@ -1,5 +1,6 @@
 #include "app/window_bench/full_window.h"
 
+#include "app/session/inspection_service.h"
 #include "app/storage/document_file.h"
 #include "app/window/dialogs/find_action.h"
 #include "app/window_bench/stage.h"
@@ -96,7 +97,8 @@ std::optional<Figure> selectionsOfParts(Stage& stage) {
             if (stage.window->canvas()->selection().contains(part)) continue;
             bool told = false, painted = false;
             const QObject listener;
-            QObject::connect(&stage.window->session(), &Session::inspected, &listener,
+            QObject::connect(&stage.window->session().service<InspectionService>(),
+                             &InspectionService::inspected, &listener,
                              [&](const Inspection& facts) {
                                  told = told || (facts.part == part && !facts.rows.empty());
                              });

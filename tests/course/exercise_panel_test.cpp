@@ -1,5 +1,6 @@
 // A student solves the sample exercise in the window, and the panel gives way in its order.
 #include "app/course/lesson_file.h"
+#include "app/session/prompt_service.h"
 #include "app/storage/document_file.h"
 #include "app/window/actions/acts.h"
 #include "app/window/course/exercise/exercise_connections.h"
@@ -80,7 +81,7 @@ private Q_SLOTS:
         tests::WindowStage stage;
         stage.open({.textSize = 200});
         stage.session().openLesson(tests::sourcePath("tests/data/lessons/format-1.maqueta-lesson"));
-        stage.session().skipToTurn();
+        stage.session().change(&app::LessonRun::skipToTurn);
         stage.session().pause();
         const auto* handIn = stage.window().findChild<QPushButton*>("handIn");
         QTRY_VERIFY_WITH_TIMEOUT(handIn->isVisible(), tests::waitMs);
@@ -128,7 +129,7 @@ private Q_SLOTS:
         session.openLesson(lesson);
         QTRY_VERIFY_WITH_TIMEOUT(stage.now().lesson.isExercise, tests::waitMs);
         QVERIFY(panel->isHidden());
-        session.skipToTurn();
+        session.change(&app::LessonRun::skipToTurn);
         session.pause();
         stage.settle();
         QVERIFY(panel->isVisible() && panel->width() == 364);
@@ -145,7 +146,7 @@ private Q_SLOTS:
         QVERIFY(!stage.now().frame.switches);
 
         stage.key(Qt::Key_H);
-        session.command("kubectl scale deployment web --replicas=3");
+        session.service<app::PromptService>().command("kubectl scale deployment web --replicas=3");
         stage.settle();
         session.pause();
         stage.goTo(stage.picture().now + sim::seconds(50));

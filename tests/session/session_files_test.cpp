@@ -60,9 +60,9 @@ class SessionFilesTest : public QObject {
     }
     // Everything that was asked of the session so far is done when this returns.
     void settle() {
-        Heard printed(session_.get(), &app::Session::pictureReady);
-        session_->askPicture();
-        QVERIFY(printed.next());
+        bool idle = false;
+        session_->whenIdle([&] { idle = true; });
+        QTRY_VERIFY_WITH_TIMEOUT(idle, waitMs);
     }
     void open(const QString& path) {
         Heard opened(session_.get(), &app::Session::opened);

@@ -9,7 +9,7 @@ class ConclusionTest : public tests::PlayerStage {
     Q_OBJECT
 
     static void act(app::Player& player, cluster::Intervention what) {
-        QVERIFY(player.act(std::move(what), player.displayed()).ok);
+        QVERIFY(player.actions().act(std::move(what), player.displayed()).ok);
     }
     static QString concluded(app::Player& player, double seconds) {
         player.setSpeed(diagram::Pacing::Clock, 60);

@@ -1,5 +1,6 @@
 // File > Export, as a person goes through it: the box, its preview, the file; and the clipboard.
 #include "app/window/dialogs/export_dialog.h"
+#include "app/window/files/picture_saver.h"
 #include "document/picture_file.h"
 #include "test_program.h"
 #include "window/window_stage.h"
@@ -9,6 +10,8 @@
 #include <QFileDialog>
 #include <QLineEdit>
 #include <QPushButton>
+#include <QScopeGuard>
+#include <QSignalSpy>
 #include <QSpinBox>
 
 using namespace maqueta;
@@ -189,6 +192,26 @@ private Q_SLOTS:
                                    QTest::keyClick(next, Qt::Key_Escape);
                                }));
         QCOMPARE(read(path), written);
+    }
+
+    void aJobThatThrowsIsReported() {
+        base::exceptionHandler = [](const char*) {};
+        const auto withoutNet = qScopeGuard([] { base::exceptionHandler = nullptr; });
+        auto* saver = stage_.window().findChild<app::PictureSaver*>();
+        const QSignalSpy refused(saver, &app::PictureSaver::refused);
+        const auto load = []() -> base::Result<lessons::Lesson> {
+            throw std::runtime_error("out of cheese");
+        };
+        QVERIFY(stage_.withBox(
+            [&] {
+                saver->exportLesson({"broken", load});
+            },
+            [&](QWidget* files) {
+                files->findChild<QLineEdit*>()->setText(stage_.folder() + "/broken.html");
+                QTest::keyClick(files->findChild<QLineEdit*>(), Qt::Key_Return);
+            }));
+        QCOMPARE(refused.size(), 1);
+        QVERIFY(refused[0][0].toString().contains("out of cheese"));
     }
 
     void aFilmIsWrittenFromHereOn() {

@@ -91,7 +91,7 @@ private Q_SLOTS:
         write("late.yaml", clean);
         stage_.window().activateWindow(); // an editor, and back
         box()->activateWindow();
-        stage_.session().review({path});
+        box()->read();
         QTRY_VERIFY_WITH_TIMEOUT(button("Apply")->isEnabled(), waitMs);
         QTest::keyClick(box(), Qt::Key_Escape);
         QTRY_VERIFY_WITH_TIMEOUT(!isOpen(), waitMs);

@@ -149,12 +149,12 @@ class PicturesTest : public QObject {
     }
     void showAnExercise() {
         session().openLesson(QStringLiteral("empty-a-worker"));
-        session().skipToTurn();
+        session().change(&app::LessonRun::skipToTurn);
         session().pause();
         QTRY_VERIFY_WITH_TIMEOUT(now().exercise && !now().playing, waitMs);
         goTo(sim::Time{} + sim::seconds(80));
         session().act(cluster::Drain{"worker-2"});
-        session().openHint();
+        session().change(&app::LessonRun::openHint);
         session().pause();
         QTRY_VERIFY_WITH_TIMEOUT(!now().edits.empty(), waitMs);
         goTo(sim::Time{} + sim::seconds(100));

@@ -119,7 +119,7 @@ private Q_SLOTS:
         QVERIFY(stage_.canvas()->height() >= 420);
         QVERIFY(!stage_.window().timeline()->isVisible());
         togglePage(Page::Events);
-        stage_.session().closeRequest();
+        stage_.session().change(&app::MomentMaker::closeRequest);
         QTRY_VERIFY_WITH_TIMEOUT(!panel->isVisible(), waitMs);
         stage_.key(Qt::Key_1);
     }

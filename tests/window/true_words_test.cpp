@@ -149,7 +149,7 @@ private Q_SLOTS:
         applyPod("pulls", base::Json::parse(R"({"containers":
             [{"name": "c", "image": "missing.example/<h1>marked"}]})"));
         actAndRun(cluster::SendRequest{.pod = {}, .workload = "web", .to = "http://<h1>marked"}, 2);
-        stage_.session().renameBranch(0, "<h1>marked");
+        stage_.session().change(&app::Branches::rename, 0, "<h1>marked");
         openPage(app::DockPages::Page::Events);
         inspectPod("odd");
         QTRY_VERIFY_WITH_TIMEOUT(!everythingRead().filter("asks for the scheduler").isEmpty(),

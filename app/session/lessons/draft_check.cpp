@@ -30,13 +30,7 @@ base::Json withoutWords(const lessons::Lesson& whole) {
 
 } // namespace
 
-DraftCheck::DraftCheck(std::function<void()> changed)
-    : changed_(std::move(changed)), errand_([this](const base::Error& error) {
-        report(number_, [this, error] {
-            ofRuns_ = {{lessons::Finding::Level::Failed, lessons::sentenceOf(error)}};
-            result_.running = false;
-        });
-    }) {
+DraftCheck::DraftCheck(std::function<void()> changed) : changed_(std::move(changed)) {
     calm_.setSingleShot(true);
     calm_.setInterval(calmBeforeCheckMs);
     calm_.callOnTimeout([this] { begin(); });
@@ -48,8 +42,7 @@ void DraftCheck::ask(std::optional<lessons::Lesson> lesson, std::vector<lessons:
     remarks_ = std::move(remarks);
     if (essence != essence_) {
         essence_ = std::move(essence);
-        ++number_;
-        errand_.cancel();
+        jobs_.cancel();
         ofRuns_.clear();
         result_ = {.findings = {}, .running = lesson_.has_value()};
         calm_.start();
@@ -59,7 +52,8 @@ void DraftCheck::ask(std::optional<lessons::Lesson> lesson, std::vector<lessons:
 
 void DraftCheck::begin() {
     if (!lesson_) return;
-    errand_.post([this, number = number_.load(), lesson = *lesson_](lessons::Stop stop) {
+    const auto check = [this, lesson = *lesson_](Job& job) {
+        const auto report = [&](auto news) { job.report([this, news] { news(), show(); }); };
         // The findings about words come last, and show() makes them anew for the newest words.
         const std::vector<lessons::Finding> ofWords = lessons::checkWords(lesson);
         const auto found = [&](const lessons::Finding& finding) {
@@ -67,28 +61,23 @@ void DraftCheck::begin() {
                 return one.says.text() == finding.says.text();
             };
             if (std::ranges::none_of(ofWords, same))
-                report(number, [this, finding] { ofRuns_.push_back(finding); });
+                report([this, finding] { ofRuns_.push_back(finding); });
         };
         const auto progress = [&](int done, int all) {
-            report(number, [this, done, all] { result_.done = done, result_.all = all; });
+            report([this, done, all] { result_.done = done, result_.all = all; });
         };
         const auto badMistake = [&](std::size_t index) {
-            report(number, [this, index] { result_.badMistakes.push_back(index); });
+            report([this, index] { result_.badMistakes.push_back(index); });
         };
-        lessons::check(lesson, {stop, found, progress, badMistake});
-        report(number, [this] { result_.running = false; });
+        lessons::check(lesson, {job.cancelled(), found, progress, badMistake});
+        return base::Status();
+    };
+    jobs_.start(check, [this](const base::Status& status) {
+        if (!status)
+            ofRuns_ = {{lessons::Finding::Level::Failed, lessons::sentenceOf(status.error())}};
+        result_.running = false;
+        show();
     });
-}
-
-void DraftCheck::report(int number, std::function<void()> news) {
-    QMetaObject::invokeMethod(
-        &calm_,
-        [this, number, news = std::move(news)] {
-            if (number != number_) return;
-            news();
-            show();
-        },
-        Qt::QueuedConnection);
 }
 
 void DraftCheck::show() {

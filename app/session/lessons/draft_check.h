@@ -1,7 +1,7 @@
 // It checks a teacher's lesson on a thread of its own while they work. The newest lesson wins.
 #pragma once
 
-#include "app/session/lessons/errand.h"
+#include "app/session/jobs.h"
 #include "app/session/lessons/recorder.h"
 
 #include <QTimer>
@@ -19,8 +19,6 @@ public:
 private:
     void begin();
     void show();
-    // Any thread may call it. The news of a check that was replaced are dropped.
-    void report(int number, std::function<void()> news);
 
     std::function<void()> changed_;
     std::optional<lessons::Lesson> lesson_;
@@ -28,9 +26,8 @@ private:
     std::vector<lessons::Finding> remarks_;
     std::vector<lessons::Finding> ofRuns_;
     LessonCheck result_;
-    std::atomic<int> number_ = 0;
     QTimer calm_;
-    Errand errand_;
+    Jobs jobs_{1};
 };
 
 } // namespace maqueta::app

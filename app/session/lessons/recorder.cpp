@@ -36,22 +36,10 @@ bool samePlaces(const lessons::Outline& one, const lessons::Outline& other) {
     });
 }
 
-Errand::Failed failureTo(Recorder& recorder) {
-    return [&recorder](const base::Error& error) {
-        QMetaObject::invokeMethod(
-            &recorder, [&recorder, error] { Q_EMIT recorder.failed(views::errorText(error)); },
-            Qt::QueuedConnection);
-    };
-}
-
 } // namespace
 
 Recorder::State::State(Recorder& recorder, Session& of)
-    : session(of)
-    , check([&recorder] { Q_EMIT recorder.checkChanged(); })
-    , following(failureTo(recorder))
-    , offering(failureTo(recorder))
-    , opening(failureTo(recorder)) {}
+    : session(of), check([&recorder] { Q_EMIT recorder.checkChanged(); }) {}
 
 Recorder::Recorder(Session& session, QObject* parent)
     : QObject(parent), state_(std::make_unique<State>(*this, session)) {
@@ -87,8 +75,8 @@ const LessonCheck& Recorder::check() const {
     return state_->check.result();
 }
 
-std::function<void(std::function<void()>)> Recorder::wayBack(QObject* through) {
-    return [self = QPointer(this), through,
+std::function<void(std::function<void()>)> Recorder::wayBack() {
+    return [self = QPointer(this), through = &state_->session,
             generation = state_->generation](std::function<void()> work) {
         QMetaObject::invokeMethod(
             through,
@@ -105,14 +93,14 @@ void Recorder::start(cluster::Subject subject) {
     lessons::Draft draft;
     draft.subject = subject;
     draft.begin = moment->frame.picture->now;
-    state_->session.setRecording(lessons::toJson(draft));
+    state_->session.change(&DocumentEditor::setRecording, lessons::toJson(draft));
     activate(std::move(draft));
     state_->seeksBegin = true;
 }
 
 void Recorder::discard() {
     backToRecording();
-    state_->session.setRecording(nullptr);
+    state_->session.change(&DocumentEditor::setRecording, nullptr);
     activate(std::nullopt);
 }
 
@@ -122,6 +110,7 @@ void Recorder::activate(std::optional<lessons::Draft> draft) {
     ++s.generation;
     s.following.cancel();
     s.offering.cancel();
+    s.opening.cancel();
     s.active = draft.has_value();
     s.trying = false;
     s.draft = std::move(draft).value_or(lessons::Draft());
@@ -133,7 +122,7 @@ void Recorder::activate(std::optional<lessons::Draft> draft) {
     // No pin is called lost before the run is known.
     for (auto& place : s.outline.places) place.state = lessons::Outline::Place::State::Held;
     if (s.active && s.builtIn.empty()) s.builtIn = builtInLessonIds();
-    s.session.post([desk = s.desk] { desk->footage = nullptr; });
+    s.session.thread_.post([desk = s.desk] { desk->footage = nullptr; });
     s.check.ask(std::nullopt, {});
     readRun();
     Q_EMIT activeChanged();
@@ -143,8 +132,8 @@ void Recorder::activate(std::optional<lessons::Draft> draft) {
 void Recorder::sessionOpened() {
     State& s = *state_;
     if (s.trying)
-        s.session.post([&session = s.session, desk = s.desk] {
-            if (std::exchange(desk->player, nullptr)) session.copy_ = desk->copy;
+        s.session.thread_.post([&session = s.session, desk = s.desk] {
+            if (std::exchange(desk->player, nullptr)) session.files_.copy = desk->files.copy;
         });
     const auto moment = s.session.latest();
     if (!moment || !moment->recording) return activate(std::nullopt);
@@ -154,14 +143,14 @@ void Recorder::sessionOpened() {
         return Q_EMIT failed(views::errorText(draft.error()));
     }
     // The timeline must reach every pin and act, wherever the cursor was saved.
-    s.session.post([&session = s.session, last = lastPinOf(*draft)] {
-        Player& player = *session.player_;
+    s.session.thread_.post([&session = s.session, last = lastPinOf(*draft)] {
+        Player& player = *session.thread_.player();
         const sim::Time cursor = player.history().now();
         const sim::Time end = std::max(last, player.history().lastMoment());
         if (end <= player.history().end()) return;
         player.seek(end);
         player.seek(cursor);
-        session.publish();
+        session.thread_.publish();
     });
     activate(*std::move(draft));
 }
@@ -169,13 +158,13 @@ void Recorder::sessionOpened() {
 void Recorder::readRun() {
     State& s = *state_;
     if (!s.active || s.trying) return;
-    s.session.post([this, &session = s.session, desk = s.desk, back = wayBack(&s.session)] {
-        if (!session.player_ || desk->player) return;
-        const history::History& history = session.player_->history();
-        const std::tuple key(session.player_->editor().changes(), history.journal().current(),
-                             history.journal().pathLength());
+    s.session.thread_.post([this, &session = s.session, desk = s.desk, back = wayBack()] {
+        if (!session.thread_.player() || desk->player) return;
+        const history::History& history = session.thread_.player()->history();
+        const std::tuple key(session.thread_.player()->editor().changes(),
+                             history.journal().current(), history.journal().pathLength());
         if (!desk->footage || std::exchange(desk->footageOf, key) != key) {
-            lessons::Footage footage = lessons::footageOf(session.player_->document());
+            lessons::Footage footage = lessons::footageOf(session.thread_.player()->document());
             footage.isRoutine = renewsLease;
             if (!desk->footage || desk->footage->acts != footage.acts ||
                 desk->footage->cluster != footage.cluster)
@@ -193,16 +182,23 @@ void Recorder::follow(std::shared_ptr<const lessons::Footage> footage, sim::Time
     if (footage == s.takeOf && s.take->end >= wanted) return;
     if (footage != s.footage) s.following.cancel();
     s.footage = footage;
-    s.following.post([this, &s, footage = std::move(footage), shown, wanted,
-                      back = wayBack(this)](lessons::Stop stop) {
-        if (!lessons::Follower::follow(s.shown, *footage, shown, stop)) return;
+    s.following.dropWaiting();
+    const auto work = [this, &s, footage = std::move(footage), shown,
+                       wanted](Job& job) -> base::Status {
+        if (!lessons::Follower::follow(s.shown, *footage, shown, job.cancelled())) return {};
         if (std::exchange(s.followed, footage) != footage) s.ahead = s.shown;
         const sim::Time end = std::max(wanted, s.ahead->take().end);
-        if (!lessons::Follower::follow(s.ahead, *footage, end, stop)) return;
-        back([this, footage, take = std::make_shared<const lessons::Take>(s.ahead->take())] {
+        if (!lessons::Follower::follow(s.ahead, *footage, end, job.cancelled())) return {};
+        job.report([this, footage, take = std::make_shared<const lessons::Take>(s.ahead->take())] {
             takeCame(take, footage);
         });
-    });
+        return {};
+    };
+    s.following.start(work, std::bind_front(&Recorder::tellFailure, this));
+}
+
+void Recorder::tellFailure(const base::Status& status) {
+    if (!status) Q_EMIT failed(views::errorText(status.error()));
 }
 
 void Recorder::takeCame(std::shared_ptr<const lessons::Take> take,
@@ -233,7 +229,7 @@ void Recorder::setDraft(lessons::Draft draft) {
     draft.handedOut = s.draft.handedOut;
     lessons::followTranslations(s.draft, draft);
     s.draft = std::move(draft);
-    s.session.setRecording(lessons::toJson(s.draft));
+    s.session.change(&DocumentEditor::setRecording, lessons::toJson(s.draft));
     s.outline = lessons::outlineOf(s.draft, *s.take);
     checkAgain();
     Q_EMIT changed();
@@ -293,14 +289,16 @@ void Recorder::edit(lessons::Lesson lesson) {
     State& s = *state_;
     backToRecording();
     s.opening.cancel();
-    s.opening.post([this, lesson = std::move(lesson), back = wayBack(this)](lessons::Stop stop) {
-        auto recording = lessons::draftOf(lesson, stop);
-        if (*stop) return;
-        if (!recording)
-            return back([this, why = recording.error()] { Q_EMIT failed(views::errorText(why)); });
+    const auto work = [lesson = std::move(lesson)](Job& job) {
+        auto recording = lessons::draftOf(lesson, job.cancelled());
+        if (!recording) return recording;
         if (!isBuiltInLesson(lesson)) recording->draft.id = lesson.id;
         recording->run.recording = lessons::toJson(recording->draft);
-        back([this, run = std::move(recording->run)] { state_->session.openRun(run); });
+        return recording;
+    };
+    s.opening.start(work, [this](auto recording) {
+        if (!recording) return tellFailure(recording.error());
+        state_->session.openRun(std::move(recording->run));
     });
 }
 
@@ -310,8 +308,8 @@ void Recorder::tryAsStudent() {
     const auto made = lesson();
     if (!made) return Q_EMIT failed(views::errorText(made.error()));
     s.trying = true;
-    s.session.post([this, &session = s.session, desk = s.desk, copy = lessons::forClass(*made),
-                    back = wayBack(&s.session)] {
+    s.session.thread_.post([this, &session = s.session, desk = s.desk,
+                            copy = lessons::forClass(*made), back = wayBack()] {
         auto player = lessonPlayer(copy, {[](sim::Duration, sim::Duration) { return true; }});
         if (!player)
             return back([this, why = player.error()] {
@@ -319,15 +317,12 @@ void Recorder::tryAsStudent() {
                 Q_EMIT failed(views::errorText(why));
             });
         // The recording's copy must outlast the try, so the session forgets where that is.
-        if (session.player_->editor().changed()) static_cast<void>(session.writeCopy());
-        session.tellEditAnswers(true);
-        desk->copy = std::exchange(session.copy_, {});
-        desk->autosaved = std::exchange(session.autosaved_, 0);
-        desk->file = session.file_;
-        desk->player = std::move(session.player_);
+        Player& recorded = *session.thread_.player();
+        if (recorded.editor().changed()) static_cast<void>(session.files_.writeCopy(recorded));
+        desk->files = std::exchange(session.files_, {});
+        desk->player = session.take(*std::move(player));
         desk->player->pause();
-        session.take(*std::move(player));
-        session.publish();
+        session.thread_.publish();
     });
     Q_EMIT activeChanged();
 }
@@ -335,14 +330,12 @@ void Recorder::tryAsStudent() {
 void Recorder::backToRecording() {
     State& s = *state_;
     if (!std::exchange(s.trying, false)) return;
-    s.session.post([&session = s.session, desk = s.desk] {
+    s.session.thread_.post([&session = s.session, desk = s.desk] {
         if (!desk->player) return;
         session.take(std::move(desk->player));
-        session.copy_ = desk->copy;
-        session.autosaved_ = desk->autosaved;
-        session.file_ = desk->file;
-        session.player_->moments().languageChanged();
-        session.publish();
+        session.files_ = desk->files;
+        session.thread_.player()->moments().languageChanged();
+        session.thread_.publish();
     });
     Q_EMIT activeChanged();
 }

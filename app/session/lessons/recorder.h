@@ -104,9 +104,10 @@ private:
     void takeCame(std::shared_ptr<const lessons::Take> take,
                   std::shared_ptr<const lessons::Footage> of);
     void checkAgain();
+    void tellFailure(const base::Status& status);
     // Returns a function that any thread may call. It does work on the window's thread, unless the
     // recorder is gone or another run was opened meanwhile.
-    std::function<void(std::function<void()>)> wayBack(QObject* through);
+    std::function<void(std::function<void()>)> wayBack();
 
     // recorder_pins.cpp defines these.
     void put(lessons::Pin& pin, double movie, bool fresh);

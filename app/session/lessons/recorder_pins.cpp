@@ -187,23 +187,22 @@ void Recorder::askOffers(const views::Part& part) {
     State& s = *state_;
     if (!s.active || s.trying || !s.footage) return;
     const sim::Time now = s.session.latest()->frame.picture->now;
-    const auto answer = [this, part, question = ++s.question,
-                         back = wayBack(this)](const lessons::Offers& offers) {
-        back([this, part, question, offers] {
-            if (question == state_->question) Q_EMIT offered(part, offers);
-        });
-    };
-    s.offering.cancel();
-    s.offering.post([&s, footage = s.footage, thing = thingAt(part), turn = turnOrUsual(), now,
-                     answer](lessons::Stop stop) {
-        if (!lessons::Follower::follow(s.atTurn, *footage, turn.at, stop, turn.seq != 0)) return;
+    const auto work = [this, &s, part, footage = s.footage, turn = turnOrUsual(),
+                       now](Job& job) -> base::Status {
+        const lessons::Stop stop = job.cancelled();
+        const auto answer = [&](const lessons::Offers& offers) {
+            job.report([this, part, offers] { Q_EMIT offered(part, offers); });
+        };
+        if (!lessons::Follower::follow(s.atTurn, *footage, turn.at, stop, turn.seq != 0)) return {};
         if (now >= turn.at && (!s.atCursor || !s.atCursor->leadsTo(*footage, now, true)))
             s.atCursor = s.atTurn;
-        if (!lessons::Follower::follow(s.atCursor, *footage, now, stop)) return;
-        const lessons::Offers all =
-            lessons::offersFor(thing, s.atTurn->world(), s.atCursor->world(), stop, answer);
-        if (!*stop) answer(all);
-    });
+        if (!lessons::Follower::follow(s.atCursor, *footage, now, stop)) return {};
+        answer(lessons::offersFor(thingAt(part), s.atTurn->world(), s.atCursor->world(), stop,
+                                  answer));
+        return {};
+    };
+    s.offering.cancel();
+    s.offering.start(work, std::bind_front(&Recorder::tellFailure, this));
 }
 
 base::Status Recorder::addGoal(const lessons::Offer& offer, const lessons::Holding& holding) {

@@ -15,9 +15,7 @@ struct Recorder::State {
         std::tuple<std::uint64_t, std::uint32_t, std::size_t> footageOf; // It tells of changes.
         // These wait while the teacher tries the lesson as a student.
         std::unique_ptr<Player> player;
-        SeenFile file;
-        QString copy;
-        std::uint64_t autosaved = 0;
+        Session::Files files;
     };
     // This pin was put where the take had not come yet, and gets its beat when it has.
     struct Early {
@@ -33,7 +31,6 @@ struct Recorder::State {
     bool active = false;
     bool trying = false;
     int generation = 0; // It grows with every run that is opened, so that late answers are dropped.
-    int question = 0;   // It counts the requests for offers.
     lessons::Draft draft;
     lessons::Outline outline;
     std::shared_ptr<const lessons::Footage> footage;
@@ -45,18 +42,18 @@ struct Recorder::State {
     QTimer look;
     DraftCheck check;
 
-    // Only the errand below them uses these. `ahead` is made anew from `shown` after an act.
+    // Only the jobs below them use these. `ahead` is made anew from `shown` after an act.
     std::optional<lessons::Follower> shown;
     std::optional<lessons::Follower> ahead;
     std::shared_ptr<const lessons::Footage> followed;
-    Errand following;
+    Jobs following{1};
 
-    // Only the errand below them uses these.
+    // Only the jobs below them use these.
     std::optional<lessons::Follower> atTurn;
     std::optional<lessons::Follower> atCursor;
-    Errand offering;
+    Jobs offering{1};
 
-    Errand opening;
+    Jobs opening{1};
 };
 
 } // namespace maqueta::app

@@ -2,6 +2,7 @@
 
 #include "app/window/frame/selection.h"
 #include "lessons/exercise/tools.h"
+#include "views/canvas/drag/drop.h"
 #include "views/canvas/words.h"
 #include "views/lessons/exercise/exercise_state.h"
 #include "views/style/glyphs.h"

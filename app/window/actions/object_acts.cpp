@@ -1,6 +1,7 @@
 #include "app/window/actions/object_acts.h"
 
 #include "app/input/built_in_files.h"
+#include "app/session/drop_preview.h"
 #include "app/window/dialogs/import_review.h"
 #include "app/window/dialogs/popover.h"
 #include "app/window/frame/view_commands.h"
@@ -8,6 +9,7 @@
 #include "application/wiring/wire.h"
 #include "manifest/manifest.h"
 #include "views/canvas/canvas_view.h"
+#include "views/canvas/drag/drop.h"
 #include "views/canvas/object_ids.h"
 #include "views/canvas/words.h"
 #include "views/palette/palette_entries.h"
@@ -46,9 +48,14 @@ ObjectActs::ObjectActs(Workspace& workspace) : ActFeature(workspace) {
     connect(workspace.canvas, &views::CanvasView::dragBegan, this,
             [this](const views::DragItem& item) {
                 const auto* object = std::get_if<views::NewObject>(&item);
-                if (object && views::isWorkload(item)) session().judgeNewPod(*object);
+                const auto moment = session().latest();
+                if (!object || !moment || !views::isWorkload(item)) return;
+                const auto preview = [moment, object = *object](const Player& player) {
+                    return previewDrop(player.history().world(), moment->frame, object);
+                };
+                session().ask(preview, this,
+                              std::bind_front(&views::CanvasView::setOpinions, workspace_.canvas));
             });
-    connect(&session(), &Session::judged, workspace.canvas, &views::CanvasView::setOpinions);
 }
 
 std::vector<Action> ObjectActs::actions() {

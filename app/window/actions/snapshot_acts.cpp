@@ -1,5 +1,6 @@
 #include "app/window/actions/snapshot_acts.h"
 
+#include "app/session/snapshot_files.h"
 #include "app/window/dialogs/popover.h"
 #include "views/canvas/canvas_view.h"
 #include "views/canvas/words.h"
@@ -18,10 +19,6 @@ QString snapshotFilter() {
 }
 
 } // namespace
-
-SnapshotActs::SnapshotActs(Workspace& workspace) : ActFeature(workspace) {
-    connect(&session(), &Session::snapshotForeign, this, &SnapshotActs::askForeignSnapshot);
-}
 
 std::vector<Action> SnapshotActs::actions() {
     constexpr auto ctrlAlt = Qt::CTRL | Qt::ALT;
@@ -103,7 +100,7 @@ bool SnapshotActs::use(const Drop& drop) {
     if (const auto* snapshot = std::get_if<views::ShelvedSnapshot>(&drop.item))
         askRestore(snapshot->number, drop.at);
     else if (file && file->holds == views::DroppedFile::Holds::Snapshot)
-        session().loadSnapshot(file->path);
+        load(file->path);
     else
         return false;
     return true;
@@ -128,13 +125,18 @@ void SnapshotActs::saveSnapshotAs(std::uint32_t number) {
     dialog.setDefaultSuffix(QStringLiteral("snapshot"));
     dialog.selectFile(QStringLiteral("etcd-%1.snapshot").arg(snapshot->revision));
     if (dialog.exec() == QDialog::Accepted)
-        session().saveSnapshot(snapshot->number, dialog.selectedFiles().constFirst());
+        saveSnapshot(session(), snapshot->number, dialog.selectedFiles().constFirst());
 }
 
 void SnapshotActs::askSnapshotFile() {
     const QString path = QFileDialog::getOpenFileName(workspace_.window, tr("Load a snapshot"), {},
                                                       snapshotFilter());
-    if (!path.isEmpty()) session().loadSnapshot(path);
+    if (!path.isEmpty()) load(path);
+}
+
+void SnapshotActs::load(const QString& path) {
+    loadSnapshot(session(), path, this,
+                 [=, this](const QString& why) { askForeignSnapshot(path, why); });
 }
 
 void SnapshotActs::askForeignSnapshot(const QString& path, const QString& why) {
@@ -142,20 +144,16 @@ void SnapshotActs::askForeignSnapshot(const QString& path, const QString& why) {
                              workspace_.window);
     form->addWords(why);
     form->onDone([=, this] {
-        session().loadSnapshot(path, true);
+        loadSnapshot(session(), path, this);
         return QString();
     });
     form->openAt(centre());
 }
 
 void SnapshotActs::askRestore(std::uint32_t snapshot, QPoint at) {
-    connect(
-        &session(), &Session::restoreJudged, this,
-        [=, this](std::uint32_t judged, const cluster::RestoreCost& cost) {
-            if (judged == snapshot) showRestore(snapshot, cost, at);
-        },
-        Qt::SingleShotConnection);
-    session().judgeRestore(snapshot);
+    session().ask(
+        [snapshot](const Player& player) { return player.history().world().restoreCost(snapshot); },
+        this, [=, this](const cluster::RestoreCost& cost) { showRestore(snapshot, cost, at); });
 }
 
 void SnapshotActs::showRestore(std::uint32_t snapshot, const cluster::RestoreCost& cost,

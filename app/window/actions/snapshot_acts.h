@@ -2,6 +2,7 @@
 #pragma once
 
 #include "app/window/actions/act_feature.h"
+#include "cluster/etcd/restore_cost.h"
 
 namespace maqueta::app {
 
@@ -9,7 +10,7 @@ class SnapshotActs final : public ActFeature {
     Q_OBJECT
 
 public:
-    explicit SnapshotActs(Workspace& workspace);
+    using ActFeature::ActFeature;
 
     std::vector<Action> actions() override;
     void fillPartMenu(QMenu& menu, const views::Part& part, QPoint at) override;
@@ -21,6 +22,7 @@ private:
     std::optional<cluster::SnapshotPicture> snapshotOf(std::uint32_t number) const;
     void saveSnapshotAs(std::uint32_t number);
     void askSnapshotFile();
+    void load(const QString& path);
     // Says why the file was not loaded, and loads it when the person wants it all the same.
     void askForeignSnapshot(const QString& path, const QString& why);
     // Says what the restore would cost, and does it when the person still wants it.

@@ -98,7 +98,8 @@ void TimeActs::fillBranches(QMenu& menu) {
     }
     menu.addSeparator();
     if (moment->comparison)
-        menu.addAction(tr("Stop comparing"), this, [this] { session_.stopComparing(); });
+        menu.addAction(tr("Stop comparing"), this,
+                       [this] { session_.change(&Branches::stopComparing); });
     menu.addAction(tr("Rename the shown one…"), this,
                    [this, id = moment->branchId] { askName(id); });
 }
@@ -107,7 +108,7 @@ void TimeActs::fillBranch(QMenu& menu, std::uint32_t id) {
     const auto moment = now();
     if (!moment || id >= moment->branches.size()) return;
     const BranchInfo& branch = moment->branches[id];
-    menu.addAction(tr("Show it"), this, [this, id] { session_.switchTo(id); });
+    menu.addAction(tr("Show it"), this, [this, id] { session_.change(&Branches::switchTo, id); });
     menu.addAction(tr("Compare side by side"), this, [this, id] { Q_EMIT compareWanted(id); });
     menu.addAction(tr("Rename…"), this, [this, id] { askName(id); });
     const QString why = views::menuAsIs(QString::fromStdString(branch.whyKept));
@@ -130,7 +131,7 @@ void TimeActs::askRemoval(std::uint32_t branch) {
         // Meanwhile the list may be another one.
         const auto then = now();
         if (then && branch < then->branches.size() && then->branches[branch].name == name)
-            session_.removeBranch(branch);
+            session_.change(&Branches::remove, branch);
         return {};
     });
     form->openOver(*window_);
@@ -149,7 +150,7 @@ void TimeActs::askName(std::uint32_t branch) {
     form->form()->addRow(tr("Name"), field);
     form->onDone([this, field, branch]() -> QString {
         if (field->text().trimmed().isEmpty()) return tr("A name has at least one letter.");
-        session_.renameBranch(branch, field->text());
+        session_.change(&Branches::rename, branch, field->text().trimmed().toStdString());
         return {};
     });
     form->openOver(*window_);

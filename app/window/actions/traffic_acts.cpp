@@ -4,6 +4,7 @@
 #include "app/window/dialogs/popover.h"
 #include "app/window/dialogs/who_talks_box.h"
 #include "cluster/load/day_curve.h"
+#include "cluster/query/who_talks.h"
 #include "views/style/as_is.h"
 
 #include <QComboBox>
@@ -68,15 +69,15 @@ std::string TrafficActs::aimOf(const Part& sign) const {
 }
 
 void TrafficActs::showWhoTalks() {
-    if (!workspace_.window->findChild<WhoTalksBox*>()) {
-        auto* box = new WhoTalksBox(workspace_.window);
-        connect(&session(), &Session::talkKnown, box, [box](const auto& rules) {
-            box->setRules(*rules);
-            box->show();
-            box->activateWindow();
-        });
-    }
-    session().askWhoTalks();
+    session().ask([](const Player& player) { return cluster::whoTalks(player.history().world()); },
+                  this,
+                  [this](const cluster::WhoTalks& rules) {
+                      auto* box = workspace_.window->findChild<WhoTalksBox*>();
+                      if (!box) box = new WhoTalksBox(workspace_.window);
+                      box->setRules(rules);
+                      box->show();
+                      box->activateWindow();
+                  });
 }
 
 // Every Service of the cluster, by the name that the pod would use.

@@ -1,5 +1,6 @@
 #include "app/window/clients/browser_button.h"
 
+#include "app/session/browser_service.h"
 #include "views/chrome/chrome.h"
 
 #include <QClipboard>
@@ -17,7 +18,8 @@ BrowserButton::BrowserButton(Session& session, QWidget* parent)
     setFocusPolicy(Qt::TabFocus);
     setMenu(new QMenu(this));
     connect(menu(), &QMenu::aboutToShow, this, &BrowserButton::fillMenu);
-    connect(&session_, &Session::browserPortOpened, this, &BrowserButton::opened);
+    connect(&session_.service<BrowserService>(), &BrowserService::portOpened, this,
+            &BrowserButton::opened);
     connect(&session_, &Session::opened, this, &BrowserButton::closePorts);
     showPorts();
 }
@@ -36,7 +38,7 @@ void BrowserButton::opened(const BrowserWish& wish, int number) {
 }
 
 void BrowserButton::closePort(const BrowserWish& wish) {
-    session_.closeBrowserPort(wish);
+    session_.service<BrowserService>().closePort(wish);
     ports_.remove(wish.key());
     showPorts();
 }
@@ -50,7 +52,7 @@ void BrowserButton::fillMenu() {
     for (const Port& port : std::as_const(ports_)) {
         views::addHeading(*menu(), port.wish.name + " · " + port.address.toString());
         menu()->addAction(tr("Open in my browser"), this,
-                          [this, port] { session_.openBrowserPort(port.wish); });
+                          [this, port] { session_.service<BrowserService>().openPort(port.wish); });
         menu()->addAction(tr("Copy the address"), this, [port] {
             QGuiApplication::clipboard()->setText(port.address.toString());
         });

@@ -4,6 +4,8 @@
 
 #include "app/session/session.h"
 
+#include "app/session/browser_wish.h"
+
 #include <QToolButton>
 #include <QUrl>
 

@@ -1,5 +1,6 @@
 #include "app/window/clients/client_commands.h"
 
+#include "app/session/browser_service.h"
 #include "app/window/clients/browser_button.h"
 #include "app/window/dialogs/clients_box.h"
 #include "views/canvas/words.h"
@@ -78,7 +79,7 @@ void ClientCommands::fillPartMenu(QMenu& menu, const Part& part, QPoint) {
     for (const BrowserWish& wish : wishes)
         (below ? below : &menu)
             ->addAction(below ? views::menuAsIs(wish.name) : text, this,
-                        [this, wish] { session().openBrowserPort(wish); });
+                        [this, wish] { session().service<BrowserService>().openPort(wish); });
 }
 
 void ClientCommands::openInBrowser(const views::Part& part) {
@@ -86,7 +87,7 @@ void ClientCommands::openInBrowser(const views::Part& part) {
     if (wishes.isEmpty())
         refuse(tr("Select a Service, an Ingress, or a workload that has a Service first."));
     else
-        session().openBrowserPort(wishes.first());
+        session().service<BrowserService>().openPort(wishes.first());
 }
 
 void ClientCommands::letClientsIn() {

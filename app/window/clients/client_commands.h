@@ -3,6 +3,8 @@
 
 #include "app/window/actions/act_feature.h"
 
+#include "app/session/browser_wish.h"
+
 namespace maqueta::app {
 
 class BrowserButton;

@@ -1,6 +1,8 @@
 #include "app/window/containers/container_pages.h"
 
+#include "app/session/containers/container_service.h"
 #include "app/window/containers/container_shell_page.h"
+#include "views/canvas/drag/drop.h"
 #include "views/canvas/words.h"
 #include "views/chrome/chrome.h"
 #include "views/style/as_is.h"
@@ -25,8 +27,10 @@ QString nameForTab(const QString& pod) {
 ContainerPages::ContainerPages(Session& session, views::Dock* dock)
     : QObject(dock), session_(session), dock_(dock), files_(new views::FilesPage(dock)) {
     files_->hide();
-    connect(files_, &views::FilesPage::wished, &session_, &Session::lookAtFiles);
-    connect(&session_, &Session::filesRead, files_, &views::FilesPage::setFacts);
+    connect(files_, &views::FilesPage::wished, &session_.service<ContainerService>(),
+            &ContainerService::lookAtFiles);
+    connect(&session_.service<ContainerService>(), &ContainerService::filesRead, files_,
+            &views::FilesPage::setFacts);
     connect(dock_, &views::Dock::closeWanted, this, &ContainerPages::closePage);
 }
 
@@ -119,7 +123,7 @@ void ContainerPages::closePage(QWidget* page) {
     dock_->removePage(page);
     if (!shell) return files_->setPod({});
     shells_.removeOne(shell);
-    session_.closeShell(shell->wish().id);
+    session_.service<ContainerService>().closeShell(shell->wish().id);
     shell->deleteLater();
 }
 

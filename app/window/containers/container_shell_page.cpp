@@ -8,7 +8,7 @@ namespace maqueta::app {
 
 ContainerShellPage::ContainerShellPage(Session& session, QWidget* parent)
     : QWidget(parent)
-    , session_(session)
+    , service_(session.service<ContainerService>())
     , rows_(new QVBoxLayout(this))
     , view_(new views::ShellView(this))
     , bar_(new QWidget(this))
@@ -31,16 +31,16 @@ ContainerShellPage::ContainerShellPage(Session& session, QWidget* parent)
     connect(another_, &QToolButton::clicked, this, &ContainerShellPage::anotherWanted);
     connect(view_, &views::ShellView::answered, this, &ContainerShellPage::type);
     connect(view_, &views::ShellView::resized, this,
-            [this](int columns) { session_.resizeShell(wish_.id, columns); });
-    connect(&session_, &Session::shellShown, this, &ContainerShellPage::showScreen);
+            [this](int columns) { service_.resizeShell(wish_.id, columns); });
+    connect(&service_, &ContainerService::shellShown, this, &ContainerShellPage::showScreen);
 }
 
 void ContainerShellPage::open(const views::ObjectReference& pod, const QString& container) {
-    session_.closeShell(wish_.id);
+    service_.closeShell(wish_.id);
     wish_ = {QUuid::createUuid().toString(QUuid::Id128).left(12), pod, container};
     showScreen({.id = wish_.id, .clears = true});
-    session_.openShell(wish_);
-    session_.resizeShell(wish_.id, view_->cells().width());
+    service_.openShell(wish_);
+    service_.resizeShell(wish_.id, view_->cells().width());
     view_->setFocus();
 }
 
@@ -69,7 +69,7 @@ void ContainerShellPage::type(const QByteArray& keys) {
     } else if (keys == "\x16") {
         view_->paste();
     } else if (bar_->isHidden()) {
-        session_.typeInShell(wish_.id, keys);
+        service_.typeInShell(wish_.id, keys);
     } else if (keys == "\r") {
         Q_EMIT anotherWanted();
     }

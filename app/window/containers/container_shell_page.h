@@ -2,6 +2,7 @@
 // screen shows. A bar below it says when the shell is over.
 #pragma once
 
+#include "app/session/containers/container_service.h"
 #include "app/session/session.h"
 #include "views/terminal/shell_view.h"
 
@@ -28,7 +29,7 @@ private:
     void showScreen(const ShellScreen& screen);
     void type(const QByteArray& keys);
 
-    Session& session_;
+    ContainerService& service_;
     ShellWish wish_;
     QBoxLayout* rows_;
     views::ShellView* view_;

@@ -2,6 +2,7 @@
 
 #include "app/platform/desktop.h"
 #include "app/platform/shell.h"
+#include "app/session/server_service.h"
 #include "views/style/as_is.h"
 #include "views/style/fonts.h"
 
@@ -65,26 +66,28 @@ ClientsBox::ClientsBox(Session& session, QWidget* parent)
             [this] { QGuiApplication::clipboard()->setText(line_->text()); });
     connect(terminal_, &QPushButton::clicked, this, &ClientsBox::openTerminal);
     connect(stop_, &QPushButton::clicked, this, [this] {
-        if (state_ == State::Open) return session_.closeServer();
+        if (state_ == State::Open) return session_.service<ServerService>().close();
         turn(State::Opening);
-        session_.openServer();
+        session_.service<ServerService>().open();
     });
     connect(close_, &QPushButton::clicked, this, &QDialog::close);
     connect(shell_, &QComboBox::currentIndexChanged, this, [this] {
         line_->setText(shell_->currentData().toString());
         line_->setCursorPosition(0);
     });
-    connect(&session_, &Session::serverOpened, this, [this](const QString& file) {
-        kubeconfig_ = file;
-        shell_->clear();
-        for (const auto& [shell, line] : platform::exportLines("KUBECONFIG", file.toStdString()))
-            shell_->addItem(QString::fromStdString(shell), QString::fromStdString(line));
-        turn(State::Open);
-    });
-    connect(&session_, &Session::serverClosed, this,
+    connect(&session_.service<ServerService>(), &ServerService::opened, this,
+            [this](const QString& file) {
+                kubeconfig_ = file;
+                shell_->clear();
+                for (const auto& [shell, line] :
+                     platform::exportLines("KUBECONFIG", file.toStdString()))
+                    shell_->addItem(QString::fromStdString(shell), QString::fromStdString(line));
+                turn(State::Open);
+            });
+    connect(&session_.service<ServerService>(), &ServerService::closed, this,
             [this](const QString& why) { turn(State::Closed, why); });
     turn(State::Opening);
-    session_.openServer();
+    session_.service<ServerService>().open();
 }
 
 void ClientsBox::turn(State state, const QString& why) {

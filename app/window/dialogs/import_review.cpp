@@ -1,5 +1,7 @@
 #include "app/window/dialogs/import_review.h"
 
+#include "app/input/manifests.h"
+#include "app/session/questions.h"
 #include "manifest/image_remarks.h"
 #include "views/style/colours.h"
 #include "views/style/file_names.h"
@@ -82,11 +84,25 @@ ImportReview::ImportReview(Session& session, QStringList files, QWidget* parent)
     all->addLayout(buttons);
     connect(cancel_, &QPushButton::clicked, this, &QDialog::reject);
     connect(apply_, &QPushButton::clicked, this, &ImportReview::apply);
-    connect(&session_, &Session::reviewed, this,
-            [this](const QStringList& of, const std::shared_ptr<const manifest::Review>& review) {
-                if (of == files_) take(review);
-            });
-    session_.review(files_);
+    read();
+}
+
+// Another program may have to build the files first. The cluster does not wait for it.
+void ImportReview::read() {
+    std::vector<std::filesystem::path> paths;
+    for (const QString& file : std::as_const(files_)) paths.emplace_back(file.toStdString());
+    const auto warnings = std::make_shared<base::Warnings>();
+    jobs_.cancel();
+    jobs_.start(
+        [paths, warnings](Job& job) { return readInput(paths, *warnings, job.stopToken()); },
+        [this, warnings](auto manifests) {
+            session_.ask(
+                [manifests, warnings](const Player& player) {
+                    return std::make_shared<const manifest::Review>(
+                        reviewOf(manifests, *warnings, player));
+                },
+                this, std::bind_front(&ImportReview::take, this));
+        });
 }
 
 void ImportReview::take(std::shared_ptr<const manifest::Review> review) {
@@ -123,7 +139,7 @@ void ImportReview::changeEvent(QEvent* event) {
     if (event->type() == QEvent::LanguageChange || event->type() == QEvent::PaletteChange)
         retranslate();
     // Back from an editor, perhaps.
-    if (event->type() == QEvent::ActivationChange && isActiveWindow()) session_.review(files_);
+    if (event->type() == QEvent::ActivationChange && isActiveWindow()) read();
     QDialog::changeEvent(event);
 }
 

@@ -6,7 +6,9 @@
 // mended in an editor meanwhile; errors never close it.
 #pragma once
 
+#include "app/session/jobs.h"
 #include "app/session/session.h"
+#include "manifest/review.h"
 
 #include <QDialog>
 #include <QLabel>
@@ -23,6 +25,8 @@ class ImportReview : public QDialog {
 public:
     // Begins at once, and deletes itself when it is done.
     ImportReview(Session& session, QStringList files, QWidget* parent);
+
+    void read();
 
 Q_SIGNALS:
     void applied(const maqueta::cluster::ApplyObjects& objects);
@@ -48,6 +52,7 @@ private:
     QTextBrowser* page_;
     QPushButton* cancel_;
     QPushButton* apply_;
+    Jobs jobs_;
 };
 
 } // namespace maqueta::app

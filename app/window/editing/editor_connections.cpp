@@ -38,7 +38,8 @@ EditorConnections::EditorConnections(Workspace& workspace, ObjectActs& objects)
             &Selection::goTo);
     connect(workspace.selection, &Selection::changed, this, &EditorConnections::setPart);
     connect(workspace.selection, &Selection::factsKnown, this, &EditorConnections::setFacts);
-    connect(notes_, &views::NoteTool::notesWanted, &session(), &Session::setNotes);
+    connect(notes_, &views::NoteTool::notesWanted, &session(),
+            session().slot(&DocumentEditor::setNotes));
     connectEdits();
     connectBoard();
 }
@@ -66,14 +67,17 @@ void EditorConnections::connectEdits() {
 void EditorConnections::connectBoard() {
     CanvasView* canvas = workspace_.canvas;
     auto* fleet = new views::FleetTool(*canvas);
-    connect(fleet, &views::FleetTool::labelsChosen, &session(), &Session::setFleetLabels);
+    connect(fleet, &views::FleetTool::labelsChosen, &session(),
+            session().slot(&DocumentEditor::setFleetLabels));
     controls_->hide();
-    connect(canvas, &CanvasView::placesSettled, &session(), &Session::keepPlaces);
+    connect(canvas, &CanvasView::placesSettled, &session(),
+            session().slot(&DocumentEditor::keepPlaces));
     connect(controls_, &views::BoardControls::tidyWanted, canvas, &CanvasView::tidyUp);
     connect(controls_, &views::BoardControls::namespaceChosen, workspace_.view,
             &ViewCommands::setNamespace);
-    connect(controls_, &views::BoardControls::groupByChosen, this,
-            [this](const QString& label) { session().setGroupBy(label.toStdString()); });
+    connect(controls_, &views::BoardControls::groupByChosen, this, [this](const QString& label) {
+        session().change(&DocumentEditor::setGroupBy, label.toStdString());
+    });
     connect(workspace_.caption, &views::CaptionStrip::problemWanted, canvas,
             &CanvasView::showProblem);
     connect(workspace_.caption, &views::CaptionStrip::offerTaken, this, [this] {

@@ -30,16 +30,10 @@ ClusterSource sourceOfPaths(const QStringList& paths) {
 
 } // namespace
 
-struct ClusterOpener::Job {
-    std::stop_source stop;
-    std::atomic<int> done = 0;
-};
-
-// It has neither a document nor an error when the files are no dump.
+// It has no document when the files are no dump.
 struct ClusterOpener::Outcome {
     // The counts inside a document are not atomic, so it is only ever moved out of here.
     std::shared_ptr<document::Document> document = {};
-    std::optional<base::Error> error = {};
     std::vector<std::string> files = {};
 };
 
@@ -48,20 +42,16 @@ ClusterOpener::ClusterOpener(Session& session, DocumentFiles& files, QWidget* wi
     connect(&session_, &Session::openCancelled, this, [this] { disconnect(onceOpened_); });
 }
 
-ClusterOpener::~ClusterOpener() {
-    closing_.request_stop();
-}
-
 void ClusterOpener::choose() {
     const QPointer<ClusterChooser> box = new ClusterChooser(window_);
     connect(box, &ClusterChooser::pathsChosen, this,
             [this](const QStringList& paths) { open(sourceOfPaths(paths)); });
     connect(box, &ClusterChooser::contextChosen, this,
             [this](const QString& context) { open({.context = context.toStdString()}); });
-    errands_.run([stop = closing_.get_token()](auto) { return knownContexts(stop); },
-                 [box](const base::Result<std::vector<std::string>>& contexts) {
-                     if (box) box->setContexts(contexts);
-                 });
+    jobs_.start([](Job& job) { return knownContexts(job.stopToken()); },
+                [box](const base::Result<std::vector<std::string>>& contexts) {
+                    if (box) box->setContexts(contexts);
+                });
     box->open();
 }
 
@@ -79,50 +69,52 @@ void ClusterOpener::openIfDump(const QStringList& paths, const std::function<voi
     open(source, otherwise);
 }
 
-ClusterOpener::Outcome ClusterOpener::work(const ClusterSource& source, Job& job,
-                                           bool mayBeManifests) {
-    const auto half = [&job](int which) {
-        return [&job, which](double done) {
-            job.done = static_cast<int>((which + done) * importSteps / 2);
-            return !job.stop.stop_requested();
+base::Result<ClusterOpener::Outcome> ClusterOpener::work(const ClusterSource& source, Job& job,
+                                                         std::atomic<int>& steps,
+                                                         bool mayBeManifests) {
+    const auto half = [&](int which) {
+        return [&, which](double done) {
+            steps = static_cast<int>((which + done) * importSteps / 2);
+            return !*job.cancelled();
         };
     };
-    auto reading = readCluster(source, half(0), job.stop.get_token());
+    auto reading = readCluster(source, half(0), job.stopToken());
     // A folder of manifests may have large files that are of no interest.
     if (mayBeManifests && (reading ? !holdsCluster(reading->dump)
                                    : QFileInfo(QString::fromStdString(source.paths[0])).isDir()))
-        return {};
-    if (!reading) return {.error = reading.error()};
+        return Outcome{};
+    if (!reading) return reading.error();
     std::vector<std::string> files = source.paths;
     if (!files.empty()) files.insert(files.end(), reading->files.begin(), reading->files.end());
     auto document = documentOfCluster(*std::move(reading), source, half(1));
-    if (!document) return {.error = document.error()};
-    return {.document = std::make_shared<document::Document>(*std::move(document)),
-            .files = std::move(files)};
+    if (!document) return document.error();
+    return Outcome{.document = std::make_shared<document::Document>(*std::move(document)),
+                   .files = std::move(files)};
 }
 
 void ClusterOpener::open(const ClusterSource& source, const std::function<void()>& otherwise) {
-    const auto job = std::make_shared<Job>();
-    const QPointer<QWidget> progress = showProgress(source, job);
-    errands_.run(
-        [source, job, closing = closing_.get_token(), mayBeManifests = bool(otherwise)](auto) {
-            const std::stop_callback stopToo(closing, [&job] { job->stop.request_stop(); });
-            Outcome outcome;
-            if (const auto thrown =
-                    base::recover([&] { outcome = work(source, *job, mayBeManifests); }))
-                outcome.error = base::internalError(*thrown);
-            return outcome;
-        },
-        [this, job, progress, otherwise](const Outcome& outcome) {
-            delete progress;
-            if (job->stop.stop_requested()) return;
-            if (outcome.error) return files_.refuseOpening(views::errorText(*outcome.error));
-            if (!outcome.document) return otherwise();
-            files_.leave([this, outcome] { show(outcome); });
-        });
+    const auto steps = std::make_shared<std::atomic<int>>(0);
+    QProgressDialog* box = showProgress(source, steps);
+    const auto job =
+        jobs_.start([source, steps, mayBeManifests = bool(otherwise)](
+                        Job& running) { return work(source, running, *steps, mayBeManifests); },
+                    [this, box, otherwise](const base::Result<Outcome>& outcome) {
+                        delete box;
+                        if (!outcome)
+                            return files_.refuseOpening(views::errorText(outcome.error()));
+                        if (!outcome->document) return otherwise();
+                        files_.leave([this, outcome] { show(*outcome); });
+                    });
+    const auto cancel = [this, box, job] {
+        box->deleteLater();
+        if (job->cancel()) files_.tellCancelled();
+    };
+    connect(box, &QProgressDialog::canceled, this, cancel);
+    connect(box, &QDialog::rejected, this, cancel);
 }
 
-QWidget* ClusterOpener::showProgress(const ClusterSource& source, const std::shared_ptr<Job>& job) {
+QProgressDialog* ClusterOpener::showProgress(const ClusterSource& source,
+                                             const std::shared_ptr<std::atomic<int>>& steps) {
     auto* box = new QProgressDialog(window_);
     box->reset(); // It would show itself after four seconds, also when it was cancelled.
     box->setObjectName(QStringLiteral("importing"));
@@ -134,21 +126,15 @@ QWidget* ClusterOpener::showProgress(const ClusterSource& source, const std::sha
     box->setCancelButtonText(tr("Cancel"));
     box->setWindowModality(Qt::WindowModal);
     auto* timer = new QTimer(box);
-    connect(timer, &QTimer::timeout, box, [box, timer, job] {
+    connect(timer, &QTimer::timeout, box, [box, timer, steps] {
         // kubectl tells no progress, so the bar only shows that something goes on.
         auto* bar = box->findChild<QProgressBar*>();
-        bar->setRange(0, job->done == 0 ? 0 : importSteps);
-        bar->setValue(job->done);
+        bar->setRange(0, *steps == 0 ? 0 : importSteps);
+        bar->setValue(*steps);
         timer->setInterval(importToldEvery);
         box->show();
     });
     timer->start(importUntold);
-    const auto cancel = [this, timer, job] {
-        timer->stop();
-        if (job->stop.request_stop()) files_.tellCancelled();
-    };
-    connect(box, &QProgressDialog::canceled, this, cancel);
-    connect(box, &QDialog::rejected, this, cancel);
     return box;
 }
 

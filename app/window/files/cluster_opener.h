@@ -2,13 +2,13 @@
 // Cancel, and the cluster that is shown stays until the copy is ready.
 #pragma once
 
-#include "app/window/course/browser/errands.h"
+#include "app/session/jobs.h"
 
+#include <QProgressDialog>
 #include <QStringList>
 
 #include <functional>
 #include <memory>
-#include <stop_token>
 
 namespace maqueta::app {
 
@@ -21,7 +21,6 @@ class ClusterOpener final : public QObject {
 
 public:
     ClusterOpener(Session& session, DocumentFiles& files, QWidget* window);
-    ~ClusterOpener() override;
 
     // It asks for a file, a folder or a context.
     void choose();
@@ -29,19 +28,19 @@ public:
     void openIfDump(const QStringList& paths, const std::function<void()>& otherwise);
 
 private:
-    struct Job;
     struct Outcome;
     void open(const ClusterSource& source, const std::function<void()>& otherwise = {});
-    static Outcome work(const ClusterSource& source, Job& job, bool mayBeManifests);
-    QWidget* showProgress(const ClusterSource& source, const std::shared_ptr<Job>& job);
+    static base::Result<Outcome> work(const ClusterSource& source, Job& job,
+                                      std::atomic<int>& steps, bool mayBeManifests);
+    QProgressDialog* showProgress(const ClusterSource& source,
+                                  const std::shared_ptr<std::atomic<int>>& steps);
     void show(const Outcome& outcome);
 
     Session& session_;
     DocumentFiles& files_;
     QWidget* window_;
     QMetaObject::Connection onceOpened_;
-    std::stop_source closing_;
-    Errands errands_;
+    Jobs jobs_;
 };
 
 } // namespace maqueta::app

@@ -22,31 +22,26 @@
 #include <QApplication>
 #include <QFileInfo>
 #include <QMessageBox>
-#include <QThread>
 
 namespace maqueta::app {
 namespace {
 
 // Adds the entry when it is missing and removes it otherwise, without making the window wait.
-void changeMenuEntry(QAction* action, QWidget* window) {
+void changeMenuEntry(Jobs& jobs, QAction* action, QWidget* window) {
     action->setEnabled(false);
-    const auto done = std::make_shared<base::Status>();
-    QThread* thread = QThread::create([done, wanted = menuEntry() != MenuEntry::Added] {
-        *done = wanted ? addMenuEntry() : removeMenuEntry();
-    });
-    QObject::connect(thread, &QThread::finished, thread, &QObject::deleteLater);
-    QObject::connect(qApp, &QCoreApplication::aboutToQuit, thread, [thread] { thread->wait(); });
-    QObject::connect(thread, &QThread::finished, action, [action, window, done] {
+    const auto change = [wanted = menuEntry() != MenuEntry::Added](Job&) {
+        return wanted ? addMenuEntry() : removeMenuEntry();
+    };
+    jobs.start(change, [action, window](const base::Status& done) {
         action->setEnabled(true);
         action->setChecked(menuEntry() == MenuEntry::Added);
-        if (done->ok()) return;
+        if (done.ok()) return;
         auto* box = new QMessageBox(QMessageBox::Warning, action->text(),
-                                    views::errorText(done->error()), QMessageBox::Ok, window);
+                                    views::errorText(done.error()), QMessageBox::Ok, window);
         box->setTextFormat(Qt::PlainText);
         box->setAttribute(Qt::WA_DeleteOnClose);
         box->open();
     });
-    thread->start();
 }
 
 } // namespace
@@ -69,6 +64,8 @@ FileCommands::FileCommands(Workspace& workspace, ObjectActs& objects)
     connect(files, &DocumentFiles::recoveryOver, this, [this] { workspace_.canvas->setFocus(); });
     connect(files, &DocumentFiles::chosen, workspace.paths, &PathSorter::open);
     connect(workspace.paths, &PathSorter::others, this, &FileCommands::openOthers);
+    connect(workspace.paths, &PathSorter::failed, this,
+            [this](const base::Error& error) { refuse(views::errorText(error)); });
     files->begin();
     showTitle();
 }
@@ -114,7 +111,7 @@ std::vector<Action> FileCommands::actions() {
             {"export",
              tr("Export picture…"),
              {Qt::CTRL | Qt::Key_E},
-             [=] { w->session->askPicture(); }},
+             [=] { w->pictures->exportPicture(); }},
             {"saveManifests", tr("Save as YAML…"), {}, [=] { w->files->saveAsManifests(); }},
             {"copyPicture",
              tr("Copy picture"),
@@ -123,12 +120,13 @@ std::vector<Action> FileCommands::actions() {
             {"quit", tr("Quit"), {Qt::CTRL | Qt::Key_Q}, [=] { w->window->close(); }},
         });
     if (menuEntry() != MenuEntry::OfSystem)
-        rows.push_back({"menuEntry",
-                        menuIsStartMenu() ? tr("Show Maqueta in the Start menu")
-                                          : tr("Show Maqueta in the applications menu"),
-                        {},
-                        [=] { changeMenuEntry(w->registry->action("menuEntry"), w->window); },
-                        [] { return menuEntry() == MenuEntry::Added; }});
+        rows.push_back(
+            {"menuEntry",
+             menuIsStartMenu() ? tr("Show Maqueta in the Start menu")
+                               : tr("Show Maqueta in the applications menu"),
+             {},
+             [=, this] { changeMenuEntry(jobs_, w->registry->action("menuEntry"), w->window); },
+             [] { return menuEntry() == MenuEntry::Added; }});
     return rows;
 }
 

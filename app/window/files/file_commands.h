@@ -3,6 +3,8 @@
 
 #include "app/window/feature.h"
 
+#include "app/session/jobs.h"
+
 #include <QLabel>
 
 namespace maqueta::app {
@@ -39,6 +41,7 @@ private:
     bool changed_ = false;
     bool wasRecorded_ = false;  // the moment before lay in a part that another version ran
     bool saidRecorded_ = false; // that the beginning of this document is a recording
+    Jobs jobs_;
 };
 
 } // namespace maqueta::app

@@ -6,6 +6,7 @@
 #include "app/platform/files.h"
 #include "app/platform/process.h"
 #include "app/playback/player.h"
+#include "app/session/questions.h"
 #include "app/window/dialogs/export_dialog.h"
 #include "base/recover.h"
 #include "views/export/sheets.h"
@@ -21,7 +22,6 @@
 #include <QFileInfo>
 #include <QMimeData>
 #include <QProgressDialog>
-#include <QThreadPool>
 #include <QTimer>
 
 #include <algorithm>
@@ -40,27 +40,32 @@ constexpr int steps = 1000; // of the bar
 // Says how far the work is once it has taken a second, and whether it is still wanted.
 class ExportProgress {
 public:
-    ExportProgress(const QString& says, QWidget* parent)
-        : box_(says, PictureSaver::tr("Cancel"), 0, steps, parent) {
+    ExportProgress(const QString& says, Jobs& jobs, QWidget* parent)
+        : jobs_(jobs), box_(says, PictureSaver::tr("Cancel"), 0, steps, parent) {
         box_.setObjectName(QStringLiteral("exporting"));
         box_.setWindowModality(Qt::WindowModal);
         box_.setMinimumDuration(progressDelayMs);
         box_.setMinimumWidth(leastWidth);
         since_.start();
     }
-    // While another thread works; false when it was cancelled.
-    bool waitFor(const std::function<bool()>& done) {
+    // Runs the work in the background, and waits for it. Returns nothing when it was cancelled.
+    template <class Work>
+    auto waitFor(Work work) {
+        std::optional<decltype(work(nullptr))> result;
         QEventLoop loop;
-        QTimer look;
-        QObject::connect(&look, &QTimer::timeout, &loop, [&] {
-            if (done() || box_.wasCanceled()) loop.quit();
-        });
-        look.start(betweenLooks);
+        QObject::connect(&box_, &QProgressDialog::canceled, &loop, &QEventLoop::quit);
+        QObject::connect(&box_, &QDialog::rejected, &loop, &QEventLoop::quit);
+        const auto job = jobs_.start([work](Job& running) { return work(running.cancelled()); },
+                                     [&](auto found) {
+                                         result.emplace(std::move(found));
+                                         loop.quit();
+                                     });
         box_.setRange(0, 0); // nobody knows how long
         box_.show();         // at once: the window is not to be used meanwhile
-        if (!done()) loop.exec();
+        loop.exec();
+        job->cancel();
         box_.setRange(0, steps);
-        return !box_.wasCanceled();
+        return result;
     }
     bool operator()(double part) {
         if (since_.elapsed() < betweenLooks) return true;
@@ -71,30 +76,10 @@ public:
     }
 
 private:
+    Jobs& jobs_;
     QProgressDialog box_;
     QElapsedTimer since_;
 };
-
-// Runs the work on another thread, which may outlive the wish. Returns nothing when it was
-// cancelled.
-template <class Value>
-std::optional<base::Result<Value>>
-foundAside(ExportProgress& progress, std::function<base::Result<Value>(lessons::Stop)> work) {
-    struct Search {
-        std::atomic<bool> stop = false;
-        std::atomic<bool> done = false; // The result is read after it.
-        std::optional<base::Result<Value>> result;
-    };
-    const auto search = std::make_shared<Search>();
-    QThreadPool::globalInstance()->start([search, work = std::move(work)] {
-        base::recover(
-            [&] { platform::onLargeStack([&] { search->result.emplace(work(&search->stop)); }); });
-        search->done = true;
-    });
-    if (progress.waitFor([&] { return search->done.load(); })) return std::move(search->result);
-    search->stop = true;
-    return std::nullopt;
-}
 
 // Returns the player for the film of the document that the picture is of.
 base::Result<std::unique_ptr<Player>> playerOfText(const std::string& text, const QString& path,
@@ -110,10 +95,9 @@ views::ExportOutcome filmOf(const views::ExportSource& source, const views::Pict
                             const FilmOptions& film, views::PictureFormat format,
                             const QString& path, ExportProgress& progress) {
     using Kind = views::ExportOutcome::Kind;
-    const auto player = foundAside<std::unique_ptr<Player>>(
-        progress, [text = source.document, path, film](lessons::Stop stop) {
-            return playerOfText(text, path, film, stop);
-        });
+    const auto player = progress.waitFor([text = source.document, path, film](lessons::Stop stop) {
+        return playerOfText(text, path, film, stop);
+    });
     if (!player) return {Kind::Cancelled};
     if (!*player) return {Kind::Failed, views::errorText(player->error())};
     return exportFilm(***player, options, film, format, path, std::ref(progress));
@@ -125,7 +109,7 @@ using PageWork = std::function<base::Result<views::WebPage>(lessons::Stop)>;
 views::ExportOutcome webPageOf(PageWork work, const views::PictureOptions& options,
                                const QString& path, ExportProgress& progress) {
     using Kind = views::ExportOutcome::Kind;
-    const auto page = foundAside(progress, std::move(work));
+    const auto page = progress.waitFor(std::move(work));
     if (!page) return {Kind::Cancelled};
     if (!*page) return {Kind::Failed, views::errorText(page->error())};
     return views::exportWebPage(**page, options, path, platform::replaceFile, std::ref(progress));
@@ -156,8 +140,11 @@ PictureSaver::PictureSaver(Session& session, Preferences& preferences, views::Ca
     , session_(session)
     , preferences_(preferences)
     , canvas_(canvas)
-    , window_(window) {
-    connect(&session, &Session::pictureReady, this, &PictureSaver::ask);
+    , window_(window) {}
+
+void PictureSaver::exportPicture() {
+    session_.ask([&thread = session_.clusterThread()](Player&) { return exportSourceOf(thread); },
+                 this, std::bind_front(&PictureSaver::ask, this));
 }
 
 void PictureSaver::setName(const QString& name) {
@@ -241,7 +228,7 @@ void PictureSaver::write(const views::ExportSource& source, const ExportDialog& 
         return;
     }
     if (typed->nature == views::Nature::Film) options.figure.reset();
-    ExportProgress progress(tr("Writing %1…").arg(QFileInfo(path).fileName()), window_);
+    ExportProgress progress(tr("Writing %1…").arg(QFileInfo(path).fileName()), jobs_, window_);
     views::ExportOutcome outcome;
     if (typed->format == views::PictureFormat::Html) {
         // The box that was ticked for a picture does not put the document on a web page.
@@ -275,7 +262,7 @@ void PictureSaver::exportLesson(const LessonToExport& lesson) {
         if (!loaded) return loaded.error();
         return lessonPage(*loaded, stop);
     };
-    ExportProgress progress(tr("Writing %1…").arg(QFileInfo(path).fileName()), window_);
+    ExportProgress progress(tr("Writing %1…").arg(QFileInfo(path).fileName()), jobs_, window_);
     tellOutcome(webPageOf(work, {}, path, progress),
                 tr("Written to %1").arg(views::shownPath(path)));
 }

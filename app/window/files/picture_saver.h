@@ -1,6 +1,7 @@
 // Exports the picture as a file and copies it to the clipboard.
 #pragma once
 
+#include "app/session/jobs.h"
 #include "app/session/session.h"
 #include "app/window/preferences/preferences.h"
 #include "lessons/lesson.h"
@@ -32,6 +33,7 @@ public:
 
     // What the file is called when nobody says otherwise, without an ending.
     void setName(const QString& name);
+    void exportPicture();
     // The clipboard gets a figure, unless the last export was a picture of the screen.
     void copy();
     // Asks for a file, and writes the lesson there as a web page.
@@ -58,6 +60,7 @@ private:
     std::function<std::optional<LessonToExport>()> findLesson_;
     QString name_;
     QString title_; // The person gave it to the last figure of this document.
+    Jobs jobs_;
 };
 
 } // namespace maqueta::app

@@ -1,5 +1,6 @@
 #include "app/window/frame/selection.h"
 
+#include "app/session/inspection_service.h"
 #include "app/window/actions/acts.h"
 #include "app/window/panels/dock_pages.h"
 #include "app/window/panels/window_layout.h"
@@ -25,7 +26,8 @@ Selection::Selection(Workspace& workspace) : Feature(workspace) {
     workspace.layout->addSidePanel(workspace.inspector, WindowLayout::Stay::Briefly);
     openSoon_.setSingleShot(true);
     connect(&openSoon_, &QTimer::timeout, this, &Selection::openWhereRoomIs);
-    connect(&session(), &Session::inspected, this, &Selection::showFacts);
+    connect(&session().service<InspectionService>(), &InspectionService::inspected, this,
+            &Selection::showFacts);
     connect(workspace.canvas, &CanvasView::selectionChanged, this, &Selection::select);
     connect(workspace.canvas, &CanvasView::contextMenuWanted, this, &Selection::showMenu);
     connectPanels();
@@ -127,7 +129,7 @@ void Selection::select(const QVector<Part>& parts) {
     views::Inspector* inspector = workspace_.inspector;
     const Part first = parts.value(0);
     const int answer = workspace_.question->answerAt(first);
-    if (answer >= 0) session().answerQuestion(answer);
+    if (answer >= 0) session().change(&LessonRun::answer, std::size_t(answer));
     workspace_.canvas->setVictims({});
     workspace_.dock->setSelection(first);
     if (const auto moment = session().latest())
@@ -160,7 +162,7 @@ void Selection::openWhereRoomIs() {
 void Selection::inspect(const Part& part) {
     inspected_ = part;
     yaml_.clear();
-    session().inspect(part);
+    session().service<InspectionService>().inspect(part);
     Q_EMIT changed(part);
 }
 

@@ -3,6 +3,8 @@
 
 #include "app/window/feature.h"
 
+#include "app/session/inspection.h"
+
 #include <QTimer>
 
 namespace maqueta::app {

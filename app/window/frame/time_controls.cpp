@@ -30,8 +30,9 @@ TimeControls::TimeControls(Workspace& workspace)
         menus_->fillBranches(*branch_->menu());
     });
     connectTimeline();
-    connect(menus_, &TimeActs::compareWanted, &session(), &Session::compareWith);
-    connect(workspace.compare, &ComparePane::closeWanted, &session(), &Session::stopComparing);
+    connect(menus_, &TimeActs::compareWanted, &session(), session().slot(&Branches::compareWith));
+    connect(workspace.compare, &ComparePane::closeWanted, &session(),
+            session().slot(&Branches::stopComparing));
     connect(workspace.canvas, &views::CanvasView::renameWanted, this, &TimeControls::rename);
     connect(workspace.inspector, &views::Inspector::beatWanted, this, &TimeControls::jumpTo);
     connect(workspace.dock, &DockPages::beatWanted, this, &TimeControls::jumpTo);

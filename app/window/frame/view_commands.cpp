@@ -29,7 +29,7 @@ ViewCommands::ViewCommands(Workspace& workspace) : Feature(workspace) {
     });
     connect(workspace.request, &views::RequestPanel::momentWanted, &session(), &Session::seek);
     connect(workspace.request, &views::RequestPanel::closeWanted, &session(),
-            &Session::closeRequest);
+            session().slot(&MomentMaker::closeRequest));
     connect(&session(), &Session::openedWhileBuilding, this,
             [this] { show(Subject::Application); });
     scope_.system = workspace.preferences->settings().value("systemPods", false).toBool();
@@ -165,7 +165,7 @@ void ViewCommands::arrange(views::Arrangement how, const QString& label) {
 
 void ViewCommands::moveCards(std::vector<CardPlace> places) {
     notify({}); // It spoke of an earlier move.
-    session().moveCards(std::move(places));
+    session().change(&DocumentEditor::moveCards, std::move(places));
 }
 
 void ViewCommands::fillNamespaces(QMenu& menu) {

@@ -2,6 +2,7 @@
 
 #include "app/kubectl/completion.h"
 #include "app/playback/chart_figures.h"
+#include "app/session/prompt_service.h"
 #include "app/window/panels/own_shell.h"
 #include "application/graph.h"
 #include "scheduler/framework/registry.h"
@@ -66,11 +67,16 @@ DockPages::DockPages(Session& session, QWidget* parent)
         const auto moment = session.latest();
         return moment ? kubectl::completionsOf(line, objectsOfMoment(*moment)) : QStringList();
     });
-    connect(terminal_, &views::TerminalPage::entered, &session, &Session::command);
-    connect(terminal_, &views::TerminalPage::interrupted, &session, &Session::interruptCommand);
-    connect(&session, &Session::printed, terminal_, &views::TerminalPage::print);
-    connect(&session, &Session::commandEnded, terminal_, &views::TerminalPage::endCommand);
-    connect(&session, &Session::lineWanted, terminal_, &views::TerminalPage::askLine);
+    connect(terminal_, &views::TerminalPage::entered, &session.service<PromptService>(),
+            &PromptService::command);
+    connect(terminal_, &views::TerminalPage::interrupted, &session.service<PromptService>(),
+            &PromptService::interrupt);
+    connect(&session.service<PromptService>(), &PromptService::printed, terminal_,
+            &views::TerminalPage::print);
+    connect(&session.service<PromptService>(), &PromptService::commandEnded, terminal_,
+            &views::TerminalPage::endCommand);
+    connect(&session.service<PromptService>(), &PromptService::lineWanted, terminal_,
+            &views::TerminalPage::askLine);
 }
 
 QWidget* DockPages::widgetOf(Page page) const {

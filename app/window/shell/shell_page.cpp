@@ -1,6 +1,7 @@
 #include "app/window/shell/shell_page.h"
 
 #include "app/platform/shell.h"
+#include "app/session/server_service.h"
 #include "app/window/panels/own_shell.h"
 #include "app/window/shell/shell_start.h"
 
@@ -25,12 +26,14 @@ ShellPage::ShellPage(Session& session, QWidget* parent)
     connect(&pty_, &Pty::ended, this, [this] {
         take("\r\n" + tr("The shell has ended. The next key starts another.").toUtf8() + "\r\n");
     });
-    connect(&session_, &Session::serverOpened, this, [this](const QString& kubeconfig) {
-        if (std::exchange(wanted_, false)) start(kubeconfig);
-    });
-    connect(&session_, &Session::serverClosed, this, [this](const QString& why) {
-        if (std::exchange(wanted_, false)) take(why.toUtf8() + "\r\n");
-    });
+    connect(&session_.service<ServerService>(), &ServerService::opened, this,
+            [this](const QString& kubeconfig) {
+                if (std::exchange(wanted_, false)) start(kubeconfig);
+            });
+    connect(&session_.service<ServerService>(), &ServerService::closed, this,
+            [this](const QString& why) {
+                if (std::exchange(wanted_, false)) take(why.toUtf8() + "\r\n");
+            });
 }
 
 void ShellPage::showEvent(QShowEvent* event) {
@@ -46,7 +49,7 @@ void ShellPage::keyPressEvent(QKeyEvent* event) {
 void ShellPage::begin() {
     if (pty_.isRunning() || wanted_) return;
     wanted_ = true;
-    session_.openServer();
+    session_.service<ServerService>().open();
 }
 
 // Its lines are short enough for a terminal that stands at the side.

@@ -1,7 +1,6 @@
 #include "app/window/whatif/whatif_connections.h"
 
 #include "app/platform/files.h"
-#include "app/session/whatif/whatif_desk.h"
 #include "app/window/files/document_files.h"
 #include "app/window/frame/selection.h"
 #include "app/window/frame/view_commands.h"
@@ -102,7 +101,8 @@ void WhatIfConnections::connectPanel() {
     connect(panel_, &WhatIfPanel::askAgainWanted, this, [this] { tell(&WhatIfDesk::askAgain); });
     connect(panel_, &WhatIfPanel::cancelWanted, this,
             [this] { tell(&WhatIfDesk::cancelQuestion); });
-    connect(panel_, &WhatIfPanel::cancelWindingWanted, workspace_.session, &Session::cancelRun);
+    connect(panel_, &WhatIfPanel::cancelWindingWanted, workspace_.session,
+            workspace_.session->slot(&Playhead::cancelRun));
     connect(panel_, &WhatIfPanel::fitChoiceWanted, this, &WhatIfConnections::chooseFit);
     connect(panel_, &WhatIfPanel::fitWanted, this, &WhatIfConnections::askFit);
     connect(panel_, &WhatIfPanel::cancelFitWanted, this, [this] { tell(&WhatIfDesk::cancelFit); });
@@ -112,7 +112,7 @@ void WhatIfConnections::connectPanel() {
     connect(panel_, &WhatIfPanel::whyWanted, this, [this](const whatif::Evidence& evidence) {
         const views::Part part = views::partOfEvidence(evidence);
         if (!part) return;
-        workspace_.session->whatIf([at = evidence.at](WhatIfDesk& desk) { desk.showAt(at); });
+        service_.post([at = evidence.at](WhatIfDesk& desk) { desk.showAt(at); });
         workspace_.selection->showWhy(part);
     });
     connect(panel_, &WhatIfPanel::yamlWanted, this, [this] {
@@ -143,7 +143,7 @@ void WhatIfConnections::connectPage() {
     connect(page_, &WeakSpotsPage::remedyWanted, this, [this](const whatif::WeakSpot& spot) {
         if (!open()) return;
         showWorkloads();
-        workspace_.session->whatIf([spot](WhatIfDesk& desk) { desk.tryRemedy(spot); });
+        service_.post([spot](WhatIfDesk& desk) { desk.tryRemedy(spot); });
     });
     connect(page_, &WeakSpotsPage::remediesWanted, this, [this] {
         if (state_->spots)
@@ -153,14 +153,12 @@ void WhatIfConnections::connectPage() {
 
 void WhatIfConnections::tell(void (WhatIfDesk::*wish)()) {
     workspace_.caption->notify({}, false); // A notice would hide the answer.
-    workspace_.session->whatIf(wish);
+    service_.post(wish);
 }
 
 void WhatIfConnections::withChoices(std::function<void(const whatif::Choices&)> then) {
-    workspace_.session->whatIf([this, then = std::move(then)](const WhatIfDesk& desk) {
-        QMetaObject::invokeMethod(
-            this, [then, choices = desk.choices()] { then(choices); }, Qt::QueuedConnection);
-    });
+    workspace_.session->ask([&service = service_](Player&) { return service.desk().choices(); },
+                            this, std::move(then));
 }
 
 // --- what is shown
@@ -244,7 +242,7 @@ void WhatIfConnections::showWeakSpots() {
     workspace_.dock->addPassingPage(page_);
     workspace_.dock->setName(page_, page_->title());
     workspace_.dock->open(page_);
-    if (!state_->spots && !state_->searching) workspace_.session->whatIf(&WhatIfDesk::search);
+    if (!state_->spots && !state_->searching) service_.post(&WhatIfDesk::search);
 }
 
 // --- questions
@@ -253,7 +251,7 @@ void WhatIfConnections::ask(const whatif::Question& question) {
     if (!open()) return;
     workspace_.caption->notify({}, false);
     showWorkloads();
-    workspace_.session->whatIf([question](WhatIfDesk& desk) { desk.ask(question); });
+    service_.post([question](WhatIfDesk& desk) { desk.ask(question); });
 }
 
 void WhatIfConnections::askAlso(const whatif::Change& change) {
@@ -265,7 +263,7 @@ void WhatIfConnections::askAlso(const whatif::Change& change) {
 
 void WhatIfConnections::askFit(const whatif::Workload& workload) {
     workspace_.caption->notify({}, false);
-    workspace_.session->whatIf([workload](WhatIfDesk& desk) { desk.askFit(workload); });
+    service_.post([workload](WhatIfDesk& desk) { desk.askFit(workload); });
 }
 
 void WhatIfConnections::choose(const std::vector<QuestionMenu::Kind>& kinds,
@@ -373,11 +371,9 @@ void WhatIfConnections::saveReport() {
     const QString path = askPath(tr("Save as a report"), tr("Reports (*.pdf)"),
                                  views::portableFileName(about, QStringLiteral(".pdf")));
     if (path.isEmpty()) return;
-    workspace_.session->whatIf([this, path](WhatIfDesk& desk) {
-        QMetaObject::invokeMethod(
-            this, [this, path, frame = desk.frameForReport()] { writeReport(frame, path); },
-            Qt::QueuedConnection);
-    });
+    workspace_.session->ask(
+        [&service = service_](Player&) { return service.desk().frameForReport(); }, this,
+        [this, path](const views::Frame& frame) { writeReport(frame, path); });
 }
 
 void WhatIfConnections::writeReport(const views::Frame& frame, const QString& path) {

@@ -1,6 +1,7 @@
 // These connections join the panel "What if…" and the table of weak spots to the session's desk.
 #pragma once
 
+#include "app/session/whatif/whatif_service.h"
 #include "app/window/feature.h"
 #include "app/window/whatif/question_menu.h"
 #include "views/canvas/part.h"
@@ -15,8 +16,6 @@ class WhatIfPanel;
 } // namespace maqueta::views
 
 namespace maqueta::app {
-
-class WhatIfDesk;
 
 class WhatIfConnections final : public Feature {
     Q_OBJECT
@@ -56,6 +55,7 @@ private:
     void tellSaved(const views::ExportOutcome& outcome, const QString& path);
     void writeReport(const views::Frame& frame, const QString& path);
 
+    WhatIfService& service_ = session().service<WhatIfService>();
     views::WhatIfPanel* panel_;
     views::WeakSpotsPage* page_;
     views::FleetTool* fleet_;

@@ -2,7 +2,7 @@
 #include "window/window_stage.h"
 
 #include "app/bench/made_cluster.h"
-#include "app/session/whatif/whatif_desk.h"
+#include "app/session/whatif/whatif_service.h"
 #include "app/storage/document_file.h"
 #include "app/window/dialogs/find_action.h"
 #include "diagram/layout/fleet/what_if_marks.h"
@@ -207,7 +207,8 @@ private Q_SLOTS:
 
     void thePodsThatFitReallyStartInABranch() {
         const whatif::Workload workload{"Deployment", "shop", "checkout"};
-        stage_.session().whatIf([&](app::WhatIfDesk& desk) { desk.askFit(workload); });
+        stage_.session().service<app::WhatIfService>().post(
+            [&](app::WhatIfDesk& desk) { desk.askFit(workload); });
         QTRY_VERIFY_WITH_TIMEOUT(state().fit && state().fit->workload == workload, tests::waitMs);
         const whatif::Fit fit = *state().fit;
         QVERIFY(fit.today.fits > 10);

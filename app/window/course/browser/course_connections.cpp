@@ -55,8 +55,8 @@ CourseConnections::CourseConnections(Workspace& workspace)
 void CourseConnections::connectWindow() {
     using views::QuestionBar;
     const Workspace& w = workspace_;
-    connect(w.question, &QuestionBar::answered, w.session, &Session::answerQuestion);
-    connect(w.question, &QuestionBar::skipped, w.session, &Session::skipQuestion);
+    connect(w.question, &QuestionBar::answered, w.session, w.session->slot(&LessonRun::answer));
+    connect(w.question, &QuestionBar::skipped, w.session, w.session->slot(&Playhead::play));
     connect(w.question, &QuestionBar::roomTaken, w.caption, &views::CaptionStrip::keepFree);
     connect(w.question, &QuestionBar::lessonWanted, this, &CourseConnections::startVariant);
     connect(w.dock, &DockPages::courseWanted, this, &CourseConnections::browse);
@@ -139,13 +139,13 @@ void CourseConnections::browse() {
 }
 
 void CourseConnections::start(const QString& name) {
-    errands_.run([name](const std::atomic<bool>*) { return loadLesson(name.toStdString()); },
-                 [this, name, wish = ++starts_](const base::Result<lessons::Lesson>& loaded) {
-                     if (wish != starts_) return;
-                     if (!loaded) return refuseOpening(views::errorText(loaded.error()));
-                     workspace_.files->leave(
-                         [this, name, lesson = *loaded] { begin(name, lesson); });
-                 });
+    jobs_.start([name](Job&) { return loadLesson(name.toStdString()); },
+                [this, name, wish = ++starts_](const base::Result<lessons::Lesson>& loaded) {
+                    if (wish != starts_) return;
+                    if (!loaded) return refuseOpening(views::errorText(loaded.error()));
+                    workspace_.files->leave(
+                        [this, name, lesson = *loaded] { begin(name, lesson); });
+                });
 }
 
 void CourseConnections::begin(const QString& name, const lessons::Lesson& lesson) {

@@ -1,6 +1,7 @@
 // It shows the course, starts its lessons and those of files, and offers what comes next.
 #pragma once
 
+#include "app/session/jobs.h"
 #include "app/window/course/browser/course_shelf.h"
 #include "app/window/feature.h"
 
@@ -68,7 +69,7 @@ private:
     QString task_;         // It is that lesson's "now you".
     bool resumes_ = false; // The film played when the browser opened.
     int starts_ = 0;       // Only the last of several wishes counts.
-    Errands errands_;
+    Jobs jobs_;
 };
 
 } // namespace maqueta::app

@@ -59,8 +59,9 @@ CourseShelf::CourseShelf(QSettings& settings) : settings_(settings), courses_{{b
 
 void CourseShelf::readFolder(const std::string& folder,
                              const std::function<void(base::Result<Course>)>& then) {
-    errands_.run(
-        [folder](const std::atomic<bool>* stop) {
+    jobs_.start(
+        [folder](Job& job) {
+            const lessons::Stop stop = job.cancelled();
             auto course = folder.empty() ? builtInCourse() : courseInFolder(folder, stop);
             if (course) describe(*course, stop);
             return course;

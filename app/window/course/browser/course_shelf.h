@@ -3,7 +3,7 @@
 #pragma once
 
 #include "app/course/course.h"
-#include "app/window/course/browser/errands.h"
+#include "app/session/jobs.h"
 #include "views/lessons/browser/course_state.h"
 
 #include <QSettings>
@@ -66,7 +66,7 @@ private:
     QSettings& settings_;
     std::vector<Shelved> courses_; // The built-in one is the first.
     std::size_t shown_ = 0;
-    Errands errands_;
+    Jobs jobs_;
 };
 
 } // namespace maqueta::app

@@ -116,8 +116,13 @@ void PathSorter::open(const QStringList& paths) {
     };
     if (paths.size() == 1 && !first.isDir())
         return tell(isLessonFile(paths.constFirst()) ? PathsHold::Lesson : PathsHold::Others);
-    errands_.run([paths](const std::atomic<bool>* stop) { return whatPathsHold(paths, stop); },
-                 tell);
+    jobs_.start(
+        [paths](Job& job) {
+            return base::Result<PathsHold>(whatPathsHold(paths, job.cancelled()));
+        },
+        [this, tell](const base::Result<PathsHold>& holds) {
+            holds ? tell(*holds) : Q_EMIT failed(holds.error());
+        });
 }
 
 bool PathSorter::eventFilter(QObject* watched, QEvent* event) {

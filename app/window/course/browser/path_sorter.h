@@ -1,7 +1,7 @@
 // It finds out what the files and folders are that a person opens or drops on the window.
 #pragma once
 
-#include "app/window/course/browser/errands.h"
+#include "app/session/jobs.h"
 
 #include <QStringList>
 #include <QTimer>
@@ -32,6 +32,7 @@ Q_SIGNALS:
     void course(const QString& folder);
     void handIns(const QStringList& paths);
     void others(const QStringList& paths); // They are documents, snapshots or manifests.
+    void failed(const maqueta::base::Error& error);
 
 protected:
     bool eventFilter(QObject* watched, QEvent* event) override;
@@ -41,7 +42,7 @@ private:
     bool takesDrag_ = false;
     QStringList handedOver_;
     QTimer afterHandOver_;
-    Errands errands_;
+    Jobs jobs_;
 };
 
 } // namespace maqueta::app

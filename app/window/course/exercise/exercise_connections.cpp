@@ -75,7 +75,6 @@ ExerciseConnections::ExerciseConnections(Workspace& workspace, CourseConnections
 
     connect(workspace.layout, &WindowLayout::lookChanged, this, restyle);
     connect(this, &ExerciseConnections::solved, &course, &CourseConnections::markFinished);
-    connect(session, &Session::failedCopyReady, this, &ExerciseConnections::showFailedCopy);
     // The window has chosen its own subject for the document by then.
     connect(workspace.files, &DocumentFiles::opened, this, &ExerciseConnections::showOpened,
             Qt::QueuedConnection);
@@ -83,15 +82,23 @@ ExerciseConnections::ExerciseConnections(Workspace& workspace, CourseConnections
     connect(panel_, &ExercisePanel::nextWanted, this, [this] {
         if (state_) course_.startAfter(state_->id);
     });
-    connect(skip_, &QToolButton::clicked, session, &Session::skipToTurn);
+    connect(skip_, &QToolButton::clicked, session, session->slot(&LessonRun::skipToTurn));
     connect(hint_, &QAction::triggered, this, &ExerciseConnections::openHint);
     connect(panel_, &ExercisePanel::hintWanted, this, &ExerciseConnections::openHint);
-    connect(panel_, &ExercisePanel::startAgainWanted, session, &Session::startAgain);
+    connect(panel_, &ExercisePanel::startAgainWanted, session,
+            session->slot(&LessonRun::startAgain));
     connect(panel_, &ExercisePanel::handInWanted, this, &ExerciseConnections::handIn);
     connect(panel_, &ExercisePanel::goBackWanted, this,
-            [session](int rule) { session->goBackBefore(std::size_t(rule)); });
-    connect(panel_, &ExercisePanel::failedCopyWanted, this,
-            [session](int goal) { session->askFailedCopy(std::size_t(goal)); });
+            [session](int rule) { session->change(&LessonRun::goBackBefore, std::size_t(rule)); });
+    connect(panel_, &ExercisePanel::failedCopyWanted, this, [this, session](int goal) {
+        session->ask(
+            [goal](const Player& player) { return player.failedCopy(std::size_t(goal)); }, this,
+            [this](std::optional<FailedCopy> copy) {
+                if (copy)
+                    showFailedCopy(std::make_shared<const document::Document>(std::move(copy->run)),
+                                   copy->begin, copy->says);
+            });
+    });
     connect(panel_, &ExercisePanel::chosen, this, &ExerciseConnections::choose);
     connect(marks_, &views::GoalMarks::clicked, this, &ExerciseConnections::choose);
     connect(workspace.timeline->lane(), &views::TimelineLane::goalChosen, this,
@@ -103,7 +110,7 @@ void ExerciseConnections::retranslate() {
 }
 
 void ExerciseConnections::openHint() {
-    workspace_.session->openHint();
+    workspace_.session->change(&LessonRun::openHint);
 }
 
 void ExerciseConnections::showOpened() {

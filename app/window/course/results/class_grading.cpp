@@ -1,13 +1,10 @@
 #include "app/window/course/results/class_grading.h"
 
 #include "app/course/grading.h"
-#include "app/platform/process.h"
-#include "base/recover.h"
 #include "lessons/exercise/start.h"
 #include "lessons/exercise/student_run.h"
 
 #include <QFileInfo>
-#include <QThread>
 
 namespace maqueta::app {
 namespace {
@@ -35,11 +32,6 @@ ClassGrading::ClassGrading(QObject* parent) : QObject(parent) {
     tellSoon_.setSingleShot(true);
     tellSoon_.setInterval(150);
     connect(&tellSoon_, &QTimer::timeout, this, &ClassGrading::tellGrades);
-}
-
-ClassGrading::~ClassGrading() {
-    if (stop_) *stop_ = true;
-    for (QThread* thread : findChildren<QThread*>()) thread->wait();
 }
 
 void ClassGrading::clear() {
@@ -71,36 +63,27 @@ void ClassGrading::cancel() {
     finish({});
 }
 
-void ClassGrading::start(std::function<void(const StopFlag&)> work) {
-    if (stop_) *stop_ = true;
-    stop_ = std::make_shared<std::atomic<bool>>(false);
+void ClassGrading::start(std::function<base::Status(Job&)> work) {
+    jobs_.cancel();
+    working_ = true;
     failure_.reset();
     cancelled_ = false;
-    QThread* thread = QThread::create([this, stop = stop_, work = std::move(work)] {
-        if (const auto thrown = base::recover([&] { platform::onLargeStack([&] { work(stop); }); }))
-            post(stop, [this, thrown] { finish(base::internalError(*thrown)); });
+    jobs_.start(std::move(work), [this](const base::Status& status) {
+        if (!status) finish(status.error());
     });
-    thread->setParent(this);
-    connect(thread, &QThread::finished, thread, &QObject::deleteLater);
-    thread->start();
     tellGrades();
 }
 
-void ClassGrading::post(const StopFlag& stop, std::function<void()> result) {
-    QMetaObject::invokeMethod(this, [stop, result = std::move(result)] {
-        if (!*stop) result();
-    });
-}
-
 void ClassGrading::finish(std::optional<base::Error> failure) {
-    if (stop_) *std::exchange(stop_, nullptr) = true;
+    jobs_.cancel();
+    working_ = false;
     failure_ = std::move(failure);
     tellGrades();
 }
 
 void ClassGrading::goOn() {
     start([this, paths = paths_ + unlisted_, unlisted = unlisted_, before = files_, given = given_,
-           known = knownLessons_, kept = exercise_](const StopFlag& stop) {
+           known = knownLessons_, kept = exercise_](Job& job) -> base::Status {
         const auto listed = handInFiles(plainPaths(unlisted));
         QStringList added;
         if (listed)
@@ -111,8 +94,8 @@ void ClassGrading::goOn() {
         if (!given.isEmpty())
             found = loadExercise(given);
         else if (!kept.lesson)
-            found = findExercise(files, paths, known, *stop);
-        post(stop, [=, this] {
+            found = findExercise(files, paths, known, *job.cancelled());
+        job.report([=, this] {
             unlisted_.clear();
             given_.clear();
             if (!listed) return finish(listed.error());
@@ -129,26 +112,29 @@ void ClassGrading::goOn() {
             }
             exercise_.lesson ? grade() : finish({});
         });
+        return {};
     });
 }
 
 void ClassGrading::grade() {
     start([this, lesson = exercise_.lesson, files = plainPaths(waiting_),
-           withSolution = solutionDue_](const StopFlag& stop) {
+           withSolution = solutionDue_](Job& job) -> base::Status {
         const auto hear = [&](const lessons::Grade& one) {
-            post(stop, [this, one] {
+            job.report([this, one] {
                 fresh_.push_back(one);
                 if (!tellSoon_.isActive()) tellSoon_.start();
             });
         };
-        const auto grades = gradeFiles(*lesson, files, hear, stop.get());
-        if (!grades) return post(stop, [this, why = grades.error()] { finish(why); });
-        const auto solution = withSolution ? gradeOfSolution(*lesson, stop.get()) : std::nullopt;
-        post(stop, [this, solution] {
+        const auto grades = gradeFiles(*lesson, files, hear, job.cancelled());
+        if (!grades) return grades.error();
+        const auto solution =
+            withSolution ? gradeOfSolution(*lesson, job.cancelled()) : std::nullopt;
+        job.report([this, solution] {
             solutionDue_ = false;
             if (solution) Q_EMIT solutionGraded(*solution);
             finish({});
         });
+        return {};
     });
 }
 

@@ -2,6 +2,7 @@
 // Its members and signals belong to the window's thread.
 #pragma once
 
+#include "app/session/jobs.h"
 #include "app/window/course/results/exercise_search.h"
 #include "lessons/exercise/grade.h"
 
@@ -15,7 +16,6 @@ class ClassGrading final : public QObject {
 
 public:
     explicit ClassGrading(QObject* parent);
-    ~ClassGrading() override;
 
     // Forgets the class, and with it its exercise.
     void clear();
@@ -26,7 +26,7 @@ public:
     void cancel();
     void goOn(); // It does what was cancelled.
 
-    bool working() const { return stop_ != nullptr; }
+    bool working() const { return working_; }
     bool cancelled() const { return cancelled_; }
     const QStringList& paths() const { return paths_; }
     const QStringList& files() const { return files_; }
@@ -41,11 +41,8 @@ Q_SIGNALS:
     void solutionGraded(const maqueta::lessons::Grade& grade);
 
 private:
-    using StopFlag = std::shared_ptr<std::atomic<bool>>;
-    // Stops the work that runs, and starts this on a thread of its own.
-    void start(std::function<void(const StopFlag&)> work);
-    // A worker hands its results over by this. They are dropped once it has been stopped.
-    void post(const StopFlag& stop, std::function<void()> result);
+    // Takes the place of the work that runs.
+    void start(std::function<base::Status(Job&)> work);
     void finish(std::optional<base::Error> failure);
 
     void grade();
@@ -61,9 +58,10 @@ private:
     std::optional<base::Error> failure_;
     std::vector<lessons::Grade> fresh_;
     QTimer tellSoon_;
-    StopFlag stop_;
+    bool working_ = false;
     bool cancelled_ = false;
     bool solutionDue_ = false;
+    Jobs jobs_;
 };
 
 } // namespace maqueta::app

@@ -1,8 +1,7 @@
-// Files are reviewed where the cluster is that they are for.
-#include "app/input/manifests.h"
-#include "app/playback/player.h"
-#include "app/session/session.h"
-#include "base/recover.h"
+#include "app/session/questions.h"
+
+#include "app/picture/picture_document.h"
+#include "document/manifests.h"
 #include "manifest/image_remarks.h"
 
 #include <set>
@@ -44,40 +43,27 @@ manifest::Review reviewWithNamespaces(std::vector<manifest::ManifestObject> mani
 
 } // namespace
 
-void Session::review(const QStringList& files) {
-    // Another program may have to build them first: the cluster does not wait for it. An earlier
-    // reading is stopped.
-    reading_ = std::jthread([this, files](const std::stop_token& stop) {
-        std::vector<std::filesystem::path> paths;
-        for (const QString& file : files) paths.emplace_back(file.toStdString());
-        base::Warnings warnings;
-        base::Result<std::vector<manifest::ManifestObject>> manifests = base::Error{};
-        if (const auto thrown =
-                base::recover([&] { manifests = readInput(paths, warnings, stop); }))
-            manifests = base::internalError(*thrown);
-        if (stop.stop_requested()) return;
-        post([this, files, warnings = std::move(warnings), manifests = std::move(manifests)] {
-            if (!player_) return;
-            const store::Root cluster = player_->history().world().storeRoot();
-            // A file that cannot be read is a refusal.
-            manifest::Review review;
-            if (manifests)
-                review = reviewWithNamespaces(*manifests, cluster);
-            else
-                review.refused.push_back(manifests.error());
-            review.warnings = warnings;
-            manifest::addImageRemarks(review, player_->history().world());
-            Q_EMIT reviewed(files, std::make_shared<const manifest::Review>(std::move(review)));
-        });
-    });
+manifest::Review reviewOf(const base::Result<std::vector<manifest::ManifestObject>>& manifests,
+                          const base::Warnings& warnings, const Player& player) {
+    const store::Root cluster = player.history().world().storeRoot();
+    manifest::Review review;
+    if (manifests)
+        review = reviewWithNamespaces(*manifests, cluster);
+    else
+        review.refused.push_back(manifests.error());
+    review.warnings = warnings;
+    manifest::addImageRemarks(review, player.history().world());
+    return review;
 }
 
-void Session::askWhoTalks() {
-    post([this] {
-        if (player_)
-            Q_EMIT talkKnown(std::make_shared<const cluster::WhoTalks>(
-                cluster::whoTalks(player_->history().world())));
-    });
+std::shared_ptr<const views::ExportSource> exportSourceOf(ClusterThread& thread) {
+    Player& player = *thread.player();
+    auto source = std::make_shared<views::ExportSource>();
+    source->frame = thread.moment()->frame;
+    source->frame.invitation = {};
+    source->objects = document::manifestsOf(player.history()).text;
+    putDocument(*source, player.documentToKeep());
+    return source;
 }
 
 } // namespace maqueta::app

@@ -1,0 +1,35 @@
+// Keeps the ports that lead a person's browser into the cluster.
+#pragma once
+
+#include "app/session/browser_wish.h"
+#include "app/session/cluster_thread.h"
+
+namespace maqueta::app {
+
+class BrowserPort;
+
+class BrowserService final : public SessionService {
+    Q_OBJECT
+
+public:
+    explicit BrowserService(ClusterThread& thread);
+    ~BrowserService() override;
+
+    // portOpened() answers, also when the port is open already.
+    void openPort(const BrowserWish& wish);
+    void closePort(const BrowserWish& wish);
+
+Q_SIGNALS:
+    void portOpened(const maqueta::app::BrowserWish& wish, int port);
+
+private:
+    void attend(Player& player) override;
+    Activity activity() const override {
+        return ports_.empty() ? Activity::None : Activity::Routine;
+    }
+    bool needsClock() const override;
+
+    std::map<QString, std::unique_ptr<BrowserPort>> ports_;
+};
+
+} // namespace maqueta::app

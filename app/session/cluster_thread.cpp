@@ -1,0 +1,241 @@
+#include "app/session/cluster_thread.h"
+
+#include "app/platform/process.h"
+#include "app/session/session.h"
+#include "base/recover.h"
+#include "views/style/trace_words.h"
+
+#include <algorithm>
+
+namespace maqueta::app {
+namespace {
+
+constexpr auto frameTime = FramePacer::frameTime;
+constexpr auto longestDelay = 5 * frameTime; // after a pause of the computer the film does not jump
+constexpr std::chrono::milliseconds betweenRefreshes{200};
+
+} // namespace
+
+ClusterThread::ClusterThread(Session& session) : session_(session) {
+    thread_ = std::thread([this] { platform::onLargeStack([this] { run(); }); });
+}
+
+ClusterThread::~ClusterThread() {
+    {
+        const std::lock_guard lock(mutex_);
+        quit_ = true;
+        newerScrub_ = true;
+    }
+    wake_.notify_one();
+    thread_.join();
+}
+
+std::shared_ptr<const Moment> ClusterThread::latest() const {
+    const std::lock_guard lock(mutex_);
+    return latest_;
+}
+
+void ClusterThread::post(Command command) {
+    {
+        const std::lock_guard lock(mutex_);
+        commands_.push_back(std::move(command));
+        ++posted_;
+    }
+    wake_.notify_one();
+}
+
+void ClusterThread::change(std::function<void(Player&)> work) {
+    post([this, work = std::move(work)] {
+        if (!player_) return;
+        work(*player_);
+        markDirty();
+    });
+}
+
+void ClusterThread::scrub(double movie) {
+    {
+        const std::lock_guard lock(mutex_);
+        scrub_ = movie;
+        newerScrub_ = true;
+    }
+    wake_.notify_one();
+}
+
+// A round goes to the thread and back, behind all that is queued either way. The session is idle
+// when nothing but this round was posted since the last one.
+void ClusterThread::whenIdle(std::function<void()> then, std::optional<std::uint64_t> lastRound) {
+    const auto back = [this, then = std::move(then), lastRound] {
+        if (lastRound == posted_ - 1) return then();
+        whenIdle(then, posted_);
+    };
+    post([this, back] {
+        if (player_) {
+            dirty_ = true;
+            tick(0);
+            refresh();
+        }
+        QMetaObject::invokeMethod(&session_, back, Qt::QueuedConnection);
+    });
+}
+
+void ClusterThread::run() {
+    auto last = Clock::now();
+    auto nextFrame = last;
+    std::optional<Clock::duration> interval;
+    for (;;) {
+        std::deque<Command> commands;
+        std::optional<double> scrub;
+        {
+            std::unique_lock lock(mutex_);
+            const auto due = [&] { return quit_ || !commands_.empty() || scrub_; };
+            if (interval)
+                wake_.wait_until(lock, nextFrame, due);
+            else
+                wake_.wait(lock, due);
+            if (quit_) return;
+            commands.swap(commands_);
+            scrub.swap(scrub_);
+            newerScrub_ = false;
+        }
+        for (const Command& command : commands) guarded(command);
+        if (!player_) continue;
+        guarded([&] {
+            for (SessionService* service : services_) service->attend(*player_);
+            if (!scrub) return;
+            player_->pause();
+            if (player_->scrub(*scrub, &newerScrub_)) dirty_ = true;
+        });
+        if (dirty_) pacer_.noteChange();
+        const auto now = Clock::now();
+        const auto before = std::exchange(interval, pacer_.interval(activity()));
+        if (!interval) continue;
+        // After a rest the film goes on from what was seen last.
+        if (*interval == frameTime && before != frameTime) last = nextFrame = now;
+        if (!before) nextFrame = now;
+        if (now < nextFrame) continue;
+        const std::chrono::duration<double, std::milli> passed =
+            std::min(now - std::exchange(last, now), *interval + longestDelay);
+        guarded([&] { tick(passed.count()); });
+        pacer_.noteFrame();
+        interval = pacer_.interval(activity());
+        if (interval) nextFrame = std::max(nextFrame + *interval, now + *interval / 4);
+    }
+}
+
+Activity ClusterThread::activity() const {
+    Activity most = player_->activity();
+    for (const SessionService* service : services_) most = std::max(most, service->activity());
+    return most;
+}
+
+void ClusterThread::guarded(const Command& command) {
+    const auto thrown = base::recover(command);
+    if (!thrown) return;
+    // The next frame must not do the same again.
+    if (player_) player_->pause();
+    for (SessionService* service : services_) service->abort();
+    refuse(base::internalError(*thrown));
+}
+
+void ClusterThread::tick(double ms) {
+    for (SessionService* service : services_) service->beforeTick();
+    if (player_->tick(ms)) dirty_ = true;
+    if (const auto news = player_->takeNews()) tell(*news);
+    if (player_->history().refusedActs().size() > toldRefused_) tellRefusedActs();
+    if (player_->history().replacedPods() > toldReplaced_) tellReplacedPods();
+    for (SessionService* service : services_) service->afterTick();
+    tellEditAnswers();
+    if (dirty_ && std::ranges::none_of(services_, &SessionService::holdsPictureBack)) publish();
+    if (Clock::now() - refreshed_ >= betweenRefreshes) refresh();
+}
+
+std::shared_ptr<Moment> ClusterThread::moment() {
+    auto moment = player_->moment();
+    for (SessionService* service : services_) service->addTo(*moment);
+    return moment;
+}
+
+void ClusterThread::publish() {
+    dirty_ = false;
+    for (SessionService* service : services_) service->beforeMoment(*player_);
+    if (std::ranges::none_of(services_, &SessionService::needsClock)) player_->setHurried(false);
+    auto next = moment();
+    {
+        const std::lock_guard lock(mutex_);
+        latest_ = std::move(next);
+    }
+    if (announced_.exchange(true)) return; // the window has not looked at the last one yet
+    QMetaObject::invokeMethod(
+        &session_,
+        [this] {
+            announced_ = false;
+            Q_EMIT session_.changed();
+        },
+        Qt::QueuedConnection);
+}
+
+void ClusterThread::refresh() {
+    refreshed_ = Clock::now();
+    for (SessionService* service : services_) service->refresh(*player_);
+}
+
+void ClusterThread::showAtOnce() {
+    pacer_.noteChange();
+    publish();
+    refresh();
+}
+
+std::unique_ptr<Player> ClusterThread::take(std::unique_ptr<Player> player) {
+    pacer_.noteChange();
+    if (player_) tellEditAnswers(true);
+    for (SessionService* service : services_) service->clusterGoes();
+    toldRefused_ = toldReplaced_ = 0;
+    return std::exchange(player_, std::move(player));
+}
+
+void ClusterThread::languageChanged() {
+    player_->moments().languageChanged();
+    for (SessionService* service : services_) service->languageChanged();
+    refresh();
+}
+
+void ClusterThread::tell(const Reply& reply) {
+    dirty_ = true;
+    const QString text = QString::fromStdString(reply.text);
+    if (!reply.ok)
+        Q_EMIT session_.refused(text);
+    else if (!text.isEmpty())
+        Q_EMIT session_.told(text);
+}
+
+void ClusterThread::refuse(const base::Error& error) {
+    Q_EMIT session_.refused(views::errorText(error));
+}
+
+void ClusterThread::tellEditAnswers(bool giveUp) {
+    const std::vector<views::EditAnswer> answers = player_->actions().takeEditAnswers(giveUp);
+    if (!answers.empty()) showAtOnce();
+    for (const views::EditAnswer& one : answers) Q_EMIT session_.editAnswered(one);
+}
+
+// What a document did not get through with: a damaged act, or one that this version refuses.
+void ClusterThread::tellRefusedActs() {
+    const auto& all = player_->history().refusedActs();
+    QString text = views::errorText(std::next(all.begin(), std::ptrdiff_t(toldRefused_))->second);
+    if (all.size() > toldRefused_ + 1)
+        text += QStringLiteral(" · ") +
+                Session::tr("and %n more", nullptr, int(all.size() - toldRefused_ - 1));
+    toldRefused_ = all.size();
+    Q_EMIT session_.refused(text);
+}
+
+// Of a document that another version of the model made.
+void ClusterThread::tellReplacedPods() {
+    toldReplaced_ = player_->history().replacedPods();
+    Q_EMIT session_.told(
+        Session::tr("Pods that acts of this document name are called otherwise in this run: %1. "
+                    "Another one of the same workload was taken each time.")
+            .arg(toldReplaced_));
+}
+
+} // namespace maqueta::app

@@ -1,0 +1,64 @@
+#include "app/session/containers/container_service.h"
+
+#include "app/session/containers/file_reader.h"
+
+namespace maqueta::app {
+
+void ContainerService::openShell(const ShellWish& wish) {
+    thread_.change([this, wish](Player& player) { shells_.try_emplace(wish.id, player, wish); });
+}
+
+void ContainerService::typeInShell(const QString& id, const QByteArray& keys) {
+    thread_.change([this, id, keys](Player& player) {
+        const auto shell = shells_.find(id);
+        if (shell == shells_.end()) return;
+        thread_.tell(shell->second.type(player, keys.toStdString()));
+        beforeMoment(player);
+    });
+}
+
+void ContainerService::resizeShell(const QString& id, int columns) {
+    thread_.change([this, id, columns](Player&) {
+        if (const auto shell = shells_.find(id); shell != shells_.end())
+            shell->second.setColumns(columns);
+    });
+}
+
+void ContainerService::closeShell(const QString& id) {
+    thread_.change([this, id](Player& player) {
+        if (auto shell = shells_.extract(id)) shell.mapped().hangUp(player);
+    });
+}
+
+void ContainerService::lookAtFiles(const views::FilesWish& wish) {
+    thread_.post([this, wish] {
+        filesWish_ = wish;
+        files_.reset();
+        if (thread_.player()) refresh(*thread_.player());
+    });
+}
+
+void ContainerService::beforeMoment(Player& player) {
+    for (auto& [id, shell] : shells_)
+        if (const auto screen = shell.takeScreen(player.history())) Q_EMIT shellShown(*screen);
+}
+
+void ContainerService::refresh(Player& player) {
+    if (filesWish_.pod.name.isEmpty()) return;
+    const history::History& history = player.history();
+    const std::pair at(history.world().events(), history.actsDone());
+    if (std::exchange(filesAt_, at) == at && files_) return;
+    views::FileFacts facts = readFiles(history.world(), filesWish_);
+    if (files_ != facts) Q_EMIT filesRead(files_.emplace(std::move(facts)));
+}
+
+bool ContainerService::needsClock() const {
+    return std::ranges::any_of(shells_, [](const auto& each) { return each.second.busy(); });
+}
+
+void ContainerService::clusterGoes() {
+    for (auto& each : shells_) each.second.forget();
+    files_.reset();
+}
+
+} // namespace maqueta::app
