@@ -2,11 +2,24 @@
 #pragma once
 
 #include "app/session/jobs.h"
-#include "app/session/lessons/recorder.h"
+#include "lessons/exercise/check.h"
 
 #include <QTimer>
 
 namespace maqueta::app {
+
+// It says how far the check of the lesson has come.
+struct LessonCheck {
+    std::vector<lessons::Finding> findings; // An unfinished draft has one that says what it lacks.
+    bool running = false;
+    int done = 0;
+    int all = 0;
+    // The window cannot show an opened lesson's mistakes, so these, which do not hold, are dropped.
+    std::vector<std::size_t> badMistakes = {};
+
+    // Only such a lesson may be saved for a class.
+    bool passed() const { return !running && !findings.empty() && lessons::passed(findings); }
+};
 
 class DraftCheck {
 public:

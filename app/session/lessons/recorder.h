@@ -2,33 +2,14 @@
 // It lives on the window's thread. Threads of its own follow the run and check the lesson.
 #pragma once
 
-#include "lessons/exercise/check.h"
+#include "app/session/lessons/draft_check.h"
+#include "app/session/session.h"
 #include "lessons/recording/offers.h"
 #include "lessons/recording/outline.h"
+#include "lessons/recording/take.h"
 #include "views/canvas/part.h"
 
-#include <QObject>
-
-namespace maqueta::lessons {
-struct Footage;
-}
-
 namespace maqueta::app {
-
-class Session;
-
-// It says how far the check of the lesson has come.
-struct LessonCheck {
-    std::vector<lessons::Finding> findings; // An unfinished draft has one that says what it lacks.
-    bool running = false;
-    int done = 0;
-    int all = 0;
-    // The window cannot show an opened lesson's mistakes, so these, which do not hold, are dropped.
-    std::vector<std::size_t> badMistakes = {};
-
-    // Only such a lesson may be saved for a class.
-    bool passed() const { return !running && !findings.empty() && lessons::passed(findings); }
-};
 
 class Recorder : public QObject {
     Q_OBJECT
@@ -37,9 +18,8 @@ public:
     // The session must outlive the recorder. A document that holds a draft starts it when it is
     // opened, and opening anything else ends it.
     explicit Recorder(Session& session, QObject* parent = nullptr);
-    ~Recorder() override;
 
-    bool active() const;
+    bool active() const { return active_; }
     // Begins an empty draft on the run that is shown.
     void start(cluster::Subject subject);
     // Opens the lesson's run with its solution, and the lesson as a draft. failed() may answer.
@@ -49,13 +29,13 @@ public:
 
     // The session plays the class's copy, while the recorder puts run and draft aside.
     void tryAsStudent();
-    bool trying() const;
+    bool trying() const { return trying_; }
     void backToRecording();
 
-    const lessons::Draft& draft() const;
+    const lessons::Draft& draft() const { return draft_; }
     // The document keeps the draft at once, and the check follows after a short while.
     void setDraft(lessons::Draft draft);
-    const lessons::Outline& outline() const;
+    const lessons::Outline& outline() const { return outline_; }
 
     // Movie times are those of the session's latest moment, and change with its pace.
     double movieOf(const lessons::Spot& spot) const;
@@ -80,7 +60,7 @@ public:
 
     // The error says what the draft lacks.
     base::Result<lessons::Lesson> lesson() const;
-    const LessonCheck& check() const;
+    const LessonCheck& check() const { return check_.result(); }
     // Returns whether the class may have a file of this exercise that is another version.
     bool outdatesHandIns(const lessons::Lesson& lesson) const;
     // The draft keeps the id of a lesson that was saved. Undo does not take that back.
@@ -94,9 +74,21 @@ Q_SIGNALS:
     void failed(const QString& why);
 
 private:
-    struct State;
+    // Only the session's thread uses it. Its commands may outlive the recorder, so they share it.
+    struct Desk {
+        std::shared_ptr<const lessons::Footage> footage;
+        std::tuple<std::uint64_t, std::uint32_t, std::size_t> footageOf; // It tells of changes.
+        // These wait while the teacher tries the lesson as a student.
+        std::unique_ptr<Player> player;
+        Session::Files files;
+    };
+    // This pin was put where the take had not come yet, and gets its beat when it has.
+    struct Early {
+        std::string id;
+        double movie = 0;
+        bool fresh = false;
+    };
 
-    // recorder.cpp defines these.
     void sessionOpened();
     void activate(std::optional<lessons::Draft> draft);
     void readRun();
@@ -105,16 +97,40 @@ private:
                   std::shared_ptr<const lessons::Footage> of);
     void checkAgain();
     void tellFailure(const base::Status& status);
-    // Returns a function that any thread may call. It does work on the window's thread, unless the
-    // recorder is gone or another run was opened meanwhile.
-    std::function<void(std::function<void()>)> wayBack();
-
-    // recorder_pins.cpp defines these.
     void put(lessons::Pin& pin, double movie, bool fresh);
     lessons::Spot spotOfCaption(const std::string& id, double movie) const;
     lessons::Spot turnOrUsual() const;
 
-    std::unique_ptr<State> state_;
+    Session& session_;
+    std::shared_ptr<Desk> desk_ = std::make_shared<Desk>();
+    bool active_ = false;
+    bool trying_ = false;
+    int generation_ =
+        0; // It grows with every run that is opened, so that late answers are dropped.
+    lessons::Draft draft_;
+    lessons::Outline outline_;
+    std::shared_ptr<const lessons::Footage> footage_;
+    std::shared_ptr<const lessons::Take> take_ = std::make_shared<lessons::Take>();
+    std::shared_ptr<const lessons::Footage> takeOf_; // It is null until the first take has come.
+    std::vector<Early> early_;
+    bool seeksBegin_ =
+        false; // A draft that was just started finds its beginning in the first take.
+    std::vector<std::string> builtIn_;
+    QTimer look_;
+    DraftCheck check_{[this] { Q_EMIT checkChanged(); }};
+
+    // Only the jobs below them use these. `ahead_` is made anew from `shown_` after an act.
+    std::optional<lessons::Follower> shown_;
+    std::optional<lessons::Follower> ahead_;
+    std::shared_ptr<const lessons::Footage> followed_;
+    Jobs following_{1};
+
+    // Only the jobs below them use these.
+    std::optional<lessons::Follower> atTurn_;
+    std::optional<lessons::Follower> atCursor_;
+    Jobs offering_{1};
+
+    Jobs opening_{1};
 };
 
 } // namespace maqueta::app
