@@ -1,12 +1,25 @@
 // It checks a teacher's lesson on a thread of its own while they work. The newest lesson wins.
 #pragma once
 
-#include "app/session/lessons/errand.h"
-#include "app/session/lessons/recorder.h"
+#include "app/session/jobs.h"
+#include "lessons/exercise/check.h"
 
 #include <QTimer>
 
 namespace maqueta::app {
+
+// It says how far the check of the lesson has come.
+struct LessonCheck {
+    std::vector<lessons::Finding> findings; // An unfinished draft has one that says what it lacks.
+    bool running = false;
+    int done = 0;
+    int all = 0;
+    // The window cannot show an opened lesson's mistakes, so these, which do not hold, are dropped.
+    std::vector<std::size_t> badMistakes = {};
+
+    // Only such a lesson may be saved for a class.
+    bool passed() const { return !running && !findings.empty() && lessons::passed(findings); }
+};
 
 class DraftCheck {
 public:
@@ -19,8 +32,6 @@ public:
 private:
     void begin();
     void show();
-    // Any thread may call it. The news of a check that was replaced are dropped.
-    void report(int number, std::function<void()> news);
 
     std::function<void()> changed_;
     std::optional<lessons::Lesson> lesson_;
@@ -28,9 +39,8 @@ private:
     std::vector<lessons::Finding> remarks_;
     std::vector<lessons::Finding> ofRuns_;
     LessonCheck result_;
-    std::atomic<int> number_ = 0;
     QTimer calm_;
-    Errand errand_;
+    Jobs jobs_{1};
 };
 
 } // namespace maqueta::app
