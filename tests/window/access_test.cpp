@@ -2,6 +2,8 @@
 // description; the keyboard reaches everything, and shows where it is.
 
 #include "test_program.h"
+#include "views/terminal/shell_access.h"
+#include "views/terminal/shell_view.h"
 #include "window/window_stage.h"
 
 #include <QAbstractButton>
@@ -137,6 +139,68 @@ private Q_SLOTS:
         QVERIFY(reached.contains(stage_.canvas()));
         QVERIFY(reached.contains(stage_.window().palette()));
         QVERIFY(reached.contains(stage_.window().timeline()));
+    }
+
+    void aTerminalHasTextAndACursor() {
+        views::ShellView view;
+        QAccessibleInterface* access = QAccessible::queryAccessibleInterface(&view);
+        QCOMPARE(access->role(), QAccessible::Terminal);
+        QAccessibleTextInterface* text = access->textInterface();
+        QVERIFY(text);
+        view.take("$ echo 日本\r\n日本\r\n$ ");
+        QCOMPARE(text->text(0, text->characterCount()), "$ echo 日本\n日本\n$ ");
+        QCOMPARE(text->cursorPosition(), text->characterCount());
+        view.take("\x1b[2;3H"); // behind a letter that takes two cells
+        QCOMPARE(text->cursorPosition(), 11);
+        int start = 0, end = 0;
+        QCOMPARE(text->textAtOffset(11, QAccessible::LineBoundary, &start, &end), "日本\n");
+        QCOMPARE(text->offsetAtPoint(text->characterRect(4).center()), 4);
+    }
+
+    void aFullTerminalAnnouncesOnlyItsNewOutput() {
+        views::ShellView view;
+        for (int line = 0; line < 60; ++line) view.take(QByteArray::number(line) + "\r\n");
+        view.take("$ ls");
+        views::ShellAccess access(&view); // Off the screen Qt never has an active reader.
+        static QStringList spoken;
+        view.take("\r\nbin\r\n$ ");
+        access.reportChanges([](QAccessibleEvent* event) {
+            if (event->type() == QAccessible::TextInserted)
+                spoken << static_cast<QAccessibleTextInsertEvent*>(event)->textInserted();
+        });
+        QCOMPARE(spoken, QStringList{"\nbin\n$ "});
+    }
+
+    void theDocksTabBarKeepsItsName() {
+        auto* dock = stage_.window().findChild<app::DockPages*>();
+        dock->togglePage(app::DockPages::Page::Events);
+        auto* tabs = dock->findChild<QTabBar*>(QString(), Qt::FindDirectChildrenOnly);
+        QAccessibleInterface* bar = QAccessible::queryAccessibleInterface(tabs);
+        QCOMPARE(bar->text(QAccessible::Name), "Panels");
+        QAccessibleInterface* open = bar->child(tabs->currentIndex());
+        QCOMPARE(open->role(), QAccessible::PageTab);
+        QCOMPARE(open->text(QAccessible::Name), "Events");
+        QVERIFY(open->state().selected);
+        bar->child(tabs->currentIndex() + 1)
+            ->actionInterface()
+            ->doAction(QAccessibleActionInterface::pressAction());
+        QVERIFY(!open->state().selected);
+        dock->close();
+    }
+
+    void keysMoveTheDocksGrip() {
+        auto* dock = stage_.window().findChild<app::DockPages*>();
+        dock->togglePage(app::DockPages::Page::Events);
+        auto* grip = dock->findChild<QWidget*>("grip");
+        QVERIFY(grip->focusPolicy() & Qt::TabFocus);
+        grip->setFocus();
+        QTRY_COMPARE_WITH_TIMEOUT(dock->height(), dock->sizeHint().height(), tests::waitMs);
+        const int height = dock->height();
+        QTest::keyClick(grip, Qt::Key_Up);
+        QTRY_VERIFY_WITH_TIMEOUT(dock->height() > height, tests::waitMs);
+        QTest::keyClick(grip, Qt::Key_Right); // Elsewhere it steps through time.
+        QTRY_COMPARE_WITH_TIMEOUT(dock->height(), height, tests::waitMs);
+        dock->close();
     }
 };
 

@@ -1,5 +1,6 @@
 #include "views/chrome/dock.h"
 
+#include "views/chrome/dock_access.h"
 #include "views/chrome/fresh_tabs.h"
 #include "views/style/as_is.h"
 #include "views/style/fonts.h"
@@ -15,6 +16,7 @@ namespace maqueta::views {
 namespace {
 
 constexpr int gripThickness = 8;
+constexpr int gripKeyStep = 24;
 
 // The icon is a window in which the place that the dock would go to is filled.
 QIcon dockPlaceIcon(bool beside, const QColor& ink) {
@@ -36,15 +38,17 @@ QIcon dockPlaceIcon(bool beside, const QColor& ink) {
 Dock::Dock(QWidget* parent)
     : QWidget(parent)
     , withGrip_(new QBoxLayout(QBoxLayout::TopToBottom, this))
-    , grip_(new QWidget(this))
     , tabs_(new QTabBar(this))
     , pages_(new QStackedWidget(this))
     , move_(new QToolButton(this))
-    , close_(new QToolButton(this)) {
+    , close_(new QToolButton(this))
+    , grip_(new QWidget(this)) {
+    installDockAccess();
     setObjectName(QStringLiteral("dock"));
     setAttribute(Qt::WA_StyledBackground);
     grip_->setObjectName(QStringLiteral("grip"));
     grip_->setAttribute(Qt::WA_Hover);
+    grip_->setFocusPolicy(Qt::TabFocus);
     grip_->installEventFilter(this);
     auto* top = new QHBoxLayout;
     top->setContentsMargins(12, 0, 8, 0);
@@ -88,6 +92,8 @@ void Dock::showPlace() {
     withGrip_->setDirection(beside_ ? QBoxLayout::LeftToRight : QBoxLayout::TopToBottom);
     grip_->setMinimumSize(gripThickness, gripThickness);
     grip_->setCursor(beside_ ? Qt::SplitHCursor : Qt::SplitVCursor);
+    grip_->setAccessibleName(tr("Size of the panel"));
+    grip_->setAccessibleDescription(tr("The arrow keys change it."));
     move_->setText(beside_ ? tr("Move below") : tr("Move to the side"));
     move_->setToolTip(shownAsIs(move_->text()));
     move_->setToolButtonStyle(beside_ ? Qt::ToolButtonIconOnly : Qt::ToolButtonTextBesideIcon);
@@ -119,13 +125,26 @@ void Dock::paintGrip() {
     if (beside_) p.fillRect(0, 0, along, 1, colours.color(QPalette::Midlight));
     p.setRenderHint(QPainter::Antialiasing);
     p.setPen(Qt::NoPen);
-    p.setBrush(colours.color(grip_->underMouse() ? QPalette::Highlight : QPalette::Mid));
+    const bool active = grip_->underMouse() || grip_->hasFocus();
+    p.setBrush(colours.color(active ? QPalette::Highlight : QPalette::Mid));
     p.drawRoundedRect(QRectF(along / 2.0 - 22, 4, 44, 4), 2, 2);
+}
+
+// The arrows move the grip, and not time.
+bool Dock::takeGripKey(QKeyEvent& key) {
+    const bool grows = key.key() == Qt::Key_Up || key.key() == Qt::Key_Left;
+    if (!grows && key.key() != Qt::Key_Down && key.key() != Qt::Key_Right) return false;
+    if (key.type() == QEvent::KeyPress)
+        Q_EMIT dragged(length_ + (grows ? gripKeyStep : -gripKeyStep));
+    key.accept();
+    return true;
 }
 
 bool Dock::eventFilter(QObject* watched, QEvent* event) {
     if (watched != grip_) return QWidget::eventFilter(watched, event);
     if (event->type() == QEvent::Paint) paintGrip();
+    if (event->type() == QEvent::KeyPress || event->type() == QEvent::ShortcutOverride)
+        return takeGripKey(*static_cast<QKeyEvent*>(event));
     if (event->type() == QEvent::MouseMove) {
         const QPoint at = static_cast<QMouseEvent*>(event)->globalPosition().toPoint();
         const QPoint toEnd = mapToGlobal(QPoint(width(), height())) - at;
@@ -144,6 +163,11 @@ QToolButton* Dock::addPage(QWidget* page, Head head) {
     heads_.append(head);
     pages_->addWidget(page);
     tabs_->addTab(QString());
+    // F6 goes to the dock's first tab stop, which should not be the grip.
+    QWidget* last = grip_;
+    for (QWidget* at = grip_->nextInFocusChain(); at != grip_; at = at->nextInFocusChain())
+        if (page->isAncestorOf(at) && at->focusPolicy() & Qt::TabFocus) last = at;
+    setTabOrder(last, grip_);
     // clicked() alone would miss a test's and an assistive tool's toggle.
     connect(opener, &QToolButton::toggled, this, [this, page](bool wanted) {
         if (wanted != (openPage() == page)) wanted ? open(page) : close();

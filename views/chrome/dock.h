@@ -59,14 +59,15 @@ private:
     void mark();
     void showPlace();
     void paintGrip();
+    bool takeGripKey(QKeyEvent& key);
     int indexOf(const QWidget* page) const;
 
     QBoxLayout* withGrip_;
-    QWidget* grip_;
     QTabBar* tabs_;
     QStackedWidget* pages_;
     QToolButton* move_;
     QToolButton* close_;
+    QWidget* grip_;
     QVector<QToolButton*> openers_;
     QVector<Head> heads_;
     int length_ = leastLength;

@@ -2,6 +2,7 @@
 
 #include "views/style/fonts.h"
 #include "views/style/system_keys.h"
+#include "views/terminal/shell_access.h"
 
 #include <QApplication>
 #include <QClipboard>
@@ -41,6 +42,7 @@ bool isOfWindow(const QKeyEvent& event) {
 ShellView::ShellView(QWidget* parent)
     : QAbstractScrollArea(parent)
     , screen_([this](const QByteArray& bytes) { Q_EMIT answered(bytes); }) {
+    ShellAccess::install();
     setObjectName(QStringLiteral("shell"));
     setFrameShape(QFrame::NoFrame);
     setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
@@ -48,8 +50,7 @@ ShellView::ShellView(QWidget* parent)
     viewport()->setCursor(Qt::IBeamCursor);
     setAttribute(Qt::WA_InputMethodEnabled);
     setInputMethodHints(Qt::ImhNoAutoUppercase | Qt::ImhNoPredictiveText);
-    connect(verticalScrollBar(), &QScrollBar::valueChanged, viewport(),
-            qOverload<>(&QWidget::update));
+    connect(verticalScrollBar(), &QScrollBar::valueChanged, this, [this] { follow(false); });
     applyStyle();
 }
 
@@ -105,6 +106,9 @@ void ShellView::follow(bool toEnd) {
     bar->setPageStep(screen_.rows());
     if (toEnd) bar->setValue(bar->maximum());
     viewport()->update();
+    if (!QAccessible::isActive()) return;
+    if (auto* access = dynamic_cast<ShellAccess*>(QAccessible::queryAccessibleInterface(this)))
+        access->reportChanges();
 }
 
 void ShellView::take(const QByteArray& bytes) {
@@ -314,11 +318,15 @@ void ShellView::drawRow(QPainter& painter, int row, double y) const {
     }
 }
 
+QRectF ShellView::cellBox(QPoint cell) const {
+    const int row = cell.y() - verticalScrollBar()->value();
+    return {
+        QPointF(shellMargin + cell.x() * cell_.width(), shellMargin / 2.0 + row * cell_.height()),
+        cell_};
+}
+
 QRectF ShellView::cursorBox() const {
-    const QPoint at = screen_.cursor();
-    const int row = at.y() + screen_.above() - verticalScrollBar()->value();
-    return {QPointF(shellMargin + at.x() * cell_.width(), shellMargin / 2.0 + row * cell_.height()),
-            cell_};
+    return cellBox(screen_.cursor() + QPoint(0, screen_.above()));
 }
 
 void ShellView::drawCursor(QPainter& painter) const {

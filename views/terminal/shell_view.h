@@ -45,6 +45,8 @@ protected:
     bool focusNextPrevChild(bool next) override;
 
 private:
+    friend class ShellAccess;
+
     // Between two letters: x = column, y = row, counted as VtScreen::row().
     struct Selection {
         QPoint from, to;
@@ -55,7 +57,8 @@ private:
     void follow(bool toEnd);
     QPoint placeAt(QPointF position) const;
     void drawRow(QPainter& painter, int row, double y) const;
-    QRectF cursorBox() const; // in the viewport
+    QRectF cellBox(QPoint cell) const; // in the viewport
+    QRectF cursorBox() const;
     void drawCursor(QPainter& painter) const;
 
     VtScreen screen_;

@@ -1,0 +1,9 @@
+// The dock's tab bar and grip for screen readers. Qt's own interface names a tab bar after its
+// current tab and ignores accessibleName(), and it takes the grip for a filler.
+#pragma once
+
+namespace maqueta::views {
+
+void installDockAccess();
+
+} // namespace maqueta::views
