@@ -225,11 +225,11 @@ private Q_SLOTS:
         QFETCH(bool, presenting);
         wrong_.clear();
         stage_.preferences().setLanguage(language);
+        views::applyPanelLook(views::Theme::Light, 1, presenting);
+        const auto restore = qScopeGuard([] { views::applyPanelLook(views::Theme::Light); });
         QWidget strip;
-        strip.setStyleSheet(views::chromeStyleSheet(views::Theme::Light));
         strip.resize(width, presenting ? 66 : 50);
         views::QuestionBar bar(&strip);
-        bar.setPresenting(presenting);
         strip.show();
         QVERIFY(QTest::qWaitForWindowExposed(&strip, waitMs));
         int asked = 0;

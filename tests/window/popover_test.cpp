@@ -16,7 +16,7 @@ class PopoverTest : public QObject {
 
     static app::Popover* formOf(int rows) {
         auto* form = new app::Popover("A form", "Do it", nullptr);
-        form->setStyleSheet(views::chromeStyleSheet(views::Theme::Light));
+        views::applyPanelLook(views::Theme::Light);
         for (int i = 0; i < rows; ++i)
             form->form()->addRow(QStringLiteral("What is asked as number %1").arg(i),
                                  new QSpinBox(form));

@@ -101,6 +101,15 @@ private Q_SLOTS:
     }
     void cleanupTestCase() { stage_.close(); }
 
+    void allPanelsGrowAlike() {
+        for (const char* name : {"dock", "side", "exercisePanel", "whatIfPanel", "requestPanel"}) {
+            auto* panel = stage_.window().findChild<QWidget*>(name);
+            QVERIFY2(panel, name);
+            panel->ensurePolished();
+            QCOMPARE(panel->font().pixelSize(), 17);
+        }
+    }
+
     void theShopStaysNamed() {
         staysBesideEveryPanel("worker-[1-4]|control-plane-[1-3]", 7);
         stage_.key(Qt::Key_2);

@@ -123,7 +123,7 @@ private Q_SLOTS:
                 90,
                 {{.plugin = "NodeResourcesFit", .name = "Room left"},
                  {.plugin = "NodeResourcesBalancedAllocation", .name = "Balance", .points = 90}}};
-            views::ScoreBar bar(node, columns, 90, true, views::Theme::Light, nullptr);
+            views::ScoreBar bar(node, columns, 90, true, nullptr);
             bar.resize(100, 16);
             return bar.grab().toImage().pixelColor(50, 8);
         };

@@ -1,6 +1,7 @@
 #include "views/charts/chart.h"
 
 #include "views/charts/charts_page.h"
+#include "views/chrome/chrome.h"
 #include "views/style/as_is.h"
 #include "views/style/fonts.h"
 #include "views/style/texts.h"
@@ -73,7 +74,7 @@ Chart::Chart(QWidget* parent)
     stroke_->attachAxis(time_);
     stroke_->attachAxis(scale_);
     fillAxes();
-    paint();
+    onStyleChange(this, [this] { paint(); });
 }
 
 void Chart::setData(ChartData data) {
@@ -145,11 +146,6 @@ void Chart::setNow(double seconds) {
     placeNow();
 }
 
-void Chart::setTheme(Theme theme) {
-    theme_ = theme;
-    paint();
-}
-
 void Chart::setRoom(int height) {
     if (room_ == height) return;
     room_ = height;
@@ -157,10 +153,10 @@ void Chart::setRoom(int height) {
 }
 
 void Chart::paint() {
-    const QColor soft = colour(Tone::InkSoft, theme_);
-    const QPen grid(colour(Tone::Line, theme_), 1);
-    setBackgroundBrush(colour(Tone::Panel, theme_));
-    chart()->setBackgroundBrush(colour(Tone::Panel, theme_));
+    const QColor soft = panelColour(Tone::InkSoft);
+    const QPen grid(panelColour(Tone::Line), 1);
+    setBackgroundBrush(panelColour(Tone::Panel));
+    chart()->setBackgroundBrush(panelColour(Tone::Panel));
     chart()->setBackgroundPen(Qt::NoPen);
     for (QAbstractAxis* axis :
          {static_cast<QAbstractAxis*>(time_), static_cast<QAbstractAxis*>(scale_)}) {
@@ -170,7 +166,7 @@ void Chart::paint() {
         axis->setGridLinePen(grid);
     }
     for (std::size_t i = 0; i < lines_.size(); ++i) lines_[i]->setPen(penOf(data_.lines[i]));
-    stroke_->setPen(QPen(colour(Tone::Ink, theme_), 1.4));
+    stroke_->setPen(QPen(panelColour(Tone::Ink), 1.4));
     placePlot();
 }
 
@@ -182,7 +178,7 @@ QFont Chart::fontOf(int weight) const {
 }
 
 QPen Chart::penOf(const ChartLine& line) const {
-    return QPen(colour(line.tone, theme_), 1.8, line.pen, Qt::FlatCap);
+    return QPen(panelColour(line.tone), 1.8, line.pen, Qt::FlatCap);
 }
 
 double Chart::writeHead(QPainter* painter) const {
@@ -196,7 +192,7 @@ double Chart::writeHead(QPainter* painter) const {
     if (at.x() + names > width()) at = {0, high};
     if (painter) {
         painter->setFont(fontOf(semiBold));
-        painter->setPen(colour(Tone::Ink, theme_));
+        painter->setPen(panelColour(Tone::Ink));
         painter->drawText(QPointF(0, bold.ascent()), title);
         painter->setFont(fontOf(regular));
     }
@@ -206,7 +202,7 @@ double Chart::writeHead(QPainter* painter) const {
         if (painter) {
             painter->setPen(penOf(line));
             painter->drawLine(at + QPointF(0, 0.55 * high), at + QPointF(sample, 0.55 * high));
-            painter->setPen(colour(Tone::InkSoft, theme_));
+            painter->setPen(panelColour(Tone::InkSoft));
             painter->drawText(at + QPointF(sample + 4, plain.ascent()), line.name);
         }
         at.rx() += wide + 9;

@@ -25,7 +25,6 @@ public:
     void setData(ChartData data) override;
     void setBegin(double seconds) override;
     void setNow(double seconds) override;
-    void setTheme(Theme theme) override;
     void setRoom(int height) override;
     const ChartData& data() const { return data_; }
     double xOf(double seconds) const;
@@ -60,7 +59,6 @@ private:
     double begin_ = 0;
     double now_ = 0;
     int room_ = 0;
-    Theme theme_ = Theme::Light;
     // Owned by the chart.
     QCategoryAxis* time_;
     QValueAxis* scale_;

@@ -38,7 +38,6 @@ public:
     virtual void setData(ChartData data) = 0;
     virtual void setBegin(double seconds) = 0; // The axis of time begins there.
     virtual void setNow(double seconds) = 0;
-    virtual void setTheme(Theme theme) = 0;
     // A low page gives it this height, and its words shrink for the plot. 0 lifts the limit.
     virtual void setRoom(int height) = 0;
 };

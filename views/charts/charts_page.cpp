@@ -79,10 +79,6 @@ ChartsPage::ChartsPage(QWidget* parent) : QScrollArea(parent) {
     fill();
 }
 
-void ChartsPage::setTheme(Theme theme) {
-    for (ChartFace* chart : charts_) chart->setTheme(theme);
-}
-
 void ChartsPage::setBegin(double seconds) {
     for (ChartFace* chart : charts_) chart->setBegin(seconds);
 }

@@ -70,7 +70,6 @@ public:
     void setSelection(SelectionFigures figures);
     void setBegin(double seconds);
     void setNow(double seconds);
-    void setTheme(Theme theme);
 
 Q_SIGNALS:
     void momentChosen(double seconds);

@@ -151,7 +151,7 @@ void CaptionStrip::setField(QWidget* field) {
 
 int CaptionStrip::numberWidth() const {
     if (!keys_.isEmpty()) return QFontMetrics(panelFont(12)).size(0, keys_).width() + 2 * margin;
-    return counterWidth(presenting_) + (counts_ == Counts::Problems ? scaled(92) : 0);
+    return counterWidth() + (counts_ == Counts::Problems ? scaled(92) : 0);
 }
 
 void CaptionStrip::setCaption(const Caption& caption, Counts counts) {
@@ -163,11 +163,6 @@ void CaptionStrip::setCaption(const Caption& caption, Counts counts) {
     if (presenting_ && !refusal_ && caption.beat != caption_.beat) notice_.clear();
     caption_ = caption;
     announceText();
-    update();
-}
-
-void CaptionStrip::setTheme(Theme theme) {
-    theme_ = theme;
     update();
 }
 
@@ -224,10 +219,10 @@ void CaptionStrip::paintEvent(QPaintEvent*) {
     if (!notice_.isEmpty() && !noticeOver_.isActive())
         noticeOver_.start(refusal_ ? refusalMs : noticeMs);
     p.setRenderHint(QPainter::Antialiasing);
-    p.fillRect(rect(), colour(Tone::Panel, theme_));
-    p.setPen(colour(Tone::Line, theme_));
+    p.fillRect(rect(), panelColour(Tone::Panel));
+    p.setPen(panelColour(Tone::Line));
     p.drawLine(0, 0, width(), 0);
-    double px = presenting_ ? 28 : 18;
+    double px = presenting_ ? 21 : 18;
     const double room =
         width() - margin - numberWidth() - keptFree_ - (offer_->isHidden() ? 0 : offer_->width());
     const QString bold = !notice_.isEmpty() ? notice_ : field_ ? QString() : shown().bold;
@@ -243,13 +238,13 @@ void CaptionStrip::paintEvent(QPaintEvent*) {
     if (two) px = std::min(px, height() / panelScale() * 0.32);
     double x = margin;
     if (!notice_.isEmpty() && refusal_) {
-        p.setPen(QPen(colour(Tone::Failed, theme_), 2.4, Qt::SolidLine, Qt::RoundCap));
+        p.setPen(QPen(panelColour(Tone::Failed), 2.4, Qt::SolidLine, Qt::RoundCap));
         const QPointF c(x + 6, height() / 2.0);
         p.drawLine(c + QPointF(-5, -5), c + QPointF(5, 5));
         p.drawLine(c + QPointF(-5, 5), c + QPointF(5, -5));
         x += 24;
     }
-    p.setPen(colour(Tone::Ink, theme_));
+    p.setPen(panelColour(Tone::Ink));
     Sentence sentence{.bold = bold,
                       .rest = rest,
                       .px = px,
@@ -264,14 +259,14 @@ void CaptionStrip::paintEvent(QPaintEvent*) {
     whole_ = drawSentence(&p, sentence);
     if (!keys_.isEmpty()) {
         p.setFont(panelFont(12));
-        p.setPen(colour(Tone::InkSoft, theme_));
+        p.setPen(panelColour(Tone::InkSoft));
         p.drawText(rect().adjusted(0, 0, -margin, 0), Qt::AlignVCenter | Qt::AlignRight, keys_);
     } else if (caption_.beat > 0 && offer_->isHidden()) {
         const bool problems = counts_ == Counts::Problems, counted = problems || caption_.of > 0;
-        QFont font = panelFont(presenting_ ? 16 : 12);
+        QFont font = panelFont(12);
         font.setUnderline(!counted);
         p.setFont(font);
-        p.setPen(colour(Tone::InkSoft, theme_));
+        p.setPen(panelColour(Tone::InkSoft));
         const QString words = problems ? tr("problem %1 of %2") : tr("step %1 of %2");
         p.drawText(rect().adjusted(0, 0, problems ? -84 : -margin, 0),
                    Qt::AlignVCenter | Qt::AlignRight,

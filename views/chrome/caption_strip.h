@@ -4,7 +4,6 @@
 
 #include "views/canvas/frame.h"
 #include "views/style/fonts.h"
-#include "views/style/theme.h"
 
 #include <QTimer>
 #include <QToolButton>
@@ -28,17 +27,16 @@ public:
     void setPrompt(const Caption& prompt, const QString& keys = {});
     // A sentence is typed in this field in the place of the caption, until it is null.
     void setField(QWidget* field);
-    void setTheme(Theme theme);
-    void setPresenting(bool presenting);
+    void setPresenting(bool presenting); // The caption grows more than the panels do.
     void notify(const QString& text, bool refusal);
     // Its right end, with the step's number or the way to "What happened".
-    static int counterWidth(bool presenting) { return scaled(presenting ? 150 : 124); }
+    static int counterWidth() { return scaled(124); }
     // Somebody else needs so much of its right end.
     void keepFree(int width);
     QString text() const; // as it stands there, for whoever listens instead of looking
     bool shownWhole() const { return whole_; } // when it was drawn last
 
-    QSize sizeHint() const override { return {600, scaled(presenting_ ? 66 : 44)}; }
+    QSize sizeHint() const override { return {600, scaled(presenting_ ? 49 : 44)}; }
 
 Q_SIGNALS:
     void problemWanted(int step);
@@ -64,7 +62,6 @@ private:
     QString keys_;
     QWidget* field_ = nullptr;
     Counts counts_ = Counts::Beats;
-    Theme theme_ = Theme::Light;
     bool presenting_ = false;
     int keptFree_ = 0;
     bool whole_ = true;

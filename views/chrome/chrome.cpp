@@ -1,29 +1,38 @@
 #include "views/chrome/chrome.h"
 
+#include "views/editor/yaml/yaml_highlighter.h"
 #include "views/style/as_is.h"
 #include "views/style/colours.h"
 #include "views/style/fonts.h"
 
-#include <QGuiApplication>
+#include <QApplication>
 #include <QLabel>
 #include <QMenu>
 #include <QRegularExpression>
+#include <QStyle>
 #include <QWidgetAction>
 
 namespace maqueta::views {
+namespace {
 
-QString chromeStyleSheet(Theme theme, double larger) {
+constexpr double presentingScale = 4.0 / 3; // 12 px become 16.
+
+QString chromeStyleSheet(Theme theme) {
     QString sheet = QStringLiteral(R"(
 * { font-size: 13px; }
 QMainWindow, QMenu, QDialog { background: @panel; color: @ink; }
 QWidget#topBar { background: @panel; border-bottom: 1px solid @line; }
 QWidget#topBar QToolButton { padding: 6px 8px; }
 QWidget#requestPanel { background: @panel; border-top: 1px solid @line; }
+QLabel#requestTitle { font-size: 14px; font-weight: 600; }
 QToolButton#leg { border: 1px solid @line2; border-radius: 10px; padding: 2px 10px; }
 QToolButton#leg:checked { background: @ink; color: @canvas; }
 QWidget#questionBar, QWidget#runStrip { background: @panel; border: 0; }
 QLabel#question { font-size: 16px; font-weight: 600; color: @ink; }
 QToolButton#answer { background: @panel; border: 1px solid @line2; font-size: 14px; color: @ink; }
+QLabel#question[remark="true"] { font-size: 12px; font-weight: 400; }
+QLabel#question[tight="true"] { font-size: 13px; }
+#questionBar QToolButton[tight="true"] { padding: 4px 5px; font-size: 12px; }
 QToolButton#answer:hover { border: 1px solid @ink; }
 QToolButton#answer:focus, QToolButton#skip:focus { background: @hover; color: @ink; }
 QToolButton { border: 0; border-radius: 7px; padding: 6px 10px; color: @ink2; background:
@@ -154,11 +163,12 @@ QTreeView#files::item:selected { background: @line; color: @ink; }
 QPlainTextEdit#fileText { background: @canvas; border: 1px solid @line; border-radius: 7px; }
 QLabel#soft { color: @ink2; }
 QLabel#wrong { color: @fail; }
-QWidget#side { background: @panel; border-left: 1px solid @line; }
+QWidget#side, QWidget#exercisePanel, QWidget#whatIfPanel {
+    background: @panel; border-left: 1px solid @line; }
 QWidget#side QTextBrowser { border: 0; }
 QLabel#sideTitle { font-size: 16px; font-weight: 600; color: @ink; }
 QLabel#plain { font-size: 12.5px; color: @ink; }
-QWidget#page { background: @panel; }
+QWidget#page, QWidget#coursePage, QWidget#resultsPage { background: @panel; }
 QLabel#heading { font-weight: 600; }
 QToolButton#fold, QToolButton#foldFirst { padding: 0 3px; font-size: 12.5px; color: @ink; }
 QToolButton#foldFirst { font-weight: 600; }
@@ -187,26 +197,129 @@ QTextEdit#boldInPlace { font-weight: 600; }
 QTextEdit#sentence { font-size: 15px; }
 QTextEdit#captionField { font-size: 17px; }
 QTextEdit#lessonTitle { font-size: 19px; font-weight: 600; }
+QToolButton#fleetLabels { padding: 2px 4px; }
+QTreeView#glossaryWords { border: 0; border-bottom: 1px solid @line2; }
+QTreeView#glossaryWords::item { padding: 4px; border: 0; }
+QTreeView#glossaryWords::item:selected { background: @ink; color: @panel; }
+
+/* The page Edit */
+QFrame#divider { background: @line; border: 0; }
+#editBeside { border-left: 1px solid @line; }
+#yamlEditor QToolButton { padding: 4px 10px; }
+QToolButton#applyYaml { background: @ink; color: @canvas; }
+QPlainTextEdit#yamlText { font-family: "JetBrains Mono"; border: 0; background: @canvas;
+    selection-background-color: @yamlKey; selection-color: @canvas; }
+QTreeView#completions { border: 1px solid @line2; }
+#form QLabel { color: @ink2; }
+#form QLabel[look="name"] { color: @ink; font-weight: 600; }
+#form QLabel[look="plain"] { color: @ink; }
+#form QLabel[look="wrong"] { color: @fail; }
+#form QFrame[look="box"], #form QComboBox, #form QToolButton[look="toYaml"] { background: @panel;
+    border: 1px solid @line2; border-radius: 7px; min-height: 24px; }
+#form QComboBox { padding: 0 0 0 8px; }
+#form QLineEdit, #form QPlainTextEdit { background: transparent; border: 0; border-radius: 0;
+    min-height: 24px; padding: 0 6px; font-family: "JetBrains Mono";
+    selection-background-color: @lead; selection-color: @panel; }
+#form QPlainTextEdit { padding: 0 4px; }
+#form QFrame[look="box"][previewed="true"], #form QComboBox[previewed="true"] { background: @tint;
+    border: 1px dashed @lead; }
+#form QFrame[look="box"][wrong="true"], #form QComboBox[wrong="true"] { border: 1px solid @fail; }
+#form QToolButton { padding: 0 3px; border-radius: 6px; min-height: 24px; }
+#form QToolButton[look="toYaml"] { border-style: dashed; }
+#form QToolButton[look="more"] { image: url(:/icons/down-@theme.svg); padding: 0 5px; width: 6px; }
+#form QToolButton[look="name"] { color: @ink; font-weight: 600; }
+#form QToolButton[look="link"] { color: @ink; text-decoration: underline; padding: 0;
+    min-height: 0; }
+#form QFrame[look="chip"] { background: @hover; border-radius: 5px; }
+#form QFrame[look="chip"] QToolButton { min-height: 0; padding: 0; }
+#form QToolButton[look="term"] { color: @ink; font-family: "JetBrains Mono"; }
+#form QToolButton[look="add"] { min-height: 0; }
+#form QFrame[look="rule"] { border: 0; border-left: 2px solid @line2; padding-left: 8px; }
+#form QFrame[look="foot"] { border-top: 1px solid @hover; }
+#form QFrame[look="notice"] { background: @hover; }
+#form QCheckBox { min-height: 24px; padding: 1px 2px; }
+
+/* An exercise and a what-if */
+#exercisePanel QLabel { color: @ink; font-size: 14px; }
+#whatIfPanel QLabel { color: @ink; }
+#exercisePanel #title, #whatIfPanel #title { font-size: 19px; font-weight: 700; }
+#exercisePanel #head { font-size: 13px; font-weight: 700; }
+#whatIfPanel #head { font-size: 12px; font-weight: 700; }
+#exercisePanel #about, #exercisePanel #count, #exercisePanel #note, #exercisePanel #tools,
+#whatIfPanel #scale, #whatIfPanel #note, #whatIfPanel #assumed, #whatIfPanel #differences {
+    color: @ink2; font-size: 12px; }
+#exercisePanel #handedIn { font-size: 13px; font-weight: 400; }
+#exercisePanel #handedIn[differs="true"] { font-weight: 600; }
+#exercisePanel #earlier { color: @ink2; font-size: 13px; }
+QFrame#outcome, QFrame#hints, #whatIfPanel #card { background: @canvas; border: 1px solid @line;
+    border-radius: 9px; }
+QFrame#outcome { border-width: 2px; }
+QFrame#outcome[solved="true"], #whatIfPanel #card[helps="true"] { border-color: @good; }
+#exercisePanel QPushButton { font-weight: 500; padding: 7px 12px; }
+#exercisePanel #nextHint, #exercisePanel #failedCopy, #exercisePanel #goBack {
+    background: transparent; border: 1px solid transparent; border-radius: 4px; padding: 1px 0;
+    font-weight: 400; text-decoration: underline; }
+#exercisePanel #failedCopy, #exercisePanel #goBack { margin-left: 43px; margin-bottom: 4px; }
+#exercisePanel QPushButton:focus, #exercisePanel #nextHint:focus, #exercisePanel #failedCopy:focus,
+#exercisePanel #goBack:focus { border-color: @lead; }
+#whatIfPanel #note { margin: 2px 3px; }
+#whatIfPanel #cardWords { font-size: 12px; }
+#whatIfPanel #differences, QLabel#replayClock { font-family: "JetBrains Mono"; }
+#whatIfPanel #card { margin: 4px 6px; }
+#whatIfPanel #card[helps="false"] { border-color: @fail; }
+#whatIfPanel #segment { font-size: 12px; padding: 4px 8px; }
+#whatIfPanel QPushButton { font-weight: 500; padding: 7px 10px; }
+#whatIfPanel #card QPushButton { font-size: 12px; padding: 4px 10px; }
+QPushButton#handIn, QPushButton#report:enabled, QPushButton#startEntry:enabled,
+QPushButton#openOnBoard, #resultsPage QPushButton:checked {
+    background: @ink; color: @canvas; border-color: @ink; }
+#exercisePanel #handIn:focus { border: 2px solid @lead; padding: 6px 11px; }
+
+/* The course and the results of a class */
+#courseTitle { font-size: 19px; font-weight: 600; }
+#courseSubtitle, #courseText { font-size: 14px; }
+#courseSmall, #coursePage QToolButton { font-size: 12px; }
+#courseSubtitle, #courseSmall { color: @ink2; }
+#courseHead { border-bottom: 1px solid @line; }
+#courseNotice { background: @hover; border-radius: 7px; padding: 8px 12px; }
+QPushButton#startEntry:enabled { font-weight: 600; padding: 8px 14px; }
+QPushButton#markEntry { border-color: transparent; }
+#nowYou { background: @hover; border-top: 1px solid @line; }
+#nowYou QLabel, #nowYou QToolButton { font-size: 14px; color: @ink; }
+#nowYou #nextInCourse { background: @ink; color: @canvas; }
+QLabel#resultsTitle, #resultsPage #sideTitle { font-size: 18px; font-weight: 600; }
+QLabel#replayCaption { font-size: 15px; }
+QTableView#results { padding: 0; }
+QPushButton#firstError { padding: 6px 9px; }
+QWidget#resultsFoot { border-top: 1px solid @line; }
+#resultsPage #shellNotice { margin: 0; }
+#resultsPage #small { font-size: 12px; color: @ink2; }
+#resultsPage #link { font-size: 12px; color: @ink; text-decoration: underline; }
+#resultsPage QToolButton#small, #resultsPage #link { padding: 2px 6px; }
 )");
     const std::pair<const char*, Tone> words[] = {
         {"@canvas", Tone::Canvas}, {"@panel", Tone::Panel},  {"@line2", Tone::Border},
         {"@line", Tone::Line},     {"@ink2", Tone::InkSoft}, {"@ink3", Tone::InkFaint},
         {"@ink", Tone::Ink},       {"@hover", Tone::Hover},  {"@lead", Tone::Leader},
-        {"@fail", Tone::Failed},   {"@road", Tone::Road},
+        {"@fail", Tone::Failed},   {"@road", Tone::Road},    {"@good", Tone::Running},
     };
     for (const auto& [word, tone] : words)
         sheet.replace(QLatin1String(word), colour(tone, theme).name());
+    QColor tint = colour(Tone::Leader, theme);
+    tint.setAlpha(36);
+    sheet.replace(QLatin1String("@tint"), tint.name(QColor::HexArgb));
+    sheet.replace(QLatin1String("@yamlKey"), YamlColours(theme).key.name());
     sheet.replace(QLatin1String("@theme"),
                   theme == Theme::Light ? QLatin1String("light") : QLatin1String("dark"));
-    // Letters, and the lines that hold them, follow the size that the person chose.
+    // Letters, the lines that hold them and their indents follow panelScale().
     static const QRegularExpression size(
-        QStringLiteral("(?:(?<letters>font-size)|min-height): (?<px>[0-9.]+)px"));
+        QStringLiteral("(?:(?<letters>font-size)|min-height|margin-left): (?<px>[0-9.]+)px"));
     QString out;
     qsizetype from = 0;
     for (auto found = size.globalMatch(sheet); found.hasNext();) {
         const QRegularExpressionMatch one = found.next();
         out += sheet.mid(from, one.capturedStart("px") - from);
-        const double px = one.captured("px").toDouble() * larger;
+        const double px = one.captured("px").toDouble();
         // Qt reads whole pixels only, and leaves out any other size without a word.
         out +=
             QString::number(qRound(one.hasCaptured("letters") ? panelPixels(px) : px * boxScale()));
@@ -240,6 +353,49 @@ QPalette chromePalette(Theme theme) {
     p.setColor(QPalette::Disabled, QPalette::Text, colour(Tone::InkFaint, theme));
     p.setColor(QPalette::Disabled, QPalette::ButtonText, colour(Tone::InkFaint, theme));
     return p;
+}
+
+class StyleWatcher final : public QObject {
+public:
+    StyleWatcher(QWidget* widget, std::function<void()> restyle)
+        : QObject(widget), restyle_(std::move(restyle)) {
+        widget->installEventFilter(this);
+    }
+
+protected:
+    bool eventFilter(QObject*, QEvent* event) override {
+        if (event->type() != QEvent::StyleChange || sheet_ == qApp->styleSheet()) return false;
+        sheet_ = qApp->styleSheet();
+        QMetaObject::invokeMethod(this, restyle_, Qt::QueuedConnection);
+        return false;
+    }
+
+private:
+    std::function<void()> restyle_;
+    QString sheet_ = qApp->styleSheet();
+};
+
+} // namespace
+
+void applyPanelLook(Theme theme, double textScale, bool presenting) {
+    setPanelScale(textScale * (presenting ? presentingScale : 1));
+    qApp->setPalette(chromePalette(theme));
+    qApp->setStyleSheet(chromeStyleSheet(theme));
+    // With a style sheet, Qt gives menus and lists the system's fonts again.
+    qApp->setFont(panelFont(13));
+}
+
+void onStyleChange(QWidget* widget, std::function<void()> restyle) {
+    restyle();
+    new StyleWatcher(widget, std::move(restyle));
+}
+
+void setStyleFlag(QWidget* widget, const char* property, bool on) {
+    if (widget->property(property).toBool() == on) return;
+    widget->setProperty(property, on);
+    widget->style()->polish(widget);
+    QEvent changed(QEvent::StyleChange); // Buttons cache their size hints.
+    QCoreApplication::sendEvent(widget, &changed);
 }
 
 // The style sheet's separators have no words.

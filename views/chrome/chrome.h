@@ -4,16 +4,27 @@
 
 #include "views/style/theme.h"
 
-#include <QPalette>
 #include <QString>
 
+#include <functional>
+
 class QMenu;
+class QWidget;
 
 namespace maqueta::views {
 
-// `larger`: of a panel that is shown to a class; beside what the person chose for all texts.
-QString chromeStyleSheet(Theme theme, double larger = 1);
-QPalette chromePalette(Theme theme);
+// Sets the application's palette, style sheet and font, and with them panelTheme() and
+// panelScale(). Every widget then gets a StyleChange event. A `textScale` of 1 is 100 %.
+void applyPanelLook(Theme theme, double textScale = 1, bool presenting = false);
+
+// For a widget that keeps colours or sizes. Calls `restyle` now, and once after each change of the
+// look. A changeEvent() cannot do that: Qt sends StyleChange several times, before the children are
+// polished, and while it holds pointers to them.
+void onStyleChange(QWidget* widget, std::function<void()> restyle);
+
+// Sets a property that the style sheet reads.
+void setStyleFlag(QWidget* widget, const char* property, bool on);
+
 // A line of a menu that only says what follows.
 void addHeading(QMenu& menu, const QString& text);
 // What the desktop wears.

@@ -26,7 +26,7 @@ bool isStandardControl(const QWidget& widget) {
 
 class RingOverlay final : public QWidget {
 public:
-    RingOverlay(QWidget* control, Theme theme) : QWidget(control), theme_(theme) {
+    explicit RingOverlay(QWidget* control) : QWidget(control) {
         setAttribute(Qt::WA_TransparentForMouseEvents);
         control->installEventFilter(this);
         resize(control->size());
@@ -41,12 +41,9 @@ protected:
     void paintEvent(QPaintEvent*) override {
         QPainter p(this);
         p.setRenderHint(QPainter::Antialiasing);
-        p.setPen(QPen(colour(Tone::Leader, theme_), 2));
+        p.setPen(QPen(panelColour(Tone::Leader), 2));
         p.drawRoundedRect(QRectF(rect()).adjusted(1, 1, -1, -1), 6, 6);
     }
-
-private:
-    Theme theme_;
 };
 
 } // namespace
@@ -60,17 +57,12 @@ FocusRing::~FocusRing() {
     delete ring_;
 }
 
-void FocusRing::setTheme(Theme theme) {
-    theme_ = theme;
-    follow(QApplication::focusWidget());
-}
-
 void FocusRing::follow(QWidget* control) {
     if (ring_) { // the focus also moves while Qt walks through the children of a control
         ring_->hide();
         ring_->deleteLater();
     }
-    ring_ = control && isStandardControl(*control) ? new RingOverlay(control, theme_) : nullptr;
+    ring_ = control && isStandardControl(*control) ? new RingOverlay(control) : nullptr;
 }
 
 } // namespace maqueta::views

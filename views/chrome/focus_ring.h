@@ -2,8 +2,6 @@
 // A style sheet cannot promise that: each rule that gives a control a border hides its ring.
 #pragma once
 
-#include "views/style/theme.h"
-
 #include <QPointer>
 #include <QWidget>
 
@@ -13,12 +11,10 @@ class FocusRing final : public QObject {
 public:
     FocusRing();
     ~FocusRing() override;
-    void setTheme(Theme theme);
 
 private:
     void follow(QWidget* control);
 
-    Theme theme_ = Theme::Light;
     QPointer<QWidget> ring_; // a child of the control
 };
 

@@ -59,7 +59,6 @@ void TopBar::addSign(QWidget* sign) {
 void TopBar::setPresenting(bool presenting) {
     presenting_ = presenting;
     menus_->setHidden(presenting);
-    tabs_->setPresenting(presenting);
     fit();
 }
 

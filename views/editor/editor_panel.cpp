@@ -1,13 +1,13 @@
 #include "views/editor/editor_panel.h"
 
 #include "views/canvas/object_ids.h"
+#include "views/chrome/chrome.h"
 #include "views/chrome/fresh_tabs.h"
 #include "views/editor/form/controls.h"
 #include "views/editor/form/form.h"
 #include "views/editor/yaml/yaml_editor.h"
 #include "views/events/events_page.h"
 #include "views/inspector/why_page.h"
-#include "views/style/colours.h"
 #include "views/style/fonts.h"
 
 #include <QKeyEvent>
@@ -56,7 +56,7 @@ EditorPanel::EditorPanel(QWidget* parent)
     , yaml_(new YamlEditor(right_)) {
     compose();
     connectEditors();
-    setTheme(theme_);
+    onStyleChange(this, [this] { showHead(); });
 }
 
 void EditorPanel::compose() {
@@ -77,7 +77,7 @@ void EditorPanel::compose() {
     why_->setContentsMargins(14, 0, 0, 0);
     events_->document()->setDocumentMargin(14);
     auto* rule = new QFrame(left_);
-    rule->setObjectName(QStringLiteral("editRule"));
+    rule->setObjectName(QStringLiteral("divider"));
     rule->setFixedHeight(1);
 
     auto* head = new QHBoxLayout;
@@ -192,23 +192,11 @@ void EditorPanel::setSchedulers(const QStringList& names) {
     form_->setSchedulers(names);
 }
 
-void EditorPanel::setTheme(Theme theme) {
-    theme_ = theme;
-    setStyleSheet(QStringLiteral("#editRule { background: %1; } "
-                                 "#editBeside { border-left: 1px solid %1; }")
-                      .arg(colour(Tone::Line, theme).name()));
-    why_->setTheme(theme);
-    events_->setTheme(theme);
-    yaml_->setTheme(theme);
-    form_->setTheme(theme);
-    showHead();
-}
-
 void EditorPanel::showHead() {
     const ObjectReference object = form::objectOf(facts_.part);
     const bool known = bool(facts_.manifest);
     glyph_->setVisible(known);
-    if (known) glyph_->setPixmap(form::kindPixmap(object.kind.toStdString(), scaled(20), theme_));
+    if (known) glyph_->setPixmap(form::kindPixmap(object.kind.toStdString(), scaled(20)));
     title_->setText(known ? object.name : facts_.part ? facts_.title : tr("Edit"));
     subtitle_->setText(!known                ? QString()
                        : object.ns.isEmpty() ? object.kind

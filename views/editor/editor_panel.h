@@ -5,7 +5,6 @@
 #include "cluster/acts/edit_objects.h"
 #include "views/editor/edit_answer.h"
 #include "views/inspector/facts.h"
-#include "views/style/theme.h"
 
 #include <QWidget>
 
@@ -55,7 +54,6 @@ public:
     void focusYaml();
     // The field "Scheduler" suggests these names.
     void setSchedulers(const QStringList& names);
-    void setTheme(Theme theme);
 
 Q_SIGNALS:
     void editWanted(const maqueta::cluster::EditObjects& act);
@@ -89,9 +87,8 @@ private:
 
     Facts facts_;
     std::optional<Facts> unshown_; // These came while the panel was closed.
-    Theme theme_ = Theme::Light;
-    std::optional<Extra> extra_; // It is empty while a page of the form is open.
-    std::deque<Asked> asked_;    // These acts have had no answer yet.
+    std::optional<Extra> extra_;   // It is empty while a page of the form is open.
+    std::deque<Asked> asked_;      // These acts have had no answer yet.
     std::optional<WantedField> wanted_;
 
     QWidget* left_;

@@ -13,8 +13,8 @@ namespace {
 // The dot of one link, with the line to its neighbours; of a second reason a ring beside the line.
 class ChainDot : public QWidget {
 public:
-    ChainDot(bool first, bool last, bool also, Theme theme, QWidget* parent)
-        : QWidget(parent), first_(first), last_(last), also_(also), theme_(theme) {
+    ChainDot(bool first, bool last, bool also, QWidget* parent)
+        : QWidget(parent), first_(first), last_(last), also_(also) {
         setFixedWidth(16);
     }
 
@@ -23,11 +23,11 @@ protected:
         QPainter p(this);
         p.setRenderHint(QPainter::Antialiasing);
         const QPointF dot(6, 11);
-        p.setPen(QPen(colour(Tone::Border, theme_), 1.4));
+        p.setPen(QPen(panelColour(Tone::Border), 1.4));
         if (!first_) p.drawLine(QPointF(6, 0), dot);
         if (!last_) p.drawLine(dot, QPointF(6, height()));
         if (!also_) p.setPen(Qt::NoPen);
-        p.setBrush(colour(also_ ? Tone::Panel : last_ ? Tone::Ink : Tone::Border, theme_));
+        p.setBrush(panelColour(also_ ? Tone::Panel : last_ ? Tone::Ink : Tone::Border));
         p.drawEllipse(dot, 4, 4);
     }
 
@@ -35,12 +35,11 @@ private:
     bool first_;
     bool last_;
     bool also_;
-    Theme theme_;
 };
 
 } // namespace
 
-CauseChain::CauseChain(const std::vector<cluster::Cause>& causes, Theme theme, QWidget* parent)
+CauseChain::CauseChain(const std::vector<cluster::Cause>& causes, QWidget* parent)
     : QWidget(parent) {
     auto* grid = new QGridLayout(this);
     grid->setContentsMargins(0, 0, 0, 0);
@@ -52,8 +51,8 @@ CauseChain::CauseChain(const std::vector<cluster::Cause>& causes, Theme theme, Q
         link->setWordWrap(true);
         link->setContentsMargins(0, 2, 0, 6);
         link->setTextInteractionFlags(Qt::LinksAccessibleByMouse | Qt::LinksAccessibleByKeyboard);
-        const QString ink = colour(Tone::Ink, theme).name();
-        const QString soft = colour(Tone::InkSoft, theme).name();
+        const QString ink = panelColour(Tone::Ink).name();
+        const QString soft = panelColour(Tone::InkSoft).name();
         const QString lead =
             also ? QStringLiteral("<span style=\"color:%1\">%2</span> ").arg(soft, tr("and also:"))
                  : QString();
@@ -68,7 +67,7 @@ CauseChain::CauseChain(const std::vector<cluster::Cause>& causes, Theme theme, Q
         connect(link, &QLabel::linkActivated, this,
                 [this](const QString& seq) { Q_EMIT beatWanted(seq.toULongLong()); });
         const int row = static_cast<int>(i);
-        grid->addWidget(new ChainDot(i == 0, i + 1 == causes.size(), also, theme, this), row, 0);
+        grid->addWidget(new ChainDot(i == 0, i + 1 == causes.size(), also, this), row, 0);
         grid->addWidget(link, row, 1);
     }
     grid->setColumnStretch(1, 1);

@@ -3,7 +3,6 @@
 #pragma once
 
 #include "cluster/trace/causes.h"
-#include "views/style/theme.h"
 
 #include <QWidget>
 
@@ -15,7 +14,7 @@ class CauseChain : public QWidget {
     Q_OBJECT
 
 public:
-    CauseChain(const std::vector<cluster::Cause>& causes, Theme theme, QWidget* parent = nullptr);
+    explicit CauseChain(const std::vector<cluster::Cause>& causes, QWidget* parent = nullptr);
 
 Q_SIGNALS:
     void beatWanted(quint64 seq);

@@ -1,5 +1,6 @@
 #include "views/events/event_list.h"
 
+#include "views/chrome/chrome.h"
 #include "views/events/cause_chain.h"
 #include "views/style/as_is.h"
 #include "views/style/fonts.h"
@@ -181,6 +182,7 @@ EventList::EventList(QWidget* parent)
             &EventList::showChain);
     // A reset drops the current row without a signal.
     connect(model_, &QAbstractItemModel::modelReset, this, &EventList::showChain);
+    onStyleChange(this, [this] { showChain(); });
 }
 
 void EventList::fitRows() {
@@ -210,7 +212,7 @@ void EventList::showChain() {
         chain_->setWidget(new QWidget);
         return;
     }
-    auto* chain = new CauseChain(cluster::causesOf(*shown_, beat->seq), theme_);
+    auto* chain = new CauseChain(cluster::causesOf(*shown_, beat->seq));
     chain->setObjectName(QStringLiteral("page"));
     connect(chain, &CauseChain::beatWanted, this, &EventList::chosen);
     chain_->setWidget(chain);
@@ -219,11 +221,6 @@ void EventList::showChain() {
     QScrollBar* bar = chain_->verticalScrollBar();
     bar->setValue(bar->maximum());
     connect(bar, &QScrollBar::rangeChanged, chain, [bar](int, int end) { bar->setValue(end); });
-}
-
-void EventList::setTheme(Theme theme) {
-    theme_ = theme;
-    showChain();
 }
 
 void EventList::changeEvent(QEvent* event) {

@@ -3,7 +3,6 @@
 #pragma once
 
 #include "cluster/trace/trace.h"
-#include "views/style/theme.h"
 
 #include <QAbstractTableModel>
 #include <QBoxLayout>
@@ -64,8 +63,6 @@ public:
     void setBeats(EventModel::Beats beats, EventModel::Captions captions,
                   const std::map<std::uint32_t, QString>& machines, sim::Time at);
 
-    void setTheme(Theme theme);
-
 Q_SIGNALS:
     void chosen(quint64 seq);
 
@@ -84,7 +81,6 @@ private:
     QLabel* heading_;
     QScrollArea* chain_;
     QBoxLayout* both_;
-    Theme theme_ = Theme::Light;
     EventModel::Beats shown_;
     EventModel::Captions shownCaptions_;
 };

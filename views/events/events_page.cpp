@@ -16,7 +16,7 @@ EventsPage::EventsPage(QWidget* parent) : QTextBrowser(parent) {
 }
 
 void EventsPage::show(const Facts& facts) {
-    const QString soft = colour(Tone::InkSoft, theme_).name();
+    const QString soft = panelColour(Tone::InkSoft).name();
     // What a machine or a process did is about others, so the sentence has to name them.
     const bool ownEvents = facts.part.kind == Part::Kind::Pod;
     QString html;
@@ -25,7 +25,7 @@ void EventsPage::show(const Facts& facts) {
                                "font-family:'JetBrains Mono'\">%2</span> <b style=\"color:%3\">"
                                "%4</b>%5<br>%6</p>")
                     .arg(soft, QString::fromStdString(sim::clockText(warning.at, 3)),
-                         colour(Tone::Failed, theme_).name(), warning.reason.toHtmlEscaped(),
+                         panelColour(Tone::Failed).name(), warning.reason.toHtmlEscaped(),
                          warning.count > 1 ? QStringLiteral(" ×%1").arg(warning.count) : QString(),
                          warning.message.toHtmlEscaped());
     for (const cluster::Beat& beat : facts.events)

@@ -2,7 +2,6 @@
 #pragma once
 
 #include "views/inspector/facts.h"
-#include "views/style/theme.h"
 
 #include <QTextBrowser>
 
@@ -14,13 +13,11 @@ class EventsPage : public QTextBrowser {
 public:
     explicit EventsPage(QWidget* parent = nullptr);
     void show(const Facts& facts);
-    void setTheme(Theme theme) { theme_ = theme; }
 
 Q_SIGNALS:
     void beatWanted(quint64 seq);
 
 private:
-    Theme theme_ = Theme::Light;
 };
 
 } // namespace maqueta::views

@@ -1,5 +1,6 @@
 #include "views/files/files_page.h"
 
+#include "views/chrome/chrome.h"
 #include "views/chrome/reading_keys.h"
 #include "views/inspector/fact_page.h"
 #include "views/style/as_is.h"
@@ -108,6 +109,7 @@ FilesPage::FilesPage(QWidget* parent)
         ask();
     });
     retranslate();
+    onStyleChange(this, [this] { showFacts(); });
 }
 
 QWidget* FilesPage::makeReader() {
@@ -171,11 +173,6 @@ void FilesPage::setFacts(const FileFacts& facts) {
     showFacts();
 }
 
-void FilesPage::setTheme(Theme theme) {
-    theme_ = theme;
-    showFacts();
-}
-
 void FilesPage::showFacts() {
     const QSignalBlocker quiet(tree_);
     fill(*tree_->invisibleRootItem(), facts_.roots);
@@ -236,7 +233,7 @@ void FilesPage::dress(QTreeWidgetItem& item, const FileRow& row) const {
                             row.size,
                             row.owner,
                             row.mode};
-    const QString look = texts.join('\n') + change + QString::number(int(theme_));
+    const QString look = texts.join('\n') + change + QString::number(int(panelTheme()));
     if (item.data(FileOrigin, pathRole) == look) return;
     item.setData(FileOrigin, pathRole, look);
     item.setData(FileName, pathRole, row.path);
@@ -244,7 +241,7 @@ void FilesPage::dress(QTreeWidgetItem& item, const FileRow& row) const {
                                             : QTreeWidgetItem::DontShowIndicator);
     for (int column = 0; column < FileColumns; ++column) {
         item.setText(column, texts[column]);
-        if (column >= FileLasts) item.setForeground(column, colour(Tone::InkSoft, theme_));
+        if (column >= FileLasts) item.setForeground(column, panelColour(Tone::InkSoft));
     }
     item.setToolTip(FileName, shownAsIs(row.path));
     item.setTextAlignment(FileSize, Qt::AlignRight | Qt::AlignVCenter);
@@ -253,10 +250,9 @@ void FilesPage::dress(QTreeWidgetItem& item, const FileRow& row) const {
     letters.setWeight(row.change == Change::None ? QFont::Normal : QFont::DemiBold);
     letters.setStrikeOut(row.change == Change::Removed);
     item.setFont(FileName, letters);
-    item.setIcon(FileName, fileIcon(row, colour(row.change != Change::None ? Tone::Leader
-                                                : row.source.isEmpty()     ? Tone::InkSoft
-                                                                           : Tone::Ink,
-                                                theme_)));
+    item.setIcon(FileName, fileIcon(row, panelColour(row.change != Change::None ? Tone::Leader
+                                                     : row.source.isEmpty()     ? Tone::InkSoft
+                                                                                : Tone::Ink)));
 }
 
 void FilesPage::showEvent(QShowEvent* event) {

@@ -23,7 +23,6 @@ public:
     void setPod(const ObjectReference& pod);
     const ObjectReference& pod() const { return wish_.pod; }
     void setFacts(const FileFacts& facts);
-    void setTheme(Theme theme);
 
 Q_SIGNALS:
     // A page that is out of sight wishes for nothing.
@@ -46,7 +45,6 @@ private:
 
     FilesWish wish_;
     FileFacts facts_;
-    Theme theme_ = Theme::Light;
     QSplitter* halves_;
     QTreeWidget* tree_;
     QComboBox* container_;

@@ -22,7 +22,7 @@ constexpr int boxPadding = 7; // A table with this padding is a box.
 // It writes the HTML of a page, and notes its links and boxes.
 class FactWriter {
 public:
-    FactWriter(Theme theme, int letters) : theme_(theme), letters_(letters) {}
+    explicit FactWriter(int letters) : letters_(letters) {}
 
     QString html;
     QVector<Part> links;
@@ -75,13 +75,13 @@ private:
     }
     QString soft(const QString& text) const {
         return QStringLiteral(R"(<span style="color:%1">%2</span>)")
-            .arg(colour(Tone::InkSoft, theme_).name(), plain(text));
+            .arg(panelColour(Tone::InkSoft).name(), plain(text));
     }
     // The address has all that the picture depends on, because a document keeps its pictures.
     QString picture(const QString& what) const {
         return QStringLiteral(R"(<img src="sign:%1/%2/%3" width="%3" height="%4">)")
             .arg(what)
-            .arg(int(theme_))
+            .arg(int(panelTheme()))
             .arg(letters_)
             .arg(letters_ * 6 / 5);
     }
@@ -117,9 +117,8 @@ private:
         for (const Entry& entry : all) {
             QString name = plain(entry.name);
             if (entry.part) {
-                name =
-                    QStringLiteral(R"(<a href="part:%1" style="color:%2">%3</a>)")
-                        .arg(QString::number(links.size()), colour(Tone::Ink, theme_).name(), name);
+                name = QStringLiteral(R"(<a href="part:%1" style="color:%2">%3</a>)")
+                           .arg(QString::number(links.size()), panelColour(Tone::Ink).name(), name);
                 links << entry.part;
             }
             rows += signedRow(sign(entry.mood),
@@ -152,7 +151,6 @@ private:
             probes + entryRows(facts.uses, " "));
     }
 
-    Theme theme_;
     int letters_;
 };
 
@@ -209,7 +207,7 @@ void FactPage::show(const Facts& facts, Half half) {
 }
 
 void FactPage::write() {
-    FactWriter writer(theme_, fontInfo().pixelSize());
+    FactWriter writer(fontInfo().pixelSize());
     half_ == Half::Upper ? writer.upperHalf(facts_) : writer.lowerHalf(facts_);
     links_ = writer.links;
     alarms_ = writer.alarms;
@@ -228,7 +226,7 @@ QVariant FactPage::loadResource(int, const QUrl& name) {
     image.fill(Qt::transparent);
     QPainter painter(&image);
     painter.setRenderHint(QPainter::Antialiasing);
-    const Look look{.theme = theme_};
+    const Look look{.theme = panelTheme()};
     Drawing d(painter, look);
     const QRectF room(0, 0.15 * size, size, size);
     if (role < 0)
@@ -253,7 +251,7 @@ QMimeData* FactPage::createMimeDataFromSelection() const {
 void FactPage::paintEvent(QPaintEvent* event) {
     QPainter painter(viewport());
     painter.setRenderHint(QPainter::Antialiasing);
-    const Look look{.theme = theme_};
+    const Look look{.theme = panelTheme()};
     Drawing d(painter, look);
     qsizetype nth = 0;
     for (QTextFrame* frame : document()->rootFrame()->childFrames()) {

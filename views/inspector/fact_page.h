@@ -4,7 +4,6 @@
 #pragma once
 
 #include "views/inspector/facts.h"
-#include "views/style/theme.h"
 
 #include <QTextBrowser>
 
@@ -22,7 +21,6 @@ public:
 
     explicit FactPage(QWidget* parent = nullptr);
     void show(const Facts& facts, Half half);
-    void setTheme(Theme theme) { theme_ = theme; }
 
 Q_SIGNALS:
     void partWanted(const maqueta::views::Part& part);
@@ -38,7 +36,6 @@ private:
 
     Facts facts_;
     Half half_ = Half::Upper;
-    Theme theme_ = Theme::Light;
     QString html_;
     QVector<Part> links_;
     QVector<bool> alarms_; // Each box has one, which says whether it is about something wrong.

@@ -1,6 +1,7 @@
 #include "views/inspector/inspector.h"
 
 #include "views/canvas/words.h"
+#include "views/chrome/chrome.h"
 #include "views/chrome/fresh_tabs.h"
 #include "views/style/as_is.h"
 
@@ -62,6 +63,7 @@ Inspector::Inspector(QWidget* parent)
     tabs_->addTab(events_, {});
     tabs_->addTab(logs_, {});
     retranslate();
+    onStyleChange(this, [this] { showCurrent(); });
 }
 
 // Its letters grow with the size of texts, and while presenting.
@@ -136,14 +138,6 @@ void Inspector::setFacts(const Facts& facts) {
 
 void Inspector::showLogs() {
     logsWanted_ = true;
-    showCurrent();
-}
-
-void Inspector::setTheme(Theme theme) {
-    overview_->setTheme(theme);
-    lists_->setTheme(theme);
-    why_->setTheme(theme);
-    events_->setTheme(theme);
     showCurrent();
 }
 

@@ -32,7 +32,6 @@ public:
     void setSelection(const QVector<Part>& parts);
     void showLogs();                      // It takes effect when the facts of a pod are there.
     void showWhy() { whyWanted_ = true; } // It takes effect with the next facts.
-    void setTheme(Theme theme);
     // It fills the part's context menu, from which the buttons are made.
     void setMenuSource(ActionRow::Source source) { actions_->setSource(std::move(source)); }
 

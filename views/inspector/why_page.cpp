@@ -29,9 +29,9 @@ int hueOfPlugin(const QString& plugin) {
     return hueOfColumn(int(at < 0 ? plugins.size() : at));
 }
 
-QString square(int hue, Theme theme) {
+QString square(int hue) {
     return QStringLiteral("<span style=\"color:%1\">■</span>&nbsp;")
-        .arg(workloadHue(hue, theme).name());
+        .arg(workloadHue(hue, panelTheme()).name());
 }
 
 // What the taints that Kubernetes itself puts on nodes mean; empty for all others.
@@ -49,8 +49,8 @@ QString meaningOf(const QString& message) {
 } // namespace
 
 ScoreBar::ScoreBar(const RankedNode& node, const QStringList& columns, qint64 most, bool chosen,
-                   Theme theme, QWidget* parent)
-    : QWidget(parent), most_(std::max<qint64>(most, 1)), chosen_(chosen), theme_(theme) {
+                   QWidget* parent)
+    : QWidget(parent), most_(std::max<qint64>(most, 1)), chosen_(chosen) {
     setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Fixed);
     setMinimumHeight(16);
     for (const QString& column : columns) parts_.push_back(node.in(column));
@@ -68,7 +68,7 @@ void ScoreBar::paintEvent(QPaintEvent*) {
         const double w =
             static_cast<double>(part.points) / static_cast<double>(most_) * (width() - 2);
         if (w <= 0) continue;
-        QColor fill = workloadHue(hueOfPlugin(part.plugin), theme_);
+        QColor fill = workloadHue(hueOfPlugin(part.plugin), panelTheme());
         if (!chosen_) fill.setAlphaF(0.62F);
         p.setBrush(fill);
         p.drawRoundedRect(QRectF(x, 1, std::max(1.5, w - 1.5), height() - 2), 2, 2);
@@ -81,10 +81,6 @@ WhyPage::WhyPage(QWidget* parent) : QScrollArea(parent) {
     setWidgetResizable(true);
     setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
     setAccessibleName(tr("Why?"));
-}
-
-void WhyPage::setTheme(Theme theme) {
-    theme_ = theme;
 }
 
 void WhyPage::show(const Facts& facts) {
@@ -214,7 +210,7 @@ void WhyPage::addScores(const Reasons& reasons) {
             grid->addWidget(name, row++, 0, 1, 4, Qt::AlignLeft);
         else
             grid->addWidget(name, row, 0);
-        grid->addWidget(new ScoreBar(node, reasons.columns, most, first, theme_, inner_), row, 1);
+        grid->addWidget(new ScoreBar(node, reasons.columns, most, first, inner_), row, 1);
         grid->addWidget(total, row, 2);
         if (compares) {
             auto* box = new QCheckBox(inner_);
@@ -238,7 +234,7 @@ void WhyPage::addScores(const Reasons& reasons) {
     rows_->addLayout(grid);
     QString legend;
     for (const QString& column : reasons.columns)
-        legend += square(hueOfPlugin(reasons.ranked.front().in(column).plugin), theme_) +
+        legend += square(hueOfPlugin(reasons.ranked.front().in(column).plugin)) +
                   column.toHtmlEscaped() + "&nbsp;&nbsp; ";
     if (!legend.isEmpty()) {
         rows_->addSpacing(4);
@@ -326,7 +322,7 @@ void WhyPage::addRoom(const std::vector<RoomOnNode>& room) {
         QStringList names;
         for (const Part& victim : each.victims) names << victim.object.name.toHtmlEscaped();
         QString text = QStringLiteral("<span style=\"color:%1\">✕</span> <b>%2</b> %3")
-                           .arg(colour(Tone::Failed, theme_).name(), each.node.toHtmlEscaped(),
+                           .arg(panelColour(Tone::Failed).name(), each.node.toHtmlEscaped(),
                                 names.join(QStringLiteral(", ")));
         if (each.budgetViolations > 0)
             text += QStringLiteral("<br>") +
@@ -342,7 +338,7 @@ void WhyPage::addChain(const std::vector<cluster::Cause>& because) {
         addText(tr("Nothing has happened to it yet."), "soft");
         return;
     }
-    auto* chain = new CauseChain(because, theme_, inner_);
+    auto* chain = new CauseChain(because, inner_);
     connect(chain, &CauseChain::beatWanted, this, &WhyPage::beatWanted);
     rows_->addWidget(chain);
 }

@@ -4,7 +4,6 @@
 #pragma once
 
 #include "views/inspector/facts.h"
-#include "views/style/theme.h"
 
 #include <QScrollArea>
 #include <QVBoxLayout>
@@ -20,7 +19,7 @@ class ScoreBar : public QWidget {
 public:
     // `columns`: the plugins that it shows.
     ScoreBar(const RankedNode& node, const QStringList& columns, qint64 most, bool chosen,
-             Theme theme, QWidget* parent);
+             QWidget* parent);
     QSize sizeHint() const override { return {120, 16}; }
 
 protected:
@@ -30,7 +29,6 @@ private:
     std::vector<PluginPoints> parts_;
     qint64 most_;
     bool chosen_;
-    Theme theme_;
 };
 
 class WhyPage : public QScrollArea {
@@ -39,7 +37,6 @@ class WhyPage : public QScrollArea {
 public:
     explicit WhyPage(QWidget* parent = nullptr);
     void show(const Facts& facts);
-    void setTheme(Theme theme);
 
 Q_SIGNALS:
     void beatWanted(quint64 seq);
@@ -56,7 +53,6 @@ private:
     void addText(const QString& text, const char* look);
     QLabel* addHtml(const QString& html, const char* look);
 
-    Theme theme_ = Theme::Light;
     Facts facts_;
     QStringList pinned_; // nodes to compare, two at most
     QStringList opened_; // nodes whose points are told plugin by plugin

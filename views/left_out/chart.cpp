@@ -35,7 +35,6 @@ public:
     }
     // A table has no axis, takes its colours from the window, and scrolls with a low page.
     void setBegin(double) override {}
-    void setTheme(Theme) override {}
     void setRoom(int) override {}
 
 private:

@@ -65,7 +65,7 @@ QRectF GoalMarks::boxOf(int id) const {
     if (mark == marks_.end() || !mark->part || scene().empty()) return {};
     const QRectF onScene = view().boxOf(mark->part);
     if (onScene.isNull()) return {};
-    const double radius = 12 * (scene().look().presenting ? 4.0 / 3 : 1) * boxScale();
+    const double radius = 12 * boxScale();
     const auto alike = [&](const GoalMark& other) { return other.part == mark->part; };
     const double step = 2.5 * radius;
     const double before = step * double(std::count_if(marks_.begin(), mark, alike));

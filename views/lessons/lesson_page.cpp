@@ -1,5 +1,6 @@
 #include "views/lessons/lesson_page.h"
 
+#include "views/chrome/chrome.h"
 #include "views/style/colours.h"
 
 #include <QEvent>
@@ -16,7 +17,7 @@ LessonPage::LessonPage(QWidget* parent) : QTextBrowser(parent) {
         else
             Q_EMIT courseWanted();
     });
-    write();
+    onStyleChange(this, [this] { write(); });
 }
 
 void LessonPage::setState(const LessonState& state, const QVector<ToldSentence>& told) {
@@ -26,14 +27,9 @@ void LessonPage::setState(const LessonState& state, const QVector<ToldSentence>&
     write();
 }
 
-void LessonPage::setTheme(Theme theme) {
-    theme_ = theme;
-    write();
-}
-
 void LessonPage::write() {
-    const QString ink = colour(Tone::Ink, theme_).name();
-    const QString soft = colour(Tone::InkSoft, theme_).name();
+    const QString ink = panelColour(Tone::Ink).name();
+    const QString soft = panelColour(Tone::InkSoft).name();
     const auto link = [&](const QString& to, const QString& text) {
         return QStringLiteral("<a href=\"%1\" style=\"color:%2\">%3</a>")
             .arg(to, ink, text.toHtmlEscaped());

@@ -3,7 +3,6 @@
 #pragma once
 
 #include "views/lessons/lesson_state.h"
-#include "views/style/theme.h"
 
 #include <QTextBrowser>
 
@@ -23,7 +22,6 @@ public:
     explicit LessonPage(QWidget* parent = nullptr);
 
     void setState(const LessonState& state, const QVector<ToldSentence>& told);
-    void setTheme(Theme theme);
 
 Q_SIGNALS:
     void beatWanted(quint64 seq);
@@ -37,7 +35,6 @@ private:
 
     LessonState state_;
     QVector<ToldSentence> told_;
-    Theme theme_ = Theme::Light;
 };
 
 } // namespace maqueta::views

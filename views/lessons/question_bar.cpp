@@ -1,12 +1,10 @@
 #include "views/lessons/question_bar.h"
 
 #include "views/chrome/caption_strip.h"
+#include "views/chrome/chrome.h"
 #include "views/style/as_is.h"
-#include "views/style/fonts.h"
 
 #include <QEvent>
-
-#include <utility>
 
 namespace maqueta::views {
 
@@ -24,30 +22,6 @@ QuestionBar::QuestionBar(QWidget* parent)
     hide();
 }
 
-void QuestionBar::setPresenting(bool presenting) {
-    presenting_ = presenting;
-    tight_ = false;
-    setStyleSheet(sheet());
-    settle();
-}
-
-// Of letters and buttons, where they differ from the window's.
-QString QuestionBar::sheet() const {
-    if (tight_)
-        return QStringLiteral("QToolButton { padding: 4px 5px; font-size: %1px; }"
-                              "QLabel#question { font-size: %2px; }")
-            .arg(scaled(presenting_ ? 18 : 12))
-            .arg(scaled(presenting_ ? 19 : 13));
-    if (remarks_)
-        return QStringLiteral("QLabel#question { font-size: %1px; font-weight: 400; }")
-            .arg(scaled(presenting_ ? 17 : 12));
-    if (!presenting_) return {};
-    return QStringLiteral("QLabel#question { font-size: %1px; }"
-                          "QToolButton { padding: 9px 15px; font-size: %2px; }")
-        .arg(scaled(24))
-        .arg(scaled(21));
-}
-
 bool QuestionBar::eventFilter(QObject* watched, QEvent* event) {
     if (event->type() == QEvent::Resize) settle();
     return QWidget::eventFilter(watched, event);
@@ -58,9 +32,16 @@ bool QuestionBar::eventFilter(QObject* watched, QEvent* event) {
 void QuestionBar::settle() {
     const bool asks = !state_.question.text.isEmpty() || !state_.verdict.isEmpty();
     const bool remarks = !asks && state_.finished && state_.variants.isEmpty();
-    if (std::exchange(remarks_, remarks) != remarks) setStyleSheet(sheet());
+    setStyleFlag(text_, "remark", remarks);
+    const auto setTight = [this](bool tight) {
+        for (QWidget* child : findChildren<QWidget*>()) {
+            setStyleFlag(child, "tight", tight);
+            child->ensurePolished(); // sizes of their fonts
+        }
+        row_->setSpacing(tight ? 4 : 8);
+    };
+    setTight(false);
     text_->setWordWrap(remarks);
-    for (QWidget* child : findChildren<QWidget*>()) child->ensurePolished(); // sizes of their fonts
     // A note has two lines, so that the sentence keeps its room.
     constexpr double ofItsLength = 0.56;
     const int length = text_->fontMetrics().horizontalAdvance(text_->text());
@@ -70,16 +51,13 @@ void QuestionBar::settle() {
     row_->activate();
     const int strip = parentWidget()->width();
     int wanted = sizeHint().width();
-    const bool tight = asks && wanted > strip;
-    if (tight != tight_) { // on a very narrow screen
-        tight_ = tight;
-        setStyleSheet(sheet());
-        row_->setSpacing(tight ? 4 : 8);
+    if (asks && wanted > strip) { // on a very narrow screen
+        setTight(true);
         row_->invalidate();
         row_->activate();
         wanted = sizeHint().width();
     }
-    int room = strip - CaptionStrip::counterWidth(presenting_);
+    int room = strip - CaptionStrip::counterWidth();
     if (asks && wanted > room) room = strip;
     const int width = asks ? room : std::min(wanted, room);
     text_->setWordWrap(remarks || wanted > width);

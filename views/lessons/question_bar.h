@@ -18,7 +18,6 @@ class QuestionBar final : public QWidget {
 
 public:
     explicit QuestionBar(QWidget* parent = nullptr);
-    void setPresenting(bool presenting); // larger, for a projector
     // Hides itself when there is nothing to ask, to answer or to offer.
     void setState(const LessonState& state);
     // The answer that stands for that part of the canvas; -1 when none does.
@@ -35,7 +34,6 @@ protected:
 
 private:
     void settle();
-    QString sheet() const;
     QToolButton* button(const QString& text);
     void fill();
 
@@ -44,9 +42,6 @@ private:
     QLabel* text_;
     QVector<QWidget*> buttons_;
     int taken_ = 0;
-    bool tight_ = false;
-    bool presenting_ = false;
-    bool remarks_ = false; // a closing note stands there, beside the last sentence
 };
 
 } // namespace maqueta::views

@@ -1,5 +1,6 @@
 #include "views/palette/palette_view.h"
 
+#include "views/chrome/chrome.h"
 #include "views/palette/fly_back.h"
 #include "views/palette/palette_entries.h"
 #include "views/palette/palette_icons.h"
@@ -35,14 +36,14 @@ QString nameOfRow(const QListWidgetItem& row) {
     return row.data(Qt::UserRole).toString();
 }
 
-QIcon foldIcon(bool unfolded, Theme theme) {
+QIcon foldIcon(bool unfolded) {
     QPixmap pixmap(40, 40);
     pixmap.setDevicePixelRatio(2);
     pixmap.fill(Qt::transparent);
     QPainter painter(&pixmap);
     painter.setRenderHint(QPainter::Antialiasing);
     painter.setPen(
-        QPen(colour(Tone::InkSoft, theme), 1.6, Qt::SolidLine, Qt::RoundCap, Qt::RoundJoin));
+        QPen(panelColour(Tone::InkSoft), 1.6, Qt::SolidLine, Qt::RoundCap, Qt::RoundJoin));
     painter.translate(10, 10);
     painter.rotate(unfolded ? 90 : 0);
     painter.drawPolyline(QPolygonF(QList<QPointF>{{-2, -4}, {2, 0}, {-2, 4}}));
@@ -167,6 +168,7 @@ PaletteView::PaletteView(QWidget* parent)
         Q_EMIT used(nameOfRow(*row));
     });
     setOpen(true);
+    onStyleChange(this, [this] { fill(); });
 }
 
 void PaletteView::arm(const QString& item) {
@@ -230,11 +232,6 @@ void PaletteView::toggleGroup(const QListWidgetItem& heading) {
             list_->scrollToItem(row);
 }
 
-void PaletteView::setTheme(Theme theme) {
-    theme_ = theme;
-    fill();
-}
-
 void PaletteView::setTools(const std::optional<lessons::Tools>& tools) {
     if (std::exchange(tools_, tools) == tools) return;
     disarm();
@@ -264,8 +261,8 @@ void PaletteView::resizeEvent(QResizeEvent*) {
 
 void PaletteView::paintEvent(QPaintEvent*) {
     QPainter p(this);
-    p.fillRect(rect(), colour(Tone::Panel, theme_));
-    p.setPen(colour(Tone::Line, theme_));
+    p.fillRect(rect(), panelColour(Tone::Panel));
+    p.setPen(panelColour(Tone::Line));
     p.drawLine(width() - 1, 0, width() - 1, height());
 }
 
@@ -309,7 +306,7 @@ void PaletteView::fill() {
 }
 
 void PaletteView::addRow(const PaletteEntry& entry, int group) {
-    auto* row = new QListWidgetItem(paletteIcon(itemNamed(entry.item), theme_),
+    auto* row = new QListWidgetItem(paletteIcon(itemNamed(entry.item), panelTheme()),
                                     showsNames() ? entry.name : QString(), list_);
     row->setData(Qt::UserRole, entry.item);
     row->setData(paletteGroupRole, group);
@@ -326,7 +323,7 @@ void PaletteView::addHeading(const PaletteGroup& group, int index) {
     heading->setData(paletteGroupRole, index);
     heading->setFlags(group.folds ? Qt::ItemIsEnabled : Qt::NoItemFlags);
     heading->setFont(panelFont(group.folds ? 12.5 : 11.5, semiBold));
-    heading->setForeground(colour(Tone::InkSoft, theme_));
+    heading->setForeground(panelColour(Tone::InkSoft));
     if (!group.folds) heading->setTextAlignment(Qt::AlignLeft | Qt::AlignBottom);
 }
 
@@ -353,7 +350,7 @@ void PaletteView::arrangeRows() {
                 ? !heading && !unfolded
                 : !row->data(keywordsRole).toString().contains(wanted, Qt::CaseInsensitive));
         if (!heading || !row->flags().testFlag(Qt::ItemIsEnabled)) continue;
-        row->setIcon(foldIcon(unfolded, theme_));
+        row->setIcon(foldIcon(unfolded));
         row->setData(Qt::AccessibleTextRole,
                      (unfolded ? tr("%1, open group") : tr("%1, folded group")).arg(row->text()));
     }

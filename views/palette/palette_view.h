@@ -4,7 +4,6 @@
 #pragma once
 
 #include "lessons/lesson.h"
-#include "views/style/theme.h"
 
 #include <QLineEdit>
 #include <QListWidget>
@@ -44,7 +43,6 @@ class PaletteView : public QWidget {
 public:
     explicit PaletteView(QWidget* parent = nullptr);
 
-    void setTheme(Theme theme);
     // In an exercise it offers only what these tools allow.
     void setTools(const std::optional<lessons::Tools>& tools);
     void setBuilding(bool building); // An application is built from the whole list.
@@ -91,7 +89,6 @@ private:
     bool all_ = false;
     bool building_ = false;
     QString outlined_;
-    Theme theme_ = Theme::Light;
     std::optional<lessons::Tools> tools_;
     bool cramped_ = false;
     bool yields_ = false;

@@ -13,18 +13,11 @@
 #include <QVBoxLayout>
 
 #include <algorithm>
-#include <cmath>
 
 namespace maqueta::views {
 namespace {
 
 using cluster::Question;
-
-constexpr double forProjector = 1.3;
-
-double sizeOf(double px, bool presenting) {
-    return presenting ? px * forProjector : px;
-}
 
 QString durationText(sim::Duration length, bool over) {
     const std::int64_t ms = std::max<std::int64_t>((length.ns + 500'000) / 1'000'000, 1);
@@ -51,52 +44,45 @@ void QuestionStep::setState(const State& state) {
     update();
 }
 
-void QuestionStep::setLook(Theme theme, bool presenting) {
-    theme_ = theme;
-    presenting_ = presenting;
-    setFixedHeight(sizeHint().height());
-    update();
-}
-
 QSize QuestionStep::sizeHint() const {
     const auto widthOf = [&](const QString& text, int weight) {
-        return QFontMetrics(panelFont(sizeOf(13, presenting_), weight)).horizontalAdvance(text);
+        return QFontMetrics(panelFont(13, weight)).horizontalAdvance(text);
     };
     constexpr int around = 20;
     return {around + std::max(widthOf(state_.question, semiBold), widthOf(state_.says, regular)),
-            scaled(int(std::lround(sizeOf(62, presenting_))))};
+            scaled(62)};
 }
 
 void QuestionStep::paintEvent(QPaintEvent*) {
     QPainter p(this);
     p.setRenderHint(QPainter::Antialiasing);
-    const auto tone = [&](Tone t) { return colour(t, theme_); };
-    const double unit = scaled(100) / 100.0 * (presenting_ ? forProjector : 1);
+    const double unit = boxScale();
     const double r = 11 * unit, line = 15 * unit;
     const QPointF hub(r + 4, line);
     if (!state_.last) {
-        QPen road(tone(state_.answered ? Tone::Ink : Tone::InkFaint), state_.answered ? 2.4 : 1.6);
+        QPen road(panelColour(state_.answered ? Tone::Ink : Tone::InkFaint),
+                  state_.answered ? 2.4 : 1.6);
         if (!state_.answered) road.setStyle(Qt::DotLine);
         p.setPen(road);
         p.drawLine(QPointF(hub.x() + r + 6, line), QPointF(width() - 4, line));
     }
-    const QColor ink = tone(state_.answered && !state_.good ? Tone::Failed : Tone::Ink);
+    const QColor ink = panelColour(state_.answered && !state_.good ? Tone::Failed : Tone::Ink);
     if (state_.now || hasFocus()) {
-        p.setPen(QPen(hasFocus() ? tone(Tone::Leader) : ink, 2));
+        p.setPen(QPen(hasFocus() ? panelColour(Tone::Leader) : ink, 2));
         p.setBrush(Qt::NoBrush);
         p.drawEllipse(hub, r + 3.5, r + 3.5);
     }
-    p.setPen(QPen(state_.answered ? ink : tone(Tone::InkSoft), 1.6));
-    p.setBrush(state_.answered ? ink : tone(Tone::Panel));
+    p.setPen(QPen(state_.answered ? ink : panelColour(Tone::InkSoft), 1.6));
+    p.setBrush(state_.answered ? ink : panelColour(Tone::Panel));
     p.drawEllipse(hub, r, r);
-    p.setFont(panelFont(12 * (presenting_ ? forProjector : 1), semiBold));
-    p.setPen(state_.answered ? tone(Tone::Panel) : tone(Tone::Ink));
+    p.setFont(panelFont(12, semiBold));
+    p.setPen(state_.answered ? panelColour(Tone::Panel) : panelColour(Tone::Ink));
     p.drawText(QRectF(hub.x() - r, hub.y() - r, 2 * r, 2 * r), Qt::AlignCenter,
                QString::number(number_));
     const auto write = [&](double y, const QString& text, int weight, Tone t) {
-        const QFont font = panelFont(13 * (presenting_ ? forProjector : 1), weight);
+        const QFont font = panelFont(13, weight);
         p.setFont(font);
-        p.setPen(tone(t));
+        p.setPen(panelColour(t));
         p.drawText(QPointF(4, y),
                    QFontMetricsF(font).elidedText(text, Qt::ElideRight, width() - 10));
     };
@@ -114,7 +100,8 @@ RequestPanel::RequestPanel(QWidget* parent)
     , close_(new QToolButton(this)) {
     setObjectName(QStringLiteral("requestPanel"));
     setAttribute(Qt::WA_StyledBackground);
-    time_->setObjectName(QStringLiteral("soft"));
+    title_->setObjectName(QStringLiteral("requestTitle"));
+    time_->setObjectName(QStringLiteral("aside"));
     close_->setText(QStringLiteral("×"));
     close_->setFocusPolicy(Qt::TabFocus);
     auto* rows = new QVBoxLayout(this);
@@ -139,7 +126,6 @@ RequestPanel::RequestPanel(QWidget* parent)
     rows->addLayout(questions_);
     connect(close_, &QToolButton::clicked, this, &RequestPanel::closeWanted);
     retranslate();
-    settle();
     hide();
 }
 
@@ -217,25 +203,6 @@ void RequestPanel::showSteps(const cluster::Picture& picture, const cluster::Req
         questions_->setStretch(int(i), fit ? 1 : steps_[i]->sizeHint().width());
 }
 
-void RequestPanel::setTheme(Theme theme) {
-    theme_ = theme;
-    settle();
-}
-
-void RequestPanel::setPresenting(bool presenting) {
-    presenting_ = presenting;
-    setStyleSheet(presenting
-                      ? QStringLiteral("QToolButton, QLabel { font-size: %1px; }").arg(scaled(17))
-                      : QString());
-    settle();
-}
-
-void RequestPanel::settle() {
-    title_->setFont(panelFont(sizeOf(14, presenting_), semiBold));
-    time_->setFont(panelFont(sizeOf(12, presenting_)));
-    for (QuestionStep* step : steps_) step->setLook(theme_, presenting_);
-}
-
 void RequestPanel::retranslate() {
     title_->setText(tr("One request"));
     close_->setToolTip(tr("Close; the request goes on"));
@@ -244,7 +211,6 @@ void RequestPanel::retranslate() {
 
 void RequestPanel::changeEvent(QEvent* event) {
     if (event->type() == QEvent::LanguageChange) retranslate();
-    if (event->type() == QEvent::StyleChange) settle();
     QWidget::changeEvent(event);
 }
 

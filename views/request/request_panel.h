@@ -3,7 +3,6 @@
 #pragma once
 
 #include "cluster/picture/picture.h"
-#include "views/style/theme.h"
 
 #include <QAbstractButton>
 #include <QHBoxLayout>
@@ -31,7 +30,6 @@ public:
         friend bool operator==(const State&, const State&) = default;
     };
     void setState(const State& state);
-    void setLook(Theme theme, bool presenting);
     QSize sizeHint() const override;
 
 protected:
@@ -40,8 +38,6 @@ protected:
 private:
     int number_;
     State state_;
-    Theme theme_ = Theme::Light;
-    bool presenting_ = false;
 };
 
 class RequestPanel final : public QWidget {
@@ -51,8 +47,6 @@ public:
     explicit RequestPanel(QWidget* parent = nullptr);
     // Hides itself while there is nothing to follow.
     void setPicture(const cluster::Picture& picture);
-    void setTheme(Theme theme);
-    void setPresenting(bool presenting);
 
 Q_SIGNALS:
     void momentWanted(sim::Time at);
@@ -65,7 +59,6 @@ private:
     void showLegs(const cluster::Picture& picture, std::size_t now);
     void showSteps(const cluster::Picture& picture, const cluster::RequestLeg& leg);
     void retranslate();
-    void settle();
 
     QLabel* title_;
     QHBoxLayout* legs_;
@@ -75,8 +68,6 @@ private:
     std::array<QuestionStep*, cluster::questionCount> steps_;
     QVector<QToolButton*> tabs_;
     std::array<sim::Time, cluster::questionCount> answered_; // when
-    Theme theme_ = Theme::Light;
-    bool presenting_ = false;
 };
 
 } // namespace maqueta::views

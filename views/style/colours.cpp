@@ -1,5 +1,8 @@
 #include "views/style/colours.h"
 
+#include <QGuiApplication>
+#include <QPalette>
+
 namespace maqueta::views {
 namespace {
 
@@ -41,6 +44,15 @@ constexpr std::array<QRgb, hueCount> huesOnDark = {0x74A7EC, 0xE5934A, 0xAE93E8,
 QColor colour(Tone tone, Theme theme) {
     const Row& row = table[static_cast<std::size_t>(tone)];
     return QColor::fromRgb(theme == Theme::Light ? row.light : row.dark);
+}
+
+Theme panelTheme() {
+    const bool dark = QGuiApplication::palette().window().color().lightness() < 128;
+    return dark ? Theme::Dark : Theme::Light;
+}
+
+QColor panelColour(Tone tone) {
+    return colour(tone, panelTheme());
 }
 
 QColor workloadHue(int index, Theme theme) {

@@ -41,6 +41,10 @@ inline constexpr std::array stateTones = {Tone::Running,     Tone::Pending, Tone
 
 QColor colour(Tone tone, Theme theme);
 
+// The theme of the application's palette, for widgets. Scenes and exports have their own.
+Theme panelTheme();
+QColor panelColour(Tone tone);
+
 // These fill workloads. The ninth has the first hue again, with the first pattern.
 inline constexpr int hueCount = 8;
 inline constexpr int workloadLooks = 5 * hueCount; // A hue is plain or has one of four patterns.

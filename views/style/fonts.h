@@ -18,8 +18,8 @@ QFont monoFont(double px, int weight = regular);
 // The family alone: as large and as heavy as what stands around it.
 QFont monoLetters();
 
-// The size that a person chose for all texts of panels: 1 = as designed. One for the program, as
-// its language is. The picture has its own (Look::letters), and exports none.
+// The size of all texts of panels: what the person chose, and more while presenting. 1 = as
+// designed. The picture has its own (Look::letters), and exports none.
 void setPanelScale(double scale);
 double panelScale();
 // No text of a panel has fewer than 12 pixels, whatever was chosen.

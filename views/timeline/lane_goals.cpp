@@ -48,7 +48,7 @@ const GoalMark* TimelineLane::goalAt(QPoint p) const {
 }
 
 void TimelineLane::paintGoals(QPainter& p) const {
-    const Look look{.theme = theme_};
+    const Look look{.theme = panelTheme()};
     Drawing d(p, look);
     for (const auto& [mark, centre] : goalPlaces()) {
         if (mark->chosen) drawChosenRing(d, centre, laneGoalRadius);

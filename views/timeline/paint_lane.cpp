@@ -30,7 +30,7 @@ QPainterPath forkSign(QPointF at) {
 
 void TimelineLane::paintEvent(QPaintEvent*) {
     QPainter p(this);
-    p.fillRect(rect(), colour(Tone::Panel, theme_));
+    p.fillRect(rect(), panelColour(Tone::Panel));
     if (!state_.film) return;
     ground();
     p.drawPixmap(0, 0, ground_);
@@ -40,7 +40,7 @@ void TimelineLane::paintEvent(QPaintEvent*) {
     paintCursor(p);
     if (!hasFocus()) return;
     p.setBrush(Qt::NoBrush);
-    p.setPen(QPen(colour(Tone::Ink, theme_), 1.5));
+    p.setPen(QPen(panelColour(Tone::Ink), 1.5));
     p.drawRoundedRect(QRectF(QPointF(), area()).adjusted(1, 2, -1, -1), 5, 5);
 }
 
@@ -59,7 +59,7 @@ void TimelineLane::ground() {
     const QSize size = this->size() * devicePixelRatioF();
     if (ground_.size() != size) ground_ = QPixmap(size);
     ground_.setDevicePixelRatio(devicePixelRatioF());
-    ground_.fill(colour(Tone::Panel, theme_));
+    ground_.fill(panelColour(Tone::Panel));
     QPainter p(&ground_);
     p.setRenderHint(QPainter::Antialiasing);
     p.scale(enlarged_, enlarged_);
@@ -76,7 +76,7 @@ void TimelineLane::paintGround(QPainter& p) const {
     const auto line = [&](double from, double to, int y, Tone tone, double width,
                           Qt::PenStyle style = Qt::SolidLine) {
         if (to <= from) return;
-        p.setPen(QPen(colour(tone, theme_), width, style, Qt::RoundCap));
+        p.setPen(QPen(panelColour(tone), width, style, Qt::RoundCap));
         p.drawLine(QPointF(from, y), QPointF(to, y));
     };
     const int lanes = five_ ? laneCount : 1;
@@ -92,17 +92,17 @@ void TimelineLane::paintGround(QPainter& p) const {
         const double to = std::min(s.x(stretch.to), end);
         for (int i = 0; i < lanes && from < to; ++i) {
             const int y = laneY(static_cast<Lane>(i));
-            p.setPen(QPen(colour(Tone::Panel, theme_), five_ ? 2 : 4, Qt::DotLine));
+            p.setPen(QPen(panelColour(Tone::Panel), five_ ? 2 : 4, Qt::DotLine));
             p.drawLine(QPointF(from, y), QPointF(to, y));
         }
     }
     const double ruler = area().height() - 19;
-    p.setPen(QPen(colour(Tone::Border, theme_), 1));
+    p.setPen(QPen(panelColour(Tone::Border), 1));
     for (const double x : rulerTicks(*state_.film, s, state_.shown).places)
         p.drawLine(QPointF(std::floor(x) + 0.5, ruler - 3), QPointF(std::floor(x) + 0.5, ruler));
     if (five_) {
         p.setFont(textFont(12));
-        p.setPen(colour(Tone::InkSoft, theme_));
+        p.setPen(panelColour(Tone::InkSoft));
         for (int i = 0; i < laneCount; ++i)
             p.drawText(QRectF(0, laneY(static_cast<Lane>(i)) - 8, s.left - 10, 16),
                        Qt::AlignRight | Qt::AlignVCenter, laneName(static_cast<Lane>(i)));
@@ -116,18 +116,18 @@ void TimelineLane::paintGround(QPainter& p) const {
 
 void TimelineLane::paintSign(QPainter& p, const Mark& mark, double x, int y) const {
     p.setPen(Qt::NoPen);
-    p.setBrush(colour(mark.style.tone, theme_));
+    p.setBrush(panelColour(mark.style.tone));
     switch (mark.style.sign) {
     case MarkStyle::Sign::Dot: break;
     case MarkStyle::Sign::Act: p.drawEllipse(QPointF(x, y), 4, 4); break;
     case MarkStyle::Sign::Fault:
-        p.setPen(QPen(colour(Tone::Panel, theme_), 1));
+        p.setPen(QPen(panelColour(Tone::Panel), 1));
         p.drawPath(boltGlyph().translated(x, y - (five_ ? 9 : 19)));
         break;
     case MarkStyle::Sign::Snapshot: {
         const double top = y - (five_ ? 6 : 18);
-        p.setPen(QPen(colour(Tone::Ink, theme_), 1.4));
-        p.setBrush(colour(Tone::Panel, theme_));
+        p.setPen(QPen(panelColour(Tone::Ink), 1.4));
+        p.setBrush(panelColour(Tone::Panel));
         p.drawRoundedRect(QRectF(x - 8, top, 16, 12), 2.5, 2.5);
         p.drawEllipse(QPointF(x, top + 6), 3, 3);
         break;
@@ -152,7 +152,7 @@ void TimelineLane::paintMarks(QPainter& p) const {
         if (!five_ && !detailed_ && !isNotable(mark.style)) continue;
         if (x - before < 1.5) continue; // they would lie on one another
         before = x;
-        p.setBrush(colour(mark.style.tone, theme_));
+        p.setBrush(panelColour(mark.style.tone));
         p.drawEllipse(QPointF(x, laneY(mark.style.lane)), radius, radius);
     }
     for (const Mark& mark : marks_)
@@ -175,15 +175,15 @@ void TimelineLane::paintMilestones(QPainter& p) const {
         if (one->to < s.from || one->from > s.from + s.length) continue;
         const double from = xAt(one->from), to = xAt(one->to);
         const Tone tone = to > from ? Tone::Pending : Tone::Ink;
-        p.setPen(QPen(colour(tone, theme_), 6, Qt::SolidLine, Qt::RoundCap));
+        p.setPen(QPen(panelColour(tone), 6, Qt::SolidLine, Qt::RoundCap));
         p.drawLine(QPointF(from, y), QPointF(std::max(to, from + 0.1), y));
         const double end = one + 1 == state_.milestones.end() ? s.right() : xAt(one[1].from) - 8;
         const double wide = metrics.horizontalAdvance(one->says) + 1;
         const double left = std::max(taken, std::min(from - 3, end - wide));
         if (end - left < std::min(leastWords, wide - 1)) continue;
         p.fillRect(QRectF(left - 2, 0, std::min(wide, end - left) + 4, y - 5),
-                   colour(Tone::Panel, theme_));
-        p.setPen(colour(Tone::InkSoft, theme_));
+                   panelColour(Tone::Panel));
+        p.setPen(panelColour(Tone::InkSoft));
         p.drawText(QPointF(left, y - 10),
                    metrics.elidedText(one->says, Qt::ElideRight, end - left));
         taken = std::min(left + wide, end) + 8;
@@ -194,7 +194,7 @@ void TimelineLane::paintMilestones(QPainter& p) const {
 void TimelineLane::paintForks(QPainter& p) const {
     const TimeScale s = scale();
     p.setBrush(Qt::NoBrush);
-    p.setPen(QPen(colour(Tone::Ink, theme_), 1.4, Qt::SolidLine, Qt::RoundCap));
+    p.setPen(QPen(panelColour(Tone::Ink), 1.4, Qt::SolidLine, Qt::RoundCap));
     for (const ForkMark& fork : state_.forks) {
         const double x = forkSignX(fork);
         if (x >= s.left && x <= s.right()) p.drawPath(forkSign({x, 8}));
@@ -207,16 +207,16 @@ void TimelineLane::paintLabels(QPainter& p) const {
     for (const RulerLabel& label : labels_) {
         const QRectF box(label.left, top, label.width, pillHeight);
         if (label.kind == RulerLabel::Kind::Fork) {
-            p.setPen(QPen(colour(Tone::Border, theme_), 1));
-            p.setBrush(colour(Tone::Hover, theme_));
+            p.setPen(QPen(panelColour(Tone::Border), 1));
+            p.setBrush(panelColour(Tone::Hover));
             p.drawRoundedRect(box.adjusted(.5, .5, -.5, -.5), 8, 8);
             p.setBrush(Qt::NoBrush);
-            p.setPen(QPen(colour(Tone::Ink, theme_), 1.4, Qt::SolidLine, Qt::RoundCap));
+            p.setPen(QPen(panelColour(Tone::Ink), 1.4, Qt::SolidLine, Qt::RoundCap));
             p.drawPath(forkSign({label.left + 9, top + pillHeight / 2}));
             p.drawText(box.adjusted(18, 0, 0, 0), Qt::AlignLeft | Qt::AlignVCenter, label.text);
             continue;
         }
-        p.setPen(colour(Tone::InkSoft, theme_));
+        p.setPen(panelColour(Tone::InkSoft));
         p.drawText(box, Qt::AlignCenter, label.text);
         if (label.kind != RulerLabel::Kind::Moment) continue;
         const double x = std::floor(label.at) + 0.5;
@@ -238,20 +238,20 @@ void TimelineLane::paintCursor(QPainter& p) const {
     const QRectF pill(left, top, width, pillHeight);
     p.setPen(Qt::NoPen);
     // A label that the pill would cover in part is hidden whole.
-    p.setBrush(colour(Tone::Panel, theme_));
+    p.setBrush(panelColour(Tone::Panel));
     for (const RulerLabel& label : labels_)
         if (label.left < pill.right() + 6 && label.left + label.width > pill.left() - 6)
             p.drawRect(QRectF(label.left - 1, top, label.width + 2, 18));
-    p.setBrush(colour(Tone::Ink, theme_));
+    p.setBrush(panelColour(Tone::Ink));
     if (five_) {
-        p.setPen(QPen(colour(Tone::Ink, theme_), 2));
+        p.setPen(QPen(panelColour(Tone::Ink), 2));
         p.drawLine(QPointF(x, 4), QPointF(x, top + 4));
         p.setPen(Qt::NoPen);
     } else {
         p.drawEllipse(QPointF(x, laneY(Lane::You)), 8, 8);
     }
     p.drawRoundedRect(pill, pillHeight / 2, pillHeight / 2);
-    p.setPen(colour(Tone::Canvas, theme_));
+    p.setPen(panelColour(Tone::Canvas));
     p.setFont(font);
     p.drawText(pill, Qt::AlignCenter, now);
 }

@@ -47,13 +47,6 @@ void TimelineBar::setState(const TimelineState& state) {
     lane_->setState(state);
 }
 
-void TimelineBar::setTheme(Theme theme) {
-    theme_ = theme;
-    transport_->setTheme(theme);
-    lane_->setTheme(theme);
-    update();
-}
-
 void TimelineBar::addButton(QWidget* button) {
     button->setFocusPolicy(button->inherits("QLabel") ? Qt::NoFocus : Qt::TabFocus);
     static_cast<QBoxLayout*>(layout())->insertWidget(layout()->count() - int(openers_.size()),
@@ -72,18 +65,13 @@ void TimelineBar::setLanes(Lanes lanes) {
     fit();
 }
 
-void TimelineBar::setPresenting(bool presenting) {
-    presenting_ = presenting;
-    fit();
-}
-
 void TimelineBar::fit() {
     const bool five = lanes_ == Lanes::Five;
     const int height = five ? tallBar : lowBar;
-    const double larger = (presenting_ ? TimelineLane::presentingEnlarges : 1) * boxScale();
+    const double larger = boxScale();
     lane_->enlarge(larger);
     setFixedHeight(int(std::lround(height * larger)));
-    transport_->setShape(this->height(), presenting_);
+    transport_->setShape(this->height());
     lane_->setLanes(five);
 }
 
@@ -110,7 +98,7 @@ void TimelineBar::resizeEvent(QResizeEvent*) {
 
 void TimelineBar::paintEvent(QPaintEvent*) {
     QPainter p(this);
-    p.fillRect(rect(), colour(Tone::Panel, theme_));
+    p.fillRect(rect(), panelColour(Tone::Panel));
 }
 
 } // namespace maqueta::views

@@ -18,13 +18,11 @@ public:
     explicit TimelineBar(QWidget* parent = nullptr);
 
     void setState(const TimelineState& state);
-    void setTheme(Theme theme);
     // It stands at the right of the lane. Its owner shows and hides it.
     void addButton(QWidget* button);
     void addOpener(QToolButton* opener); // Those of the panels stand last, and never move.
     void setLanes(Lanes lanes);
     Lanes lanes() const { return lanes_; }
-    void setPresenting(bool presenting); // larger, for a projector
     // For tests and for the keyboard: where things stand, in the bar's pixels.
     int xOf(double movie) const;
     QRect playButton() const;
@@ -53,9 +51,7 @@ private:
     Transport* transport_;
     TimelineLane* lane_;
     QList<QToolButton*> openers_;
-    Theme theme_ = Theme::Light;
     Lanes lanes_ = Lanes::One;
-    bool presenting_ = false;
 };
 
 } // namespace maqueta::views

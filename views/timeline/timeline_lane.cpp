@@ -1,5 +1,6 @@
 #include "views/timeline/timeline_lane.h"
 
+#include "views/chrome/chrome.h"
 #include "views/style/as_is.h"
 #include "views/style/fonts.h"
 #include "views/style/texts.h"
@@ -39,6 +40,10 @@ TimelineLane::TimelineLane(QWidget* parent) : QWidget(parent) {
     setFocusPolicy(Qt::TabFocus); // a click leaves the focus on the canvas
     setCursor(Qt::PointingHandCursor);
     retranslate();
+    onStyleChange(this, [this] {
+        stale_ = true;
+        update();
+    });
 }
 
 void TimelineLane::retranslate() {
@@ -62,12 +67,6 @@ void TimelineLane::setState(const TimelineState& state) {
         QAccessibleValueChangeEvent change(this, valueText());
         QAccessible::updateAccessibility(&change);
     }
-    update();
-}
-
-void TimelineLane::setTheme(Theme theme) {
-    theme_ = theme;
-    stale_ = true;
     update();
 }
 

@@ -7,7 +7,6 @@
 #pragma once
 
 #include "views/lessons/goal_marks.h"
-#include "views/style/theme.h"
 #include "views/timeline/marks.h"
 #include "views/timeline/ruler.h"
 #include "views/timeline/time_window.h"
@@ -54,10 +53,8 @@ public:
     void setState(const TimelineState& state);
     void setGoals(std::vector<TimelineGoal> goals);
     void revealGoal(int id);
-    void setTheme(Theme theme);
     void setLanes(bool five);
     // Everything larger, for a projector.
-    static constexpr double presentingEnlarges = 4.0 / 3; // the ruler's words to 16 px
     void enlarge(double factor);
     bool hasFiveLanes() const { return five_; }
 
@@ -122,7 +119,6 @@ private:
 
     TimelineState state_;
     TimeWindow window_;
-    Theme theme_ = Theme::Light;
     bool five_ = false;
     bool detailed_ = false; // The pointer or the focus is here, so every beat has its dot.
     double enlarged_ = 1;

@@ -15,8 +15,6 @@
 namespace maqueta::views {
 namespace {
 
-constexpr double buttonsEnlarge = 1.34; // words to 16 px
-
 QPainterPath triangleAt(QPointF c, double direction) {
     QPainterPath path(c + QPointF(-7 * direction, -10));
     path.lineTo(c + QPointF(7 * direction, 0));
@@ -38,11 +36,6 @@ TransportButton::TransportButton(Role role, QWidget* parent)
     setAttribute(Qt::WA_Hover);
 }
 
-void TransportButton::setTheme(Theme theme) {
-    theme_ = theme;
-    update();
-}
-
 void TransportButton::setPlaying(bool playing) {
     if (playing_ == playing) return;
     playing_ = playing;
@@ -57,14 +50,14 @@ void TransportButton::enlarge(double factor) {
 void TransportButton::paintEvent(QPaintEvent*) {
     QPainter p(this);
     p.setRenderHint(QPainter::Antialiasing);
-    const QColor ink = colour(Tone::Ink, theme_);
+    const QColor ink = panelColour(Tone::Ink);
     if (role_ == Role::Speed) return paintText(p);
     const QRectF box(QPointF(), QSizeF(size()) / factor_);
     const QPointF c = box.center();
     p.scale(factor_, factor_);
     if (role_ != Role::Play && (underMouse() || isDown())) {
         p.setPen(Qt::NoPen);
-        p.setBrush(colour(Tone::Hover, theme_));
+        p.setBrush(panelColour(Tone::Hover));
         p.drawRoundedRect(box, 7, 7);
     }
     p.setBrush(Qt::NoBrush);
@@ -78,9 +71,9 @@ void TransportButton::paintEvent(QPaintEvent*) {
     case Role::Forward: p.drawPath(triangleAt(c, 1)); break;
     default: {
         p.setPen(Qt::NoPen);
-        p.setBrush(underMouse() ? colour(Tone::InkSoft, theme_) : ink);
+        p.setBrush(underMouse() ? panelColour(Tone::InkSoft) : ink);
         p.drawEllipse(c, 18, 18);
-        const QColor canvas = colour(Tone::Canvas, theme_);
+        const QColor canvas = panelColour(Tone::Canvas);
         if (playing_) {
             p.setPen(QPen(canvas, 4, Qt::SolidLine, Qt::FlatCap));
             for (const double dx : {-5.0, 5.0}) p.drawLine(c + QPointF(dx, -8), c + QPointF(dx, 8));
@@ -92,21 +85,21 @@ void TransportButton::paintEvent(QPaintEvent*) {
     }
     if (!hasFocus()) return;
     p.setBrush(Qt::NoBrush);
-    p.setPen(QPen(colour(Tone::Leader, theme_), 2));
+    p.setPen(QPen(panelColour(Tone::Leader), 2));
     p.drawRoundedRect(box.adjusted(1, 1, -1, -1), role_ == Role::Play ? 20 : 7,
                       role_ == Role::Play ? 20 : 7);
 }
 
 void TransportButton::paintText(QPainter& p) const {
     const QRectF box = QRectF(rect()).adjusted(.5, .5, -.5, -.5);
-    p.setPen(colour(underMouse() ? Tone::Ink : Tone::Border, theme_));
+    p.setPen(panelColour(underMouse() ? Tone::Ink : Tone::Border));
     p.drawRoundedRect(box, box.height() / 2, box.height() / 2);
-    p.setPen(colour(Tone::Ink, theme_));
+    p.setPen(panelColour(Tone::Ink));
     p.setFont(textFont(12.5 * factor_, medium));
     p.drawText(box, Qt::AlignCenter, text());
     if (!hasFocus()) return;
     p.setBrush(Qt::NoBrush);
-    p.setPen(QPen(colour(Tone::Leader, theme_), 2));
+    p.setPen(QPen(panelColour(Tone::Leader), 2));
     p.drawRoundedRect(box.adjusted(.5, .5, -.5, -.5), box.height() / 2, box.height() / 2);
 }
 
@@ -126,18 +119,13 @@ Transport::Transport(QWidget* parent) : QWidget(parent) {
     place();
 }
 
-void Transport::setTheme(Theme theme) {
-    for (TransportButton* b : {begin_, back_, play_, forward_, speed_}) b->setTheme(theme);
-}
-
-void Transport::setShape(int height, bool presenting) {
+void Transport::setShape(int height) {
     height_ = height;
-    presenting_ = presenting;
     place();
 }
 
 void Transport::place() {
-    const double larger = (presenting_ ? buttonsEnlarge : 1) * boxScale();
+    const double larger = boxScale();
     const auto px = [&](double units) { return int(std::lround(units * larger)); };
     const int middle = height_ / 2;
     for (TransportButton* b : {begin_, back_, play_, forward_, speed_}) b->enlarge(larger);

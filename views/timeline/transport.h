@@ -3,7 +3,6 @@
 #pragma once
 
 #include "diagram/motion/film.h"
-#include "views/style/theme.h"
 
 #include <QAbstractButton>
 #include <QMenu>
@@ -16,7 +15,6 @@ class TransportButton : public QAbstractButton {
 public:
     enum class Role { Begin, Back, Play, Forward, Speed };
     TransportButton(Role role, QWidget* parent);
-    void setTheme(Theme theme);
     void setPlaying(bool playing);
     void enlarge(double factor);
 
@@ -27,7 +25,6 @@ private:
     void paintText(QPainter& p) const;
 
     Role role_;
-    Theme theme_ = Theme::Light;
     bool playing_ = false;
     double factor_ = 1;
 };
@@ -39,8 +36,7 @@ public:
     explicit Transport(QWidget* parent = nullptr);
 
     void setState(bool playing, diagram::Pacing pacing, double rate);
-    void setTheme(Theme theme);
-    void setShape(int height, bool presenting);
+    void setShape(int height);
     QRect playButton() const { return play_->geometry(); }
 
 public Q_SLOTS:
@@ -67,7 +63,6 @@ private:
     TransportButton* forward_;
     TransportButton* speed_;
     int height_ = 52;
-    bool presenting_ = false;
     bool playing_ = false;
     diagram::Pacing pacing_ = diagram::Pacing::Story;
     double rate_ = 1;

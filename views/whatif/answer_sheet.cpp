@@ -87,8 +87,8 @@ QToolButton* whatIfLink(const QString& text) {
     return link;
 }
 
-AnswerSheet::AnswerSheet(const WhatIfState& state, const FigureLook& look)
-    : answer_(state.answer), look_(look), column_(new QVBoxLayout(this)) {
+AnswerSheet::AnswerSheet(const WhatIfState& state)
+    : answer_(state.answer), column_(new QVBoxLayout(this)) {
     column_->setContentsMargins(0, 0, 0, 0);
     column_->setSpacing(0);
     if (state.remedy && state.remedy->tried && !state.outdated) addRemedy(*state.remedy);
@@ -115,7 +115,7 @@ void AnswerSheet::addHeading(const QString& text, const QString& aside) {
 
 QWidget* AnswerSheet::figure(const FigureButton::Content& content, const whatif::Evidence& why,
                              const QStringList& more) {
-    auto* button = new FigureButton(content, look_);
+    auto* button = new FigureButton(content);
     QStringList tip{button->accessibleName()};
     tip << more.mid(0, mostNamesInATip);
     if (more.size() > mostNamesInATip) tip << tr("%1 more").arg(more.size() - mostNamesInATip);
@@ -241,14 +241,14 @@ void AnswerSheet::addFates() {
         answer_->lostPods == 1
             ? tr("What becomes of the one pod")
             : tr("What becomes of the %1 pods").arg(groupedText(std::int64_t(answer_->lostPods))));
-    const QFontMetrics metrics(look_.font(13, semiBold));
+    const QFontMetrics metrics(panelFont(13, semiBold));
     std::vector<std::pair<Tone, std::size_t>> parts;
     int widest = 0;
     for (const whatif::FateCount& count : answer_->fates) {
         parts.emplace_back(toneOfFate(count.fate), count.pods);
         widest = std::max(widest, metrics.horizontalAdvance(groupedText(std::int64_t(count.pods))));
     }
-    column_->addWidget(new ShareBar(std::move(parts), look_));
+    column_->addWidget(new ShareBar(std::move(parts)));
     for (const whatif::FateCount& count : answer_->fates)
         column_->addWidget(figure({.shape = FigureButton::Shape::Fate,
                                    .name = sentenceText(count.says),

@@ -14,7 +14,7 @@ class AnswerSheet final : public QWidget {
     Q_OBJECT
 
 public:
-    AnswerSheet(const WhatIfState& state, const FigureLook& look);
+    explicit AnswerSheet(const WhatIfState& state);
 
 Q_SIGNALS:
     void whyWanted(const maqueta::whatif::Evidence& evidence);
@@ -36,7 +36,6 @@ private:
                  const std::function<QWidget*(std::size_t)>& make);
 
     std::shared_ptr<const whatif::Answer> answer_;
-    FigureLook look_;
     QBoxLayout* column_;
 };
 

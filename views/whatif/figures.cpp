@@ -36,24 +36,15 @@ int drawElided(QPainter& p, const QRect& room, const QString& text, const QFont&
 
 } // namespace
 
-QFont FigureLook::font(double px, int weight) const {
-    return panelFont(px * larger, weight);
-}
-
-int FigureLook::length(int px) const {
-    return qRound(scaled(px) * larger);
-}
-
 void drawBoldAndSoft(QPainter& p, QRect room, const QString& bold, const QString& soft,
-                     const QFont& font, Theme theme) {
+                     const QFont& font) {
     QFont heavy = font;
     heavy.setWeight(QFont::DemiBold);
-    room.setLeft(room.left() + drawElided(p, room, bold, heavy, colour(Tone::Ink, theme)) + 6);
-    if (room.width() > 24) drawElided(p, room, soft, font, colour(Tone::InkSoft, theme));
+    room.setLeft(room.left() + drawElided(p, room, bold, heavy, panelColour(Tone::Ink)) + 6);
+    if (room.width() > 24) drawElided(p, room, soft, font, panelColour(Tone::InkSoft));
 }
 
-FigureButton::FigureButton(Content content, const FigureLook& look)
-    : content_(std::move(content)), look_(look) {
+FigureButton::FigureButton(Content content) : content_(std::move(content)) {
     setObjectName(QStringLiteral("figure"));
     setFocusPolicy(Qt::TabFocus);
     setCursor(Qt::PointingHandCursor);
@@ -68,25 +59,25 @@ FigureButton::FigureButton(Content content, const FigureLook& look)
 }
 
 int FigureButton::lineHeight() const {
-    return QFontMetrics(look_.font(13, regular)).height() + 2;
+    return QFontMetrics(panelFont(13)).height() + 2;
 }
 
 int FigureButton::wrappedHeight(const QString& text, double px, int width) const {
     if (text.isEmpty()) return 0;
-    return QFontMetrics(look_.font(px, regular))
+    return QFontMetrics(panelFont(px))
         .boundingRect(0, 0, std::max(width, 1), 0, figureWraps, text)
         .height();
 }
 
 int FigureButton::fateIndent() const {
-    return look_.length(18) + content_.column + 8;
+    return scaled(18) + content_.column + 8;
 }
 
 int FigureButton::heightForWidth(int width) const {
     const int inner = width - 2 * figureInset;
     switch (content_.shape) {
     case Shape::Outage:
-        return lineHeight() + (content_.share < 0 ? 0 : look_.length(figureBarHeight) + 3) +
+        return lineHeight() + (content_.share < 0 ? 0 : scaled(figureBarHeight) + 3) +
                wrappedHeight(content_.note, 12, inner) + 6;
     case Shape::Fate: return wrappedHeight(content_.name, 13, inner - fateIndent()) + 4;
     case Shape::Fit: break;
@@ -97,7 +88,7 @@ int FigureButton::heightForWidth(int width) const {
 void FigureButton::paintEvent(QPaintEvent*) {
     QPainter p(this);
     p.setRenderHint(QPainter::Antialiasing);
-    if (underMouse()) fillRounded(p, rect(), 6, colour(Tone::Hover, look_.theme));
+    if (underMouse()) fillRounded(p, rect(), 6, panelColour(Tone::Hover));
     const QRect room = rect().adjusted(figureInset, 2, -figureInset, 0);
     switch (content_.shape) {
     case Shape::Outage: return paintOutage(p, room);
@@ -107,9 +98,9 @@ void FigureButton::paintEvent(QPaintEvent*) {
 }
 
 void FigureButton::paintOutage(QPainter& p, const QRect& room) const {
-    const QFont bold = look_.font(13, semiBold);
+    const QFont bold = panelFont(13, semiBold);
     const QFontMetrics metrics(bold);
-    const QColor ink = colour(Tone::Ink, look_.theme), tone = colour(content_.tone, look_.theme);
+    const QColor ink = panelColour(Tone::Ink), tone = panelColour(content_.tone);
     // The name keeps a third of the line at least.
     const int kept = std::min(metrics.horizontalAdvance(content_.name) + 12, room.width() / 3);
     const int value = std::min(metrics.horizontalAdvance(content_.value) + 2, room.width() - kept);
@@ -118,7 +109,7 @@ void FigureButton::paintOutage(QPainter& p, const QRect& room) const {
     drawElided(p, line.adjusted(room.width() - value, 0, 0, 0), content_.value, bold, ink);
     int y = line.bottom() + 1;
     if (content_.share >= 0) {
-        const double high = look_.length(figureBarHeight);
+        const double high = scaled(figureBarHeight);
         QRectF bar(room.left(), y, room.width(), high);
         if (content_.endless) {
             const QPointF tip(bar.right(), bar.center().y());
@@ -128,46 +119,45 @@ void FigureButton::paintOutage(QPainter& p, const QRect& room) const {
             fillRounded(p, bar, high / 2, tone);
             p.drawPolygon(head, 3);
         } else {
-            fillRounded(p, bar, high / 2, colour(Tone::Line, look_.theme));
+            fillRounded(p, bar, high / 2, panelColour(Tone::Line));
             bar.setWidth(std::max(high, bar.width() * std::min(content_.share, 1.0)));
             fillRounded(p, bar, high / 2, tone);
         }
         y += int(high) + 3;
     }
-    p.setFont(look_.font(12, regular));
-    p.setPen(colour(Tone::InkSoft, look_.theme));
+    p.setFont(panelFont(12));
+    p.setPen(panelColour(Tone::InkSoft));
     p.drawText(QRect(room.left(), y, room.width(), height() - y), figureWraps, content_.note);
 }
 
 void FigureButton::paintFate(QPainter& p, const QRect& room) const {
-    const double side = look_.length(10);
+    const double side = scaled(10);
     const int line = lineHeight() - 2;
     fillRounded(p, QRectF(room.left(), room.top() + (line - side) / 2, side, side), 2.5,
-                colour(content_.tone, look_.theme));
-    p.setPen(colour(Tone::Ink, look_.theme));
-    p.setFont(look_.font(13, semiBold));
+                panelColour(content_.tone));
+    p.setPen(panelColour(Tone::Ink));
+    p.setFont(panelFont(13, semiBold));
     p.drawText(QRect(room.left(), room.top(), fateIndent() - 8, line), Qt::AlignRight,
                content_.value);
-    p.setFont(look_.font(13, regular));
+    p.setFont(panelFont(13));
     p.drawText(room.adjusted(fateIndent(), 0, 0, 0), figureWraps, content_.name);
 }
 
 void FigureButton::paintFit(QPainter& p, const QRect& room) const {
     const QRect line(room.topLeft(), QSize(room.width(), lineHeight() - 2));
     const int names = std::min(content_.column, room.width() * 2 / 5);
-    drawElided(p, QRect(line.topLeft(), QSize(names, line.height())), content_.name,
-               look_.font(12, regular), colour(Tone::InkSoft, look_.theme));
-    const double high = look_.length(11), longest = room.width() - names - 8 - look_.length(58);
+    drawElided(p, QRect(line.topLeft(), QSize(names, line.height())), content_.name, panelFont(12),
+               panelColour(Tone::InkSoft));
+    const double high = scaled(11), longest = room.width() - names - 8 - scaled(58);
     const QRectF bar(line.left() + names + 8, line.top() + (line.height() - high) / 2,
                      content_.share > 0 ? std::max(3.0, longest * content_.share) : 0, high);
-    if (!bar.isEmpty()) fillRounded(p, bar, 3, colour(content_.tone, look_.theme));
+    if (!bar.isEmpty()) fillRounded(p, bar, 3, panelColour(content_.tone));
     drawElided(p, line.adjusted(int(bar.right()) + (bar.isEmpty() ? 0 : 7) - line.left(), 0, 0, 0),
-               content_.value, look_.font(13, semiBold), colour(Tone::Ink, look_.theme));
+               content_.value, panelFont(13, semiBold), panelColour(Tone::Ink));
 }
 
-ShareBar::ShareBar(std::vector<std::pair<Tone, std::size_t>> parts, const FigureLook& look)
-    : parts_(std::move(parts)), look_(look) {
-    setFixedHeight(look.length(12) + 6);
+ShareBar::ShareBar(std::vector<std::pair<Tone, std::size_t>> parts) : parts_(std::move(parts)) {
+    setFixedHeight(scaled(12) + 6);
 }
 
 void ShareBar::paintEvent(QPaintEvent*) {
@@ -181,7 +171,7 @@ void ShareBar::paintEvent(QPaintEvent*) {
     double x = figureInset;
     for (const auto& [tone, count] : parts_) {
         const double wide = least + shared * double(count) / std::max(all, 1.0);
-        fillRounded(p, QRectF(x, 2, wide, height() - 6), 3, colour(tone, look_.theme));
+        fillRounded(p, QRectF(x, 2, wide, height() - 6), 3, panelColour(tone));
         x += wide + gap;
     }
 }
@@ -202,30 +192,26 @@ void ChoiceButton::setWords(const QString& bold, const QString& soft) {
     update();
 }
 
-void ChoiceButton::setLook(const FigureLook& look) {
-    look_ = look;
-    setFixedHeight(look.length(sign_ == Sign::Remove ? 26 : 32));
-    update();
+QSize ChoiceButton::sizeHint() const {
+    return {1, scaled(sign_ == Sign::Remove ? 26 : 32)};
 }
 
 void ChoiceButton::paintEvent(QPaintEvent*) {
     QPainter p(this);
     p.setRenderHint(QPainter::Antialiasing);
-    const Theme theme = look_.theme;
-    p.setPen(colour(Tone::Border, theme));
-    p.setBrush(colour(underMouse() ? Tone::Hover : Tone::Panel, theme));
+    p.setPen(panelColour(Tone::Border));
+    p.setBrush(panelColour(underMouse() ? Tone::Hover : Tone::Panel));
     p.drawRoundedRect(QRectF(rect()).adjusted(0.5, 0.5, -0.5, -0.5), 7, 7);
-    const int side = look_.length(30), before = sign_ == Sign::Remove ? 10 : side;
-    drawBoldAndSoft(p, rect().adjusted(before, 0, -side, 0), bold_, soft_, look_.font(13, regular),
-                    theme);
+    const int side = scaled(30), before = sign_ == Sign::Remove ? 10 : side;
+    drawBoldAndSoft(p, rect().adjusted(before, 0, -side, 0), bold_, soft_, panelFont(13));
     const QPointF first(side * 0.55, height() / 2.0), last(width() - side * 0.55, height() / 2.0);
-    QPen pen(colour(Tone::InkSoft, theme), 1.5, Qt::SolidLine, Qt::RoundCap, Qt::RoundJoin);
+    QPen pen(panelColour(Tone::InkSoft), 1.5, Qt::SolidLine, Qt::RoundCap, Qt::RoundJoin);
     if (sign_ == Sign::Remove) return p.strokePath(crossGlyph(3.5).translated(last), pen);
     p.setPen(pen);
     const QPointF chevron[] = {last + QPointF(-4, -2), last + QPointF(0, 2), last + QPointF(4, -2)};
     p.drawPolyline(chevron, 3);
-    if (sign_ == Sign::Workload) return p.fillPath(hexagon(first, 7), colour(Tone::InkSoft, theme));
-    pen.setColor(colour(Tone::Failed, theme));
+    if (sign_ == Sign::Workload) return p.fillPath(hexagon(first, 7), panelColour(Tone::InkSoft));
+    pen.setColor(panelColour(Tone::Failed));
     p.strokePath(boltGlyph().translated(first - QPointF(0, 8.5)), pen);
 }
 

@@ -10,14 +10,6 @@
 
 namespace maqueta::views {
 
-struct FigureLook {
-    Theme theme = Theme::Light;
-    double larger = 1; // A class sees larger letters.
-
-    QFont font(double px, int weight) const;
-    int length(int px) const;
-};
-
 // It shows one figure of an answer, and a click opens its Why?.
 class FigureButton final : public QToolButton {
 public:
@@ -36,7 +28,7 @@ public:
         bool endless = false; // The bar ends in an arrow.
         int column = 0;       // Rows line up after so many pixels of names, or of a Fate's values.
     };
-    FigureButton(Content content, const FigureLook& look);
+    explicit FigureButton(Content content);
 
     const Content& content() const { return content_; }
     bool hasHeightForWidth() const override { return true; }
@@ -56,20 +48,18 @@ private:
     void paintFit(QPainter& p, const QRect& room) const;
 
     Content content_;
-    FigureLook look_;
 };
 
 // Its parts lie side by side, and the smallest one can still be seen.
 class ShareBar final : public QWidget {
 public:
-    ShareBar(std::vector<std::pair<Tone, std::size_t>> parts, const FigureLook& look);
+    explicit ShareBar(std::vector<std::pair<Tone, std::size_t>> parts);
 
 protected:
     void paintEvent(QPaintEvent* event) override;
 
 private:
     std::vector<std::pair<Tone, std::size_t>> parts_;
-    FigureLook look_;
 };
 
 // It looks like a combo box, and its owner offers the choices.
@@ -79,7 +69,7 @@ public:
     explicit ChoiceButton(Sign sign);
 
     void setWords(const QString& bold, const QString& soft = {});
-    void setLook(const FigureLook& look);
+    QSize sizeHint() const override;
 
 protected:
     void paintEvent(QPaintEvent* event) override;
@@ -87,11 +77,10 @@ protected:
 private:
     Sign sign_;
     QString bold_, soft_;
-    FigureLook look_;
 };
 
 // It writes the bold words and then the soft ones, which give way first.
 void drawBoldAndSoft(QPainter& p, QRect room, const QString& bold, const QString& soft,
-                     const QFont& font, Theme theme);
+                     const QFont& font);
 
 } // namespace maqueta::views

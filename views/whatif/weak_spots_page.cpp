@@ -66,8 +66,6 @@ public:
         }
     }
 
-    Theme theme = Theme::Light;
-
 private:
     std::shared_ptr<const whatif::WeakSpots> spots_;
 };
@@ -82,22 +80,20 @@ public:
 
     void paint(QPainter* p, const QStyleOptionViewItem& option,
                const QModelIndex& index) const override {
-        const Theme theme = rows_->theme;
         const QRect box = option.rect, room = box.adjusted(weakSpotPadding, 0, -weakSpotPadding, 0);
         p->save();
-        if (option.state & QStyle::State_Selected) p->fillRect(box, colour(Tone::Hover, theme));
-        p->fillRect(box.left(), box.bottom(), box.width(), 1, colour(Tone::Line, theme));
+        if (option.state & QStyle::State_Selected) p->fillRect(box, panelColour(Tone::Hover));
+        p->fillRect(box.left(), box.bottom(), box.width(), 1, panelColour(Tone::Line));
         p->setRenderHint(QPainter::Antialiasing);
         if (option.state & QStyle::State_HasFocus) {
-            p->setPen(QPen(colour(Tone::Leader, theme), 1.5));
+            p->setPen(QPen(panelColour(Tone::Leader), 1.5));
             p->drawRoundedRect(QRectF(box).adjusted(1, 1, -1, -2), 4, 4);
         }
         const QString text = rows_->cell(index.row(), index.column());
         QFont font = option.font;
         if (index.column() == WeakSpotsPage::Workload) {
             const whatif::Workload& workload = rows_->spotAt(index.row()).workload;
-            drawBoldAndSoft(*p, room, toQString(workload.name), toQString(workload.ns), font,
-                            theme);
+            drawBoldAndSoft(*p, room, toQString(workload.name), toQString(workload.ns), font);
         } else if (index.column() == WeakSpotsPage::Rank) {
             font.setWeight(QFont::DemiBold);
             const int high = option.fontMetrics.height() + 4;
@@ -105,15 +101,15 @@ public:
                                std::max(high, QFontMetrics(font).horizontalAdvance(text) + 7),
                                high);
             p->setPen(Qt::NoPen);
-            p->setBrush(colour(Tone::Ink, theme));
+            p->setBrush(panelColour(Tone::Ink));
             p->drawRoundedRect(badge, high / 2.0, high / 2.0);
             p->setFont(font);
-            p->setPen(colour(Tone::Panel, theme));
+            p->setPen(panelColour(Tone::Panel));
             p->drawText(badge, Qt::AlignCenter, text);
         } else {
             font.setUnderline(index.column() >= WeakSpotsPage::See);
             p->setFont(font);
-            p->setPen(colour(Tone::Ink, theme));
+            p->setPen(panelColour(Tone::Ink));
             p->drawText(room, Qt::AlignVCenter | Qt::TextSingleLine,
                         option.fontMetrics.elidedText(text, Qt::ElideRight, room.width()));
         }
@@ -175,11 +171,6 @@ WeakSpotsPage::WeakSpotsPage(QWidget* parent)
 
 QString WeakSpotsPage::title() const {
     return state_.spots ? tr("Weak spots · %1").arg(state_.spots->ranked.size()) : tr("Weak spots");
-}
-
-void WeakSpotsPage::setTheme(Theme theme) {
-    rows_->theme = theme;
-    table_->viewport()->update();
 }
 
 void WeakSpotsPage::setState(const WhatIfState& state) {

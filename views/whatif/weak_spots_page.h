@@ -3,7 +3,6 @@
 #pragma once
 
 #include "views/canvas/part.h"
-#include "views/style/theme.h"
 #include "views/whatif/whatif_state.h"
 
 #include <QWidget>
@@ -26,7 +25,6 @@ public:
     explicit WeakSpotsPage(QWidget* parent);
 
     void setState(const WhatIfState& state);
-    void setTheme(Theme theme);
     QString title() const; // It gives "Weak spots · 23", for the tab.
 
 Q_SIGNALS:

@@ -1,6 +1,7 @@
 #include "views/whatif/whatif_panel.h"
 
 #include "views/canvas/words.h"
+#include "views/chrome/chrome.h"
 #include "views/style/as_is.h"
 #include "views/style/fonts.h"
 #include "views/style/trace_words.h"
@@ -27,36 +28,6 @@ constexpr int whatIfPanelWidth = 372;
 constexpr int tallWhatIfPanel = 800; // From this height on, the assumptions take two lines.
 constexpr int whatIfMargin = 16;
 constexpr int whatIfInset = 6; // What scrolls has so much of the margin inside its own rows.
-
-QString whatIfSheet(const FigureLook& look) {
-    QString sheet = QStringLiteral(R"(
-QLabel { color: @ink; font-size: @13px; }
-QLabel#title { font-size: @19px; font-weight: 700; }
-QLabel#head { font-size: @12px; font-weight: 700; }
-QLabel#scale, QLabel#note, QLabel#assumed { color: @soft; font-size: @12px; }
-QLabel#note { margin: 2px 3px; }
-QLabel#cardWords { font-size: @12px; }
-QLabel#differences { color: @soft; font-size: @12px; font-family: "JetBrains Mono"; }
-QFrame#card { background: @canvas; border: 1px solid @line; border-radius: 9px; margin: 4px 6px; }
-QFrame#card[helps="true"] { border-color: @good; }
-QFrame#card[helps="false"] { border-color: @bad; }
-QFrame#card QPushButton { font-size: @12px; padding: 4px 10px; }
-QFrame#rule { background: @line; border: 0; }
-QToolButton#segment { font-size: @12px; padding: 4px 8px; }
-QToolButton#underlined { font-size: @12px; }
-QPushButton { font-size: @13px; font-weight: 500; padding: 7px 10px; }
-QPushButton#report:enabled { background: @ink; color: @canvas; border-color: @ink; }
-)");
-    for (const int px : {12, 13, 19})
-        sheet.replace('@' + QString::number(px),
-                      QString::number(qRound(panelPixels(px * look.larger))));
-    for (const auto& [word, tone] :
-         {std::pair("@ink", Tone::Ink), std::pair("@soft", Tone::InkSoft),
-          std::pair("@canvas", Tone::Canvas), std::pair("@line", Tone::Line),
-          std::pair("@good", Tone::Running), std::pair("@bad", Tone::Failed)})
-        sheet.replace(QLatin1String(word), colour(tone, look.theme).name());
-    return sheet;
-}
 
 template <class Button>
 Button* whatIfButton(const char* name) {
@@ -94,7 +65,7 @@ std::size_t leadingChange(const whatif::Question& question) {
 } // namespace
 
 WhatIfPanel::WhatIfPanel(QWidget* parent) : QWidget(parent) {
-    setObjectName(QStringLiteral("side"));
+    setObjectName(QStringLiteral("whatIfPanel"));
     setAttribute(Qt::WA_StyledBackground);
     setSizePolicy(QSizePolicy::Fixed, QSizePolicy::Ignored);
     auto* all = new QVBoxLayout(this);
@@ -103,7 +74,7 @@ WhatIfPanel::WhatIfPanel(QWidget* parent) : QWidget(parent) {
     all->addLayout(makeHead());
     all->addWidget(makeMiddle(), 1);
     all->addLayout(makeFoot());
-    setLook(Theme::Light, false);
+    onStyleChange(this, [this] { restyle(); });
 }
 
 QBoxLayout* WhatIfPanel::makeHead() {
@@ -184,7 +155,7 @@ QWidget* WhatIfPanel::makeMiddle() {
 
 QBoxLayout* WhatIfPanel::makeFoot() {
     auto* rule = new QFrame;
-    rule->setObjectName(QStringLiteral("rule"));
+    rule->setObjectName(QStringLiteral("divider"));
     rule->setFixedHeight(1);
     for (QLabel** label : {&assumed_, &notModelled_}) {
         *label = whatIfLabel("assumed");
@@ -214,14 +185,10 @@ QBoxLayout* WhatIfPanel::makeFoot() {
     return foot;
 }
 
-void WhatIfPanel::setLook(Theme theme, bool presenting) {
-    look_ = {theme, presenting ? 1.25 : 1};
-    setStyleSheet(whatIfSheet(look_));
+void WhatIfPanel::restyle() {
     // Large letters must leave the board and the timeline their room on a small screen.
     const int widest = std::max(whatIfPanelWidth, screen()->availableGeometry().width() / 3);
-    setFixedWidth(std::min(look_.length(whatIfPanelWidth), widest));
-    choose_->setLook(look_);
-    chooseFit_->setLook(look_);
+    setFixedWidth(std::min(scaled(whatIfPanelWidth), widest));
     fillAll();
 }
 
@@ -231,7 +198,7 @@ void WhatIfPanel::changeEvent(QEvent* event) {
 }
 
 void WhatIfPanel::resizeEvent(QResizeEvent*) {
-    const bool tall = height() >= look_.length(tallWhatIfPanel);
+    const bool tall = height() >= scaled(tallWhatIfPanel);
     if (std::exchange(tall_, tall) != tall) fillFoot();
 }
 
@@ -303,7 +270,6 @@ void WhatIfPanel::fillQuestion() {
         further->setObjectName(QStringLiteral("furtherChange"));
         further->setWords(words);
         further->setAccessibleName(tr("Take out of the question: %1").arg(words));
-        further->setLook(look_);
         changes_->addWidget(further);
         connect(further, &QToolButton::clicked, this, [this, i] {
             whatif::Question rest = state_.question;
@@ -315,7 +281,7 @@ void WhatIfPanel::fillQuestion() {
 
 void WhatIfPanel::fillAnswer() {
     removeWidgetsOf(answer_);
-    auto* sheet = new AnswerSheet(state_, look_);
+    auto* sheet = new AnswerSheet(state_);
     answer_->addWidget(sheet);
     scroll_->verticalScrollBar()->setValue(0);
     connect(sheet, &AnswerSheet::whyWanted, this, &WhatIfPanel::whyWanted);
@@ -345,7 +311,7 @@ void WhatIfPanel::fillFit() {
     std::vector<std::pair<QString, whatif::Room>> rooms{{tr("Today"), fit->today}};
     if (fit->afterwards && state_.answer)
         rooms.emplace_back(sentenceText(state_.answer->condition), *fit->afterwards);
-    const QFontMetrics metrics(look_.font(12, regular));
+    const QFontMetrics metrics(panelFont(12));
     // A condition that would be cut says less than the one word.
     if (rooms.size() > 1 && metrics.horizontalAdvance(rooms.back().first) > width() / 3)
         rooms.back().first = tr("Afterwards");
@@ -359,8 +325,7 @@ void WhatIfPanel::fillFit() {
                                       .note = sentenceText(one.second.says),
                                       .tone = Tone::Bar,
                                       .share = double(one.second.fits) / double(most),
-                                      .column = names + 2},
-                                     look_);
+                                      .column = names + 2});
         row->setToolTip(
             paragraphAsIs(row->content().note + '\n' + AnswerSheet::tr("A click tells why.")));
         fits_->addWidget(row);
@@ -405,11 +370,11 @@ void WhatIfPanel::fillFoot() {
     const auto fill = [this](QLabel* label, const QString& head, const QStringList& all, int room) {
         label->setWordWrap(tall_);
         if (tall_) room = room * 7 / 4; // Two lines are seldom full.
-        room -= QFontMetrics(look_.font(12, QFont::Bold)).horizontalAdvance(head + ' ') + 4;
+        room -= QFontMetrics(panelFont(12, QFont::Bold)).horizontalAdvance(head + ' ') + 4;
         const QString line =
-            QFontMetrics(look_.font(12, regular)).elidedText(all.join(' '), Qt::ElideRight, room);
+            QFontMetrics(panelFont(12)).elidedText(all.join(' '), Qt::ElideRight, room);
         label->setText(QStringLiteral("<b style=\"color:%1\">%2</b> %3")
-                           .arg(colour(Tone::Ink, look_.theme).name(), head, line.toHtmlEscaped()));
+                           .arg(panelColour(Tone::Ink).name(), head, line.toHtmlEscaped()));
         label->setAccessibleName(head + ' ' + all.join(' '));
         label->setToolTip(paragraphAsIs(all.mid(0, 6).join('\n')));
     };

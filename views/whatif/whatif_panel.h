@@ -23,7 +23,6 @@ public:
 
     void setState(const WhatIfState& state);
     void setOrigin(std::shared_ptr<const document::Origin> origin);
-    void setLook(Theme theme, bool presenting);
     // Its height is the window's to give, whatever wraps in it.
     bool hasHeightForWidth() const override { return false; }
     void focusQuestion() { choose_->setFocus(Qt::TabFocusReason); }
@@ -53,6 +52,7 @@ private:
     QBoxLayout* makeHead();
     QWidget* makeMiddle();
     QBoxLayout* makeFoot();
+    void restyle();
     void fillAll();
     void fillQuestion();
     void fillAnswer();
@@ -68,7 +68,6 @@ private:
 
     WhatIfState state_;
     std::shared_ptr<const document::Origin> origin_;
-    FigureLook look_;
     bool tall_ = false;
     QLabel *title_, *fitHead_, *assumed_, *notModelled_;
     QToolButton *today_, *afterwards_, *close_, *showAll_;

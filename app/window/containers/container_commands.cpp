@@ -17,9 +17,6 @@ constexpr QKeyCombination shellKey = Qt::CTRL | Qt::Key_T;
 
 ContainerCommands::ContainerCommands(Workspace& workspace)
     : ActFeature(workspace), pages_(new ContainerPages(session(), workspace.dock)) {
-    const auto restyle = [this] { pages_->setTheme(workspace_.layout->theme()); };
-    restyle();
-    connect(workspace.layout, &WindowLayout::lookChanged, this, restyle);
     connect(workspace.files, &DocumentFiles::opened, pages_, &ContainerPages::closeAll);
     connect(pages_, &ContainerPages::refused, this, &ContainerCommands::refuse);
     connect(pages_, &ContainerPages::logWanted, this, [this](const views::Part& pod) {

@@ -22,7 +22,6 @@ public:
     void openLog(const views::Part& part);
 
     void closeAll();
-    void setTheme(views::Theme theme) { files_->setTheme(theme); }
     void retranslate();
 
 Q_SIGNALS:

@@ -56,10 +56,7 @@ GlossaryBox::GlossaryBox(const cluster::Picture& picture, QWidget* parent)
     words_->setHeaderHidden(true);
     words_->setRootIsDecorated(false);
     words_->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
-    words_->setStyleSheet(QStringLiteral(
-        "QTreeView { border: 0; border-bottom: 1px solid palette(mid); outline: 0; }"
-        "QTreeView::item { padding: 4px; border: 0; }"
-        "QTreeView::item:selected { background: palette(text); color: palette(base); }"));
+    words_->setObjectName(QStringLiteral("glossaryWords"));
     title_->setObjectName(QStringLiteral("sideTitle"));
     plain_->setObjectName(QStringLiteral("soft"));
     says_->setObjectName(QStringLiteral("says"));

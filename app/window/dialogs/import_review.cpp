@@ -178,14 +178,12 @@ void ImportReview::retranslate() {
 }
 
 QString ImportReview::page() const {
-    const bool dark = palette().color(QPalette::Window).lightness() < 128;
-    const views::Theme theme = dark ? views::Theme::Dark : views::Theme::Light;
-    const QString soft = views::colour(views::Tone::InkSoft, theme).name();
+    const QString soft = views::panelColour(views::Tone::InkSoft).name();
     QString html;
     const auto heading = [&](const QString& sign, views::Tone tone, const QString& text) {
         html += QStringLiteral("<p style=\"margin:12px 0 4px 0\"><span style=\"color:%1\">%2</span>"
                                "&nbsp; <b>%3</b></p>")
-                    .arg(views::colour(tone, theme).name(), sign, text.toHtmlEscaped());
+                    .arg(views::panelColour(tone).name(), sign, text.toHtmlEscaped());
     };
     const auto line = [&](const QString& text, const QString& below = {}) {
         html += QStringLiteral("<p style=\"margin:2px 0 2px 18px\">%1").arg(text);

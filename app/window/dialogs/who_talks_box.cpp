@@ -18,14 +18,13 @@ constexpr int mostRowsAtOnce = 12;
 constexpr int rowsAroundTheTable = 7; // The headings, the sentences and the button take so many.
 
 // A tint lets both themes' ground through. What no policy judges has none.
-QBrush tintOfVerdict(Says says, const QPalette& palette) {
+QBrush tintOfVerdict(Says says) {
     using views::Tone;
     if (says == Says::Free) return {};
-    const bool dark = palette.color(QPalette::Base).lightness() < 128;
     const Tone tone = says == Says::Allowed  ? Tone::Running
                       : says == Says::Partly ? Tone::Pending
                                              : Tone::Failed;
-    QColor tint = views::colour(tone, dark ? views::Theme::Dark : views::Theme::Light);
+    QColor tint = views::panelColour(tone);
     tint.setAlphaF(0.18F);
     return tint;
 }
@@ -96,7 +95,7 @@ void WhoTalksBox::setRules(const cluster::WhoTalks& rules) {
             case Says::Forbidden: sign = tr("no"); break;
             }
             auto* cell = new QTableWidgetItem(from == 0 && to == 0 ? QString() : sign);
-            cell->setBackground(tintOfVerdict(rule.says, palette()));
+            cell->setBackground(tintOfVerdict(rule.says));
             cell->setTextAlignment(Qt::AlignCenter);
             if (rule.says == Says::Forbidden || rule.says == Says::Partly) {
                 QFont bold = font();

@@ -13,15 +13,9 @@
 #include "views/style/system_keys.h"
 #include "views/timeline/timeline_bar.h"
 
-#include <QApplication>
 #include <QScreen>
 
 namespace maqueta::app {
-namespace {
-
-constexpr double panelsEnlarge = 4.0 / 3; // While presenting, 12 px become 16.
-
-} // namespace
 
 Appearance::Appearance(Workspace& workspace) : Feature(workspace) {
     for (QToolButton* opener : workspace.dock->openers()) workspace.timeline->addOpener(opener);
@@ -126,24 +120,11 @@ void Appearance::applyTheme() {
     DesktopTheme::request(presenting_ ? w.preferences->presentingTheme() : w.preferences->theme());
     const views::Theme theme =
         presenting_ ? w.preferences->presentingThemeNow() : w.preferences->themeNow();
-    qApp->setPalette(views::chromePalette(theme));
-    qApp->setStyleSheet(views::chromeStyleSheet(theme));
-    // With a style sheet, Qt gives menus and lists the system's fonts again.
-    qApp->setFont(views::panelFont(13));
-    for (QWidget* panel : {static_cast<QWidget*>(w.dock), static_cast<QWidget*>(w.inspector)})
-        panel->setStyleSheet(presenting_ ? views::chromeStyleSheet(theme, panelsEnlarge)
-                                         : QString());
+    views::applyPanelLook(theme, w.preferences->textSize() / 100.0, presenting_);
     w.canvas->setTheme(theme);
-    w.top->tabs()->setTheme(theme);
-    w.request->setTheme(theme);
-    w.caption->setTheme(theme);
-    focusRing_.setTheme(theme);
-    w.timeline->setTheme(theme);
     w.compare->setTheme(theme);
-    w.palette->setTheme(theme);
-    w.inspector->setTheme(theme);
-    w.dock->setTheme(theme);
-    w.layout->setLook(theme, presenting_);
+    w.top->fit();
+    w.layout->setPresenting(presenting_);
 }
 
 void Appearance::applyMotion() {
@@ -153,11 +134,8 @@ void Appearance::applyMotion() {
 }
 
 void Appearance::applyTextSize() {
-    const double scale = workspace_.preferences->textSize() / 100.0;
-    views::setPanelScale(scale);
-    workspace_.canvas->setTextScale(scale);
+    workspace_.canvas->setTextScale(workspace_.preferences->textSize() / 100.0);
     applyTheme();
-    workspace_.top->fit();
 }
 
 void Appearance::applyMemoryBudget() {
@@ -185,10 +163,7 @@ void Appearance::setPresenting(bool presenting) {
     presenting_ = presenting;
     w.canvas->setPresenting(presenting);
     w.top->setPresenting(presenting);
-    w.request->setPresenting(presenting);
     w.caption->setPresenting(presenting);
-    w.question->setPresenting(presenting);
-    w.timeline->setPresenting(presenting);
     if (presenting) {
         w.selection->closeDetails();
         w.dock->close();

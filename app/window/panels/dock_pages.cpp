@@ -104,13 +104,6 @@ void DockPages::changeEvent(QEvent* event) {
     views::Dock::changeEvent(event);
 }
 
-void DockPages::setTheme(views::Theme theme) {
-    editor_->setTheme(theme);
-    charts_->setTheme(theme);
-    events_->setTheme(theme);
-    lesson_->setTheme(theme);
-}
-
 void DockPages::setMoment(const Moment& moment) {
     const QWidget* page = openPage();
     if (page == editor_) {

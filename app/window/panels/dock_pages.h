@@ -27,7 +27,6 @@ public:
     void showPage(Page page) { open(widgetOf(page)); }
     void togglePage(Page page);
     void setSelection(const views::Part& part) { selected_ = part; }
-    void setTheme(views::Theme theme);
     // Shows it on the open page alone: the others are filled when they are opened.
     void setMoment(const Moment& moment);
 

@@ -192,8 +192,7 @@ bool WindowLayout::showsSidePanel() const {
     return !std::ranges::all_of(sidePanels_, &QWidget::isHidden, &SidePanel::panel);
 }
 
-void WindowLayout::setLook(views::Theme theme, bool presenting) {
-    theme_ = theme;
+void WindowLayout::setPresenting(bool presenting) {
     presenting_ = presenting;
     views_.palette->setHidden(presenting);
     Q_EMIT lookChanged();

@@ -44,8 +44,7 @@ public:
     bool showsSidePanel() const;
     QList<QWidget*> panels() const; // In the order in which F6 goes through them.
 
-    void setLook(views::Theme theme, bool presenting);
-    views::Theme theme() const { return theme_; }
+    void setPresenting(bool presenting);
     bool isPresenting() const { return presenting_; }
     bool dockWantedBeside() const;
     void setDockBeside(bool beside);
@@ -83,7 +82,6 @@ private:
     QList<SidePanel> sidePanels_; // The one that was shown last comes first.
     QList<QWidget*> bottomPanels_, bars_, pages_;
     const QWidget* lowPage_ = nullptr;
-    views::Theme theme_ = views::Theme::Light;
     bool presenting_ = false;
 };
 

@@ -43,12 +43,6 @@ WhatIfConnections::WhatIfConnections(Workspace& workspace)
     page_->hide();
     key_->setAutoRepeat(false);
     workspace.window->addAction(key_);
-    const auto restyle = [this] {
-        panel_->setLook(workspace_.layout->theme(), workspace_.layout->isPresenting());
-        page_->setTheme(workspace_.layout->theme());
-    };
-    restyle();
-    connect(workspace.layout, &WindowLayout::lookChanged, this, restyle);
     // The window has chosen its own subject for the document by then.
     connect(workspace.files, &DocumentFiles::opened, this, &WhatIfConnections::showOpened,
             Qt::QueuedConnection);

@@ -157,16 +157,6 @@ void SubjectTabs::setSubject(cluster::Subject subject) {
     setCurrentIndex(int(subject));
 }
 
-void SubjectTabs::setTheme(Theme theme) {
-    theme_ = theme;
-    update();
-}
-
-void SubjectTabs::setPresenting(bool presenting) {
-    enlarged_ = presenting ? 1.25 : 1;
-    retranslate(); // QTabBar measures its tabs again for a new text.
-}
-
 QString SubjectTabs::tipOf(int index) const {
     const QString keys = withSystemKeys(QStringLiteral("%1, Alt+%1").arg(index + 1));
     QStringList lines{QStringLiteral("%1: %2 (%3)").arg(tabText(index), tabToolTip(index), keys)};
@@ -193,30 +183,29 @@ bool SubjectTabs::event(QEvent* event) {
 }
 
 QSize SubjectTabs::tabSizeHint(int index) const {
-    const int words =
-        QFontMetrics(panelFont(13 * enlarged_, semiBold)).horizontalAdvance(tabText(index));
-    return {std::max(words + 28, int(96 * enlarged_)), scaled(int(36 * enlarged_))};
+    const int words = QFontMetrics(panelFont(13, semiBold)).horizontalAdvance(tabText(index));
+    return {std::max(words + 28, scaled(96)), scaled(36)};
 }
 
 void SubjectTabs::paintEvent(QPaintEvent*) {
     QPainter p(this);
     p.setRenderHint(QPainter::Antialiasing);
     p.setPen(Qt::NoPen);
-    p.setBrush(colour(Tone::Hover, theme_));
+    p.setBrush(panelColour(Tone::Hover));
     p.drawRoundedRect(rect(), 9, 9);
     for (int i = 0; i < count(); ++i) {
         const Line& line = lines_.at(std::size_t(i));
         const bool front = i == currentIndex(), tells = line.news && !front;
         const QRectF box = QRectF(tabRect(i)).adjusted(2.5, 2.5, -2.5, -2.5);
-        p.setPen(colour(hasFocus() ? Tone::Leader : Tone::Border, theme_));
-        p.setBrush(colour(Tone::Panel, theme_));
+        p.setPen(panelColour(hasFocus() ? Tone::Leader : Tone::Border));
+        p.setBrush(panelColour(Tone::Panel));
         if (front) p.drawRoundedRect(box, 7, 7);
-        p.setFont(panelFont(13 * enlarged_, front ? semiBold : medium));
-        p.setPen(colour(front ? Tone::Ink : Tone::InkSoft, theme_));
+        p.setFont(panelFont(13, front ? semiBold : medium));
+        p.setPen(panelColour(front ? Tone::Ink : Tone::InkSoft));
         p.drawText(box, tabText(i), Qt::AlignHCenter | (tells ? Qt::AlignTop : Qt::AlignVCenter));
         if (!tells) continue;
-        p.setFont(panelFont(12 * enlarged_));
-        p.setPen(colour(Tone::Ink, theme_));
+        p.setFont(panelFont(12));
+        p.setPen(panelColour(Tone::Ink));
         QString says = line.says;
         for (const QString& shorter : line.brief)
             if (p.fontMetrics().horizontalAdvance(says) > box.width()) says = shorter;

@@ -3,7 +3,6 @@
 #pragma once
 
 #include "views/canvas/frame.h"
-#include "views/style/theme.h"
 
 #include <QTabBar>
 
@@ -26,8 +25,6 @@ public:
     explicit SubjectTabs(QWidget* parent = nullptr);
     void setFrame(const Frame& frame);
     void setSubject(cluster::Subject subject);
-    void setTheme(Theme theme);
-    void setPresenting(bool presenting);
 
 Q_SIGNALS:
     void chosen(maqueta::cluster::Subject subject);
@@ -44,8 +41,6 @@ private:
 
     std::shared_ptr<const cluster::Picture> picture_;
     std::array<Line, 4> lines_;
-    Theme theme_ = Theme::Light;
-    double enlarged_ = 1;
 };
 
 } // namespace maqueta::views

@@ -20,8 +20,6 @@ FleetTool::FleetTool(CanvasView& canvas)
     button_->setCursor(Qt::ArrowCursor);
     button_->setAttribute(Qt::WA_NoMousePropagation);
     button_->setPopupMode(QToolButton::InstantPopup);
-    button_->setStyleSheet(QStringLiteral("QToolButton { padding: 2px 4px; } "
-                                          "QToolButton::menu-indicator { image: none; }"));
     auto* menu = new QMenu(button_);
     connect(menu, &QMenu::aboutToShow, this, [this, menu] { fillLabels(*menu); });
     button_->setMenu(menu);

@@ -1,7 +1,5 @@
-// The editors are made of these small controls, and the form's style sheet gives them their look.
+// The editors are made of these small controls, and the style sheet gives them their look.
 #pragma once
-
-#include "views/style/theme.h"
 
 #include <QLabel>
 
@@ -11,8 +9,6 @@ class QMenu;
 class QToolButton;
 
 namespace maqueta::views::form {
-
-QString formStyleSheet(Theme theme);
 
 // It shows plain text on one line, and gives way when room is short.
 class ElidedLabel : public QLabel {
@@ -27,9 +23,7 @@ protected:
 // `look` selects a rule of the style sheet.
 QLabel* wrappedLabel(const QString& words, const char* look, QWidget* parent);
 QToolButton* formButton(const QString& words, const char* look, QWidget* parent);
-// Sets a property that the style sheet reads.
-void mark(QWidget* widget, const char* property, bool on);
-QPixmap kindPixmap(std::string_view kind, int side, Theme theme);
+QPixmap kindPixmap(std::string_view kind, int side);
 
 // The menu deletes itself when it closes. One without entries says so.
 QMenu* menuBelow(QWidget* widget);

@@ -1,5 +1,6 @@
 #include "views/editor/form/field_editor.h"
 
+#include "views/chrome/chrome.h"
 #include "views/editor/form/chips_editor.h"
 #include "views/editor/form/controls.h"
 #include "views/editor/form/form.h"
@@ -92,7 +93,7 @@ void FieldEditor::present(const Json& scope, const std::string& at) {
     if (!pointer_.empty()) input_->setObjectName(QString::fromStdString(pointer_));
     const Json& value = valueAt(scope, field_.path);
     const bool ownValue = !outer_ && !field_.path.empty();
-    mark(body_, "previewed", ownValue && form_.previews(field_.path));
+    setStyleFlag(body_, "previewed", ownValue && form_.previews(field_.path));
     if (outer_ || ownValue) value_ = value;
     writable_ = canWriteAt(scope, field_.path);
     redisplay();
@@ -138,7 +139,7 @@ void FieldEditor::enter(const Json& entered) {
 }
 
 void FieldEditor::blame(const QString& words) {
-    mark(body_, "wrong", true);
+    setStyleFlag(body_, "wrong", true);
     if (words.isEmpty()) return;
     FieldEditor* top = outermost();
     if (!top->message_) {
@@ -156,7 +157,7 @@ void FieldEditor::forgive() {
     QList<FieldEditor*> all = findChildren<FieldEditor*>();
     all << this;
     for (FieldEditor* each : all) {
-        mark(each->body_, "wrong", false);
+        setStyleFlag(each->body_, "wrong", false);
         each->input_->setAccessibleDescription(each->field_.help);
     }
     if (!message_) return;

@@ -2,6 +2,7 @@
 
 #include "cluster/acts/edit_summary.h"
 #include "views/canvas/object_ids.h"
+#include "views/chrome/chrome.h"
 #include "views/editor/fields/forms.h"
 #include "views/editor/form/container_choice.h"
 #include "views/editor/form/controls.h"
@@ -78,6 +79,7 @@ Form::Form(QWidget* parent)
     , stack_(new QStackedWidget(this))
     , containers_(new ContainerChoice(context_, this))
     , help_(new ElidedLabel({}, this)) {
+    setObjectName(QStringLiteral("form"));
     setFocusPolicy(Qt::ClickFocus); // A click beside a field leaves it.
     refusal_->setObjectName(QStringLiteral("refusal"));
     help_->setObjectName(QStringLiteral("help"));
@@ -106,7 +108,7 @@ Form::Form(QWidget* parent)
             });
     connect(qApp, &QApplication::focusChanged, help_,
             [this](QWidget*, QWidget* now) { showHelp(now); });
-    setTheme(theme_);
+    onStyleChange(this, [this] { restyle(); });
 }
 
 Form::~Form() {
@@ -151,15 +153,13 @@ bool Form::previews(const std::string& path) const {
     return !after.is_null() && valueAt(after, path) != valueAt(stored_, path);
 }
 
-void Form::setTheme(Theme theme) {
-    theme_ = theme;
+void Form::restyle() {
     leave();
-    setStyleSheet(formStyleSheet(theme));
     rebuild();
 }
 
 void Form::changeEvent(QEvent* event) {
-    if (event->type() == QEvent::LanguageChange) setTheme(theme_);
+    if (event->type() == QEvent::LanguageChange) restyle();
     QWidget::changeEvent(event);
 }
 

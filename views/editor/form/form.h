@@ -4,7 +4,6 @@
 
 #include "views/editor/edit_answer.h"
 #include "views/editor/fields/field.h"
-#include "views/style/theme.h"
 
 #include <QPointer>
 #include <QWidget>
@@ -33,7 +32,6 @@ public:
                     std::shared_ptr<const application::Graph> graph);
     void setSchedulers(const QStringList& names) { context_.schedulers = names; }
     void setPreview(const cluster::EditObjects& act);
-    void setTheme(Theme theme);
     // Takes the answer to the oldest editWanted() that has had none.
     void showAnswer(const EditAnswer& answer);
 
@@ -46,7 +44,6 @@ public:
 
     // The editors use these.
     const Context& context() const { return context_; }
-    Theme theme() const { return theme_; }
     bool isPresenting() const { return presenting_; }
     // Returns whether the preview changes the value at this path.
     bool previews(const std::string& path) const;
@@ -75,6 +72,7 @@ private:
 
     const Json& expected() const;
     void leave();
+    void restyle();
     void rebuild();
     QWidget* buildPage(const Page& page);
     void present();
@@ -88,7 +86,6 @@ private:
 
     Context context_;
     Json stored_; // The cluster has this manifest.
-    Theme theme_ = Theme::Light;
     bool presenting_ = false;
     std::vector<Page> pages_;
     int page_ = 0;

@@ -127,7 +127,7 @@ QWidget* LinksEditor::makeLink(const Link& link) {
     box->setProperty("look", "box");
     box->setProperty("previewed", link.previewed);
     QToolButton* name = formButton(' ' + link.name, "name", box);
-    name->setIcon(kindPixmap(link.to.kind, scaled(16), form().theme()));
+    name->setIcon(kindPixmap(link.to.kind, scaled(16)));
     name->setToolButtonStyle(Qt::ToolButtonTextBesideIcon);
     name->setMinimumWidth(1);
     name->setAccessibleName(field().label + ": " + link.name + ", " + link.remark);
@@ -174,7 +174,7 @@ void LinksEditor::offerTargets() {
     const ObjectId id = form().context().id;
     QMenu* menu = menuBelow(add_);
     const auto offer = [&](const std::string& kind, const QString& name, const auto& wireFor) {
-        const QIcon icon(kindPixmap(kind, scaled(16), form().theme()));
+        const QIcon icon(kindPixmap(kind, scaled(16)));
         const application::Wire plain = wireFor(Use::Environment);
         const auto add = [&](const application::Wire& wire, const QString& how) {
             if (!wire) return;

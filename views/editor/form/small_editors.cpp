@@ -75,7 +75,7 @@ void FactsView::display(const Json&) {
     QString html;
     for (const auto& [name, value] : form().context().facts)
         html += QStringLiteral("<tr><td style=\"color:%1\">%2&nbsp;&nbsp;</td><td>%3</td></tr>")
-                    .arg(colour(Tone::InkSoft, form().theme()).name(), name.toHtmlEscaped(),
+                    .arg(panelColour(Tone::InkSoft).name(), name.toHtmlEscaped(),
                          value.toHtmlEscaped());
     label()->setVisible(!html.isEmpty());
     table_->setVisible(!html.isEmpty());

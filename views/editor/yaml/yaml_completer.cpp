@@ -18,7 +18,7 @@ YamlCompleter::YamlCompleter(YamlTextEdit& edit)
     setPopup(list_);
     setCompletionMode(UnfilteredPopupCompletion);
     setMaxVisibleItems(8);
-    list_->setStyleSheet(QStringLiteral("QTreeView { border: 1px solid palette(mid); }"));
+    list_->setObjectName(QStringLiteral("completions"));
     list_->setHeaderHidden(true);
     list_->setRootIsDecorated(false);
     list_->setEditTriggers(QAbstractItemView::NoEditTriggers);

@@ -5,7 +5,6 @@
 #include "views/editor/yaml/yaml_text.h"
 #include "views/editor/yaml/yaml_text_edit.h"
 #include "views/editor/yaml/yaml_tokens.h"
-#include "views/style/colours.h"
 
 #include <QAccessible>
 #include <QBoxLayout>
@@ -71,7 +70,7 @@ YamlEditor::YamlEditor(QWidget* parent)
     message_->setContentsMargins(12, 4, 12, 4);
     edit_->setMinimumHeight(40);
     auto* line = new QFrame(this);
-    line->setObjectName(QStringLiteral("yamlLine"));
+    line->setObjectName(QStringLiteral("divider"));
     line->setFixedHeight(1);
 
     auto* head = new QHBoxLayout;
@@ -88,6 +87,7 @@ YamlEditor::YamlEditor(QWidget* parent)
     column->addWidget(line);
     column->addWidget(edit_, 1);
     column->addWidget(message_);
+    setObjectName(QStringLiteral("yamlEditor"));
     setFocusProxy(edit_);
     setTabOrder(edit_, apply_);
     setTabOrder(apply_, discard_);
@@ -98,7 +98,6 @@ YamlEditor::YamlEditor(QWidget* parent)
     connect(edit_, &YamlTextEdit::applyWanted, this, &YamlEditor::apply);
     connect(apply_, &QToolButton::clicked, this, &YamlEditor::apply);
     connect(discard_, &QToolButton::clicked, this, &YamlEditor::discard);
-    setTheme(Theme::Light);
     retranslate();
     showObject(false);
 }
@@ -118,15 +117,6 @@ void YamlEditor::retranslate() {
 void YamlEditor::changeEvent(QEvent* event) {
     if (event->type() == QEvent::LanguageChange) retranslate();
     QWidget::changeEvent(event);
-}
-
-void YamlEditor::setTheme(Theme theme) {
-    edit_->setTheme(theme);
-    setStyleSheet(QStringLiteral("QFrame#yamlLine { background: %1; }"
-                                 "QToolButton { padding: 4px 10px; }"
-                                 "QToolButton#applyYaml { background: %2; color: %3; }")
-                      .arg(colour(Tone::Line, theme).name(), colour(Tone::Ink, theme).name(),
-                           colour(Tone::Canvas, theme).name()));
 }
 
 QString YamlEditor::text() const {

@@ -6,7 +6,6 @@
 #include "application/object_id.h"
 #include "views/editor/edit_answer.h"
 #include "views/editor/yaml/yaml_draft.h"
-#include "views/style/theme.h"
 
 #include <QTimer>
 #include <QWidget>
@@ -36,7 +35,6 @@ public:
     void setPreview(std::shared_ptr<const base::Json> after);
     // Takes the answer to the oldest editWanted() that has had none.
     void showAnswer(const EditAnswer& answer);
-    void setTheme(Theme theme);
 
     QString text() const;
     bool isTyped() const { return drafts_.contains(id_); }

@@ -1,8 +1,10 @@
 #include "views/editor/yaml/yaml_text_edit.h"
 
+#include "views/chrome/chrome.h"
 #include "views/editor/yaml/yaml_completer.h"
 #include "views/editor/yaml/yaml_text.h"
 #include "views/editor/yaml/yaml_tokens.h"
+#include "views/style/colours.h"
 
 #include <QMimeData>
 #include <QPainter>
@@ -20,23 +22,17 @@ YamlTextEdit::YamlTextEdit(QWidget* parent)
     , completer_(new YamlCompleter(*this)) {
     setObjectName(QStringLiteral("yamlText"));
     setLineWrapMode(NoWrap);
-    setTheme(Theme::Light);
+    onStyleChange(this, [this] {
+        const QScopedValueRollback quiet(replacing_, true);
+        colours_ = YamlColours(panelTheme());
+        highlighter_->setColours(colours_);
+    });
     gutter_->installEventFilter(this);
     connect(this, &QPlainTextEdit::updateRequest, gutter_, qOverload<>(&QWidget::update));
     connect(this, &QPlainTextEdit::blockCountChanged, this, &YamlTextEdit::placeGutter);
     connect(this, &QPlainTextEdit::textChanged, this, [this] {
         if (!replacing_) Q_EMIT typed();
     });
-}
-
-void YamlTextEdit::setTheme(Theme theme) {
-    const QScopedValueRollback quiet(replacing_, true);
-    colours_ = YamlColours(theme);
-    setStyleSheet(QStringLiteral("QPlainTextEdit { font-family: \"JetBrains Mono\"; border: 0; "
-                                 "background: %1; color: %2; selection-background-color: %3; "
-                                 "selection-color: %1; }")
-                      .arg(colours_.ground.name(), colours_.text.name(), colours_.key.name()));
-    highlighter_->setColours(colours_);
 }
 
 QString YamlTextEdit::text() const {

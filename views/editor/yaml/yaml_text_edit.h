@@ -20,7 +20,6 @@ class YamlTextEdit : public QPlainTextEdit {
 public:
     explicit YamlTextEdit(QWidget* parent = nullptr);
 
-    void setTheme(Theme theme);
     // Unlike toPlainText(), it keeps a no-break space, of which the parser has to warn.
     QString text() const;
     // Replaces what differs, and keeps the caret and the scroll. It does not count as typing, and

@@ -1,7 +1,7 @@
 #include "views/lessons/browser/course_browser.h"
 
+#include "views/chrome/chrome.h"
 #include "views/style/as_is.h"
-#include "views/style/colours.h"
 #include "views/style/fonts.h"
 
 #include <QApplication>
@@ -53,7 +53,7 @@ CourseBrowser::CourseBrowser(QWidget* parent)
     , reset_(new QToolButton(this))
     , forget_(new QToolButton(this))
     , keys_(plainCourseLabel("courseSmall", this)) {
-    setObjectName(QStringLiteral("page"));
+    setObjectName(QStringLiteral("coursePage"));
     setAttribute(Qt::WA_StyledBackground);
     reset_->setObjectName(QStringLiteral("resetCourse"));
     forget_->setObjectName(QStringLiteral("forgetCourse"));
@@ -111,6 +111,7 @@ CourseBrowser::CourseBrowser(QWidget* parent)
     connect(close_, &QPushButton::clicked, this, &CourseBrowser::closeWanted);
     connect(reset_, &QToolButton::clicked, this, &CourseBrowser::resetWanted);
     connect(forget_, &QToolButton::clicked, this, &CourseBrowser::forgetWanted);
+    onStyleChange(this, [this] { shareRoom(); });
 }
 
 void CourseBrowser::setState(const CourseState& state) {
@@ -163,27 +164,6 @@ void CourseBrowser::showChosen() {
     const QSignalBlocker quiet(chapters_);
     chapters_->setCurrentRow(entries_->chosenChapter());
     details_->setEntry(entries_->chosen());
-}
-
-void CourseBrowser::setTheme(Theme theme) {
-    const auto px = [](double size) { return QString::number(qRound(panelPixels(size))); };
-    const auto tone = [theme](Tone which) { return colour(which, theme).name(); };
-    setStyleSheet(
-        QStringLiteral("#courseTitle { font-size: %1px; font-weight: 600; }"
-                       "#courseSubtitle { font-size: %2px; color: %4; }"
-                       "#courseText { font-size: %2px; }"
-                       "#courseSmall, QToolButton { font-size: %3px; }"
-                       "#courseSmall { color: %4; }"
-                       "#courseHead { border-bottom: 1px solid %5; }"
-                       "#courseNotice { background: %6; border-radius: 7px; padding: 8px 12px; }"
-                       "#startEntry:enabled { background: %7; color: %8; border-color: %7;"
-                       "    font-weight: 600; padding: 8px 14px; }"
-                       "#markEntry { border-color: transparent; }")
-            .arg(px(19), px(14), px(12), tone(Tone::InkSoft), tone(Tone::Line), tone(Tone::Hover),
-                 tone(Tone::Ink), tone(Tone::Canvas)));
-    chapters_->setTheme(theme);
-    entries_->setTheme(theme);
-    shareRoom();
 }
 
 // What gives way is elsewhere, too: the chapters among the entries, and two buttons in the menu.

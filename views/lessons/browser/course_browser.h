@@ -17,7 +17,6 @@ public:
 
     // It has to be set again in another language.
     void setState(const CourseState& state);
-    void setTheme(Theme theme);
     // It chooses what comes next, and gives the entries the focus.
     void begin();
     // The page covers the strip of captions, so it has a line for what that would say.

@@ -55,7 +55,7 @@ public:
     }
     void paint(QPainter* painter, const QStyleOptionViewItem& option,
                const QModelIndex& index) const override {
-        const Look look{.theme = list_->theme_};
+        const Look look{.theme = panelTheme()};
         Drawing d(*painter, look);
         painter->save();
         painter->setRenderHint(QPainter::Antialiasing);
@@ -79,11 +79,6 @@ DrawnList::DrawnList(QWidget* parent) : QListWidget(parent) {
     setVerticalScrollMode(ScrollPerPixel);
     verticalScrollBar()->setSingleStep(20);
     viewport()->setAttribute(Qt::WA_Hover);
-}
-
-void DrawnList::setTheme(Theme theme) {
-    theme_ = theme;
-    doItemsLayout(); // The size of texts comes with the theme.
 }
 
 void ChapterList::setChapters(const QVector<CourseChapter>& chapters) {

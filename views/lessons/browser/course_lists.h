@@ -3,7 +3,6 @@
 #pragma once
 
 #include "views/lessons/browser/course_state.h"
-#include "views/style/theme.h"
 
 #include <QListWidget>
 
@@ -15,9 +14,6 @@ class Drawing;
 class DrawnList : public QListWidget {
     Q_OBJECT
 
-public:
-    void setTheme(Theme theme);
-
 protected:
     explicit DrawnList(QWidget* parent);
     virtual int heightOf(int row) const = 0;
@@ -25,7 +21,6 @@ protected:
 
 private:
     class Painter;
-    Theme theme_ = Theme::Light;
 };
 
 class ChapterList final : public DrawnList {

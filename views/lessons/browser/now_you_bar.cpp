@@ -2,7 +2,6 @@
 
 #include "views/lessons/browser/entry_details.h"
 #include "views/style/as_is.h"
-#include "views/style/colours.h"
 #include "views/style/fonts.h"
 
 #include <QHBoxLayout>
@@ -48,16 +47,6 @@ void NowYouBar::setWords(const QString& nowYou, const QString& next) {
     next_->setHidden(next.isEmpty());
     close_->setAccessibleName(tr("Close"));
     setAccessibleName(heading_->text() + ' ' + nowYou);
-}
-
-void NowYouBar::setLook(Theme theme, bool presenting) {
-    const auto tone = [theme](Tone which) { return colour(which, theme).name(); };
-    setStyleSheet(QStringLiteral("#nowYou { background: %1; border-top: 1px solid %2; }"
-                                 "QLabel, QToolButton { font-size: %3px; color: %4; }"
-                                 "#nextInCourse { background: %4; color: %5; }")
-                      .arg(tone(Tone::Hover), tone(Tone::Line),
-                           QString::number(qRound(panelPixels(presenting ? 19 : 14))),
-                           tone(Tone::Ink), tone(Tone::Canvas)));
 }
 
 // The window shares its height by this, and the lines depend on the width that the bar has.

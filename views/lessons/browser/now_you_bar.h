@@ -2,8 +2,6 @@
 // while the person tries, because the captions go on above it.
 #pragma once
 
-#include "views/style/theme.h"
-
 #include <QLabel>
 #include <QToolButton>
 
@@ -17,7 +15,6 @@ public:
 
     // `next` is a title. Each of the two may be empty.
     void setWords(const QString& nowYou, const QString& next);
-    void setLook(Theme theme, bool presenting);
     QSize sizeHint() const override;
 
 Q_SIGNALS:

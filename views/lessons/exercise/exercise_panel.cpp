@@ -1,5 +1,6 @@
 #include "views/lessons/exercise/exercise_panel.h"
 
+#include "views/chrome/chrome.h"
 #include "views/lessons/exercise/goal_row.h"
 #include "views/style/as_is.h"
 #include "views/style/drawing.h"
@@ -10,7 +11,6 @@
 #include <QPushButton>
 #include <QScreen>
 #include <QScrollArea>
-#include <QStyle>
 
 namespace maqueta::views {
 namespace {
@@ -44,43 +44,10 @@ QHBoxLayout* exerciseLine(std::initializer_list<QWidget*> widgets, int stretched
     return line;
 }
 
-QString exerciseSheet(Theme theme, double larger, int indent) {
-    QString sheet = QStringLiteral(R"(
-QLabel { color: @ink; font-size: @14px; }
-QLabel#about, QLabel#count, QLabel#note, QLabel#tools { color: @soft; font-size: @12px; }
-QLabel#handedIn { font-size: @13px; }
-QLabel#earlier { color: @soft; font-size: @13px; }
-QLabel#title { font-size: @19px; font-weight: 700; }
-QLabel#head { font-size: @13px; font-weight: 700; }
-QFrame#outcome { background: @canvas; border: 2px solid @line; border-radius: 9px; }
-QFrame#outcome[solved="true"] { border-color: @good; }
-QFrame#hints { background: @canvas; border: 1px solid @line; border-radius: 9px; }
-QPushButton { font-size: @13px; font-weight: 500; padding: 7px 12px; }
-QPushButton:focus { border-color: @lead; }
-QPushButton#handIn { background: @ink; color: @canvas; border-color: @ink; }
-QPushButton#handIn:focus { border: 2px solid @lead; padding: 6px 11px; }
-QPushButton#nextHint, QPushButton#failedCopy, QPushButton#goBack { background: transparent;
-    border: 1px solid transparent; border-radius: 4px; padding: 1px 0; font-weight: 400;
-    text-decoration: underline; }
-QPushButton#failedCopy, QPushButton#goBack { margin: 0 0 4px @indentpx; }
-QPushButton#nextHint:focus, QPushButton#failedCopy:focus, QPushButton#goBack:focus {
-    border-color: @lead; }
-)");
-    sheet.replace(QLatin1String("@indent"), QString::number(indent - 1));
-    for (const int px : {12, 13, 14, 19})
-        sheet.replace('@' + QString::number(px), QString::number(qRound(panelPixels(px * larger))));
-    for (const auto& [word, tone] :
-         {std::pair("@ink", Tone::Ink), std::pair("@soft", Tone::InkSoft),
-          std::pair("@canvas", Tone::Canvas), std::pair("@line", Tone::Line),
-          std::pair("@lead", Tone::Leader), std::pair("@good", Tone::Running)})
-        sheet.replace(QLatin1String(word), colour(tone, theme).name());
-    return sheet;
-}
-
 } // namespace
 
 ExercisePanel::ExercisePanel(QWidget* parent) : QWidget(parent), scroll_(new QScrollArea(this)) {
-    setObjectName(QStringLiteral("side"));
+    setObjectName(QStringLiteral("exercisePanel"));
     setAttribute(Qt::WA_StyledBackground);
     auto* content = new QWidget;
     auto* column = new QVBoxLayout(content);
@@ -125,7 +92,7 @@ ExercisePanel::ExercisePanel(QWidget* parent) : QWidget(parent), scroll_(new QSc
     all->addLayout(buttons_);
     connect(again_, &QPushButton::clicked, this, &ExercisePanel::startAgainWanted);
     connect(handIn_, &QPushButton::clicked, this, &ExercisePanel::handInWanted);
-    setLook(Theme::Light, false);
+    onStyleChange(this, [this] { restyle(); });
 }
 
 void ExercisePanel::addRows(QBoxLayout* into, QVector<Row>& rows, std::size_t count, bool rules) {
@@ -146,7 +113,7 @@ QWidget* ExercisePanel::makeOutcome() {
     box->setObjectName(QStringLiteral("outcome"));
     auto* column = new QVBoxLayout(box);
     column->setContentsMargins(8, 8, 8, 8);
-    column->addWidget(verdict_ = new GoalRow(box));
+    column->addWidget(verdict_ = new GoalRow(box, 1.15));
     verdict_->setObjectName(QStringLiteral("verdict"));
     verdict_->setFocusPolicy(Qt::NoFocus);
     verdict_->unsetCursor();
@@ -208,23 +175,18 @@ void ExercisePanel::setChosen(int index) {
         scroll_->ensureWidgetVisible((rule < 0 ? goals_[index] : rules_[rule]).row, 0, 0);
 }
 
-void ExercisePanel::setLook(Theme theme, bool presenting) {
-    const double larger = presenting ? 1.25 : 1;
-    metGoals_->setLook(theme, larger);
-    verdict_->setLook(theme, larger * 1.15);
-    for (const Row& one : goals_ + rules_) one.row->setLook(theme, larger);
-    setStyleSheet(exerciseSheet(theme, larger, metGoals_->indent()));
+void ExercisePanel::restyle() {
     // Large letters must leave the board and the timeline their room on a small screen.
     const int widest = std::max(exercisePanelWidth, screen()->availableGeometry().width() * 3 / 10);
-    setFixedWidth(std::min(qRound(scaled(exercisePanelWidth) * larger), widest));
-    const int side = qRound(scaled(18) * larger);
+    setFixedWidth(std::min(scaled(exercisePanelWidth), widest));
+    const int side = scaled(18);
     QPixmap bulb(QSize(side, side) * devicePixelRatioF());
     bulb.setDevicePixelRatio(devicePixelRatioF());
     bulb.fill(Qt::transparent);
     {
         QPainter p(&bulb);
         p.setRenderHint(QPainter::Antialiasing);
-        const Look look{.theme = theme};
+        const Look look{.theme = panelTheme()};
         Drawing d(p, look);
         drawPanelGlyph(d, QPointF(side, side) / 2, PanelGlyph::Bulb, side / 20.0);
     }
@@ -306,11 +268,7 @@ void ExercisePanel::fillTools() {
 void ExercisePanel::fillOutcome() {
     const bool solved = state_.solved();
     outcome_->setHidden(state_.goals.isEmpty() || state_.met() < state_.goals.size());
-    if (outcome_->property("solved") != solved) {
-        outcome_->setProperty("solved", solved);
-        outcome_->style()->unpolish(outcome_);
-        outcome_->style()->polish(outcome_);
-    }
+    setStyleFlag(outcome_, "solved", solved);
     verdict_->setContent(
         {.text = solved ? tr("Solved") : tr("Not solved"),
          .now = solved ? tr("All goals are met.") : tr("The goals are met, but a rule was broken."),
@@ -336,8 +294,7 @@ void ExercisePanel::fillHandedIn() {
     if (differs)
         said += ' ' + tr("That is not what you see now. Hand in again if this should count.");
     handedInNote_->setText(said);
-    const QString weight = differs ? QStringLiteral("font-weight: 600;") : QString();
-    if (handedInNote_->styleSheet() != weight) handedInNote_->setStyleSheet(weight);
+    setStyleFlag(handedInNote_, "differs", differs);
 }
 
 void ExercisePanel::fillGoals() {

@@ -3,7 +3,6 @@
 #pragma once
 
 #include "views/lessons/exercise/exercise_state.h"
-#include "views/style/theme.h"
 
 #include <QWidget>
 
@@ -39,7 +38,6 @@ public:
     void setHandedIn(const std::optional<HandedIn>& handedIn);
     // The goals count from 0, and the rules follow them. With -1 the first open goal stands out.
     void setChosen(int index);
-    void setLook(Theme theme, bool presenting);
     GivenWay givenWay() const { return givenWay_; }
 
 Q_SIGNALS:
@@ -63,6 +61,7 @@ private:
     void addRows(QBoxLayout* into, QVector<Row>& rows, std::size_t count, bool rules);
     QWidget* makeOutcome();
     QWidget* makeHints();
+    void restyle();
     void fit();
     void fill();
     void fillTools();

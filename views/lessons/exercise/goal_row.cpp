@@ -57,7 +57,7 @@ void drawPanelGlyph(Drawing& d, QPointF centre, PanelGlyph glyph, double scale) 
     d.strokeAt(centre, path, d(Tone::Ink), 1.6, scale);
 }
 
-GoalRow::GoalRow(QWidget* parent) : QAbstractButton(parent) {
+GoalRow::GoalRow(QWidget* parent, double larger) : QAbstractButton(parent), larger_(larger) {
     QSizePolicy policy(QSizePolicy::Ignored, QSizePolicy::Preferred);
     policy.setHeightForWidth(true);
     setSizePolicy(policy);
@@ -70,13 +70,6 @@ void GoalRow::setContent(const Content& content) {
     const int before = heightForWidth(width());
     content_ = content;
     if (heightForWidth(width()) != before) updateGeometry();
-    update();
-}
-
-void GoalRow::setLook(Theme theme, double larger) {
-    theme_ = theme;
-    larger_ = larger;
-    updateGeometry();
     update();
 }
 
@@ -108,7 +101,7 @@ int GoalRow::heightForWidth(int width) const {
 void GoalRow::paintEvent(QPaintEvent*) {
     QPainter p(this);
     p.setRenderHint(QPainter::Antialiasing);
-    const Look look{.theme = theme_};
+    const Look look{.theme = panelTheme()};
     Drawing d(p, look);
     const QRectF box = QRectF(rect()).adjusted(0.75, 0.75, -0.75, -0.75);
     if (content_.chosen) d.box(box, 9, d(Tone::Hover));

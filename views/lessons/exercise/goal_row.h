@@ -2,7 +2,6 @@
 #pragma once
 
 #include "views/lessons/goal_marks.h"
-#include "views/style/theme.h"
 
 #include <QAbstractButton>
 
@@ -25,13 +24,10 @@ public:
         friend bool operator==(const Content&, const Content&) = default;
     };
 
-    explicit GoalRow(QWidget* parent);
+    explicit GoalRow(QWidget* parent, double larger = 1);
 
     void setContent(const Content& content);
     const Content& content() const { return content_; }
-    // `larger` is 1, or more on a projector.
-    void setLook(Theme theme, double larger);
-    int indent() const; // The words begin so far from the left edge.
 
     int heightForWidth(int width) const override;
     QSize sizeHint() const override { return {200, heightForWidth(width())}; }
@@ -48,10 +44,10 @@ private:
     // Returns the sentence and the second line.
     std::pair<Lines, Lines> linesIn(int width) const;
     double unit() const;
+    int indent() const; // The words begin so far from the left edge.
 
     Content content_;
-    Theme theme_ = Theme::Light;
-    double larger_ = 1;
+    double larger_;
 };
 
 } // namespace maqueta::views

@@ -67,8 +67,8 @@ void DraftGoalRow::setFacts(const Facts& facts, lessons::Language language) {
 void DraftGoalRow::paintSign(QPainter& p, const QRectF& box) const {
     if (facts_.number == 0)
         return paintPinSign(p, PinSign::Turn, box.center(), box.width() * 0.8,
-                            paletteColour(Tone::Ink));
-    const Look look{.theme = paletteTheme(), .letters = boxScale()};
+                            panelColour(Tone::Ink));
+    const Look look{.theme = panelTheme(), .letters = boxScale()};
     Drawing d(p, look);
     drawGoalSign(d, box.center(), box.width() / 2 - 1.5,
                  {facts_.offered ? GoalSign::Shape::Open : GoalSign::Shape::Solid, facts_.number});
@@ -79,7 +79,7 @@ void DraftGoalRow::paintEvent(QPaintEvent*) {
     QPainter p(this);
     p.setRenderHint(QPainter::Antialiasing);
     p.setPen(Qt::NoPen);
-    p.setBrush(paletteColour(Tone::Hover));
+    p.setBrush(panelColour(Tone::Hover));
     p.drawRoundedRect(rect(), 9, 9);
 }
 

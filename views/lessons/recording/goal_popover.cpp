@@ -30,13 +30,13 @@ public:
         const bool on = option.state.testFlag(QStyle::State_Selected);
         p->setRenderHint(QPainter::Antialiasing);
         p->setPen(Qt::NoPen);
-        p->setBrush(paletteColour(on ? Tone::Ink : Tone::Panel));
+        p->setBrush(panelColour(on ? Tone::Ink : Tone::Panel));
         p->drawRoundedRect(option.rect, 7, 7);
         QRect room = option.rect.adjusted(10, 0, -10, 0);
         const auto write = [&](const QString& text, const QFont& font, Tone tone, int most,
                                Qt::Alignment side) {
             p->setFont(font);
-            p->setPen(paletteColour(on ? Tone::Canvas : tone));
+            p->setPen(panelColour(on ? Tone::Canvas : tone));
             const QString cut = p->fontMetrics().elidedText(text, Qt::ElideRight, most);
             p->drawText(room, int(Qt::AlignVCenter | side), cut);
             room.setRight(room.right() - p->fontMetrics().horizontalAdvance(cut) - 12);

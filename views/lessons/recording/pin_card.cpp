@@ -41,7 +41,7 @@ PinCard::PinCard(PinSign sign, QWidget* parent)
             [this] { Q_EMIT footClicked(link_->mapToGlobal(QPoint())); });
 
     const auto paint = [sign](QPainter& p, const QRectF& box) {
-        paintPinSign(p, sign, box.center(), box.width(), paletteColour(Tone::Ink));
+        paintPinSign(p, sign, box.center(), box.width(), panelColour(Tone::Ink));
     };
     auto* head = new QHBoxLayout;
     head->setSpacing(5);
@@ -125,7 +125,7 @@ void PinCard::setFacts(const PinFacts& facts, lessons::Language language, bool c
             rows +=
                 QStringLiteral("<tr><td style=\"font-family:'JetBrains Mono'; color:%1\">"
                                "%2&nbsp;</td><td>%3</td></tr>")
-                    .arg(paletteColour(Tone::InkSoft).name(), act.clock, act.text.toHtmlEscaped());
+                    .arg(panelColour(Tone::InkSoft).name(), act.clock, act.text.toHtmlEscaped());
         says_->setText(rows.isEmpty()
                            ? QStringLiteral("<span style=\"font-weight:600\">%1</span> %2")
                                  .arg(html(facts.bold), html(facts.rest))
@@ -201,10 +201,10 @@ void PinCard::paintEvent(QPaintEvent*) {
     p.setRenderHint(QPainter::Antialiasing);
     const bool troubled = !facts_.trouble.isEmpty();
     const double pen = chosen_ || troubled || hasFocus() ? 2 : 1;
-    p.setPen(QPen(paletteColour(hasFocus() ? Tone::Leader
-                                : chosen_  ? Tone::Ink
-                                : troubled ? Tone::Failed
-                                           : Tone::Border),
+    p.setPen(QPen(panelColour(hasFocus() ? Tone::Leader
+                              : chosen_  ? Tone::Ink
+                              : troubled ? Tone::Failed
+                                         : Tone::Border),
                   pen, troubled ? Qt::DashLine : Qt::SolidLine));
     p.drawRoundedRect(QRectF(rect()).adjusted(pen / 2, pen / 2, -pen / 2, -pen / 2), 11, 11);
 }

@@ -205,16 +205,16 @@ void PinLane::paintStretches(QPainter& p) const {
         const double needed = QFontMetricsF(panelFont(12, semiBold)).horizontalAdvance(bold);
         if (dragged_ || needed > room.width()) return;
         p.setFont(panelFont(12, semiBold));
-        p.setPen(paletteColour(Tone::Ink));
+        p.setPen(panelColour(Tone::Ink));
         p.drawText(room, Qt::AlignVCenter, bold);
         room.setLeft(room.left() + needed + 8);
         p.setFont(panelFont(12));
-        p.setPen(paletteColour(Tone::InkSoft));
+        p.setPen(panelColour(Tone::InkSoft));
         if (p.fontMetrics().horizontalAdvance(rest) <= room.width())
             p.drawText(room, Qt::AlignVCenter, rest);
     };
     p.setPen(Qt::NoPen);
-    p.setBrush(paletteColour(Tone::Road));
+    p.setBrush(panelColour(Tone::Road));
     if (begin != pins_.end()) {
         p.drawRoundedRect(watched, 8, 8);
         name(watched, tr("The class watches"),
@@ -224,7 +224,7 @@ void PinLane::paintStretches(QPainter& p) const {
     name({all.topLeft(), begin != pins_.end() ? watched.bottomLeft() : watched.bottomRight()},
          tr("The preparation"), tr("Students do not see it."));
     if (split) {
-        QPen dashed(paletteColour(Tone::Border), 1.2);
+        QPen dashed(panelColour(Tone::Border), 1.2);
         dashed.setDashPattern({4, 3.3});
         p.setPen(dashed);
         p.setBrush(Qt::NoBrush);
@@ -234,7 +234,7 @@ void PinLane::paintStretches(QPainter& p) const {
     }
     if (!dragged_) return;
     p.setFont(panelFont(12, semiBold));
-    p.setPen(paletteColour(Tone::Ink));
+    p.setPen(panelColour(Tone::Ink));
     const QString says = p.fontMetrics().elidedText(dragged_->says, Qt::ElideRight, width() - 48);
     const double wide = p.fontMetrics().horizontalAdvance(says);
     const double left =
@@ -250,10 +250,10 @@ void PinLane::paintGroup(QPainter& p, const Group& group) const {
     });
     const QPointF centre(group.x, trackY());
     const double radius = scaled(act ? 10 : pinRadius);
-    p.setPen(QPen(paletteColour(act ? Tone::InkSoft : Tone::Ink), 1.4));
-    p.setBrush(paletteColour(filled ? Tone::Ink : Tone::Panel));
+    p.setPen(QPen(panelColour(act ? Tone::InkSoft : Tone::Ink), 1.4));
+    p.setBrush(panelColour(filled ? Tone::Ink : Tone::Panel));
     p.drawEllipse(centre, radius, radius);
-    const QColor ink = paletteColour(filled ? Tone::Canvas : Tone::Ink);
+    const QColor ink = panelColour(filled ? Tone::Canvas : Tone::Ink);
     if (group.pins.size() == 1) return paintPinSign(p, sign, centre, radius * 1.25, ink);
     p.setPen(ink);
     p.setFont(panelFont(12, semiBold));
@@ -266,7 +266,7 @@ void PinLane::paintEvent(QPaintEvent*) {
     p.setRenderHint(QPainter::Antialiasing);
     paintStretches(p);
     const double y = trackY();
-    p.setPen(QPen(paletteColour(Tone::Border), 3, Qt::SolidLine, Qt::RoundCap));
+    p.setPen(QPen(panelColour(Tone::Border), 3, Qt::SolidLine, Qt::RoundCap));
     p.drawLine(QPointF(18, y), QPointF(width() - 22, y));
     p.setPen(Qt::NoPen);
     double last = 0;
@@ -275,11 +275,11 @@ void PinLane::paintEvent(QPaintEvent*) {
         if (mark.movie > time_.shown || (x - last < 3 && !isNotable(mark.style))) continue;
         last = x;
         const double radius = isNotable(mark.style) ? 3.6 : 2.3;
-        p.setBrush(paletteColour(mark.style.tone));
+        p.setBrush(panelColour(mark.style.tone));
         p.drawEllipse(QPointF(x, y), radius, radius);
     }
     const double cursor = xOf(time_.movieMs);
-    p.setPen(QPen(paletteColour(Tone::Leader), 2.5, Qt::SolidLine, Qt::RoundCap));
+    p.setPen(QPen(panelColour(Tone::Leader), 2.5, Qt::SolidLine, Qt::RoundCap));
     p.drawLine(QPointF(cursor, y - scaled(17)), QPointF(cursor, y + scaled(17)));
     for (const Group& group : groups()) paintGroup(p, group);
 }

@@ -5,7 +5,6 @@
 #include "views/style/glyphs.h"
 #include "views/style/texts.h"
 
-#include <QApplication>
 #include <QHBoxLayout>
 #include <QPainter>
 
@@ -55,10 +54,6 @@ QPainterPath pinGlyph(PinSign sign) {
 }
 
 } // namespace
-
-Theme paletteTheme() {
-    return QApplication::palette().window().color().lightness() < 128 ? Theme::Dark : Theme::Light;
-}
 
 lessons::Language windowLanguage() {
     return inLanguage({"en", "es"}) == QLatin1String("es") ? lessons::Language::Spanish
@@ -151,10 +146,10 @@ void AddPinButton::paintEvent(QPaintEvent*) {
     p.setRenderHint(QPainter::Antialiasing);
     if (underMouse()) {
         p.setPen(Qt::NoPen);
-        p.setBrush(paletteColour(Tone::Hover));
+        p.setBrush(panelColour(Tone::Hover));
         p.drawRoundedRect(rect(), 6, 6);
     }
-    const QColor ink = paletteColour(Tone::Ink);
+    const QColor ink = panelColour(Tone::Ink);
     paintPinSign(p, sign_, QPointF(scaled(13), height() / 2.0), scaled(17), ink);
     p.setPen(ink);
     p.setFont(panelFont(13));
@@ -162,9 +157,9 @@ void AddPinButton::paintEvent(QPaintEvent*) {
     const double side = scaled(17);
     const QRectF key(width() - side - 3.5, (height() - side) / 2, side, side);
     p.setBrush(Qt::NoBrush);
-    p.setPen(paletteColour(Tone::Border));
+    p.setPen(panelColour(Tone::Border));
     p.drawRoundedRect(key, 4, 4);
-    p.setPen(paletteColour(Tone::InkSoft));
+    p.setPen(panelColour(Tone::InkSoft));
     p.setFont(panelMono(12));
     p.drawText(key, Qt::AlignCenter, QKeySequence(pinSignKey(sign_)).toString());
 }
@@ -195,7 +190,7 @@ void RecordingSign::paintEvent(QPaintEvent* event) {
     QPainter p(this);
     p.setRenderHint(QPainter::Antialiasing);
     p.setPen(Qt::NoPen);
-    p.setBrush(paletteColour(Tone::Failed));
+    p.setBrush(panelColour(Tone::Failed));
     p.drawEllipse(QPointF(17, height() / 2.0), 5, 5);
 }
 

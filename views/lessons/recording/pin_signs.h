@@ -13,12 +13,6 @@ namespace maqueta::views {
 
 enum class PinSign : quint8 { Begin, Sentence, Question, Turn, Acts, Goals, Hint };
 
-// The widgets of a recording take their colours from the theme that the window's palette has.
-Theme paletteTheme();
-inline QColor paletteColour(Tone tone) {
-    return colour(tone, paletteTheme());
-}
-
 lessons::Language windowLanguage();
 
 QString pinSignName(PinSign sign);

@@ -24,7 +24,7 @@ protected:
     void paintEvent(QPaintEvent*) override {
         QPainter p(this);
         p.setRenderHint(QPainter::Antialiasing);
-        const Look look{.theme = paletteTheme()};
+        const Look look{.theme = panelTheme()};
         Drawing d(p, look);
         const QPointF centre = QRectF(rect()).center();
         if (isChecked()) return drawGoalSign(d, centre, scaled(8), {GoalSign::Shape::Met});

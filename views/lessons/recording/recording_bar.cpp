@@ -155,8 +155,7 @@ void RecordingBar::place() {
     const int wires = std::clamp(room_ - lane - cards - cardGap, leastWireRoom,
                                  oneLine ? leastWireRoom : mostWireRoom);
     setFixedHeight(lane + wires + cards + cardGap);
-    transport_->setTheme(paletteTheme());
-    transport_->setShape(lane - 8, false);
+    transport_->setShape(lane - 8);
     transport_->setGeometry(0, 8, transport_->width(), lane - 8);
     lane_->setGeometry(transport_->width(), 0, width() - transport_->width(), lane);
 
@@ -237,8 +236,8 @@ void RecordingBar::changeEvent(QEvent* event) {
 // Wires that run the same way get heights at which they do not cross.
 void RecordingBar::paintEvent(QPaintEvent*) {
     QPainter p(this);
-    p.fillRect(rect(), paletteColour(Tone::Panel));
-    p.setPen(paletteColour(Tone::Line));
+    p.fillRect(rect(), panelColour(Tone::Panel));
+    p.setPen(panelColour(Tone::Line));
     p.drawLine(0, 0, width(), 0);
     p.setRenderHint(QPainter::Antialiasing);
     const double top = lane_->height() + 2, room = scroll_->y() - top - 2;
@@ -251,8 +250,8 @@ void RecordingBar::paintEvent(QPaintEvent*) {
         const QPointF from = *pin + lane_->pos();
         const double order = (double(i) + 0.5) / double(cards_.size());
         p.strokePath(pinWire(from, top + room * (to.x() < from.x() ? order : 1 - order), to),
-                     one->isChosen() ? QPen(paletteColour(Tone::Ink), 2)
-                                     : QPen(paletteColour(Tone::RoadLine), 1.2));
+                     one->isChosen() ? QPen(panelColour(Tone::Ink), 2)
+                                     : QPen(panelColour(Tone::RoadLine), 1.2));
     }
 }
 

@@ -36,9 +36,9 @@ QWidget* findingLine(const lessons::Finding& finding, QWidget* parent) {
     using Level = lessons::Finding::Level;
     const auto paint = [level = finding.level](QPainter& p, const QRectF& box) {
         p.translate(box.center());
-        QPen pen(paletteColour(level == Level::Passed ? Tone::Running
-                               : level == Level::Note ? Tone::Pending
-                                                      : Tone::Failed),
+        QPen pen(panelColour(level == Level::Passed ? Tone::Running
+                             : level == Level::Note ? Tone::Pending
+                                                    : Tone::Failed),
                  1.8);
         if (level == Level::Note) pen.setDashPattern({0.4, 2});
         p.setPen(pen);

@@ -2,6 +2,7 @@
 #include "lessons/values.h"
 
 #include "lessons/results/class_results.h"
+#include "views/chrome/chrome.h"
 #include "views/lessons/lesson_words.h"
 #include "views/style/as_is.h"
 #include "views/style/drawing.h"
@@ -69,6 +70,7 @@ DeedList::DeedList(QWidget* parent) : QListWidget(parent) {
     };
     connect(this, &QListWidget::itemSelectionChanged, this, [=, this] { go(currentRow()); });
     connect(this, &QListWidget::clicked, this, [go](const QModelIndex& at) { go(at.row()); });
+    onStyleChange(this, [this] { setMinimumHeight(2 * rowHeight()); });
 }
 
 DeedList::Line DeedList::lineOf(const lessons::Deed& deed, const lessons::Lesson& lesson,
@@ -148,12 +150,6 @@ void DeedList::setNow(sim::Time now) {
         setCurrentRow(reached);
 }
 
-void DeedList::setLook(const ResultsLook& look) {
-    look_ = look;
-    setMinimumHeight(2 * rowHeight());
-    doItemsLayout();
-}
-
 void DeedList::keyPressEvent(QKeyEvent* event) {
     if (event->key() == Qt::Key_Space || event->key() == Qt::Key_Left ||
         event->key() == Qt::Key_Right)
@@ -163,30 +159,29 @@ void DeedList::keyPressEvent(QKeyEvent* event) {
 
 void DeedList::paintDeed(QPainter& p, const QRect& box, int at) const {
     const Line& line = lines_[std::size_t(at)];
-    const Look look{.theme = look_.theme};
+    const Look look{.theme = panelTheme()};
     Drawing d(p, look);
     p.setRenderHint(QPainter::Antialiasing);
     const bool on = item(at)->isSelected();
     if (on) d.box(box, 7, look(Tone::Hover));
-    QRect rest = box.adjusted(look_.px(6), 0, -look_.px(6), 0);
+    QRect rest = box.adjusted(scaled(6), 0, -scaled(6), 0);
     const double y = QRectF(box).center().y();
-    rest.setLeft(
-        rest.left() + look_.px(30) +
-        look_.drawLine(p, rest, deedClock(line.at), panelMono(12 * look_.larger), Tone::InkSoft));
-    d.strokeAt(QPointF(rest.left() - look_.px(15), y), deedGlyph(line.kind), look(Tone::Ink), 1.5,
-               look_.px(20) / 20.0);
-    const QFont font = look_.font(13, on ? semiBold : regular);
+    rest.setLeft(rest.left() + scaled(30) +
+                 drawTextLine(p, rest, deedClock(line.at), panelMono(12), Tone::InkSoft));
+    d.strokeAt(QPointF(rest.left() - scaled(15), y), deedGlyph(line.kind), look(Tone::Ink), 1.5,
+               scaled(20) / 20.0);
+    const QFont font = panelFont(13, on ? semiBold : regular);
     int wanted = QFontMetrics(font).horizontalAdvance(line.what);
     for (const Outcome& outcome : line.outcomes)
-        wanted += QFontMetrics(look_.font(12)).horizontalAdvance(outcome.text) + look_.px(29);
+        wanted += QFontMetrics(panelFont(12)).horizontalAdvance(outcome.text) + scaled(29);
     const auto said = wanted > rest.width() ? &Outcome::brief : &Outcome::text;
     for (auto outcome = line.outcomes.rbegin(); outcome != line.outcomes.rend(); ++outcome) {
         const int width =
-            look_.drawLine(p, rest, (*outcome).*said, look_.font(12), Tone::Ink, Qt::AlignRight);
-        look_.drawVerdict(p, QPointF(rest.right() - width - look_.px(13), y), outcome->verdict);
-        rest.setRight(rest.right() - width - look_.px(29));
+            drawTextLine(p, rest, (*outcome).*said, panelFont(12), Tone::Ink, Qt::AlignRight);
+        drawVerdict(p, QPointF(rest.right() - width - scaled(13), y), outcome->verdict);
+        rest.setRight(rest.right() - width - scaled(29));
     }
-    look_.drawLine(p, rest, line.what, font);
+    drawTextLine(p, rest, line.what, font);
 }
 
 } // namespace maqueta::views

@@ -16,9 +16,8 @@ public:
 
     void setGrade(const lessons::Lesson& lesson, const lessons::Grade& grade);
     void setNow(sim::Time now);
-    void setLook(const ResultsLook& look);
     void paintDeed(QPainter& painter, const QRect& box, int row) const;
-    int rowHeight() const { return look_.px(30); }
+    int rowHeight() const { return scaled(30); }
 
 Q_SIGNALS:
     void momentWanted(maqueta::sim::Time at);
@@ -42,7 +41,6 @@ private:
                        const lessons::Grade& grade);
 
     std::vector<Line> lines_;
-    ResultsLook look_;
     sim::Time begin_;
     bool following_ = false; // The replay moves the mark, and nobody has asked for that deed.
 };

@@ -1,5 +1,6 @@
 #include "views/lessons/results/hand_in_panel.h"
 
+#include "views/chrome/chrome.h"
 #include "views/lessons/results/results_words.h"
 
 #include <QBoxLayout>
@@ -81,6 +82,7 @@ HandInPanel::HandInPanel(QWidget* replay, QWidget* parent)
     connect(close_, &QToolButton::clicked, this, &HandInPanel::closeWanted);
     connect(compare_, &QPushButton::toggled, this, &HandInPanel::retranslate);
     retranslate();
+    onStyleChange(this, [this] { fit(); });
 }
 
 void HandInPanel::showGrade(const QString& name, const lessons::Lesson& lesson,
@@ -111,11 +113,6 @@ void HandInPanel::setNow(sim::Time now) {
     now_ = now;
     clock_->setText(QString::fromStdString(sim::clockText(now, 1)));
     deeds_->setNow(now);
-}
-
-void HandInPanel::setLook(const ResultsLook& look) {
-    deeds_->setLook(look);
-    fit();
 }
 
 void HandInPanel::setClosable(bool closable) {

@@ -20,7 +20,6 @@ public:
     // These words stand in the place of a replay.
     void showWords(const QString& title, const QString& words);
     void setNow(sim::Time now);
-    void setLook(const ResultsLook& look);
     void setClosable(bool closable);
     QPushButton* compareButton() const { return compare_; }
     QPushButton* firstErrorButton() const { return firstError_; } // The replay gives it its place.

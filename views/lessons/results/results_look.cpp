@@ -9,12 +9,12 @@
 
 namespace maqueta::views {
 
-void ResultsLook::drawVerdict(QPainter& painter, QPointF centre, Verdict verdict) const {
+void drawVerdict(QPainter& painter, QPointF centre, Verdict verdict) {
     painter.save();
     painter.setRenderHint(QPainter::Antialiasing);
     painter.translate(centre);
-    painter.scale(px(20) / 20.0, px(20) / 20.0);
-    const Look look{.theme = theme};
+    painter.scale(scaled(20) / 20.0, scaled(20) / 20.0);
+    const Look look{.theme = panelTheme()};
     Drawing d(painter, look);
     switch (verdict) {
     case Verdict::Met: d.stroke(tickGlyph(5.5), look(Tone::Running), 2.4); break;
@@ -28,12 +28,12 @@ void ResultsLook::drawVerdict(QPainter& painter, QPointF centre, Verdict verdict
     painter.restore();
 }
 
-int ResultsLook::drawLine(QPainter& painter, const QRect& box, const QString& text,
-                          const QFont& letters, Tone tone, Qt::Alignment align) const {
+int drawTextLine(QPainter& painter, const QRect& box, const QString& text, const QFont& letters,
+                 Tone tone, Qt::Alignment align) {
     const QFontMetrics metrics(letters);
     const QString shown = metrics.elidedText(text.simplified(), Qt::ElideRight, box.width() + 1);
     painter.setFont(letters);
-    painter.setPen((*this)(tone));
+    painter.setPen(panelColour(tone));
     painter.drawText(box, int(align | Qt::AlignVCenter) | Qt::TextDontClip, shown);
     return metrics.horizontalAdvance(shown);
 }

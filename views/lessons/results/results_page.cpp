@@ -15,7 +15,6 @@
 namespace maqueta::views {
 namespace {
 
-constexpr double resultsEnlarge = 1.25; // While presenting, 13 px become 16.
 constexpr int resultsMargin = 20;
 
 QBoxLayout* resultsRow(std::initializer_list<QWidget*> widgets, QWidget* owner = nullptr) {
@@ -24,24 +23,6 @@ QBoxLayout* resultsRow(std::initializer_list<QWidget*> widgets, QWidget* owner =
     row->setSpacing(8);
     for (QWidget* widget : widgets) widget ? row->addWidget(widget) : row->addStretch(1);
     return row;
-}
-
-QString resultsStyleSheet(const ResultsLook& look) {
-    return (look.larger > 1 ? chromeStyleSheet(look.theme, look.larger) : QString()) +
-           QStringLiteral(R"(
-QLabel#resultsTitle, QLabel#sideTitle { font-size: %1px; font-weight: 600; }
-QLabel#replayClock { font-family: "JetBrains Mono"; }
-QTableView#results { padding: 0; }
-QPushButton#firstError { padding: 6px 9px; }
-QPushButton:checked, QPushButton#openOnBoard { background: %3; color: %4; border-color: %3; }
-QWidget#resultsFoot { border-top: 1px solid %5; }
-QLabel#small, QToolButton#small { font-size: %2px; color: %6; }
-QToolButton#small { padding: 2px 6px; }
-QToolButton#link { font-size: %2px; color: %3; padding: 2px 6px; text-decoration: underline; })")
-               .arg(look.font(18).pixelSize())
-               .arg(look.font(12).pixelSize())
-               .arg(look(Tone::Ink).name(), look(Tone::Canvas).name(), look(Tone::Line).name(),
-                    look(Tone::InkSoft).name());
 }
 
 } // namespace
@@ -62,10 +43,14 @@ ResultsPage::ResultsPage(QWidget* replay, QWidget* parent)
     compose();
     connectParts();
     retranslate();
+    onStyleChange(this, [this] {
+        showLegend();
+        place();
+    });
 }
 
 void ResultsPage::compose() {
-    setObjectName(QStringLiteral("page"));
+    setObjectName(QStringLiteral("resultsPage"));
     setAttribute(Qt::WA_StyledBackground);
     hide_->setObjectName(QStringLiteral("hideNames"));
     hide_->setCheckable(true);
@@ -79,7 +64,6 @@ void ResultsPage::compose() {
     head_->addLayout(resultsRow({hide_, add_, csv_}));
 
     notice_->setObjectName(QStringLiteral("shellNotice"));
-    notice_->setStyleSheet(QStringLiteral("QWidget#shellNotice { margin: 0; }"));
     noticeText_ = new QLabel(notice_);
     noticeText_->setObjectName(QStringLiteral("resultsNotice"));
     noticeText_->setTextFormat(Qt::PlainText);
@@ -182,18 +166,10 @@ void ResultsPage::connectParts() {
     });
 }
 
-void ResultsPage::setLook(Theme theme, bool presenting) {
-    if (std::exchange(presenting_, presenting) != presenting) {
-        if (presenting) hiddenBefore_ = hide_->isChecked();
-        hide_->setChecked(presenting || hiddenBefore_);
-    }
-    look_ = {theme, presenting ? resultsEnlarge : 1};
-    setStyleSheet(resultsStyleSheet(look_));
-    table_->setLook(look_);
-    panel_->setLook(look_);
-    for (TroubleCard* card : cards_) card->setLook(look_);
-    showLegend();
-    place();
+void ResultsPage::setPresenting(bool presenting) {
+    if (std::exchange(presenting_, presenting) == presenting) return;
+    if (presenting) hiddenBefore_ = hide_->isChecked();
+    hide_->setChecked(presenting || hiddenBefore_);
 }
 
 void ResultsPage::setNotice(const Notice& notice) {
@@ -286,7 +262,7 @@ void ResultsPage::showTotals() {
     if (lesson && order.sortedBy() != ResultsOrder::byNeed)
         sorted = tr("Sorted by: %1")
                      .arg(fontMetrics().elidedText(results_->titleOf(order.sortedBy()),
-                                                   Qt::ElideRight, look_.px(220)));
+                                                   Qt::ElideRight, scaled(220)));
     if (order.filter()) sorted = tr("%1 of %2 are shown.").arg(order.rowCount()).arg(all);
     order_->setText(menuAsIs(sorted) + QStringLiteral(" ▾"));
     place();
@@ -297,12 +273,12 @@ void ResultsPage::showLegend() {
                                                             {Verdict::NotMet, tr("not met")},
                                                             {Verdict::Broken, tr("broken")}}};
     for (std::size_t i = 0; i < signs.size(); ++i) {
-        const int side = look_.px(20);
+        const int side = scaled(20);
         QPixmap sign(QSize(side, side) * devicePixelRatio());
         sign.setDevicePixelRatio(devicePixelRatio());
         sign.fill(Qt::transparent);
         QPainter p(&sign);
-        look_.drawVerdict(p, QPointF(side, side) / 2, signs[i].first);
+        drawVerdict(p, QPointF(side, side) / 2, signs[i].first);
         p.end();
         signs_[i]->setPixmap(sign);
         signNames_[i]->setText(signs[i].second);
@@ -333,7 +309,7 @@ void ResultsPage::retranslate() {
 
 void ResultsPage::place() {
     const int foot = foot_->sizeHint().height(), high = height() - foot;
-    const int side = std::min(width(), std::clamp(width() * 5 / 16, look_.px(452), look_.px(520)));
+    const int side = std::min(width(), std::clamp(width() * 5 / 16, scaled(452), scaled(520)));
     const bool any = results_->lesson() != nullptr;
     overlay_ = width() - side < table_->leastWidth() + 2 * resultsMargin;
     main_->setGeometry(0, 0, overlay_ || !any ? width() : width() - side, high);
@@ -341,12 +317,12 @@ void ResultsPage::place() {
     panel_->setClosable(overlay_);
     panel_->setVisible(any && (!overlay_ || revealed_));
     foot_->setGeometry(0, high, width(), foot);
-    keys_->setVisible(any && width() >= look_.px(1300));
+    keys_->setVisible(any && width() >= scaled(1300));
     int buttons = 0;
     for (const QWidget* button : {board_, hide_, add_, csv_}) buttons += button->sizeHint().width();
     const int room = main_->width() - buttons - 2 * resultsMargin - 48;
     const int title = title_->sizeHint().width(), totals = totals_->sizeHint().width();
-    const bool twoRows = room < look_.px(260), stacked = !twoRows && title + totals > room;
+    const bool twoRows = room < scaled(260), stacked = !twoRows && title + totals > room;
     head_->setDirection(twoRows ? QBoxLayout::TopToBottom : QBoxLayout::LeftToRight);
     titles_->setDirection(stacked ? QBoxLayout::TopToBottom : QBoxLayout::LeftToRight);
     titles_->setSpacing(stacked ? 0 : 8);

@@ -27,7 +27,7 @@ public:
 
     ResultsModel& results() const { return *results_; }
     HandInPanel& panel() const { return *panel_; }
-    void setLook(Theme theme, bool presenting);
+    void setPresenting(bool presenting); // It hides the names.
     void setNotice(const Notice& notice);
     // The foot says where the hand-ins and the exercise came from.
     void setSources(const QString& handIns, const QString& exercise);
@@ -86,7 +86,6 @@ private:
     std::optional<lessons::Grade> solution_;
     std::shared_ptr<const document::Document> shownRun_;
     QString shownTitle_;
-    ResultsLook look_;
     int chosen_ = -1;
     bool presenting_ = false;
     bool hiddenBefore_ = false; // The names were hidden before presenting began.

@@ -1,5 +1,6 @@
 #include "views/lessons/results/results_table.h"
 
+#include "views/chrome/chrome.h"
 #include "views/style/as_is.h"
 #include "views/style/drawing.h"
 
@@ -92,12 +93,10 @@ ResultsTable::ResultsTable(ResultsModel* results, QWidget* parent)
     connect(this, &QAbstractItemView::doubleClicked, this, [this](const QModelIndex& cell) {
         if (results_->column(cell.column()).kind != ColumnKind::Play) Q_EMIT openWanted();
     });
-}
-
-void ResultsTable::setLook(const ResultsLook& look) {
-    look_ = look;
-    verticalHeader()->setDefaultSectionSize(look_.px(34));
-    fitColumns();
+    onStyleChange(this, [this] {
+        verticalHeader()->setDefaultSectionSize(scaled(34));
+        fitColumns();
+    });
 }
 
 int ResultsTable::chosen() const {
@@ -114,7 +113,7 @@ void ResultsTable::sortBy(int column, bool descending) {
 
 void ResultsTable::fillOrders(QMenu& menu) {
     const auto offer = [&](int column, const QString& text) {
-        const QString cut = menu.fontMetrics().elidedText(text, Qt::ElideRight, look_.px(420));
+        const QString cut = menu.fontMetrics().elidedText(text, Qt::ElideRight, scaled(420));
         QAction* entry = menu.addAction(menuAsIs(cut), this, [this, column] {
             sortBy(column, column == order_->sortedBy() && !order_->descending());
         });
@@ -130,7 +129,7 @@ int ResultsTable::leastWidth() const {
     int units = leastNameColumn + playColumn + 16;
     for (int column = 0; column < results_->columnCount(); ++column)
         if (results_->column(column).hasVerdicts()) units += numberColumn;
-    return look_.px(units);
+    return scaled(units);
 }
 
 void ResultsTable::fitColumns() {
@@ -138,8 +137,8 @@ void ResultsTable::fitColumns() {
     if (count == 0) return;
     const int play = count - 1, run = count - 2, minutes = count - 3, hints = count - 4;
     const int verdicts = hints - 1;
-    const QFontMetrics letters(look_.font(12, semiBold));
-    std::vector<int> widths(std::size_t(count), look_.px(wordyColumn));
+    const QFontMetrics letters(panelFont(12, semiBold));
+    std::vector<int> widths(std::size_t(count), scaled(wordyColumn));
     const auto width = [&](int column) -> int& { return widths[std::size_t(column)]; };
     const auto spare = [&] {
         return viewport()->width() - std::accumulate(widths.begin(), widths.end(), 0);
@@ -147,24 +146,24 @@ void ResultsTable::fitColumns() {
     qsizetype longestName = 0;
     for (int row = 0; row < results_->rowCount(); ++row)
         longestName = std::max(longestName, results_->nameOf(row).size());
-    width(0) = look_.px(std::clamp(16 + 7 * int(longestName), leastNameColumn, widestNameColumn));
-    width(play) = look_.px(playColumn);
-    width(run) = look_.px(runColumn);
+    width(0) = scaled(std::clamp(16 + 7 * int(longestName), leastNameColumn, widestNameColumn));
+    width(play) = scaled(playColumn);
+    width(run) = scaled(runColumn);
     for (const int column : {hints, minutes})
-        width(column) = letters.horizontalAdvance(results_->titleOf(column)) + look_.px(18);
+        width(column) = letters.horizontalAdvance(results_->titleOf(column)) + scaled(18);
     for (const int column : {minutes, hints})
         if (spare() < 0) width(column) = 0;
     const auto narrow = [&](int units) {
-        if (spare() < 0) std::fill_n(widths.begin() + 1, verdicts, look_.px(units));
+        if (spare() < 0) std::fill_n(widths.begin() + 1, verdicts, scaled(units));
     };
     narrow(tightColumn);
     if (spare() < 0) width(run) = 0;
     const bool words = spare() >= 0;
     narrow(numberColumn);
     // Tight heads get all that is left. Otherwise names and heads get a share, and runs the rest.
-    const bool tight = width(1) < look_.px(wordyColumn);
-    if (!tight) width(0) += std::min(spare() / 3, look_.px(110));
-    const int more = width(run) > 0 && !tight ? std::min(spare() / 2 / verdicts, look_.px(44))
+    const bool tight = width(1) < scaled(wordyColumn);
+    if (!tight) width(0) += std::min(spare() / 3, scaled(110));
+    const int more = width(run) > 0 && !tight ? std::min(spare() / 2 / verdicts, scaled(44))
                                               : spare() / verdicts;
     for (int column = 1; column <= verdicts; ++column) width(column) += more;
     width(width(run) > 0 ? run : 0) += spare();
@@ -175,11 +174,11 @@ void ResultsTable::fitColumns() {
         if (width(column) > 0) setColumnWidth(column, width(column));
         if (!words || !results_->column(column).hasVerdicts()) continue;
         const QStringList lines =
-            wrappedLines(headWordsOf(*results_, column), look_.font(12, medium),
-                         width(column) - look_.px(8), mostHeadLines);
+            wrappedLines(headWordsOf(*results_, column), panelFont(12, medium),
+                         width(column) - scaled(8), mostHeadLines);
         headLines_ = std::max(headLines_, int(lines.size()));
     }
-    const int height = look_.px(15 * std::max(headLines_, 1) + 42);
+    const int height = scaled(15 * std::max(headLines_, 1) + 42);
     if (horizontalHeader()->minimumHeight() != height) {
         horizontalHeader()->setFixedHeight(height);
         updateGeometries();
@@ -211,60 +210,60 @@ void ResultsTable::keyPressEvent(QKeyEvent* event) {
 }
 
 void ResultsTable::paintHead(QPainter& p, const QRect& box, int column) const {
-    p.fillRect(box, look_(Tone::Panel));
-    p.fillRect(box.left(), box.bottom(), box.width(), 1, look_(Tone::Border));
+    p.fillRect(box, panelColour(Tone::Panel));
+    p.fillRect(box.left(), box.bottom(), box.width(), 1, panelColour(Tone::Border));
     p.setRenderHint(QPainter::Antialiasing);
-    const QRect inner = box.adjusted(look_.px(4), 0, -look_.px(4), -look_.px(7));
-    const QRect foot(inner.left() + look_.px(4), inner.bottom() - look_.px(15),
-                     inner.width() - look_.px(8), look_.px(16));
+    const QRect inner = box.adjusted(scaled(4), 0, -scaled(4), -scaled(7));
+    const QRect foot(inner.left() + scaled(4), inner.bottom() - scaled(15),
+                     inner.width() - scaled(8), scaled(16));
     const bool sorted = column == order_->sortedBy();
     const auto title = [&](const QRect& at, Qt::Alignment align) {
-        look_.drawLine(p, at, results_->titleOf(column), look_.font(12, semiBold),
-                       sorted ? Tone::Ink : Tone::InkSoft, align);
+        drawTextLine(p, at, results_->titleOf(column), panelFont(12, semiBold),
+                     sorted ? Tone::Ink : Tone::InkSoft, align);
     };
     switch (results_->column(column).kind) {
     case ColumnKind::Name: title(foot, Qt::AlignLeft); break;
     case ColumnKind::Hints:
     case ColumnKind::Minutes: title(foot, Qt::AlignRight); break;
     case ColumnKind::Run:
-        title(foot.adjusted(look_.px(8), -look_.px(18), look_.px(8), -look_.px(18)), Qt::AlignLeft);
-        paintRunKey(p, foot.adjusted(look_.px(8), 0, look_.px(8), 0));
+        title(foot.adjusted(scaled(8), -scaled(18), scaled(8), -scaled(18)), Qt::AlignLeft);
+        paintRunKey(p, foot.adjusted(scaled(8), 0, scaled(8), 0));
         break;
     case ColumnKind::Play: break;
     default: paintVerdictHead(p, inner, column);
     }
     if (!sorted) return;
-    const double side = look_.px(5), x = box.center().x();
+    const double side = scaled(5), x = box.center().x();
     const double top = box.bottom() - side, bottom = box.bottom();
     const auto [base, tip] = order_->descending() ? std::pair(top, bottom) : std::pair(bottom, top);
     p.setPen(Qt::NoPen);
-    p.setBrush(look_(Tone::Ink));
+    p.setBrush(panelColour(Tone::Ink));
     p.drawPolygon(QPolygonF({{x - side, base}, {x + side, base}, {x, tip}}));
 }
 
 void ResultsTable::paintVerdictHead(QPainter& p, const QRect& box, int column) const {
     const auto [kind, index] = results_->column(column);
     const int ticks = results_->ticksIn(column), all = results_->judged();
-    QRect line(box.left(), box.bottom() - look_.px(15), box.width(), look_.px(16));
-    const QFont plain = look_.font(12, medium), bold = look_.font(12, semiBold);
+    QRect line(box.left(), box.bottom() - scaled(15), box.width(), scaled(16));
+    const QFont plain = panelFont(12, medium), bold = panelFont(12, semiBold);
     // The number that begins a line is bold.
     const auto write = [&](const QString& number, const QString& rest) {
         const int lead = QFontMetrics(bold).horizontalAdvance(number) +
-                         (number.isEmpty() || rest.isEmpty() ? 0 : look_.px(4));
+                         (number.isEmpty() || rest.isEmpty() ? 0 : scaled(4));
         const int width = lead + QFontMetrics(plain).horizontalAdvance(rest);
         const QRect at = line.adjusted(std::max(0, (line.width() - width) / 2), 0, 0, 0);
-        look_.drawLine(p, at, number, bold);
-        look_.drawLine(p, at.adjusted(lead, 0, 0, 0), rest, plain);
+        drawTextLine(p, at, number, bold);
+        drawTextLine(p, at.adjusted(lead, 0, 0, 0), rest, plain);
     };
     write(QString::number(ticks), headLines_ > 0 ? tr("of %1").arg(all) : QString());
-    const Look look{.theme = look_.theme};
+    const Look look{.theme = panelTheme()};
     Drawing d(p, look);
-    const double width = std::min(look_.px(72), box.width());
-    QRectF bar(box.center().x() + 1 - width / 2, line.top() - look_.px(11), width, look_.px(8));
+    const double width = std::min(scaled(72), box.width());
+    QRectF bar(box.center().x() + 1 - width / 2, line.top() - scaled(11), width, scaled(8));
     d.pill(bar, look(Tone::Line));
     bar.setWidth(std::max(bar.height(), width * ticks / std::max(all, 1)));
     if (ticks > 0) d.pill(bar, look(Tone::Bar));
-    line.translate(0, -look_.px(31));
+    line.translate(0, -scaled(31));
     const QString number = QString::number(index + 1);
     if (headLines_ == 0)
         return write(kind == ColumnKind::Goal   ? number
@@ -273,7 +272,7 @@ void ResultsTable::paintVerdictHead(QPainter& p, const QRect& box, int column) c
                      {});
     const QStringList lines =
         wrappedLines(headWordsOf(*results_, column), plain, box.width(), mostHeadLines);
-    for (qsizetype i = lines.size() - 1; i >= 0; --i, line.translate(0, -look_.px(15)))
+    for (qsizetype i = lines.size() - 1; i >= 0; --i, line.translate(0, -scaled(15)))
         if (i == 0 && kind == ColumnKind::Goal)
             write(number, lines[i].mid(number.size() + 1));
         else
@@ -281,14 +280,14 @@ void ResultsTable::paintVerdictHead(QPainter& p, const QRect& box, int column) c
 }
 
 void ResultsTable::paintRunKey(QPainter& p, const QRect& box) const {
-    const Look look{.theme = look_.theme};
+    const Look look{.theme = panelTheme()};
     Drawing d(p, look);
     QRect rest = box;
-    const double unit = look_.px(10) / 10.0, y = box.center().y() + 1;
+    const double unit = scaled(10) / 10.0, y = box.center().y() + 1;
     const auto name = [&](int signWidth, const QString& text) {
-        rest.setLeft(rest.left() + look_.px(signWidth + 4));
-        const int width = look_.drawLine(p, rest, text, look_.font(12), Tone::InkSoft);
-        rest.setLeft(rest.left() + width + look_.px(8));
+        rest.setLeft(rest.left() + scaled(signWidth + 4));
+        const int width = drawTextLine(p, rest, text, panelFont(12), Tone::InkSoft);
+        rest.setLeft(rest.left() + width + scaled(8));
     };
     d.dot({rest.left() + 3.2 * unit, y}, 3.2 * unit, look(Tone::Ink));
     name(6, tr("act"));
@@ -306,41 +305,41 @@ void ResultsTable::paintCell(QPainter& p, const QRect& box, const QModelIndex& c
     const ColumnKind kind = results_->column(column).kind;
     const bool on = selectionModel()->isSelected(cell);
     const QRect whole(0, box.top(), horizontalHeader()->length(), box.height());
-    const Look look{.theme = look_.theme};
+    const Look look{.theme = panelTheme()};
     Drawing d(p, look);
     p.fillRect(box, look(Tone::Panel));
     p.fillRect(box.left(), box.bottom(), box.width(), 1, look(Tone::Line));
     p.setRenderHint(QPainter::Antialiasing);
     if (on) d.box(QRectF(whole).adjusted(1, 1, -1, -1), 6, look(Tone::Hover), look(Tone::Ink), 2);
-    const QFont font = look_.font(13, on ? semiBold : regular);
-    const int air = look_.px(8);
+    const QFont font = panelFont(13, on ? semiBold : regular);
+    const int air = scaled(8);
     const QRect inner = box.adjusted(air, 0, -air, 0);
     const QString text = cell.data().toString();
     const QPointF centre = QRectF(box).center();
     if (kind == ColumnKind::Name) {
         const QString twin = results_->twinOf(row);
-        const int below = twin.isEmpty() ? 0 : look_.px(14);
-        look_.drawLine(p, inner.adjusted(0, 0, 0, -below), text, font);
+        const int below = twin.isEmpty() ? 0 : scaled(14);
+        drawTextLine(p, inner.adjusted(0, 0, 0, -below), text, font);
         if (below > 0)
-            look_.drawLine(p, inner.adjusted(0, below, 0, 0), tr("same acts as %1").arg(twin),
-                           look_.font(12), Tone::InkSoft);
+            drawTextLine(p, inner.adjusted(0, below, 0, 0), tr("same acts as %1").arg(twin),
+                         panelFont(12), Tone::InkSoft);
     } else if (grade.error) {
-        look_.drawLine(p, whole.adjusted(columnWidth(0) + air, 0, -air, 0), results_->reasonOf(row),
-                       look_.font(13), Tone::InkSoft);
+        drawTextLine(p, whole.adjusted(columnWidth(0) + air, 0, -air, 0), results_->reasonOf(row),
+                     panelFont(13), Tone::InkSoft);
     } else if (kind == ColumnKind::Run) {
-        paintRun(p,
-                 QRectF(box.left() + 2 * air, centre.y() - look_.px(7), box.width() - 3 * air,
-                        look_.px(14)),
-                 marksOf(grade), results_->longest(), look_.theme);
+        paintRun(
+            p,
+            QRectF(box.left() + 2 * air, centre.y() - scaled(7), box.width() - 3 * air, scaled(14)),
+            marksOf(grade), results_->longest());
     } else if (kind == ColumnKind::Play) {
         QPainterPath play;
         play.addPolygon(QPolygonF({{-4, -5.5}, {5, 0}, {-4, 5.5}, {-4, -5.5}}));
-        d.strokeAt(centre, play, look(on ? Tone::Ink : Tone::InkSoft), 1.6, look_.px(20) / 20.0);
+        d.strokeAt(centre, play, look(on ? Tone::Ink : Tone::InkSoft), 1.6, scaled(20) / 20.0);
     } else if (!text.isEmpty()) {
-        look_.drawLine(p, inner, text, font, Tone::Ink,
-                       kind == ColumnKind::Questions ? Qt::AlignHCenter : Qt::AlignRight);
+        drawTextLine(p, inner, text, font, Tone::Ink,
+                     kind == ColumnKind::Questions ? Qt::AlignHCenter : Qt::AlignRight);
     } else {
-        look_.drawVerdict(p, centre, results_->verdictOf(row, column));
+        drawVerdict(p, centre, results_->verdictOf(row, column));
     }
 }
 

@@ -14,7 +14,6 @@ class ResultsTable final : public QTableView {
 public:
     ResultsTable(ResultsModel* results, QWidget* parent);
 
-    void setLook(const ResultsLook& look);
     ResultsOrder& order() const { return *order_; }
     // Returns the row of the model that is chosen, or -1.
     int chosen() const;
@@ -44,7 +43,6 @@ private:
 
     ResultsModel* results_;
     ResultsOrder* order_;
-    ResultsLook look_;
     int headLines_ = 2; // The words in a head take so many lines. None leaves only the numbers.
 };
 

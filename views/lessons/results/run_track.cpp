@@ -14,9 +14,8 @@ int trackSteps(sim::Duration length) {
 
 } // namespace
 
-void paintRun(QPainter& painter, const QRectF& box, const RunMarks& run, sim::Duration span,
-              Theme theme) {
-    const Look look{.theme = theme};
+void paintRun(QPainter& painter, const QRectF& box, const RunMarks& run, sim::Duration span) {
+    const Look look{.theme = panelTheme()};
     Drawing d(painter, look);
     const double unit = box.height() / 14, y = box.center().y();
     const auto x = [&](sim::Time at) {
@@ -73,12 +72,6 @@ void RunTrack::setNow(sim::Time now) {
     if (!isSliderDown()) setValue(trackSteps(now - run_.begin));
 }
 
-void RunTrack::setTheme(Theme theme) {
-    theme_ = theme;
-    updateGeometry();
-    update();
-}
-
 QSize RunTrack::sizeHint() const {
     return {200, scaled(46)};
 }
@@ -94,9 +87,9 @@ double RunTrack::xOf(sim::Time at) const {
 void RunTrack::paintEvent(QPaintEvent*) {
     QPainter p(this);
     p.setRenderHint(QPainter::Antialiasing);
-    paintRun(p, lane(), run_, run_.end - run_.begin, theme_);
+    paintRun(p, lane(), run_, run_.end - run_.begin);
     p.setFont(panelMono(12));
-    p.setPen(colour(Tone::InkSoft, theme_));
+    p.setPen(panelColour(Tone::InkSoft));
     const auto said = [](sim::Time at) { return QString::fromStdString(sim::clockText(at, 0)); };
     const double room = p.fontMetrics().horizontalAdvance(said(run_.end));
     const double wanted = (run_.end - run_.begin).seconds() * 2 * room / lane().width();
@@ -111,7 +104,7 @@ void RunTrack::paintEvent(QPaintEvent*) {
             p.drawText(box, Qt::AlignCenter | Qt::TextDontClip, said(at));
     }
     const double x = xOf(run_.begin + sim::milliseconds(sliderPosition()));
-    p.setPen(QPen(colour(hasFocus() ? Tone::Leader : Tone::Ink, theme_), hasFocus() ? 4 : 2.4));
+    p.setPen(QPen(panelColour(hasFocus() ? Tone::Leader : Tone::Ink), hasFocus() ? 4 : 2.4));
     p.drawLine(QPointF(x, 1), QPointF(x, scaled(27)));
 }
 

@@ -2,7 +2,6 @@
 #pragma once
 
 #include "sim/time.h"
-#include "views/style/theme.h"
 
 #include <QAbstractSlider>
 
@@ -20,8 +19,7 @@ struct RunMarks {
 };
 
 // The width of `box` stands for `span`, and its height sets the size of the signs.
-void paintRun(QPainter& painter, const QRectF& box, const RunMarks& run, sim::Duration span,
-              Theme theme);
+void paintRun(QPainter& painter, const QRectF& box, const RunMarks& run, sim::Duration span);
 
 // It adds times and a cursor to the line, and is a slider for keys and assistive tools.
 class RunTrack final : public QAbstractSlider {
@@ -32,7 +30,6 @@ public:
 
     void setRun(RunMarks run);
     void setNow(sim::Time now);
-    void setTheme(Theme theme);
     QSize sizeHint() const override;
 
 Q_SIGNALS:
@@ -49,7 +46,6 @@ private:
     double xOf(sim::Time at) const;
 
     RunMarks run_;
-    Theme theme_ = Theme::Light;
     bool following_ = false; // The film moves the value, and nobody has asked for that moment.
 };
 

@@ -25,25 +25,19 @@ void TroubleCard::setWords(int count, const QString& what, const QString& more) 
     update();
 }
 
-void TroubleCard::setLook(const ResultsLook& look) {
-    look_ = look;
-    updateGeometry();
-    update();
-}
-
 int TroubleCard::wordsLeft() const {
-    return look_.px(24) + QFontMetrics(look_.font(26, semiBold)).horizontalAdvance(count_);
+    return scaled(24) + QFontMetrics(panelFont(26, semiBold)).horizontalAdvance(count_);
 }
 
 std::pair<QStringList, QStringList> TroubleCard::lines() const {
-    const int room = width() - wordsLeft() - look_.px(8);
-    const QStringList bold = wrappedLines(what_, look_.font(13, semiBold), room, 2);
-    return {bold, wrappedLines(more_, look_.font(13), room, 3 - int(bold.size()))};
+    const int room = width() - wordsLeft() - scaled(8);
+    const QStringList bold = wrappedLines(what_, panelFont(13, semiBold), room, 2);
+    return {bold, wrappedLines(more_, panelFont(13), room, 3 - int(bold.size()))};
 }
 
 QSize TroubleCard::sizeHint() const {
     const auto [bold, soft] = lines();
-    return {look_.px(120), look_.px(bold.size() + soft.size() > 2 ? 72 : 54)};
+    return {scaled(120), scaled(bold.size() + soft.size() > 2 ? 72 : 54)};
 }
 
 void TroubleCard::paintEvent(QPaintEvent*) {
@@ -51,18 +45,18 @@ void TroubleCard::paintEvent(QPaintEvent*) {
     p.setRenderHint(QPainter::Antialiasing);
     const Tone border = hasFocus() ? Tone::Leader : isChecked() ? Tone::Ink : Tone::Border;
     const double pen = hasFocus() || isChecked() ? 2 : 1;
-    p.setPen(QPen(look_(border), pen));
-    p.setBrush(look_(isChecked() || underMouse() ? Tone::Hover : Tone::Canvas));
+    p.setPen(QPen(panelColour(border), pen));
+    p.setBrush(panelColour(isChecked() || underMouse() ? Tone::Hover : Tone::Canvas));
     p.drawRoundedRect(QRectF(rect()).adjusted(pen / 2, pen / 2, -pen / 2, -pen / 2), 9, 9);
-    QRect box(look_.px(12), look_.px(9), width(), look_.px(36));
-    look_.drawLine(p, box, count_, look_.font(26, semiBold));
-    box = QRect(wordsLeft(), box.top(), width() - wordsLeft() - look_.px(8), look_.px(18));
+    QRect box(scaled(12), scaled(9), width(), scaled(36));
+    drawTextLine(p, box, count_, panelFont(26, semiBold));
+    box = QRect(wordsLeft(), box.top(), width() - wordsLeft() - scaled(8), scaled(18));
     const auto [bold, soft] = lines();
     for (qsizetype i = 0; i < bold.size() + soft.size(); ++i, box.translate(0, box.height()))
         if (i < bold.size())
-            look_.drawLine(p, box, bold[i], look_.font(13, semiBold));
+            drawTextLine(p, box, bold[i], panelFont(13, semiBold));
         else
-            look_.drawLine(p, box, soft[i - bold.size()], look_.font(13), Tone::InkSoft);
+            drawTextLine(p, box, soft[i - bold.size()], panelFont(13), Tone::InkSoft);
 }
 
 } // namespace maqueta::views

@@ -14,7 +14,6 @@ public:
     explicit TroubleCard(QWidget* parent);
 
     void setWords(int count, const QString& what, const QString& more);
-    void setLook(const ResultsLook& look);
     QSize sizeHint() const override;
 
 protected:
@@ -26,7 +25,6 @@ private:
     // Returns the bold lines and the others. They are three at most.
     std::pair<QStringList, QStringList> lines() const;
 
-    ResultsLook look_;
     QString count_, what_, more_;
 };
 

@@ -23,14 +23,7 @@ namespace maqueta::app {
 
 CourseConnections::CourseConnections(Workspace& workspace)
     : Feature(workspace), shelf_(workspace.preferences->settings()), nowYou_(new views::NowYouBar) {
-    WindowLayout* layout = workspace.layout;
-    layout->addBar(nowYou_);
-    const auto dress = [this, layout] {
-        nowYou_->setLook(layout->theme(), layout->isPresenting());
-        if (browser_) browser_->setTheme(layout->theme());
-    };
-    dress();
-    connect(layout, &WindowLayout::lookChanged, this, dress);
+    workspace.layout->addBar(nowYou_);
     connect(nowYou_, &views::NowYouBar::nextWanted, this, [this] { startAfter(endedId_); });
     const auto closeNowYou = [this] {
         if (nowYou_->isAncestorOf(workspace_.window->focusWidget())) workspace_.canvas->setFocus();
@@ -97,7 +90,6 @@ void CourseConnections::makeBrowser() {
     using views::EntryDetails;
     browser_ = new CourseBrowser;
     workspace_.layout->addPage(browser_);
-    browser_->setTheme(workspace_.layout->theme());
     browser_->setState(shelf_.state());
     connect(browser_, &CourseBrowser::languageChanged, &shelf_, &CourseShelf::changed);
     connect(browser_, &CourseBrowser::startWanted, this, &CourseConnections::start);

@@ -67,13 +67,8 @@ ExerciseConnections::ExerciseConnections(Workspace& workspace, CourseConnections
     workspace.timeline->addButton(skip_);
     hint_->setAutoRepeat(false); // A key that is held must not use up the hints.
     workspace.window->addAction(hint_);
-    const auto restyle = [this] {
-        panel_->setLook(workspace_.layout->theme(), workspace_.layout->isPresenting());
-    };
-    restyle();
     retranslate();
 
-    connect(workspace.layout, &WindowLayout::lookChanged, this, restyle);
     connect(this, &ExerciseConnections::solved, &course, &CourseConnections::markFinished);
     connect(session, &Session::failedCopyReady, this, &ExerciseConnections::showFailedCopy);
     // The window has chosen its own subject for the document by then.
@@ -202,7 +197,6 @@ void ExerciseConnections::showFailedCopy(const std::shared_ptr<const document::D
     connect(close, &QPushButton::clicked, dialog, &QDialog::reject);
     pane->addButton(close);
     pane->setSubject(workspace_.canvas->subject());
-    pane->setPresenting(workspace_.layout->isPresenting());
     pane->setReducedMotion(workspace_.preferences->reducedMotion());
     auto* column = new QVBoxLayout(dialog);
     column->addWidget(heading);

@@ -2,10 +2,11 @@
 
 #include "app/session/session.h"
 #include "views/canvas/canvas_view.h"
+#include "views/chrome/chrome.h"
+#include "views/style/colours.h"
 #include "views/style/fonts.h"
 #include "views/timeline/transport.h"
 
-#include <QApplication>
 #include <QBoxLayout>
 #include <QKeyEvent>
 #include <QLabel>
@@ -32,6 +33,7 @@ ReplayPane::ReplayPane(QWidget* parent)
     canvas_->setFocusPolicy(Qt::NoFocus);
     canvas_->setAcceptDrops(false);
     canvas_->leaveNoRoomForControls();
+    caption_->setObjectName(QStringLiteral("replayCaption"));
     caption_->setTextFormat(Qt::RichText);
     caption_->setWordWrap(true);
     caption_->setAlignment(Qt::AlignTop);
@@ -79,7 +81,7 @@ ReplayPane::ReplayPane(QWidget* parent)
     connect(transport_, &views::Transport::stepBack, session_, &Session::stepBack);
     connect(transport_, &views::Transport::speedChosen, session_, &Session::setSpeed);
     connect(transport_, &views::Transport::toBegin, this, [this] { seek(marks_.begin); });
-    restyle();
+    views::onStyleChange(this, [this] { restyle(); });
 }
 
 void ReplayPane::open(std::shared_ptr<const document::Document> run, views::RunMarks marks,
@@ -163,29 +165,18 @@ void ReplayPane::setSubject(cluster::Subject subject) {
     canvas_->setSubject(subject);
 }
 
-void ReplayPane::setPresenting(bool presenting) {
-    presenting_ = presenting;
-    restyle();
-}
-
 void ReplayPane::addButton(QWidget* button) {
     buttons_->addWidget(button);
 }
 
 void ReplayPane::restyle() {
-    const bool dark = QApplication::palette().color(QPalette::Window).lightness() < 128;
-    const views::Theme theme = dark ? views::Theme::Dark : views::Theme::Light;
-    canvas_->setTheme(theme);
+    canvas_->setTheme(views::panelTheme());
     canvas_->setTextScale(views::panelScale());
     canvas_->setAccessibleName(tr("The cluster in the replay"));
-    track_->setTheme(theme);
     track_->setAccessibleName(tr("The moment of the replay"));
-    transport_->setTheme(theme);
-    transport_->setShape(views::scaled(44), false);
+    transport_->setShape(views::scaled(44));
     transport_->setFixedHeight(views::scaled(44));
-    const QFont font = views::panelFont(presenting_ ? 18 : 15);
-    caption_->setStyleSheet(QStringLiteral("font-size: %1px").arg(font.pixelSize()));
-    caption_->setFixedHeight(2 * QFontMetrics(font).lineSpacing() + 4);
+    caption_->setFixedHeight(2 * QFontMetrics(views::panelFont(15)).lineSpacing() + 4);
 }
 
 bool ReplayPane::event(QEvent* event) {
@@ -195,8 +186,10 @@ bool ReplayPane::event(QEvent* event) {
         if (!takeKey(*static_cast<QKeyEvent*>(event))) break;
         event->accept();
         return true;
-    case QEvent::LanguageChange: session_->languageChanged(); [[fallthrough]];
-    case QEvent::StyleChange: restyle(); break;
+    case QEvent::LanguageChange:
+        session_->languageChanged();
+        restyle();
+        break;
     case QEvent::Hide: session_->pause(); break;
     default: break;
     }

@@ -38,7 +38,6 @@ public:
     bool playing() const { return playing_; }
 
     void setSubject(cluster::Subject subject);
-    void setPresenting(bool presenting);
     void setReducedMotion(bool reduced) { reducedMotion_ = reduced; }
     void addButton(QWidget* button); // It stands at the right of the transport.
 
@@ -66,7 +65,6 @@ private:
     sim::Time openedAt_;
     bool opening_ = false;
     bool playing_ = false;
-    bool presenting_ = false;
     bool reducedMotion_ = false;
 };
 

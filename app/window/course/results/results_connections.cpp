@@ -124,8 +124,7 @@ void ResultsConnections::showPage() {
 }
 
 void ResultsConnections::showLook() {
-    page_->setLook(workspace_.layout->theme(), workspace_.layout->isPresenting());
-    replay_->setPresenting(workspace_.layout->isPresenting());
+    page_->setPresenting(workspace_.layout->isPresenting());
 }
 
 void ResultsConnections::showState() {
