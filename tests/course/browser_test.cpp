@@ -172,7 +172,7 @@ private Q_SLOTS:
         }
         QTRY_VERIFY_WITH_TIMEOUT(bar->isVisible(), tests::waitMs);
         QCOMPARE(bar->accessibleName(), "Now you Add a <b>worker</b>.");
-        auto* next = child<QToolButton>("nextInCourse");
+        auto* next = child<QPushButton>("nextInCourse");
         QCOMPARE(next->text(), "Next: R&&D <i>[*]");
         for (int panel = 0; panel < 14 && !next->hasFocus(); ++panel) press(Qt::Key_F6);
         press(Qt::Key_Return);

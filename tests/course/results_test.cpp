@@ -109,7 +109,7 @@ private Q_SLOTS:
         QVERIFY(app::saveLesson(*lessons::readLesson(other.toStdString(), "three-pods"),
                                 (stage_.folder() + "/week/old.maqueta-lesson").toStdString()));
         child<app::ResultsConnections>()->open({folder_});
-        const auto* notice = child<QLabel>("resultsNotice");
+        const auto* notice = child<QWidget>("resultsNotice")->findChild<QLabel*>();
         QTRY_VERIFY_WITH_TIMEOUT(notice->text().contains("“Three <i>pods</i>”"), waitMs);
         QVERIFY(names().isEmpty());
         answerFileDialog(notice->parentWidget()->findChild<QPushButton*>(),
@@ -121,7 +121,7 @@ private Q_SLOTS:
         QVERIFY(QFile::rename(stage_.folder() + "/mine.maqueta-lesson",
                               stage_.folder() + "/week/mine.maqueta-lesson"));
         child<app::ResultsConnections>()->open({folder_});
-        QTRY_VERIFY_WITH_TIMEOUT(!child<QLabel>("resultsNotice")->isVisible(), waitMs);
+        QTRY_VERIFY_WITH_TIMEOUT(!child<QWidget>("resultsNotice")->isVisible(), waitMs);
         QCOMPARE(names(),
                  QStringList({"=1+1", "<b>x</b>", "Ana.maqueta", "Eve", "Seat 9", "Seat 10"}));
         const QString eve = table()->model()->index(3, 1).data(Qt::AccessibleTextRole).toString();

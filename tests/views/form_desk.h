@@ -95,8 +95,8 @@ public:
             if (each->isVisible()) return each;
         return nullptr;
     }
-    QToolButton* button(const QString& words) const {
-        for (QToolButton* each : panel.findChildren<QToolButton*>())
+    QAbstractButton* button(const QString& words) const {
+        for (QAbstractButton* each : panel.findChildren<QAbstractButton*>())
             if (each->isVisible() && (each->text() == words || each->accessibleName() == words))
                 return each;
         return nullptr;
@@ -121,7 +121,9 @@ public:
     static QString messagesIn(const QWidget* widget) {
         QStringList all;
         for (const QLabel* label : widget->findChildren<QLabel*>())
-            if (label->isVisible() && label->property("look") == "wrong") all << label->text();
+            if (label->isVisible() &&
+                (label->property("look") == "wrong" || label->parent()->objectName() == "refusal"))
+                all << label->text();
         return all.join('\n');
     }
 

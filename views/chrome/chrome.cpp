@@ -27,7 +27,7 @@ QWidget#requestPanel { background: @panel; border-top: 1px solid @line; }
 QLabel#requestTitle { font-size: 14px; font-weight: 600; }
 QToolButton#leg { border: 1px solid @line2; border-radius: 10px; padding: 2px 10px; }
 QToolButton#leg:checked { background: @ink; color: @canvas; }
-QWidget#questionBar, QWidget#runStrip { background: @panel; border: 0; }
+QWidget#questionBar { background: @panel; border: 0; }
 QLabel#question { font-size: 16px; font-weight: 600; color: @ink; }
 QToolButton#answer { background: @panel; border: 1px solid @line2; font-size: 14px; color: @ink; }
 QLabel#question[remark="true"] { font-size: 12px; font-weight: 400; }
@@ -155,7 +155,6 @@ QToolButton#chip { border: 1px solid @line2; border-radius: 9px; padding: 1px 3p
     font-family: "JetBrains Mono"; }
 QToolButton#offer { border: 1px solid @line2; padding: 3px 8px; color: @ink; }
 QToolButton#closeTab { padding: 0; margin-right: 10px; border-radius: 4px; }
-QWidget#shellNotice { background: @hover; border-radius: 7px; margin: 4px 8px; }
 QTreeView#files { padding: 2px 4px; selection-background-color: @line; selection-color: @ink; }
 QTreeView#files QHeaderView::section { padding: 4px 7px; }
 QTreeView#files::item { padding: 2px 4px; border: 0; }
@@ -202,6 +201,24 @@ QTreeView#glossaryWords { border: 0; border-bottom: 1px solid @line2; }
 QTreeView#glossaryWords::item { padding: 4px; border: 0; }
 QTreeView#glossaryWords::item:selected { background: @ink; color: @panel; }
 
+/* Message bars */
+maqueta--views--MessageBar { border: 0; padding: 6px; }
+#winding { padding: 4px 0; }
+#runStrip { background: @panel; padding: 0 16px 0 22px; }
+#recovery { padding: 6px 10px 6px 16px; }
+#shellNotice, #resultsNotice, #nowYou, #owner, #refusal { background: @hover; }
+#shellNotice { border-radius: 7px; margin: 4px 8px; padding: 5px 6px 5px 10px; }
+#shellNotice QPushButton { background: transparent; padding: 5px 12px; }
+#resultsNotice { border-radius: 7px; padding-left: 12px; }
+#nowYou { border-top: 1px solid @line; padding: 5px 10px 6px 22px; }
+#nowYou QLabel, #nowYou QAbstractButton { font-size: 14px; color: @ink; }
+#nowYou #nextInCourse { background: @ink; color: @canvas; border: 0; padding: 8px 14px; }
+#owner, #refusal { padding: 3px 18px; }
+#owner #message { color: @ink; }
+#refusal #message { color: @fail; }
+#owner QPushButton, #refusal QPushButton { background: transparent; border: 0;
+    padding: 1px 2px 2px; text-decoration: underline; }
+
 /* The page Edit */
 QFrame#divider { background: @line; border: 0; }
 #editBeside { border-left: 1px solid @line; }
@@ -236,7 +253,6 @@ QTreeView#completions { border: 1px solid @line2; }
 #form QToolButton[look="add"] { min-height: 0; }
 #form QFrame[look="rule"] { border: 0; border-left: 2px solid @line2; padding-left: 8px; }
 #form QFrame[look="foot"] { border-top: 1px solid @hover; }
-#form QFrame[look="notice"] { background: @hover; }
 #form QCheckBox { min-height: 24px; padding: 1px 2px; }
 
 /* An exercise and a what-if */
@@ -284,15 +300,11 @@ QPushButton#openOnBoard, #resultsPage QPushButton:checked {
 #courseNotice { background: @hover; border-radius: 7px; padding: 8px 12px; }
 QPushButton#startEntry:enabled { font-weight: 600; padding: 8px 14px; }
 QPushButton#markEntry { border-color: transparent; }
-#nowYou { background: @hover; border-top: 1px solid @line; }
-#nowYou QLabel, #nowYou QToolButton { font-size: 14px; color: @ink; }
-#nowYou #nextInCourse { background: @ink; color: @canvas; }
 QLabel#resultsTitle, #resultsPage #sideTitle { font-size: 18px; font-weight: 600; }
 QLabel#replayCaption { font-size: 15px; }
 QTableView#results { padding: 0; }
 QPushButton#firstError { padding: 6px 9px; }
 QWidget#resultsFoot { border-top: 1px solid @line; }
-#resultsPage #shellNotice { margin: 0; }
 #resultsPage #small { font-size: 12px; color: @ink2; }
 #resultsPage #link { font-size: 12px; color: @ink; text-decoration: underline; }
 #resultsPage QToolButton#small, #resultsPage #link { padding: 2px 6px; }

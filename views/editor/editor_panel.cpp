@@ -43,8 +43,8 @@ EditorPanel::EditorPanel(QWidget* parent)
     : QWidget(parent)
     , left_(new QWidget(this))
     , glyph_(new QLabel(left_))
-    , title_(new form::ElidedLabel({}, left_))
-    , subtitle_(new form::ElidedLabel({}, left_))
+    , title_(new ElidedLabel({}, left_, "sideTitle"))
+    , subtitle_(new ElidedLabel({}, left_, "soft"))
     , tabs_(new QTabBar(left_))
     , close_(new QToolButton(left_))
     , pages_(new QStackedWidget(left_))
@@ -60,8 +60,6 @@ EditorPanel::EditorPanel(QWidget* parent)
 }
 
 void EditorPanel::compose() {
-    title_->setObjectName(QStringLiteral("sideTitle"));
-    subtitle_->setObjectName(QStringLiteral("soft"));
     subtitle_->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
     nothing_->setObjectName(QStringLiteral("soft"));
     nothing_->setAlignment(Qt::AlignCenter);

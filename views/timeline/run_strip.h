@@ -3,15 +3,14 @@
 // when it comes and goes.
 #pragma once
 
-#include <QLabel>
-#include <QProgressBar>
-#include <QPushButton>
+#include "views/chrome/message_bar.h"
+
 #include <QShortcut>
 #include <QTimer>
 
 namespace maqueta::views {
 
-class RunStrip : public QWidget {
+class RunStrip : public MessageBar {
     Q_OBJECT
 
 public:
@@ -25,24 +24,17 @@ public:
     };
     void setState(const State& state);
     void finish();
-    bool isRunning() const { return running_; }
-
-Q_SIGNALS:
-    void cancelled();
+    bool isRunning() const { return escape_->isEnabled(); }
 
 protected:
-    void changeEvent(QEvent* event) override;
     bool eventFilter(QObject* watched, QEvent* event) override;
 
 private:
-    void retranslate();
+    void showState();
 
-    QLabel* words_;
-    QProgressBar* bar_;
-    QPushButton* cancel_;
+    State state_;
     QShortcut* escape_;
     QTimer patience_;
-    bool running_ = false;
 };
 
 } // namespace maqueta::views

@@ -1,10 +1,10 @@
 #include "views/whatif/weak_spots_page.h"
 
 #include "views/canvas/words.h"
+#include "views/chrome/message_bar.h"
 #include "views/style/as_is.h"
 #include "views/style/trace_words.h"
 #include "views/whatif/answer_sheet.h"
-#include "views/whatif/work_line.h"
 
 #include <QBoxLayout>
 #include <QHeaderView>
@@ -126,7 +126,7 @@ WeakSpotsPage::WeakSpotsPage(QWidget* parent)
     : QWidget(parent)
     , rows_(new WeakSpotRows(this))
     , table_(new QTableView(this))
-    , work_(new WorkLine("searching"))
+    , work_(new MessageBar("searching"))
     , foot_(new QWidget(this))
     , counts_(whatIfLabel("aside"))
     , remedies_(whatIfLink())
@@ -162,8 +162,8 @@ WeakSpotsPage::WeakSpotsPage(QWidget* parent)
         const bool link = index.column() >= See && !index.data().toString().isEmpty();
         table_->viewport()->setCursor(link ? Qt::PointingHandCursor : Qt::ArrowCursor);
     });
-    connect(work_, &WorkLine::cancelled, this, &WeakSpotsPage::cancelWanted);
-    connect(work_, &WorkLine::offerTaken, this, &WeakSpotsPage::searchWanted);
+    connect(work_, &MessageBar::cancelled, this, &WeakSpotsPage::cancelWanted);
+    connect(work_, &MessageBar::accepted, this, &WeakSpotsPage::searchWanted);
     connect(again_, &QToolButton::clicked, this, &WeakSpotsPage::searchWanted);
     connect(remedies_, &QToolButton::clicked, this, &WeakSpotsPage::remediesWanted);
     fill();
@@ -188,19 +188,20 @@ void WeakSpotsPage::setState(const WhatIfState& state) {
 void WeakSpotsPage::fill() {
     const bool rows = rows_->rowCount() > 0;
     if (state_.searching)
-        work_->showWork(tr("Copies of the cluster lose zones and nodes, and are drained…"),
-                        *state_.searching);
+        work_->showProgress(tr("Copies of the cluster lose zones and nodes, and are drained…"),
+                            *state_.searching / 100.0);
     else if (rows)
-        work_->showRest({});
+        work_->showMessage({});
     else if (state_.spots)
-        work_->showRest(sentenceText(state_.spots->headline), tr("Search again"));
+        work_->showMessage(sentenceText(state_.spots->headline), tr("Search again"));
     else if (state_.spotsOutdated)
-        work_->showRest(tr("The cluster has changed since its weak spots were searched."),
-                        tr("Search again"));
+        work_->showMessage(tr("The cluster has changed since its weak spots were searched."),
+                           tr("Search again"));
     else
-        work_->showRest(tr("Weak spots are found by trying: copies of the cluster lose zones and "
-                           "nodes, and are drained."),
-                        tr("Search"));
+        work_->showMessage(
+            tr("Weak spots are found by trying: copies of the cluster lose zones and "
+               "nodes, and are drained."),
+            tr("Search"));
     table_->setHidden(!rows);
     foot_->setHidden(!rows);
     table_->setAccessibleName(title());

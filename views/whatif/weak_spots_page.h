@@ -14,7 +14,7 @@ class QToolButton;
 namespace maqueta::views {
 
 class WeakSpotRows;
-class WorkLine;
+class MessageBar;
 
 class WeakSpotsPage final : public QWidget {
     Q_OBJECT
@@ -48,7 +48,7 @@ private:
     WhatIfState state_;
     WeakSpotRows* rows_;
     QTableView* table_;
-    WorkLine* work_;
+    MessageBar* work_;
     QWidget* foot_;
     QLabel* counts_;
     QToolButton *remedies_, *again_;

@@ -2,13 +2,13 @@
 
 #include "views/canvas/words.h"
 #include "views/chrome/chrome.h"
+#include "views/chrome/message_bar.h"
 #include "views/style/as_is.h"
 #include "views/style/fonts.h"
 #include "views/style/trace_words.h"
 #include "views/whatif/answer_sheet.h"
 #include "views/whatif/note_box.h"
 #include "views/whatif/whatif_words.h"
-#include "views/whatif/work_line.h"
 
 #include <QBoxLayout>
 #include <QEvent>
@@ -124,7 +124,7 @@ QWidget* WhatIfPanel::makeMiddle() {
     column->addLayout(changes_ = new QVBoxLayout);
     changes_->setContentsMargins(whatIfInset, 2, whatIfInset, 0);
     changes_->setSpacing(4);
-    column->addWidget(asking_ = new WorkLine("asking"));
+    column->addWidget(asking_ = new MessageBar("asking"));
     column->addLayout(answer_ = new QVBoxLayout);
     auto* fitQuestion = new QVBoxLayout;
     fitQuestion->setContentsMargins(whatIfInset, 10, whatIfInset, 4);
@@ -133,14 +133,14 @@ QWidget* WhatIfPanel::makeMiddle() {
     fitQuestion->addWidget(chooseFit_ = new ChoiceButton(ChoiceButton::Sign::Workload));
     chooseFit_->setObjectName(QStringLiteral("chooseFit"));
     column->addLayout(fitQuestion);
-    column->addWidget(fitting_ = new WorkLine("fitting"));
+    column->addWidget(fitting_ = new MessageBar("fitting"));
     column->addLayout(fits_ = new QVBoxLayout);
     column->addStretch(1);
-    connect(asking_, &WorkLine::cancelled, this, &WhatIfPanel::cancelWanted);
-    connect(asking_, &WorkLine::offerTaken, this, &WhatIfPanel::askAgainWanted);
+    connect(asking_, &MessageBar::cancelled, this, &WhatIfPanel::cancelWanted);
+    connect(asking_, &MessageBar::accepted, this, &WhatIfPanel::askAgainWanted);
     connect(chooseFit_, &QToolButton::clicked, this, &WhatIfPanel::fitChoiceWanted);
-    connect(fitting_, &WorkLine::cancelled, this, &WhatIfPanel::cancelFitWanted);
-    connect(fitting_, &WorkLine::offerTaken, this, [this] {
+    connect(fitting_, &MessageBar::cancelled, this, &WhatIfPanel::cancelFitWanted);
+    connect(fitting_, &MessageBar::accepted, this, [this] {
         if (state_.fitOf) Q_EMIT fitWanted(*state_.fitOf);
     });
     scroll_ = new QScrollArea;
@@ -173,9 +173,8 @@ QBoxLayout* WhatIfPanel::makeFoot() {
     connect(report_, &QPushButton::clicked, this, &WhatIfPanel::reportWanted);
     auto* foot = new QVBoxLayout;
     foot->setContentsMargins(whatIfMargin, 0, whatIfMargin, 10);
-    foot->addWidget(winding_ = new WorkLine("winding"));
-    winding_->layout()->setContentsMargins(0, 4, 0, 4);
-    connect(winding_, &WorkLine::cancelled, this, &WhatIfPanel::cancelWindingWanted);
+    foot->addWidget(winding_ = new MessageBar("winding"));
+    connect(winding_, &MessageBar::cancelled, this, &WhatIfPanel::cancelWindingWanted);
     foot->addWidget(rule);
     foot->addSpacing(6);
     foot->addWidget(assumed_);
@@ -402,36 +401,36 @@ void WhatIfPanel::fillWork() {
     report_->setEnabled(state_.answer || state_.spots);
 
     if (state_.asking)
-        asking_->showWork(state_.remedy ? tr("The remedy is tried on a copy…")
-                                        : tr("It happens to a copy of the cluster…"),
-                          *state_.asking);
+        asking_->showProgress(state_.remedy ? tr("The remedy is tried on a copy…")
+                                            : tr("It happens to a copy of the cluster…"),
+                              *state_.asking / 100.0);
     else if (!state_.asked())
-        asking_->showRest(tr("Lose a zone, drain a node or scale a workload. It happens in a "
-                             "branch, and today’s cluster stays as it is."));
+        asking_->showMessage(tr("Lose a zone, drain a node or scale a workload. It happens in a "
+                                "branch, and today’s cluster stays as it is."));
     else if (state_.outdated)
-        asking_->showRest(tr("The cluster has changed since this was asked."), tr("Ask again"));
+        asking_->showMessage(tr("The cluster has changed since this was asked."), tr("Ask again"));
     else if (state_.refusal)
-        asking_->showRest(errorText(*state_.refusal));
+        asking_->showMessage(errorText(*state_.refusal));
     else if (state_.answer || (state_.question.changes.empty() && state_.remedy->tried))
-        asking_->showRest({});
+        asking_->showMessage({});
     else
-        asking_->showRest(tr("The question was cancelled."), tr("Ask again"));
+        asking_->showMessage(tr("The question was cancelled."), tr("Ask again"));
 
     if (state_.winding)
-        winding_->showWork(tr("Its film is being made…"), *state_.winding);
+        winding_->showProgress(tr("Its film is being made…"), *state_.winding / 100.0);
     else
-        winding_->showRest({});
+        winding_->showMessage({});
 
     if (state_.fitting)
-        fitting_->showWork(tr("The scheduler places copies…"), *state_.fitting);
+        fitting_->showProgress(tr("The scheduler places copies…"), *state_.fitting / 100.0);
     else if (state_.fitRefusal && !state_.outdated)
-        fitting_->showRest(errorText(*state_.fitRefusal));
+        fitting_->showMessage(errorText(*state_.fitRefusal));
     else if (state_.fit || !state_.fitOf || state_.asking)
-        fitting_->showRest({});
+        fitting_->showMessage({});
     else
-        fitting_->showRest(state_.outdated ? tr("The cluster has changed since.")
-                                           : tr("They are not counted."),
-                           tr("Count"));
+        fitting_->showMessage(state_.outdated ? tr("The cluster has changed since.")
+                                              : tr("They are not counted."),
+                              tr("Count"));
 }
 
 // Qt would put the rows that were made last at the end of the window's chain.

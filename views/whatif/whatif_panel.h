@@ -13,7 +13,7 @@ class QScrollArea;
 
 namespace maqueta::views {
 
-class WorkLine;
+class MessageBar;
 
 class WhatIfPanel final : public QWidget {
     Q_OBJECT
@@ -73,7 +73,7 @@ private:
     QToolButton *today_, *afterwards_, *close_, *showAll_;
     ChoiceButton *choose_, *chooseFit_;
     QPushButton *also_, *watch_, *report_;
-    WorkLine *asking_, *winding_, *fitting_;
+    MessageBar *asking_, *winding_, *fitting_;
     QScrollArea* scroll_;
     QBoxLayout *changes_, *answer_, *fits_, *buttons_;
 };

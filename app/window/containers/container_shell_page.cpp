@@ -1,7 +1,5 @@
 #include "app/window/containers/container_shell_page.h"
 
-#include "views/style/as_is.h"
-
 #include <QUuid>
 
 namespace maqueta::app {
@@ -11,24 +9,13 @@ ContainerShellPage::ContainerShellPage(Session& session, QWidget* parent)
     , session_(session)
     , rows_(new QVBoxLayout(this))
     , view_(new views::ShellView(this))
-    , bar_(new QWidget(this))
-    , notice_(new QLabel(bar_))
-    , another_(new QToolButton(bar_)) {
+    , bar_(new views::MessageBar("shellNotice", this)) {
     setFocusProxy(view_);
-    bar_->setObjectName(QStringLiteral("shellNotice"));
-    bar_->setAttribute(Qt::WA_StyledBackground);
-    notice_->setWordWrap(true);
-    another_->setObjectName(QStringLiteral("offer"));
-    auto* row = new QHBoxLayout(bar_);
-    row->setContentsMargins(18, 9, 14, 9);
-    row->setSpacing(12);
-    row->addWidget(notice_, 1);
-    row->addWidget(another_);
     rows_->setContentsMargins(0, 0, 0, 0);
     rows_->setSpacing(0);
     rows_->addWidget(view_, 1);
     rows_->addWidget(bar_);
-    connect(another_, &QToolButton::clicked, this, &ContainerShellPage::anotherWanted);
+    connect(bar_, &views::MessageBar::accepted, this, &ContainerShellPage::anotherWanted);
     connect(view_, &views::ShellView::answered, this, &ContainerShellPage::type);
     connect(view_, &views::ShellView::resized, this,
             [this](int columns) { session_.resizeShell(wish_.id, columns); });
@@ -52,13 +39,11 @@ void ContainerShellPage::showScreen(const ShellScreen& screen) {
         if (screen.clears) view_->clear();
         view_->take(screen.bytes + (screen.notice.isEmpty() ? "\x1b[?25h" : "\x1b[?25l"));
     }
-    notice_->setText(views::shownAsIs(screen.notice));
-    another_->setText(tr("Open a new shell"));
-    bar_->setHidden(screen.notice.isEmpty());
+    if (screen.notice.isEmpty()) return bar_->hide();
+    bar_->showMessage(screen.notice, tr("Open a new shell"));
     // Nobody would look for it below an empty screen.
-    if (!screen.notice.isEmpty())
-        rows_->setDirection(view_->text().trimmed().isEmpty() ? QBoxLayout::BottomToTop
-                                                              : QBoxLayout::TopToBottom);
+    rows_->setDirection(view_->text().trimmed().isEmpty() ? QBoxLayout::BottomToTop
+                                                          : QBoxLayout::TopToBottom);
 }
 
 // People who seldom use a terminal copy and paste with Ctrl+C and Ctrl+V.

@@ -3,11 +3,10 @@
 #pragma once
 
 #include "app/session/session.h"
+#include "views/chrome/message_bar.h"
 #include "views/terminal/shell_view.h"
 
 #include <QBoxLayout>
-#include <QLabel>
-#include <QToolButton>
 
 namespace maqueta::app {
 
@@ -32,9 +31,7 @@ private:
     ShellWish wish_;
     QBoxLayout* rows_;
     views::ShellView* view_;
-    QWidget* bar_;
-    QLabel* notice_;
-    QToolButton* another_;
+    views::MessageBar* bar_;
 };
 
 } // namespace maqueta::app

@@ -297,7 +297,6 @@ void DocumentFiles::showKeptWork() {
     const bool any = !autosave_.kept().empty();
     if (!any && bar_->isVisible()) Q_EMIT recoveryOver();
     bar_->setWork(autosave_.kept());
-    bar_->setVisible(any);
 }
 
 // Looking at one loses none: what was brought back before goes back to the others.

@@ -4,33 +4,24 @@
 #include <QFileInfo>
 #include <QHBoxLayout>
 #include <QLocale>
-#include <QSignalBlocker>
 
 namespace maqueta::app {
 
 RecoveryBar::RecoveryBar(QWidget* parent)
-    : QWidget(parent)
-    , words_(new QLabel(this))
+    : MessageBar("recovery", parent, Text::OneLine)
     , choice_(new QComboBox(this))
-    , restore_(new QPushButton(this))
     , forget_(new QPushButton(this)) {
-    auto* row = new QHBoxLayout(this);
-    row->setContentsMargins(16, 6, 10, 6);
-    row->addWidget(words_);
-    row->addWidget(choice_, 1);
-    row->addWidget(restore_);
-    row->addWidget(forget_);
+    row()->setStretch(0, 0);
+    row()->insertWidget(1, choice_, 1);
+    row()->addWidget(forget_);
+    setTabOrder(choice_, button());
     // A long sentence does not widen the window.
     choice_->setSizeAdjustPolicy(QComboBox::AdjustToMinimumContentsLengthWithIcon);
     choice_->setMinimumContentsLength(20);
-    words_->setBuddy(choice_);
     const auto chosen = [this] { return choice_->currentData().toString(); };
-    connect(restore_, &QPushButton::clicked, this,
-            [this, chosen] { Q_EMIT restoreWanted(chosen()); });
+    connect(this, &MessageBar::accepted, this, [this, chosen] { Q_EMIT restoreWanted(chosen()); });
     connect(forget_, &QPushButton::clicked, this,
             [this, chosen] { Q_EMIT forgetWanted(chosen()); });
-    retranslate();
-    hide();
 }
 
 void RecoveryBar::setWork(const std::vector<KeptWork>& work) {
@@ -40,8 +31,8 @@ void RecoveryBar::setWork(const std::vector<KeptWork>& work) {
 }
 
 void RecoveryBar::retranslate() {
-    words_->setText(tr("Maqueta ended unexpectedly. This work was kept:"));
-    restore_->setText(tr("Bring it back"));
+    if (work_.empty()) return hide();
+    showMessage(tr("Maqueta ended unexpectedly. This work was kept:"), tr("Bring it back"));
     forget_->setText(tr("Throw it away"));
     const QVariant before = choice_->currentData();
     choice_->clear();
@@ -54,12 +45,12 @@ void RecoveryBar::retranslate() {
         choice_->addItem(facts.join(QStringLiteral(" · ")), work.copy);
     }
     choice_->setCurrentIndex(std::max(0, choice_->findData(before)));
-    choice_->setAccessibleName(words_->text());
+    choice_->setAccessibleName(accessibleName());
 }
 
 void RecoveryBar::changeEvent(QEvent* event) {
     if (event->type() == QEvent::LanguageChange) retranslate();
-    QWidget::changeEvent(event);
+    MessageBar::changeEvent(event);
 }
 
 } // namespace maqueta::app

@@ -3,20 +3,20 @@
 #pragma once
 
 #include "app/window/files/autosave.h"
+#include "views/chrome/message_bar.h"
 
 #include <QComboBox>
-#include <QLabel>
 #include <QPushButton>
-#include <QWidget>
 
 namespace maqueta::app {
 
-class RecoveryBar : public QWidget {
+class RecoveryBar : public views::MessageBar {
     Q_OBJECT
 
 public:
     explicit RecoveryBar(QWidget* parent = nullptr);
 
+    // It hides when there is none.
     void setWork(const std::vector<KeptWork>& work);
 
 Q_SIGNALS:
@@ -30,9 +30,7 @@ private:
     void retranslate();
 
     std::vector<KeptWork> work_;
-    QLabel* words_;
     QComboBox* choice_;
-    QPushButton* restore_;
     QPushButton* forget_;
 };
 

@@ -12,19 +12,6 @@
 
 namespace maqueta::views::form {
 
-ElidedLabel::ElidedLabel(const QString& words, QWidget* parent) : QLabel(parent) {
-    setTextFormat(Qt::PlainText);
-    setText(words);
-    setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Fixed);
-}
-
-void ElidedLabel::paintEvent(QPaintEvent*) {
-    QPainter painter(this);
-    const QRect room = contentsRect();
-    painter.drawText(room, int(alignment()),
-                     fontMetrics().elidedText(text(), Qt::ElideRight, room.width() + 1));
-}
-
 QLabel* wrappedLabel(const QString& words, const char* look, QWidget* parent) {
     auto* label = new QLabel(parent);
     label->setProperty("look", look);

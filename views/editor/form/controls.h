@@ -1,7 +1,7 @@
 // The editors are made of these small controls, and the style sheet gives them their look.
 #pragma once
 
-#include <QLabel>
+#include "views/chrome/elided_label.h"
 
 #include <string_view>
 
@@ -9,16 +9,6 @@ class QMenu;
 class QToolButton;
 
 namespace maqueta::views::form {
-
-// It shows plain text on one line, and gives way when room is short.
-class ElidedLabel : public QLabel {
-public:
-    ElidedLabel(const QString& words, QWidget* parent);
-    QSize minimumSizeHint() const override { return {0, QLabel::minimumSizeHint().height()}; }
-
-protected:
-    void paintEvent(QPaintEvent* event) override;
-};
 
 // `look` selects a rule of the style sheet.
 QLabel* wrappedLabel(const QString& words, const char* look, QWidget* parent);

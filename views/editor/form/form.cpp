@@ -7,7 +7,6 @@
 #include "views/editor/form/container_choice.h"
 #include "views/editor/form/controls.h"
 #include "views/editor/form/field_editor.h"
-#include "views/editor/form/notice.h"
 #include "views/style/fonts.h"
 
 #include <QApplication>
@@ -74,14 +73,13 @@ bool touches(const cluster::EditObjects& act, const application::ObjectId& id) {
 
 Form::Form(QWidget* parent)
     : QWidget(parent)
-    , owner_(new Notice("plain", this))
-    , refusal_(new Notice("wrong", this))
+    , owner_(new MessageBar("owner", this))
+    , refusal_(new MessageBar("refusal", this))
     , stack_(new QStackedWidget(this))
     , containers_(new ContainerChoice(context_, this))
     , help_(new ElidedLabel({}, this)) {
     setObjectName(QStringLiteral("form"));
     setFocusPolicy(Qt::ClickFocus); // A click beside a field leaves it.
-    refusal_->setObjectName(QStringLiteral("refusal"));
     help_->setObjectName(QStringLiteral("help"));
     help_->setMinimumHeight(scaled(24));
     stack_->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Ignored);
@@ -99,6 +97,9 @@ Form::Form(QWidget* parent)
     column->addWidget(refusal_);
     column->addWidget(stack_, 1);
     column->addWidget(below);
+    // Taking an offer may replace it, so both work on copies.
+    connect(owner_, &MessageBar::accepted, this, [this] { Q_EMIT partWanted(Part(ownerPart_)); });
+    connect(refusal_, &MessageBar::accepted, this, [this] { std::function{replaceObject_}(); });
     connect(containers_, &ContainerChoice::chosen, this, &Form::choose);
     connect(containers_, &ContainerChoice::changed, this,
             [this](const Json& after, const std::string& container) {
@@ -322,11 +323,12 @@ void Form::showRefusal(const Sent& sent, const EditAnswer& answer) {
     const QString words = (here ? QString() : answer.object.name + ": ") + above.join('\n');
     const Json after = resultFor(context_.id, sent.act);
     if (!here || after.is_null() || context_.id.kind == "Node" || !saysImmutable(words))
-        return refusal_->say(words);
-    refusal_->say(words, tr("Delete it and make it anew"), [this, after, origin = sent.origin] {
+        return refusal_->showMessage(words);
+    refusal_->showMessage(words, tr("Delete it and make it anew"));
+    replaceObject_ = [this, after, origin = sent.origin] {
         if (origin) origin->takeBack();
         ask(cluster::EditObjects{{{expected(), nullptr}, {nullptr, after}}}, nullptr);
-    });
+    };
 }
 
 // Returns the innermost editor of the open page that shows the pointer.
@@ -389,10 +391,10 @@ void Form::showOwner() {
     const bool known = context_.picture && id.kind == "Pod" && id.group.empty();
     const cluster::PodPicture* pod = known ? context_.picture->pod(id.ns, id.name) : nullptr;
     if (!pod || pod->workloadKind == "Pod" || pod->workloadKind == "Node") return owner_->hide();
-    const Part part = objectPart(pod->workloadKind, pod->ns, pod->workload);
-    owner_->say(tr("This pod is made from a template, and a change here ends with the pod."),
-                tr("Edit the %1 %2").arg(part.object.kind, part.object.name),
-                [this, part] { Q_EMIT partWanted(part); });
+    ownerPart_ = objectPart(pod->workloadKind, pod->ns, pod->workload);
+    owner_->showMessage(
+        tr("This pod is made from a template, and a change here ends with the pod."),
+        tr("Edit the %1 %2").arg(ownerPart_.object.kind, ownerPart_.object.name));
 }
 
 void Form::showHelp(const QWidget* focused) {

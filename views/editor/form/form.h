@@ -2,6 +2,7 @@
 // API has answered it shows the object as it will be, so that the next change builds on that.
 #pragma once
 
+#include "views/chrome/message_bar.h"
 #include "views/editor/edit_answer.h"
 #include "views/editor/fields/field.h"
 
@@ -9,6 +10,7 @@
 #include <QWidget>
 
 #include <deque>
+#include <functional>
 
 class QLabel;
 class QStackedWidget;
@@ -17,7 +19,6 @@ namespace maqueta::views::form {
 
 class ContainerChoice;
 class FieldEditor;
-class Notice;
 
 class Form : public QWidget {
     Q_OBJECT
@@ -92,8 +93,10 @@ private:
     std::vector<FieldEditor*> editors_; // They are the outermost ones of the pages that are built.
     std::deque<Sent> sent_;
 
-    Notice* owner_;
-    Notice* refusal_;
+    MessageBar* owner_;
+    MessageBar* refusal_;
+    Part ownerPart_;
+    std::function<void()> replaceObject_; // The refusal offers it.
     QStackedWidget* stack_;
     ContainerChoice* containers_;
     QLabel* help_;

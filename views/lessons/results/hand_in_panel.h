@@ -1,6 +1,7 @@
 // The panel beside the table shows one hand-in: its replay, and what its student did.
 #pragma once
 
+#include "views/chrome/elided_label.h"
 #include "views/lessons/results/deed_list.h"
 
 class QBoxLayout;
@@ -37,14 +38,14 @@ private:
     void retranslate();
     void fit();
 
-    LineLabel* name_;
-    LineLabel* standing_;
+    ElidedLabel* name_;
+    ElidedLabel* standing_;
     QLabel* clock_;
     QToolButton* close_;
     QLabel* words_;
     QWidget* body_;
-    LineLabel* heading_;
-    LineLabel* howTo_;
+    ElidedLabel* heading_;
+    ElidedLabel* howTo_;
     DeedList* deeds_;
     QPushButton* firstError_;
     QPushButton* compare_;

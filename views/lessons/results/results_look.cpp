@@ -1,10 +1,8 @@
 #include "views/lessons/results/results_look.h"
 
-#include "views/style/as_is.h"
 #include "views/style/drawing.h"
 #include "views/style/glyphs.h"
 
-#include <QEvent>
 #include <QTextLayout>
 
 namespace maqueta::views {
@@ -50,23 +48,6 @@ QStringList wrappedLines(const QString& text, const QFont& font, int width, int 
     }
     layout.endLayout();
     return lines;
-}
-
-LineLabel::LineLabel(const char* name, QWidget* parent) : QLabel(parent) {
-    setObjectName(QLatin1String(name));
-    setTextFormat(Qt::PlainText);
-}
-
-bool LineLabel::event(QEvent* event) {
-    if (event->type() == QEvent::ToolTip)
-        setToolTip(sizeHint().width() > width() ? paragraphAsIs(text()) : QString());
-    return QLabel::event(event);
-}
-
-void LineLabel::paintEvent(QPaintEvent*) {
-    QPainter p(this);
-    p.drawText(rect(), int(alignment()),
-               fontMetrics().elidedText(text(), Qt::ElideRight, width() + 1));
 }
 
 } // namespace maqueta::views

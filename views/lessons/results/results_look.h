@@ -1,10 +1,10 @@
-// The parts of the results share their signs and a label that fits any width.
+// The parts of the results share their signs and their lines of text.
 #pragma once
 
 #include "views/style/colours.h"
 #include "views/style/fonts.h"
 
-#include <QLabel>
+#include <QPainter>
 
 namespace maqueta::views {
 
@@ -18,16 +18,5 @@ int drawTextLine(QPainter& painter, const QRect& box, const QString& text, const
 
 // Breaks a text into `most` lines at most. The last one has all that is left.
 QStringList wrappedLines(const QString& text, const QFont& font, int width, int most);
-
-// It shows one line of plain text. Where that is cut, the tooltip has all of it.
-class LineLabel final : public QLabel {
-public:
-    LineLabel(const char* name, QWidget* parent);
-    QSize minimumSizeHint() const override { return {0, QLabel::minimumSizeHint().height()}; }
-
-protected:
-    bool event(QEvent* event) override;
-    void paintEvent(QPaintEvent* event) override;
-};
 
 } // namespace maqueta::views

@@ -8,7 +8,6 @@
 #include <QKeyEvent>
 #include <QMenu>
 #include <QPainter>
-#include <QProgressBar>
 #include <QPushButton>
 #include <QToolButton>
 
@@ -35,9 +34,9 @@ ResultsPage::ResultsPage(QWidget* replay, QWidget* parent)
     , hide_(new QPushButton(main_))
     , add_(new QPushButton(main_))
     , csv_(new QPushButton(main_))
-    , title_(new LineLabel("resultsTitle", main_))
-    , totals_(new LineLabel("soft", main_))
-    , notice_(new QWidget(main_))
+    , title_(new ElidedLabel({}, main_, "resultsTitle"))
+    , totals_(new ElidedLabel({}, main_, "soft"))
+    , notice_(new MessageBar("resultsNotice", main_))
     , panel_(new HandInPanel(replay, this))
     , foot_(new QWidget(this)) {
     compose();
@@ -63,19 +62,6 @@ void ResultsPage::compose() {
     head_->addLayout(left, 1);
     head_->addLayout(resultsRow({hide_, add_, csv_}));
 
-    notice_->setObjectName(QStringLiteral("shellNotice"));
-    noticeText_ = new QLabel(notice_);
-    noticeText_->setObjectName(QStringLiteral("resultsNotice"));
-    noticeText_->setTextFormat(Qt::PlainText);
-    noticeText_->setWordWrap(true);
-    noticeText_->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
-    progress_ = new QProgressBar(notice_);
-    noticeButton_ = new QPushButton(notice_);
-    QBoxLayout* told = resultsRow({noticeText_, progress_, noticeButton_}, notice_);
-    told->setContentsMargins(12, 6, 6, 6);
-    told->setStretch(0, 2);
-    told->setStretch(1, 1);
-
     QBoxLayout* cards = resultsRow({});
     for (TroubleCard*& card : cards_) cards->addWidget(card = new TroubleCard(main_), 1);
     table_ = new ResultsTable(results_, main_);
@@ -86,7 +72,7 @@ void ResultsPage::compose() {
     legend->setSpacing(3);
     for (std::size_t i = 0; i < signs_.size(); ++i) {
         legend->addWidget(signs_[i] = new QLabel(legend_));
-        legend->addWidget(signNames_[i] = new LineLabel("small", legend_));
+        legend->addWidget(signNames_[i] = new ElidedLabel({}, legend_, "small"));
         legend->addSpacing(10);
     }
     legend->addStretch(1);
@@ -106,8 +92,8 @@ void ResultsPage::compose() {
     rows->addWidget(legend_);
 
     foot_->setObjectName(QStringLiteral("resultsFoot"));
-    for (LineLabel** label : {&handIns_, &exercise_, &keys_})
-        *label = new LineLabel("small", foot_);
+    for (ElidedLabel** label : {&handIns_, &exercise_, &keys_})
+        *label = new ElidedLabel({}, foot_, "small");
     for (QToolButton** button : {&otherClass_, &otherExercise_}) {
         *button = new QToolButton(foot_);
         (*button)->setObjectName(QStringLiteral("link"));
@@ -122,7 +108,8 @@ void ResultsPage::connectParts() {
     connect(board_, &QPushButton::clicked, this, &ResultsPage::boardWanted);
     connect(add_, &QPushButton::clicked, this, &ResultsPage::addWanted);
     connect(csv_, &QPushButton::clicked, this, &ResultsPage::csvWanted);
-    connect(noticeButton_, &QPushButton::clicked, this, &ResultsPage::noticeAnswered);
+    connect(notice_, &MessageBar::accepted, this, &ResultsPage::noticeAnswered);
+    connect(notice_, &MessageBar::cancelled, this, &ResultsPage::noticeAnswered);
     connect(otherClass_, &QToolButton::clicked, this, &ResultsPage::classWanted);
     connect(otherExercise_, &QToolButton::clicked, this, &ResultsPage::exerciseWanted);
     connect(hide_, &QPushButton::toggled, this, [this](bool hidden) {
@@ -130,8 +117,8 @@ void ResultsPage::connectParts() {
         Q_EMIT namesChanged();
     });
     // After a click the arrows and Space go on working on the rows.
-    for (QWidget* button : {board_, hide_, add_, csv_, noticeButton_, panel_->compareButton(),
-                            panel_->firstErrorButton()})
+    for (QWidget* button :
+         {board_, hide_, add_, csv_, panel_->compareButton(), panel_->firstErrorButton()})
         button->setFocusPolicy(Qt::TabFocus);
     for (std::size_t i = 0; i < cards_.size(); ++i)
         connect(cards_[i], &TroubleCard::clicked, this, [this, i](bool on) {
@@ -173,16 +160,9 @@ void ResultsPage::setPresenting(bool presenting) {
 }
 
 void ResultsPage::setNotice(const Notice& notice) {
-    if (notice.button.isEmpty() && noticeButton_->hasFocus()) table_->setFocus();
-    noticeText_->setText(notice.text);
-    noticeButton_->setText(notice.button);
-    noticeButton_->setVisible(!notice.button.isEmpty());
-    progress_->setVisible(notice.progress.has_value());
-    if (notice.progress) {
-        progress_->setMaximum(notice.progress->second);
-        progress_->setValue(notice.progress->first);
-    }
-    notice_->setVisible(!notice.text.isEmpty());
+    if (notice.progress) return notice_->showProgress(notice.text, *notice.progress);
+    if (notice.button.isEmpty() && notice_->isAncestorOf(focusWidget())) table_->setFocus();
+    notice_->showMessage(notice.text, notice.button);
 }
 
 void ResultsPage::setSources(const QString& handIns, const QString& exercise) {
@@ -288,7 +268,6 @@ void ResultsPage::showLegend() {
 void ResultsPage::retranslate() {
     setAccessibleName(tr("Results of a class"));
     table_->setAccessibleName(tr("Hand-ins"));
-    progress_->setAccessibleName(tr("Hand-ins"));
     board_->setText(QStringLiteral("‹ ") + tr("Board"));
     board_->setAccessibleName(tr("Back to the board"));
     board_->setToolTip(shownAsIs(board_->accessibleName() + QStringLiteral(" (Esc)")));

@@ -2,13 +2,12 @@
 // Where the table would get too little room, the panel lies over it, and comes only on request.
 #pragma once
 
+#include "views/chrome/message_bar.h"
 #include "views/lessons/results/hand_in_panel.h"
 #include "views/lessons/results/results_table.h"
 #include "views/lessons/results/trouble_card.h"
 
 #include <array>
-
-class QProgressBar;
 
 namespace maqueta::views {
 
@@ -20,7 +19,7 @@ public:
     struct Notice {
         QString text = {};
         QString button = {};
-        std::optional<std::pair<int, int>> progress = {}; // They are what is done, and all.
+        std::optional<double> progress = {}; // With it, the button is Cancel.
     };
 
     ResultsPage(QWidget* replay, QWidget* parent);
@@ -67,11 +66,9 @@ private:
     ResultsModel* results_;
     QWidget* main_;
     QBoxLayout *head_ = nullptr, *titles_ = nullptr;
-    QPushButton *board_, *hide_, *add_, *csv_, *noticeButton_ = nullptr;
-    LineLabel *title_, *totals_;
-    QWidget* notice_;
-    QLabel* noticeText_ = nullptr;
-    QProgressBar* progress_ = nullptr;
+    QPushButton *board_, *hide_, *add_, *csv_;
+    ElidedLabel *title_, *totals_;
+    MessageBar* notice_;
     std::array<TroubleCard*, lessons::mostTroubles> cards_{};
     ResultsTable* table_ = nullptr;
     QWidget* legend_ = nullptr;
@@ -79,7 +76,7 @@ private:
     QToolButton* order_ = nullptr;
     HandInPanel* panel_;
     QWidget* foot_;
-    LineLabel *handIns_ = nullptr, *exercise_ = nullptr, *keys_ = nullptr;
+    ElidedLabel *handIns_ = nullptr, *exercise_ = nullptr, *keys_ = nullptr;
     QToolButton *otherClass_ = nullptr, *otherExercise_ = nullptr;
 
     std::vector<lessons::Trouble> troubles_; // Each card has one.

@@ -24,7 +24,7 @@ namespace maqueta::app {
 CourseConnections::CourseConnections(Workspace& workspace)
     : Feature(workspace), shelf_(workspace.preferences->settings()), nowYou_(new views::NowYouBar) {
     workspace.layout->addBar(nowYou_);
-    connect(nowYou_, &views::NowYouBar::nextWanted, this, [this] { startAfter(endedId_); });
+    connect(nowYou_, &views::NowYouBar::accepted, this, [this] { startAfter(endedId_); });
     const auto closeNowYou = [this] {
         if (nowYou_->isAncestorOf(workspace_.window->focusWidget())) workspace_.canvas->setFocus();
         nowYou_->hide();
@@ -234,9 +234,7 @@ void CourseConnections::setMoment(const Moment& moment) {
 }
 
 void CourseConnections::showNowYou() {
-    const QString next = titleAfter(endedId_);
-    nowYou_->setWords(task_, next);
-    nowYou_->setVisible(!next.isEmpty() || !task_.isEmpty());
+    nowYou_->setWords(task_, titleAfter(endedId_));
 }
 
 QStringList CourseConnections::lessonFiles() const {

@@ -135,12 +135,11 @@ void ResultsConnections::showState() {
     if (!said_.isEmpty()) {
         notice = {said_, tr("OK")};
     } else if (grading_->working() && !exercise.lesson) {
-        notice = {
-            tr("The exercise of these hand-ins is being looked for."), tr("Cancel"), {{0, 0}}};
+        notice = {tr("The exercise of these hand-ins is being looked for."), {}, -1};
     } else if (grading_->working()) {
         notice = {tr("Each hand-in is run again: %1 of %2.").arg(done).arg(all),
-                  tr("Cancel"),
-                  {{done, all}}};
+                  {},
+                  double(done) / std::max(all, 1)};
     } else if (grading_->failure()) {
         notice = {views::errorText(*grading_->failure()),
                   all == 0 ? tr("Another class…") : tr("Choose the exercise…")};
