@@ -18250,10 +18250,6 @@ GPL-3.0-or-later</translation>
         <translation>Se está buscando el ejercicio de estas entregas.</translation>
     </message>
     <message>
-        <source>Cancel</source>
-        <translation>Cancelar</translation>
-    </message>
-    <message>
         <source>Each hand-in is run again: %1 of %2.</source>
         <translation>Cada entrega se ejecuta de nuevo: %1 de %2.</translation>
     </message>
@@ -19993,6 +19989,14 @@ GPL-3.0-or-later</translation>
         <source>Panels</source>
         <translation>Paneles</translation>
     </message>
+    <message>
+        <source>Size of the panel</source>
+        <translation>Tamaño del panel</translation>
+    </message>
+    <message>
+        <source>The arrow keys change it.</source>
+        <translation>Las teclas de flecha lo cambian.</translation>
+    </message>
 </context>
 <context>
     <name>maqueta::views::DraftGoalRow</name>
@@ -20798,6 +20802,17 @@ GPL-3.0-or-later</translation>
     <message>
         <source>It has printed nothing.</source>
         <translation>No ha escrito nada.</translation>
+    </message>
+</context>
+<context>
+    <name>maqueta::views::MessageBar</name>
+    <message>
+        <source>Progress</source>
+        <translation>Avance</translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation>Cancelar</translation>
     </message>
 </context>
 <context>
@@ -21617,14 +21632,6 @@ GPL-3.0-or-later</translation>
 <context>
     <name>maqueta::views::RunStrip</name>
     <message>
-        <source>Cancel</source>
-        <translation>Cancelar</translation>
-    </message>
-    <message>
-        <source>Progress</source>
-        <translation>Avance</translation>
-    </message>
-    <message>
         <source>Running until: %1 · now at %2</source>
         <translation>Corre hasta que %1 · ahora en %2</translation>
     </message>
@@ -22115,13 +22122,6 @@ GPL-3.0-or-later</translation>
     <message>
         <source>What is wrong</source>
         <translation>Qué va mal</translation>
-    </message>
-</context>
-<context>
-    <name>maqueta::views::WorkLine</name>
-    <message>
-        <source>Cancel</source>
-        <translation>Cancelar</translation>
     </message>
 </context>
 <context>

@@ -3,6 +3,7 @@
 #include "views/canvas/canvas_access.h"
 #include "views/style/colours.h"
 #include "views/style/fonts.h"
+#include "views/style/text_wrap.h"
 
 #include <QMouseEvent>
 #include <QPainter>
@@ -17,57 +18,37 @@ constexpr int refusalMs = 12000; // why something cannot be takes longer to read
 struct Sentence {
     QString bold;
     QString rest;
-    double px = 19;
-    double left = 0;
+    double px = 0;
     double room = 0;
-    double height = 0;
     int lines = 1;
+
+    QList<TextPiece> pieces() const {
+        return wrapRuns({{bold, panelFont(px, semiBold)}, {rest, panelFont(px)}}, room, lines);
+    }
+    bool fits(const TextPiece& piece) const { return piece.x + piece.width <= room; }
+    bool fits() const {
+        const QList<TextPiece> all = pieces();
+        return all.isEmpty() || fits(all.last());
+    }
 };
 
-// Measures a text as drawSentence() draws it. In one piece it may be narrower, because some fonts
-// kern a letter with a space.
-double widthOfWords(const QString& text, const QFont& font) {
-    const QFontMetricsF metrics(font);
-    double width = double(text.count(' ')) * metrics.horizontalAdvance(' ');
-    for (const QString& word : text.split(' ')) width += metrics.horizontalAdvance(word);
-    return width;
-}
-
-// It goes word by word, and cuts what has no place. It returns true when nothing was cut, and only
-// measures when there is no painter.
-bool drawSentence(QPainter* p, const Sentence& sentence) {
-    const QFont fonts[] = {panelFont(sentence.px, semiBold), panelFont(sentence.px)};
-    const QFontMetricsF metrics[] = {QFontMetricsF(fonts[0]), QFontMetricsF(fonts[1])};
+// Cuts what has no place.
+void drawSentence(QPainter& p, const Sentence& sentence, QPointF leftMiddle) {
     const double step = panelPixels(sentence.px) * 1.3;
-    double base =
-        sentence.height / 2 + metrics[0].capHeight() / 2 - step * (sentence.lines - 1) / 2;
-    double x = 0;
-    int line = 1;
-    const QString texts[] = {sentence.bold, sentence.rest};
-    for (int part = 0; part < 2; ++part) {
-        if (p) p->setFont(fonts[part]);
-        const QStringList words = texts[part].split(' ', Qt::SkipEmptyParts);
-        for (qsizetype i = 0; i < words.size(); ++i) {
-            const double w = metrics[part].horizontalAdvance(words[i]);
-            if (x > 0 && x + w > sentence.room && line < sentence.lines) {
-                ++line;
-                x = 0;
-                base += step;
-            }
-            const QPointF at(sentence.left + x, base);
-            if (x + w > sentence.room) {
-                if (!p) return false;
-                // Qt returns nothing where the ellipsis itself has no room.
-                const QString cut = metrics[part].elidedText(words.mid(i).join(' '), Qt::ElideRight,
-                                                             sentence.room - x);
-                p->drawText(at, cut.isEmpty() ? QStringLiteral("…") : cut);
-                return false;
-            }
-            if (p) p->drawText(at, words[i]);
-            x += w + metrics[part].horizontalAdvance(' ');
+    const double base = QFontMetricsF(panelFont(sentence.px, semiBold)).capHeight() / 2 -
+                        step * (sentence.lines - 1) / 2;
+    for (const TextPiece& piece : sentence.pieces()) {
+        const QPointF at = leftMiddle + QPointF(piece.x, base + step * piece.line);
+        p.setFont(piece.font);
+        if (!sentence.fits(piece)) {
+            // Qt returns nothing where the ellipsis itself has no room.
+            const QString cut =
+                QFontMetricsF(piece.font)
+                    .elidedText(piece.text, Qt::ElideRight, sentence.room - piece.x);
+            return p.drawText(at, cut.isEmpty() ? QStringLiteral("…") : cut);
         }
+        p.drawText(at, piece.text);
     }
-    return true;
 }
 
 } // namespace
@@ -222,20 +203,6 @@ void CaptionStrip::paintEvent(QPaintEvent*) {
     p.fillRect(rect(), panelColour(Tone::Panel));
     p.setPen(panelColour(Tone::Line));
     p.drawLine(0, 0, width(), 0);
-    double px = presenting_ ? 21 : 18;
-    const double room =
-        width() - margin - numberWidth() - keptFree_ - (offer_->isHidden() ? 0 : offer_->width());
-    const QString bold = !notice_.isEmpty() ? notice_ : field_ ? QString() : shown().bold;
-    const QString rest = notice_.isEmpty() && !field_ ? shown().rest : QString();
-    const auto widthAt = [&](double size) {
-        return widthOfWords(bold + ' ', panelFont(size, semiBold)) +
-               widthOfWords(rest, panelFont(size));
-    };
-    // The letters shrink a little, and then take two lines.
-    const double onOneLine = px * 0.8;
-    while (px > onOneLine && widthAt(px) > room) px -= 0.5;
-    const bool two = widthAt(px) > room;
-    if (two) px = std::min(px, height() / panelScale() * 0.32);
     double x = margin;
     if (!notice_.isEmpty() && refusal_) {
         p.setPen(QPen(panelColour(Tone::Failed), 2.4, Qt::SolidLine, Qt::RoundCap));
@@ -245,18 +212,27 @@ void CaptionStrip::paintEvent(QPaintEvent*) {
         x += 24;
     }
     p.setPen(panelColour(Tone::Ink));
-    Sentence sentence{.bold = bold,
-                      .rest = rest,
-                      .px = px,
-                      .left = x,
-                      .room = room + margin - x,
-                      .height = double(height()),
-                      .lines = two ? 2 : 1};
+    Sentence sentence{.bold = !notice_.isEmpty() ? notice_
+                              : field_           ? QString()
+                                                 : shown().bold,
+                      .rest = notice_.isEmpty() && !field_ ? shown().rest : QString(),
+                      .px = presenting_ ? 21.0 : 18.0,
+                      .room = width() - x - numberWidth() - keptFree_ -
+                              (offer_->isHidden() ? 0 : offer_->width())};
+    const auto shrinkTo = [&sentence](double least) {
+        while (sentence.px > least && !sentence.fits())
+            sentence.px = std::max(least, sentence.px - 0.5);
+    };
+    // The letters shrink a little, and then take two lines.
+    shrinkTo(sentence.px * 0.8);
+    if (!sentence.fits()) {
+        sentence.lines = 2;
+        sentence.px = std::min(sentence.px, height() / panelScale() * 0.32);
+    }
     // Enlarged letters go back as far as their size at 100 % before anything is cut.
-    const double least = px / boxScale();
-    while (sentence.px > least && !drawSentence(nullptr, sentence))
-        sentence.px = std::max(least, sentence.px - 0.5);
-    whole_ = drawSentence(&p, sentence);
+    shrinkTo(sentence.px / boxScale());
+    whole_ = sentence.fits();
+    drawSentence(p, sentence, {x, height() / 2.0});
     if (!keys_.isEmpty()) {
         p.setFont(panelFont(12));
         p.setPen(panelColour(Tone::InkSoft));

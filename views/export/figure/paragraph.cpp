@@ -1,32 +1,11 @@
 #include "views/export/figure/paragraph.h"
 
 #include "diagram/export/outline.h"
-
-#include <QTextLayout>
+#include "views/style/text_wrap.h"
 
 #include <cmath>
 
 namespace maqueta::views {
-
-namespace {
-
-QStringList linesOfPhrase(const QString& phrase, const QFont& font, double width) {
-    QTextLayout layout(phrase, font);
-    QTextOption option;
-    option.setWrapMode(QTextOption::WrapAtWordBoundaryOrAnywhere);
-    option.setUseDesignMetrics(true);
-    layout.setTextOption(option);
-    layout.beginLayout();
-    QStringList lines;
-    for (QTextLine line = layout.createLine(); line.isValid(); line = layout.createLine()) {
-        line.setLineWidth(width);
-        lines << phrase.mid(line.textStart(), line.textLength()).trimmed();
-    }
-    layout.endLayout();
-    return lines;
-}
-
-} // namespace
 
 Paragraph::Paragraph(const Look& look, const QString& text, const Words& words, double width)
     : words_(words) {
@@ -36,7 +15,7 @@ Paragraph::Paragraph(const Look& look, const QString& text, const Words& words, 
         if (!lines_.isEmpty() && textWidth(look, lines_.last() + dot + phrase, words) <= width)
             lines_.last() += dot + phrase;
         else
-            lines_ << linesOfPhrase(phrase, textFont(look.px(words.px), words.weight), width);
+            lines_ << wrapText(phrase, textFont(look.px(words.px), words.weight), width);
     }
 }
 

@@ -1,8 +1,7 @@
 #include "views/lessons/exercise/goal_row.h"
 
 #include "views/style/drawing.h"
-
-#include <QTextLayout>
+#include "views/style/text_wrap.h"
 
 #include <cmath>
 
@@ -10,22 +9,6 @@ namespace maqueta::views {
 namespace {
 
 constexpr int goalRowAir = 8;
-
-// A long name without a space breaks anywhere, and is not cut.
-int layOutRowText(QTextLayout& layout, int width) {
-    QTextOption option;
-    option.setWrapMode(QTextOption::WrapAtWordBoundaryOrAnywhere);
-    layout.setTextOption(option);
-    layout.beginLayout();
-    double height = 0;
-    for (QTextLine line = layout.createLine(); line.isValid(); line = layout.createLine()) {
-        line.setLineWidth(width);
-        line.setPosition({0, height});
-        height += line.height();
-    }
-    layout.endLayout();
-    return int(std::ceil(height));
-}
 
 } // namespace
 
@@ -83,9 +66,8 @@ int GoalRow::indent() const {
 
 std::pair<GoalRow::Lines, GoalRow::Lines> GoalRow::linesIn(int width) const {
     const auto lines = [&](const QFont& font, const QString& text) {
-        QTextLayout layout(text.simplified(), font);
-        return Lines{font, layout.text(),
-                     text.isEmpty() ? 0 : layOutRowText(layout, width - indent() - goalRowAir)};
+        const QStringList all = wrapText(text.simplified(), font, width - indent() - goalRowAir);
+        return Lines{font, all, int(all.size() * std::ceil(QFontMetricsF(font).height()))};
     };
     return {lines(panelFont(14 * larger_, content_.chosen || content_.strong ? semiBold : regular),
                   content_.text),
@@ -114,10 +96,12 @@ void GoalRow::paintEvent(QPaintEvent*) {
     const auto [text, now] = linesIn(width());
     int top = (height() - text.height - now.height) / 2;
     const auto write = [&](const Lines& lines, Tone tone) {
-        QTextLayout layout(lines.text, lines.font);
-        layOutRowText(layout, width() - indent() - goalRowAir);
+        p.setFont(lines.font);
         p.setPen(d(tone));
-        layout.draw(&p, QPointF(indent(), std::exchange(top, top + lines.height)));
+        for (const QString& line : lines.lines) {
+            p.drawText(QPointF(indent(), top + QFontMetricsF(lines.font).ascent()), line);
+            top += lines.height / int(lines.lines.size());
+        }
     };
     write(text, Tone::Ink);
     write(now, content_.chosen ? Tone::Ink : Tone::InkSoft);

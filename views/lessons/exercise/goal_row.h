@@ -38,7 +38,7 @@ protected:
 private:
     struct Lines {
         QFont font;
-        QString text;
+        QStringList lines;
         int height = 0;
     };
     // Returns the sentence and the second line.

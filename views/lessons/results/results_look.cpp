@@ -3,8 +3,6 @@
 #include "views/style/drawing.h"
 #include "views/style/glyphs.h"
 
-#include <QTextLayout>
-
 namespace maqueta::views {
 
 void drawVerdict(QPainter& painter, QPointF centre, Verdict verdict) {
@@ -34,20 +32,6 @@ int drawTextLine(QPainter& painter, const QRect& box, const QString& text, const
     painter.setPen(panelColour(tone));
     painter.drawText(box, int(align | Qt::AlignVCenter) | Qt::TextDontClip, shown);
     return metrics.horizontalAdvance(shown);
-}
-
-QStringList wrappedLines(const QString& text, const QFont& font, int width, int most) {
-    QTextLayout layout(text, font);
-    QStringList lines;
-    layout.beginLayout();
-    for (QTextLine line = layout.createLine(); line.isValid(); line = layout.createLine()) {
-        line.setLineWidth(width);
-        const bool last = lines.size() + 1 == most;
-        lines << text.mid(line.textStart(), last ? -1 : line.textLength()).trimmed();
-        if (last) break;
-    }
-    layout.endLayout();
-    return lines;
 }
 
 } // namespace maqueta::views

@@ -16,7 +16,4 @@ void drawVerdict(QPainter& painter, QPointF centre, Verdict verdict);
 int drawTextLine(QPainter& painter, const QRect& box, const QString& text, const QFont& letters,
                  Tone tone = Tone::Ink, Qt::Alignment align = Qt::AlignLeft);
 
-// Breaks a text into `most` lines at most. The last one has all that is left.
-QStringList wrappedLines(const QString& text, const QFont& font, int width, int most);
-
 } // namespace maqueta::views

@@ -3,6 +3,7 @@
 #include "views/chrome/chrome.h"
 #include "views/style/as_is.h"
 #include "views/style/drawing.h"
+#include "views/style/text_wrap.h"
 
 #include <QHeaderView>
 #include <QKeyEvent>
@@ -173,9 +174,8 @@ void ResultsTable::fitColumns() {
         setColumnHidden(column, width(column) <= 0);
         if (width(column) > 0) setColumnWidth(column, width(column));
         if (!words || !results_->column(column).hasVerdicts()) continue;
-        const QStringList lines =
-            wrappedLines(headWordsOf(*results_, column), panelFont(12, medium),
-                         width(column) - scaled(8), mostHeadLines);
+        const QStringList lines = wrapText(headWordsOf(*results_, column), panelFont(12, medium),
+                                           width(column) - scaled(8), mostHeadLines);
         headLines_ = std::max(headLines_, int(lines.size()));
     }
     const int height = scaled(15 * std::max(headLines_, 1) + 42);
@@ -271,7 +271,7 @@ void ResultsTable::paintVerdictHead(QPainter& p, const QRect& box, int column) c
                                                 : QStringLiteral("?"),
                      {});
     const QStringList lines =
-        wrappedLines(headWordsOf(*results_, column), plain, box.width(), mostHeadLines);
+        wrapText(headWordsOf(*results_, column), plain, box.width(), mostHeadLines);
     for (qsizetype i = lines.size() - 1; i >= 0; --i, line.translate(0, -scaled(15)))
         if (i == 0 && kind == ColumnKind::Goal)
             write(number, lines[i].mid(number.size() + 1));

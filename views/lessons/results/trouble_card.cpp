@@ -1,6 +1,7 @@
 #include "views/lessons/results/trouble_card.h"
 
 #include "views/style/as_is.h"
+#include "views/style/text_wrap.h"
 
 #include <QPainter>
 
@@ -31,8 +32,8 @@ int TroubleCard::wordsLeft() const {
 
 std::pair<QStringList, QStringList> TroubleCard::lines() const {
     const int room = width() - wordsLeft() - scaled(8);
-    const QStringList bold = wrappedLines(what_, panelFont(13, semiBold), room, 2);
-    return {bold, wrappedLines(more_, panelFont(13), room, 3 - int(bold.size()))};
+    const QStringList bold = wrapText(what_, panelFont(13, semiBold), room, 2);
+    return {bold, wrapText(more_, panelFont(13), room, 3 - int(bold.size()))};
 }
 
 QSize TroubleCard::sizeHint() const {
