@@ -4,8 +4,7 @@
 #include "app/window/panels/window_layout.h"
 #include "app/window/preferences/preferences.h"
 #include "views/canvas/canvas_view.h"
-
-#include <QStyle>
+#include "views/chrome/chrome.h"
 
 namespace maqueta::app {
 namespace {
@@ -101,9 +100,7 @@ void FirstSteps::readBeats(const Moment& moment) {
 void FirstSteps::outline(Step step, bool) {
     workspace_.palette->outline(step == Step::Deploy ? QStringLiteral("deployment") : QString());
     auto* button = workspace_.top->findChild<QToolButton*>(QStringLiteral("export"));
-    if (button->property("outlined").toBool() == (step == Step::Export)) return;
-    button->setProperty("outlined", step == Step::Export);
-    button->style()->polish(button);
+    views::setStyleFlag(button, "outlined", step == Step::Export);
 }
 
 } // namespace maqueta::app
