@@ -3,7 +3,6 @@
 #pragma once
 
 #include "views/canvas/part.h"
-#include "views/style/theme.h"
 #include "views/whatif/whatif_state.h"
 
 #include <QWidget>
@@ -15,7 +14,7 @@ class QToolButton;
 namespace maqueta::views {
 
 class WeakSpotRows;
-class WorkLine;
+class MessageBar;
 
 class WeakSpotsPage final : public QWidget {
     Q_OBJECT
@@ -26,7 +25,6 @@ public:
     explicit WeakSpotsPage(QWidget* parent);
 
     void setState(const WhatIfState& state);
-    void setTheme(Theme theme);
     QString title() const; // It gives "Weak spots · 23", for the tab.
 
 Q_SIGNALS:
@@ -50,7 +48,7 @@ private:
     WhatIfState state_;
     WeakSpotRows* rows_;
     QTableView* table_;
-    WorkLine* work_;
+    MessageBar* work_;
     QWidget* foot_;
     QLabel* counts_;
     QToolButton *remedies_, *again_;

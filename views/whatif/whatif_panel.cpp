@@ -1,13 +1,14 @@
 #include "views/whatif/whatif_panel.h"
 
 #include "views/canvas/words.h"
+#include "views/chrome/chrome.h"
+#include "views/chrome/message_bar.h"
 #include "views/style/as_is.h"
 #include "views/style/fonts.h"
 #include "views/style/trace_words.h"
 #include "views/whatif/answer_sheet.h"
 #include "views/whatif/note_box.h"
 #include "views/whatif/whatif_words.h"
-#include "views/whatif/work_line.h"
 
 #include <QBoxLayout>
 #include <QEvent>
@@ -27,36 +28,6 @@ constexpr int whatIfPanelWidth = 372;
 constexpr int tallWhatIfPanel = 800; // From this height on, the assumptions take two lines.
 constexpr int whatIfMargin = 16;
 constexpr int whatIfInset = 6; // What scrolls has so much of the margin inside its own rows.
-
-QString whatIfSheet(const FigureLook& look) {
-    QString sheet = QStringLiteral(R"(
-QLabel { color: @ink; font-size: @13px; }
-QLabel#title { font-size: @19px; font-weight: 700; }
-QLabel#head { font-size: @12px; font-weight: 700; }
-QLabel#scale, QLabel#note, QLabel#assumed { color: @soft; font-size: @12px; }
-QLabel#note { margin: 2px 3px; }
-QLabel#cardWords { font-size: @12px; }
-QLabel#differences { color: @soft; font-size: @12px; font-family: "JetBrains Mono"; }
-QFrame#card { background: @canvas; border: 1px solid @line; border-radius: 9px; margin: 4px 6px; }
-QFrame#card[helps="true"] { border-color: @good; }
-QFrame#card[helps="false"] { border-color: @bad; }
-QFrame#card QPushButton { font-size: @12px; padding: 4px 10px; }
-QFrame#rule { background: @line; border: 0; }
-QToolButton#segment { font-size: @12px; padding: 4px 8px; }
-QToolButton#underlined { font-size: @12px; }
-QPushButton { font-size: @13px; font-weight: 500; padding: 7px 10px; }
-QPushButton#report:enabled { background: @ink; color: @canvas; border-color: @ink; }
-)");
-    for (const int px : {12, 13, 19})
-        sheet.replace('@' + QString::number(px),
-                      QString::number(qRound(panelPixels(px * look.larger))));
-    for (const auto& [word, tone] :
-         {std::pair("@ink", Tone::Ink), std::pair("@soft", Tone::InkSoft),
-          std::pair("@canvas", Tone::Canvas), std::pair("@line", Tone::Line),
-          std::pair("@good", Tone::Running), std::pair("@bad", Tone::Failed)})
-        sheet.replace(QLatin1String(word), colour(tone, look.theme).name());
-    return sheet;
-}
 
 template <class Button>
 Button* whatIfButton(const char* name) {
@@ -94,7 +65,7 @@ std::size_t leadingChange(const whatif::Question& question) {
 } // namespace
 
 WhatIfPanel::WhatIfPanel(QWidget* parent) : QWidget(parent) {
-    setObjectName(QStringLiteral("side"));
+    setObjectName(QStringLiteral("whatIfPanel"));
     setAttribute(Qt::WA_StyledBackground);
     setSizePolicy(QSizePolicy::Fixed, QSizePolicy::Ignored);
     auto* all = new QVBoxLayout(this);
@@ -103,7 +74,7 @@ WhatIfPanel::WhatIfPanel(QWidget* parent) : QWidget(parent) {
     all->addLayout(makeHead());
     all->addWidget(makeMiddle(), 1);
     all->addLayout(makeFoot());
-    setLook(Theme::Light, false);
+    onStyleChange(this, [this] { restyle(); });
 }
 
 QBoxLayout* WhatIfPanel::makeHead() {
@@ -153,7 +124,7 @@ QWidget* WhatIfPanel::makeMiddle() {
     column->addLayout(changes_ = new QVBoxLayout);
     changes_->setContentsMargins(whatIfInset, 2, whatIfInset, 0);
     changes_->setSpacing(4);
-    column->addWidget(asking_ = new WorkLine("asking"));
+    column->addWidget(asking_ = new MessageBar("asking"));
     column->addLayout(answer_ = new QVBoxLayout);
     auto* fitQuestion = new QVBoxLayout;
     fitQuestion->setContentsMargins(whatIfInset, 10, whatIfInset, 4);
@@ -162,14 +133,14 @@ QWidget* WhatIfPanel::makeMiddle() {
     fitQuestion->addWidget(chooseFit_ = new ChoiceButton(ChoiceButton::Sign::Workload));
     chooseFit_->setObjectName(QStringLiteral("chooseFit"));
     column->addLayout(fitQuestion);
-    column->addWidget(fitting_ = new WorkLine("fitting"));
+    column->addWidget(fitting_ = new MessageBar("fitting"));
     column->addLayout(fits_ = new QVBoxLayout);
     column->addStretch(1);
-    connect(asking_, &WorkLine::cancelled, this, &WhatIfPanel::cancelWanted);
-    connect(asking_, &WorkLine::offerTaken, this, &WhatIfPanel::askAgainWanted);
+    connect(asking_, &MessageBar::cancelled, this, &WhatIfPanel::cancelWanted);
+    connect(asking_, &MessageBar::accepted, this, &WhatIfPanel::askAgainWanted);
     connect(chooseFit_, &QToolButton::clicked, this, &WhatIfPanel::fitChoiceWanted);
-    connect(fitting_, &WorkLine::cancelled, this, &WhatIfPanel::cancelFitWanted);
-    connect(fitting_, &WorkLine::offerTaken, this, [this] {
+    connect(fitting_, &MessageBar::cancelled, this, &WhatIfPanel::cancelFitWanted);
+    connect(fitting_, &MessageBar::accepted, this, [this] {
         if (state_.fitOf) Q_EMIT fitWanted(*state_.fitOf);
     });
     scroll_ = new QScrollArea;
@@ -184,7 +155,7 @@ QWidget* WhatIfPanel::makeMiddle() {
 
 QBoxLayout* WhatIfPanel::makeFoot() {
     auto* rule = new QFrame;
-    rule->setObjectName(QStringLiteral("rule"));
+    rule->setObjectName(QStringLiteral("divider"));
     rule->setFixedHeight(1);
     for (QLabel** label : {&assumed_, &notModelled_}) {
         *label = whatIfLabel("assumed");
@@ -202,9 +173,8 @@ QBoxLayout* WhatIfPanel::makeFoot() {
     connect(report_, &QPushButton::clicked, this, &WhatIfPanel::reportWanted);
     auto* foot = new QVBoxLayout;
     foot->setContentsMargins(whatIfMargin, 0, whatIfMargin, 10);
-    foot->addWidget(winding_ = new WorkLine("winding"));
-    winding_->layout()->setContentsMargins(0, 4, 0, 4);
-    connect(winding_, &WorkLine::cancelled, this, &WhatIfPanel::cancelWindingWanted);
+    foot->addWidget(winding_ = new MessageBar("winding"));
+    connect(winding_, &MessageBar::cancelled, this, &WhatIfPanel::cancelWindingWanted);
     foot->addWidget(rule);
     foot->addSpacing(6);
     foot->addWidget(assumed_);
@@ -214,14 +184,10 @@ QBoxLayout* WhatIfPanel::makeFoot() {
     return foot;
 }
 
-void WhatIfPanel::setLook(Theme theme, bool presenting) {
-    look_ = {theme, presenting ? 1.25 : 1};
-    setStyleSheet(whatIfSheet(look_));
+void WhatIfPanel::restyle() {
     // Large letters must leave the board and the timeline their room on a small screen.
     const int widest = std::max(whatIfPanelWidth, screen()->availableGeometry().width() / 3);
-    setFixedWidth(std::min(look_.length(whatIfPanelWidth), widest));
-    choose_->setLook(look_);
-    chooseFit_->setLook(look_);
+    setFixedWidth(std::min(scaled(whatIfPanelWidth), widest));
     fillAll();
 }
 
@@ -231,7 +197,7 @@ void WhatIfPanel::changeEvent(QEvent* event) {
 }
 
 void WhatIfPanel::resizeEvent(QResizeEvent*) {
-    const bool tall = height() >= look_.length(tallWhatIfPanel);
+    const bool tall = height() >= scaled(tallWhatIfPanel);
     if (std::exchange(tall_, tall) != tall) fillFoot();
 }
 
@@ -303,7 +269,6 @@ void WhatIfPanel::fillQuestion() {
         further->setObjectName(QStringLiteral("furtherChange"));
         further->setWords(words);
         further->setAccessibleName(tr("Take out of the question: %1").arg(words));
-        further->setLook(look_);
         changes_->addWidget(further);
         connect(further, &QToolButton::clicked, this, [this, i] {
             whatif::Question rest = state_.question;
@@ -315,7 +280,7 @@ void WhatIfPanel::fillQuestion() {
 
 void WhatIfPanel::fillAnswer() {
     removeWidgetsOf(answer_);
-    auto* sheet = new AnswerSheet(state_, look_);
+    auto* sheet = new AnswerSheet(state_);
     answer_->addWidget(sheet);
     scroll_->verticalScrollBar()->setValue(0);
     connect(sheet, &AnswerSheet::whyWanted, this, &WhatIfPanel::whyWanted);
@@ -345,7 +310,7 @@ void WhatIfPanel::fillFit() {
     std::vector<std::pair<QString, whatif::Room>> rooms{{tr("Today"), fit->today}};
     if (fit->afterwards && state_.answer)
         rooms.emplace_back(sentenceText(state_.answer->condition), *fit->afterwards);
-    const QFontMetrics metrics(look_.font(12, regular));
+    const QFontMetrics metrics(panelFont(12));
     // A condition that would be cut says less than the one word.
     if (rooms.size() > 1 && metrics.horizontalAdvance(rooms.back().first) > width() / 3)
         rooms.back().first = tr("Afterwards");
@@ -359,8 +324,7 @@ void WhatIfPanel::fillFit() {
                                       .note = sentenceText(one.second.says),
                                       .tone = Tone::Bar,
                                       .share = double(one.second.fits) / double(most),
-                                      .column = names + 2},
-                                     look_);
+                                      .column = names + 2});
         row->setToolTip(
             paragraphAsIs(row->content().note + '\n' + AnswerSheet::tr("A click tells why.")));
         fits_->addWidget(row);
@@ -405,11 +369,11 @@ void WhatIfPanel::fillFoot() {
     const auto fill = [this](QLabel* label, const QString& head, const QStringList& all, int room) {
         label->setWordWrap(tall_);
         if (tall_) room = room * 7 / 4; // Two lines are seldom full.
-        room -= QFontMetrics(look_.font(12, QFont::Bold)).horizontalAdvance(head + ' ') + 4;
+        room -= QFontMetrics(panelFont(12, QFont::Bold)).horizontalAdvance(head + ' ') + 4;
         const QString line =
-            QFontMetrics(look_.font(12, regular)).elidedText(all.join(' '), Qt::ElideRight, room);
+            QFontMetrics(panelFont(12)).elidedText(all.join(' '), Qt::ElideRight, room);
         label->setText(QStringLiteral("<b style=\"color:%1\">%2</b> %3")
-                           .arg(colour(Tone::Ink, look_.theme).name(), head, line.toHtmlEscaped()));
+                           .arg(panelColour(Tone::Ink).name(), head, line.toHtmlEscaped()));
         label->setAccessibleName(head + ' ' + all.join(' '));
         label->setToolTip(paragraphAsIs(all.mid(0, 6).join('\n')));
     };
@@ -437,36 +401,36 @@ void WhatIfPanel::fillWork() {
     report_->setEnabled(state_.answer || state_.spots);
 
     if (state_.asking)
-        asking_->showWork(state_.remedy ? tr("The remedy is tried on a copy…")
-                                        : tr("It happens to a copy of the cluster…"),
-                          *state_.asking);
+        asking_->showProgress(state_.remedy ? tr("The remedy is tried on a copy…")
+                                            : tr("It happens to a copy of the cluster…"),
+                              *state_.asking / 100.0);
     else if (!state_.asked())
-        asking_->showRest(tr("Lose a zone, drain a node or scale a workload. It happens in a "
-                             "branch, and today’s cluster stays as it is."));
+        asking_->showMessage(tr("Lose a zone, drain a node or scale a workload. It happens in a "
+                                "branch, and today’s cluster stays as it is."));
     else if (state_.outdated)
-        asking_->showRest(tr("The cluster has changed since this was asked."), tr("Ask again"));
+        asking_->showMessage(tr("The cluster has changed since this was asked."), tr("Ask again"));
     else if (state_.refusal)
-        asking_->showRest(errorText(*state_.refusal));
+        asking_->showMessage(errorText(*state_.refusal));
     else if (state_.answer || (state_.question.changes.empty() && state_.remedy->tried))
-        asking_->showRest({});
+        asking_->showMessage({});
     else
-        asking_->showRest(tr("The question was cancelled."), tr("Ask again"));
+        asking_->showMessage(tr("The question was cancelled."), tr("Ask again"));
 
     if (state_.winding)
-        winding_->showWork(tr("Its film is being made…"), *state_.winding);
+        winding_->showProgress(tr("Its film is being made…"), *state_.winding / 100.0);
     else
-        winding_->showRest({});
+        winding_->showMessage({});
 
     if (state_.fitting)
-        fitting_->showWork(tr("The scheduler places copies…"), *state_.fitting);
+        fitting_->showProgress(tr("The scheduler places copies…"), *state_.fitting / 100.0);
     else if (state_.fitRefusal && !state_.outdated)
-        fitting_->showRest(errorText(*state_.fitRefusal));
+        fitting_->showMessage(errorText(*state_.fitRefusal));
     else if (state_.fit || !state_.fitOf || state_.asking)
-        fitting_->showRest({});
+        fitting_->showMessage({});
     else
-        fitting_->showRest(state_.outdated ? tr("The cluster has changed since.")
-                                           : tr("They are not counted."),
-                           tr("Count"));
+        fitting_->showMessage(state_.outdated ? tr("The cluster has changed since.")
+                                              : tr("They are not counted."),
+                              tr("Count"));
 }
 
 // Qt would put the rows that were made last at the end of the window's chain.

@@ -13,7 +13,7 @@ class QScrollArea;
 
 namespace maqueta::views {
 
-class WorkLine;
+class MessageBar;
 
 class WhatIfPanel final : public QWidget {
     Q_OBJECT
@@ -23,7 +23,6 @@ public:
 
     void setState(const WhatIfState& state);
     void setOrigin(std::shared_ptr<const document::Origin> origin);
-    void setLook(Theme theme, bool presenting);
     // Its height is the window's to give, whatever wraps in it.
     bool hasHeightForWidth() const override { return false; }
     void focusQuestion() { choose_->setFocus(Qt::TabFocusReason); }
@@ -53,6 +52,7 @@ private:
     QBoxLayout* makeHead();
     QWidget* makeMiddle();
     QBoxLayout* makeFoot();
+    void restyle();
     void fillAll();
     void fillQuestion();
     void fillAnswer();
@@ -68,13 +68,12 @@ private:
 
     WhatIfState state_;
     std::shared_ptr<const document::Origin> origin_;
-    FigureLook look_;
     bool tall_ = false;
     QLabel *title_, *fitHead_, *assumed_, *notModelled_;
     QToolButton *today_, *afterwards_, *close_, *showAll_;
     ChoiceButton *choose_, *chooseFit_;
     QPushButton *also_, *watch_, *report_;
-    WorkLine *asking_, *winding_, *fitting_;
+    MessageBar *asking_, *winding_, *fitting_;
     QScrollArea* scroll_;
     QBoxLayout *changes_, *answer_, *fits_, *buttons_;
 };

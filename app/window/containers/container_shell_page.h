@@ -4,11 +4,10 @@
 
 #include "app/session/containers/container_service.h"
 #include "app/session/session.h"
+#include "views/chrome/message_bar.h"
 #include "views/terminal/shell_view.h"
 
 #include <QBoxLayout>
-#include <QLabel>
-#include <QToolButton>
 
 namespace maqueta::app {
 
@@ -33,9 +32,7 @@ private:
     ShellWish wish_;
     QBoxLayout* rows_;
     views::ShellView* view_;
-    QWidget* bar_;
-    QLabel* notice_;
-    QToolButton* another_;
+    views::MessageBar* bar_;
 };
 
 } // namespace maqueta::app

@@ -2,14 +2,15 @@
 // API has answered it shows the object as it will be, so that the next change builds on that.
 #pragma once
 
+#include "views/chrome/message_bar.h"
 #include "views/editor/edit_answer.h"
 #include "views/editor/fields/field.h"
-#include "views/style/theme.h"
 
 #include <QPointer>
 #include <QWidget>
 
 #include <deque>
+#include <functional>
 
 class QLabel;
 class QStackedWidget;
@@ -18,7 +19,6 @@ namespace maqueta::views::form {
 
 class ContainerChoice;
 class FieldEditor;
-class Notice;
 
 class Form : public QWidget {
     Q_OBJECT
@@ -33,7 +33,6 @@ public:
                     std::shared_ptr<const application::Graph> graph);
     void setSchedulers(const QStringList& names) { context_.schedulers = names; }
     void setPreview(const cluster::EditObjects& act);
-    void setTheme(Theme theme);
     // Takes the answer to the oldest editWanted() that has had none.
     void showAnswer(const EditAnswer& answer);
 
@@ -46,7 +45,6 @@ public:
 
     // The editors use these.
     const Context& context() const { return context_; }
-    Theme theme() const { return theme_; }
     bool isPresenting() const { return presenting_; }
     // Returns whether the preview changes the value at this path.
     bool previews(const std::string& path) const;
@@ -75,6 +73,7 @@ private:
 
     const Json& expected() const;
     void leave();
+    void restyle();
     void rebuild();
     QWidget* buildPage(const Page& page);
     void present();
@@ -88,15 +87,16 @@ private:
 
     Context context_;
     Json stored_; // The cluster has this manifest.
-    Theme theme_ = Theme::Light;
     bool presenting_ = false;
     std::vector<Page> pages_;
     int page_ = 0;
     std::vector<FieldEditor*> editors_; // They are the outermost ones of the pages that are built.
     std::deque<Sent> sent_;
 
-    Notice* owner_;
-    Notice* refusal_;
+    MessageBar* owner_;
+    MessageBar* refusal_;
+    Part ownerPart_;
+    std::function<void()> replaceObject_; // The refusal offers it.
     QStackedWidget* stack_;
     ContainerChoice* containers_;
     QLabel* help_;

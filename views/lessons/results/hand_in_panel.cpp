@@ -1,5 +1,6 @@
 #include "views/lessons/results/hand_in_panel.h"
 
+#include "views/chrome/chrome.h"
 #include "views/lessons/results/results_words.h"
 
 #include <QBoxLayout>
@@ -12,14 +13,14 @@ namespace maqueta::views {
 
 HandInPanel::HandInPanel(QWidget* replay, QWidget* parent)
     : QWidget(parent)
-    , name_(new LineLabel("sideTitle", this))
-    , standing_(new LineLabel("soft", this))
+    , name_(new ElidedLabel({}, this, "sideTitle"))
+    , standing_(new ElidedLabel({}, this, "soft"))
     , clock_(new QLabel(this))
     , close_(new QToolButton(this))
     , words_(new QLabel(this))
     , body_(new QWidget(this))
-    , heading_(new LineLabel("heading", this))
-    , howTo_(new LineLabel("soft", this))
+    , heading_(new ElidedLabel({}, this, "heading"))
+    , howTo_(new ElidedLabel({}, this, "soft"))
     , deeds_(new DeedList(this))
     , firstError_(new QPushButton(this))
     , compare_(new QPushButton(this))
@@ -81,6 +82,7 @@ HandInPanel::HandInPanel(QWidget* replay, QWidget* parent)
     connect(close_, &QToolButton::clicked, this, &HandInPanel::closeWanted);
     connect(compare_, &QPushButton::toggled, this, &HandInPanel::retranslate);
     retranslate();
+    onStyleChange(this, [this] { fit(); });
 }
 
 void HandInPanel::showGrade(const QString& name, const lessons::Lesson& lesson,
@@ -111,11 +113,6 @@ void HandInPanel::setNow(sim::Time now) {
     now_ = now;
     clock_->setText(QString::fromStdString(sim::clockText(now, 1)));
     deeds_->setNow(now);
-}
-
-void HandInPanel::setLook(const ResultsLook& look) {
-    deeds_->setLook(look);
-    fit();
 }
 
 void HandInPanel::setClosable(bool closable) {

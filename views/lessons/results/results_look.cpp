@@ -1,20 +1,16 @@
 #include "views/lessons/results/results_look.h"
 
-#include "views/style/as_is.h"
 #include "views/style/drawing.h"
 #include "views/style/glyphs.h"
 
-#include <QEvent>
-#include <QTextLayout>
-
 namespace maqueta::views {
 
-void ResultsLook::drawVerdict(QPainter& painter, QPointF centre, Verdict verdict) const {
+void drawVerdict(QPainter& painter, QPointF centre, Verdict verdict) {
     painter.save();
     painter.setRenderHint(QPainter::Antialiasing);
     painter.translate(centre);
-    painter.scale(px(20) / 20.0, px(20) / 20.0);
-    const Look look{.theme = theme};
+    painter.scale(scaled(20) / 20.0, scaled(20) / 20.0);
+    const Look look{.theme = panelTheme()};
     Drawing d(painter, look);
     switch (verdict) {
     case Verdict::Met: d.stroke(tickGlyph(5.5), look(Tone::Running), 2.4); break;
@@ -28,45 +24,14 @@ void ResultsLook::drawVerdict(QPainter& painter, QPointF centre, Verdict verdict
     painter.restore();
 }
 
-int ResultsLook::drawLine(QPainter& painter, const QRect& box, const QString& text,
-                          const QFont& letters, Tone tone, Qt::Alignment align) const {
+int drawTextLine(QPainter& painter, const QRect& box, const QString& text, const QFont& letters,
+                 Tone tone, Qt::Alignment align) {
     const QFontMetrics metrics(letters);
     const QString shown = metrics.elidedText(text.simplified(), Qt::ElideRight, box.width() + 1);
     painter.setFont(letters);
-    painter.setPen((*this)(tone));
+    painter.setPen(panelColour(tone));
     painter.drawText(box, int(align | Qt::AlignVCenter) | Qt::TextDontClip, shown);
     return metrics.horizontalAdvance(shown);
-}
-
-QStringList wrappedLines(const QString& text, const QFont& font, int width, int most) {
-    QTextLayout layout(text, font);
-    QStringList lines;
-    layout.beginLayout();
-    for (QTextLine line = layout.createLine(); line.isValid(); line = layout.createLine()) {
-        line.setLineWidth(width);
-        const bool last = lines.size() + 1 == most;
-        lines << text.mid(line.textStart(), last ? -1 : line.textLength()).trimmed();
-        if (last) break;
-    }
-    layout.endLayout();
-    return lines;
-}
-
-LineLabel::LineLabel(const char* name, QWidget* parent) : QLabel(parent) {
-    setObjectName(QLatin1String(name));
-    setTextFormat(Qt::PlainText);
-}
-
-bool LineLabel::event(QEvent* event) {
-    if (event->type() == QEvent::ToolTip)
-        setToolTip(sizeHint().width() > width() ? paragraphAsIs(text()) : QString());
-    return QLabel::event(event);
-}
-
-void LineLabel::paintEvent(QPaintEvent*) {
-    QPainter p(this);
-    p.drawText(rect(), int(alignment()),
-               fontMetrics().elidedText(text(), Qt::ElideRight, width() + 1));
 }
 
 } // namespace maqueta::views

@@ -2,13 +2,12 @@
 // Where the table would get too little room, the panel lies over it, and comes only on request.
 #pragma once
 
+#include "views/chrome/message_bar.h"
 #include "views/lessons/results/hand_in_panel.h"
 #include "views/lessons/results/results_table.h"
 #include "views/lessons/results/trouble_card.h"
 
 #include <array>
-
-class QProgressBar;
 
 namespace maqueta::views {
 
@@ -20,14 +19,14 @@ public:
     struct Notice {
         QString text = {};
         QString button = {};
-        std::optional<std::pair<int, int>> progress = {}; // They are what is done, and all.
+        std::optional<double> progress = {}; // With it, the button is Cancel.
     };
 
     ResultsPage(QWidget* replay, QWidget* parent);
 
     ResultsModel& results() const { return *results_; }
     HandInPanel& panel() const { return *panel_; }
-    void setLook(Theme theme, bool presenting);
+    void setPresenting(bool presenting); // It hides the names.
     void setNotice(const Notice& notice);
     // The foot says where the hand-ins and the exercise came from.
     void setSources(const QString& handIns, const QString& exercise);
@@ -67,11 +66,9 @@ private:
     ResultsModel* results_;
     QWidget* main_;
     QBoxLayout *head_ = nullptr, *titles_ = nullptr;
-    QPushButton *board_, *hide_, *add_, *csv_, *noticeButton_ = nullptr;
-    LineLabel *title_, *totals_;
-    QWidget* notice_;
-    QLabel* noticeText_ = nullptr;
-    QProgressBar* progress_ = nullptr;
+    QPushButton *board_, *hide_, *add_, *csv_;
+    ElidedLabel *title_, *totals_;
+    MessageBar* notice_;
     std::array<TroubleCard*, lessons::mostTroubles> cards_{};
     ResultsTable* table_ = nullptr;
     QWidget* legend_ = nullptr;
@@ -79,14 +76,13 @@ private:
     QToolButton* order_ = nullptr;
     HandInPanel* panel_;
     QWidget* foot_;
-    LineLabel *handIns_ = nullptr, *exercise_ = nullptr, *keys_ = nullptr;
+    ElidedLabel *handIns_ = nullptr, *exercise_ = nullptr, *keys_ = nullptr;
     QToolButton *otherClass_ = nullptr, *otherExercise_ = nullptr;
 
     std::vector<lessons::Trouble> troubles_; // Each card has one.
     std::optional<lessons::Grade> solution_;
     std::shared_ptr<const document::Document> shownRun_;
     QString shownTitle_;
-    ResultsLook look_;
     int chosen_ = -1;
     bool presenting_ = false;
     bool hiddenBefore_ = false; // The names were hidden before presenting began.
