@@ -7,6 +7,7 @@
 #include "app/window/frame/selection.h"
 #include "app/window/frame/view_commands.h"
 #include "app/window/panels/window_layout.h"
+#include "views/canvas/controls/picture_buttons.h"
 
 #include <QApplication>
 #include <QCloseEvent>
@@ -72,6 +73,7 @@ void MainWindow::compose() {
     w.canvas = new views::CanvasView(centre);
     w.canvas->setFrameShape(QFrame::NoFrame);
     w.canvas->setAccessibleName(tr("The cluster"));
+    w.buttons = new views::PictureButtons(*w.canvas);
     w.request = new views::RequestPanel(centre);
     w.compare = new ComparePane(w.canvas, centre);
     w.inspector = new views::Inspector(centre);

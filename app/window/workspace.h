@@ -11,6 +11,7 @@ class CanvasView;
 class CaptionStrip;
 class Inspector;
 class PaletteView;
+class PictureButtons;
 class QuestionBar;
 class RequestPanel;
 class TimelineBar;
@@ -44,6 +45,7 @@ struct Workspace {
     views::TopBar* top = nullptr;
     views::PaletteView* palette = nullptr;
     views::CanvasView* canvas = nullptr;
+    views::PictureButtons* buttons = nullptr;
     views::RequestPanel* request = nullptr;
     ComparePane* compare = nullptr;
     views::Inspector* inspector = nullptr;

@@ -5,6 +5,7 @@
 #include "views/canvas/words.h"
 #include "views/style/texts.h"
 
+#include <QAbstractButton>
 #include <QAccessibleWidget>
 
 namespace maqueta::views {
@@ -98,6 +99,30 @@ private:
     Part part_;
 };
 
+// A button that lies over the picture. Qt would give it the viewport as its parent.
+class ButtonAccess final : public QAccessibleWidget {
+public:
+    explicit ButtonAccess(QAbstractButton* button)
+        : QAccessibleWidget(button, QAccessible::Button), button_(button) {}
+
+    QAccessibleInterface* parent() const override {
+        return QAccessible::queryAccessibleInterface(button_->parent()->parent());
+    }
+    QAccessible::State state() const override {
+        QAccessible::State state = QAccessibleWidget::state();
+        state.checkable = button_->isCheckable();
+        state.checked = button_->isChecked();
+        return state;
+    }
+    QStringList actionNames() const override { return {pressAction(), setFocusAction()}; }
+    void doAction(const QString& name) override {
+        name == pressAction() ? button_->click() : QAccessibleWidget::doAction(name);
+    }
+
+private:
+    QAbstractButton* button_;
+};
+
 class CanvasAccess final : public QAccessibleWidget {
 public:
     explicit CanvasAccess(CanvasView* canvas)
@@ -106,16 +131,19 @@ public:
         for (const auto& [part, id] : known_) QAccessible::deleteAccessibleInterface(id);
     }
 
-    int childCount() const override { return int(canvas_->parts().size()); }
+    // The buttons that lie over the picture follow its parts.
+    int childCount() const override { return int(canvas_->parts().size() + buttons().size()); }
     QAccessibleInterface* child(int index) const override {
         const QVector<Part> parts = canvas_->parts();
-        return index >= 0 && index < parts.size() ? interfaceOf(parts[index]) : nullptr;
+        return index >= 0 && index < parts.size() ? interfaceOf(parts[index])
+                                                  : buttons().value(index - parts.size());
     }
     int indexOfChild(const QAccessibleInterface* child) const override {
         const QVector<Part> parts = canvas_->parts();
         for (int i = 0; i < parts.size(); ++i)
             if (interfaceOf(parts[i]) == child) return i;
-        return -1;
+        const qsizetype button = buttons().indexOf(child);
+        return button < 0 ? -1 : int(parts.size() + button);
     }
     QAccessibleInterface* childAt(int x, int y) const override {
         const Part part = canvas_->partAt(canvas_->viewport()->mapFromGlobal(QPoint(x, y)));
@@ -127,6 +155,12 @@ public:
     }
 
 private:
+    QList<QAccessibleInterface*> buttons() const {
+        QList<QAccessibleInterface*> all;
+        for (QAbstractButton* button : canvas_->viewport()->findChildren<QAbstractButton*>())
+            if (button->isVisible()) all << QAccessible::queryAccessibleInterface(button);
+        return all;
+    }
     QAccessibleInterface* interfaceOf(const Part& part) const {
         forgetTheGone();
         for (const auto& [known, id] : known_)
@@ -148,6 +182,9 @@ private:
 };
 
 QAccessibleInterface* canvasAccess(const QString&, QObject* object) {
+    if (auto* button = qobject_cast<QAbstractButton*>(object);
+        button && button->parent() && qobject_cast<CanvasView*>(button->parent()->parent()))
+        return new ButtonAccess(button);
     auto* canvas = qobject_cast<CanvasView*>(object);
     return canvas ? new CanvasAccess(canvas) : nullptr;
 }

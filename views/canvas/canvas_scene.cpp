@@ -37,6 +37,7 @@ CanvasScene::CanvasScene(QObject* parent) : QGraphicsScene(parent) {
 void CanvasScene::setFrame(const Frame& frame) {
     const std::shared_ptr<const cluster::Picture> before = frame_.picture;
     const bool arranged = frame.layout != frame_.layout || frame.whatIf != frame_.whatIf ||
+                          frame.machines != frame_.machines ||
                           ((board() || layout_.signs()) && frame.application != frame_.application);
     frame_ = frame;
     if (empty()) return;
@@ -99,11 +100,18 @@ void CanvasScene::takePose() {
     update();
 }
 
+diagram::Room CanvasScene::room() const {
+    diagram::Room room = room_;
+    room.buttons = hasButtons_;
+    room.addWorker = hasButtons_ && frame_.machines && !look_.presenting;
+    return room;
+}
+
 diagram::LayoutOptions CanvasScene::layoutOptions() const {
     diagram::LayoutOptions options = frame_.options();
     options.whatIf = frame_.whatIf;
     options.wider *= wider_;
-    if (!room_.empty()) options.room = room_;
+    if (!room_.empty()) options.room = room();
     if (!options.local) options.local = modelText;
     if (options.subject != cluster::Subject::Application || options.pageWidth > 0) return options;
     options.larger = larger_;

@@ -56,6 +56,9 @@ public:
     // The line leaves room for the controls of the board, unless the view has none.
     void leaveNoRoomForControls() { hasControls_ = false; }
     bool hasControls() const { return hasControls_; }
+    // PictureButtons lie over this scene, and show its legend.
+    void leaveRoomForButtons() { hasButtons_ = true; }
+    bool hasButtons() const { return hasButtons_; }
     const WorkerLine& workerLine() const { return workerLine_; }
     // Call it after the selection has changed: the board shows its calls, and lights its pods.
     void followSelection();
@@ -72,7 +75,7 @@ public:
     };
     // Lays the picture out for so much room, and says how to see it, at `largest` at most.
     Fit fitInto(QSizeF room, double largest);
-    const diagram::Room& room() const { return room_; }
+    diagram::Room room() const;
     double wider() const { return wider_; } // The units of a board are so much wider than usual.
     // Returns whether a room of that size would show the picture with as little folded as now.
     bool keepsItsShapeIn(QSizeF room) const;
@@ -185,6 +188,7 @@ private:
     diagram::Room room_;
     QRectF seen_;
     bool hasControls_ = true;
+    bool hasButtons_ = false;
     WorkerLine workerLine_;
     QVector<Part> followedSelection_;
     // These are the selected objects, and with true the workloads that they select.

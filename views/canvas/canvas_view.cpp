@@ -359,7 +359,8 @@ void CanvasView::setFocusedPart(const Part& part) {
 }
 
 bool CanvasView::focusNextPrevChild(bool next) {
-    if (scene_->empty()) return QGraphicsView::focusNextPrevChild(next);
+    const bool onButton = viewport()->isAncestorOf(focusWidget());
+    if (scene_->empty() || onButton) return QGraphicsView::focusNextPrevChild(next);
     const QVector<Part> stops = scene_->walk();
     qsizetype at = stops.indexOf(scene_->marks().focused);
     at = next ? at + 1 : (at < 0 ? stops.size() - 1 : at - 1);

@@ -57,6 +57,7 @@ struct Frame {
     bool verdicts = true; // of the scheduler; a lesson shows them only where it speaks of them
     bool asks = false;    // a lesson asks a question: the picture does not give the answer away
     bool switches = true; // An exercise may forbid switching machines off.
+    bool machines = true; // It may also forbid adding machines, and snapshots.
 
     const diagram::LayoutOptions& options() const {
         static const diagram::LayoutOptions none;

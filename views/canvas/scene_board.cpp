@@ -134,11 +134,11 @@ void CanvasScene::zoomBoard() {
 // The board is zoomed out until it fits, and its words grow by as much. Where the height decides,
 // the columns take the spare width.
 CanvasScene::Fit CanvasScene::fitBoard(QSizeF room, double largest) {
-    constexpr double margin = 14, above = 8, largestOfBoard = 1.25;
+    constexpr double margin = 14, above = 8, buttons = 22, largestOfBoard = 1.25;
     constexpr int mostTries = 8;
     const double words = wantedWords();
     const bool paper = board()->onPaper;
-    const double foot = paper ? 0 : WorkerLine::height * words + above;
+    const double foot = paper ? 0 : WorkerLine::height * words + (hasButtons_ ? buttons : above);
     const QSizeF free =
         paper ? room : (room - QSizeF(2 * margin, foot + above)).expandedTo({60, 30});
     const auto scaleFor = [&](const diagram::Box& box) {

@@ -52,7 +52,6 @@ QString ringTime(const diagram::Ring& ring);              // "5:03"
 QString ringText(const diagram::Ring& ring);              // "replaced in 5:03"
 QString groupedText(std::int64_t number);                 // "1 284", in every language
 QString revisionText(std::int64_t revision);              // "rev 1 284"
-QString shortRevisionText(std::int64_t revision);         // "1e9+284" where a restore raised it
 QString clockText(sim::Time at);                          // "01:12"
 QString missedText(int heartbeats);                       // that a kubelet did not send
 QString labelText(const char* label);                     // a message's label, translated

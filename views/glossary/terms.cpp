@@ -412,8 +412,8 @@ constexpr TermSource termSources[] = {
       "on its logs. It is written as an init container with restartPolicy: Always.")},
     {"Snapshot", MAQUETA_TEXT("Glossary", "a backup of etcd"),
      MAQUETA_TEXT("Glossary",
-      "A photo of etcd's store: every object of the cluster at one moment. Click the camera to "
-      "take one; drag a photo onto the control plane to bring the cluster back to it.")},
+      "A photo of etcd's store: every object of the cluster at one moment. “Take a snapshot” "
+      "makes one, and “Restore…” brings the cluster back to it.")},
     {"Spec and status", MAQUETA_TEXT("Glossary", "what is wanted, and what is"),
      MAQUETA_TEXT("Glossary",
       "You write what you want into an object's spec. Kubernetes writes what is really there "

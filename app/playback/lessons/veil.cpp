@@ -46,6 +46,7 @@ void keepSymptoms(cluster::Picture& picture) {
 
 void Veil::drawOver(views::Frame& frame) {
     frame.switches = lessons::allowed(cluster::PowerOff{}, tools_).ok();
+    frame.machines = tools_.machines;
     if (hidesCauses()) {
         auto picture = std::make_shared<cluster::Picture>(*frame.picture);
         keepSymptoms(*picture);

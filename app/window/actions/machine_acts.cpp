@@ -5,6 +5,7 @@
 #include "app/window/actions/object_acts.h"
 #include "app/window/dialogs/popover.h"
 #include "views/canvas/canvas_view.h"
+#include "views/canvas/controls/picture_buttons.h"
 #include "views/canvas/fleet/fleet_tool.h"
 #include "views/canvas/words.h"
 #include "views/chrome/chrome.h"
@@ -53,6 +54,8 @@ cluster::ApplyObjects putOutOfService(const cluster::MachinePicture& node, bool 
 
 MachineActs::MachineActs(Workspace& workspace, ObjectActs& objects)
     : ActFeature(workspace), objects_(objects) {
+    connect(workspace.buttons, &views::PictureButtons::addWorkerWanted, this,
+            [this] { add(cluster::Role::Worker); });
     connect(workspace.canvas, &views::CanvasView::powerToggled, this,
             [this](const QString& machine, bool on) { power({machine}, on); });
     connect(workspace.canvas->findChild<views::FleetTool*>(), &views::FleetTool::powerWanted, this,

@@ -1,7 +1,7 @@
 #include "app/window/actions/snapshot_acts.h"
 
 #include "app/window/dialogs/popover.h"
-#include "views/canvas/canvas_view.h"
+#include "views/canvas/controls/picture_buttons.h"
 #include "views/canvas/words.h"
 
 #include <QCheckBox>
@@ -20,6 +20,10 @@ QString snapshotFilter() {
 } // namespace
 
 SnapshotActs::SnapshotActs(Workspace& workspace) : ActFeature(workspace) {
+    connect(workspace.buttons, &views::PictureButtons::snapshotWanted, this,
+            [this] { act(cluster::SaveSnapshot{}); });
+    connect(workspace.buttons, &views::PictureButtons::restoreWanted, this,
+            &SnapshotActs::askRestore);
     connect(&session(), &Session::snapshotForeign, this, &SnapshotActs::askForeignSnapshot);
 }
 

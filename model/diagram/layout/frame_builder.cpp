@@ -19,6 +19,7 @@ constexpr double frameTop = 8;
 constexpr double rampHeight = 24;
 constexpr double frameMargin = 12;
 constexpr double belowLegend = 3;
+constexpr double buttonWords = 24; // the width of the buttons in the lower right corner
 
 void addGutters(const Box& box, std::vector<double>& out) {
     out.push_back(box.x - cardGap / 2);
@@ -32,6 +33,10 @@ Road rampFromBeside(const WorkerCard& card, const Box& highway) {
                          ? std::max(card.box.right() + cardGap / 2, highway.x + cardGap / 2)
                          : std::min(card.box.x - cardGap / 2, highway.right() - cardGap / 2);
     return {{card.entry, {card.entry.x, y}, {x, y}, {x, highway.centre().y}}};
+}
+
+bool hasSpareCell(const CardGrid& grid, std::size_t cards, double width) {
+    return cards % grid.columns > 0 && grid.cellW + cardGap >= width;
 }
 
 // A Node object without a machine gets a card, too. That card has no switch and no ramp.
@@ -64,6 +69,7 @@ void FrameBuilder::widenTo(double least) {
 
 double FrameBuilder::legendHeight() const {
     if (asTiles()) return 0; // The fleet has a legend of its own.
+    if (options.room.buttons) return layout.fit.legend ? words + 12 : 0; // They stand in its row.
     // A wide picture has room for its signs in one row.
     constexpr double widthOfOneRow = 76;
     const double rows = width_ >= widthOfOneRow * words && picture.faults.size() < 2 ? 1 : 2;
@@ -152,17 +158,36 @@ Box FrameBuilder::placed(Box box, std::uint32_t machine) const {
     return {corner.x, corner.y, box.w, box.h};
 }
 
+// The button "Add a worker" takes a column of its own, unless the last row has a cell to spare.
+CardGrid FrameBuilder::gridBeside(double button, const Band& band) const {
+    Band narrow = band;
+    narrow.width -= button;
+    const CardGrid grid = workerGridOf(contents(), rows_, narrow);
+    if (button == 0 || grid.rows(workers_.size()) < 2) return grid;
+    const CardGrid whole = workerGridOf(contents(), rows_, band);
+    return hasSpareCell(whole, workers_.size(), button) ? whole : grid;
+}
+
 // Returns the y below the cards.
 double FrameBuilder::placeCards(const Band& band) {
-    const CardGrid grid = onPage() ? workerGridOnPage(picture, workers_, rows_, width_)
-                                   : workerGridOf(contents(), rows_, band);
+    const bool adds = options.room.addWorker && layout.fit.band == Fold::None && !workers_.empty();
+    const double button = adds ? 9 * words + cardGap : 0;
+    const CardGrid grid =
+        onPage() ? workerGridOnPage(picture, workers_, rows_, width_) : gridBeside(button, band);
     cards_ = grid.fitting;
     measured.pitch = {grid.cellW + grid.columnGap, grid.cellH + grid.rowGap};
     const double bottom = band.y + std::max(grid.height(workers_.size()), 40.0);
     if (measuring) return bottom;
     // On a page the last row keeps to the columns, so that its ramps find their gutters.
     const std::size_t full = grid.rows(workers_.size()) * grid.columns;
-    const auto boxes = block(grid, onPage() ? full : workers_.size(), band.y);
+    auto boxes = block(grid, onPage() ? full : workers_.size(), band.y);
+    if (adds) {
+        const bool column = !hasSpareCell(grid, workers_.size(), button);
+        for (Box& box : boxes)
+            if (column || box.y == boxes.back().y) box.x -= button / 2;
+        const Box& last = boxes.back();
+        layout.addWorker = {last.right() + cardGap, last.y, button - cardGap, last.h};
+    }
     for (std::size_t i = 0; i < workers_.size(); ++i) {
         // A control plane that has two cards is moved by its upper one.
         const Box box = layout.controlPlane(workers_[i]) ? boxes[i] : placed(boxes[i], workers_[i]);
@@ -207,6 +232,7 @@ void FrameBuilder::placeWorkers() {
                             options.whatIf ? options.whatIf->today.get() : nullptr);
         });
         layout.fleet = placeFleet(groups, band, options.legend);
+        if (options.room.buttons) layout.fleet->legend.w -= buttonWords * words;
         if (!measuring)
             layout.workers = tilesOf(picture, groups, *layout.fleet, layout.highway.bottom());
     }
@@ -256,9 +282,14 @@ void FrameBuilder::finish() {
     if (!workers_.empty() && !layout.fleet) layout.zones = areasOf(picture, layout);
     Box all = united(layout.highway, {left, frameTop, width_, 40});
     if (layout.fleet) all = united(all, layout.fleet->box);
-    for (const ZoneArea& zone : layout.zones) all = united(all, zone.box);
-    for (const auto& card : layout.controlPlanes()) all = united(all, card.box);
-    for (const auto& card : layout.workers) all = united(all, card.box);
+    const auto include = [&](const Box& box) {
+        all = united(all, box);
+        if (box.intersects(layout.addWorker)) layout.addWorker = {}; // Somebody moved a card there.
+    };
+    for (const ZoneArea& zone : layout.zones) include(zone.box);
+    for (const auto& card : layout.controlPlanes()) include(card.box);
+    for (const auto& card : layout.workers) include(card.box);
+    all = united(all, layout.addWorker);
     if (onPage()) {
         layout.bounds = all;
         return;

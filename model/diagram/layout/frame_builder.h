@@ -91,6 +91,7 @@ private:
     bool hasSignsBelow() const;
     const CardContents& contents() const;
     double legendHeight() const;
+    CardGrid gridBeside(double button, const Band& band) const;
     double placeCards(const Band& band);
     bool free(double x, double y0, double y1, const Box& own) const;
 

@@ -94,7 +94,8 @@ struct Layout {
     std::vector<ZoneArea> zones;        // There are two at least, or none.
     std::optional<SignBand> signsBelow; // They stand below a subject that has no signs.
     std::vector<MoreNote> more;
-    Box legend; // It stands below everything else, and may be empty.
+    Box addWorker; // Empty unless the room asks for it and the cards leave a place.
+    Box legend;    // It stands below everything else, and may be empty.
 
     // Returns null when the layout has another subject.
     template <class SubjectLayout>

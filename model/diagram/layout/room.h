@@ -42,6 +42,8 @@ struct Room {
     double w = 0, h = 0; // These are pixels.
     double largestScale = 1;
     Lettering lettering = {};
+    bool buttons = false;   // A window lays its buttons over the picture.
+    bool addWorker = false; // One of them ends the row of workers.
 
     bool empty() const { return w <= 0 || h <= 0; }
     friend bool operator==(const Room&, const Room&) = default;

@@ -47,7 +47,7 @@ public:
             for (const CallEdge& call : band->callEdges) keepRoadInSight(call.road, things_);
         }
         for (const MoreNote& more : layout_.more) things_.others.push_back(more.box);
-        things_.others.push_back(layout_.legend);
+        things_.others.insert(things_.others.end(), {layout_.addWorker, layout_.legend});
         return std::move(things_);
     }
 

@@ -42,7 +42,8 @@ void Minimap::setSeen(const QRectF& seen) {
         all.isEmpty() ? 1 : common.width() * common.height() / (all.width() * all.height());
     setVisible(share < allOfIt);
     const QWidget* home = parentWidget();
-    const int foot = scene_.board() ? scaled(int(WorkerLine::height)) : 12;
+    const int foot =
+        (scene_.board() ? scaled(int(WorkerLine::height)) : 0) + (scene_.hasButtons() ? 34 : 12);
     move(home->width() - width() - 12, home->height() - height() - foot);
     update();
 }

@@ -1,12 +1,8 @@
-// The legend below the picture explains the signs that are on it now, the badges of faults first.
-// It keeps inside its box and leaves out what has no room. In a window it ends with the way to all
-// signs.
+// The legend below a picture that has no button for it, such as an export. It keeps inside its box
+// and leaves out what has no room.
 #pragma once
 
 #include "views/canvas/items/part_item.h"
-#include "views/canvas/legend/sign_table.h"
-
-#include <map>
 
 namespace maqueta::views {
 
@@ -18,13 +14,6 @@ public:
 
 protected:
     void draw(Drawing& d) override;
-
-private:
-    // `half` is half the height of a sign.
-    std::vector<CanvasSign> faultEntries(const Look& look, double half) const;
-
-    std::map<std::string_view, CanvasSign> table_;
-    QString help_; // It tells in which language the table was made.
 };
 
 } // namespace maqueta::views

@@ -2,7 +2,6 @@
 
 #include "views/canvas/canvas_scene.h"
 #include "views/canvas/items/ground.h"
-#include "views/canvas/items/invitation_item.h"
 #include "views/canvas/items/workloads/pod_item.h"
 #include "views/canvas/legend/message_signs.h"
 #include "views/canvas/overlay.h"
@@ -227,8 +226,6 @@ void TokensItem::draw(Drawing& d) {
     labels_.clear();
     tokens_.clear();
     glyphs_.clear();
-    if (const auto* card = invitedCard(canvas())) // it lies above the tokens
-        labels_.append(noteFor(canvas(), d, toQt(card->box)).place);
     for (const diagram::HeadGlyph& glyph : pose.glyphs) {
         const bool seal = headsOnCorners(canvas(), bearerOf(glyph));
         const QPointF half = seal ? QPointF(1, 1) * sealRadius(d.look()) : QPointF(11, 8);

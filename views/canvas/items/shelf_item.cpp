@@ -20,21 +20,28 @@ QString ShelfItem::spoken() const {
     return CanvasText::tr("Snapshots: %1").arg(canvas().picture().snapshots.size());
 }
 
+void drawCamera(Drawing& d, const QRectF& box, const QString& text, const QColor& border) {
+    const Words words{.px = 13, .weight = semiBold, .ink = d(Tone::Ink)};
+    d.box(box, 10, d(Tone::Panel), border);
+    d.strokeAt({box.x() + 22, box.center().y()}, cameraGlyph(), d(Tone::Ink), d.look().stroke(1.8),
+               0.85);
+    if (d.fits(text, words, box.width() - 44))
+        d.text({box.x() + 40, box.center().y() + d.look().px(13) * 0.36}, text, words);
+}
+
 void ShelfItem::draw(Drawing& d) {
-    const Look& look = d.look();
-    const QRectF b = box();
-    if (b.isEmpty()) return;
-    d.box(b, 10, look(Tone::Panel), border(look, Tone::Border));
-    d.strokeAt({b.x() + 23, b.center().y()}, cameraGlyph(), look(Tone::InkSoft), look.stroke(1.8));
-    // Up to the first photo; the camera speaks for itself where its name has no room.
     const auto& plane = std::get<diagram::ControlPlaneLayout>(canvas().layout().subject);
-    const auto& photos = plane.photos;
-    const double room = (photos.empty() ? b.right() : photos.front().x) - 6 - (b.x() + 44);
-    const Words name{.px = 13, .weight = semiBold, .ink = look(Tone::Ink)};
-    const QString text = plane.firstPhoto > 0 ? CanvasText::tr("%1 more…").arg(plane.firstPhoto)
-                                              : CanvasText::tr("Snapshots");
-    if (d.fits(text, name, room))
-        d.text({b.x() + 44, b.center().y() + look.px(13) * 0.36}, text, name);
+    const bool covered = canvas().hasButtons() && canvas().frame().machines;
+    if (!covered && !plane.camera.empty())
+        drawCamera(d, toQt(plane.camera), partName(part()), border(d.look(), Tone::Border));
+    if (plane.firstPhoto == 0) return;
+    const Words words{.px = 12, .weight = semiBold, .ink = d(Tone::Ink), .align = Qt::AlignRight};
+    const double right = plane.photos.front().x - 6;
+    d.text({right, box().center().y() + d.look().px(12) * 0.36},
+           d.firstThatFits({CanvasText::tr("%1 more…").arg(plane.firstPhoto),
+                            QStringLiteral("+%1").arg(plane.firstPhoto)},
+                           words, right - box().x()),
+           words);
 }
 
 QString PhotoItem::spoken() const {
@@ -47,21 +54,17 @@ QString PhotoItem::spoken() const {
 }
 
 void PhotoItem::draw(Drawing& d) {
-    const Look& look = d.look();
     const QRectF b = box();
     const auto* s = snapshotOf(canvas().picture(), part().snapshot);
     if (!s) return;
-    d.box(b, 6, look(Tone::Canvas), border(look, Tone::Border));
-    const bool both = look.px(12) <= 14 && !look.paper;
-    const Words words{
-        .px = 12, .weight = semiBold, .ink = look(Tone::Ink), .widest = b.width() - 12};
-    const QString revision = revisionText(s->revision);
-    d.text({b.x() + 8, both ? b.y() + 12.5 : b.center().y() + look.px(12) * 0.36},
-           d.fits(revision, words, b.width() - 12) ? revision : shortRevisionText(s->revision),
+    d.box(b, corner(), d(Tone::Panel), border(d.look(), Tone::Border));
+    const auto& plane = std::get<diagram::ControlPlaneLayout>(canvas().layout().subject);
+    const Words words{.px = 12, .weight = medium, .ink = d(Tone::Ink)};
+    const QString time = QStringLiteral(" · ") + views::clockText(s->taken);
+    d.text({b.x() + 8, b.center().y() + d.look().px(12) * 0.36},
+           d.firstThatFits({partName(part()) + time, QString::number(s->number) + time}, words,
+                           b.width() - 13 - plane.restores.front().w),
            words);
-    if (both)
-        d.text({b.x() + 8, b.y() + 25}, views::clockText(s->taken),
-               {.px = 12, .ink = look(Tone::InkSoft), .mono = true});
 }
 
 } // namespace maqueta::views

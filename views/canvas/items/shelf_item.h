@@ -5,6 +5,8 @@
 
 namespace maqueta::views {
 
+void drawCamera(Drawing& d, const QRectF& box, const QString& text, const QColor& border);
+
 class ShelfItem final : public PartItem {
 public:
     explicit ShelfItem(const CanvasScene& scene)
@@ -23,7 +25,7 @@ public:
 
 protected:
     void draw(Drawing& d) override;
-    double corner() const override { return 6; }
+    double corner() const override { return 10; }
 };
 
 } // namespace maqueta::views

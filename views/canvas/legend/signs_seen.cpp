@@ -2,9 +2,14 @@
 
 #include "views/canvas/canvas_scene.h"
 #include "views/canvas/items/application/board_painter.h"
+#include "views/canvas/items/fault_item.h"
 #include "views/canvas/items/workloads/pod_painter.h"
+#include "views/canvas/words.h"
+#include "views/style/glyphs.h"
+#include "views/style/texts.h"
 
 #include <algorithm>
+#include <map>
 #include <set>
 
 namespace maqueta::views {
@@ -99,9 +104,7 @@ void seeSubject(SeenKeys& seen, const CanvasScene& scene) {
         if (diagram::mayBeMissed(picture, process)) seen.insert("Missed");
 }
 
-} // namespace
-
-std::vector<std::string> signsSeen(const CanvasScene& scene) {
+std::vector<std::string> keysSeen(const CanvasScene& scene) {
     if (const diagram::Board* board = scene.board()) {
         std::vector<std::string> keys = signsOn(*board);
         std::stable_partition(keys.begin(), keys.end(), [](const std::string& key) {
@@ -119,6 +122,54 @@ std::vector<std::string> signsSeen(const CanvasScene& scene) {
     for (const std::string_view key : keysByImportance)
         if (seen.contains(key)) keys.emplace_back(key);
     return keys;
+}
+
+// Each kind of badge is told once, without its x. That comes last.
+std::vector<CanvasSign> faultSignsSeen(const CanvasScene& scene, const Look& look) {
+    const double half = legendSignHalf(look);
+    std::vector<CanvasSign> entries;
+    const Words bold{
+        .px = 12, .weight = semiBold, .ink = look(Tone::Ink), .align = Qt::AlignHCenter};
+    const auto& faults = scene.picture().faults;
+    for (std::size_t i = 0; i < faults.size(); ++i) {
+        const Part badge{.kind = Part::Kind::Fault, .fault = static_cast<quint32>(i)};
+        const QString name = faultName(faults[i]);
+        if (std::ranges::count(entries, name, &CanvasSign::name) > 0 || scene.boxOf(badge).isNull())
+            continue;
+        const double width = textWidth(look, name, bold) + 16;
+        const auto paint = [=, tone = FaultItem::tone(faults[i])](Drawing& d, QPointF at, double) {
+            d.pill(boxAround(at, width, 2 * half - 2), d(Tone::Panel), d(tone),
+                   d.look().stroke(1.4));
+            d.text(at + QPointF(0, d.look().px(12) * 0.36), name, bold);
+        };
+        entries.push_back({name, {}, paint, {}, faultMeaning(faults[i]), width / (2 * half)});
+    }
+    const auto cross = [](Drawing& d, QPointF at, double) {
+        d.strokeAt(at, crossGlyph(3.6), d(Tone::Ink), d.look().stroke(1.8));
+    };
+    if (!entries.empty()) entries.push_back({{}, {}, cross, {}, CanvasText::tr("heals it"), 0.6});
+    return entries;
+}
+
+// Exports are drawn on other threads.
+const CanvasSign& signCalled(std::string_view key) {
+    thread_local std::map<std::string_view, CanvasSign> table;
+    thread_local QString language;
+    if (const QString now = SignText::tr("Machines"); std::exchange(language, now) != now)
+        for (SignGroup& group : allSigns())
+            for (CanvasSign& sign : group.signs) table[sign.key] = std::move(sign);
+    return table.at(key);
+}
+
+} // namespace
+
+std::vector<CanvasSign> signsSeen(const CanvasScene& scene, const Look& look) {
+    std::vector<CanvasSign> signs = faultSignsSeen(scene, look);
+    for (const std::string& key : keysSeen(scene))
+        if (const CanvasSign& sign = signCalled(key);
+            std::ranges::count(signs, sign.brief, &CanvasSign::brief) == 0)
+            signs.push_back(sign);
+    return signs;
 }
 
 } // namespace maqueta::views

@@ -1,14 +1,19 @@
 // This tells which signs of the table (sign_table.h) are on a picture.
 #pragma once
 
-#include <string>
-#include <vector>
+#include "views/canvas/legend/sign_table.h"
 
 namespace maqueta::views {
 
 class CanvasScene;
 
-// Returns their keys. What is wrong comes first, then what is changing, then what is always there.
-std::vector<std::string> signsSeen(const CanvasScene& scene);
+// Half the height of a sign in a legend.
+inline double legendSignHalf(const Look& look) {
+    return look.px(12) / 2 + 3;
+}
+
+// The badges of faults come first, then what is wrong, what is changing, and what is always there.
+// `look` is that of the legend.
+std::vector<CanvasSign> signsSeen(const CanvasScene& scene, const Look& look);
 
 } // namespace maqueta::views

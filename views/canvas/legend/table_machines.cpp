@@ -220,7 +220,7 @@ std::vector<SignGroup> signsOfMachines() {
          "Hourglass", SignText::tr("waits for etcd"), 0.7},
         {SignText::tr("Snapshot"),
          SignText::tr(
-             "Click the camera to save etcd. Drag a photo onto the control plane to restore it."),
+             "“Take a snapshot” saves etcd, and “Restore…” brings the cluster back to it."),
          [](Drawing& d, QPointF at, double) {
              d.strokeAt(at, cameraGlyph(), d(Tone::InkSoft), 1.8);
          }},

@@ -1,6 +1,5 @@
 #include "views/canvas/items/gauge_item.h"
 #include "views/canvas/items/ground.h"
-#include "views/canvas/items/invitation_item.h"
 #include "views/canvas/items/machines.h"
 #include "views/canvas/items/shelf_item.h"
 #include "views/canvas/sync/scene_sync.h"
@@ -50,7 +49,6 @@ void syncControlPlane(SceneSync& sync, const diagram::ControlPlaneLayout& plane)
     const CanvasScene& scene = sync.scene;
     sync.single<RailItem>("rail", plane.rail);
     sync.single<ShelfItem>("shelf", plane.shelf);
-    sync.single<InvitationItem>("invitation", scene.layout().bounds);
     if (plane.clientMachine >= 0)
         sync.machine<PillItem>(static_cast<std::uint32_t>(plane.clientMachine), plane.client);
     if (plane.loadBalancerMachine >= 0)

@@ -33,7 +33,6 @@ constexpr double podLaneAt = 58;
 constexpr double badgeGap = 48; // between rows: for waits below a card and faults above one
 // The rail grows by this much for each member beyond three.
 constexpr double lampRoom = 30;
-constexpr std::size_t mostPhotos = 3;
 
 class ControlPlaneBuilder {
 public:
@@ -46,7 +45,6 @@ public:
         frame_.sizeWorkers({.kubelet = true});
         frame_.onPage() ? chooseGridsOfPage() : chooseGrids();
         top();
-        if (frame_.onPage()) clearTopOfPage();
         controlPlanes();
         frame_.onPage() ? middleOfPage() : middle();
         frame_.placeWorkers();
@@ -77,7 +75,7 @@ private:
     double lowChip() const { return std::max(24.0, 1.2 * frame_.words); }
     // A low, wide picture has its rail and its tray beside the load balancer.
     bool oneTopRow() const {
-        constexpr double wordsAcross = 84;
+        const double wordsAcross = frame_.picture.snapshots.empty() ? 84 : 104;
         return frame_.layout.fit.band >= Fold::Line && frame_.width() >= wordsAcross * frame_.words;
     }
 
@@ -132,38 +130,46 @@ private:
         storeGrid_.cellH = storeHeight;
     }
 
-    // A page has no client and no empty shelf.
-    void clearTopOfPage() {
-        out_.clientMachine = -1;
-        out_.client = out_.camera = {};
-        out_.clientRoad = {};
-        if (out_.photos.empty())
-            out_.shelf = {};
-        else
-            out_.loadBalancer.x = FrameBuilder::left;
+    // A page has no client. The load balancer steps aside for a long shelf.
+    void top() {
+        const double balancer = std::max(140.0, 11 * frame_.words);
+        double x = FrameBuilder::left;
+        if (frame_.onPage()) {
+            out_.clientMachine = -1;
+        } else {
+            out_.client = {x, 10, std::max(128.0, 9 * frame_.words), 36};
+            x = out_.client.right() + 1.5 * cardGap;
+        }
+        const double shelfX = shelf(x + balancer + cardGap);
+        if (!oneTopRow())
+            x = std::max(x, std::min(frame_.centre() - balancer / 2, shelfX - cardGap - balancer));
+        out_.loadBalancer = {x, 10, balancer, 36};
+        if (!frame_.onPage()) out_.clientRoad.points = {{out_.client.right(), 28}, {x, 28}};
     }
 
-    void top() {
-        const double client = std::max(150.0, 9 * frame_.words);
-        const double balancer =
-            oneTopRow() ? 11 * frame_.words : std::max(256.0, 14 * frame_.words);
-        out_.client = {FrameBuilder::left, 10, client, 36};
-        out_.loadBalancer = {oneTopRow() ? out_.client.right() + 3 * cardGap
-                                         : frame_.centre() - balancer / 2,
-                             10, balancer, 36};
-        const double shelf =
-            oneTopRow() && frame_.picture.snapshots.empty() ? 50 + 7 * frame_.words : 314;
-        out_.shelf = {FrameBuilder::left + frame_.width() - shelf, 8, shelf, 40};
-        out_.camera = {out_.shelf.x + 6, 12, 34, 32};
-        // The last photo that fits takes the place of the words, unless they must tell of more.
+    // From the right: the camera, the newest snapshots that fit behind `least`, and the number of
+    // the others. Returns the x at which the shelf begins.
+    double shelf(double least) {
+        constexpr double apart = 8;
+        const double words = frame_.words, end = FrameBuilder::left + frame_.width();
+        const double camera = frame_.onPage() ? 0 : 50 + 10 * words, more = 5 * words;
+        const double restore = frame_.options.room.buttons ? 6.2 * words : 0;
+        const double photo = 10.4 * words + restore;
         const std::size_t all = frame_.picture.snapshots.size();
-        const std::size_t n = all <= mostPhotos ? all : mostPhotos - 1;
-        const double first = n == mostPhotos ? 42 : 126, step = n == mostPhotos ? 90 : 94;
+        const auto leftOf = [&](std::size_t n) {
+            return end - camera - static_cast<double>(n) * (photo + apart);
+        };
+        std::size_t n = std::min(all, oneTopRow() ? 1 : mostPhotos);
+        while (n > 1 && leftOf(n) - (n < all ? more : 0) < least) --n;
         out_.firstPhoto = all - n;
-        for (std::size_t i = 0; i < n; ++i)
-            out_.photos.push_back(
-                {out_.shelf.x + first + step * static_cast<double>(i), 14, 86, 28});
-        out_.clientRoad.points = {{out_.client.right(), 28}, {out_.loadBalancer.x, 28}};
+        out_.camera = {end - camera, 10, camera, 36};
+        for (std::size_t i = n; i > 0; --i) {
+            out_.photos.push_back({leftOf(i), 10, photo, 36});
+            out_.restores.push_back({leftOf(i) + photo - restore - 4, 14, restore, 28});
+        }
+        const double x = leftOf(n) - (n < all ? more : 0);
+        out_.shelf = {x, 10, end - x, 36};
+        return x;
     }
 
     void controlPlanes() {
@@ -206,7 +212,7 @@ private:
         return y + storeGrid_.height(stores_.size());
     }
 
-    // Four in two rows, or in one column where the card is slim. Without etcd the only door takes
+    // Four in two rows, or in one column where the card is slim. Without etcd the API server takes
     // both rows of its side.
     void placeChips(ControlPlaneCard& card) const {
         const Box& b = card.box;

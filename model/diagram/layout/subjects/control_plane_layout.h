@@ -14,6 +14,7 @@ class FrameBuilder;
 // The four chips of a control-plane card, in their order.
 enum class Chip : std::uint8_t { ApiServer, Etcd, Scheduler, ControllerManager };
 inline constexpr std::size_t chipCount = 4;
+inline constexpr std::size_t mostPhotos = 3;
 
 // A control-plane machine, or one that hosts a member of external etcd and nothing else.
 struct ControlPlaneCard {
@@ -39,6 +40,7 @@ struct ControlPlaneLayout {
     Box shelf;
     Box camera;
     std::vector<Box> photos;    // They show the newest snapshots, the oldest of them first.
+    std::vector<Box> restores;  // the button on each photo
     std::size_t firstPhoto = 0; // This is an index into Picture::snapshots.
     std::vector<ControlPlaneCard> cards;
     Box rail;

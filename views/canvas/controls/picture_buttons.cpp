@@ -1,0 +1,286 @@
+#include "views/canvas/controls/picture_buttons.h"
+
+#include "views/canvas/canvas_scene.h"
+#include "views/canvas/canvas_view.h"
+#include "views/canvas/items/shelf_item.h"
+#include "views/canvas/legend/signs_seen.h"
+#include "views/style/texts.h"
+
+#include <QAbstractButton>
+#include <QKeyEvent>
+
+namespace maqueta::views {
+namespace {
+
+class InvisibleButton final : public QAbstractButton {
+public:
+    explicit InvisibleButton(CanvasView& canvas)
+        : QAbstractButton(canvas.viewport()), canvas_(canvas) {}
+
+protected:
+    void paintEvent(QPaintEvent*) override {
+        if (!hasFocus()) return;
+        QPainter p(this);
+        p.setRenderHint(QPainter::Antialiasing);
+        p.setPen(QPen(colour(Tone::Leader, canvas_.theme()), 2));
+        p.drawRoundedRect(QRectF(rect()).adjusted(1, 1, -1, -1), 8, 8);
+    }
+    void keyPressEvent(QKeyEvent* event) override {
+        if (event->key() != Qt::Key_Return && event->key() != Qt::Key_Enter)
+            QAbstractButton::keyPressEvent(event);
+        else if (!event->isAutoRepeat())
+            click();
+    }
+
+private:
+    const CanvasView& canvas_;
+};
+
+// An empty box hides the button.
+void placeButton(QAbstractButton& button, const QRect& box, const QString& name) {
+    if (button.accessibleName() != name) button.setAccessibleName(name);
+    if (!box.isEmpty()) button.setGeometry(box);
+    button.setVisible(!box.isEmpty());
+}
+
+QPainterPath plusGlyph() {
+    QPainterPath path({-5, 0});
+    path.lineTo(5, 0);
+    path.moveTo(0, -5);
+    path.lineTo(0, 5);
+    return path;
+}
+
+QPainterPath fitGlyph() {
+    QPainterPath path;
+    for (const double x : {-1, 1})
+        for (const double y : {-1, 1})
+            path.addPolygon(QPolygonF({{2 * x, 5 * y}, {5 * x, 5 * y}, {5 * x, 2 * y}}));
+    return path;
+}
+
+QPainterPath legendGlyph() {
+    QPainterPath path;
+    for (const double y : {-4, 0, 4}) {
+        path.moveTo(-5, y);
+        path.lineTo(-4.6, y);
+        path.moveTo(-1.5, y);
+        path.lineTo(5, y);
+    }
+    return path;
+}
+
+constexpr double beforeCornerText = 24; // pixels, for the glyph
+
+void drawCornerButton(Drawing& d, const QAbstractButton& button, const QPainterPath& glyph) {
+    const QRectF box = button.geometry();
+    const bool lit = button.underMouse() || button.isChecked();
+    const QColor ink = d(lit ? Tone::Ink : Tone::InkSoft);
+    d.box(box, 6, d(lit ? Tone::Line : Tone::Canvas));
+    d.strokeAt({box.x() + 13, box.center().y()}, glyph, ink, 1.5);
+    d.text({box.x() + beforeCornerText, box.center().y() + d.look().px(12) * 0.36},
+           button.accessibleName(), {.px = 12, .ink = ink, .above = true});
+}
+
+} // namespace
+
+PictureButtons::PictureButtons(CanvasView& canvas) : CanvasTool(canvas), lastInTabOrder_(&canvas) {
+    scene().leaveRoomForButtons();
+    add_ = newButton("addWorkerButton");
+    connect(add_, &QAbstractButton::clicked, this, &PictureButtons::addWorkerWanted);
+    snapshot_ = newButton("snapshotButton");
+    connect(snapshot_, &QAbstractButton::clicked, this, &PictureButtons::snapshotWanted);
+    for (std::size_t i = 0; i < restores_.size(); ++i) {
+        restores_[i] = newButton("restoreButton");
+        connect(restores_[i], &QAbstractButton::clicked, this, [this, i] {
+            Q_EMIT restoreWanted(snapshotOn(i),
+                                 restores_[i]->mapToGlobal(restores_[i]->rect().bottomLeft()));
+        });
+    }
+    legend_ = newButton("legendButton");
+    legend_->setCheckable(true);
+    connect(legend_, &QAbstractButton::toggled, this, [this](bool shown) {
+        scene().update();
+        Q_EMIT legendToggled(shown);
+    });
+    fit_ = newButton("fitButton");
+    connect(fit_, &QAbstractButton::clicked, &canvas, &CanvasView::fit);
+    retranslate();
+}
+
+void PictureButtons::retranslate() {
+    add_->setToolTip(tr("Adds a machine for pods"));
+    snapshot_->setToolTip(tr("Saves all that etcd stores"));
+    for (QAbstractButton* restore : restores_)
+        restore->setToolTip(tr("Brings the cluster back to this snapshot"));
+    legend_->setToolTip(tr("Explains what is on the picture"));
+    fit_->setToolTip(tr("Shows the whole picture (Ctrl+0)"));
+    if (!scene().empty()) follow();
+}
+
+QAbstractButton* PictureButtons::newButton(const char* name) {
+    auto* button = new InvisibleButton(view());
+    button->setObjectName(QLatin1String(name));
+    button->setCursor(Qt::PointingHandCursor);
+    button->setFocusPolicy(Qt::TabFocus);
+    button->setAttribute(Qt::WA_Hover);
+    button->hide();
+    QWidget::setTabOrder(std::exchange(lastInTabOrder_, button), button);
+    return button;
+}
+
+void PictureButtons::outline(Control control) {
+    if (std::exchange(outline_, control) != control) scene().update();
+}
+
+void PictureButtons::setLegendShown(bool shown) {
+    legend_->setChecked(shown);
+}
+
+bool PictureButtons::legendShown() const {
+    return legend_->isChecked();
+}
+
+bool PictureButtons::eventFilter(QObject*, QEvent* event) {
+    if (event->type() == QEvent::LanguageChange) retranslate();
+    return false;
+}
+
+// What the legend covers cannot be clicked.
+bool PictureButtons::press(const QMouseEvent& event) {
+    return legendShown() && legendBox_.contains(event.position());
+}
+
+const diagram::ControlPlaneLayout* PictureButtons::plane() const {
+    return scene().layout().as<diagram::ControlPlaneLayout>();
+}
+
+quint32 PictureButtons::snapshotOn(std::size_t photo) const {
+    return scene().picture().snapshots[plane()->firstPhoto + photo].number;
+}
+
+QRect PictureButtons::inView(const diagram::Box& box) const {
+    return box.empty() ? QRect() : view().viewportTransform().mapRect(toQt(box)).toRect();
+}
+
+void PictureButtons::follow() {
+    const auto* shelf = scene().frame().machines ? plane() : nullptr;
+    placeButton(*snapshot_, shelf ? inView(shelf->camera) : QRect(), tr("Take a snapshot"));
+    for (std::size_t i = 0; i < restores_.size(); ++i)
+        if (shelf && i < shelf->restores.size())
+            placeButton(*restores_[i], inView(shelf->restores[i]),
+                        tr("Restore snapshot %1…").arg(snapshotOn(i)));
+        else
+            placeButton(*restores_[i], {}, tr("Restore…"));
+
+    Look look = scene().look();
+    look.scale = 1;
+    const int height = qRound(look.px(12)) + 10;
+    const int foot = scene().board() ? scaled(int(WorkerLine::height)) - 4 : 2;
+    QPoint corner(view().viewport()->width() - 12, view().viewport()->height() - foot - height);
+    const auto placeInCorner = [&](QAbstractButton& button, const QString& name) {
+        const int width = qRound(beforeCornerText + textWidth(look, name, {.px = 12})) + 8;
+        corner.rx() -= width + 2;
+        placeButton(button, {corner, QSize(width, height)}, name);
+    };
+    placeInCorner(*fit_, tr("Fit"));
+    placeInCorner(*legend_, tr("Legend"));
+    // Tiles, folded cards and cards that were moved leave no place in the row.
+    const diagram::Box& card = scene().layout().addWorker;
+    if (card.empty() && scene().room().addWorker && !scene().board())
+        placeInCorner(*add_, tr("Add a worker"));
+    else
+        placeButton(*add_, inView(card), tr("Add a worker"));
+}
+
+void PictureButtons::drawAddCard(Drawing& d) const {
+    const QRectF box = toQt(scene().layout().addWorker);
+    d.box(box, 12, d(add_->underMouse() ? Tone::Hover : Tone::Canvas), d(Tone::InkSoft), 1.5,
+          Qt::CustomDashLine);
+    const QPointF plus = box.center() - QPointF(0, 16);
+    d.dot(plus, 16, d(Tone::Ink));
+    d.strokeAt(plus, plusGlyph(), d(Tone::Canvas), 1.6, 1.3);
+    const Words words{.px = 13, .weight = semiBold, .ink = d(Tone::Ink), .align = Qt::AlignHCenter};
+    const QString name = add_->accessibleName();
+    const qsizetype space = name.lastIndexOf(' ');
+    const double room = box.width() - 10;
+    QPointF at = plus + QPointF(0, 20);
+    for (const QString& line : d.fits(name, words, room)
+                                   ? QStringList{name}
+                                   : QStringList{name.left(space), name.mid(space + 1)}) {
+        at.ry() += 1.25 * d.look().px(13);
+        if (d.fits(line, words, room)) d.text(at, line, words);
+    }
+}
+
+void PictureButtons::drawScene(Drawing& d) const {
+    if (!scene().layout().addWorker.empty()) drawAddCard(d);
+    if (!plane() || !scene().frame().machines) return;
+    drawCamera(d, toQt(plane()->camera), snapshot_->accessibleName(),
+               d(snapshot_->underMouse() ? Tone::Ink : Tone::Border));
+    const Words words{.px = 12, .weight = semiBold, .ink = d(Tone::Ink), .align = Qt::AlignHCenter};
+    for (std::size_t i = 0; i < plane()->restores.size(); ++i) {
+        const QRectF box = toQt(plane()->restores[i]);
+        d.box(box, 7, d(Tone::Hover), d(restores_[i]->underMouse() ? Tone::Ink : Tone::Border));
+        d.text(box.center() + QPointF(0, d.look().px(12) * 0.36),
+               d.firstThatFits({tr("Restore…")}, words, box.width() - 4), words);
+    }
+}
+
+// It stands above its button, in as many columns as the height asks for and the width allows.
+void PictureButtons::drawLegend(Drawing& d) const {
+    constexpr double margin = 12;
+    const std::vector<CanvasSign> signs = signsSeen(scene(), d.look());
+    const Words words{.px = 12, .ink = d(Tone::Ink), .above = true};
+    const QString help = CanvasText::tr("Help › All signs");
+    const double half = legendSignHalf(d.look()), pitch = 2 * half + 6;
+    double lead = 0, text = d.width(help, words);
+    for (const CanvasSign& sign : signs) {
+        lead = std::max(lead, 2 * half * sign.wide + 8);
+        text = std::max(text, d.width(sign.brief, words));
+    }
+    const QPointF corner = fit_->geometry().topRight() - QPoint(0, 4);
+    const double column = lead + text + margin;
+    const int all = int(signs.size()) + 1;
+    const int rows = std::clamp(int((corner.y() - 3 * margin) / pitch), 1, all);
+    const int columns = std::max(1, std::min((all + rows - 1) / rows, int(corner.x() / column)));
+    const QPointF size(columns * column + margin, rows * pitch + margin);
+    legendBox_ = QRectF(corner - size, corner);
+    d.box(legendBox_, 10, d(Tone::Panel), d(Tone::Border));
+    const int shown = std::min(all, rows * columns);
+    for (int i = 0; i < shown; ++i) {
+        const int across = i / rows;
+        const QPointF at = legendBox_.topLeft() +
+                           QPointF(margin + across * column, margin / 2 + (i % rows + 0.5) * pitch);
+        const CanvasSign* sign = i + 1 < shown ? &signs[std::size_t(i)] : nullptr;
+        if (sign) sign->paint(d, at + QPointF(lead / 2 - 4, 0), half);
+        d.text(at + QPointF(lead, d.look().px(12) * 0.36), sign ? sign->brief : help, words);
+    }
+}
+
+QRect PictureButtons::outlined() const {
+    const auto boxOf = [](const QWidget* button) {
+        return button->isHidden() ? QRect() : button->geometry();
+    };
+    if (outline_ == Control::AddWorker) return boxOf(add_);
+    if (outline_ == Control::TakeSnapshot) return boxOf(snapshot_);
+    if (outline_ == Control::Restore && plane() && !plane()->restores.empty())
+        return boxOf(restores_[plane()->restores.size() - 1]);
+    const cluster::Picture& picture = scene().picture();
+    if (outline_ != Control::LeaderSwitch || picture.etcdLeader < 0) return {};
+    const auto* card =
+        scene().layout().controlPlane(picture.processes[std::size_t(picture.etcdLeader)].machine);
+    return card ? inView(card->power).adjusted(4, 4, -4, -4) : QRect();
+}
+
+void PictureButtons::drawView(Drawing& d) const {
+    drawCornerButton(d, *fit_, fitGlyph());
+    drawCornerButton(d, *legend_, legendGlyph());
+    if (!add_->isHidden() && scene().layout().addWorker.empty())
+        drawCornerButton(d, *add_, plusGlyph());
+    if (const QRectF box = outlined(); !box.isEmpty())
+        d.box(box.adjusted(-4, -4, 4, 4), 14, {}, d(Tone::Leader), 2.5);
+    if (legendShown()) drawLegend(d);
+}
+
+} // namespace maqueta::views

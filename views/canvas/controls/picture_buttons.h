@@ -1,0 +1,65 @@
+// The buttons on the picture of a window: "Add a worker", "Take a snapshot", "Restore…", "Legend"
+// and "Fit". The tool draws them with the picture. An invisible widget lies over each, so that Qt
+// handles the pointer, the focus and screen readers.
+#pragma once
+
+#include "diagram/layout/subjects/control_plane_layout.h"
+#include "views/canvas/wiring/canvas_tool.h"
+
+#include <QRectF>
+
+#include <array>
+
+class QAbstractButton;
+
+namespace maqueta::views {
+
+class PictureButtons final : public CanvasTool {
+    Q_OBJECT
+
+public:
+    enum class Control { None, AddWorker, LeaderSwitch, TakeSnapshot, Restore };
+
+    // Construct it before the canvas is shown: the layout leaves room for the buttons.
+    explicit PictureButtons(CanvasView& canvas);
+
+    // LeaderSwitch is the power switch of etcd's leader, and Restore that of the newest snapshot.
+    void outline(Control control);
+    void setLegendShown(bool shown);
+    bool legendShown() const;
+
+    bool press(const QMouseEvent& event) override;
+    void follow() override;
+    void drawScene(Drawing& d) const override;
+    void drawView(Drawing& d) const override;
+
+Q_SIGNALS:
+    void addWorkerWanted();
+    void snapshotWanted();
+    void restoreWanted(quint32 number, QPoint globalPosition);
+    void legendToggled(bool shown);
+
+protected:
+    bool eventFilter(QObject* watched, QEvent* event) override;
+
+private:
+    QAbstractButton* newButton(const char* name);
+    void retranslate();
+    const diagram::ControlPlaneLayout* plane() const;
+    quint32 snapshotOn(std::size_t photo) const;
+    QRect inView(const diagram::Box& box) const;
+    QRect outlined() const;
+    void drawAddCard(Drawing& d) const;
+    void drawLegend(Drawing& d) const;
+
+    QWidget* lastInTabOrder_;
+    QAbstractButton* add_;
+    QAbstractButton* snapshot_;
+    std::array<QAbstractButton*, diagram::mostPhotos> restores_;
+    QAbstractButton* legend_;
+    QAbstractButton* fit_;
+    Control outline_ = Control::None;
+    mutable QRectF legendBox_; // as it was last drawn
+};
+
+} // namespace maqueta::views
