@@ -20,9 +20,7 @@ class CanvasTest : public QObject, private tests::OpenCanvas {
 private:
     QPoint switchOf(const char* name) const {
         const QRectF box = canvas_->boxOf(machine(name));
-        const bool control = QString::fromLatin1(name).startsWith("control");
-        return onScreen(control ? QPointF(box.right() - 44, box.y() + 20)
-                                : QPointF(box.x() + 22, box.y() + 24));
+        return onScreen({box.right() - 30, box.y() + 20});
     }
     void dragMouse(QPoint from, QPoint to, Qt::MouseButton button = Qt::LeftButton) {
         QTest::mousePress(surface(), button, {}, from);

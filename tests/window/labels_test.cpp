@@ -64,7 +64,7 @@ private:
         QTRY_VERIFY_WITH_TIMEOUT(!stage_.now().playing, waitMs);
     }
 
-    // How many must agree stands there, however small the picture is.
+    // Once a member is missing, the rail says how many must agree, however small the picture is.
     void checkRail(std::size_t members) {
         std::vector<views::Written> words;
         stage_.canvas()->recordWords(&words);
@@ -72,8 +72,9 @@ private:
         stage_.canvas()->recordWords(nullptr);
         const QString needed = QString::number(members / 2 + 1);
         const bool there = std::any_of(words.begin(), words.end(), [&](const views::Written& w) {
-            return w.shown.contains(QStringLiteral(" · ")) && w.shown.contains(needed) &&
-                   !w.shown.contains("kubectl");
+            return w.shown == QStringLiteral("etcd: %1 of %1 up").arg(members) ||
+                   w.shown == QStringLiteral("etcd: %1 de %1 en marcha").arg(members) ||
+                   (w.shown.startsWith("etcd: ") && w.shown.section(" · ", 1).contains(needed));
         });
         if (!there) complain("the rail does not say how many must agree");
     }

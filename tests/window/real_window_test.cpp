@@ -153,7 +153,7 @@ private Q_SLOTS:
         }
         const QRectF card =
             window_->canvas()->boxOf({.kind = Kind::Machine, .machine = "worker-1"});
-        pointTo(global({card.x() + 22, card.y() + 24}));
+        pointTo(global({card.right() - 28, card.y() + 24}));
         QTRY_COMPARE_WITH_TIMEOUT(tipShown(), "A click cuts the power of worker-1.", waitMs);
         pointTo(window_->canvas()->viewport()->mapToGlobal(QPoint(4, 4)));
         QTRY_VERIFY_WITH_TIMEOUT(!QToolTip::isVisible(), waitMs);
@@ -215,7 +215,7 @@ private Q_SLOTS:
             const std::size_t acts = window_->session().latest()->edits.size();
             const QRectF card = window_->canvas()->boxOf(
                 {.kind = views::Part::Kind::Machine, .machine = "worker-1"});
-            const QPoint at = global({card.x() + 22, card.y() + 24});
+            const QPoint at = global({card.right() - 28, card.y() + 24});
             const QString steps("mousemove %1 %2 click 1 mousemove_relative -- 300 -150");
             QCOMPARE(QProcess::execute("xdotool", steps.arg(at.x()).arg(at.y()).split(' ')), 0);
             QTRY_COMPARE_WITH_TIMEOUT(window_->session().latest()->edits.size(), acts + 1, waitMs);

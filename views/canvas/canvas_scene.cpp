@@ -293,7 +293,8 @@ Part CanvasScene::partAt(QPointF at) const {
             if (card.look != diagram::WorkerLook::Cards ||
                 picture().machines[card.machine].spec.name != best->part().machine.toStdString())
                 continue;
-            const QRectF ear(card.ear.x - 10, card.box.y + 6, card.box.right() - card.ear.x, 32);
+            const double end = card.power.empty() ? card.box.right() - 10 : card.power.x;
+            const QRectF ear(card.ear.x - 10, card.box.y + 6, end - card.ear.x + 10, 32);
             if (ear.contains(at) && picture().machines[card.machine].ready)
                 return {.kind = Part::Kind::Process,
                         .machine = best->part().machine,
@@ -346,7 +347,7 @@ QString CanvasScene::powerSwitchAt(QPointF at) const {
         tile && tile->target().contains(at))
         return tile->power().contains(at) ? tile->part().machine : QString();
     for (const WorkerLine::Pill& pill : workerLine_.pills)
-        if (hit({pill.box.x, pill.box.y, pill.box.h + 2 * workerLine_.larger, pill.box.h}))
+        if (hit({pill.box.x, pill.box.y, pill.box.h + 18 * workerLine_.larger, pill.box.h}))
             return toQString(picture().machines[pill.machine].spec.name);
     for (const auto& card : layout_.controlPlanes())
         if (hit(card.power)) return toQString(picture().machines[card.machine].spec.name);

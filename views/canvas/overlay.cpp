@@ -122,11 +122,11 @@ void drawVictims(Drawing& d, const CanvasScene& scene) {
         if (box.isEmpty()) continue;
         const double r = box.width() / 2;
         const QPointF at(box.center().x(), box.y() + r);
-        d.stroke(hexagon(at, r + 3), d(Tone::Failed), d.look().stroke(2.2), {5, 3});
+        d.stroke(hexagon(at, r + 3), d(Tone::Pending), d.look().stroke(2.2), {5, 3});
         const double sign = std::max(6.0, r * 0.42);
         const QPointF corner = at + QPointF(r * 0.8, -r * 0.8);
-        d.dot(corner, sign, d(Tone::Panel), d(Tone::Failed), d.look().stroke(1.4));
-        d.strokeAt(corner, crossGlyph(sign * 0.45), d(Tone::Failed), d.look().stroke(1.8));
+        d.dot(corner, sign, d(Tone::Panel), d(Tone::Pending), d.look().stroke(1.4));
+        d.strokeAt(corner, crossGlyph(sign * 0.45), d(Tone::Pending), d.look().stroke(1.8));
     }
 }
 
@@ -149,11 +149,8 @@ void drawVerdict(Drawing& d, const QRectF& card, const NodeOpinion& opinion) {
     const double w = d.width(text, words) + 24;
     const double h = std::max(24.0, d.look().px(12) + 10);
     const QRectF pill(card.center().x() - w / 2, card.y() + above - h, w, h);
-    d.pill(pill, d(Tone::Panel),
-           d(!opinion.fits  ? Tone::Failed
-             : opinion.best ? Tone::Leader
-                            : Tone::Border),
-           d.look().stroke(opinion.best || !opinion.fits ? 2 : 1.2));
+    d.pill(pill, d(Tone::Panel), d(opinion.best ? Tone::Leader : Tone::Border),
+           d.look().stroke(opinion.best ? 2 : 1.2));
     d.text({pill.center().x(), pill.center().y() + d.look().px(12) * 0.36}, text, words);
 }
 

@@ -1,6 +1,7 @@
 #include "views/canvas/words.h"
 
 #include "cluster/picture/pod_table.h"
+#include "cluster/trace/beat_object.h"
 #include "diagram/layout/word_width.h"
 #include "views/style/speaking.h"
 #include "views/style/texts.h"
@@ -90,12 +91,12 @@ QStringList processNames(cluster::ProcessKind kind) {
 QString processJob(cluster::ProcessKind kind) {
     using cluster::ProcessKind;
     switch (kind) {
-    case ProcessKind::Etcd: return CanvasText::tr("the memory");
-    case ProcessKind::ApiServer: return CanvasText::tr("the only door");
+    case ProcessKind::Etcd: return CanvasText::tr("stores the state");
+    case ProcessKind::ApiServer: return CanvasText::tr("the only way in");
     case ProcessKind::Scheduler: return CanvasText::tr("chooses the worker");
-    case ProcessKind::ControllerManager: return CanvasText::tr("makes it so");
+    case ProcessKind::ControllerManager: return CanvasText::tr("repairs differences");
     case ProcessKind::Kubelet: return CanvasText::tr("starts what it hears of");
-    case ProcessKind::LoadBalancer: return CanvasText::tr("one address for all doors");
+    case ProcessKind::LoadBalancer: return CanvasText::tr("one address for all API servers");
     case ProcessKind::Client: return CanvasText::tr("you");
     }
     return {};
@@ -120,7 +121,14 @@ QString processState(const cluster::ProcessPicture& process) {
     } else if (process.kind == ProcessKind::ApiServer && !process.healthy) {
         return CanvasText::tr("not ready");
     }
-    return processJob(process.kind);
+    return {};
+}
+
+QString processRole(const cluster::ProcessPicture& process) {
+    if (process.kind == cluster::ProcessKind::ApiServer) return processJob(process.kind);
+    if (process.kind == cluster::ProcessKind::Etcd)
+        return process.leads ? CanvasText::tr("leader") : CanvasText::tr("follower");
+    return process.leads ? CanvasText::tr("active") : CanvasText::tr("standby");
 }
 
 namespace {
@@ -143,6 +151,19 @@ QString namesAndWhy(const cluster::Picture& picture, const List& list, const Nam
         lines << toQString(nameOf(one)) + QStringLiteral(": ") + sentenceText(why);
     }
     return lines.join('\n');
+}
+
+// A caption calls a process as its card does: "Scheduler", not "kube-scheduler".
+std::string withProcessNames(std::string pattern, const cluster::Beat& beat) {
+    using enum cluster::ProcessKind;
+    for (const std::string name : {"process", "part", "lease"}) {
+        const std::size_t at = pattern.find('{' + name + '}');
+        if (at == std::string::npos) continue;
+        for (const cluster::ProcessKind kind : {ApiServer, Scheduler, ControllerManager})
+            if (cluster::valueOf(name, beat) == cluster::text(kind))
+                pattern.replace(at, name.size() + 2, processName(kind).toStdString());
+    }
+    return pattern;
 }
 
 } // namespace
@@ -331,8 +352,9 @@ Caption captionText(const diagram::Director::Told& told) {
                 one.text = translatedPattern("Treatment", lacks->c_str());
     }
     const auto fill = [&](const char* pattern) {
-        return toQString(diagram::fillCaption(translatedPattern("Captions", pattern),
-                                              lacks ? local : told.beat, says));
+        return toQString(diagram::fillCaption(
+            withProcessNames(translatedPattern("Captions", pattern), told.beat),
+            lacks ? local : told.beat, says));
     };
     return {
         .bold = fill(told.rule->bold), .rest = fill(told.rule->rest), .beat = told.number, .of = 0};

@@ -27,9 +27,10 @@ QString processName(cluster::ProcessKind kind);  // "API server"
 QString processShort(cluster::ProcessKind kind); // "API"
 // From the longest on, for where there is little room.
 QStringList processNames(cluster::ProcessKind kind);
-QString processJob(cluster::ProcessKind kind); // "the only door"
-// The second line of a chip: its job, or what keeps it from it.
+QString processJob(cluster::ProcessKind kind); // "the only way in"
+// What is unusual about it; empty while all is well.
 QString processState(const cluster::ProcessPicture& process);
+QString processRole(const cluster::ProcessPicture& process); // "leader", "standby"
 // A line for each of the first few nodes that are not Ready, or pods that do not run: its name and
 // why. Empty when there are none.
 QString nodesAndWhy(const cluster::Picture& picture);

@@ -2,6 +2,7 @@
 
 #include "diagram/layout/workers/card_content.h"
 #include "views/glossary/terms.h"
+#include "views/style/texts.h"
 
 #include <QCoreApplication>
 
@@ -125,13 +126,17 @@ QString explained(const Part& part, const cluster::Picture& picture) {
     QString says;
     for (const TermSource& term : allTerms())
         if (word == term.word) says = glossaryText(term.says);
-    if (word != "Worker") return says;
-    says +=
-        ' ' + QCoreApplication::translate(
-                  "Glossary", "A bar shows what its pods request, and its needle what they use.");
-    // A card may shorten its taints.
-    for (const std::string& taint :
-         diagram::ownTaintsOf(*picture.machine(part.machine.toStdString())))
+    if (word == "Worker")
+        says += ' ' +
+                QCoreApplication::translate(
+                    "Glossary", "A bar shows what its pods request, and its needle what they use.");
+    if (part.kind != Part::Kind::Machine || word.empty()) return says;
+    // A card has no address, and may lack the room for its zone and its taints.
+    const cluster::MachinePicture& machine = *picture.machine(part.machine.toStdString());
+    if (!machine.ip.empty()) says += QStringLiteral("\nIP: ") + QString::fromStdString(machine.ip);
+    if (!machine.spec.zone.empty())
+        says += '\n' + CanvasText::tr("zone %1").arg(QString::fromStdString(machine.spec.zone));
+    for (const std::string& taint : diagram::ownTaintsOf(machine))
         says += QStringLiteral("\nTaint: ") + QString::fromStdString(taint);
     return says;
 }

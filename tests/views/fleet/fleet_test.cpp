@@ -333,7 +333,7 @@ private Q_SLOTS:
         click(middleOf(web));
         QCOMPARE(canvas_->selection(), QVector<views::Part>{web});
         QSignalSpy toggled(canvas_.get(), &views::CanvasView::powerToggled);
-        click(onScreen(canvas_->boxOf(tile).topLeft()) + QPoint(22, 22));
+        click(onScreen(canvas_->boxOf(tile).topRight()) + QPoint(-28, 22));
         QCOMPARE(toggled.size(), 1);
         QCOMPARE(toggled[0][0].toString().toStdString(), host);
     }

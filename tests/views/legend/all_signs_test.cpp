@@ -113,11 +113,11 @@ private Q_SLOTS:
             QVERIFY(names_.contains(tile.name, Qt::CaseInsensitive));
     }
 
-    void theLegendTellsWhatIsThereAndEndsWithTheWayToAllSigns() {
+    void theLegendTellsWhatIsThere() {
         tests::Stage stage;
         stage.bootWithShop();
         const auto canvas = tests::openCanvas(stage);
-        const QString stuck = "Pending: it gets no node", help = "Help › All signs";
+        const QString stuck = "Pending: it gets no node";
         QVERIFY(legendOf(*canvas).contains("etcd's leader"));
         canvas->setSubject(cluster::Subject::Workloads);
         QVERIFY(legendOf(*canvas).contains("ready pod"));
@@ -129,9 +129,7 @@ private Q_SLOTS:
         for (const int width : {1300, 900}) {
             canvas->resize(width, 760);
             canvas->fit();
-            const QStringList told = legendOf(*canvas);
-            QCOMPARE(told.value(0), stuck);
-            QCOMPARE(told.last(), help);
+            QCOMPARE(legendOf(*canvas).value(0), stuck);
         }
     }
 

@@ -2,6 +2,7 @@
 
 #include "views/canvas/fleet/fleet_words.h"
 #include "views/canvas/fleet/tile_painter.h"
+#include "views/canvas/items/machines.h"
 #include "views/canvas/words.h"
 #include "views/style/glyphs.h"
 #include "views/style/texts.h"
@@ -107,12 +108,11 @@ void FleetPainter::drawHead(std::size_t zone) {
     const double middle = title.center().y();
     if (!place.power.empty() && !look_.paper && count.off + count.powered > 0) {
         const QRectF power = at(place.power);
-        const bool lamp = power.width() > 44, dark = count.dark();
-        const QPointF glyph(power.right() - (lamp ? 32 : 12), middle);
-        d_.strokeAt(glyph, powerGlyph(), d_(dark ? Tone::NotReady : Tone::InkSoft), 2);
-        if (lamp)
-            d_.dot(glyph + QPointF(18, 0), 4, dark ? QColor() : d_(Tone::Running),
-                   d_(dark ? Tone::NotReady : Tone::Running), 1.6);
+        if (power.width() > 44)
+            drawPowerSwitch(d_, {power.right() - 24, middle}, !count.dark());
+        else
+            d_.strokeAt({power.right() - 12, middle}, powerGlyph(),
+                        d_(count.dark() ? Tone::NotReady : Tone::InkSoft), 2);
     }
     if (!writes()) return;
     constexpr double forCounts = 96, aroundPill = 20;

@@ -138,8 +138,24 @@ void HighwayItem::drawRoad(Drawing& d) {
     d.stroke(ends, look(Tone::Partitioned), look.stroke(2.4));
 }
 
+void HighwayItem::count() {
+    workersReady_ = podsRunning_ = {};
+    const diagram::Layout& layout = canvas().layout();
+    // Tiles have their figures on their zones, and one lane has no room for words.
+    if (layout.fleet || layout.machineLane == layout.podLane) return;
+    int workers = 0, ready = 0;
+    for (const cluster::MachinePicture& m : canvas().picture().machines)
+        if (m.spec.servesPods()) ++workers, ready += m.ready;
+    workersReady_ = CanvasText::tr("Workers %1 of %2 Ready").arg(ready).arg(workers);
+    const auto running = canvas().picture().podCounts().running;
+    podsRunning_ = running == 1 ? CanvasText::tr("1 pod running")
+                                : CanvasText::tr("%1 pods running").arg(running);
+}
+
 QString HighwayItem::spoken() const {
-    return CanvasText::tr("Virtual network, node addresses above, pod addresses below");
+    QStringList said{partName(part()), workersReady_, podsRunning_};
+    said.removeAll(QString());
+    return said.join(QStringLiteral(", "));
 }
 
 namespace {
@@ -148,9 +164,6 @@ constexpr double aroundSign = 8;
 Words signWords(const Look& look) {
     return {.px = 15, .weight = semiBold, .ink = look(Tone::Ink)};
 }
-double signLine(const Look& look) {
-    return std::max(19.0, look.px(15) * 1.15);
-}
 
 // The network's name stands at the right then.
 bool visitorsComeFromTheLeft(const CanvasScene& scene) {
@@ -158,17 +171,12 @@ bool visitorsComeFromTheLeft(const CanvasScene& scene) {
 }
 
 void writeSign(Drawing& d, const NetworkSign& sign) {
-    const double line = signLine(d.look());
-    const double first = sign.box.center().y() - line * double(sign.lines.size() - 1) / 2;
-    for (qsizetype i = 0; i < sign.lines.size(); ++i)
-        d.text({sign.box.x() + aroundSign, first + line * double(i) + d.look().px(15) * 0.36},
-               sign.lines[i], signWords(d.look()));
+    d.text({sign.box.x() + aroundSign, sign.box.center().y() + d.look().px(15) * 0.36}, sign.text,
+           signWords(d.look()));
 }
 
 } // namespace
 
-// Two lines where they leave some of the road; else one, where that is not in the way. Letters that
-// are large for the road must not fill it.
 NetworkSign networkSign(const CanvasScene& scene, const Look& look) {
     if (scene.requestPath()) return {}; // a followed request needs the whole road
     const diagram::Layout& layout = scene.layout();
@@ -179,43 +187,30 @@ NetworkSign networkSign(const CanvasScene& scene, const Look& look) {
     };
     for (const auto& card : layout.controlPlanes()) ramp(card.ramp);
     for (const auto& card : layout.workers) ramp(card.ramp);
-    NetworkSign two{.lines = {CanvasText::tr("Virtual"), CanvasText::tr("network")}};
-    NetworkSign one{.lines = {CanvasText::tr("Virtual network")}};
-    const double line = signLine(look);
-    for (NetworkSign* sign : {&two, &one}) {
-        double w = 0;
-        for (const QString& text : sign->lines)
-            w = std::max(w, textWidth(look, text, signWords(look)));
-        const double h = line * double(sign->lines.size()) + 4;
-        const double x =
-            visitorsComeFromTheLeft(scene) ? b.right() - 18 - w - 2 * aroundSign : b.x() + 18;
-        sign->box = {x, b.center().y() - h / 2, w + 2 * aroundSign, h};
-        sign->onRoad = sign->box.right() > firstRamp - rampRoom;
-    }
-    if (layout.machineLane == layout.podLane) { // Only messages would cross its name.
-        one.onRoad = one.onRoad && layout.as<diagram::ControlPlaneLayout>();
-        return one;
-    }
-    if (two.box.height() <= 0.8 * b.height()) return two;
-    if (!one.onRoad && one.box.height() <= b.height()) return one;
-    if (!two.onRoad && two.box.height() <= b.height()) return two;
-    if (one.box.height() <= 0.7 * b.height()) return one;
-    return {};
+    const QString text = CanvasText::tr("Virtual network");
+    const double w = textWidth(look, text, signWords(look)) + 2 * aroundSign;
+    const double h = std::max(19.0, look.px(15) * 1.15) + 4;
+    const bool oneLane = layout.machineLane == layout.podLane;
+    if (!oneLane && h > 0.7 * b.height()) return {}; // Large letters must not fill the road.
+    const QRectF box(visitorsComeFromTheLeft(scene) ? b.right() - 18 - w : b.x() + 18,
+                     b.center().y() - h / 2, w, h);
+    // On one lane only messages would cross its name.
+    const bool crossed = !oneLane || layout.as<diagram::ControlPlaneLayout>();
+    return {text, box, crossed && box.right() > firstRamp - rampRoom};
 }
 
 void NetworkSignItem::draw(Drawing& d) {
     const NetworkSign sign = networkSign(canvas(), d.look());
-    if (!sign.onRoad || sign.lines.isEmpty()) return;
-    d.box(sign.box, 6, d(Tone::Road), d(Tone::RoadLine), d.look().stroke(1.2));
+    if (!sign.onRoad) return;
+    d.box(sign.box, 6, d(Tone::Road));
     writeSign(d, sign);
 }
 
-// The name of a lane, where no ramp and no gap of a cut crosses it and no badge lies on it: in the
-// left half, a shorter one where only that has room there, and none where ramps are everywhere. As
-// near behind one of the places as can be, the first before the others. Returns where it begins.
-double HighwayItem::writeLane(Drawing& d, const QStringList& names, const QVector<double>& places,
+// Writes in the left half of a lane, where no ramp, no gap of a cut and no badge is, or not at all.
+// As near behind one of the places as can be, the first before the others. Returns where it begins.
+double HighwayItem::writeLane(Drawing& d, const QString& name, const QVector<double>& places,
                               double baseline, bool above) {
-    const Words words{.px = 12, .ink = d(Tone::InkSoft), .mono = true};
+    const Words words{.px = 12, .ink = d(Tone::InkSoft)};
     const diagram::Layout& layout = canvas().layout();
     Crossings crossings;
     const auto crossing = [&](double x, double room) { // The tiles of a zone share their ramp.
@@ -239,14 +234,13 @@ double HighwayItem::writeLane(Drawing& d, const QStringList& names, const QVecto
         if (badge.bottom() > baseline - height && badge.top() < baseline)
             crossing(badge.center().x(), badge.width() / 2 + 4);
     }
-    for (const QString& name : names)
-        for (const double from : places) {
-            const double length = d.width(name, words);
-            const double x = clearOf(crossings, from, length);
-            if (x + length > box().center().x()) continue;
-            d.text({x, baseline}, name, words);
-            return x;
-        }
+    const double length = d.width(name, words);
+    for (const double from : places) {
+        const double x = clearOf(crossings, from, length);
+        if (x + length > box().center().x()) continue;
+        d.text({x, baseline}, name, words);
+        return x;
+    }
     return places.last();
 }
 
@@ -258,19 +252,17 @@ void HighwayItem::draw(Drawing& d) {
     if (!sign.onRoad) writeSign(d, sign);
     if (canvas().layout().machineLane == canvas().layout().podLane) return; // one lane, no names
     const bool visited = visitorsComeFromTheLeft(canvas());
-    const double w = sign.lines.isEmpty() || visited ? 0 : sign.box.width() - 2 * aroundSign;
+    const double w = sign.text.isEmpty() || visited ? 0 : sign.box.width() - 2 * aroundSign;
     const double x = b.x() + 26 + w + 22;
     const double between = (canvas().layout().machineLane + canvas().layout().podLane) / 2;
-    if (look.detail() == Detail::Full) {
-        const QString machines = CanvasText::tr("machines"), pods = CanvasText::tr("pods");
-        const double upper = writeLane(d, {machines + QStringLiteral(" 10.0.0.0/24"), machines},
-                                       {x}, b.y() + look.px(12) * 0.72 + 7, true);
+    if (look.detail() == Detail::Full && !canvas().frame().asks) {
+        const double upper = writeLane(d, workersReady_, {x}, b.y() + look.px(12) * 0.72 + 7, true);
         if (!visited) // They travel on that lane.
-            writeLane(d, {pods + QStringLiteral(" 10.244.0.0/16"), pods}, {upper, x},
-                      canvas().layout().podLane + look.px(12) * 0.36, false);
+            writeLane(d, podsRunning_, {upper, x}, canvas().layout().podLane + look.px(12) * 0.36,
+                      false);
     }
     QPainterPath dashes(QPointF(x, between));
-    dashes.lineTo(visited && !sign.lines.isEmpty() ? sign.box.x() - 8 : b.right() - 28, between);
+    dashes.lineTo(visited && !sign.text.isEmpty() ? sign.box.x() - 8 : b.right() - 28, between);
     d.stroke(dashes, look(Tone::RoadLine), look.stroke(1.4), {12, 10});
 }
 
@@ -307,11 +299,6 @@ void RailItem::draw(Drawing& d) {
     const Look& look = d.look();
     const cluster::Picture& picture = canvas().picture();
     const QRectF b = box();
-    d.box(b, 16, look(Tone::Panel), look(Tone::Border));
-    const double base = b.center().y() + look.px(13) * 0.36;
-    const Words name{.px = 13, .weight = semiBold, .ink = look(Tone::Ink)};
-    const double w = d.text({b.x() + 16, base}, QStringLiteral("etcd"), name);
-    double x = std::max(b.x() + 64, b.x() + 16 + w + 14);
     // Where there is a leader, those that it reaches count; else those that run.
     const auto counts = [&](const cluster::ProcessPicture& p) {
         return picture.etcdLeader < 0 ? p.running : cluster::leaderReaches(picture, p);
@@ -343,30 +330,14 @@ void RailItem::draw(Drawing& d) {
     if (electing)
         for (int i = 0; i < std::min(votes, static_cast<int>(lamps.size())); ++i)
             lamps[i] = Lamp::Voted;
-    constexpr double apart = 20;
-    for (qsizetype i = 0; i < lamps.size(); ++i)
-        drawMemberLamp(d, {x + apart * static_cast<double>(i), b.center().y()}, lamps[i]);
-    if (picture.etcdQuorum > 0 && static_cast<qsizetype>(picture.etcdQuorum) <= lamps.size()) {
-        const double line = x + apart * (static_cast<double>(picture.etcdQuorum) - 0.5);
-        QPainterPath mark(QPointF(line, b.y() + 6));
-        mark.lineTo(line, b.bottom() - 6);
-        d.stroke(mark, look(Tone::Ink), look.stroke(2));
-    }
-    x += apart * static_cast<double>(lamps.size());
     const int quorum = static_cast<int>(picture.etcdQuorum);
     const int members = static_cast<int>(picture.etcdMembers);
     // Where words are large for the picture, only what is new.
-    QStringList ways{
-        CanvasText::tr("%1 of %2 · %3 must agree").arg(running).arg(members).arg(quorum),
-        CanvasText::tr("%1 · %2 must agree").arg(running).arg(quorum),
-        CanvasText::tr("%1 of %2").arg(running).arg(members)};
-    const QString copies =
-        members == 1 ? CanvasText::tr("1 copy") : CanvasText::tr("%1 copies").arg(members);
-    if (static_cast<int>(running) == members && members == 1)
-        ways = {copies};
-    else if (static_cast<int>(running) == members)
-        ways = {CanvasText::tr("%1 · %2 must agree").arg(copies).arg(quorum),
-                CanvasText::tr("%1 · %2 must agree").arg(members).arg(quorum), copies};
+    const QString up = CanvasText::tr("%1 of %2 up").arg(running).arg(members);
+    QStringList ways{CanvasText::tr("%1 · %2 must agree").arg(up).arg(quorum),
+                     CanvasText::tr("%1 of %2 · %3 needed").arg(running).arg(members).arg(quorum),
+                     CanvasText::tr("%1 · %2 must agree").arg(running).arg(quorum), up};
+    if (static_cast<int>(running) == members) ways = {up};
     if (static_cast<int>(running) == members && learners > 0)
         ways = {CanvasText::tr("%1 vote, %2 learning · %3 must agree")
                     .arg(members)
@@ -390,10 +361,25 @@ void RailItem::draw(Drawing& d) {
         ways = {CanvasText::tr("two believe they lead · term %1 does").arg(picture.etcdTerm),
                 CanvasText::tr("two crowns · term %1 leads").arg(picture.etcdTerm),
                 CanvasText::tr("two crowns")};
-    if (canvas().frame().asks) ways = {copies};
-    const Words soft{.px = 12, .ink = look(Tone::Ink)};
-    d.text({x, b.center().y() + look.px(12) * 0.36}, d.firstThatFits(ways, soft, b.right() - x - 8),
-           soft);
+    if (canvas().frame().asks)
+        ways = {members == 1 ? CanvasText::tr("1 copy") : CanvasText::tr("%1 copies").arg(members)};
+    constexpr double apart = 18;
+    const double x = b.x() + 20, textX = x + apart * static_cast<double>(lamps.size()) - 2;
+    const Words words{.px = 12, .weight = medium, .ink = look(Tone::Ink)};
+    const QString name = QStringLiteral("etcd: ");
+    const QString text =
+        name + d.firstThatFits(ways, words, b.right() - 10 - textX - d.width(name, words));
+    d.pill({b.topLeft(), QPointF(textX + d.width(text, words) + 10, b.bottom())},
+           look(Tone::Canvas));
+    d.text({textX, b.center().y() + look.px(12) * 0.36}, text, words);
+    for (qsizetype i = 0; i < lamps.size(); ++i)
+        drawMemberLamp(d, {x + apart * static_cast<double>(i), b.center().y()}, lamps[i]);
+    if (picture.etcdQuorum > 0 && static_cast<qsizetype>(picture.etcdQuorum) <= lamps.size()) {
+        const double line = x + apart * (static_cast<double>(picture.etcdQuorum) - 0.5);
+        QPainterPath mark(QPointF(line, b.y() + 8));
+        mark.lineTo(line, b.bottom() - 8);
+        d.stroke(mark, look(Tone::InkSoft), look.stroke(1.4));
+    }
 }
 
 } // namespace maqueta::views

@@ -47,6 +47,7 @@ public:
     explicit HighwayItem(const CanvasScene& scene)
         : PartItem(scene, {.kind = Part::Kind::Network}, Level::Ground) {}
     QString spoken() const override;
+    void count(); // Call it for a new layout: its lanes tell of the workers and the pods.
 
 protected:
     void draw(Drawing& d) override;
@@ -54,13 +55,15 @@ protected:
 
 private:
     void drawRoad(Drawing& d);
-    double writeLane(Drawing& d, const QStringList& names, const QVector<double>& places,
+    double writeLane(Drawing& d, const QString& name, const QVector<double>& places,
                      double baseline, bool above);
+
+    QString workersReady_, podsRunning_;
 };
 
 // The highway's name at its left end. Where messages pass there it is a sign above them.
 struct NetworkSign {
-    QStringList lines = {}; // none where no letters fit
+    QString text = {}; // empty where no letters fit
     QRectF box = {};
     bool onRoad = false;
 };

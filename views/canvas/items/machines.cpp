@@ -55,6 +55,12 @@ QString MachineItem::spoken() const {
     return facts.join(QStringLiteral(", "));
 }
 
+bool MachineItem::isStarting() const {
+    const cluster::MachinePicture& m = machine();
+    return !m.registered || (!m.ready && canvas().picture().why(m).text().find(
+                                             "NetworkPluginNotReady") != std::string::npos);
+}
+
 QString MachineItem::saysReady() const {
     const auto silence = silenceOf(canvas().picture(), machine());
     if (!silence || *silence < newsLate) return CanvasText::tr("the API says Ready");
@@ -91,12 +97,13 @@ void MachineItem::drawSwitch(Drawing& d, QPointF at) {
 }
 
 void drawPowerSwitch(Drawing& d, QPointF at, bool on) {
-    const Look& look = d.look();
-    d.strokeAt(at, powerGlyph(), look(on ? Tone::InkSoft : Tone::NotReady), look.stroke(2));
-    if (on)
-        d.dot(at + QPointF(17, 0), 4, look(Tone::Running), look(Tone::Running), 1.6);
-    else
-        d.dot(at + QPointF(17, 0), 4, {}, look(Tone::NotReady), 1.6);
+    const QColor ink = d(on ? Tone::Panel : Tone::NotReady);
+    const QPointF toKnob(on ? 9 : -9, 0);
+    const Tone lit = d.look().theme == Theme::Dark ? Tone::Bar : Tone::Running; // not to glare
+    d.pill({at - QPointF(19, 10), QSizeF(38, 20)}, d(on ? lit : Tone::Panel),
+           d(on ? lit : Tone::NotReady), 1.4);
+    d.dot(at + toKnob, 7, ink);
+    d.strokeAt(at - 0.9 * toKnob, powerGlyph(), ink, 2, 0.66);
 }
 
 QString MachineItem::badge(Tone& tone, bool brief) const {
@@ -115,7 +122,7 @@ QString MachineItem::badge(Tone& tone, bool brief) const {
         return m.on ? CanvasText::tr("joining") : QString();
     }
     if (!m.ready) {
-        tone = Tone::NotReady;
+        tone = isStarting() ? Tone::Pending : Tone::NotReady;
         return CanvasText::tr("NotReady");
     }
     if (m.unschedulable) {
@@ -126,8 +133,8 @@ QString MachineItem::badge(Tone& tone, bool brief) const {
     tone = Tone::InkSoft; // what the API still says, and how old that is
     if (m.on && m.plugged && silence.value_or(sim::Duration{}) < newsLate) return {};
     if (waitStandsForBadge(canvas(), index())) return {};
-    if (!silence || brief) return CanvasText::tr("Ready?");
-    return CanvasText::tr("Ready? %1 s").arg(silence->wholeSeconds());
+    if (!silence || brief) return CanvasText::tr("silent");
+    return CanvasText::tr("silent for %1 s").arg(silence->wholeSeconds());
 }
 
 QString MachineItem::badgeBeside(Drawing& d, double room, Tone& tone) const {
@@ -144,7 +151,7 @@ double MachineItem::drawPageHead(Drawing& d, double line, double& right) {
         drawNodeBadge(d, {right + 4, line - 5}, says, machine().on ? tone : Tone::NotReady);
         right -= d.width(says, {.px = 12, .weight = semiBold}) + nodeBadgeRoom;
     }
-    const double x = box().x() + diagram::pageNameAt;
+    const double x = box().x() + diagram::nameAt;
     Words name{.px = 15, .weight = semiBold, .ink = d(Tone::Ink), .widest = right - x};
     if (!d.fits(toQString(machine().spec.name), name, right - x)) name.px = 13;
     return x + d.text({x, line}, toQString(machine().spec.name), name);
@@ -165,8 +172,7 @@ void ControlPlaneItem::draw(Drawing& d) {
         return;
     }
     const bool slim = card && card->slim;
-    const Detail detail = look.detail();
-    const QPointF power(b.right() - 44, b.y() + 20);
+    const QPointF power(b.right() - 30, b.y() + 20);
     const double nameX = b.x() + (slim ? 12 : 16);
     Tone tone = Tone::Running;
     Words name{.px = 16, .weight = semiBold, .ink = look(Tone::Ink)};
@@ -177,7 +183,7 @@ void ControlPlaneItem::draw(Drawing& d) {
            !d.fits(withWideDigits(toQString(m.spec.name)), name, beforeRoad))
         name.px -= 0.4;
     const double full = d.width(toQString(m.spec.name), name);
-    double right = power.x() - 22;
+    double right = power.x() - 30;
     // A wide card has its inner road in the middle: words stand on both sides of it.
     const double road = slim ? b.left() : b.center().x();
     const double beside = std::max(nameX + full + 8, road + besideRoad);
@@ -194,21 +200,17 @@ void ControlPlaneItem::draw(Drawing& d) {
     const double nameEnd = slim ? right : std::min(right, road - besideRoad);
     const QString called = nameThatFits(d, toQString(m.spec.name), name, nameEnd - nameX);
     const double w = d.text({nameX, b.y() + 25}, called, name);
-    const Words address{
-        .px = 12, .ink = look(Tone::InkSoft), .align = Qt::AlignRight, .mono = true};
-    const QString ip = toQString(m.ip);
-    // The address gives way to the taint that keeps a selected pod off this node.
     const cluster::PodPicture* pod = selectedPodOf(canvas());
     const double from = std::max(nameX + w + 10, road + besideRoad), line = 1.5 * look.px(12);
-    if (says.isEmpty() && !pod && detail == Detail::Full &&
-        d.fits(ip, address, right - from - line - 4))
-        right -= d.text({right, b.y() + 25}, ip, address) + 4;
     const bool named = pod && right - from >= 6 * line; // Half of its key would tell nothing.
+    // Every control plane has the usual taint, so it shows only to explain a selected pod.
+    std::vector<std::string> taints = diagram::ownTaintsOf(m);
+    if (!named) std::erase(taints, controlPlaneTaint);
     if (right - from >= line)
         drawTaints(d,
                    QRectF(QPointF(named ? from : right - line, power.y() - line / 2),
                           QPointF(right, power.y() + line / 2)),
-                   diagram::ownTaintsOf(m), pod);
+                   taints, pod);
     drawSwitch(d, power);
     if (m.unschedulable)
         drawCordonTape(d, {b.x() + corner(), b.y() + 1, b.width() - 2 * corner(), 5});
@@ -233,7 +235,7 @@ void ControlPlaneItem::drawStore(Drawing& d, const diagram::ControlPlaneCard& ca
     const QString says = badge(tone);
     if (!says.isEmpty() && d.fits(says, state, room - w - 8))
         d.text({x + w + 8, line}, says, state);
-    drawSwitch(d, {b.right() - 44, b.center().y()});
+    drawSwitch(d, {b.right() - 30, b.center().y()});
 }
 
 void drawProcessDot(Drawing& d, QPointF at, const cluster::ProcessPicture* process) {
@@ -293,8 +295,8 @@ void ChipItem::draw(Drawing& d) {
     const QVector<Part>& focus = canvas().frame().focus;
     const bool named = focus.contains(part()) ||
                        focus.contains(Part{.kind = Part::Kind::Process, .process = part().process});
-    d.box(b, corner(), look(Tone::Canvas),
-          leads ? look(Tone::Leader) : border(look, named ? Tone::Ink : Tone::Border),
+    d.box(b, corner(), look(leads ? Tone::Road : Tone::Canvas),
+          leads ? look(Tone::Leader) : border(look, named ? Tone::Ink : Tone::Line),
           look.stroke(leads || named ? 2 : 1));
     const Detail detail = look.detail();
     const auto kind = part().process;
@@ -319,9 +321,15 @@ void ChipItem::draw(Drawing& d) {
     }
     drawProcessDot(d, {b.x() + 12, nameY}, process);
     const double w = d.text({b.x() + 22, nameY + look.px(13) * 0.35}, text, name);
-    Words job{.px = 12, .ink = look(Tone::InkSoft)};
+    Words job{.px = 12,
+              .weight = leads ? semiBold : regular,
+              .ink = look(leads ? Tone::Ink : Tone::InkSoft)};
     const bool keyBeside = keyed && kind == cluster::ProcessKind::ControllerManager;
-    const QString state = process ? processState(*process) : processJob(kind);
+    // Who leads is no news where there is only one.
+    const bool alone = canvas().layout().controlPlanes().size() == 1;
+    QString state = process ? processState(*process) : QString();
+    if (state.isEmpty()) state = process && !alone ? processRole(*process) : processJob(kind);
+    if (alone) job = {.px = 12, .ink = look(Tone::InkSoft)};
     if (slim_) {
         job.align = Qt::AlignRight;
         const double right = keyed ? 34 : 10 + headRoom();
@@ -330,7 +338,7 @@ void ChipItem::draw(Drawing& d) {
     } else if (!oneLine) {
         // A little further left, or not at all, rather than cut.
         const double besideKey = b.width() - 14 - (keyBeside ? 22 : 0) - footRoom();
-        const double x = d.fits(state, job, besideKey - 8) ? b.x() + 12 : b.x() + 8;
+        const double x = b.x() + (d.fits(state, job, besideKey - 18) ? 22 : 8);
         if (d.fits(state, job, besideKey)) d.text({x, b.y() + 41}, state, job);
     }
 }
@@ -339,7 +347,8 @@ QString ChipItem::spoken() const {
     const auto* process =
         process_ < 0 ? nullptr : &canvas().picture().processes[static_cast<std::size_t>(process_)];
     QString text = CanvasText::tr("%1 on %2").arg(processName(part().process), part().machine);
-    if (process) text += QStringLiteral(", ") + processState(*process);
+    const QString state = process ? processState(*process) : QString();
+    text += QStringLiteral(", ") + (state.isEmpty() ? processJob(part().process) : state);
     if (process && process->leads) text += QStringLiteral(", ") + CanvasText::tr("leads");
     if (requestWaits()) text += QStringLiteral(", ") + CanvasText::tr("a request waits here");
     return text;
@@ -354,14 +363,13 @@ void PillItem::draw(Drawing& d) {
     const bool client = machine().spec.role == cluster::Role::Client;
     const QStringList ways =
         client ? QStringList{CanvasText::tr("You · kubectl"), CanvasText::tr("You")}
-               : QStringList{CanvasText::tr("Load balancer :6443"), CanvasText::tr("Load balancer"),
-                             QStringLiteral(":6443")};
+               : QStringList{CanvasText::tr("Load balancer"), QStringLiteral(":6443")};
     const Words words{
         .px = 14, .weight = medium, .ink = look(Tone::Ink), .align = Qt::AlignHCenter};
     const double taken = machine().on || look.paper ? 0 : 44; // by the switch
     const QString text = d.firstThatFits(ways, words, b.width() - 20 - taken);
     d.text({b.center().x() - taken / 2, b.center().y() + look.px(14) * 0.36}, text, words);
-    if (!machine().on) drawSwitch(d, {b.right() - 40, b.center().y()});
+    if (!machine().on) drawSwitch(d, {b.right() - 30, b.center().y()});
 }
 
 } // namespace maqueta::views

@@ -1,5 +1,5 @@
 // Machines: cards of control planes with their four chips, cards of workers, and the pills of the
-// client and the load balancer. Lamp and cable show what is; the badge shows what the API says.
+// client and the load balancer. Switch and cable show what is; the badge shows what the API says.
 #pragma once
 
 #include "cluster/picture/picture.h"
@@ -10,7 +10,7 @@
 
 namespace maqueta::views {
 
-// The switch stands at `at`, and its lamp beside it.
+// A toggle of 38 x 20 units around `at`.
 void drawPowerSwitch(Drawing& d, QPointF at, bool on);
 // A process that is null does not run.
 void drawProcessDot(Drawing& d, QPointF at, const cluster::ProcessPicture* process);
@@ -35,6 +35,7 @@ protected:
     // The longer one that leaves room for so much of the width.
     QString badgeBeside(Drawing& d, double room, Tone& tone) const;
     QString saysReady() const;
+    bool isStarting() const; // A new node is not Ready yet, and not broken.
     // A card on paper has its whole name at this baseline, and its badge at `right`, which then
     // moves left of it. Returns where the name ends.
     double drawPageHead(Drawing& d, double line, double& right);

@@ -61,7 +61,7 @@ QPointF missedPlace(const CanvasScene& scene, const diagram::MissedHeartbeats& m
 // Of the faults, as they stand on the picture.
 QVector<QRectF> badgesOf(const CanvasScene& scene);
 
-// The wait at the foot of a silent machine says "Ready?", so its card needs no badge for that.
+// The wait at the foot of a silent machine says "silent", so its card needs no badge for that.
 bool waitStandsForBadge(const CanvasScene& scene, std::uint32_t machine);
 
 } // namespace maqueta::views

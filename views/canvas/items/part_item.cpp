@@ -92,7 +92,7 @@ void PartItem::drawMarks(Drawing& d) const {
         // A machine that the scheduler would rule out takes the drop, but does not invite it.
         if (const NodeOpinion* opinion = marks.context.of(part_.machine);
             opinion && !opinion->fits) {
-            if (here) d.stroke(shape, look(Tone::Failed), 2, {4, 3});
+            if (here) d.stroke(shape, look(Tone::InkFaint), 2, {4, 3});
             return;
         }
         d.fill(shape, look(Tone::Leader, here ? 0.16 : 0.05));

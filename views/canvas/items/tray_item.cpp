@@ -25,6 +25,12 @@ void TrayItem::draw(Drawing& d) {
     const QRectF b = box();
     if (b.isEmpty()) return;
     const diagram::Tray& tray = *canvas().layout().tray();
+    // Beside the control plane an empty tray shows only when somebody may look for it.
+    const Marks& marks = canvas().marks();
+    if (tray.waiting.empty() && tray.unseen == 0 && isNothing(marks.dragged) && !hovered() &&
+        marks.focused != part() && !canvas().frame().focus.contains(part()) &&
+        canvas().layout().as<diagram::ControlPlaneLayout>())
+        return;
     const bool stuck = !tray.notes.empty();
     d.box(b, corner(), look(stuck ? Tone::Panel : Tone::Canvas),
           look(stuck ? Tone::Pending : Tone::Border), look.stroke(1.4), Qt::CustomDashLine);

@@ -180,7 +180,7 @@ void VisitsItem::drawRoadNote(Drawing& d, const std::vector<diagram::VisitLoss>&
     const diagram::Layout& layout = canvas().layout();
     const double px = d.look().px(12), h = 1.5 * px, y = layout.podLane;
     const NetworkSign sign = networkSign(canvas(), d.look());
-    const bool signHere = !sign.lines.isEmpty() && sign.box.x() > layout.highway.centre().x;
+    const bool signHere = !sign.text.isEmpty() && sign.box.x() > layout.highway.centre().x;
     const double right = signHere ? sign.box.x() - px / 2 : layout.highway.right() - px;
     const double room = right - layout.highway.x - 14 * px; // The entrance needs the rest.
     if (losses.empty()) {

@@ -42,7 +42,7 @@ void WorkerItem::drawKubelet(Drawing& d, const diagram::WorkerCard& card, bool h
     drawEar(d, at, hears);
     const Words words{.px = 12, .weight = medium, .ink = d(Tone::Ink)};
     const QString name = QStringLiteral("kubelet");
-    if (d.fits(name, words, box().right() - 8 - (at.x() + 15)))
+    if (d.fits(name, words, box().right() - diagram::switchRoom - 8 - (at.x() + 15)))
         d.text(at + QPointF(15, 0.36 * d.look().px(12)), name, words);
 }
 
@@ -51,12 +51,12 @@ void WorkerItem::drawHeader(Drawing& d, const diagram::WorkerCard& card) {
     const Look& look = d.look();
     const cluster::MachinePicture& m = machine();
     const double middle = card.head.centre().y;
-    if (m.exists) drawSwitch(d, {box().x() + 22, middle});
-    const double nameX = box().x() + (m.exists ? diagram::nameAt : diagram::pageNameAt);
+    if (m.exists) drawSwitch(d, toQt(card.power).center());
+    const double nameX = box().x() + diagram::nameAt;
     const QString host = toQString(diagram::hostOf(m.spec.name)), wide = withWideDigits(host);
     Words name{.px = 12, .weight = semiBold, .ink = look(Tone::Ink)};
     const double leastName = std::min(d.width(wide, name), 7 * look.px(12));
-    double right = box().right() - 10;
+    double right = box().right() - 10 - (m.exists ? diagram::switchRoom : 0);
     Tone tone = Tone::Running;
     const QString says = badgeBeside(d, right - nameX - leastName - 6, tone);
     const double badge = d.width(says, {.px = 12, .weight = semiBold}) + 28;
@@ -67,6 +67,11 @@ void WorkerItem::drawHeader(Drawing& d, const diagram::WorkerCard& card) {
     if (badged) {
         drawNodeBadge(d, {right, middle}, says, tone);
         right -= badge;
+    } else if (tone == Tone::InkSoft && !says.isEmpty() && look.px(12) + 10 <= card.load.h) {
+        // The badge of a silent node takes the place of its load, which is old news.
+        drawNodeBadge(d, {card.load.right(), card.load.centre().y},
+                      badgeBeside(d, card.load.w, tone), tone);
+        loadCovered_ = true;
     } else if (!says.isEmpty()) { // The outline says it, as that of a small control plane does.
         d.box(box(), corner(), {}, look(tone), look.stroke(2.4));
     } else if (card.rows.kubelet || (m.on && !hears)) {
@@ -199,7 +204,7 @@ void WorkerItem::drawNotes(Drawing& d, const diagram::WorkerCard& card) {
     };
     const bool joins = !machine().registered;
     draw(card.why, {}, {joins ? "" : "NotReady", diagram::plainWhyOf(picture, machine())},
-         joins ? Tone::Pending : Tone::Failed);
+         isStarting() ? Tone::Pending : Tone::Failed);
     for (const diagram::TroubleNote& note : card.notes) {
         const cluster::PodPicture& pod = picture.pods[note.pod];
         draw(note.box, note.who, picture.troubleOf(pod),
@@ -231,10 +236,11 @@ void WorkerItem::draw(Drawing& d) {
     if (!card->floor.empty()) drawFloor(d, toQt(card->floor));
     if (machine().unschedulable)
         drawCordonTape(d, {box().x() + corner(), box().y() + 1, box().width() - 2 * corner(), 5});
+    loadCovered_ = false;
     d.look().paper ? drawHeaderOnPage(d, *card) : drawHeader(d, *card);
     const double px = d.look().px(12);
     if (px <= card->proxy.h) drawProxy(d, canvas(), index(), toQt(card->proxy));
-    if (!card->load.empty()) drawRequests(d, *card);
+    if (!card->load.empty() && !loadCovered_) drawRequests(d, *card);
     if (d.look().podNamesFit()) drawNotes(d, *card);
     drawTaints(d, toQt(card->taintBox), card->taints, selectedPodOf(canvas()));
     if (px <= card->more.h)

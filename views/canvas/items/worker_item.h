@@ -21,6 +21,8 @@ private:
     void drawNotes(Drawing& d, const diagram::WorkerCard& card);
     void drawBar(Drawing& d, const QRectF& line, const QString& name, double requested,
                  double used);
+
+    bool loadCovered_ = false; // by the badge, in this drawing
 };
 
 } // namespace maqueta::views

@@ -1,8 +1,10 @@
 #include "views/canvas/legend/signs_seen.h"
 
+#include "diagram/layout/workers/card_content.h"
 #include "views/canvas/canvas_scene.h"
 #include "views/canvas/items/application/board_painter.h"
 #include "views/canvas/items/fault_item.h"
+#include "views/canvas/items/workers/taint_signs.h"
 #include "views/canvas/items/workloads/pod_painter.h"
 #include "views/canvas/words.h"
 #include "views/style/glyphs.h"
@@ -80,7 +82,8 @@ void seeSubject(SeenKeys& seen, const CanvasScene& scene) {
     if (layout.as<diagram::ControlPlaneLayout>())
         seen.insert({"Crown", "Key", "Request", "Reply", "Heartbeat", "Replication", "Watch"});
     for (const diagram::ControlPlaneCard& card : layout.controlPlanes())
-        if (!picture.machines[card.machine].taints.empty()) seen.insert("Taint");
+        for (const std::string& taint : diagram::ownTaintsOf(picture.machines[card.machine]))
+            if (taint != controlPlaneTaint) seen.insert("Taint");
     if (layout.as<diagram::WorkloadsLayout>()) {
         if (!picture.deployments.empty()) seen.insert("Handle");
         if (!picture.autoscalers.empty()) seen.insert("Dial");

@@ -23,7 +23,7 @@ double sizeOfGlyph(double half) {
 }
 
 SignPainter power(bool on) {
-    return [=](Drawing& d, QPointF at, double) { drawPowerSwitch(d, at - QPointF(7, 0), on); };
+    return [=](Drawing& d, QPointF at, double) { drawPowerSwitch(d, at, on); };
 }
 
 SignPainter ear(bool hears) {
@@ -140,9 +140,9 @@ std::vector<SignGroup> signsOfMachines() {
     std::vector<SignGroup> groups;
     groups.push_back({SignText::tr("Machines"), {}});
     groups.back().signs = {
-        {SignText::tr("Switch and lamp"),
+        {SignText::tr("Power switch"),
          SignText::tr("The machine has power. Click the switch to cut it."), power(true), "Switch",
-         SignText::tr("click to switch off"), 1.7},
+         SignText::tr("click to switch off"), 2.2},
         {SignText::tr("No power"),
          SignText::tr("The machine is off, whatever the API server still says of it."),
          power(false)},
@@ -170,7 +170,7 @@ std::vector<SignGroup> signsOfMachines() {
          "Cordon", SignText::tr("cordoned"), 2},
         {SignText::tr("Still called Ready"),
          SignText::tr("The node is silent, but Kubernetes has not given up on it yet."),
-         badge(CanvasText::tr("Ready?"), Tone::InkSoft)},
+         badge(CanvasText::tr("silent"), Tone::InkSoft)},
         {SignText::tr("NotReady"),
          SignText::tr(
              "A badge tells what the API server says. This node gets no pods and no traffic."),

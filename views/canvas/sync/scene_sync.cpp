@@ -17,7 +17,7 @@ void syncNetwork(SceneSync& sync) {
     const diagram::Layout& layout = sync.scene.layout();
     sync.single<ZonesItem>("zones", layout.bounds);
     sync.single<RoadsItem>("roads", layout.bounds);
-    sync.single<HighwayItem>("highway", layout.highway);
+    sync.single<HighwayItem>("highway", layout.highway)->count();
     sync.single<NetworkSignItem>("sign", layout.highway);
     sync.single<WaysItem>("ways", layout.bounds);
     sync.single<TokensItem>("tokens", layout.bounds);

@@ -27,8 +27,10 @@ public:
         return static_cast<Item*>(item);
     }
     template <class Item>
-    void single(const char* key, const diagram::Box& box) {
-        keep<Item>(QString::fromLatin1(key))->place(box);
+    Item* single(const char* key, const diagram::Box& box) {
+        auto* item = keep<Item>(QString::fromLatin1(key));
+        item->place(box);
+        return item;
     }
     template <class Item>
     Item* placeNth(const std::string& key, const Part& part, std::size_t index,

@@ -31,7 +31,7 @@ QString stateInTip(const CanvasScene& scene, const Part& part) {
                                       : QStringLiteral(": ") + sentenceText(trouble.plain));
     }
     if (part.kind == Part::Kind::Machine) {
-        // These words explain its badge, such as "Ready? 58 s".
+        // These words explain its badge, such as "silent for 58 s".
         const cluster::MachinePicture* m = scene.picture().machine(part.machine.toStdString());
         const bool doubtful = m && m->registered &&
                               (!m->on || !m->plugged || !m->ready ||

@@ -106,7 +106,8 @@ void CardPlan::placeFoot(const CardContent& content, WorkerCard& card) const {
     constexpr double badge = 8, aroundTaint = 2.6;
     card.taints = content.taints;
     const double title = std::max(16 * 1.34, words) * std::min(content.name, 9.0);
-    if (content.cordoned && (content.why > 0 || nameAt + title + badge * words > card.box.w))
+    if (content.cordoned &&
+        (content.why > 0 || nameAt + switchRoom + title + badge * words > card.box.w))
         card.taints.insert(card.taints.begin(), std::string(cordonTaint));
     if (!card.taints.empty()) {
         double width = 0;
@@ -132,22 +133,18 @@ void CardPlan::divide(const CardContent& content, WorkerCard& card) const {
     const double words = card.words, line = linePitch * words, x = b.x + cardInset;
     const bool roomy = fold_ < Fold::Line;
     card.head = {b.x, b.y, b.w, std::max(roomy ? 42.0 : 30.0, words + (roomy ? 18 : 12))};
-    card.power = card.onPage ? Box{} : Box{b.x + 6, card.head.centre().y - 16, 40, 32};
+    card.power = card.onPage ? Box{} : Box{b.right() - 50, card.head.centre().y - 16, 44, 32};
     const bool proxy = card.rows.proxyRow && (roomy || contents_.request);
     card.proxy = {b.x + 8, card.head.bottom(), b.w - 16, proxy ? std::max(27.0, line + 6) : 0};
     card.floor = {b.x, b.bottom() - floor_, b.w, floor_};
-    double top = card.proxy.bottom() + (proxy ? 10 : 0);
+    const double top = card.proxy.bottom() + (proxy ? 10 : 0);
     double bottom = card.floor.y - (roomy ? 6 : 4);
     card.bars = fold_ == Fold::None;
     card.load = card.why = card.taintBox = card.more = {};
     if (roomy) {
-        // Nothing stands between the rules of a node and its pods, because a request passes there.
         const double height = card.bars ? 2 * std::max(17.0, line) : line, apart = 5;
-        card.load = {x + 4, proxy ? bottom - height : top, inside_ - 6, height};
-        if (proxy)
-            bottom -= height + apart;
-        else
-            top += height + apart;
+        card.load = {x + 4, bottom - height, inside_ - 6, height};
+        bottom -= height + apart;
     }
     if (content.why > 0 && card.bars) card.why = std::exchange(card.load, {});
     card.podArea = {x, top, inside_, bottom - top};

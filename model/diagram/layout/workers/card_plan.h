@@ -8,8 +8,8 @@
 namespace maqueta::diagram {
 
 // These are scene units on a card.
-inline constexpr double nameAt = 52;     // The name stands behind switch and lamp.
-inline constexpr double pageNameAt = 14; // A card on a page has neither.
+inline constexpr double nameAt = 14;
+inline constexpr double switchRoom = 42; // It ends the head of a card, except on a page.
 inline constexpr double earInside = 79;  // "kubelet" has room between the ear and the right edge.
 
 class CardPlan {

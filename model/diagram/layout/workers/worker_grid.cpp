@@ -39,7 +39,7 @@ CardGrid gridWithoutRoom(const CardContents& contents, WorkerRows rows, const Ba
     const std::size_t n = contents.cards.size();
     double width = std::max(usual, longestRowOf(contents) * band.words + edges);
     for (const CardContent& card : contents.cards)
-        width = std::max(width, nameAt + card.name * band.words + 12 + earInside);
+        width = std::max(width, nameAt + switchRoom + card.name * band.words + 12 + earInside);
     CardGrid grid{.columns = n > 16 ? 6U : 4U, .cellW = std::min(width, widest)};
     if (n == 5 || n == 6) grid.columns = grid.width(n) <= widestGrid ? n : 3;
     const CardPlan plan = planFor(contents, rows, grid.cellW, band);
@@ -90,7 +90,7 @@ CardGrid workerGridOf(const CardContents& contents, WorkerRows extra, const Band
     bool cuts = best->cellH < plan.wholeHeight() ||
                 longestRowOf(contents) + edges > best->cellW / band.words;
     for (const CardContent& card : contents.cards)
-        cuts = cuts || nameAt + (card.name + edges) * band.words > best->cellW;
+        cuts = cuts || nameAt + switchRoom + (card.name + edges) * band.words > best->cellW;
     if (cuts)
         best->fitting = Fitting::CutsNames;
     else if (!plan.holdsLargePods(best->cellH))
@@ -111,8 +111,8 @@ CardGrid workerGridOnPage(const cluster::Picture& picture,
         const bool calm = m.ready && m.on && !m.unschedulable;
         const double zone = wordWidth(
             calm && !m.spec.zone.empty() ? "zone " + m.spec.zone : m.spec.zone, pageWords, 1);
-        const double last = !calm ? badge : extra.kubelet ? earInside : pageNameAt;
-        least = std::max(least, pageNameAt + name + zone + last + 12);
+        const double last = !calm ? badge : extra.kubelet ? earInside : nameAt;
+        least = std::max(least, nameAt + name + zone + last + 12);
     }
     CardGrid grid = gridAcross(width, workers.size(), least);
     grid.cellH =
@@ -134,14 +134,15 @@ WorkerCard workerCardAt(const cluster::Picture& picture, std::uint32_t machine, 
         // A request goes into the card behind the name.
         constexpr double beside = 14;
         const double name = titleWidth(hostOf(picture.machines[machine].spec.name), 16, band.words);
-        card.entry.x =
-            std::min(std::max(card.entry.x, box.x + nameAt + name + beside), box.right() - beside);
+        card.entry.x = std::min(std::max(card.entry.x, box.x + nameAt + name + beside),
+                                box.right() - switchRoom - beside);
     }
     // The ear does without its word where that would take the room of the name.
     const double word = std::max(earInside, 4.2 * band.words + 27);
     const double name = titleWidth(hostOf(picture.machines[machine].spec.name), 12, band.words);
-    const bool named = nameAt + name + band.words + word <= box.w;
-    card.ear = {box.right() - (band.onPaper ? earInside : named ? word : 22), box.y + cardEdge};
+    const bool named = nameAt + switchRoom + name + band.words + word <= box.w;
+    card.ear = {box.right() - (band.onPaper ? earInside : switchRoom + (named ? word : 22)),
+                box.y + cardEdge};
     return card;
 }
 

@@ -13,7 +13,7 @@
 namespace maqueta::views {
 namespace {
 
-constexpr double beforeWorkerName = 42; // The switch and the lamp stand there.
+constexpr double beforeWorkerName = 48; // The switch stands there.
 constexpr Words lineWords{.px = 13, .weight = semiBold, .above = true};
 
 bool needsAttention(const cluster::MachinePicture& machine) {
@@ -29,7 +29,7 @@ int WorkerLine::controlsWidthIn(double view) {
 
 WorkerLine workerLineOf(const CanvasScene& scene, double larger) {
     constexpr double margin = 14, roadHeight = 34, inset = 4, apart = 6;
-    constexpr double narrowest = 84, roomy = 160, widest = 280, forCount = 70;
+    constexpr double narrowest = 90, roomy = 160, widest = 280, forCount = 70;
     const cluster::Picture& now = scene.picture();
     std::vector<WorkerLine::Pill> all(now.machines.size());
     std::vector<bool> lit(all.size());
@@ -162,7 +162,7 @@ void WorkerPillItem::draw(Drawing& d) {
         inner.pill(pill, inner(machine().on ? Tone::Panel : Tone::DarkMachine),
                    troubled ? inner(Tone::NotReady) : border(inner.look(), Tone::Border),
                    troubled ? 1.8 : 1);
-        drawSwitch(inner, {15, pill.height() / 2});
+        drawSwitch(inner, {23, pill.height() / 2});
         Words words = lineWords;
         words.ink = inner(Tone::Ink);
         const double room = pill.width() - beforeWorkerName - 8;

@@ -25,6 +25,9 @@ struct TaintChip {
 QStringList spellingsOf(const std::string& taint) {
     if (taint == diagram::cordonTaint)
         return QStringList(taintSpellings, CanvasText::tr("Cordoned"));
+    if (taint == controlPlaneTaint)
+        return QStringList{CanvasText::tr("reserved for the control plane")} +
+               QStringList(taintSpellings - 1, CanvasText::tr("reserved"));
     const QString whole = toQString(taint), brief = whole.section('/', -1);
     const QString key = brief.section(':', 0, 0).section('=', 0, 0);
     return {whole, brief, key + ':' + brief.section(':', -1), key};
@@ -42,9 +45,10 @@ const cluster::PodPicture* selectedPodOf(const CanvasScene& scene) {
 void drawTaintSign(Drawing& d, QPointF at, double radius, std::optional<bool> tolerated) {
     const double r = radius;
     if (tolerated) {
-        d.dot(at, 1.15 * r, d(*tolerated ? Tone::Running : Tone::Failed));
-        d.strokeAt(at, *tolerated ? tickGlyph(0.62 * r) : crossGlyph(0.45 * r), d(Tone::Panel),
-                   0.32 * r);
+        d.dot(at, 1.15 * r, d(*tolerated ? Tone::Running : Tone::InkFaint));
+        QPainterPath bar({-0.55 * r, 0});
+        bar.lineTo(0.55 * r, 0);
+        d.strokeAt(at, *tolerated ? tickGlyph(0.62 * r) : bar, d(Tone::Panel), 0.32 * r);
         return;
     }
     QPainterPath drop(QPointF(0, -r));
@@ -94,7 +98,7 @@ void drawTaints(Drawing& d, const QRectF& box, std::span<const std::string> tain
     for (const TaintChip& chip : chips.first(seen)) {
         const Tone tone = !chip.tolerated   ? Tone::Partitioned
                           : *chip.tolerated ? Tone::Running
-                                            : Tone::Failed;
+                                            : Tone::InkFaint;
         const double y = chip.box.center().y();
         d.box(chip.box, height / 2, d.look()(tone, 0.1), d(tone), d.look().stroke(1.1),
               chip.soft ? Qt::DashLine : Qt::SolidLine);

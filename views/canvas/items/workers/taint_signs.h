@@ -1,4 +1,4 @@
-// A taint is a drop with its key, value and effect. While a pod is selected, a tick or a cross
+// A taint is a drop with its key, value and effect. While a pod is selected, a tick or a bar
 // takes the place of the drop, and says whether that pod tolerates it.
 #pragma once
 
@@ -11,6 +11,9 @@
 namespace maqueta::views {
 
 class CanvasScene;
+
+inline constexpr std::string_view controlPlaneTaint =
+    "node-role.kubernetes.io/control-plane:NoSchedule";
 
 // Returns null unless one pod is selected.
 const cluster::PodPicture* selectedPodOf(const CanvasScene& scene);
