@@ -1,7 +1,7 @@
 #include "views/canvas/canvas_scene.h"
 
+#include "diagram/board/board.h"
 #include "diagram/layout/workers/card_words.h"
-#include "views/canvas/fleet/fleet_item.h"
 #include "views/canvas/items/gauge_item.h"
 #include "views/canvas/object_ids.h"
 #include "views/canvas/sync/scene_sync.h"
@@ -16,11 +16,7 @@
 
 namespace maqueta::views {
 
-using cluster::ProcessKind;
-
 namespace {
-
-constexpr double smallestTarget = 32; // of what is clicked, in units
 
 std::pair<std::string_view, std::string_view> nameOf(const cluster::Picture& picture,
                                                      const diagram::Gauge& gauge) {
@@ -72,7 +68,7 @@ void CanvasScene::follow(const cluster::Picture* before) {
     const bool sameGauge = !gauge_ || nameOf(*before, *gaugeBefore) == nameOf(picture(), *gauge_);
     if (reuse == LayoutReuse::All && sameGauge) {
         // Items read from the picture what they show. Only the gauge keeps something of it.
-        if (auto* item = gauge_ ? items_.value(gaugeKey(*this)) : nullptr)
+        if (auto* item = gauge_ ? items_.byKey.value(gaugeKey(*this)) : nullptr)
             static_cast<GaugeItem*>(item)->setGauge(*gauge_);
         return;
     }
@@ -110,11 +106,11 @@ diagram::Room CanvasScene::room() const {
 diagram::LayoutOptions CanvasScene::layoutOptions() const {
     diagram::LayoutOptions options = frame_.options();
     options.whatIf = frame_.whatIf;
-    options.wider *= wider_;
+    options.wider *= wider();
     if (!room_.empty()) options.room = room();
     if (!options.local) options.local = modelText;
     if (options.subject != cluster::Subject::Application || options.pageWidth > 0) return options;
-    options.larger = larger_;
+    options.larger = boardZoom_.larger();
     if (marks_.selected.isEmpty()) return options;
     const ObjectReference& selected = marks_.selected.first().object;
     const cluster::PodPicture* pod =
@@ -131,7 +127,7 @@ diagram::LayoutOptions CanvasScene::layoutOptions() const {
 void CanvasScene::relayout() {
     newcomer_ = {};
     const bool ofApplication = frame_.options().subject == cluster::Subject::Application;
-    if (ofApplication != (board() != nullptr)) wider_ = 1;
+    if (ofApplication != (board() != nullptr)) boardZoom_.resetWidth();
     if (ofApplication)
         layOutBoard();
     else if (const auto role = arriving(marks_.dragged))
@@ -229,7 +225,7 @@ void CanvasScene::setLook(const Look& look) {
     const bool larger = look.px(12) != look_.px(12);
     look_ = look;
     if (!empty() && board()) {
-        zoomBoard();
+        boardZoom_.follow();
     } else if (larger && !empty()) { // Cards and badges make room for their words.
         placePods();
         followRequest();
@@ -237,6 +233,141 @@ void CanvasScene::setLook(const Look& look) {
         syncItems();
     }
     update();
+}
+
+void CanvasScene::syncItems() {
+    workerLine_ = {};
+    if (board() && !board()->onPaper && !seen_.isEmpty())
+        workerLine_ = workerLineOf(*this, boardZoom_.leastWords() / look_.scale);
+    SceneSync sync(*this, items_.byKey);
+    syncScene(sync, layoutOptions());
+}
+
+const diagram::Board* CanvasScene::board() const {
+    const auto* shown = layout_.as<diagram::ApplicationLayout>();
+    return shown ? shown->board.get() : nullptr;
+}
+
+void CanvasScene::setSeen(const QRectF& seen) {
+    const QRectF before = std::exchange(seen_, seen);
+    if (before == seen) return;
+    // Only the tiles that are in sight become cards.
+    const auto asCards = [&](const auto& pool) { return pool.showsCardsAt(look_.scale); };
+    if (layout_.fleet &&
+        (before.size() != seen.size() || std::ranges::any_of(layout_.fleet->pools, asCards)))
+        return syncItems();
+    if (!board()) return;
+    if (before.size() != seen.size()) return syncItems();
+    // A view that pans only takes the line of workers along.
+    const diagram::Point by{seen.x() - before.x(), seen.y() - before.y()};
+    const auto move = [&](const QString& key, diagram::Box& box) {
+        box = box.movedBy(by);
+        if (PartItem* item = items_.byKey.value(key)) item->place(box);
+    };
+    move(QStringLiteral("workers' road"), workerLine_.road);
+    for (WorkerLine::Pill& pill : workerLine_.pills)
+        move(QStringLiteral("pill:") + toQString(picture().machines[pill.machine].spec.name),
+             pill.box);
+}
+
+const application::Remedy* CanvasScene::remedyAt(QPointF at) const {
+    if (!board()) return nullptr;
+    for (const diagram::Element& element : board()->elements)
+        if (element.form == diagram::Element::Form::Button && toQt(element.box).contains(at))
+            return &*board()->graph->problems[*element.problem].remedy;
+    return nullptr;
+}
+
+void CanvasScene::layOutBoard() {
+    const diagram::LayoutOptions options = layoutOptions();
+    followedSelection_ = marks_.selected;
+    layout_ = diagram::layoutAround(
+        diagram::boardOf(&picture(), options, frame_.application, board()), picture(), options);
+    lit_.clear();
+    using application::EdgeType;
+    for (const Part& part : std::as_const(marks_.selected)) {
+        if (part.kind != Part::Kind::Object) continue;
+        const application::ObjectId id = idOf(part.object);
+        lit_.emplace(id, false);
+        for (const application::Edge& edge : board()->graph->edges)
+            if (edge.from == id &&
+                (edge.type == EdgeType::Selects || edge.type == EdgeType::Protects))
+                lit_[edge.to] = true;
+    }
+}
+
+void CanvasScene::followSelection() {
+    if (!empty() && board() && marks_.selected != followedSelection_) relayout();
+    // A selected tile shows its faults.
+    if (layout_.fleet && std::exchange(followedSelection_, marks_.selected) != marks_.selected &&
+        !picture().faults.empty())
+        syncItems();
+}
+
+bool CanvasScene::lights(const cluster::PodPicture& pod, bool ofWorkloads) const {
+    if (marks_.selected.isEmpty()) return false;
+    const auto found = lit_.find({pod.workloadKind, pod.ns, pod.workload});
+    if (found != lit_.end()) return ofWorkloads || found->second;
+    const auto isPod = [](const Part& part) { return part.kind == Part::Kind::Pod; };
+    return ofWorkloads && std::ranges::any_of(marks_.selected, isPod) &&
+           marks_.selected.contains(objectPart("Pod", pod.ns, pod.name));
+}
+
+QRectF CanvasScene::extent() const {
+    QRectF all = toQt(layout_.bounds);
+    if (!frame_.options().notes.empty())
+        for (const PartItem* item : items_.byKey)
+            if (item->part().kind == Part::Kind::Note && item->shown()) all |= item->boundingRect();
+    return all;
+}
+
+bool CanvasScene::keepsItsShapeIn(QSizeF room) const {
+    if (board()) return layout_.bounds.w * look_.scale <= room.width();
+    diagram::LayoutOptions options = layoutOptions();
+    options.room.w = room.width();
+    options.room.h = room.height();
+    const diagram::Fit then = diagram::layoutOf(picture(), options, frame_.application).fit;
+    return then.band == layout_.fit.band && then.workers == layout_.fit.workers &&
+           then.legend == layout_.fit.legend && then.scale >= layout_.fit.scale;
+}
+
+CanvasScene::Fit CanvasScene::fitInto(QSizeF room, double largest) {
+    if (board()) {
+        setSeen(boardZoom_.fit(room, largest));
+        update();
+        return {look_.scale, seen_};
+    }
+    const diagram::Room wanted{room.width(), room.height(), largest, look_.lettering()};
+    if (std::exchange(room_, wanted) != wanted) {
+        relayout();
+        followRequest();
+        takePose();
+    }
+    Look look = look_;
+    look.scale = layout_.fit.scale;
+    setLook(look);
+    // What a person has put beyond the room makes the picture smaller, as far as cards keep their
+    // words. What is still too large for a window scrolls.
+    QRectF all = extent();
+    const diagram::LayoutOptions& given = frame_.options();
+    if (given.onPaper || !given.positions.empty() || !given.notes.empty()) {
+        look.scale =
+            std::min({look.scale, room.width() / all.width(), room.height() / all.height()});
+        if (look.stock)
+            look.scale = std::max(look.scale, look.smallestText() / diagram::largestCardWords);
+        setLook(look);
+        all = extent();
+    }
+    // It is centred in width, and near the top when there is height to spare.
+    const QSizeF shown = room / look.scale;
+    const double spare = std::max(0.0, shown.height() - all.height());
+    return {look.scale,
+            QRectF({all.center().x() - shown.width() / 2, all.y() - spare * 0.35}, shown)};
+}
+
+void CanvasScene::drawBackground(QPainter* painter, const QRectF& rect) {
+    wordBoxes_.clear();
+    background_.drawCached(*painter, rect, look_);
 }
 
 bool CanvasScene::shows(const Part& part) const {
@@ -263,7 +394,7 @@ bool CanvasScene::shows(const Part& part) const {
 bool CanvasScene::paintInto(QPainter& painter, const QRectF& source, bool ground,
                             const Progress& progress) {
     wordBoxes_.clear();
-    if (ground) drawGround(painter, source);
+    if (ground) SceneBackground::draw(painter, source, look_);
     QList<QGraphicsItem*> all = items();
     std::stable_sort(all.begin(), all.end(), [](const QGraphicsItem* a, const QGraphicsItem* b) {
         return a->zValue() < b->zValue(); // which a scene without an index does not do
@@ -280,88 +411,6 @@ DropVerdict CanvasScene::verdictFor(const Part& part) const {
     return judgeDrop(marks_.dragged, part, picture(), marks_.context);
 }
 
-Part CanvasScene::partAt(QPointF at) const {
-    const PartItem* best = nullptr;
-    for (const PartItem* item : items_) {
-        if (!item->part() || !item->hits(at)) continue;
-        if (!best || item->zValue() > best->zValue()) best = item;
-    }
-    if (!best) return {};
-    // The ear on a worker's card is its kubelet.
-    if (best->part().kind == Part::Kind::Machine)
-        for (const diagram::WorkerCard& card : layout_.workers) {
-            if (card.look != diagram::WorkerLook::Cards ||
-                picture().machines[card.machine].spec.name != best->part().machine.toStdString())
-                continue;
-            const double end = card.power.empty() ? card.box.right() - 10 : card.power.x;
-            const QRectF ear(card.ear.x - 10, card.box.y + 6, end - card.ear.x + 10, 32);
-            if (ear.contains(at) && picture().machines[card.machine].ready)
-                return {.kind = Part::Kind::Process,
-                        .machine = best->part().machine,
-                        .process = ProcessKind::Kubelet};
-        }
-    return best->part();
-}
-
-Part CanvasScene::dropPartAt(QPointF at, double least) const {
-    const Part here = partAt(at);
-    if (here && verdictFor(here).accepted) return here;
-    // A little beside something that takes it is meant for that.
-    const PartItem* nearest = nullptr;
-    double best = 0;
-    for (const PartItem* item : items_) {
-        if (!item->part() || (board() && !item->walkable())) continue;
-        const QRectF box = item->target();
-        const double growX = std::max(0.0, least - box.width()) / 2;
-        const double growY = std::max(0.0, least - box.height()) / 2;
-        if (growX + growY == 0 || !box.adjusted(-growX, -growY, growX, growY).contains(at))
-            continue;
-        if (!verdictFor(item->part()).accepted) continue;
-        const double distance = QLineF(box.center(), at).length();
-        if (nearest && distance >= best) continue;
-        nearest = item;
-        best = distance;
-    }
-    if (nearest) return nearest->part();
-    // What lies on a card does not hide it: a crash is not for a pod, but for its node.
-    for (const PartItem* item : items_) {
-        const QRectF box = item->target();
-        if (!item->part() || !item->hits(at) || !verdictFor(item->part()).accepted) continue;
-        const double area = box.width() * box.height();
-        if (nearest && area >= best) continue;
-        nearest = item;
-        best = area;
-    }
-    return nearest ? nearest->part() : here;
-}
-
-QString CanvasScene::powerSwitchAt(QPointF at) const {
-    if (empty()) return {};
-    const auto hit = [&](const diagram::Box& box) {
-        const double growX = std::max(0.0, smallestTarget - box.w) / 2;
-        const double growY = std::max(0.0, smallestTarget - box.h) / 2;
-        return toQt(box).adjusted(-growX, -growY, growX, growY).contains(at);
-    };
-    if (const auto* tile =
-            layout_.fleet ? dynamic_cast<const TileItem*>(itemOf(partAt(at))) : nullptr;
-        tile && tile->target().contains(at))
-        return tile->power().contains(at) ? tile->part().machine : QString();
-    for (const WorkerLine::Pill& pill : workerLine_.pills)
-        if (hit({pill.box.x, pill.box.y, pill.box.h + 18 * workerLine_.larger, pill.box.h}))
-            return toQString(picture().machines[pill.machine].spec.name);
-    for (const auto& card : layout_.controlPlanes())
-        if (hit(card.power)) return toQString(picture().machines[card.machine].spec.name);
-    for (const auto& card : layout_.workers)
-        if (!card.power.empty() && hit(card.power))
-            return toQString(picture().machines[card.machine].spec.name);
-    return {};
-}
-
-bool CanvasScene::cameraAt(QPointF at) const {
-    const auto* plane = layout_.as<diagram::ControlPlaneLayout>();
-    return !empty() && plane && toQt(plane->camera).contains(at);
-}
-
 QVector<Part> CanvasScene::zoneAt(QPointF at) const {
     QVector<Part> machines;
     for (const diagram::ZoneArea& zone : layout_.zones) {
@@ -371,120 +420,6 @@ QVector<Part> CanvasScene::zoneAt(QPointF at) const {
                              .machine = toQString(picture().machines[machine].spec.name)});
     }
     return machines;
-}
-
-QVector<Part> CanvasScene::partsIn(const QRectF& area) const {
-    QVector<Part> parts;
-    for (const Part& part : walk())
-        if ((part.kind == Part::Kind::Machine || part.kind == Part::Kind::Pod) &&
-            area.intersects(boxOf(part)))
-            parts.append(part);
-    // Inside one card: its pods; around cards: the cards.
-    const auto pod = [](const Part& p) { return p.kind == Part::Kind::Pod; };
-    for (const Part& part : parts)
-        if (part.kind == Part::Kind::Machine && boxOf(part).contains(area)) {
-            parts.removeIf([&](const Part& p) { return !pod(p); });
-            return parts;
-        }
-    parts.removeIf(pod);
-    return parts;
-}
-
-QVector<Part> CanvasScene::walk() const {
-    if (board()) return walkBoard();
-    struct Stop {
-        QRectF box;
-        Part part;
-    };
-    QVector<Stop> stops;
-    for (const PartItem* item : items_)
-        if (item->walkable()) stops.append({item->target(), item->part()});
-    // By rows, a card before what is on it.
-    std::sort(stops.begin(), stops.end(), [](const Stop& a, const Stop& b) {
-        if (a.box.y() != b.box.y()) return a.box.y() < b.box.y();
-        return a.box.x() != b.box.x() ? a.box.x() < b.box.x() : a.box.width() > b.box.width();
-    });
-    // Chips and pods follow their machine.
-    QVector<Part> out;
-    const auto inside = [](const Stop& inner, const Stop& outer) {
-        return outer.part.kind == Part::Kind::Machine && inner.part.kind != Part::Kind::Machine &&
-               outer.box.contains(inner.box.center());
-    };
-    const auto isMachine = [](const Stop& s) { return s.part.kind == Part::Kind::Machine; };
-    QVector<Stop> others = stops; // There may be thousands of machines.
-    others.removeIf(isMachine);
-    for (const Stop& stop : stops) {
-        const auto owns = [&](const Stop& s) { return inside(stop, s); };
-        if (!isMachine(stop) && std::any_of(stops.cbegin(), stops.cend(), owns)) continue;
-        // A control plane that takes workloads has two cards, and is one stop.
-        if (!isMachine(stop) || layout_.controlPlanes().empty() || boxOf(stop.part) == stop.box)
-            out.append(stop.part);
-        for (const Stop& s : others)
-            if (inside(s, stop) && !out.contains(s.part)) out.append(s.part);
-    }
-    return out;
-}
-
-// A part of a board may have several items. The smallest one that Tab stops at stands for it.
-const PartItem* CanvasScene::itemOf(const Part& part) const {
-    if (part.kind == Part::Kind::Machine)
-        for (const QString& key :
-             {TileItem::keyOf(part.machine), QStringLiteral("machine:") + part.machine})
-            if (const PartItem* item = items_.value(key)) return item;
-    const auto rank = [](const PartItem* item) {
-        const QRectF box = item->target();
-        return std::tuple(!item->walkable(), box.height(), box.y(), box.x());
-    };
-    const PartItem* best = nullptr;
-    for (const PartItem* item : items_) {
-        if (!(item->part() == part)) continue;
-        if (!board()) return item;
-        if (!best || rank(item) < rank(best)) best = item;
-    }
-    return best;
-}
-
-QRectF CanvasScene::boxOf(const Part& part) const {
-    const PartItem* item = itemOf(part);
-    return item ? item->target() : QRectF();
-}
-
-QString CanvasScene::spoken(const Part& part) const {
-    const PartItem* item = itemOf(part);
-    return item ? item->spoken() : QString();
-}
-
-const diagram::PodFlight* CanvasScene::flightOf(std::uint32_t pod) const {
-    for (const auto& flight : pose_.pods)
-        if (flight.pod == pod) return &flight;
-    return nullptr;
-}
-
-bool CanvasScene::heardOf(std::uint32_t pod) const {
-    return std::binary_search(pose_.heard.begin(), pose_.heard.end(), pod);
-}
-
-double CanvasScene::appearOf(std::uint32_t pod) const {
-    for (const auto& p : pose_.podPoses)
-        if (p.pod == pod) return std::clamp(p.appear, 0.0, 1.0);
-    return 1;
-}
-
-QRectF CanvasScene::upperEdgeOf(std::uint32_t machine) const {
-    QRectF edge = toQt(layout_.boxOf(machine));
-    for (const PartItem* item : items_)
-        if (const QRectF badge = item->target();
-            item->part().kind == Part::Kind::Fault && badge.top() < edge.top() &&
-            badge.bottom() > edge.top() && badge.left() >= edge.left() &&
-            badge.left() < edge.right())
-            edge.setLeft(std::min(edge.right(), badge.right() + 6));
-    return edge;
-}
-
-const diagram::MachinePose* CanvasScene::poseOf(std::uint32_t machine) const {
-    for (const auto& m : pose_.machines)
-        if (m.machine == machine) return &m;
-    return nullptr;
 }
 
 } // namespace maqueta::views

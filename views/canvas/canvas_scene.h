@@ -8,14 +8,15 @@
 #include "diagram/motion/pose.h"
 #include "diagram/motion/request_path.h"
 #include "views/canvas/arrange.h"
+#include "views/canvas/board_zoom.h"
 #include "views/canvas/drag/drop.h"
 #include "views/canvas/frame.h"
 #include "views/canvas/items/application/worker_line.h"
-#include "views/canvas/items/part_item.h"
 #include "views/canvas/progress.h"
+#include "views/canvas/scene_background.h"
+#include "views/canvas/scene_items.h"
 
 #include <QGraphicsScene>
-#include <QHash>
 #include <QVector>
 
 namespace maqueta::application {
@@ -76,7 +77,7 @@ public:
     // Lays the picture out for so much room, and says how to see it, at `largest` at most.
     Fit fitInto(QSizeF room, double largest);
     diagram::Room room() const;
-    double wider() const { return wider_; } // The units of a board are so much wider than usual.
+    double wider() const { return boardZoom_.wider(); }
     // Returns whether a room of that size would show the picture with as little folded as now.
     bool keepsItsShapeIn(QSizeF room) const;
     // Words are others now: badges get the room that they need.
@@ -115,33 +116,27 @@ public:
     const QRectF& newcomer() const { return newcomer_; }
 
     // The topmost part at a point of the scene; none on empty ground.
-    Part partAt(QPointF at) const;
+    Part partAt(QPointF at) const { return items_.partAt(at); }
     // The same for what is dropped: a part is at least `least` units wide and high.
-    Part dropPartAt(QPointF at, double least) const;
+    Part dropPartAt(QPointF at, double least) const { return items_.dropPartAt(at, least); }
     // The machine whose power switch is there; empty when there is none. Switches are at least 32
     // units wide and high.
-    QString powerSwitchAt(QPointF at) const;
-    bool cameraAt(QPointF at) const;
+    QString powerSwitchAt(QPointF at) const { return items_.powerSwitchAt(at); }
     // The machines of the zone whose area is there, where zones are areas.
     QVector<Part> zoneAt(QPointF at) const;
     // Parts that touch a rectangle; machines and pods only.
-    QVector<Part> partsIn(const QRectF& box) const;
+    QVector<Part> partsIn(const QRectF& box) const { return items_.partsIn(box); }
     // In the order of Tab: as one reads.
-    QVector<Part> walk() const;
-    QRectF boxOf(const Part& part) const;
-    QString spoken(const Part& part) const;
+    QVector<Part> walk() const { return items_.walk(); }
+    QRectF boxOf(const Part& part) const { return items_.boxOf(part); }
+    QString spoken(const Part& part) const { return items_.spoken(part); }
 
     // Of all machines, each once.
     const QStringList& zones() const { return zones_; }
     // The hue of a workload; from the ninth on with a pattern.
     int hueOf(const std::string& ns, const std::string& workload) const;
-    // Posed elsewhere, or not in the tray any more.
-    const diagram::PodFlight* flightOf(std::uint32_t pod) const;
-    bool heardOf(std::uint32_t pod) const;
-    double appearOf(std::uint32_t pod) const;
-    const diagram::MachinePose* poseOf(std::uint32_t machine) const;
     // A card, or of one with badges of faults what is right of them.
-    QRectF upperEdgeOf(std::uint32_t machine) const;
+    QRectF upperEdgeOf(std::uint32_t machine) const { return items_.upperEdgeOf(machine); }
     // Where the words of this drawing stand, of all that lies below the tokens.
     QVector<QRectF>& wordBoxes() const { return wordBoxes_; }
 
@@ -149,6 +144,7 @@ protected:
     void drawBackground(QPainter* painter, const QRectF& rect) override;
 
 private:
+    friend class BoardZoom;
     friend class CloseUp; // It fills a second scene with the cards of a fleet.
 
     void syncItems();
@@ -156,13 +152,6 @@ private:
     void follow(const cluster::Picture* before);
     void relayout();
     void layOutBoard();
-    void zoomBoard();
-    QVector<Part> walkBoard() const;
-    const PartItem* itemOf(const Part& part) const;
-    Fit fitBoard(QSizeF room, double largest);
-    // The words of a board are so many times their usual size, and never fewer.
-    double wantedWords() const;
-    double leastWords() const;
     void placePods(); // and the bars of cards, for words as large as they are drawn
     void bringIntoLine();
     void takePose();
@@ -170,7 +159,6 @@ private:
     // Of the machine that this item would be; none when it is no machine of this cluster.
     std::optional<cluster::Role> arriving(const DragItem& item) const;
     void makeRoomFor(cluster::Role role);
-    void drawGround(QPainter& painter, const QRectF& rect) const;
     diagram::LayoutOptions layoutOptions() const;
 
     Frame frame_;
@@ -184,7 +172,7 @@ private:
     QRectF newcomer_;
     QVector<Part> only_;
     QStringList zones_;
-    QHash<QString, PartItem*> items_; // by a key that stays the same while the part exists
+    SceneItems items_{*this};
     diagram::Room room_;
     QRectF seen_;
     bool hasControls_ = true;
@@ -193,17 +181,8 @@ private:
     QVector<Part> followedSelection_;
     // These are the selected objects, and with true the workloads that they select.
     std::map<application::ObjectId, bool> lit_;
-    double larger_ = 1; // The words of a board are so much larger than its zoom would make them.
-    double wider_ = 1;
-    // The ground with its grid, as it was drawn last.
-    struct Ground {
-        QPixmap pixels;
-        QRectF rect;
-        QTransform world;
-        Theme theme = Theme::Light;
-    };
-    void renewGround(const Ground& wanted, const QPainter& like);
-    Ground ground_;
+    BoardZoom boardZoom_{*this};
+    SceneBackground background_;
     mutable QVector<QRectF> wordBoxes_; // filled anew by every drawing, from the ground up
 };
 

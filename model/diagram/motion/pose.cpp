@@ -423,6 +423,25 @@ bool mayBeMissed(const cluster::Picture& picture, const cluster::ProcessPicture&
     return machine.ready && machine.lastRenewal != sim::Time{};
 }
 
+const PodFlight* Pose::flightOf(std::uint32_t pod) const {
+    const auto found = std::ranges::find(pods, pod, &PodFlight::pod);
+    return found == pods.end() ? nullptr : &*found;
+}
+
+const MachinePose* Pose::ofMachine(std::uint32_t machine) const {
+    const auto found = std::ranges::find(machines, machine, &MachinePose::machine);
+    return found == machines.end() ? nullptr : &*found;
+}
+
+bool Pose::heardOf(std::uint32_t pod) const {
+    return std::ranges::binary_search(heard, pod);
+}
+
+double Pose::appearOf(std::uint32_t pod) const {
+    const auto found = std::ranges::find(podPoses, pod, &PodPose::pod);
+    return found == podPoses.end() ? 1 : std::clamp(found->appear, 0.0, 1.0);
+}
+
 Pose poseAt(const PoseInput& moment) {
     // These have no roads for messages, and no cards of machines.
     return moment.layout.as<ApplicationLayout>() || moment.layout.fleetAlone()

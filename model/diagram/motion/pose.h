@@ -151,6 +151,12 @@ struct Pose {
     std::vector<PhotoFlight> photos;
     std::vector<MissedHeartbeats> missed;
     std::vector<NodeMark> verdicts; // none while many pods are placed one after another
+
+    // These return null for a pod or a machine that is at rest.
+    const PodFlight* flightOf(std::uint32_t pod) const;
+    const MachinePose* ofMachine(std::uint32_t machine) const;
+    bool heardOf(std::uint32_t pod) const;
+    double appearOf(std::uint32_t pod) const;
 };
 
 Pose poseAt(const PoseInput& moment);

@@ -57,7 +57,7 @@ void CloseUp::place() {
     std::ranges::sort(all, {}, &diagram::WorkerCard::machine);
     cards.workers = std::move(all);
     inner_.layout_ = std::move(cards);
-    SceneSync sync(inner_, inner_.items_);
+    SceneSync sync(inner_, inner_.items_.byKey);
     syncWorkers(sync);
     if (!inner_.layout().workers.empty()) syncFaults(sync);
     syncFaultsOfSelectedTile(sync);
@@ -86,7 +86,7 @@ void CloseUp::syncFaultsOfSelectedTile(SceneSync& sync) const {
 }
 
 void CloseUp::paint(QPainter& painter) {
-    if (inner_.items_.isEmpty()) return;
+    if (inner_.items_.byKey.isEmpty()) return;
     mirror();
     painter.save();
     painter.scale(1 / magnified_, 1 / magnified_);
@@ -106,7 +106,7 @@ QRectF CloseUp::powerOf(std::uint32_t machine) const {
 
 QList<std::pair<Part, QRectF>> CloseUp::parts() const {
     QList<std::pair<Part, QRectF>> parts;
-    for (const PartItem* item : inner_.items_)
+    for (const PartItem* item : inner_.items_.byKey)
         if (item->part() && item->part().kind != Part::Kind::Machine)
             parts.append({item->part(), outside(item->target())});
     return parts;

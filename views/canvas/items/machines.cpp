@@ -81,7 +81,7 @@ std::optional<Tone> MachineItem::sideOfCut() const {
 
 void MachineItem::drawGround(Drawing& d) {
     const Look& look = d.look();
-    const diagram::MachinePose* pose = canvas().poseOf(index());
+    const diagram::MachinePose* pose = canvas().pose().ofMachine(index());
     if (pose && pose->appear < 1) d.painter().setOpacity(pose->appear);
     const bool known = machine().exists && !machine().spec.managed;
     const auto side = sideOfCut();

@@ -44,29 +44,27 @@ void syncSubject(SceneSync& sync, const diagram::ApplicationLayout& application)
 
 } // namespace
 
-void CanvasScene::syncItems() {
-    workerLine_ = {};
-    if (board() && !board()->onPaper && !seen_.isEmpty())
-        workerLine_ = workerLineOf(*this, leastWords() / look_.scale);
-    SceneSync sync(*this, items_);
-    std::visit([&](const auto& subject) { syncSubject(sync, subject); }, layout_.subject);
-    const diagram::SignBand* band = layout_.signs();
-    if (band || !layout_.more.empty()) sync.single<AsksItem>("asks", layout_.bounds);
+void syncScene(SceneSync& sync, const diagram::LayoutOptions& options) {
+    const CanvasScene& scene = sync.scene;
+    const diagram::Layout& layout = scene.layout();
+    std::visit([&](const auto& subject) { syncSubject(sync, subject); }, layout.subject);
+    const diagram::SignBand* band = layout.signs();
+    if (band || !layout.more.empty()) sync.single<AsksItem>("asks", layout.bounds);
     if (band) syncSigns(sync, *band);
     syncWorkers(sync);
-    if (layout_.fleet) syncFleet(sync, *layout_.fleet);
-    if (frame_.whatIf && !layout_.fleet && !board())
-        sync.single<RanksItem>("ranks", layout_.bounds);
-    if (!layout_.fleetAlone()) syncVisitors(sync);
-    if (!board()) syncFaults(sync);
-    if (!frame_.options().notes.empty())
-        for (diagram::PlacedNote& note : diagram::placeNotes(picture(), layout_, layoutOptions(),
-                                                             look_.px(diagram::noteWords))) {
+    if (layout.fleet) syncFleet(sync, *layout.fleet);
+    if (scene.frame().whatIf && !layout.fleet && !scene.board())
+        sync.single<RanksItem>("ranks", layout.bounds);
+    if (!layout.fleetAlone()) syncVisitors(sync);
+    if (!scene.board()) syncFaults(sync);
+    if (!options.notes.empty())
+        for (diagram::PlacedNote& note : diagram::placeNotes(scene.picture(), layout, options,
+                                                             scene.look().px(diagram::noteWords))) {
             const quint32 id = note.note.id;
             const QString key = QStringLiteral("note:%1:%2").arg(id).arg(note.piece);
             sync.keep<NoteItem>(key, id)->setNote(std::move(note));
         }
-    sync.single<LegendItem>("legend", layout_.legend);
+    sync.single<LegendItem>("legend", layout.legend);
 }
 
 QString SceneSync::keyOf(const Part& part) {

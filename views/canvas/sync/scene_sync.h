@@ -62,6 +62,9 @@ private:
     QHash<QString, PartItem*> old_;
 };
 
+// Makes all items of the scene, which was laid out with these options.
+void syncScene(SceneSync& sync, const diagram::LayoutOptions& options);
+
 // Each of these has a file in this folder.
 void syncControlPlane(SceneSync& sync, const diagram::ControlPlaneLayout& plane);
 void syncWorkloads(SceneSync& sync, const diagram::WorkloadsLayout& workloads);

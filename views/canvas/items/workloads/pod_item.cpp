@@ -121,10 +121,10 @@ QPainterPath PodItem::outline(const QRectF& box, double round) const {
 
 void PodItem::draw(Drawing& d) {
     const cluster::PodPicture& pod = canvas().picture().pods[slot_.pod];
-    const bool flying = canvas().flightOf(slot_.pod) != nullptr;
+    const bool flying = canvas().pose().flightOf(slot_.pod) != nullptr;
     const bool assigned = pod.look == PodLook::Assigned;
-    if (inTray_ && (flying || (assigned && canvas().heardOf(slot_.pod)))) return;
-    const double appear = canvas().appearOf(slot_.pod), r = slot_.radius;
+    if (inTray_ && (flying || (assigned && canvas().pose().heardOf(slot_.pod)))) return;
+    const double appear = canvas().pose().appearOf(slot_.pod), r = slot_.radius;
     const QPointF at = toQt(slot_.at);
     PodStyle style = styleOf(canvas(), pod, at, r * (0.6 + 0.4 * appear));
     style.slotOnly = !inTray_ && (flying || assigned);
