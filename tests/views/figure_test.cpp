@@ -135,14 +135,15 @@ private Q_SLOTS:
         const DrawnFigure plain(frameOfManifests(figureUnit("shop", "web")),
                                 cluster::Subject::Application);
         QVERIFY(plain.says("Service, port"));
-        for (const char* absent : {"asks", "leads nowhere", "Secret", "ready", "Calls are read"})
+        for (const char* absent :
+             {"sends requests to", "leads nowhere", "Secret", "ready", "Calls are read"})
             QVERIFY2(!plain.says(absent), absent);
         const DrawnFigure more(
             frameOfManifests(
                 shop_ + figureUnit("shop", "lost", "nobody:80") +
                 "---\n{apiVersion: v1, kind: Secret, metadata: {name: key, namespace: shop}}"),
             cluster::Subject::Application);
-        for (const char* there : {"asks", "leads nowhere", "Secret", "Calls are read"})
+        for (const char* there : {"sends requests to", "leads nowhere", "Secret", "Calls are read"})
             QVERIFY2(more.says(there), there);
         QVERIFY(!more.says("ConfigMap"));
     }
@@ -264,7 +265,8 @@ private Q_SLOTS:
                     QVERIFY2(!figure.says(absent), absent);
                 QCOMPARE(figure.says("etcd's leader"), subject == cluster::Subject::ControlPlane);
                 QCOMPARE(figure.says("port 80"), subject == cluster::Subject::Traffic);
-                QCOMPARE(figure.texts.contains("asks"), subject == cluster::Subject::Traffic);
+                QCOMPARE(figure.texts.contains("sends requests to"),
+                         subject == cluster::Subject::Traffic);
             }
     }
 };

@@ -3,6 +3,7 @@
 #include "views/canvas/fleet/fleet_words.h"
 #include "views/canvas/fleet/tile_painter.h"
 #include "views/canvas/items/machines.h"
+#include "views/canvas/legend/signs_seen.h"
 #include "views/canvas/words.h"
 #include "views/style/glyphs.h"
 #include "views/style/texts.h"
@@ -288,42 +289,16 @@ void FleetPainter::drawPool(std::size_t pool) {
             d_.text({side.x(), y += line}, text, soft);
 }
 
-// Where one whole zone is lost, the legend names it.
-QString FleetPainter::nameOfSign(const TileSign& sign) const {
-    if (sign.shows != &diagram::TileState::tookOver) return sign.name;
-    QStringList lost;
-    for (std::size_t zone = 0; zone < census_.zones.size(); ++zone) {
-        const diagram::FleetCount& count = census_.zones[zone];
-        if (count.silent == census_.zonesToday[zone].silent) continue;
-        if (count.silent < count.nodes) return sign.name;
-        lost << namesOfZone(fleet_, zone).first();
-    }
-    return lost.size() == 1 ? CanvasText::tr("taken over from %1").arg(lost.first()) : sign.name;
-}
-
 void FleetPainter::drawLegend() {
     constexpr double behindSample = sampleTile + 7, apart = 18;
     const QRectF box = at(fleet_.legend);
     const double line = box.center().y() + toBaseline * 12;
     const Words words = softWords(d_);
     double x = box.x();
-    const auto explain = [&](const QString& name, const auto& drawSample) {
-        if (!d_.fits(name, words, box.right() - x - behindSample)) return false;
-        drawSample(QRectF(x, box.center().y() - sampleTile / 2, sampleTile, sampleTile));
-        x += behindSample + d_.text({x + behindSample, line}, name, words) + apart;
-        return true;
-    };
-    // The rank follows "silent", because the signs behind that have their tips.
-    const auto ranked =
-        std::ranges::find_if(census_.zones, [](const auto& zone) { return !zone.ranks.empty(); });
-    for (const TileSign& sign : tileSignsOf(census_)) {
-        if (!explain(nameOfSign(sign),
-                     [&](const QRectF& sample) { drawTile(d_, sample, sign.sample()); }))
-            return;
-        if (sign.shows != &diagram::TileState::silent || ranked == census_.zones.end()) continue;
-        explain(CanvasText::tr("weak spot that is hit"), [&](const QRectF& sample) {
-            drawRank(d_, sample.center(), ranked->ranks.front());
-        });
+    for (const CanvasSign& sign : tileSignsSeen(fleet_, census_)) {
+        if (!d_.fits(sign.brief, words, box.right() - x - behindSample)) return;
+        sign.paint(d_, {x + sampleTile / 2, box.center().y()}, sampleTile / 1.5);
+        x += behindSample + d_.text({x + behindSample, line}, sign.brief, words) + apart;
     }
     const auto bars = [&](const diagram::FleetPool& pool) { return showsBars(pool, scale_); };
     const bool counted = std::ranges::any_of(fleet_.pools, bars);

@@ -7,8 +7,6 @@
 
 namespace maqueta::views {
 
-struct TileSign;
-
 // Returns whether the pool is drawn as bars, because its tiles would be too small at that scale.
 bool showsBars(const diagram::FleetPool& pool, double scale);
 
@@ -35,7 +33,6 @@ private:
     // Writes it behind the last tile, and returns whether it found room there.
     bool drawShortage(std::size_t zone, std::size_t pool);
     void drawBar(std::size_t zone, std::size_t pool);
-    QString nameOfSign(const TileSign& sign) const;
     void drawPool(std::size_t pool);
     void drawLegend();
     void drawRule(double left, double right, std::size_t pool);

@@ -207,6 +207,13 @@ TileState TileSign::sample() const {
     return state;
 }
 
+CanvasSign TileSign::row() const {
+    const auto paint = [state = sample()](Drawing& d, QPointF at, double half) {
+        drawTile(d, boxAround(at, 1.5 * half, 1.5 * half), state);
+    };
+    return {name.left(1).toUpper() + name.mid(1), {}, paint, {}, name};
+}
+
 QList<TileSign> tileSigns() {
     return {{nullptr, nullptr, CanvasText::tr("requested")},
             {&TileState::full, &FleetCount::full, CanvasText::tr("full")},
@@ -219,19 +226,6 @@ QList<TileSign> tileSigns() {
             {&TileState::tainted, nullptr, CanvasText::tr("has a taint")},
             {&TileState::joining, nullptr, CanvasText::tr("joining")},
             {&TileState::tookOver, nullptr, CanvasText::tr("taken over")}};
-}
-
-QList<TileSign> tileSignsOf(const diagram::FleetCensus& census) {
-    constexpr qsizetype always = 3;
-    const QList<TileSign> all = tileSigns();
-    QList<TileSign> signs = all.first(always);
-    for (const TileSign& sign : all.sliced(always))
-        if (std::ranges::any_of(census.tiles, sign.shows)) signs << sign;
-    if (signs.last().shows == &TileState::tookOver) {
-        signs.move(signs.size() - 1, 1);
-        signs.first().name = CanvasText::tr("requested today");
-    }
-    return signs;
 }
 
 } // namespace maqueta::views

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "diagram/layout/fleet/census.h"
-#include "views/style/drawing.h"
+#include "views/canvas/legend/sign_table.h"
 
 #include <QList>
 
@@ -25,10 +25,9 @@ struct TileSign {
 
     // Returns a tile that has this sign alone.
     diagram::TileState sample() const;
+    CanvasSign row() const; // for the table of signs
 };
 // The plain tile comes first, then "full" and "silent".
 QList<TileSign> tileSigns();
-// Returns those three, and the others that some tile has. A what-if has its own second.
-QList<TileSign> tileSignsOf(const diagram::FleetCensus& census);
 
 } // namespace maqueta::views

@@ -1,7 +1,10 @@
 #include "views/canvas/legend/signs_seen.h"
 
+#include "diagram/board/board.h"
 #include "diagram/layout/workers/card_content.h"
 #include "views/canvas/canvas_scene.h"
+#include "views/canvas/fleet/fleet_words.h"
+#include "views/canvas/fleet/tile_painter.h"
 #include "views/canvas/items/application/board_painter.h"
 #include "views/canvas/items/fault_item.h"
 #include "views/canvas/items/workers/taint_signs.h"
@@ -20,14 +23,13 @@ namespace {
 using SeenKeys = std::set<std::string_view>;
 
 constexpr std::string_view keysByImportance[] = {
-    "Crown",    "Key",        "LostVisit", "Missed",      "Unschedulable", "Failed",
-    "Troubled", "Unknown",    "FullQuota", "Blocked",     "NoEntry",       "PreVote",
-    "Vote",     "Hourglass",  "Countdown", "Timer",       "New",           "Old",
-    "Visit",    "Waiting",    "Starting",  "Running",     "Terminating",   "Cordon",
-    "Taint",    "Request",    "Heartbeat", "Replication", "Watch",         "Ready",
-    "Asks",     "Fence",      "Restarts",  "Proxy",       "Requested",     "Used",
-    "Disk",     "Containers", "Succeeded", "Dial",        "Quota",         "Ordinal",
-    "Flag",     "Handle",     "Reply",     "Switch"};
+    "Crown",       "Key",       "LostVisit",   "Missed",  "Unschedulable", "Failed",    "Troubled",
+    "Stopped",     "Unknown",   "FullQuota",   "Blocked", "NoEntry",       "PreVote",   "Vote",
+    "Hourglass",   "Countdown", "Timer",       "New",     "Old",           "Visit",     "Waiting",
+    "Starting",    "Running",   "Terminating", "Cordon",  "Taint",         "Request",   "Heartbeat",
+    "Replication", "Watch",     "Ready",       "Service", "Asks",          "Fence",     "Restarts",
+    "Proxy",       "Requested", "Used",        "Disk",    "Containers",    "Succeeded", "Dial",
+    "Quota",       "Ordinal",   "Flag",        "Spare",   "Handle",        "Reply",     "Switch"};
 
 std::string_view keyOfLook(const cluster::PodPicture& pod) {
     using enum cluster::PodLook;
@@ -45,8 +47,10 @@ std::string_view keyOfLook(const cluster::PodPicture& pod) {
     return {};
 }
 
-void seePods(SeenKeys& seen, const cluster::Picture& picture, const diagram::Layout& layout) {
-    const bool traffic = layout.as<diagram::TrafficLayout>() != nullptr;
+void seePods(SeenKeys& seen, const CanvasScene& scene) {
+    const cluster::Picture& picture = scene.picture();
+    const diagram::Layout& layout = scene.layout();
+    const bool traffic = layout.as<diagram::TrafficLayout>() || scene.frame().options().onPaper;
     for (const cluster::PodPicture& pod : picture.pods) {
         if (pod.machine < 0 && !layout.tray()) continue;
         seen.insert(keyOfLook(pod));
@@ -72,6 +76,16 @@ void seeCards(SeenKeys& seen, const cluster::Picture& picture, const diagram::La
     }
 }
 
+void seeProcesses(SeenKeys& seen, const cluster::Picture& picture) {
+    using enum cluster::ProcessKind;
+    if (picture.etcdLeader >= 0) seen.insert("Crown");
+    for (const cluster::ProcessPicture& process : picture.processes) {
+        const bool elected = process.kind == Scheduler || process.kind == ControllerManager;
+        if (elected && process.running) seen.insert(process.leads ? "Key" : "Spare");
+        if (!process.running && (elected || process.kind == ApiServer)) seen.insert("Stopped");
+    }
+}
+
 void seeSubject(SeenKeys& seen, const CanvasScene& scene) {
     // Nobody can click a picture that has left the window.
     if (scene.look().stock && scene.frame().switches && !scene.layout().workers.empty())
@@ -79,23 +93,28 @@ void seeSubject(SeenKeys& seen, const CanvasScene& scene) {
     const cluster::Picture& picture = scene.picture();
     const diagram::Layout& layout = scene.layout();
     const diagram::Pose& pose = scene.pose();
-    if (layout.as<diagram::ControlPlaneLayout>())
-        seen.insert({"Crown", "Key", "Request", "Reply", "Heartbeat", "Replication", "Watch"});
+    const bool paper = scene.look().paper; // Nothing moves or opens there.
+    if (layout.as<diagram::ControlPlaneLayout>()) {
+        seeProcesses(seen, picture);
+        if (!paper) seen.insert({"Request", "Reply", "Heartbeat", "Replication", "Watch"});
+    }
     for (const diagram::ControlPlaneCard& card : layout.controlPlanes())
         for (const std::string& taint : diagram::ownTaintsOf(picture.machines[card.machine]))
             if (taint != controlPlaneTaint) seen.insert("Taint");
     if (layout.as<diagram::WorkloadsLayout>()) {
-        if (!picture.deployments.empty()) seen.insert("Handle");
+        if (!paper && !picture.deployments.empty()) seen.insert("Handle");
         if (!picture.autoscalers.empty()) seen.insert("Dial");
         for (const cluster::QuotaPicture& quota : picture.quotas)
             seen.insert(quota.share >= 1 ? "FullQuota" : "Quota");
     }
     if (const diagram::SignBand* band = layout.signs()) {
+        if (paper && !picture.services.empty()) seen.insert("Service");
         for (const diagram::CallEdge& edge : band->callEdges)
             seen.insert(edge.refused ? "Blocked" : "Asks");
         for (const diagram::Sign& sign : band->signs)
             if (!sign.trouble.empty()) seen.insert("NoEntry");
     }
+    if (paper) return;
     if (!picture.visitors.empty()) seen.insert("Visit");
     if (picture.visits().answeredOfThousand < 1000) seen.insert("LostVisit");
     if (!pose.timers.empty()) seen.insert({"PreVote", "Vote", "Timer"});
@@ -118,7 +137,7 @@ std::vector<std::string> keysSeen(const CanvasScene& scene) {
     SeenKeys seen;
     seeSubject(seen, scene);
     if (!scene.layout().fleet) { // Tiles show no pods, and have a legend of their own.
-        seePods(seen, scene.picture(), scene.layout());
+        seePods(seen, scene);
         seeCards(seen, scene.picture(), scene.layout());
     }
     std::vector<std::string> keys;
@@ -154,6 +173,18 @@ std::vector<CanvasSign> faultSignsSeen(const CanvasScene& scene, const Look& loo
     return entries;
 }
 
+// Returns its name where one whole zone is lost, and nothing else.
+QString lostZone(const diagram::Fleet& fleet, const diagram::FleetCensus& census) {
+    QStringList lost;
+    for (std::size_t zone = 0; zone < census.zones.size(); ++zone) {
+        const diagram::FleetCount& count = census.zones[zone];
+        if (count.silent == census.zonesToday[zone].silent) continue;
+        if (count.silent < count.nodes) return {};
+        lost << namesOfZone(fleet, zone).first();
+    }
+    return lost.size() == 1 ? lost.first() : QString();
+}
+
 // Exports are drawn on other threads.
 const CanvasSign& signCalled(std::string_view key) {
     thread_local std::map<std::string_view, CanvasSign> table;
@@ -167,11 +198,48 @@ const CanvasSign& signCalled(std::string_view key) {
 } // namespace
 
 std::vector<CanvasSign> signsSeen(const CanvasScene& scene, const Look& look) {
-    std::vector<CanvasSign> signs = faultSignsSeen(scene, look);
-    for (const std::string& key : keysSeen(scene))
-        if (const CanvasSign& sign = signCalled(key);
-            std::ranges::count(signs, sign.brief, &CanvasSign::brief) == 0)
-            signs.push_back(sign);
+    std::vector<CanvasSign> signs;
+    if (!look.paper) signs = faultSignsSeen(scene, look); // A figure lists what is wrong in words.
+    for (const std::string& key : keysSeen(scene)) {
+        CanvasSign sign = signCalled(key);
+        if (key == "Service" && !scene.board())
+            sign.brief = SignText::tr("Service, its ports and ready pods");
+        if (key == "Pod" && !scene.board()->graph->running) sign.brief = SignText::tr("pod");
+        if (std::ranges::count(signs, sign.brief, &CanvasSign::brief) == 0) signs.push_back(sign);
+    }
+    // Everywhere else tiles have their legend at their foot.
+    if (const diagram::Layout& layout = scene.layout(); layout.fleet && look.paper)
+        std::ranges::move(
+            tileSignsSeen(*layout.fleet,
+                          diagram::censusOf(scene.picture(), *layout.fleet, layout.workers)),
+            std::back_inserter(signs));
+    return signs;
+}
+
+std::vector<CanvasSign> tileSignsSeen(const diagram::Fleet& fleet,
+                                      const diagram::FleetCensus& census) {
+    constexpr std::size_t always = 3;
+    std::vector<CanvasSign> signs;
+    for (const TileSign& tile : tileSigns())
+        if (signs.size() < always || std::ranges::any_of(census.tiles, tile.shows))
+            signs.push_back(tile.row());
+    // The rank follows "silent", because the signs behind that have their tips.
+    const auto ranked =
+        std::ranges::find_if(census.zones, [](const auto& zone) { return !zone.ranks.empty(); });
+    if (ranked != census.zones.end()) {
+        const auto paint = [rank = ranked->ranks.front()](Drawing& d, QPointF at, double) {
+            drawRank(d, at, rank);
+        };
+        signs.insert(signs.begin() + always,
+                     {{}, {}, paint, {}, CanvasText::tr("weak spot that is hit")});
+    }
+    // A what-if is about what the nodes take over, which is the last sign.
+    if (std::ranges::any_of(census.tiles, &diagram::TileState::tookOver)) {
+        std::rotate(signs.begin() + 1, signs.end() - 1, signs.end());
+        signs[0].brief = CanvasText::tr("requested today");
+        if (const QString zone = lostZone(fleet, census); !zone.isEmpty())
+            signs[1].brief = CanvasText::tr("taken over from %1").arg(zone);
+    }
     return signs;
 }
 

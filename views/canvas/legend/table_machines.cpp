@@ -118,15 +118,9 @@ void addFaultBadges(std::vector<CanvasSign>& signs) {
 
 SignGroup tileGroup() {
     SignGroup group{SignText::tr("Tiles of a large cluster"), {}};
-    for (const TileSign& tile : tileSigns())
-        group.signs.push_back({capitalised(tile.name),
-                               tile.shows
-                                   ? QString()
-                                   : SignText::tr("Each tile is a node, filled as far as its pods "
-                                                  "have reserved it. Zoom in to see its card."),
-                               [state = tile.sample()](Drawing& d, QPointF at, double half) {
-                                   drawTile(d, boxAround(at, 1.5 * half, 1.5 * half), state);
-                               }});
+    for (const TileSign& tile : tileSigns()) group.signs.push_back(tile.row());
+    group.signs.front().meaning = SignText::tr("Each tile is a node, filled as far as its pods "
+                                               "have reserved it. Zoom in to see its card.");
     return group;
 }
 
@@ -197,12 +191,12 @@ std::vector<SignGroup> signsOfMachines() {
         {SignText::tr("Working process"), SignText::tr("It runs and does its work."),
          process(true, true, true)},
         {SignText::tr("Spare process"), SignText::tr("It runs, and waits until the Lease is free."),
-         process(true, true, false)},
+         process(true, true, false), "Spare", SignText::tr("stands by")},
         {SignText::tr("Process that is not ready"),
          SignText::tr("It runs, but cannot do its work at the moment."),
          process(true, false, false)},
         {SignText::tr("Stopped process"), SignText::tr("It does not run."),
-         process(false, false, false)},
+         process(false, false, false), "Stopped", SignText::tr("does not run")},
         {SignText::tr("Members of etcd"),
          SignText::tr("Each lamp is a member: it counts, it waits, or it is off. A line marks the "
                       "majority (quorum)."),

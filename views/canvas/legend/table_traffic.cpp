@@ -122,7 +122,7 @@ std::vector<SignGroup> signsOfTraffic() {
     groups.back().signs = {
         {SignText::tr("Service on the board"),
          SignText::tr("It leads to the pods that its selector picks."), board("Service"), "Service",
-         SignText::tr("Service"), 1.5},
+         SignText::tr("Service, port → port of its pods"), 1.5},
         {SignText::tr("Arrow"), SignText::tr("One object sends requests to another, or uses it."),
          board("Call"), "Call", SignText::tr("sends requests to"), 1.5},
         {SignText::tr("Problem"),

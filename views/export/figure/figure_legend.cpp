@@ -18,11 +18,11 @@ constexpr double betweenLegendParts = 8;
 
 } // namespace
 
-FigureLegend::FigureLegend(const Look& look, std::vector<FigureSign> signs,
+FigureLegend::FigureLegend(const Look& look, std::vector<CanvasSign> signs,
                            const FigureWords& words)
     : look_(look), signs_(std::move(signs)), troubles_(words.troubles), remarks_(words.remarks) {
-    for (const FigureSign& sign : signs_)
-        widths_.push_back(figureSignRoom + textWidth(look_, sign.meaning, {}));
+    for (const CanvasSign& sign : signs_)
+        widths_.push_back(figureSignRoom + textWidth(look_, sign.brief, {}));
 }
 
 double FigureLegend::leastWidth() const {
@@ -50,8 +50,8 @@ double FigureLegend::flowSigns(Drawing* d, QPointF at, double width) const {
     for (std::size_t i = 0; d && i < signs_.size(); ++i) {
         if (i > 0 && i % rows == 0) x += columns[i / rows - 1];
         const double y = at.y() + figureSignRow * (double(i % rows) + 0.5);
-        signs_[i].draw(*d, {x + figureSignMiddle, y});
-        d->text({x + figureSignRoom, y + 4.7}, signs_[i].meaning, {.ink = look_(Tone::Ink)});
+        signs_[i].paint(*d, {x + figureSignMiddle, y}, std::min(9.0, 15 / signs_[i].wide));
+        d->text({x + figureSignRoom, y + 4.7}, signs_[i].brief, {.ink = look_(Tone::Ink)});
     }
     return figureSignRow * double(rows);
 }

@@ -2,14 +2,14 @@
 // flows into any width.
 #pragma once
 
-#include "views/export/figure/figure_signs.h"
+#include "views/canvas/legend/sign_table.h"
 #include "views/export/figure/figure_words.h"
 
 namespace maqueta::views {
 
 class FigureLegend {
 public:
-    FigureLegend(const Look& look, std::vector<FigureSign> signs, const FigureWords& words);
+    FigureLegend(const Look& look, std::vector<CanvasSign> signs, const FigureWords& words);
 
     double leastWidth() const;
     // Returns 0 when it has nothing to say.
@@ -23,7 +23,7 @@ private:
     std::vector<double> columnWidths(std::size_t rows) const;
 
     Look look_;
-    std::vector<FigureSign> signs_;
+    std::vector<CanvasSign> signs_;
     std::vector<double> widths_; // Each sign needs this much together with its words.
     QStringList troubles_;
     QStringList remarks_;

@@ -33,7 +33,7 @@ FigurePage::FigurePage(const Look& look, FigureDrawing drawing, const FigureWord
               size_.width() - 2 * figureMargin)
     , foot_(look, words.foot, {.ink = look(Tone::InkSoft)},
             size_.width() - 2 * figureMargin - figureMarkRoom)
-    , legend_(look, options.legend ? drawing_.signs : std::vector<FigureSign>(), words)
+    , legend_(look, options.legend ? drawing_.signs : std::vector<CanvasSign>(), words)
     , legendBox_(legendPlace()) {
     const PageInfo& page = infoOf(options.figure->page);
     const double body =

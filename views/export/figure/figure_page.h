@@ -12,7 +12,7 @@ namespace maqueta::views {
 struct FigureDrawing {
     QRectF bounds;
     std::vector<QRectF> taken; // The legend keeps clear of these.
-    std::vector<FigureSign> signs;
+    std::vector<CanvasSign> signs;
     std::function<bool(QPainter&, const Progress&)> draw;
 };
 

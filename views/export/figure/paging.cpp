@@ -2,6 +2,7 @@
 
 #include "diagram/board/board.h"
 #include "views/canvas/canvas_scene.h"
+#include "views/canvas/legend/signs_seen.h"
 #include "views/canvas/words.h"
 #include "views/export/figure/figure_frame.h"
 #include "views/export/figure/figure_page.h"
@@ -109,7 +110,7 @@ private:
         FigureDrawing drawing;
         drawing.bounds = toQt(scene->layout().bounds);
         drawing.taken = board ? takenBy(*board) : std::vector{drawing.bounds};
-        drawing.signs = board ? signsOfBoard(*board) : signsOfCluster(*scene);
+        drawing.signs = signsSeen(*scene, look_);
         for (const diagram::Note& note : scene->frame().options().notes)
             if (const QRectF box = scene->boxOf({.kind = Part::Kind::Note, .note = note.id});
                 !box.isNull())
