@@ -929,18 +929,6 @@
 <context>
     <name>CanvasText</name>
     <message>
-        <source>Virtual network, node addresses above, pod addresses below</source>
-        <translation>Red virtual: arriba las direcciones de los nodos, abajo las de los pods</translation>
-    </message>
-    <message>
-        <source>Virtual</source>
-        <translation>Red</translation>
-    </message>
-    <message>
-        <source>network</source>
-        <translation>virtual</translation>
-    </message>
-    <message>
         <source>%1 of %2 votes · %3 needed</source>
         <translation>%1 de %2 votos · hacen falta %3</translation>
     </message>
@@ -1025,10 +1013,6 @@
         <translation>Tú · kubectl</translation>
     </message>
     <message>
-        <source>Load balancer :6443</source>
-        <translation>Balanceador :6443</translation>
-    </message>
-    <message>
         <source>zone %1</source>
         <translation>zona %1</translation>
     </message>
@@ -1077,28 +1061,12 @@
         <translation>Controllers</translation>
     </message>
     <message>
-        <source>the memory</source>
-        <translation>la memoria</translation>
-    </message>
-    <message>
-        <source>the only door</source>
-        <translation>la única puerta</translation>
-    </message>
-    <message>
         <source>chooses the worker</source>
         <translation>elige el worker</translation>
     </message>
     <message>
-        <source>makes it so</source>
-        <translation>lo hace realidad</translation>
-    </message>
-    <message>
         <source>starts what it hears of</source>
         <translation>arranca lo que oye</translation>
-    </message>
-    <message>
-        <source>one address for all doors</source>
-        <translation>una dirección para todas las puertas</translation>
     </message>
     <message>
         <source>you</source>
@@ -1175,10 +1143,6 @@
     <message>
         <source>rev %1</source>
         <translation>rev %1</translation>
-    </message>
-    <message>
-        <source>%1 of %2 · %3 must agree</source>
-        <translation>%1 de %2 · %3 de acuerdo</translation>
     </message>
     <message>
         <source>Virtual network</source>
@@ -1297,24 +1261,8 @@
         <translation>Tú</translation>
     </message>
     <message>
-        <source>etcd&apos;s leader</source>
-        <translation>líder de etcd</translation>
-    </message>
-    <message>
-        <source>holds the Lease</source>
-        <translation>tiene el Lease</translation>
-    </message>
-    <message>
         <source>the API still says Ready, %1 s after its last sign of life</source>
         <translation>la API aún dice Ready, %1 s después de su última señal</translation>
-    </message>
-    <message>
-        <source>Ready?</source>
-        <translation>¿Ready?</translation>
-    </message>
-    <message>
-        <source>Ready? %1 s</source>
-        <translation>¿Ready? %1 s</translation>
     </message>
     <message>
         <source>%1 · %2 must agree</source>
@@ -1372,14 +1320,6 @@
     <message>
         <source>%1 heartbeats are missing</source>
         <translation>faltan %1 latidos</translation>
-    </message>
-    <message>
-        <source>machines</source>
-        <translation>máquinas</translation>
-    </message>
-    <message>
-        <source>pods</source>
-        <translation>pods</translation>
     </message>
     <message>
         <source>Manager</source>
@@ -2074,6 +2014,66 @@
     <message>
         <source>Views</source>
         <translation>Vistas</translation>
+    </message>
+    <message>
+        <source>Workers %1 of %2 Ready</source>
+        <translation>Workers %1 de %2 Ready</translation>
+    </message>
+    <message>
+        <source>1 pod running</source>
+        <translation>1 pod en marcha</translation>
+    </message>
+    <message>
+        <source>%1 pods running</source>
+        <translation>%1 pods en marcha</translation>
+    </message>
+    <message>
+        <source>silent</source>
+        <translation>sin señal</translation>
+    </message>
+    <message>
+        <source>silent for %1 s</source>
+        <translation>%1 s sin señal</translation>
+    </message>
+    <message>
+        <source>reserved for the control plane</source>
+        <translation>reservado para el control plane</translation>
+    </message>
+    <message>
+        <source>reserved</source>
+        <translation>reservado</translation>
+    </message>
+    <message>
+        <source>stores the state</source>
+        <translation>guarda el estado</translation>
+    </message>
+    <message>
+        <source>the only way in</source>
+        <translation>la única entrada</translation>
+    </message>
+    <message>
+        <source>repairs differences</source>
+        <translation>corrige diferencias</translation>
+    </message>
+    <message>
+        <source>one address for all API servers</source>
+        <translation>una dirección para todos los API servers</translation>
+    </message>
+    <message>
+        <source>leader</source>
+        <translation>líder</translation>
+    </message>
+    <message>
+        <source>follower</source>
+        <translation>seguidor</translation>
+    </message>
+    <message>
+        <source>active</source>
+        <translation>activo</translation>
+    </message>
+    <message>
+        <source>standby</source>
+        <translation>en espera</translation>
     </message>
 </context>
 <context>
@@ -4301,118 +4301,6 @@
         <translation>Diapositiva, 16:9</translation>
     </message>
     <message>
-        <source>Service, port → port of its pods</source>
-        <translation>Service, puerto → puerto de sus pods</translation>
-    </message>
-    <message>
-        <source>ready pod</source>
-        <translation>pod listo</translation>
-    </message>
-    <message>
-        <source>pod that is not ready</source>
-        <translation>pod que no está listo</translation>
-    </message>
-    <message>
-        <source>asks, in the caller’s colour</source>
-        <translation>pregunta, con el color de quien llama</translation>
-    </message>
-    <message>
-        <source>leads nowhere</source>
-        <translation>no lleva a ninguna parte</translation>
-    </message>
-    <message>
-        <source>a policy refuses the call</source>
-        <translation>una política rechaza la llamada</translation>
-    </message>
-    <message>
-        <source>network policy</source>
-        <translation>política de red</translation>
-    </message>
-    <message>
-        <source>volume claim</source>
-        <translation>solicitud de volumen</translation>
-    </message>
-    <message>
-        <source>volume</source>
-        <translation>volumen</translation>
-    </message>
-    <message>
-        <source>autoscaler</source>
-        <translation>autoescalador</translation>
-    </message>
-    <message>
-        <source>disruption budget</source>
-        <translation>presupuesto de interrupciones</translation>
-    </message>
-    <message>
-        <source>quota</source>
-        <translation>cuota</translation>
-    </message>
-    <message>
-        <source>visitors</source>
-        <translation>visitantes</translation>
-    </message>
-    <message>
-        <source>pod that waits for a node</source>
-        <translation>pod que espera un nodo</translation>
-    </message>
-    <message>
-        <source>pod that has not started</source>
-        <translation>pod que no ha arrancado</translation>
-    </message>
-    <message>
-        <source>pod that is not heard of</source>
-        <translation>pod del que no hay noticias</translation>
-    </message>
-    <message>
-        <source>pod that is being deleted</source>
-        <translation>pod que se está borrando</translation>
-    </message>
-    <message>
-        <source>pod that has finished</source>
-        <translation>pod que ha terminado</translation>
-    </message>
-    <message>
-        <source>pod that has failed</source>
-        <translation>pod que ha fallado</translation>
-    </message>
-    <message>
-        <source>ready pod, in its workload’s colour</source>
-        <translation>pod listo, con el color de su carga</translation>
-    </message>
-    <message>
-        <source>pod of an older template</source>
-        <translation>pod de una plantilla anterior</translation>
-    </message>
-    <message>
-        <source>gets no requests</source>
-        <translation>no recibe peticiones</translation>
-    </message>
-    <message>
-        <source>stands by</source>
-        <translation>está en reserva</translation>
-    </message>
-    <message>
-        <source>does not run</source>
-        <translation>no se ejecuta</translation>
-    </message>
-    <message>
-        <source>requested by pods</source>
-        <translation>solicitado por los pods</translation>
-    </message>
-    <message>
-        <source>in use</source>
-        <translation>en uso</translation>
-    </message>
-    <message>
-        <source>pod</source>
-        <translation>pod</translation>
-    </message>
-    <message>
-        <source>Service, its ports and ready pods</source>
-        <translation>Service, sus puertos y sus pods listos</translation>
-    </message>
-    <message>
         <source>%1 of %2 pods ready</source>
         <translation>%1 de %2 pods listos</translation>
     </message>
@@ -5962,10 +5850,6 @@
         <translation>Los pods esperan aquí hasta que el Scheduler les ha elegido un nodo y su kubelet se ha enterado.</translation>
     </message>
     <message>
-        <source>A photo of etcd&apos;s store: every object of the cluster at one moment. Click the camera to take one; drag a photo onto the control plane to bring the cluster back to it.</source>
-        <translation>Una foto del almacén de etcd: todos los objetos del clúster en un momento. Pulsa la cámara para hacer una; arrastra una foto al control plane para volver a ella.</translation>
-    </message>
-    <message>
         <source>A small record that its holder renews to show that it still works. Each kubelet has one; the Scheduler and the Controller Manager use one each to agree who acts. The key marks who holds it.</source>
         <translation>Un pequeño registro que su titular renueva para mostrar que sigue funcionando. Cada kubelet tiene uno; el Scheduler y el Controller Manager usan uno cada uno para acordar quién actúa. La llave marca al titular.</translation>
     </message>
@@ -6808,6 +6692,10 @@
     <message>
         <source>It says by host, path and header which Services get a request. Weights share the requests among them, as a canary needs it.</source>
         <translation>Dice por host, ruta y cabecera qué Services reciben una petición. Los pesos reparten las peticiones entre ellos, como necesita un canario.</translation>
+    </message>
+    <message>
+        <source>A photo of etcd&apos;s store: every object of the cluster at one moment. “Take a snapshot” makes one, and “Restore…” brings the cluster back to it.</source>
+        <translation>Una foto del almacén de etcd: todos los objetos del clúster en un momento. «Tomar un snapshot» hace una, y «Restaurar…» devuelve el clúster a ese estado.</translation>
     </message>
 </context>
 <context>
@@ -12890,10 +12778,6 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
         <translation>Máquinas</translation>
     </message>
     <message>
-        <source>Switch and lamp</source>
-        <translation>Interruptor y piloto</translation>
-    </message>
-    <message>
         <source>The machine has power. Click the switch to cut it.</source>
         <translation>La máquina tiene corriente. Haz clic en el interruptor para cortarla.</translation>
     </message>
@@ -13148,10 +13032,6 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
     <message>
         <source>Snapshot</source>
         <translation>Snapshot</translation>
-    </message>
-    <message>
-        <source>Click the camera to save etcd. Drag a photo onto the control plane to restore it.</source>
-        <translation>Haz clic en la cámara para guardar etcd. Arrastra una foto al control plane para restaurarla.</translation>
     </message>
     <message>
         <source>Messages</source>
@@ -13936,6 +13816,34 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
     <message>
         <source>It picks a Service by host, path and weight.</source>
         <translation>Elige un Service por host, ruta y peso.</translation>
+    </message>
+    <message>
+        <source>Service, its ports and ready pods</source>
+        <translation>Service, sus puertos y sus pods listos</translation>
+    </message>
+    <message>
+        <source>pod</source>
+        <translation>pod</translation>
+    </message>
+    <message>
+        <source>Power switch</source>
+        <translation>Interruptor</translation>
+    </message>
+    <message>
+        <source>stands by</source>
+        <translation>está en reserva</translation>
+    </message>
+    <message>
+        <source>does not run</source>
+        <translation>no se ejecuta</translation>
+    </message>
+    <message>
+        <source>“Take a snapshot” saves etcd, and “Restore…” brings the cluster back to it.</source>
+        <translation>«Tomar un snapshot» guarda etcd, y «Restaurar…» devuelve el clúster a ese estado.</translation>
+    </message>
+    <message>
+        <source>Service, port → port of its pods</source>
+        <translation>Service, puerto → puerto de sus pods</translation>
     </message>
 </context>
 <context>
@@ -16364,6 +16272,13 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
     </message>
 </context>
 <context>
+    <name>maqueta::app</name>
+    <message>
+        <source>The cluster</source>
+        <translation>El clúster</translation>
+    </message>
+</context>
+<context>
     <name>maqueta::app::Acts</name>
     <message>
         <source>This part of the cluster cannot be deleted.</source>
@@ -17798,13 +17713,6 @@ GPL-3.0-or-later</translation>
     <message>
         <source>Etcd does not agree. By force it goes all the same.</source>
         <translation>etcd no está de acuerdo. Por la fuerza se va de todos modos.</translation>
-    </message>
-</context>
-<context>
-    <name>maqueta::app::MainWindow</name>
-    <message>
-        <source>The cluster</source>
-        <translation>El clúster</translation>
     </message>
 </context>
 <context>
@@ -20933,6 +20841,53 @@ GPL-3.0-or-later</translation>
     <message>
         <source>More…</source>
         <translation>Más…</translation>
+    </message>
+</context>
+<context>
+    <name>maqueta::views::PictureButtons</name>
+    <message>
+        <source>Adds a machine for pods</source>
+        <translation>Añade una máquina para pods</translation>
+    </message>
+    <message>
+        <source>Saves all that etcd stores</source>
+        <translation>Guarda todo lo que almacena etcd</translation>
+    </message>
+    <message>
+        <source>Brings the cluster back to this snapshot</source>
+        <translation>Devuelve el clúster a este snapshot</translation>
+    </message>
+    <message>
+        <source>Explains what is on the picture</source>
+        <translation>Explica lo que hay en la imagen</translation>
+    </message>
+    <message>
+        <source>Shows the whole picture (Ctrl+0)</source>
+        <translation>Muestra la imagen entera (Ctrl+0)</translation>
+    </message>
+    <message>
+        <source>Take a snapshot</source>
+        <translation>Tomar un snapshot</translation>
+    </message>
+    <message>
+        <source>Restore snapshot %1…</source>
+        <translation>Restaurar el snapshot %1…</translation>
+    </message>
+    <message>
+        <source>Restore…</source>
+        <translation>Restaurar…</translation>
+    </message>
+    <message>
+        <source>Fit</source>
+        <translation>Encajar</translation>
+    </message>
+    <message>
+        <source>Legend</source>
+        <translation>Leyenda</translation>
+    </message>
+    <message>
+        <source>Add a worker</source>
+        <translation>Añadir un worker</translation>
     </message>
 </context>
 <context>

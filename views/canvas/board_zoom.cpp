@@ -68,10 +68,10 @@ QRectF BoardZoom::fit(QSizeF room, double largest) {
                                       : std::min(largest, largestOfBoard) * words;
     scale = std::min(scaleFor(scene_.layout_.bounds), most);
     // Words never get too small to read. A board that still has no room scrolls.
-    if (!paper) {
+    // A larger scale may bring smaller words again, so this goes on until their size stays.
+    for (double before = 0; !paper && std::exchange(before, larger_) != larger_;) {
         scale = std::max(scale, leastWords() / scene_.board()->larger);
         follow();
-        scale = std::max(scale, leastWords() / scene_.board()->larger);
     }
     const QRectF all = toQt(scene_.layout_.bounds);
     const double spare = std::max(0.0, free.height() / scale - all.height());
