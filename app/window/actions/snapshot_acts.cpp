@@ -2,7 +2,7 @@
 
 #include "app/session/snapshot_files.h"
 #include "app/window/dialogs/popover.h"
-#include "views/canvas/canvas_view.h"
+#include "views/canvas/controls/picture_buttons.h"
 #include "views/canvas/words.h"
 
 #include <QCheckBox>
@@ -19,6 +19,13 @@ QString snapshotFilter() {
 }
 
 } // namespace
+
+SnapshotActs::SnapshotActs(Workspace& workspace) : ActFeature(workspace) {
+    connect(workspace.buttons, &views::PictureButtons::snapshotWanted, this,
+            [this] { act(cluster::SaveSnapshot{}); });
+    connect(workspace.buttons, &views::PictureButtons::restoreWanted, this,
+            &SnapshotActs::askRestore);
+}
 
 std::vector<Action> SnapshotActs::actions() {
     constexpr auto ctrlAlt = Qt::CTRL | Qt::ALT;

@@ -10,7 +10,7 @@ class SnapshotActs final : public ActFeature {
     Q_OBJECT
 
 public:
-    using ActFeature::ActFeature;
+    explicit SnapshotActs(Workspace& workspace);
 
     std::vector<Action> actions() override;
     void fillPartMenu(QMenu& menu, const views::Part& part, QPoint at) override;

@@ -2,7 +2,6 @@
 
 #include "views/canvas/canvas_scene.h"
 #include "views/canvas/items/ground.h"
-#include "views/canvas/items/invitation_item.h"
 #include "views/canvas/items/workloads/pod_item.h"
 #include "views/canvas/legend/message_signs.h"
 #include "views/canvas/overlay.h"
@@ -59,7 +58,7 @@ std::vector<RingPill> ringPills(const Drawing& d, const CanvasScene& canvas) {
         const auto right = taken.try_emplace(ring.machine, card.right() - 10).first;
         constexpr double aroundText = 38;
         QString text = ringText(ring);
-        if (const QString both = CanvasText::tr("Ready?") + ' ' + text;
+        if (const QString both = CanvasText::tr("silent") + QStringLiteral(" · ") + text;
             !all && ring.kind == diagram::Wait::Kind::NodeGrace &&
             d.fits(withWideDigits(both), ringWords(look), card.width() + 12 - aroundText))
             text = both;
@@ -227,8 +226,6 @@ void TokensItem::draw(Drawing& d) {
     labels_.clear();
     tokens_.clear();
     glyphs_.clear();
-    if (const auto* card = invitedCard(canvas())) // it lies above the tokens
-        labels_.append(noteFor(canvas(), d, toQt(card->box)).place);
     for (const diagram::HeadGlyph& glyph : pose.glyphs) {
         const bool seal = headsOnCorners(canvas(), bearerOf(glyph));
         const QPointF half = seal ? QPointF(1, 1) * sealRadius(d.look()) : QPointF(11, 8);

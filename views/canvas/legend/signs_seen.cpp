@@ -1,10 +1,20 @@
 #include "views/canvas/legend/signs_seen.h"
 
+#include "diagram/board/board.h"
+#include "diagram/layout/workers/card_content.h"
 #include "views/canvas/canvas_scene.h"
+#include "views/canvas/fleet/fleet_words.h"
+#include "views/canvas/fleet/tile_painter.h"
 #include "views/canvas/items/application/board_painter.h"
+#include "views/canvas/items/fault_item.h"
+#include "views/canvas/items/workers/taint_signs.h"
 #include "views/canvas/items/workloads/pod_painter.h"
+#include "views/canvas/words.h"
+#include "views/style/glyphs.h"
+#include "views/style/texts.h"
 
 #include <algorithm>
+#include <map>
 #include <set>
 
 namespace maqueta::views {
@@ -13,14 +23,13 @@ namespace {
 using SeenKeys = std::set<std::string_view>;
 
 constexpr std::string_view keysByImportance[] = {
-    "Crown",    "Key",        "LostVisit", "Missed",      "Unschedulable", "Failed",
-    "Troubled", "Unknown",    "FullQuota", "Blocked",     "NoEntry",       "PreVote",
-    "Vote",     "Hourglass",  "Countdown", "Timer",       "New",           "Old",
-    "Visit",    "Waiting",    "Starting",  "Running",     "Terminating",   "Cordon",
-    "Taint",    "Request",    "Heartbeat", "Replication", "Watch",         "Ready",
-    "Asks",     "Fence",      "Restarts",  "Proxy",       "Requested",     "Used",
-    "Disk",     "Containers", "Succeeded", "Dial",        "Quota",         "Ordinal",
-    "Flag",     "Handle",     "Reply",     "Switch"};
+    "Crown",       "Key",       "LostVisit",   "Missed",  "Unschedulable", "Failed",    "Troubled",
+    "Stopped",     "Unknown",   "FullQuota",   "Blocked", "NoEntry",       "PreVote",   "Vote",
+    "Hourglass",   "Countdown", "Timer",       "New",     "Old",           "Visit",     "Waiting",
+    "Starting",    "Running",   "Terminating", "Cordon",  "Taint",         "Request",   "Heartbeat",
+    "Replication", "Watch",     "Ready",       "Service", "Asks",          "Fence",     "Restarts",
+    "Proxy",       "Requested", "Used",        "Disk",    "Containers",    "Succeeded", "Dial",
+    "Quota",       "Ordinal",   "Flag",        "Spare",   "Handle",        "Reply",     "Switch"};
 
 std::string_view keyOfLook(const cluster::PodPicture& pod) {
     using enum cluster::PodLook;
@@ -38,8 +47,10 @@ std::string_view keyOfLook(const cluster::PodPicture& pod) {
     return {};
 }
 
-void seePods(SeenKeys& seen, const cluster::Picture& picture, const diagram::Layout& layout) {
-    const bool traffic = layout.as<diagram::TrafficLayout>() != nullptr;
+void seePods(SeenKeys& seen, const CanvasScene& scene) {
+    const cluster::Picture& picture = scene.picture();
+    const diagram::Layout& layout = scene.layout();
+    const bool traffic = layout.as<diagram::TrafficLayout>() || scene.frame().options().onPaper;
     for (const cluster::PodPicture& pod : picture.pods) {
         if (pod.machine < 0 && !layout.tray()) continue;
         seen.insert(keyOfLook(pod));
@@ -65,6 +76,16 @@ void seeCards(SeenKeys& seen, const cluster::Picture& picture, const diagram::La
     }
 }
 
+void seeProcesses(SeenKeys& seen, const cluster::Picture& picture) {
+    using enum cluster::ProcessKind;
+    if (picture.etcdLeader >= 0) seen.insert("Crown");
+    for (const cluster::ProcessPicture& process : picture.processes) {
+        const bool elected = process.kind == Scheduler || process.kind == ControllerManager;
+        if (elected && process.running) seen.insert(process.leads ? "Key" : "Spare");
+        if (!process.running && (elected || process.kind == ApiServer)) seen.insert("Stopped");
+    }
+}
+
 void seeSubject(SeenKeys& seen, const CanvasScene& scene) {
     // Nobody can click a picture that has left the window.
     if (scene.look().stock && scene.frame().switches && !scene.layout().workers.empty())
@@ -72,22 +93,28 @@ void seeSubject(SeenKeys& seen, const CanvasScene& scene) {
     const cluster::Picture& picture = scene.picture();
     const diagram::Layout& layout = scene.layout();
     const diagram::Pose& pose = scene.pose();
-    if (layout.as<diagram::ControlPlaneLayout>())
-        seen.insert({"Crown", "Key", "Request", "Reply", "Heartbeat", "Replication", "Watch"});
+    const bool paper = scene.look().paper; // Nothing moves or opens there.
+    if (layout.as<diagram::ControlPlaneLayout>()) {
+        seeProcesses(seen, picture);
+        if (!paper) seen.insert({"Request", "Reply", "Heartbeat", "Replication", "Watch"});
+    }
     for (const diagram::ControlPlaneCard& card : layout.controlPlanes())
-        if (!picture.machines[card.machine].taints.empty()) seen.insert("Taint");
+        for (const std::string& taint : diagram::ownTaintsOf(picture.machines[card.machine]))
+            if (taint != controlPlaneTaint) seen.insert("Taint");
     if (layout.as<diagram::WorkloadsLayout>()) {
-        if (!picture.deployments.empty()) seen.insert("Handle");
+        if (!paper && !picture.deployments.empty()) seen.insert("Handle");
         if (!picture.autoscalers.empty()) seen.insert("Dial");
         for (const cluster::QuotaPicture& quota : picture.quotas)
             seen.insert(quota.share >= 1 ? "FullQuota" : "Quota");
     }
     if (const diagram::SignBand* band = layout.signs()) {
+        if (paper && !picture.services.empty()) seen.insert("Service");
         for (const diagram::CallEdge& edge : band->callEdges)
             seen.insert(edge.refused ? "Blocked" : "Asks");
         for (const diagram::Sign& sign : band->signs)
             if (!sign.trouble.empty()) seen.insert("NoEntry");
     }
+    if (paper) return;
     if (!picture.visitors.empty()) seen.insert("Visit");
     if (picture.visits().answeredOfThousand < 1000) seen.insert("LostVisit");
     if (!pose.timers.empty()) seen.insert({"PreVote", "Vote", "Timer"});
@@ -99,9 +126,7 @@ void seeSubject(SeenKeys& seen, const CanvasScene& scene) {
         if (diagram::mayBeMissed(picture, process)) seen.insert("Missed");
 }
 
-} // namespace
-
-std::vector<std::string> signsSeen(const CanvasScene& scene) {
+std::vector<std::string> keysSeen(const CanvasScene& scene) {
     if (const diagram::Board* board = scene.board()) {
         std::vector<std::string> keys = signsOn(*board);
         std::stable_partition(keys.begin(), keys.end(), [](const std::string& key) {
@@ -112,13 +137,110 @@ std::vector<std::string> signsSeen(const CanvasScene& scene) {
     SeenKeys seen;
     seeSubject(seen, scene);
     if (!scene.layout().fleet) { // Tiles show no pods, and have a legend of their own.
-        seePods(seen, scene.picture(), scene.layout());
+        seePods(seen, scene);
         seeCards(seen, scene.picture(), scene.layout());
     }
     std::vector<std::string> keys;
     for (const std::string_view key : keysByImportance)
         if (seen.contains(key)) keys.emplace_back(key);
     return keys;
+}
+
+// Each kind of badge is told once, without its x. That comes last.
+std::vector<CanvasSign> faultSignsSeen(const CanvasScene& scene, const Look& look) {
+    const double half = legendSignHalf(look);
+    std::vector<CanvasSign> entries;
+    const Words bold{
+        .px = 12, .weight = semiBold, .ink = look(Tone::Ink), .align = Qt::AlignHCenter};
+    const auto& faults = scene.picture().faults;
+    for (std::size_t i = 0; i < faults.size(); ++i) {
+        const Part badge{.kind = Part::Kind::Fault, .fault = static_cast<quint32>(i)};
+        const QString name = faultName(faults[i]);
+        if (std::ranges::count(entries, name, &CanvasSign::name) > 0 || scene.boxOf(badge).isNull())
+            continue;
+        const double width = textWidth(look, name, bold) + 16;
+        const auto paint = [=, tone = FaultItem::tone(faults[i])](Drawing& d, QPointF at, double) {
+            d.pill(boxAround(at, width, 2 * half - 2), d(Tone::Panel), d(tone),
+                   d.look().stroke(1.4));
+            d.text(at + QPointF(0, d.look().px(12) * 0.36), name, bold);
+        };
+        entries.push_back({name, {}, paint, {}, faultMeaning(faults[i]), width / (2 * half)});
+    }
+    const auto cross = [](Drawing& d, QPointF at, double) {
+        d.strokeAt(at, crossGlyph(3.6), d(Tone::Ink), d.look().stroke(1.8));
+    };
+    if (!entries.empty()) entries.push_back({{}, {}, cross, {}, CanvasText::tr("heals it"), 0.6});
+    return entries;
+}
+
+// Returns its name where one whole zone is lost, and nothing else.
+QString lostZone(const diagram::Fleet& fleet, const diagram::FleetCensus& census) {
+    QStringList lost;
+    for (std::size_t zone = 0; zone < census.zones.size(); ++zone) {
+        const diagram::FleetCount& count = census.zones[zone];
+        if (count.silent == census.zonesToday[zone].silent) continue;
+        if (count.silent < count.nodes) return {};
+        lost << namesOfZone(fleet, zone).first();
+    }
+    return lost.size() == 1 ? lost.first() : QString();
+}
+
+// Exports are drawn on other threads.
+const CanvasSign& signCalled(std::string_view key) {
+    thread_local std::map<std::string_view, CanvasSign> table;
+    thread_local QString language;
+    if (const QString now = SignText::tr("Machines"); std::exchange(language, now) != now)
+        for (SignGroup& group : allSigns())
+            for (CanvasSign& sign : group.signs) table[sign.key] = std::move(sign);
+    return table.at(key);
+}
+
+} // namespace
+
+std::vector<CanvasSign> signsSeen(const CanvasScene& scene, const Look& look) {
+    std::vector<CanvasSign> signs;
+    if (!look.paper) signs = faultSignsSeen(scene, look); // A figure lists what is wrong in words.
+    for (const std::string& key : keysSeen(scene)) {
+        CanvasSign sign = signCalled(key);
+        if (key == "Service" && !scene.board())
+            sign.brief = SignText::tr("Service, its ports and ready pods");
+        if (key == "Pod" && !scene.board()->graph->running) sign.brief = SignText::tr("pod");
+        if (std::ranges::count(signs, sign.brief, &CanvasSign::brief) == 0) signs.push_back(sign);
+    }
+    // Everywhere else tiles have their legend at their foot.
+    if (const diagram::Layout& layout = scene.layout(); layout.fleet && look.paper)
+        std::ranges::move(
+            tileSignsSeen(*layout.fleet,
+                          diagram::censusOf(scene.picture(), *layout.fleet, layout.workers)),
+            std::back_inserter(signs));
+    return signs;
+}
+
+std::vector<CanvasSign> tileSignsSeen(const diagram::Fleet& fleet,
+                                      const diagram::FleetCensus& census) {
+    constexpr std::size_t always = 3;
+    std::vector<CanvasSign> signs;
+    for (const TileSign& tile : tileSigns())
+        if (signs.size() < always || std::ranges::any_of(census.tiles, tile.shows))
+            signs.push_back(tile.row());
+    // The rank follows "silent", because the signs behind that have their tips.
+    const auto ranked =
+        std::ranges::find_if(census.zones, [](const auto& zone) { return !zone.ranks.empty(); });
+    if (ranked != census.zones.end()) {
+        const auto paint = [rank = ranked->ranks.front()](Drawing& d, QPointF at, double) {
+            drawRank(d, at, rank);
+        };
+        signs.insert(signs.begin() + always,
+                     {{}, {}, paint, {}, CanvasText::tr("weak spot that is hit")});
+    }
+    // A what-if is about what the nodes take over, which is the last sign.
+    if (std::ranges::any_of(census.tiles, &diagram::TileState::tookOver)) {
+        std::rotate(signs.begin() + 1, signs.end() - 1, signs.end());
+        signs[0].brief = CanvasText::tr("requested today");
+        if (const QString zone = lostZone(fleet, census); !zone.isEmpty())
+            signs[1].brief = CanvasText::tr("taken over from %1").arg(zone);
+    }
+    return signs;
 }
 
 } // namespace maqueta::views

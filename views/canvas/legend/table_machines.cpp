@@ -23,7 +23,7 @@ double sizeOfGlyph(double half) {
 }
 
 SignPainter power(bool on) {
-    return [=](Drawing& d, QPointF at, double) { drawPowerSwitch(d, at - QPointF(7, 0), on); };
+    return [=](Drawing& d, QPointF at, double) { drawPowerSwitch(d, at, on); };
 }
 
 SignPainter ear(bool hears) {
@@ -118,15 +118,9 @@ void addFaultBadges(std::vector<CanvasSign>& signs) {
 
 SignGroup tileGroup() {
     SignGroup group{SignText::tr("Tiles of a large cluster"), {}};
-    for (const TileSign& tile : tileSigns())
-        group.signs.push_back({capitalised(tile.name),
-                               tile.shows
-                                   ? QString()
-                                   : SignText::tr("Each tile is a node, filled as far as its pods "
-                                                  "have reserved it. Zoom in to see its card."),
-                               [state = tile.sample()](Drawing& d, QPointF at, double half) {
-                                   drawTile(d, boxAround(at, 1.5 * half, 1.5 * half), state);
-                               }});
+    for (const TileSign& tile : tileSigns()) group.signs.push_back(tile.row());
+    group.signs.front().meaning = SignText::tr("Each tile is a node, filled as far as its pods "
+                                               "have reserved it. Zoom in to see its card.");
     return group;
 }
 
@@ -140,9 +134,9 @@ std::vector<SignGroup> signsOfMachines() {
     std::vector<SignGroup> groups;
     groups.push_back({SignText::tr("Machines"), {}});
     groups.back().signs = {
-        {SignText::tr("Switch and lamp"),
+        {SignText::tr("Power switch"),
          SignText::tr("The machine has power. Click the switch to cut it."), power(true), "Switch",
-         SignText::tr("click to switch off"), 1.7},
+         SignText::tr("click to switch off"), 2.2},
         {SignText::tr("No power"),
          SignText::tr("The machine is off, whatever the API server still says of it."),
          power(false)},
@@ -170,7 +164,7 @@ std::vector<SignGroup> signsOfMachines() {
          "Cordon", SignText::tr("cordoned"), 2},
         {SignText::tr("Still called Ready"),
          SignText::tr("The node is silent, but Kubernetes has not given up on it yet."),
-         badge(CanvasText::tr("Ready?"), Tone::InkSoft)},
+         badge(CanvasText::tr("silent"), Tone::InkSoft)},
         {SignText::tr("NotReady"),
          SignText::tr(
              "A badge tells what the API server says. This node gets no pods and no traffic."),
@@ -197,12 +191,12 @@ std::vector<SignGroup> signsOfMachines() {
         {SignText::tr("Working process"), SignText::tr("It runs and does its work."),
          process(true, true, true)},
         {SignText::tr("Spare process"), SignText::tr("It runs, and waits until the Lease is free."),
-         process(true, true, false)},
+         process(true, true, false), "Spare", SignText::tr("stands by")},
         {SignText::tr("Process that is not ready"),
          SignText::tr("It runs, but cannot do its work at the moment."),
          process(true, false, false)},
         {SignText::tr("Stopped process"), SignText::tr("It does not run."),
-         process(false, false, false)},
+         process(false, false, false), "Stopped", SignText::tr("does not run")},
         {SignText::tr("Members of etcd"),
          SignText::tr("Each lamp is a member: it counts, it waits, or it is off. A line marks the "
                       "majority (quorum)."),
@@ -220,7 +214,7 @@ std::vector<SignGroup> signsOfMachines() {
          "Hourglass", SignText::tr("waits for etcd"), 0.7},
         {SignText::tr("Snapshot"),
          SignText::tr(
-             "Click the camera to save etcd. Drag a photo onto the control plane to restore it."),
+             "“Take a snapshot” saves etcd, and “Restore…” brings the cluster back to it."),
          [](Drawing& d, QPointF at, double) {
              d.strokeAt(at, cameraGlyph(), d(Tone::InkSoft), 1.8);
          }},

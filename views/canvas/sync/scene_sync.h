@@ -27,8 +27,10 @@ public:
         return static_cast<Item*>(item);
     }
     template <class Item>
-    void single(const char* key, const diagram::Box& box) {
-        keep<Item>(QString::fromLatin1(key))->place(box);
+    Item* single(const char* key, const diagram::Box& box) {
+        auto* item = keep<Item>(QString::fromLatin1(key));
+        item->place(box);
+        return item;
     }
     template <class Item>
     Item* placeNth(const std::string& key, const Part& part, std::size_t index,
@@ -59,6 +61,9 @@ private:
     QHash<QString, PartItem*>& items_;
     QHash<QString, PartItem*> old_;
 };
+
+// Makes all items of the scene, which was laid out with these options.
+void syncScene(SceneSync& sync, const diagram::LayoutOptions& options);
 
 // Each of these has a file in this folder.
 void syncControlPlane(SceneSync& sync, const diagram::ControlPlaneLayout& plane);
