@@ -230,7 +230,6 @@ views::Frame frameOfPlayer(document::Document document, const HeadlessPlan& plan
         Player(std::move(document), plan.configuration, std::move(history), std::ref(line))
             .moment()
             ->frame;
-    frame.invitation = {};
     return frame;
 }
 

@@ -59,7 +59,6 @@ ExportOutcome exportFilm(Player& player, const views::PictureOptions& wanted,
         if (progress && !progress(double(i) / frames)) return {Kind::Cancelled};
         player.scrub(begin + i * 1000.0 / film.framesPerSecond);
         views::Frame frame = player.moment()->frame;
-        frame.invitation = {};
         frame.settled = false; // it moves
         if (options.size.isEmpty()) options.size = views::sizeOf(frame, options);
         if (!writer)

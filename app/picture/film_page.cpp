@@ -43,7 +43,6 @@ views::WebPage filmPage(Player& player, const FilmOptions& film, cluster::Subjec
     for (std::size_t i = 0; i < stops.size() && !(stop && *stop); ++i) {
         player.scrub(stops[i]);
         views::Frame frame = player.moment()->frame;
-        frame.invitation = {};
         const QString clock = views::clockText(player.displayed().at);
         views::Caption said = frame.caption;
         if (i + 1 == stops.size())

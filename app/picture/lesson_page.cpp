@@ -57,7 +57,6 @@ private:
     WebStep& add(const QString& heading) {
         steps.push_back(
             {.frame = player_.moment()->frame, .subject = subject_, .heading = heading});
-        steps.back().frame.invitation = {};
         return steps.back();
     }
 

@@ -74,14 +74,6 @@ views::Caption MomentMaker::captionOf(const diagram::Director::Told* told) const
     return said;
 }
 
-views::Invitation MomentMaker::invitation(const cluster::Picture& picture) const {
-    if (editor_.touched() || editor_.document().origin || picture.etcdLeader < 0) return {};
-    const auto& leader = picture.processes[static_cast<std::size_t>(picture.etcdLeader)];
-    return {.machine = QString::fromStdString(picture.machines[leader.machine].spec.name),
-            .bold = QCoreApplication::translate("Player", "etcd's leader lives on this machine."),
-            .rest = QCoreApplication::translate("Player", "Switch it off and watch.")};
-}
-
 // As far back as the history knows every message, wherever the cursor came from.
 sim::Time MomentMaker::trailBegin() const {
     return std::max(playhead_.film().simulatedAt(std::max(0.0, movie_ - trailMs)),
@@ -109,7 +101,6 @@ std::shared_ptr<Moment> MomentMaker::moment() {
     while (from != transits.begin() && std::prev(from)->sent >= trail) --from;
 
     views::Frame& frame = out->frame;
-    frame.invitation = invitation(*picture);
     frame.application = graphs_.make(history_.world().storeRoot(), picture->scope);
     frame.picture = std::move(picture);
     if (run_.veil_) run_.veil_->drawOver(frame);

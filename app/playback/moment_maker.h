@@ -25,7 +25,6 @@ private:
     sim::Time trailBegin() const;
     views::Caption caption(const cluster::Picture& picture) const;
     views::Caption captionOf(const diagram::Director::Told* told) const;
-    views::Invitation invitation(const cluster::Picture& picture) const;
 
     Playhead& playhead_;
     DocumentEditor& editor_;

@@ -233,7 +233,7 @@ void ClusterThread::tellRefusedActs() {
 void ClusterThread::tellReplacedPods() {
     toldReplaced_ = player_->history().replacedPods();
     Q_EMIT session_.told(
-        Session::tr("Pods that acts of this document name are called otherwise in this run: %1. "
+        Session::tr("Pods that actions of this document name are called otherwise in this run: %1. "
                     "Another one of the same workload was taken each time.")
             .arg(toldReplaced_));
 }

@@ -60,7 +60,6 @@ std::shared_ptr<const views::ExportSource> exportSourceOf(ClusterThread& thread)
     Player& player = *thread.player();
     auto source = std::make_shared<views::ExportSource>();
     source->frame = thread.moment()->frame;
-    source->frame.invitation = {};
     source->objects = document::manifestsOf(player.history()).text;
     putDocument(*source, player.documentToKeep());
     return source;

@@ -174,8 +174,8 @@ void Session::tellResumed(const Resumed& resumed) {
         Q_EMIT refused(tr("The document is open without its exercise: %1")
                            .arg(views::errorText(*resumed.whyPlain)));
     if (resumed.redone)
-        Q_EMIT told(tr("Another version of Maqueta saved this work, so the acts of its last branch "
-                       "were done again. Its file stays as it is."));
+        Q_EMIT told(tr("Another version of Maqueta saved this work, so the actions of its last "
+                       "branch were done again. Its file stays as it is."));
     if (!thread_.player()->lesson().exercise() &&
         endsWithEdit(thread_.player()->history().journal()))
         Q_EMIT openedWhileBuilding();

@@ -14,7 +14,7 @@ void saveSnapshot(Session& session, std::uint32_t number, const QString& path) {
         const auto& shelf = player.history().world().shelf();
         if (number == 0 || number > shelf.size())
             return Q_EMIT session.refused(
-                Session::tr("Snapshot %1 is not on the shelf at this moment.").arg(number));
+                Session::tr("Snapshot %1 does not exist at this moment.").arg(number));
         if (const auto done = saveSnapshotFile(shelf[number - 1], path.toStdString()); !done)
             return session.clusterThread().refuse(done.error());
         Q_EMIT session.told(

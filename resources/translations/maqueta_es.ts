@@ -929,18 +929,6 @@
 <context>
     <name>CanvasText</name>
     <message>
-        <source>Virtual network, node addresses above, pod addresses below</source>
-        <translation>Red virtual: arriba las direcciones de los nodos, abajo las de los pods</translation>
-    </message>
-    <message>
-        <source>Virtual</source>
-        <translation>Red</translation>
-    </message>
-    <message>
-        <source>network</source>
-        <translation>virtual</translation>
-    </message>
-    <message>
         <source>%1 of %2 votes · %3 needed</source>
         <translation>%1 de %2 votos · hacen falta %3</translation>
     </message>
@@ -1025,10 +1013,6 @@
         <translation>Tú · kubectl</translation>
     </message>
     <message>
-        <source>Load balancer :6443</source>
-        <translation>Balanceador :6443</translation>
-    </message>
-    <message>
         <source>zone %1</source>
         <translation>zona %1</translation>
     </message>
@@ -1077,28 +1061,12 @@
         <translation>Controllers</translation>
     </message>
     <message>
-        <source>the memory</source>
-        <translation>la memoria</translation>
-    </message>
-    <message>
-        <source>the only door</source>
-        <translation>la única puerta</translation>
-    </message>
-    <message>
         <source>chooses the worker</source>
         <translation>elige el worker</translation>
     </message>
     <message>
-        <source>makes it so</source>
-        <translation>lo hace realidad</translation>
-    </message>
-    <message>
         <source>starts what it hears of</source>
         <translation>arranca lo que oye</translation>
-    </message>
-    <message>
-        <source>one address for all doors</source>
-        <translation>una dirección para todas las puertas</translation>
     </message>
     <message>
         <source>you</source>
@@ -1177,20 +1145,12 @@
         <translation>rev %1</translation>
     </message>
     <message>
-        <source>%1 of %2 · %3 must agree</source>
-        <translation>%1 de %2 · %3 de acuerdo</translation>
-    </message>
-    <message>
         <source>Virtual network</source>
         <translation>Red virtual</translation>
     </message>
     <message>
         <source>Snapshot %1</source>
         <translation>Snapshot %1</translation>
-    </message>
-    <message>
-        <source>%1; Delete heals it</source>
-        <translation>%1; Supr lo repara</translation>
     </message>
     <message>
         <source>Fault %1</source>
@@ -1297,24 +1257,8 @@
         <translation>Tú</translation>
     </message>
     <message>
-        <source>etcd&apos;s leader</source>
-        <translation>líder de etcd</translation>
-    </message>
-    <message>
-        <source>holds the Lease</source>
-        <translation>tiene el Lease</translation>
-    </message>
-    <message>
         <source>the API still says Ready, %1 s after its last sign of life</source>
         <translation>la API aún dice Ready, %1 s después de su última señal</translation>
-    </message>
-    <message>
-        <source>Ready?</source>
-        <translation>¿Ready?</translation>
-    </message>
-    <message>
-        <source>Ready? %1 s</source>
-        <translation>¿Ready? %1 s</translation>
     </message>
     <message>
         <source>%1 · %2 must agree</source>
@@ -1346,10 +1290,6 @@
         <translation>vuelve a pedir, %1 de %2</translation>
     </message>
     <message>
-        <source>heals it</source>
-        <translation>lo repara</translation>
-    </message>
-    <message>
         <source>nothing gets across</source>
         <translation>nada cruza</translation>
     </message>
@@ -1374,14 +1314,6 @@
         <translation>faltan %1 latidos</translation>
     </message>
     <message>
-        <source>machines</source>
-        <translation>máquinas</translation>
-    </message>
-    <message>
-        <source>pods</source>
-        <translation>pods</translation>
-    </message>
-    <message>
         <source>Manager</source>
         <translation>Manager</translation>
     </message>
@@ -1404,10 +1336,6 @@
     <message>
         <source>has a node</source>
         <translation>tiene nodo</translation>
-    </message>
-    <message>
-        <source>Help › All signs</source>
-        <translation>Ayuda › Todos los signos</translation>
     </message>
     <message>
         <source>etcd has no leader</source>
@@ -1948,10 +1876,6 @@
         <translation>flechas omitidas: %1</translation>
     </message>
     <message>
-        <source>%1 (point at a sign to see its arrows)</source>
-        <translation>%1 (apunta a una señal para ver sus flechas)</translation>
-    </message>
-    <message>
         <source>init container</source>
         <translation>contenedor init</translation>
     </message>
@@ -2074,6 +1998,82 @@
     <message>
         <source>Views</source>
         <translation>Vistas</translation>
+    </message>
+    <message>
+        <source>Help › All symbols</source>
+        <translation>Ayuda › Todos los símbolos</translation>
+    </message>
+    <message>
+        <source>%1; Delete repairs it</source>
+        <translation>%1; Supr lo repara</translation>
+    </message>
+    <message>
+        <source>Workers %1 of %2 Ready</source>
+        <translation>Workers %1 de %2 Ready</translation>
+    </message>
+    <message>
+        <source>1 pod running</source>
+        <translation>1 pod en marcha</translation>
+    </message>
+    <message>
+        <source>%1 pods running</source>
+        <translation>%1 pods en marcha</translation>
+    </message>
+    <message>
+        <source>silent</source>
+        <translation>sin señal</translation>
+    </message>
+    <message>
+        <source>silent for %1 s</source>
+        <translation>%1 s sin señal</translation>
+    </message>
+    <message>
+        <source>reserved for the control plane</source>
+        <translation>reservado para el control plane</translation>
+    </message>
+    <message>
+        <source>reserved</source>
+        <translation>reservado</translation>
+    </message>
+    <message>
+        <source>%1 (point at a Service to see its arrows)</source>
+        <translation>%1 (apunta a un Service para ver sus flechas)</translation>
+    </message>
+    <message>
+        <source>repairs it</source>
+        <translation>lo repara</translation>
+    </message>
+    <message>
+        <source>stores the state</source>
+        <translation>guarda el estado</translation>
+    </message>
+    <message>
+        <source>the only way in</source>
+        <translation>la única entrada</translation>
+    </message>
+    <message>
+        <source>repairs differences</source>
+        <translation>corrige diferencias</translation>
+    </message>
+    <message>
+        <source>one address for all API servers</source>
+        <translation>una dirección para todos los API servers</translation>
+    </message>
+    <message>
+        <source>leader</source>
+        <translation>líder</translation>
+    </message>
+    <message>
+        <source>follower</source>
+        <translation>seguidor</translation>
+    </message>
+    <message>
+        <source>active</source>
+        <translation>activo</translation>
+    </message>
+    <message>
+        <source>standby</source>
+        <translation>en espera</translation>
     </message>
 </context>
 <context>
@@ -2487,14 +2487,6 @@
         <translation>Provocas un fallo: {text}.</translation>
     </message>
     <message>
-        <source>Click the × on its badge to heal it.</source>
-        <translation>Pulsa la × de su distintivo para repararlo.</translation>
-    </message>
-    <message>
-        <source>You heal the fault.</source>
-        <translation>Reparas el fallo.</translation>
-    </message>
-    <message>
         <source>etcd on {machine} shuts itself down,</source>
         <translation>etcd se detiene por sí mismo en {machine},</translation>
     </message>
@@ -2585,10 +2577,6 @@
     <message>
         <source>A snapshot of etcd is loaded from a file.</source>
         <translation>Se carga un snapshot de etcd desde un archivo.</translation>
-    </message>
-    <message>
-        <source>It waits on the shelf until you restore it.</source>
-        <translation>Espera en la repisa hasta que lo restaures.</translation>
     </message>
     <message>
         <source>The restore begins: etcd will go back to the snapshot.</source>
@@ -3030,6 +3018,18 @@
         <source>The request for {name} reaches no pod:</source>
         <translation>La petición para {name} no llega a ningún pod:</translation>
     </message>
+    <message>
+        <source>Click the × on its badge to repair it.</source>
+        <translation>Pulsa la × de su distintivo para repararlo.</translation>
+    </message>
+    <message>
+        <source>You repair the fault.</source>
+        <translation>Reparas el fallo.</translation>
+    </message>
+    <message>
+        <source>It is kept until you restore it.</source>
+        <translation>Se guarda hasta que lo restaures.</translation>
+    </message>
 </context>
 <context>
     <name>ChartFigures</name>
@@ -3284,10 +3284,6 @@
         <translation>deja sitio al pod elegido</translation>
     </message>
     <message>
-        <source>Load this snapshot onto the shelf</source>
-        <translation>Cargar este snapshot en la repisa</translation>
-    </message>
-    <message>
         <source>%1 has no power: there is nothing to disturb</source>
         <translation>%1 no tiene corriente: no hay nada que perturbar</translation>
     </message>
@@ -3376,16 +3372,8 @@
         <translation>Llegan visitantes a %1</translation>
     </message>
     <message>
-        <source>Visitors go to a Service: drop them on its sign</source>
-        <translation>Los visitantes van a un Service: suéltalos sobre su señal</translation>
-    </message>
-    <message>
         <source>%1 asks %2: follow the request</source>
         <translation>%1 pide a %2: sigue la petición</translation>
-    </message>
-    <message>
-        <source>Pods never move. To follow a request, drop it on the sign of a Service</source>
-        <translation>Los pods no se mueven. Para seguir una petición, suéltalo en el letrero de un Service</translation>
     </message>
     <message>
         <source>Create a new %1 for %2</source>
@@ -3448,10 +3436,6 @@
         <translation>Cada marco guarda dentro sus propios objetos</translation>
     </message>
     <message>
-        <source>Nothing on the board can take an arrow from %1.</source>
-        <translation>Nada en el tablero admite una flecha de %1.</translation>
-    </message>
-    <message>
         <source>Drag from here to a Service that %1 is to ask.</source>
         <translation>Arrastra desde aquí hasta un Service al que deba llamar %1.</translation>
     </message>
@@ -3494,6 +3478,22 @@
     <message>
         <source>An arrow starts at a workload, a Service, a way in or a rule. Select one first.</source>
         <translation>Una flecha sale de una carga de trabajo, un Service, una entrada o una regla. Selecciona antes uno.</translation>
+    </message>
+    <message>
+        <source>Load this snapshot</source>
+        <translation>Cargar este snapshot</translation>
+    </message>
+    <message>
+        <source>Visitors go to a Service: drop them on it</source>
+        <translation>Los visitantes van a un Service: suéltalos sobre él</translation>
+    </message>
+    <message>
+        <source>Pods never move. To follow a request, drop it on a Service</source>
+        <translation>Los pods no se mueven. Para seguir una petición, suéltalo en un Service</translation>
+    </message>
+    <message>
+        <source>Nothing on the diagram can take an arrow from %1.</source>
+        <translation>Nada en el diagrama admite una flecha de %1.</translation>
     </message>
 </context>
 <context>
@@ -4301,118 +4301,6 @@
         <translation>Diapositiva, 16:9</translation>
     </message>
     <message>
-        <source>Service, port → port of its pods</source>
-        <translation>Service, puerto → puerto de sus pods</translation>
-    </message>
-    <message>
-        <source>ready pod</source>
-        <translation>pod listo</translation>
-    </message>
-    <message>
-        <source>pod that is not ready</source>
-        <translation>pod que no está listo</translation>
-    </message>
-    <message>
-        <source>asks, in the caller’s colour</source>
-        <translation>pregunta, con el color de quien llama</translation>
-    </message>
-    <message>
-        <source>leads nowhere</source>
-        <translation>no lleva a ninguna parte</translation>
-    </message>
-    <message>
-        <source>a policy refuses the call</source>
-        <translation>una política rechaza la llamada</translation>
-    </message>
-    <message>
-        <source>network policy</source>
-        <translation>política de red</translation>
-    </message>
-    <message>
-        <source>volume claim</source>
-        <translation>solicitud de volumen</translation>
-    </message>
-    <message>
-        <source>volume</source>
-        <translation>volumen</translation>
-    </message>
-    <message>
-        <source>autoscaler</source>
-        <translation>autoescalador</translation>
-    </message>
-    <message>
-        <source>disruption budget</source>
-        <translation>presupuesto de interrupciones</translation>
-    </message>
-    <message>
-        <source>quota</source>
-        <translation>cuota</translation>
-    </message>
-    <message>
-        <source>visitors</source>
-        <translation>visitantes</translation>
-    </message>
-    <message>
-        <source>pod that waits for a node</source>
-        <translation>pod que espera un nodo</translation>
-    </message>
-    <message>
-        <source>pod that has not started</source>
-        <translation>pod que no ha arrancado</translation>
-    </message>
-    <message>
-        <source>pod that is not heard of</source>
-        <translation>pod del que no hay noticias</translation>
-    </message>
-    <message>
-        <source>pod that is being deleted</source>
-        <translation>pod que se está borrando</translation>
-    </message>
-    <message>
-        <source>pod that has finished</source>
-        <translation>pod que ha terminado</translation>
-    </message>
-    <message>
-        <source>pod that has failed</source>
-        <translation>pod que ha fallado</translation>
-    </message>
-    <message>
-        <source>ready pod, in its workload’s colour</source>
-        <translation>pod listo, con el color de su carga</translation>
-    </message>
-    <message>
-        <source>pod of an older template</source>
-        <translation>pod de una plantilla anterior</translation>
-    </message>
-    <message>
-        <source>gets no requests</source>
-        <translation>no recibe peticiones</translation>
-    </message>
-    <message>
-        <source>stands by</source>
-        <translation>está en reserva</translation>
-    </message>
-    <message>
-        <source>does not run</source>
-        <translation>no se ejecuta</translation>
-    </message>
-    <message>
-        <source>requested by pods</source>
-        <translation>solicitado por los pods</translation>
-    </message>
-    <message>
-        <source>in use</source>
-        <translation>en uso</translation>
-    </message>
-    <message>
-        <source>pod</source>
-        <translation>pod</translation>
-    </message>
-    <message>
-        <source>Service, its ports and ready pods</source>
-        <translation>Service, sus puertos y sus pods listos</translation>
-    </message>
-    <message>
         <source>%1 of %2 pods ready</source>
         <translation>%1 de %2 pods listos</translation>
     </message>
@@ -4769,10 +4657,6 @@
         <translation>está parado</translation>
     </message>
     <message>
-        <source>Let it crash again and again</source>
-        <translation>Hacer que se caiga una y otra vez</translation>
-    </message>
-    <message>
         <source>Crash loop</source>
         <translation>Caídas en bucle</translation>
     </message>
@@ -4991,6 +4875,10 @@
     <message>
         <source>little fits through</source>
         <translation>cabe poco a la vez</translation>
+    </message>
+    <message>
+        <source>Make it crash repeatedly</source>
+        <translation>Hacer que se caiga una y otra vez</translation>
     </message>
 </context>
 <context>
@@ -5962,10 +5850,6 @@
         <translation>Los pods esperan aquí hasta que el Scheduler les ha elegido un nodo y su kubelet se ha enterado.</translation>
     </message>
     <message>
-        <source>A photo of etcd&apos;s store: every object of the cluster at one moment. Click the camera to take one; drag a photo onto the control plane to bring the cluster back to it.</source>
-        <translation>Una foto del almacén de etcd: todos los objetos del clúster en un momento. Pulsa la cámara para hacer una; arrastra una foto al control plane para volver a ella.</translation>
-    </message>
-    <message>
         <source>A small record that its holder renews to show that it still works. Each kubelet has one; the Scheduler and the Controller Manager use one each to agree who acts. The key marks who holds it.</source>
         <translation>Un pequeño registro que su titular renueva para mostrar que sigue funcionando. Cada kubelet tiene uno; el Scheduler y el Controller Manager usan uno cada uno para acordar quién actúa. La llave marca al titular.</translation>
     </message>
@@ -6809,6 +6693,10 @@
         <source>It says by host, path and header which Services get a request. Weights share the requests among them, as a canary needs it.</source>
         <translation>Dice por host, ruta y cabecera qué Services reciben una petición. Los pesos reparten las peticiones entre ellos, como necesita un canario.</translation>
     </message>
+    <message>
+        <source>A photo of etcd&apos;s store: every object of the cluster at one moment. “Take a snapshot” makes one, and “Restore…” brings the cluster back to it.</source>
+        <translation>Una foto del almacén de etcd: todos los objetos del clúster en un momento. «Tomar un snapshot» hace una, y «Restaurar…» devuelve el clúster a ese estado.</translation>
+    </message>
 </context>
 <context>
     <name>Goal</name>
@@ -7339,10 +7227,6 @@
         <translation>Fallo</translation>
     </message>
     <message>
-        <source>The x on its badge heals it, and so does Delete.</source>
-        <translation>La x de su etiqueta lo repara, y también Supr.</translation>
-    </message>
-    <message>
         <source>Why</source>
         <translation>Por qué</translation>
     </message>
@@ -7613,6 +7497,10 @@
     <message>
         <source>No node has such a taint now.</source>
         <translation>Ahora ningún nodo tiene ese taint.</translation>
+    </message>
+    <message>
+        <source>The x on its badge repairs it, and so does Delete.</source>
+        <translation>La x de su etiqueta lo repara, y también Supr.</translation>
     </message>
 </context>
 <context>
@@ -8535,16 +8423,16 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
         <translation>Turno del alumno</translation>
     </message>
     <message>
-        <source>Your acts</source>
-        <translation>Tus acciones</translation>
-    </message>
-    <message>
         <source>Goal</source>
         <translation>Objetivo</translation>
     </message>
     <message>
         <source>Hint</source>
         <translation>Pista</translation>
+    </message>
+    <message>
+        <source>Your actions</source>
+        <translation>Tus acciones</translation>
     </message>
 </context>
 <context>
@@ -9719,14 +9607,6 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
         <translation>Otra vez a las %1: %2.</translation>
     </message>
     <message>
-        <source>etcd&apos;s leader lives on this machine.</source>
-        <translation>El líder de etcd vive en esta máquina.</translation>
-    </message>
-    <message>
-        <source>Switch it off and watch.</source>
-        <translation>Apágala y mira.</translation>
-    </message>
-    <message>
         <source>move %1</source>
         <translation>mover %1</translation>
     </message>
@@ -10606,16 +10486,8 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
         <translation>el tiempo se detiene hasta que se responde</translation>
     </message>
     <message>
-        <source>click the board to point</source>
-        <translation>haz clic en el tablero para señalar</translation>
-    </message>
-    <message>
         <source>points at %1</source>
         <translation>señala %1</translation>
-    </message>
-    <message>
-        <source>Its beat does not come in this run. Drag its pin to another.</source>
-        <translation>Su paso no llega en esta ejecución. Arrastra su marca a otro.</translation>
     </message>
     <message>
         <source>The class will not see it: it stands after the student’s turn.</source>
@@ -10630,24 +10502,12 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
         <translation>Aquí aparece lo que hagas después del turno del alumno.</translation>
     </message>
     <message>
-        <source>Your act</source>
-        <translation>Tu acción</translation>
-    </message>
-    <message>
-        <source>Your %1 acts</source>
-        <translation>Tus %1 acciones</translation>
-    </message>
-    <message>
         <source>Make hints of them</source>
         <translation>Convertirlas en pistas</translation>
     </message>
     <message>
         <source>Goals</source>
         <translation>Objetivos</translation>
-    </message>
-    <message>
-        <source>on the board</source>
-        <translation>en el tablero</translation>
     </message>
     <message>
         <source>None yet.</source>
@@ -10659,10 +10519,6 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
             <numerusform>%n elegido.</numerusform>
             <numerusform>%n elegidos.</numerusform>
         </translation>
-    </message>
-    <message>
-        <source>Click on the board to add one.</source>
-        <translation>Haz clic en el tablero para añadir uno.</translation>
     </message>
     <message>
         <source>Your solution is judged at this moment.</source>
@@ -10691,10 +10547,6 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
     <message>
         <source>Next: solve it yourself, and let time run until it has worked.</source>
         <translation>Ahora: resuélvelo tú y deja correr el tiempo hasta que funcione.</translation>
-    </message>
-    <message>
-        <source>Next: let time run until your solution has worked. Then press G, and click on the board what must be true.</source>
-        <translation>Ahora: deja correr el tiempo hasta que tu solución funcione. Luego pulsa G y haz clic en el tablero en lo que debe cumplirse.</translation>
     </message>
     <message>
         <source>Next: add more, and type a title. For an exercise, press T where the students take over.</source>
@@ -10727,6 +10579,34 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
     <message>
         <source>It is ready. Try it, and save it for the class.</source>
         <translation>Ya está. Haz una prueba y guarda el archivo para la clase.</translation>
+    </message>
+    <message>
+        <source>click the diagram to point</source>
+        <translation>haz clic en el diagrama para señalar</translation>
+    </message>
+    <message>
+        <source>Its step does not come in this run. Drag its pin to another.</source>
+        <translation>Su paso no llega en esta ejecución. Arrastra su marca a otro.</translation>
+    </message>
+    <message>
+        <source>Your action</source>
+        <translation>Tu acción</translation>
+    </message>
+    <message>
+        <source>Your %1 actions</source>
+        <translation>Tus %1 acciones</translation>
+    </message>
+    <message>
+        <source>on the diagram</source>
+        <translation>en el diagrama</translation>
+    </message>
+    <message>
+        <source>Click on the diagram to add one.</source>
+        <translation>Haz clic en el diagrama para añadir uno.</translation>
+    </message>
+    <message>
+        <source>Next: let time run until your solution has worked. Then press G, and click on the diagram what must be true.</source>
+        <translation>Ahora: deja correr el tiempo hasta que tu solución funcione. Luego pulsa G y haz clic en el diagrama en lo que debe cumplirse.</translation>
     </message>
 </context>
 <context>
@@ -12584,6 +12464,37 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
     </message>
 </context>
 <context>
+    <name>RestoreText</name>
+    <message>
+        <source>%1 and its pod</source>
+        <translation>%1 y su pod</translation>
+    </message>
+    <message>
+        <source>%1 and its %2 pods</source>
+        <translation>%1 y sus %2 pods</translation>
+    </message>
+    <message>
+        <source>%1, and %2 more</source>
+        <translation>%1 y %2 más</translation>
+    </message>
+    <message>
+        <source>Comes back: %1.</source>
+        <translation>Vuelve: %1.</translation>
+    </message>
+    <message>
+        <source>Is lost: %1.</source>
+        <translation>Se pierde: %1.</translation>
+    </message>
+    <message>
+        <source>Loses its later changes: %1.</source>
+        <translation>Pierde sus cambios posteriores: %1.</translation>
+    </message>
+    <message>
+        <source>None of your objects was made, edited or deleted since this snapshot.</source>
+        <translation>Ninguno de tus objetos se creó, editó o borró desde este snapshot.</translation>
+    </message>
+</context>
+<context>
     <name>ResultsText</name>
     <message>
         <source>not checked</source>
@@ -12604,13 +12515,6 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
     <message>
         <source>%1 rules broken</source>
         <translation>%1 reglas rotas</translation>
-    </message>
-    <message numerus="yes">
-        <source>broke a rule before any act</source>
-        <translation>
-            <numerusform>rompió una regla antes de actuar</numerusform>
-            <numerusform>rompieron una regla antes de actuar</numerusform>
-        </translation>
     </message>
     <message numerus="yes">
         <source>did this: %1</source>
@@ -12661,6 +12565,13 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
         <translation>
             <numerusform>%n eligió «%1».</numerusform>
             <numerusform>%n eligieron «%1».</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>broke a rule before any action</source>
+        <translation>
+            <numerusform>rompió una regla antes de actuar</numerusform>
+            <numerusform>rompieron una regla antes de actuar</numerusform>
         </translation>
     </message>
 </context>
@@ -12888,10 +12799,6 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
     <message>
         <source>Machines</source>
         <translation>Máquinas</translation>
-    </message>
-    <message>
-        <source>Switch and lamp</source>
-        <translation>Interruptor y piloto</translation>
     </message>
     <message>
         <source>The machine has power. Click the switch to cut it.</source>
@@ -13150,10 +13057,6 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
         <translation>Snapshot</translation>
     </message>
     <message>
-        <source>Click the camera to save etcd. Drag a photo onto the control plane to restore it.</source>
-        <translation>Haz clic en la cámara para guardar etcd. Arrastra una foto al control plane para restaurarla.</translation>
-    </message>
-    <message>
         <source>Messages</source>
         <translation>Mensajes</translation>
     </message>
@@ -13266,20 +13169,12 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
         <translation>Varios mensajes</translation>
     </message>
     <message>
-        <source>One sign stands for several. A number says how many.</source>
-        <translation>Un signo representa varios. Un número dice cuántos.</translation>
-    </message>
-    <message>
         <source>Lost message</source>
         <translation>Mensaje perdido</translation>
     </message>
     <message>
         <source>It bursts where it is lost.</source>
         <translation>Estalla donde se pierde.</translation>
-    </message>
-    <message>
-        <source>Faults: the × on a badge heals it</source>
-        <translation>Fallos: la × de un distintivo lo repara</translation>
     </message>
     <message>
         <source>Broken road</source>
@@ -13428,10 +13323,6 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
     <message>
         <source>The application</source>
         <translation>La aplicación</translation>
-    </message>
-    <message>
-        <source>Service on the board</source>
-        <translation>Service en el tablero</translation>
     </message>
     <message>
         <source>It leads to the pods that its selector picks.</source>
@@ -13936,6 +13827,46 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
     <message>
         <source>It picks a Service by host, path and weight.</source>
         <translation>Elige un Service por host, ruta y peso.</translation>
+    </message>
+    <message>
+        <source>Service, its ports and ready pods</source>
+        <translation>Service, sus puertos y sus pods listos</translation>
+    </message>
+    <message>
+        <source>pod</source>
+        <translation>pod</translation>
+    </message>
+    <message>
+        <source>Power switch</source>
+        <translation>Interruptor</translation>
+    </message>
+    <message>
+        <source>stands by</source>
+        <translation>está en reserva</translation>
+    </message>
+    <message>
+        <source>does not run</source>
+        <translation>no se ejecuta</translation>
+    </message>
+    <message>
+        <source>“Take a snapshot” saves etcd, and “Restore…” brings the cluster back to it.</source>
+        <translation>«Tomar un snapshot» guarda etcd, y «Restaurar…» devuelve el clúster a ese estado.</translation>
+    </message>
+    <message>
+        <source>One symbol stands for several. A number says how many.</source>
+        <translation>Un símbolo representa varios. Un número dice cuántos.</translation>
+    </message>
+    <message>
+        <source>Faults: the × on a badge repairs it</source>
+        <translation>Fallos: la × de un distintivo lo repara</translation>
+    </message>
+    <message>
+        <source>Service on the diagram</source>
+        <translation>Service en el diagrama</translation>
+    </message>
+    <message>
+        <source>Service, port → port of its pods</source>
+        <translation>Service, puerto → puerto de sus pods</translation>
     </message>
 </context>
 <context>
@@ -15952,10 +15883,6 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
         <translation>Los pods leen estos objetos, y no arrancan mientras falte uno.</translation>
     </message>
     <message>
-        <source>Asks</source>
-        <translation>Pregunta a</translation>
-    </message>
-    <message>
         <source>The pods ask these Services before they answer.</source>
         <translation>Los pods preguntan a estos Services antes de responder.</translation>
     </message>
@@ -16339,6 +16266,10 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
         <source>Service account</source>
         <translation>Cuenta de servicio</translation>
     </message>
+    <message>
+        <source>Calls</source>
+        <translation>Llama a</translation>
+    </message>
 </context>
 <context>
     <name>YamlDraft</name>
@@ -16355,12 +16286,12 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
         <translation>Aplicar también crea %1.</translation>
     </message>
     <message>
-        <source>Apply makes %1, and %2 stays: the API changes no name, namespace or kind. F2 on the board renames.</source>
-        <translation>Aplicar crea %1, y %2 se queda: la API no cambia el nombre, el namespace ni el tipo. F2 en el tablero cambia el nombre.</translation>
+        <source>Apply makes %1, and %2 stays: the API changes no name, namespace or kind. F2 on the diagram renames.</source>
+        <translation>Aplicar crea %1, y %2 se queda: la API no cambia el nombre, el namespace ni el tipo. F2 en el diagrama cambia el nombre.</translation>
     </message>
     <message>
-        <source>The text has no object. Delete on the board removes one.</source>
-        <translation>El texto no tiene ningún objeto. Supr en el tablero borra uno.</translation>
+        <source>The text has no object. Delete on the diagram removes one.</source>
+        <translation>El texto no tiene ningún objeto. Supr en el diagrama borra uno.</translation>
     </message>
 </context>
 <context>
@@ -16514,10 +16445,6 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
 <context>
     <name>maqueta::app::ClientsBox</name>
     <message>
-        <source>Let kubectl in</source>
-        <translation>Dejar entrar a kubectl</translation>
-    </message>
-    <message>
         <source>Nobody is let in now.</source>
         <translation>Ahora no entra nadie.</translation>
     </message>
@@ -16565,13 +16492,13 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
         <source>The shell that the line is for</source>
         <translation>El shell al que va destinada la línea</translation>
     </message>
+    <message>
+        <source>Connect kubectl</source>
+        <translation>Conectar kubectl</translation>
+    </message>
 </context>
 <context>
     <name>maqueta::app::ClusterChooser</name>
-    <message>
-        <source>Open a cluster</source>
-        <translation>Abrir un clúster</translation>
-    </message>
     <message>
         <source>From a dump</source>
         <translation>Desde un volcado</translation>
@@ -16660,13 +16587,13 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
         <source>Show the cluster</source>
         <translation>Ver el clúster</translation>
     </message>
+    <message>
+        <source>Import a real cluster</source>
+        <translation>Importar un clúster real</translation>
+    </message>
 </context>
 <context>
     <name>maqueta::app::ClusterOpener</name>
-    <message>
-        <source>Open a cluster</source>
-        <translation>Abrir un clúster</translation>
-    </message>
     <message>
         <source>Reading %1 with your kubectl…</source>
         <translation>Leyendo %1 con tu kubectl…</translation>
@@ -16678,6 +16605,10 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
     <message>
         <source>Cancel</source>
         <translation>Cancelar</translation>
+    </message>
+    <message>
+        <source>Import a real cluster</source>
+        <translation>Importar un clúster real</translation>
     </message>
 </context>
 <context>
@@ -17090,10 +17021,6 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
 <context>
     <name>maqueta::app::ExportDialog</name>
     <message>
-        <source>Transparent: no ground</source>
-        <translation>Transparente: sin fondo</translation>
-    </message>
-    <message>
         <source>Legend</source>
         <translation>Leyenda</translation>
     </message>
@@ -17186,10 +17113,6 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
         <translation>Sin estado: tal como está escrita</translation>
     </message>
     <message>
-        <source>Subject</source>
-        <translation>Vista</translation>
-    </message>
-    <message>
         <source>Title</source>
         <translation>Título</translation>
     </message>
@@ -17244,6 +17167,14 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
     <message>
         <source>The page has the whole lesson, with its questions.</source>
         <translation>La página tiene la lección entera, con sus preguntas.</translation>
+    </message>
+    <message>
+        <source>Transparent: no background</source>
+        <translation>Transparente: sin fondo</translation>
+    </message>
+    <message>
+        <source>View</source>
+        <translation>Vista</translation>
     </message>
 </context>
 <context>
@@ -17664,10 +17595,6 @@ GPL-3.0-or-later</translation>
         <translation>Máquina para etcd</translation>
     </message>
     <message>
-        <source>Cluster Autoscaler…</source>
-        <translation>Cluster Autoscaler…</translation>
-    </message>
-    <message>
         <source>Switch off the leader</source>
         <translation>Apagar al líder</translation>
     </message>
@@ -17798,6 +17725,10 @@ GPL-3.0-or-later</translation>
     <message>
         <source>Etcd does not agree. By force it goes all the same.</source>
         <translation>etcd no está de acuerdo. Por la fuerza se va de todos modos.</translation>
+    </message>
+    <message>
+        <source>Order workers automatically…</source>
+        <translation>Pedir workers automáticamente…</translation>
     </message>
 </context>
 <context>
@@ -17932,10 +17863,6 @@ GPL-3.0-or-later</translation>
         <translation>crear pistas</translation>
     </message>
     <message>
-        <source>There is no further hint to make of these acts.</source>
-        <translation>De estas acciones no sale ninguna pista más.</translation>
-    </message>
-    <message>
         <source>Type the sentence here, or in its card.</source>
         <translation>Escribe la frase aquí o en su tarjeta.</translation>
     </message>
@@ -17944,16 +17871,8 @@ GPL-3.0-or-later</translation>
         <translation>Ctrl+B termina la negrita</translation>
     </message>
     <message>
-        <source>A click on the board points</source>
-        <translation>Un clic en el tablero señala</translation>
-    </message>
-    <message>
         <source>Click what must be true at the end.</source>
         <translation>Haz clic en lo que debe cumplirse al final.</translation>
-    </message>
-    <message>
-        <source>Free ground stands for the whole cluster.</source>
-        <translation>El fondo representa todo el clúster.</translation>
     </message>
     <message>
         <source>Space lets time run</source>
@@ -18002,6 +17921,18 @@ GPL-3.0-or-later</translation>
     <message>
         <source>Goal %1</source>
         <translation>Objetivo %1</translation>
+    </message>
+    <message>
+        <source>There is no further hint to make of these actions.</source>
+        <translation>De estas acciones no sale ninguna pista más.</translation>
+    </message>
+    <message>
+        <source>A click on the diagram points</source>
+        <translation>Un clic en el diagrama señala</translation>
+    </message>
+    <message>
+        <source>The background stands for the whole cluster.</source>
+        <translation>El fondo representa todo el clúster.</translation>
     </message>
 </context>
 <context>
@@ -18193,7 +18124,7 @@ GPL-3.0-or-later</translation>
         <translation>Grabar: terminar la negrita</translation>
     </message>
     <message>
-        <source>Record: move a card by a beat</source>
+        <source>Record: move a card by a step</source>
         <translation>Grabar: mover una tarjeta un paso</translation>
     </message>
 </context>
@@ -18674,10 +18605,6 @@ GPL-3.0-or-later</translation>
         <translation>Tienda en línea</translation>
     </message>
     <message>
-        <source>Snapshot %1 is not on the shelf at this moment.</source>
-        <translation>El snapshot %1 no está en la repisa en este momento.</translation>
-    </message>
-    <message>
         <source>Snapshot %1 is in %2.</source>
         <translation>El snapshot %1 está en %2.</translation>
     </message>
@@ -18687,10 +18614,6 @@ GPL-3.0-or-later</translation>
             <numerusform>y %n más</numerusform>
             <numerusform>y %n más</numerusform>
         </translation>
-    </message>
-    <message>
-        <source>Pods that acts of this document name are called otherwise in this run: %1. Another one of the same workload was taken each time.</source>
-        <translation>En esta ejecución se llaman de otro modo algunos pods que nombran las acciones de este documento: %1. Cada vez se tomó otro de la misma carga.</translation>
     </message>
     <message>
         <source>No cluster is open.</source>
@@ -18717,8 +18640,16 @@ GPL-3.0-or-later</translation>
         <translation>El documento está abierto sin su ejercicio: %1</translation>
     </message>
     <message>
-        <source>Another version of Maqueta saved this work, so the acts of its last branch were done again. Its file stays as it is.</source>
+        <source>Pods that actions of this document name are called otherwise in this run: %1. Another one of the same workload was taken each time.</source>
+        <translation>En esta ejecución se llaman de otro modo algunos pods que nombran las acciones de este documento: %1. Cada vez se tomó otro de la misma carga.</translation>
+    </message>
+    <message>
+        <source>Another version of Maqueta saved this work, so the actions of its last branch were done again. Its file stays as it is.</source>
         <translation>Otra versión de Maqueta guardó este trabajo, así que se han repetido las acciones de su última rama. Su archivo se queda como está.</translation>
+    </message>
+    <message>
+        <source>Snapshot %1 does not exist at this moment.</source>
+        <translation>El snapshot %1 no existe en este momento.</translation>
     </message>
 </context>
 <context>
@@ -18747,16 +18678,16 @@ GPL-3.0-or-later</translation>
 <context>
     <name>maqueta::app::SignsSheet</name>
     <message>
-        <source>All signs</source>
-        <translation>Todos los signos</translation>
+        <source>All symbols</source>
+        <translation>Todos los símbolos</translation>
     </message>
     <message>
-        <source>Search a sign</source>
-        <translation>Busca un signo</translation>
+        <source>Search a symbol</source>
+        <translation>Busca un símbolo</translation>
     </message>
     <message>
-        <source>No sign has such a name.</source>
-        <translation>Ningún signo se llama así.</translation>
+        <source>No symbol has such a name.</source>
+        <translation>Ningún símbolo se llama así.</translation>
     </message>
 </context>
 <context>
@@ -18856,6 +18787,10 @@ GPL-3.0-or-later</translation>
     <message>
         <source>A part that is not restarted waits for changes after the last revision number that it saw. The snapshot has lower numbers, so that part misses changes. Raising the revisions makes it read everything again.</source>
         <translation>Una parte que no se reinicia espera cambios posteriores al último número de revisión que vio. El snapshot tiene números más bajos, así que esa parte se pierde cambios. Subir las revisiones la obliga a leerlo todo de nuevo.</translation>
+    </message>
+    <message>
+        <source>Details</source>
+        <translation>Detalles</translation>
     </message>
 </context>
 <context>
@@ -18957,12 +18892,12 @@ GPL-3.0-or-later</translation>
         <translation>¿Borrar %1?</translation>
     </message>
     <message>
-        <source>What was done there goes with it (acts: %1). This cannot be undone.</source>
-        <translation>Lo que se hizo ahí se va con ella (actos: %1). No se puede deshacer.</translation>
-    </message>
-    <message>
         <source>Something is true…</source>
         <translation>Algo se cumpla…</translation>
+    </message>
+    <message>
+        <source>What was done there goes with it (actions: %1). This cannot be undone.</source>
+        <translation>Lo que se hizo ahí se va con ella (acciones: %1). No se puede deshacer.</translation>
     </message>
 </context>
 <context>
@@ -19099,10 +19034,6 @@ GPL-3.0-or-later</translation>
         <translation>Seguir una petición a</translation>
     </message>
     <message>
-        <source>Visitors go to a Service: drop them on its sign, under Traffic or Application.</source>
-        <translation>Los visitantes van a un Service: suéltalos sobre su señal, en Tráfico o en Aplicación.</translation>
-    </message>
-    <message>
         <source>Visitors of %1</source>
         <translation>Visitantes de %1</translation>
     </message>
@@ -19133,6 +19064,10 @@ GPL-3.0-or-later</translation>
     <message>
         <source>It is %1 in the cluster: %2 per s come now, and %3 per s in the evening.</source>
         <translation>En el clúster son las %1: ahora llegan %2 por s, y al anochecer %3 por s.</translation>
+    </message>
+    <message>
+        <source>Visitors go to a Service: drop them on it, under Traffic or Application.</source>
+        <translation>Los visitantes van a un Service: suéltalos sobre él, en Tráfico o en Aplicación.</translation>
     </message>
 </context>
 <context>
@@ -19232,6 +19167,10 @@ GPL-3.0-or-later</translation>
     <message>
         <source>All</source>
         <translation>Todos</translation>
+    </message>
+    <message>
+        <source>Legend</source>
+        <translation>Leyenda</translation>
     </message>
 </context>
 <context>
@@ -20672,12 +20611,12 @@ GPL-3.0-or-later</translation>
         <translation>Muestra tu solución en el mismo momento, hasta que vuelvas a pulsarlo.</translation>
     </message>
     <message>
-        <source>Open on the board</source>
-        <translation>Abrir en el tablero</translation>
-    </message>
-    <message>
         <source>Opens a copy of this run. The file never changes.</source>
         <translation>Abre una copia de esta ejecución. El archivo nunca cambia.</translation>
+    </message>
+    <message>
+        <source>Open on the diagram</source>
+        <translation>Abrir en el diagrama</translation>
     </message>
 </context>
 <context>
@@ -20697,10 +20636,6 @@ GPL-3.0-or-later</translation>
     <message>
         <source>Close</source>
         <translation>Cerrar</translation>
-    </message>
-    <message>
-        <source>Inspector</source>
-        <translation>Inspector</translation>
     </message>
     <message>
         <source>Nothing is selected</source>
@@ -20725,6 +20660,10 @@ GPL-3.0-or-later</translation>
     <message>
         <source>Click a part of the cluster to see what it is, how it is doing and what has happened to it.</source>
         <translation>Haz clic en una parte del clúster para ver qué es, cómo está y qué le ha pasado.</translation>
+    </message>
+    <message>
+        <source>Details</source>
+        <translation>Detalles</translation>
     </message>
 </context>
 <context>
@@ -20948,6 +20887,53 @@ GPL-3.0-or-later</translation>
     <message>
         <source>More…</source>
         <translation>Más…</translation>
+    </message>
+</context>
+<context>
+    <name>maqueta::views::PictureButtons</name>
+    <message>
+        <source>Adds a machine for pods</source>
+        <translation>Añade una máquina para pods</translation>
+    </message>
+    <message>
+        <source>Saves all that etcd stores</source>
+        <translation>Guarda todo lo que almacena etcd</translation>
+    </message>
+    <message>
+        <source>Brings the cluster back to this snapshot</source>
+        <translation>Devuelve el clúster a este snapshot</translation>
+    </message>
+    <message>
+        <source>Explains what is on the picture</source>
+        <translation>Explica lo que hay en la imagen</translation>
+    </message>
+    <message>
+        <source>Shows the whole picture (Ctrl+0)</source>
+        <translation>Muestra la imagen entera (Ctrl+0)</translation>
+    </message>
+    <message>
+        <source>Take a snapshot</source>
+        <translation>Tomar un snapshot</translation>
+    </message>
+    <message>
+        <source>Restore snapshot %1…</source>
+        <translation>Restaurar el snapshot %1…</translation>
+    </message>
+    <message>
+        <source>Restore…</source>
+        <translation>Restaurar…</translation>
+    </message>
+    <message>
+        <source>Fit</source>
+        <translation>Encajar</translation>
+    </message>
+    <message>
+        <source>Legend</source>
+        <translation>Leyenda</translation>
+    </message>
+    <message>
+        <source>Add a worker</source>
+        <translation>Añadir un worker</translation>
     </message>
 </context>
 <context>
@@ -21233,10 +21219,6 @@ GPL-3.0-or-later</translation>
         <translation>Objetivos</translation>
     </message>
     <message>
-        <source>add one on the board (G)</source>
-        <translation>añade uno en el tablero (G)</translation>
-    </message>
-    <message>
         <source>Students may use</source>
         <translation>Los alumnos pueden usar</translation>
     </message>
@@ -21347,6 +21329,10 @@ GPL-3.0-or-later</translation>
     <message>
         <source>✓ Check: passed, with %1 notes</source>
         <translation>✓ Comprobación: superada, con %1 notas</translation>
+    </message>
+    <message>
+        <source>add one on the diagram (G)</source>
+        <translation>añade uno en el diagrama (G)</translation>
     </message>
 </context>
 <context>
@@ -21475,10 +21461,6 @@ GPL-3.0-or-later</translation>
         <translation>%1 min en el reloj del clúster</translation>
     </message>
     <message>
-        <source>Acts: %1. Times of errors: %2.</source>
-        <translation>Acciones: %1. Tramos con errores: %2.</translation>
-    </message>
-    <message>
         <source>Play</source>
         <translation>Reproducir</translation>
     </message>
@@ -21495,8 +21477,12 @@ GPL-3.0-or-later</translation>
         <translation>%1 de %2</translation>
     </message>
     <message>
-        <source>the same acts at the same moments as %1</source>
+        <source>the same actions at the same moments as %1</source>
         <translation>las mismas acciones en los mismos momentos que %1</translation>
+    </message>
+    <message>
+        <source>Actions: %1. Times of errors: %2.</source>
+        <translation>Acciones: %1. Tramos con errores: %2.</translation>
     </message>
 </context>
 <context>
@@ -21561,14 +21547,6 @@ GPL-3.0-or-later</translation>
         <translation>Entregas</translation>
     </message>
     <message>
-        <source>Board</source>
-        <translation>Tablero</translation>
-    </message>
-    <message>
-        <source>Back to the board</source>
-        <translation>Volver al tablero</translation>
-    </message>
-    <message>
         <source>Hide names</source>
         <translation>Ocultar nombres</translation>
     </message>
@@ -21596,6 +21574,14 @@ GPL-3.0-or-later</translation>
         <source>↑ ↓ choose a row · Space plays it · Enter opens it</source>
         <translation>↑ ↓ eligen una fila · Espacio la reproduce · Intro la abre</translation>
     </message>
+    <message>
+        <source>Diagram</source>
+        <translation>Diagrama</translation>
+    </message>
+    <message>
+        <source>Back to the diagram</source>
+        <translation>Volver al diagrama</translation>
+    </message>
 </context>
 <context>
     <name>maqueta::views::ResultsTable</name>
@@ -21613,10 +21599,6 @@ GPL-3.0-or-later</translation>
         <translation>R%1</translation>
     </message>
     <message>
-        <source>act</source>
-        <translation>acción</translation>
-    </message>
-    <message>
         <source>errors</source>
         <translation>errores</translation>
     </message>
@@ -21625,7 +21607,11 @@ GPL-3.0-or-later</translation>
         <translation>hecho</translation>
     </message>
     <message>
-        <source>same acts as %1</source>
+        <source>action</source>
+        <translation>acción</translation>
+    </message>
+    <message>
+        <source>same actions as %1</source>
         <translation>mismas acciones que %1</translation>
     </message>
 </context>
@@ -21658,7 +21644,7 @@ GPL-3.0-or-later</translation>
         <translation>Los pods nunca se mudan; bórralo y su ReplicaSet creará otro.</translation>
     </message>
     <message>
-        <source>%1. A click heals it.</source>
+        <source>%1. A click repairs it.</source>
         <translation>%1. Un clic lo repara.</translation>
     </message>
 </context>
@@ -21692,8 +21678,8 @@ GPL-3.0-or-later</translation>
         <translation>Viene incorporada, porque esta versión de Maqueta no ejecuta ningún shell.</translation>
     </message>
     <message>
-        <source>For your own kubectl, choose &quot;Let kubectl in…&quot; in the menu Cluster.</source>
-        <translation>Para usar tu propio kubectl, elige «Dejar entrar a kubectl…» en el menú Clúster.</translation>
+        <source>For your own kubectl, choose &quot;Connect kubectl…&quot; under Cluster › Connect.</source>
+        <translation>Para usar tu propio kubectl, elige «Conectar kubectl…» en Clúster › Conectar.</translation>
     </message>
 </context>
 <context>
@@ -21701,10 +21687,6 @@ GPL-3.0-or-later</translation>
     <message>
         <source>Timeline</source>
         <translation>Línea de tiempo</translation>
-    </message>
-    <message>
-        <source>Left and Right step by beat, with Shift by event; Home and End go to the beginning and to the newest moment; Space plays and pauses; plus and minus zoom.</source>
-        <translation>Izquierda y Derecha van paso a paso, con Mayús por eventos; Inicio y Fin van al principio y al momento más nuevo; Espacio reproduce y pausa; más y menos acercan y alejan.</translation>
     </message>
     <message>
         <source>%1 of %2</source>
@@ -21717,6 +21699,10 @@ GPL-3.0-or-later</translation>
     <message>
         <source>The ticks are %1 s apart. They crowd where little happened.</source>
         <translation>Entre dos marcas pasan %1 s. Se juntan donde ocurrió poco.</translation>
+    </message>
+    <message>
+        <source>Left and Right go by step, with Shift by event; Home and End go to the beginning and to the newest moment; Space plays and pauses; plus and minus zoom.</source>
+        <translation>Izquierda y Derecha van paso a paso, con Mayús por eventos; Inicio y Fin van al principio y al momento más nuevo; Espacio reproduce y pausa; más y menos acercan y alejan.</translation>
     </message>
 </context>
 <context>

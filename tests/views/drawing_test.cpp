@@ -182,7 +182,7 @@ private Q_SLOTS:
             for (const cluster::FaultPicture& fault : frame.picture->faults)
                 if (!expected.contains(views::faultMeaning(fault)))
                     expected << views::faultMeaning(fault);
-            if (!frame.picture->faults.empty()) expected << "heals it";
+            if (!frame.picture->faults.empty()) expected << "repairs it";
             const auto words = wordsSeen();
             QCOMPARE(frame.picture->faults.size(), i);
             for (const QString& text : std::as_const(expected)) {
@@ -208,7 +208,7 @@ private Q_SLOTS:
         for (const cluster::FaultPicture& fault : broke.picture->faults) stage.act(fault.heal);
         canvas_->setFrame(stage.here());
         QVERIFY(stage.here().picture->faults.empty());
-        for (const views::Written& w : wordsSeen()) QVERIFY(w.shown != QLatin1String("heals it"));
+        for (const views::Written& w : wordsSeen()) QVERIFY(w.shown != QLatin1String("repairs it"));
     }
 
     // However small the picture is, while there are words on chips at all, each has its name, and

@@ -82,7 +82,7 @@ private Q_SLOTS:
 
     void theApplicationLeavesWithATitleAndOnAPage() {
         openBox();
-        field("Subject")->setCurrentIndex(field("Subject")->findText("Application"));
+        field("View")->setCurrentIndex(field("View")->findText("Application"));
         field("Page")->setCurrentIndex(field("Page")->findText("Slide, 16:9"));
         QVERIFY(!field("Theme")->isVisible() && !mark("Caption below")->isVisible());
         QLineEdit* title = nullptr;
@@ -106,7 +106,7 @@ private Q_SLOTS:
         QCOMPARE(field("Page")->currentText(), QString("Slide, 16:9"));
         field("Format")->setCurrentIndex(
             field("Format")->findText("The application as data (JSON)"));
-        QCOMPARE(field("Subject")->currentText(), QString("Application"));
+        QCOMPARE(field("View")->currentText(), QString("Application"));
         QTRY_VERIFY_WITH_TIMEOUT(
             box()->findChild<QPlainTextEdit*>()->toPlainText().contains("Service/default/web"),
             waitMs);
@@ -218,7 +218,7 @@ private Q_SLOTS:
         openBox();
         if (field("Format")->findText("Moving picture (GIF)") < 0) QSKIP("built without libgif");
         field("Format")->setCurrentIndex(field("Format")->findText("Moving picture (GIF)"));
-        QVERIFY(!mark("Transparent: no ground")->isVisible());
+        QVERIFY(!mark("Transparent: no background")->isVisible());
         auto* length = box()->findChild<QSpinBox*>();
         QVERIFY(length->isVisible());
         QCOMPARE(length->accessibleName(), QString("Length"));

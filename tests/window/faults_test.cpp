@@ -50,7 +50,7 @@ const std::vector<Row>& rows() {
          fault(FaultKind::Pause, "control-plane-1", ProcessKind::Scheduler), "Pause it"},
         {"fault:crash-loop", processPart("control-plane-2", ProcessKind::ApiServer),
          fault(FaultKind::CrashLoop, "control-plane-2", ProcessKind::ApiServer),
-         "Let it crash again and again"},
+         "Make it crash repeatedly"},
         {"fault:clock-skew", machinePart("control-plane-3"),
          fault(FaultKind::ClockSkew, "control-plane-3"), "Skew its clock"},
         {"fault:slow-disk", machinePart("control-plane-1"),

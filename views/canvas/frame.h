@@ -27,13 +27,6 @@ struct Caption {
     bool idle = false;     // The last step lies long back, so this tells of the present.
 };
 
-// An invitation that points at a machine's power switch.
-struct Invitation {
-    QString machine; // empty = none
-    QString bold;
-    QString rest;
-};
-
 struct Frame {
     std::shared_ptr<const cluster::Picture> picture; // at film->simulatedAt(movieMs)
     // It is the same pointer for as long as nothing in it changes. It may be null.
@@ -47,7 +40,6 @@ struct Frame {
     std::shared_ptr<const diagram::WhatIfMarks> whatIf; // It is null outside a what-if.
     double movieMs = 0;
     Caption caption;
-    Invitation invitation;
     QVector<Part> focus; // what to look at: everything else is dimmed; empty = everything counts
     std::shared_ptr<const diagram::LayoutOptions>
         layout;                 // positions that a person gave; may be none

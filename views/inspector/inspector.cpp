@@ -112,7 +112,7 @@ void Inspector::retranslate() {
     lists_->setAccessibleName(tr("What belongs to it"));
     close_->setToolTip(tr("Close"));
     close_->setAccessibleName(tr("Close"));
-    tabs_->setAccessibleName(tr("Inspector"));
+    tabs_->setAccessibleName(tr("Details"));
     for (int i = 0; i < tabs_->count(); ++i) tabs_->widget(i)->setAccessibleName(tabs_->tabText(i));
     showCurrent();
 }

@@ -38,8 +38,9 @@ void TerminalPage::retranslate() {
         greeting_,
         {tr("This prompt stands in for kubectl. \"help\" lists its commands; Tab completes.")});
     if (withoutShell_)
-        greeting_ << tr("It is built in, because this build of Maqueta runs no shell.")
-                  << tr("For your own kubectl, choose \"Let kubectl in…\" in the menu Cluster.");
+        greeting_
+            << tr("It is built in, because this build of Maqueta runs no shell.")
+            << tr("For your own kubectl, choose \"Connect kubectl…\" under Cluster › Connect.");
     for (int line = 0; line < before.size(); ++line) {
         const QTextBlock block = document()->findBlockByNumber(line);
         if (block.text() != before[line]) return;

@@ -49,7 +49,7 @@ TimelineLane::TimelineLane(QWidget* parent) : QWidget(parent) {
 void TimelineLane::retranslate() {
     setAccessibleName(tr("Timeline"));
     setAccessibleDescription(
-        tr("Left and Right step by beat, with Shift by event; Home and End go to the beginning and "
+        tr("Left and Right go by step, with Shift by event; Home and End go to the beginning and "
            "to the newest moment; Space plays and pauses; plus and minus zoom."));
 }
 

@@ -331,7 +331,6 @@ void WhatIfDesk::addTo(Moment& moment) {
     }
     if (const std::optional<views::Caption> caption = captionFor(next)) {
         moment.frame.caption = *caption;
-        moment.frame.invitation = {};
         next.speaks = true;
     }
     if (!told_ || next != *told_)

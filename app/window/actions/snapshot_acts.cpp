@@ -159,14 +159,31 @@ void SnapshotActs::askForeignSnapshot(const QString& path, const QString& why) {
 
 void SnapshotActs::askRestore(std::uint32_t snapshot, QPoint at) {
     session().ask(
-        [snapshot](const Player& player) { return player.history().world().restoreCost(snapshot); },
-        this, [=, this](const cluster::RestoreCost& cost) { showRestore(snapshot, cost, at); });
+        [snapshot](const Player& player) {
+            return previewRestore(player.history().world(), snapshot);
+        },
+        this, [=, this](const RestorePreview& preview) { showRestore(snapshot, preview, at); });
 }
 
-void SnapshotActs::showRestore(std::uint32_t snapshot, const cluster::RestoreCost& cost,
-                               QPoint at) {
+void SnapshotActs::showRestore(std::uint32_t snapshot, const RestorePreview& preview, QPoint at) {
     auto* form =
         new Popover(tr("Restore snapshot %1?").arg(snapshot), tr("Restore"), workspace_.window);
+    for (const QString& sentence : preview.sentences) form->addWords(sentence);
+    auto* unfold = new QPushButton(tr("Details"), form);
+    auto* details = new QWidget(form);
+    auto* more = new QFormLayout(details);
+    more->setContentsMargins(0, 0, 0, 0);
+    unfold->setSizePolicy(QSizePolicy::Fixed, QSizePolicy::Fixed);
+    unfold->setFocusPolicy(Qt::TabFocus);
+    form->form()->addRow(unfold);
+    form->form()->addRow(details);
+    details->hide();
+    connect(unfold, &QPushButton::clicked, form, [=] {
+        details->setVisible(details->isHidden());
+        form->form()->activate();
+        form->fitForm();
+    });
+    const cluster::RestoreCost& cost = preview.cost;
     const std::pair<QString, std::size_t> rows[] = {
         {tr("Objects that come back"), cost.returning},
         {tr("Objects that are lost"), cost.lost},
@@ -176,7 +193,7 @@ void SnapshotActs::showRestore(std::uint32_t snapshot, const cluster::RestoreCos
     for (const auto& [what, count] : rows) {
         auto* number = new QLabel(views::groupedText(static_cast<std::int64_t>(count)), form);
         number->setAlignment(Qt::AlignRight | Qt::AlignVCenter);
-        form->form()->addRow(what, number);
+        more->addRow(what, number);
     }
     auto* bump = new QCheckBox(
         tr("Raise the revisions by %1").arg(views::groupedText(cluster::usualRevisionBump)), form);
@@ -190,9 +207,9 @@ void SnapshotActs::showRestore(std::uint32_t snapshot, const cluster::RestoreCos
                    form);
     why->setWordWrap(true);
     why->setObjectName(QStringLiteral("soft"));
-    form->form()->addRow(restart);
-    form->form()->addRow(bump);
-    form->form()->addRow(why);
+    more->addRow(restart);
+    more->addRow(bump);
+    more->addRow(why);
     form->onDone([=, this] {
         act(cluster::RestoreSnapshot{.snapshot = snapshot,
                                      .bumpRevision =

@@ -1,6 +1,7 @@
 // Takes snapshots, keeps them as files, loads them from files, and restores them.
 #pragma once
 
+#include "app/session/restore_preview.h"
 #include "app/window/actions/act_feature.h"
 #include "cluster/etcd/restore_cost.h"
 
@@ -27,7 +28,7 @@ private:
     void askForeignSnapshot(const QString& path, const QString& why);
     // Says what the restore would cost, and does it when the person still wants it.
     void askRestore(std::uint32_t snapshot, QPoint at);
-    void showRestore(std::uint32_t snapshot, const cluster::RestoreCost& cost, QPoint at);
+    void showRestore(std::uint32_t snapshot, const RestorePreview& preview, QPoint at);
 };
 
 } // namespace maqueta::app

@@ -125,8 +125,8 @@ void TimeActs::askRemoval(std::uint32_t branch) {
     const BranchInfo& info = moment->branches[branch];
     auto* form =
         new Popover(tr("Delete %1?").arg(QString::fromStdString(info.name)), tr("Delete"), window_);
-    form->addWords(
-        tr("What was done there goes with it (acts: %1). This cannot be undone.").arg(info.acts));
+    form->addWords(tr("What was done there goes with it (actions: %1). This cannot be undone.")
+                       .arg(info.acts));
     form->onDone([this, branch, name = info.name]() -> QString {
         // Meanwhile the list may be another one.
         const auto then = now();

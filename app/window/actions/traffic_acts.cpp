@@ -110,8 +110,7 @@ void TrafficActs::request(const Part& from, const std::string& ns, const std::st
 // Those of a sign are called after it: its menu and a drop change the same ones.
 void TrafficActs::askVisitors(const Part& part, QPoint at) {
     if (!part.object.is(api::Kind::Service) && !part.object.isRouter()) {
-        refuse(
-            tr("Visitors go to a Service: drop them on its sign, under Traffic or Application."));
+        refuse(tr("Visitors go to a Service: drop them on it, under Traffic or Application."));
         return;
     }
     auto* form = new Popover(tr("Visitors of %1").arg(part.object.name), tr("Let them come"),

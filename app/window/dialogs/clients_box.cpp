@@ -103,7 +103,7 @@ void ClientsBox::turn(State state, const QString& why) {
 }
 
 void ClientsBox::retranslate() {
-    setWindowTitle(tr("Let kubectl in"));
+    setWindowTitle(tr("Connect kubectl"));
     words_->setText(state_ == State::Closed
                         ? tr("Nobody is let in now.")
                         : tr("kubectl, helm and every other client may talk to this cluster. What "

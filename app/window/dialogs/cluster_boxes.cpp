@@ -21,7 +21,7 @@ constexpr int clusterBoxWidth = 560;
 QVBoxLayout* clusterBoxLayout(QDialog* box, const char* name) {
     box->setObjectName(QLatin1String(name));
     box->setAttribute(Qt::WA_DeleteOnClose);
-    box->setWindowTitle(ClusterChooser::tr("Open a cluster"));
+    box->setWindowTitle(ClusterChooser::tr("Import a real cluster"));
     box->setMinimumWidth(views::scaled(clusterBoxWidth));
     auto* all = new QVBoxLayout(box);
     all->setContentsMargins(20, 18, 20, 16);

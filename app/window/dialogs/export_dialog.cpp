@@ -58,7 +58,7 @@ ExportDialog::ExportDialog(Preferences& preferences, ExportScene scene, QWidget*
     , scale_(new QComboBox(this))
     , length_(new QSpinBox(this))
     , stateless_(new QCheckBox(tr("Without state: as it is written"), this))
-    , transparent_(new QCheckBox(tr("Transparent: no ground"), this))
+    , transparent_(new QCheckBox(tr("Transparent: no background"), this))
     , legend_(new QCheckBox(tr("Legend"), this))
     , caption_(new QCheckBox(tr("Caption below"), this))
     , document_(new QCheckBox(tr("Opens again: the cluster is inside"), this))
@@ -81,7 +81,7 @@ ExportDialog::ExportDialog(Preferences& preferences, ExportScene scene, QWidget*
     form_->setVerticalSpacing(10);
     left->addLayout(form_);
     addField(tr("Format"), format_);
-    addField(tr("Subject"), subject_);
+    addField(tr("View"), subject_);
     addField(tr("What"), what_);
     addField(tr("Title"), title_);
     addField(tr("Page"), page_);

@@ -64,12 +64,12 @@ SignsSheet::SignsSheet(views::Theme theme, QWidget* parent)
     : QDialog(parent), theme_(theme), groups_(views::allSigns()), area_(new QScrollArea(this)) {
     setAttribute(Qt::WA_DeleteOnClose);
     setObjectName(QStringLiteral("signs"));
-    setWindowTitle(tr("All signs"));
+    setWindowTitle(tr("All symbols"));
     resize(QSize(views::scaled(1080), views::scaled(660))
                .boundedTo(screen()->availableSize() - QSize(40, 80)));
     if (width() < views::scaled(860)) columns_ = 1;
     auto* search = new QLineEdit(this);
-    search->setPlaceholderText(tr("Search a sign"));
+    search->setPlaceholderText(tr("Search a symbol"));
     search->setAccessibleName(search->placeholderText());
     search->setClearButtonEnabled(true);
     area_->setWidgetResizable(true);
@@ -111,7 +111,7 @@ void SignsSheet::showWhatFits(const QString& letters) {
         }
         row += (shown + columns_ - 1) / columns_;
     }
-    if (row == 0) grid->addWidget(sheetLabel(tr("No sign has such a name."), "soft"), row++, 0);
+    if (row == 0) grid->addWidget(sheetLabel(tr("No symbol has such a name."), "soft"), row++, 0);
     grid->setRowStretch(row, 1);
     for (int column = 0; column < columns_; ++column) grid->setColumnStretch(column, 1);
     area_->setWidget(page);

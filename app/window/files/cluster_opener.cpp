@@ -118,7 +118,7 @@ QProgressDialog* ClusterOpener::showProgress(const ClusterSource& source,
     auto* box = new QProgressDialog(window_);
     box->reset(); // It would show itself after four seconds, also when it was cancelled.
     box->setObjectName(QStringLiteral("importing"));
-    box->setWindowTitle(tr("Open a cluster"));
+    box->setWindowTitle(tr("Import a real cluster"));
     const QString says =
         source.paths.empty() ? tr("Reading %1 with your kubectl…") : tr("Reading %1…");
     box->setLabel(

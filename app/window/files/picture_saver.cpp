@@ -271,7 +271,6 @@ void PictureSaver::copy() {
     const auto moment = session_.latest();
     if (!moment) return;
     views::Frame frame = moment->frame;
-    frame.invitation = {};
     views::PictureOptions options;
     options.subject = canvas_->subject();
     options.figure = ExportDialog::lastFigure(preferences_);

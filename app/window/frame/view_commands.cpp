@@ -5,6 +5,7 @@
 #include "app/window/panels/window_layout.h"
 #include "app/window/preferences/preferences.h"
 #include "views/canvas/canvas_view.h"
+#include "views/canvas/controls/picture_buttons.h"
 #include "views/request/request_panel.h"
 #include "views/style/as_is.h"
 #include "views/style/system_keys.h"
@@ -40,6 +41,7 @@ std::vector<Action> ViewCommands::actions() {
     using enum views::Alignment;
     using views::Arrangement;
     CanvasView* canvas = workspace_.canvas;
+    views::PictureButtons* buttons = workspace_.buttons;
     // A terminal takes plain digits for itself, so each view has its digit with Alt, too.
     const auto view = [this](std::string_view id, const QString& text, Subject which) {
         const auto digit = Qt::Key(Qt::Key_1 + int(which));
@@ -65,6 +67,11 @@ std::vector<Action> ViewCommands::actions() {
         view("application", tr("Application"), Subject::Application),
         Action::provider("namespaces", [this](QMenu& menu) { fillNamespaces(menu); }),
         {"systemPods", tr("System pods"), {}, toggleSystem, [this] { return scope_.system; }},
+        {"legend",
+         tr("Legend"),
+         {},
+         [=] { buttons->setLegendShown(!buttons->legendShown()); },
+         [=] { return buttons->legendShown(); }},
         {"zoomIn", tr("Zoom in"), {QKeySequence::ZoomIn}, [=] { canvas->zoomBy(1.25); }},
         {"zoomOut", tr("Zoom out"), {QKeySequence::ZoomOut}, [=] { canvas->zoomBy(0.8); }},
         {"fit", tr("Fit"), {Qt::CTRL | Qt::Key_0}, [=] { canvas->fit(); }},

@@ -4,6 +4,7 @@
 #include "app/window/panels/window_layout.h"
 #include "app/window/preferences/preferences.h"
 #include "views/canvas/canvas_view.h"
+#include "views/canvas/controls/picture_buttons.h"
 #include "views/chrome/chrome.h"
 
 namespace maqueta::app {
@@ -97,7 +98,11 @@ void FirstSteps::readBeats(const Moment& moment) {
     }
 }
 
-void FirstSteps::outline(Step step, bool) {
+void FirstSteps::outline(Step step, bool hasSnapshot) {
+    using enum views::PictureButtons::Control;
+    const std::array controls{AddWorker, None, LeaderSwitch, hasSnapshot ? Restore : TakeSnapshot,
+                              None,      None};
+    workspace_.buttons->outline(controls.at(step));
     workspace_.palette->outline(step == Step::Deploy ? QStringLiteral("deployment") : QString());
     auto* button = workspace_.top->findChild<QToolButton*>(QStringLiteral("export"));
     views::setStyleFlag(button, "outlined", step == Step::Export);

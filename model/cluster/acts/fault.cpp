@@ -32,7 +32,7 @@ constexpr FaultInfo faults[] = {
      .most = 600'000,
      .texts = {.sentence =
                    MAQUETA_TEXT("Interventions", "the {process} of {machine} keeps crashing"),
-               .menu = MAQUETA_TEXT("Faults", "Let it crash again and again"),
+               .menu = MAQUETA_TEXT("Faults", "Make it crash repeatedly"),
                .palette = MAQUETA_TEXT("Faults", "Crash loop"),
                .toolTip = MAQUETA_TEXT(
                    "Faults", "Drop it on a process: it ends again a while after each start"),

@@ -110,7 +110,7 @@ private Q_SLOTS:
         QVERIFY(!words().contains("etcd's leader"));
         click("Legend");
         QVERIFY(buttons_->legendShown());
-        QVERIFY(words().contains("etcd's leader") && words().contains("Help › All signs"));
+        QVERIFY(words().contains("etcd's leader") && words().contains("Help › All symbols"));
         QCOMPARE(canvas_->seen(), seen);
         canvas_->zoomBy(2);
         click("Fit");

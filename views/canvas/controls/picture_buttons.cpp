@@ -232,7 +232,7 @@ void PictureButtons::drawLegend(Drawing& d) const {
     constexpr double margin = 12;
     const std::vector<CanvasSign> signs = signsSeen(scene(), d.look());
     const Words words{.px = 12, .ink = d(Tone::Ink), .above = true};
-    const QString help = CanvasText::tr("Help › All signs");
+    const QString help = CanvasText::tr("Help › All symbols");
     const double half = legendSignHalf(d.look()), pitch = 2 * half + 6;
     double lead = 0, text = d.width(help, words);
     for (const CanvasSign& sign : signs) {

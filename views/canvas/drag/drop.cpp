@@ -250,7 +250,7 @@ DropVerdict judgeDrop(const DragItem& item, const Part& target, const cluster::P
     }
     if (const auto* file = std::get_if<DroppedFile>(&item)) {
         if (file->holds == DroppedFile::Holds::Snapshot)
-            return {true, DropText::tr("Load this snapshot onto the shelf"), true};
+            return {true, DropText::tr("Load this snapshot"), true};
         if (file->holds == DroppedFile::Holds::Document)
             return {true, DropText::tr("Open it in the place of this cluster"), true};
     }
@@ -271,13 +271,14 @@ DropVerdict judgeDrop(const DragItem& item, const Part& target, const cluster::P
     if (std::holds_alternative<NewVisitors>(item))
         return onService || target.object.isRouter()
                    ? DropVerdict{true, DropText::tr("Visitors come to %1").arg(target.object.name)}
-                   : DropVerdict{false,
-                                 DropText::tr("Visitors go to a Service: drop them on its sign")};
+                   : DropVerdict{false, DropText::tr("Visitors go to a Service: drop them on it")};
     if (const auto* pod = std::get_if<AskingPod>(&item))
-        return onService ? DropVerdict{true, DropText::tr("%1 asks %2: follow the request")
-                                                 .arg(pod->name, target.object.name)}
-                         : DropVerdict{false, DropText::tr("Pods never move. To follow a request, "
-                                                           "drop it on the sign of a Service")};
+        return onService
+                   ? DropVerdict{true, DropText::tr("%1 asks %2: follow the request")
+                                           .arg(pod->name, target.object.name)}
+                   : DropVerdict{false,
+                                 DropText::tr(
+                                     "Pods never move. To follow a request, drop it on a Service")};
     if (!tool) return {false, DropText::tr("This cannot be dropped here")};
     switch (*tool) {
     case Tool::PowerCut: return powerCut(target, picture);

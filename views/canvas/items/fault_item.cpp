@@ -36,7 +36,7 @@ double FaultItem::width(const Look& look, const QString& words) {
 QString FaultItem::spoken() const {
     const auto& faults = canvas().picture().faults;
     if (part().fault >= faults.size()) return {};
-    return CanvasText::tr("%1; Delete heals it").arg(sentenceText(faults[part().fault].says));
+    return CanvasText::tr("%1; Delete repairs it").arg(sentenceText(faults[part().fault].says));
 }
 
 void FaultItem::draw(Drawing& d) {

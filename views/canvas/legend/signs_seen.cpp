@@ -169,7 +169,7 @@ std::vector<CanvasSign> faultSignsSeen(const CanvasScene& scene, const Look& loo
     const auto cross = [](Drawing& d, QPointF at, double) {
         d.strokeAt(at, crossGlyph(3.6), d(Tone::Ink), d.look().stroke(1.8));
     };
-    if (!entries.empty()) entries.push_back({{}, {}, cross, {}, CanvasText::tr("heals it"), 0.6});
+    if (!entries.empty()) entries.push_back({{}, {}, cross, {}, CanvasText::tr("repairs it"), 0.6});
     return entries;
 }
 

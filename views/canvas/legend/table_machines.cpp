@@ -245,12 +245,12 @@ std::vector<SignGroup> signsOfMachines() {
         {SignText::tr("Connection reset"),
          SignText::tr("The machine answers that no program listens there."), message({Reset})},
         {SignText::tr("Several messages"),
-         SignText::tr("One sign stands for several. A number says how many."),
+         SignText::tr("One symbol stands for several. A number says how many."),
          message({.kind = Request, .several = true})},
         {SignText::tr("Lost message"), SignText::tr("It bursts where it is lost."),
          [](Drawing& d, QPointF at, double) { drawLostMessage(d, at, 0.25); }},
     };
-    groups.push_back({SignText::tr("Faults: the × on a badge heals it"), {}});
+    groups.push_back({SignText::tr("Faults: the × on a badge repairs it"), {}});
     groups.back().signs = {
         {SignText::tr("Broken road"),
          SignText::tr("A cable is out, or the network is cut here (a partition)."),

@@ -120,7 +120,7 @@ std::vector<SignGroup> signsOfTraffic() {
     };
     groups.push_back({SignText::tr("The application"), {}});
     groups.back().signs = {
-        {SignText::tr("Service on the board"),
+        {SignText::tr("Service on the diagram"),
          SignText::tr("It leads to the pods that its selector picks."), board("Service"), "Service",
          SignText::tr("Service, port → port of its pods"), 1.5},
         {SignText::tr("Arrow"), SignText::tr("One object sends requests to another, or uses it."),

@@ -188,7 +188,7 @@ QString SelectTool::tipAt(QPoint at) const {
     }
     const auto& faults = scene().picture().faults;
     if (part.fault >= faults.size()) return {};
-    return tr("%1. A click heals it.").arg(sentenceText(faults[part.fault].says));
+    return tr("%1. A click repairs it.").arg(sentenceText(faults[part.fault].says));
 }
 
 std::optional<Qt::CursorShape> SelectTool::cursorAt(QPoint at) const {

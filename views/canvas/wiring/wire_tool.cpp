@@ -212,7 +212,7 @@ void WireTool::beginAt(const Part& part) {
     beginAiming(handlesOf(id).front().at);
     if (!glowing_.empty()) return choose(1, {});
     cancel();
-    Q_EMIT view().refused(DropText::tr("Nothing on the board can take an arrow from %1.")
+    Q_EMIT view().refused(DropText::tr("Nothing on the diagram can take an arrow from %1.")
                               .arg(QString::fromStdString(id.name)));
 }
 

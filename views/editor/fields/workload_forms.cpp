@@ -53,7 +53,7 @@ private:
         const Column last{5, {
             links(EdgeType::Uses, tr("Uses"),
                 tr("The pods read these objects, and do not start while one is missing.")),
-            links(EdgeType::Calls, tr("Asks"),
+            links(EdgeType::Calls, tr("Calls"),
                 tr("The pods ask these Services before they answer."))}};
         return {FormText::tr("Basics"),
                 {std::move(first), {4, isBatch() ? work() : serving()}, last}};

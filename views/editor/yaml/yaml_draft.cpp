@@ -62,7 +62,7 @@ QString sayWhatIsMade(const application::ObjectId& made, const application::Obje
     if (made == edited) return YamlDraft::tr("%1 is gone. Apply makes it anew.").arg(named(made));
     if (!instead) return YamlDraft::tr("Apply also makes %1.").arg(named(made));
     return YamlDraft::tr("Apply makes %1, and %2 stays: the API changes no name, namespace or "
-                         "kind. F2 on the board renames.")
+                         "kind. F2 on the diagram renames.")
         .arg(named(made), named(edited));
 }
 
@@ -90,7 +90,8 @@ YamlVerdict YamlDraft::judge(bool objectExists) const {
     base::Warnings warnings;
     auto objects = manifest::readManifestText(text.toStdString(), {}, &warnings);
     if (text.trimmed().isEmpty() || (objects && objects->empty()))
-        return {.remarks = {{-1, tr("The text has no object. Delete on the board removes one.")}}};
+        return {
+            .remarks = {{-1, tr("The text has no object. Delete on the diagram removes one.")}}};
     if (!objects) return {.remarks = {remarkOfError(objects.error(), true)}};
 
     std::map<application::ObjectId, base::Json> before = taken;

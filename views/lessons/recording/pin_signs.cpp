@@ -66,7 +66,7 @@ QString pinSignName(PinSign sign) {
     case PinSign::Sentence: return LessonText::tr("Sentence");
     case PinSign::Question: return LessonText::tr("Question");
     case PinSign::Turn: return LessonText::tr("Student’s turn");
-    case PinSign::Acts: return LessonText::tr("Your acts");
+    case PinSign::Acts: return LessonText::tr("Your actions");
     case PinSign::Goals: return LessonText::tr("Goal");
     case PinSign::Hint: return LessonText::tr("Hint");
     }

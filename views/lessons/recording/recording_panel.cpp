@@ -234,7 +234,7 @@ void RecordingPanel::retranslate() {
     languages_->segment(0)->setToolTip(tr("Write the English texts. One language is enough."));
     languages_->segment(1)->setToolTip(tr("Write the Spanish texts. One language is enough."));
     goalsTitle_->setText(tr("Goals"));
-    addGoal_->setText(tr("add one on the board (G)"));
+    addGoal_->setText(tr("add one on the diagram (G)"));
     toolsTitle_->setText(tr("Students may use"));
     checkTitle_->setText(tr("Checked as you work"));
     progress_->setAccessibleName(checkTitle_->text());

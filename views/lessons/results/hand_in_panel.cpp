@@ -131,7 +131,7 @@ void HandInPanel::retranslate() {
     firstError_->setText(tr("Go to the first error"));
     compare_->setText(tr("Compare with my solution"));
     compare_->setToolTip(tr("Shows your solution at the same moment, until you press it again."));
-    open_->setText(tr("Open on the board"));
+    open_->setText(tr("Open on the diagram"));
     open_->setToolTip(tr("Opens a copy of this run. The file never changes."));
     fit();
 }

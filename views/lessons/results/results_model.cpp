@@ -175,7 +175,7 @@ QString ResultsModel::spoken(int row, int at) const {
         QString text =
             nameOf(row) + QStringLiteral(": ") + (one.error ? reasonOf(row) : standingOf(one));
         if (const QString twin = twinOf(row); !twin.isEmpty())
-            text += '\n' + tr("the same acts at the same moments as %1").arg(twin);
+            text += '\n' + tr("the same actions at the same moments as %1").arg(twin);
         return text;
     }
     if (one.error) return reasonOf(row);
@@ -190,7 +190,9 @@ QString ResultsModel::spoken(int row, int at) const {
         return tr("%1 of %2 right").arg(lessons::rightAnswers(one)).arg(one.answers.size());
     case Kind::Minutes: return tr("%1 min on the cluster's clock").arg(shown(row, at));
     case Kind::Run:
-        return tr("Acts: %1. Times of errors: %2.").arg(one.steps.size()).arg(one.breaches.size());
+        return tr("Actions: %1. Times of errors: %2.")
+            .arg(one.steps.size())
+            .arg(one.breaches.size());
     case Kind::Play: return tr("Play");
     default: return shown(row, at);
     }

@@ -268,8 +268,8 @@ void ResultsPage::showLegend() {
 void ResultsPage::retranslate() {
     setAccessibleName(tr("Results of a class"));
     table_->setAccessibleName(tr("Hand-ins"));
-    board_->setText(QStringLiteral("‹ ") + tr("Board"));
-    board_->setAccessibleName(tr("Back to the board"));
+    board_->setText(QStringLiteral("‹ ") + tr("Diagram"));
+    board_->setAccessibleName(tr("Back to the diagram"));
     board_->setToolTip(shownAsIs(board_->accessibleName() + QStringLiteral(" (Esc)")));
     hide_->setText(tr("Hide names"));
     add_->setText(tr("Add hand-ins…"));

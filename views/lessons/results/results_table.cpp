@@ -290,7 +290,7 @@ void ResultsTable::paintRunKey(QPainter& p, const QRect& box) const {
         rest.setLeft(rest.left() + width + scaled(8));
     };
     d.dot({rest.left() + 3.2 * unit, y}, 3.2 * unit, look(Tone::Ink));
-    name(6, tr("act"));
+    name(6, tr("action"));
     d.box(QRectF(rest.left(), y - 5 * unit, 12 * unit, 10 * unit), 2, look(Tone::Failed, 0.19),
           look(Tone::Failed), 1.2);
     name(12, tr("errors"));
@@ -321,7 +321,7 @@ void ResultsTable::paintCell(QPainter& p, const QRect& box, const QModelIndex& c
         const int below = twin.isEmpty() ? 0 : scaled(14);
         drawTextLine(p, inner.adjusted(0, 0, 0, -below), text, font);
         if (below > 0)
-            drawTextLine(p, inner.adjusted(0, below, 0, 0), tr("same acts as %1").arg(twin),
+            drawTextLine(p, inner.adjusted(0, below, 0, 0), tr("same actions as %1").arg(twin),
                          panelFont(12), Tone::InkSoft);
     } else if (grade.error) {
         drawTextLine(p, whole.adjusted(columnWidth(0) + air, 0, -air, 0), results_->reasonOf(row),

@@ -36,7 +36,7 @@ std::pair<QString, QString> wordingOf(const lessons::Trouble& trouble,
     if (trouble.kind == Kind::Error) {
         const QString rule = goalText(lesson.exercise->rules[trouble.index]);
         if (trouble.act.empty())
-            return {ResultsText::tr("broke a rule before any act", nullptr, count), rule};
+            return {ResultsText::tr("broke a rule before any action", nullptr, count), rule};
         return {ResultsText::tr("did this: %1", nullptr, count).arg(sentenceText(trouble.act)),
                 ResultsText::tr("It broke the rule “%1”.").arg(rule)};
     }

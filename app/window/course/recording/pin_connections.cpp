@@ -89,7 +89,7 @@ void PinConnections::connectCard(views::PinCard* card) {
         const std::size_t before = recorder_.draft().hints.size();
         edits_.step(tr("make hints"), [this] { recorder_.makeHints(); });
         if (recorder_.draft().hints.size() > before) return focus(CardId::ofHint(before));
-        workspace_.caption->notify(tr("There is no further hint to make of these acts."), false);
+        workspace_.caption->notify(tr("There is no further hint to make of these actions."), false);
     });
 }
 
@@ -184,11 +184,11 @@ void PinConnections::showCaption() {
         const QString bold = tr("Ctrl+B ends the bold half");
         return workspace_.caption->setPrompt(
             {}, chosen->sign == PinSign::Begin ? bold
-                                               : bold + '\n' + tr("A click on the board points"));
+                                               : bold + '\n' + tr("A click on the diagram points"));
     }
     if (chosen_ == CardId::goals)
         return workspace_.caption->setPrompt({tr("Click what must be true at the end."),
-                                              tr("Free ground stands for the whole cluster.")},
+                                              tr("The background stands for the whole cluster.")},
                                              tr("Space lets time run") + '\n' +
                                                  tr("Esc stops choosing"));
     views::Caption told;

@@ -111,7 +111,7 @@ std::vector<Action> RecordingConnections::actions() {
         keys("N, Q, G, H", tr("Record: sentence, question, goal, hint")),
         keys("T", tr("Record: the student’s turn")),
         keys("Ctrl+B", tr("Record: end the bold words")),
-        keys("Ctrl + ← →", tr("Record: move a card by a beat")),
+        keys("Ctrl + ← →", tr("Record: move a card by a step")),
     };
 }
 

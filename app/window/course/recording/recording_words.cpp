@@ -48,11 +48,11 @@ PinFacts RecordingWords::cardOf(const Pin& pin, Outline::Place::State state) {
     } else {
         QStringList names;
         for (const std::string& part : pin.eye) names << views::partName(views::partNamed(part));
-        card.foot = names.isEmpty() ? tr("click the board to point")
+        card.foot = names.isEmpty() ? tr("click the diagram to point")
                                     : tr("points at %1").arg(names.join(QStringLiteral(", ")));
     }
     if (state == Outline::Place::State::Lost)
-        card.trouble = tr("Its beat does not come in this run. Drag its pin to another.");
+        card.trouble = tr("Its step does not come in this run. Drag its pin to another.");
     if (state == Outline::Place::State::AfterTurn)
         card.trouble = tr("The class will not see it: it stands after the student’s turn.");
     return card;
@@ -69,7 +69,8 @@ PinFacts RecordingWords::actsCard(const Outline& outline) {
         card.rest = saidAsIs(tr("What you do after the student’s turn is listed here."));
         return card;
     }
-    card.title = card.acts.size() == 1 ? tr("Your act") : tr("Your %1 acts").arg(card.acts.size());
+    card.title =
+        card.acts.size() == 1 ? tr("Your action") : tr("Your %1 actions").arg(card.acts.size());
     card.foot = tr("Make hints of them");
     return card;
 }
@@ -79,10 +80,10 @@ PinFacts RecordingWords::goalsCard(const lessons::Draft& draft, bool chosen) {
     return {.id = CardId::goals,
             .sign = PinSign::Goals,
             .title = tr("Goals"),
-            .foot = tr("on the board"),
+            .foot = tr("on the diagram"),
             .removable = count > 0,
             .bold = saidAsIs(count == 0 ? tr("None yet.") : tr("%n chosen.", nullptr, count)),
-            .rest = saidAsIs(chosen ? tr("Click on the board to add one.")
+            .rest = saidAsIs(chosen ? tr("Click on the diagram to add one.")
                                     : tr("Your solution is judged at this moment."))};
 }
 
@@ -174,7 +175,7 @@ QString RecordingWords::nextStep(const Recorder& recorder) {
         return tr("Next: solve it yourself, and let time run until it has worked.");
     if (exercise && draft.goals.empty())
         return tr("Next: let time run until your solution has worked. Then press G, and click on "
-                  "the board what must be true.");
+                  "the diagram what must be true.");
     if (!exercise && draft.title.empty())
         return tr("Next: add more, and type a title. For an exercise, press T where the students "
                   "take over.");

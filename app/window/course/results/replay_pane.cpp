@@ -151,7 +151,6 @@ void ReplayPane::showMoment() {
     if (at + replaySlack < marks_.begin || at > marks_.end + replaySlack) return seek(at);
     views::Frame frame = moment->frame;
     frame.reducedMotion = frame.reducedMotion || reducedMotion_;
-    frame.invitation = {};
     canvas_->setFrame(frame);
     caption_->setText(
         QStringLiteral("<b>%1</b> %2")

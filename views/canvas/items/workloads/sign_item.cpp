@@ -314,7 +314,7 @@ void AsksItem::drawCallsNote(Drawing& d, const diagram::SignBand& band) {
     if (band.callEdgesUnseen > 0) ways.prepend(withDot(asks, unseen));
     if (band.callEdgesUnseen > 0 && !canvas().frame().options().onPaper)
         ways.prepend(
-            withDot(asks, CanvasText::tr("%1 (point at a sign to see its arrows)").arg(unseen)));
+            withDot(asks, CanvasText::tr("%1 (point at a Service to see its arrows)").arg(unseen)));
     writeInBox(d, box, ways, {.px = 12, .ink = d(Tone::InkSoft)});
 }
 
