@@ -3,7 +3,7 @@
 #pragma once
 
 #include "app/playback/compared_branch.h"
-#include "app/playback/document_editor.h"
+#include "app/playback/edits/document_editor.h"
 #include "app/playback/playhead.h"
 
 namespace maqueta::app {

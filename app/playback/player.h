@@ -2,7 +2,7 @@
 // by the session, used on its thread alone.
 #pragma once
 
-#include "app/playback/actions.h"
+#include "app/playback/edits/actions.h"
 #include "document/replay.h"
 
 namespace maqueta::app {

@@ -11,6 +11,7 @@ namespace maqueta::app {
 namespace {
 
 constexpr double coreShareAtRest = 0.07;
+constexpr double shortestRestSeconds = 0.05;
 constexpr double longestRestSeconds = 0.25;
 constexpr std::chrono::milliseconds hiddenInterval{500};
 // Some answers follow a change by a few ticks, such as the reasons of a pod in a large cluster.
@@ -52,9 +53,8 @@ std::optional<FramePacer::Clock::duration> FramePacer::interval(Activity activit
     if (activity == Activity::Lesson || untouched < restAfter ||
         (activity == Activity::Events && untouched < restDespiteEventsAfter))
         return frameTime;
-    const std::chrono::duration<double> interval(
-        std::min(frameSeconds_ / coreShareAtRest, longestRestSeconds));
-    return std::max<Clock::duration>(frameTime, duration_cast<Clock::duration>(interval));
+    return duration_cast<Clock::duration>(std::chrono::duration<double>(
+        std::clamp(frameSeconds_ / coreShareAtRest, shortestRestSeconds, longestRestSeconds)));
 }
 
 } // namespace maqueta::app

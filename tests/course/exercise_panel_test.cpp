@@ -1,6 +1,6 @@
 // A student solves the sample exercise in the window, and the panel gives way in its order.
 #include "app/course/lesson_file.h"
-#include "app/session/prompt_service.h"
+#include "app/session/clients/prompt_service.h"
 #include "app/storage/document_file.h"
 #include "app/window/actions/acts.h"
 #include "app/window/course/exercise/exercise_connections.h"

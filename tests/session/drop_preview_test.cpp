@@ -1,5 +1,5 @@
 // The preview of a dragged workload is compared with what its drop then does.
-#include "app/session/drop_preview.h"
+#include "app/session/previews/drop_preview.h"
 #include "session/player_stage.h"
 #include "test_program.h"
 
@@ -29,10 +29,10 @@ private Q_SLOTS:
         QFETCH(int, pods);
         document::Document document = cluster();
         document.topology = cluster::makeTopology(workers == 2 ? 3 : 1, workers);
-        app::Player player(document, {});
         // The load is uneven, and a CronJob is due soon.
-        player.prepare({tests::Story::deployment("web", workers + 1, "700m", "600Mi")}, "web",
-                       at(290));
+        app::Player player(document,
+                           {tests::Story::deployment("web", workers + 1, "700m", "600Mi")}, "web",
+                           at(290));
         const views::Frame frame = player.moment()->frame;
         const std::string before = fingerprint(player);
         const views::NewPods preview =

@@ -1,6 +1,6 @@
 // A client with leader election keeps its Lease, whatever the person does to time, and the film
 // stays the person's.
-#include "app/session/embedded_server.h"
+#include "app/session/clients/embedded_server.h"
 #include "session/player_stage.h"
 #include "test_program.h"
 

@@ -28,6 +28,10 @@ class SmallScreenTest : public tests::WordChecks {
         QCOMPARE(count("\\d+ %"), 8);
         QCOMPARE(count("web|api|cart|db|mail"), 17);
     }
+    QPoint nameOf(const views::Part& card) const {
+        return stage_.canvas()->mapFromScene(stage_.canvas()->boxOf(card).topLeft() +
+                                             QPointF(40, 20));
+    }
     void openEvents() {
         stage_.window().findChild<app::DockPages*>()->togglePage(app::DockPages::Page::Events);
         stage_.settle();
@@ -71,10 +75,8 @@ private Q_SLOTS:
         QTRY_COMPARE_WITH_TIMEOUT(count("silent · NotReady in 0:.."), 1,
                                   waitMs); // when the canvas has that moment
         QCOMPARE(count("silent( for .. s)?|. heartbeats are missing"), 0);
-        QTest::mouseMove(
-            stage_.canvas()->viewport(),
-            stage_.centreOf({.kind = views::Part::Kind::Machine, .machine = "worker-4"}) -
-                QPoint(0, 20));
+        QTest::mouseMove(stage_.canvas()->viewport(),
+                         nameOf({.kind = views::Part::Kind::Machine, .machine = "worker-4"}));
         QTRY_COMPARE_WITH_TIMEOUT(count("silent( for .. s)?|. heartbeats are missing"), 2, waitMs);
     }
 
@@ -107,7 +109,7 @@ private Q_SLOTS:
         const views::Part card{.kind = views::Part::Kind::Machine, .machine = "worker-2"};
         QWidget* surface = stage_.canvas()->viewport();
         const QRectF before = stage_.canvas()->boxOf(card);
-        const QPoint from = stage_.centreOf(card) - QPoint(0, 20);
+        const QPoint from = nameOf(card);
         const QPoint to(from.x(), surface->height() - 5);
         QTest::mousePress(surface, Qt::LeftButton, {}, from);
         QTest::mouseMove(surface, (from + to) / 2);

@@ -1,7 +1,7 @@
 #include "app/window/actions/object_acts.h"
 
 #include "app/input/built_in_files.h"
-#include "app/session/drop_preview.h"
+#include "app/session/previews/drop_preview.h"
 #include "app/window/dialogs/import_review.h"
 #include "app/window/dialogs/popover.h"
 #include "app/window/frame/view_commands.h"

@@ -1,7 +1,7 @@
 // Takes snapshots, keeps them as files, loads them from files, and restores them.
 #pragma once
 
-#include "app/session/restore_preview.h"
+#include "app/session/previews/restore_preview.h"
 #include "app/window/actions/act_feature.h"
 #include "cluster/etcd/restore_cost.h"
 

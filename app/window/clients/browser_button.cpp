@@ -1,6 +1,6 @@
 #include "app/window/clients/browser_button.h"
 
-#include "app/session/browser_service.h"
+#include "app/session/clients/browser_service.h"
 #include "views/chrome/chrome.h"
 
 #include <QClipboard>

@@ -4,7 +4,7 @@
 
 #include "app/session/session.h"
 
-#include "app/session/browser_wish.h"
+#include "app/session/clients/browser_wish.h"
 
 #include <QToolButton>
 #include <QUrl>

@@ -1,6 +1,6 @@
 #include "app/window/clients/client_commands.h"
 
-#include "app/session/browser_service.h"
+#include "app/session/clients/browser_service.h"
 #include "app/window/clients/browser_button.h"
 #include "app/window/dialogs/clients_box.h"
 #include "views/canvas/words.h"

@@ -3,7 +3,7 @@
 
 #include "app/window/actions/act_feature.h"
 
-#include "app/session/browser_wish.h"
+#include "app/session/clients/browser_wish.h"
 
 namespace maqueta::app {
 

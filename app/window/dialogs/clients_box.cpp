@@ -2,7 +2,7 @@
 
 #include "app/platform/desktop.h"
 #include "app/platform/shell.h"
-#include "app/session/server_service.h"
+#include "app/session/clients/server_service.h"
 #include "views/style/as_is.h"
 #include "views/style/fonts.h"
 

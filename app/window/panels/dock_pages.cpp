@@ -2,7 +2,7 @@
 
 #include "app/kubectl/completion.h"
 #include "app/playback/chart_figures.h"
-#include "app/session/prompt_service.h"
+#include "app/session/clients/prompt_service.h"
 #include "app/window/panels/own_shell.h"
 #include "application/graph.h"
 #include "scheduler/framework/registry.h"

@@ -1,7 +1,7 @@
 #include "app/window/shell/shell_page.h"
 
 #include "app/platform/shell.h"
-#include "app/session/server_service.h"
+#include "app/session/clients/server_service.h"
 #include "app/window/panels/own_shell.h"
 #include "app/window/shell/shell_start.h"
 

@@ -64,14 +64,15 @@ void WorkerItem::drawHeader(Drawing& d, const diagram::WorkerCard& card) {
         !says.isEmpty() && look.px(12) + 10 <= card.head.h && nameX + leastName + badge <= right;
     const auto* kubelet = kubeletOf(canvas().picture(), index());
     const bool hears = kubelet && kubelet->running;
-    if (badged) {
-        drawNodeBadge(d, {right, middle}, says, tone);
-        right -= badge;
-    } else if (tone == Tone::InkSoft && !says.isEmpty() && look.px(12) + 10 <= card.load.h) {
-        // The badge of a silent node takes the place of its load, which is old news.
+    // Where the head is too narrow, a silence takes the place of the load, which is old news.
+    loadCovered_ = tone == Tone::InkSoft && !says.isEmpty() && look.px(12) + 10 <= card.load.h &&
+                   (!badged || says != this->badge(tone));
+    if (loadCovered_) {
         drawNodeBadge(d, {card.load.right(), card.load.centre().y},
                       badgeBeside(d, card.load.w, tone), tone);
-        loadCovered_ = true;
+    } else if (badged) {
+        drawNodeBadge(d, {right, middle}, says, tone);
+        right -= badge;
     } else if (!says.isEmpty()) { // The outline says it, as that of a small control plane does.
         d.box(box(), corner(), {}, look(tone), look.stroke(2.4));
     } else if (card.rows.kubelet || (m.on && !hears)) {
@@ -236,7 +237,6 @@ void WorkerItem::draw(Drawing& d) {
     if (!card->floor.empty()) drawFloor(d, toQt(card->floor));
     if (machine().unschedulable)
         drawCordonTape(d, {box().x() + corner(), box().y() + 1, box().width() - 2 * corner(), 5});
-    loadCovered_ = false;
     d.look().paper ? drawHeaderOnPage(d, *card) : drawHeader(d, *card);
     const double px = d.look().px(12);
     if (px <= card->proxy.h) drawProxy(d, canvas(), index(), toQt(card->proxy));

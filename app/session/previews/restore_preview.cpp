@@ -1,4 +1,4 @@
-#include "app/session/restore_preview.h"
+#include "app/session/previews/restore_preview.h"
 
 #include "api/authentication/namespace_objects.h"
 #include "cluster/world.h"

@@ -1,4 +1,4 @@
-#include "app/playback/actions.h"
+#include "app/playback/edits/actions.h"
 
 #include "app/server/handler/leases.h"
 #include "application/object_id.h"

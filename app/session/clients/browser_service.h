@@ -1,7 +1,7 @@
 // Keeps the ports that lead a person's browser into the cluster.
 #pragma once
 
-#include "app/session/browser_wish.h"
+#include "app/session/clients/browser_wish.h"
 #include "app/session/cluster_thread.h"
 
 namespace maqueta::app {

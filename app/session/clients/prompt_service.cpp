@@ -1,4 +1,4 @@
-#include "app/session/prompt_service.h"
+#include "app/session/clients/prompt_service.h"
 
 #include "app/kubectl/prompt.h"
 #include "views/style/trace_words.h"

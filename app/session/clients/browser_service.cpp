@@ -1,4 +1,4 @@
-#include "app/session/browser_service.h"
+#include "app/session/clients/browser_service.h"
 
 #include "app/server/browser/browser_port.h"
 #include "views/style/trace_words.h"

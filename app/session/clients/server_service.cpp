@@ -1,6 +1,6 @@
-#include "app/session/server_service.h"
+#include "app/session/clients/server_service.h"
 
-#include "app/session/embedded_server.h"
+#include "app/session/clients/embedded_server.h"
 #include "views/style/trace_words.h"
 
 namespace maqueta::app {

@@ -1,4 +1,4 @@
-#include "app/playback/awaited_edits.h"
+#include "app/playback/edits/awaited_edits.h"
 
 #include "api/codec/parts.h"
 #include "cluster/acts/edit_summary.h"

@@ -1,4 +1,4 @@
-#include "app/playback/edit_list.h"
+#include "app/playback/edits/edit_list.h"
 
 #include "app/server/handler/leases.h"
 #include "history/save_point.h"

@@ -1,4 +1,4 @@
-#include "app/session/drop_preview.h"
+#include "app/session/previews/drop_preview.h"
 
 #include "cluster/query/verdict.h"
 

@@ -1,7 +1,7 @@
 // What people do to the cluster of a player, and how that is undone and redone.
 #pragma once
 
-#include "app/playback/awaited_edits.h"
+#include "app/playback/edits/awaited_edits.h"
 #include "app/playback/moment_maker.h"
 
 namespace maqueta::app {

@@ -2,7 +2,7 @@
 // also keeps the list of edits, and knows whether there is something to save.
 #pragma once
 
-#include "app/playback/edit_list.h"
+#include "app/playback/edits/edit_list.h"
 #include "document/document.h"
 
 namespace maqueta::app {

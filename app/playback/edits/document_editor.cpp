@@ -1,4 +1,4 @@
-#include "app/playback/document_editor.h"
+#include "app/playback/edits/document_editor.h"
 
 #include "document/notes_json.h"
 #include "views/style/trace_words.h"

@@ -1,4 +1,4 @@
-#include "app/session/embedded_server.h"
+#include "app/session/clients/embedded_server.h"
 
 #include "app/platform/process.h"
 
