@@ -175,8 +175,9 @@ void PictureButtons::follow() {
 
     Look look = scene().look();
     look.scale = 1;
-    const int height = qRound(look.px(12)) + 10;
-    const int foot = scene().board() ? scaled(int(WorkerLine::height)) - 4 : 2;
+    const bool low = !scene().layout().fit.legend; // A folded picture keeps no row free.
+    const int height = qRound(look.px(12)) + (low ? 4 : 10);
+    const int foot = scene().board() ? scaled(int(WorkerLine::height)) - 4 : low ? 0 : 2;
     QPoint corner(view().viewport()->width() - 12, view().viewport()->height() - foot - height);
     const auto placeInCorner = [&](QAbstractButton& button, const QString& name) {
         const int width = qRound(beforeCornerText + textWidth(look, name, {.px = 12})) + 8;

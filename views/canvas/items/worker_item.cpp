@@ -75,8 +75,8 @@ void WorkerItem::drawHeader(Drawing& d, const diagram::WorkerCard& card) {
         right -= badge;
     } else if (!says.isEmpty()) { // The outline says it, as that of a small control plane does.
         d.box(box(), corner(), {}, look(tone), look.stroke(2.4));
-    } else if (card.rows.kubelet || (m.on && !hears)) {
-        // Where the control plane is not the subject, only a kubelet that is ill is shown.
+    } else if ((card.rows.kubelet && nameX + leastName <= card.ear.x - 8) || (m.on && !hears)) {
+        // In other views, and where the name needs the room, only a kubelet that is ill is shown.
         drawKubelet(d, card, hears);
         right = card.ear.x - 8;
     }
