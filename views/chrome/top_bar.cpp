@@ -69,7 +69,7 @@ void TopBar::resizeEvent(QResizeEvent* event) {
 
 // The menus have all that is hidden.
 void TopBar::fit() {
-    setFixedHeight(tabs_->sizeHint().height() + scaled(10));
+    setFixedHeight(tabs_->sizeHint().height() + 10);
     if (!search_->defaultAction()) return;
     search_->defaultAction()->setIconText(tr("Search") +
                                           withSystemKeys(QStringLiteral("  Ctrl+K")));

@@ -106,7 +106,7 @@ RequestPanel::RequestPanel(QWidget* parent)
     close_->setFocusPolicy(Qt::TabFocus);
     auto* rows = new QVBoxLayout(this);
     rows->setContentsMargins(16, 6, 12, 6);
-    rows->setSpacing(4);
+    rows->setSpacing(2);
     auto* head = new QHBoxLayout;
     head->setSpacing(8);
     legs_->setSpacing(6);
