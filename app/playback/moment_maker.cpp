@@ -14,6 +14,7 @@ namespace {
 
 constexpr double trailMs = 3000;                          // of messages behind the picture
 constexpr sim::Duration drainToldAfter = sim::seconds(4); // The last sentence is read by then.
+constexpr double idleAfterMs = 8000;                      // of one caption
 constexpr double shortCaptionsFrom = 2;                   // times speed
 
 bool isAboutScheduling(const diagram::Director::Told* told) {
@@ -52,12 +53,13 @@ views::Caption MomentMaker::caption(const cluster::Picture& picture) const {
     }
     if (!last || !last->rule || (lesson_ && !lesson_->over())) return said;
     std::optional<views::Caption> instead = stuckCaption(picture, last->beat);
+    const bool idle = old || (!instead && movie_ > last->movie + idleAfterMs);
     if (old) instead = presentCaption(picture);
-    return instead ? views::Caption{.bold = instead->bold,
-                                    .rest = instead->rest,
-                                    .beat = said.beat,
-                                    .idle = old}
-                   : said;
+    views::Caption out =
+        instead ? views::Caption{.bold = instead->bold, .rest = instead->rest, .beat = said.beat}
+                : said;
+    out.idle = idle;
+    return out;
 }
 
 views::Caption MomentMaker::captionOf(const diagram::Director::Told* told) const {

@@ -71,7 +71,7 @@ bool breaksSomething(const Beat& beat) {
 std::size_t countWorking(const Picture& now, ProcessKind kind) {
     return std::size_t(std::ranges::count_if(now.processes, [&](const cluster::ProcessPicture& p) {
         return p.kind == kind && p.running && !p.paused && now.machines[p.machine].plugged &&
-               (kind == ProcessKind::ApiServer ? p.healthy : p.leads);
+               (kind == ProcessKind::ApiServer ? p.healthy : p.leads && p.believes);
     }));
 }
 

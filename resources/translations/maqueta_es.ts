@@ -12694,10 +12694,6 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
         <translation>desplegar contenedor ejecutar crear</translation>
     </message>
     <message>
-        <source>deploy yaml manifests</source>
-        <translation>desplegar manifiestos</translation>
-    </message>
-    <message>
         <source>failover kill election outage</source>
         <translation>conmutación fallo matar elección caída</translation>
     </message>
@@ -12784,6 +12780,10 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
     <message>
         <source>mounted volumes cp</source>
         <translation>volúmenes montados</translation>
+    </message>
+    <message>
+        <source>deploy manifests</source>
+        <translation>desplegar manifiestos</translation>
     </message>
 </context>
 <context>
@@ -16305,12 +16305,12 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
         <translation>Hace falta una máquina: suéltalo sobre una tarjeta o selecciona una antes.</translation>
     </message>
     <message>
-        <source>Now click where it shall go. Escape leaves it.</source>
-        <translation>Ahora haz clic donde deba ir. Escape lo deja.</translation>
-    </message>
-    <message>
         <source>Delete…</source>
         <translation>Borrar…</translation>
+    </message>
+    <message>
+        <source>Now click on the picture. Escape cancels.</source>
+        <translation>Ahora haz clic en la imagen. Escape cancela.</translation>
     </message>
 </context>
 <context>

@@ -231,7 +231,7 @@ private:
             const auto left = [&](const Id& id) { return canvas()->boxOf(views::partOf(id)).x(); };
             return left(ingress) < left(web) && left(web) < left(db);
         });
-        press({"File", "Save as manifests", "Save"});
+        press({"File", "Save as YAML", "Save"});
         await("the file", [&] { return QFile::exists(home_.filePath("application.yaml")); });
     }
 

@@ -57,15 +57,10 @@ private Q_SLOTS:
 
     void nobodyIsLetInUntilSomebodyAsks() {
         QVERIFY(!QFile::exists(runtime_.filePath("maqueta")));
-        QMenu* cluster = nullptr;
-        for (QMenu* menu : stage_.window().findChildren<QMenu*>())
-            if (menu->title() == "&Cluster") cluster = menu;
-        QVERIFY(cluster);
-        Q_EMIT cluster->aboutToShow();
-        QAction* lets = nullptr;
-        for (QAction* action : cluster->actions())
-            if (action->text() == "Connect kubectl…") lets = action;
-        QVERIFY(lets);
+        const auto* menu = stage_.window().registry().action("connect")->menu();
+        QAction* lets = stage_.window().registry().action("letClientsIn");
+        QVERIFY(menu->actions().contains(lets));
+        QCOMPARE(lets->text(), "Connect kubectl…");
         lets->trigger();
         QTRY_VERIFY_WITH_TIMEOUT(line().startsWith("export KUBECONFIG=/"), waitMs);
         QVERIFY(QFile::exists(kubeconfig()));

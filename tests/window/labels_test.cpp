@@ -108,7 +108,7 @@ private Q_SLOTS:
         QApplication::setStyle("Fusion");
         QApplication::setFont(views::textFont(13));
         stage_.open({.language = QStringLiteral("es")});
-        QVERIFY2(QCoreApplication::translate("maqueta::app::MainWindow", "Charts") ==
+        QVERIFY2(QCoreApplication::translate("maqueta::app::Appearance", "Charts") ==
                      QStringLiteral("Gráficas"),
                  "without the Spanish texts this would look at English ones twice");
     }
@@ -274,7 +274,13 @@ private:
         QMenu menu;
         acts->fillMenu(menu, part, at);
         int opened = 0;
-        for (QAction* action : menu.findChildren<QAction*>()) {
+        QList<QAction*> actions = menu.actions();
+        while (!actions.isEmpty()) {
+            QAction* action = actions.takeFirst();
+            if (QMenu* submenu = action->menu()) {
+                Q_EMIT submenu->aboutToShow();
+                actions << submenu->actions();
+            }
             const QString name = action->text().section(QLatin1Char('\t'), 0, 0);
             if (!name.endsWith(QStringLiteral("…")) || !action->isEnabled()) continue;
             QTimer boxes; // with a loop of their own

@@ -162,7 +162,7 @@ private Q_SLOTS:
         QVERIFY(!before.isEmpty());
         const QRectF card =
             window_->canvas()->boxOf({.kind = views::Part::Kind::Machine, .machine = before});
-        click(global({card.right() - 44, card.y() + 20}));
+        click(global({card.right() - 30, card.y() + 20}));
         QTRY_VERIFY_WITH_TIMEOUT(!picture().machine(before.toStdString())->on, waitMs);
         QVERIFY(saved().back().contains("cut the power of " + before));
         window_->session().play();
@@ -217,19 +217,19 @@ private Q_SLOTS:
         QCOMPARE(document->cursor, picture().now);
     }
 
-    void spacePausesAfterADropAndItsForm() {
+    void aDropOpensNoFormAndSpacePauses() {
         window_->session().openDefault();
         QTRY_VERIFY_WITH_TIMEOUT(playing() && !picture().machine("worker-5"), waitMs);
         settle();
         drag(window_->palette()->viewport()->mapToGlobal(
                  window_->palette()->reveal("deployment").center()),
              window_->canvas()->viewport()->mapToGlobal(QPoint(40, 300)));
-        QTRY_VERIFY_WITH_TIMEOUT(window_->dock()->isVisible(), waitMs);
         QTRY_COMPARE_WITH_TIMEOUT(window_->session().latest()->edits.size(), 1U, waitMs);
+        settle();
+        QVERIFY(window_->dock()->isHidden());
         QVERIFY(playing());
         xdotool({"key", "space"});
         QTRY_VERIFY_WITH_TIMEOUT(!playing(), waitMs);
-        window_->dock()->close();
     }
 
     void spacePlaysAfterAPanelIsClosed() {

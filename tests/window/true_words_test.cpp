@@ -12,6 +12,7 @@
 #include <QTextBrowser>
 #include <QTextDocumentFragment>
 #include <QTextLayout>
+#include <QToolTip>
 
 using namespace maqueta;
 using tests::waitMs;
@@ -78,6 +79,11 @@ class TrueWordsTest : public QObject {
                 for (int column = 0; column < table->columnCount(); ++column)
                     add(table->index(row, column).data(Qt::ToolTipRole).toString());
         }
+        auto* tabs = stage_.window().findChild<views::SubjectTabs*>();
+        const QPoint at = tabs->tabRect(int(cluster::Subject::Workloads)).center();
+        QHelpEvent rests(QEvent::ToolTip, at, tabs->mapToGlobal(at));
+        QApplication::sendEvent(tabs, &rests);
+        add(QToolTip::text());
         return texts;
     }
 

@@ -9,6 +9,7 @@
 #include <QScrollArea>
 #include <QScrollBar>
 #include <QTabBar>
+#include <QToolButton>
 
 namespace maqueta::tests {
 
@@ -34,6 +35,9 @@ protected:
                            Qt::mightBeRichText(label->text())
                        ? QString()
                        : label->text();
+        if (const auto* tool = qobject_cast<const QToolButton*>(widget);
+            tool && tool->toolButtonStyle() == Qt::ToolButtonIconOnly && !tool->icon().isNull())
+            return {}; // Its text is only for screen readers.
         if (const auto* button = qobject_cast<const QAbstractButton*>(widget))
             return button->text();
         return {};

@@ -24,7 +24,7 @@ struct Caption {
     int beat = 0;          // "beat 4 of 9"; 0 = not numbered
     int of = 0;            // 0 = not known yet
     bool welcomes = false; // Nobody has done anything yet.
-    bool idle = false;     // The last step lies long back, so this tells of the present.
+    bool idle = false;     // The last step has been read, and none follows yet.
 };
 
 struct Frame {

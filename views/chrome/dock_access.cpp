@@ -81,9 +81,10 @@ private:
 };
 
 QAccessibleInterface* makeDockAccess(const QString&, QObject* object) {
-    if (!qobject_cast<Dock*>(object->parent())) return nullptr;
-    if (auto* bar = qobject_cast<QTabBar*>(object)) return new DockTabBarAccess(bar);
-    if (object->objectName() != QLatin1String("grip")) return nullptr;
+    if (auto* bar = qobject_cast<QTabBar*>(object); bar && !bar->accessibleName().isEmpty())
+        return new DockTabBarAccess(bar);
+    if (!qobject_cast<Dock*>(object->parent()) || object->objectName() != QLatin1String("grip"))
+        return nullptr;
     return new QAccessibleWidget(static_cast<QWidget*>(object), QAccessible::Splitter);
 }
 

@@ -20,6 +20,8 @@ WhatHappenedPanel::WhatHappenedPanel(QWidget* parent)
     close_->setFocusPolicy(Qt::TabFocus);
     list_->setObjectName(QStringLiteral("story"));
     list_->setWordWrap(true);
+    list_->setTextElideMode(Qt::ElideNone);
+    list_->setResizeMode(QListView::Adjust);
     list_->setFocusPolicy(Qt::TabFocus);
     list_->setVerticalScrollMode(QAbstractItemView::ScrollPerPixel);
     list_->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
@@ -63,6 +65,7 @@ void WhatHappenedPanel::setStory(const Story& story) {
         else
             row->setForeground(palette().placeholderText());
     }
+    layout()->activate(); // The conclusion's height decides how many rows are in sight.
     list_->scrollToItem(list_->currentItem());
 }
 

@@ -24,7 +24,7 @@ Acts::Acts(Workspace& workspace) : Feature(workspace) {
     connect(workspace.palette, &PaletteView::used, this, &Acts::useOnSelection);
     connect(workspace.palette, &PaletteView::armedChanged, this, [=, this](const QString& item) {
         canvas->arm(views::itemNamed(item));
-        notify(item.isEmpty() ? QString() : tr("Now click where it shall go. Escape leaves it."));
+        notify(item.isEmpty() ? QString() : tr("Now click on the picture. Escape cancels."));
     });
 }
 

@@ -137,7 +137,7 @@ constexpr std::pair<std::string_view, const char*> keywordTable[] = {
     {"addEtcd", QT_TRANSLATE_NOOP("Search", "member add a machine to etcd")},
     {"autoscaler", QT_TRANSLATE_NOOP("Search", "let the cluster order workers autoscaler")},
     {"deployApp", QT_TRANSLATE_NOOP("Search", "deploy container run create")},
-    {"applyFiles", QT_TRANSLATE_NOOP("Search", "deploy yaml manifests")},
+    {"applyFiles", QT_TRANSLATE_NOOP("Search", "deploy manifests")},
     {"failover", QT_TRANSLATE_NOOP("Search", "failover kill election outage")},
     {"partition", QT_TRANSLATE_NOOP("Search", "partition the network")},
     {"linkTrouble", QT_TRANSLATE_NOOP("Search", "latency loss trouble between two machines")},

@@ -163,7 +163,7 @@ QString SubjectTabs::tipOf(int index) const {
     if (picture_ && index == int(cluster::Subject::Workloads))
         lines << nodesAndWhy(*picture_) << podsAndWhy(*picture_);
     lines.removeAll(QString());
-    return shownAsIs(lines.join('\n'));
+    return lines.join('\n');
 }
 
 bool SubjectTabs::event(QEvent* event) {
@@ -171,7 +171,7 @@ bool SubjectTabs::event(QEvent* event) {
     if (event->type() == QEvent::ToolTip) {
         const auto* help = static_cast<QHelpEvent*>(event);
         if (const int index = tabAt(help->pos()); index >= 0)
-            QToolTip::showText(help->globalPos(), tipOf(index), this, tabRect(index));
+            QToolTip::showText(help->globalPos(), shownAsIs(tipOf(index)), this, tabRect(index));
         return true;
     }
     // Elsewhere the arrows move time.
