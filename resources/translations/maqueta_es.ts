@@ -12670,7 +12670,7 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
         <translation>terminal y paneles al lado</translation>
     </message>
     <message>
-        <source>node machine new</source>
+        <source>add node machine new</source>
         <translation>nodo máquina nuevo agregar</translation>
     </message>
     <message>

@@ -57,8 +57,9 @@ private Q_SLOTS:
 
     void nobodyIsLetInUntilSomebodyAsks() {
         QVERIFY(!QFile::exists(runtime_.filePath("maqueta")));
-        const auto* menu = stage_.window().registry().action("connect")->menu();
+        QMenu* menu = stage_.window().registry().action("connect")->menu();
         QAction* lets = stage_.window().registry().action("letClientsIn");
+        Q_EMIT menu->aboutToShow();
         QVERIFY(menu->actions().contains(lets));
         QCOMPARE(lets->text(), "Connect kubectl…");
         lets->trigger();

@@ -131,7 +131,7 @@ constexpr std::pair<std::string_view, const char*> keywordTable[] = {
     {"inspector", QT_TRANSLATE_NOOP("Search", "properties inspector")},
     {"whatHappened", QT_TRANSLATE_NOOP("Search", "summary story conclusion")},
     {"dockBeside", QT_TRANSLATE_NOOP("Search", "terminal and panels at the side")},
-    {"addWorker", QT_TRANSLATE_NOOP("Search", "node machine new")},
+    {"addWorker", QT_TRANSLATE_NOOP("Search", "add node machine new")},
     {"customWorker", QT_TRANSLATE_NOOP("Search", "node add a worker of another size or zone")},
     {"addControlPlane", QT_TRANSLATE_NOOP("Search", "master node add a control-plane machine")},
     {"addEtcd", QT_TRANSLATE_NOOP("Search", "member add a machine to etcd")},

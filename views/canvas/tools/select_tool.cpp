@@ -6,6 +6,7 @@
 #include "views/canvas/words.h"
 #include "views/glossary/glossary.h"
 #include "views/palette/fly_back.h"
+#include "views/style/as_is.h"
 #include "views/style/glyphs.h"
 #include "views/style/system_keys.h"
 #include "views/style/trace_words.h"
@@ -82,9 +83,9 @@ bool SelectTool::move(const QMouseEvent& event) {
     }
     cancel();
     if (pod && !scene().layout().as<diagram::TrafficLayout>())
-        QToolTip::showText(event.globalPosition().toPoint(),
-                           tr("Pods never move; delete it and its ReplicaSet makes another."),
-                           &view());
+        QToolTip::showText(
+            event.globalPosition().toPoint(),
+            shownAsIs(tr("Pods never move; delete it and its ReplicaSet makes another.")), &view());
     else
         startDrag(part);
     return true;
