@@ -44,7 +44,7 @@ bool hasSettled(const cluster::Picture& picture) {
     const auto runs = [](const cluster::PodPicture& pod) {
         return pod.look == cluster::PodLook::Ready || pod.look == cluster::PodLook::Succeeded;
     };
-    return std::all_of(picture.pods.begin(), picture.pods.end(), runs) &&
+    return std::ranges::all_of(picture.pods, runs) &&
            std::ranges::all_of(picture.deployments,
                                [](const auto& d) { return d.available == d.replicas; }) &&
            std::ranges::all_of(picture.workloads, [](const cluster::WorkloadPicture& w) {

@@ -116,8 +116,8 @@ std::string whyNoFigure(const Arguments& arguments, const views::FormatInfo& inf
 base::Result<views::FigureOptions> figureWish(const Arguments& arguments) {
     const std::string name = arguments.value("--page").value_or("a4");
     const auto& pages = views::figurePageTable;
-    const auto* page = std::find_if(pages.begin(), pages.end(),
-                                    [&](const views::PageInfo& each) { return each.name == name; });
+    const auto* page =
+        std::ranges::find_if(pages, [&](const views::PageInfo& each) { return each.name == name; });
     if (page == pages.end())
         return Error{.message = "--page is a4, a4-landscape or slide, not \"" + name + "\""};
     views::FigureOptions figure{.page = page->page,
@@ -275,7 +275,7 @@ base::Result<QVector<views::Part>> partsCalled(const std::vector<std::string>& n
         }
         const std::string ns = name.substr(0, slash), pod = name.substr(slash + 1);
         const auto same = [&](const cluster::PodPicture& p) { return p.ns == ns && p.name == pod; };
-        if (std::none_of(picture.pods.begin(), picture.pods.end(), same))
+        if (std::ranges::none_of(picture.pods, same))
             return Error{.message = "there is no pod called " + name + " at that moment"};
         parts.append(views::objectPart("Pod", ns, pod));
     }

@@ -3,9 +3,8 @@
 #include "app/server/handler/leases.h"
 #include "application/object_id.h"
 #include "cluster/acts/edit_summary.h"
+#include "views/canvas/words.h"
 #include "views/style/trace_words.h"
-
-#include <QCoreApplication>
 
 #include <algorithm>
 
@@ -15,13 +14,12 @@ namespace {
 QString undoneOnCanvas(const Edit& edit, const history::Journal& journal) {
     const std::vector<CardPlace>& places = edit.after.places;
     if (places.empty() || edit.after.groupBy || isUnitKey(places.front().key))
-        return QCoreApplication::translate("Player", "Undone: %1.")
-            .arg(QString::fromStdString(EditList::nameOf(edit, journal)));
+        return Actions::tr("Undone: %1.").arg(EditList::nameOf(edit, journal));
     if (places.size() == 1)
-        return QCoreApplication::translate("Player", "%1 is back in its place.")
+        return Actions::tr("%1 is back in its place.")
             .arg(QString::fromStdString(places.front().key));
-    return QCoreApplication::translate("Player", "%n machines are back in their places.", nullptr,
-                                       static_cast<int>(places.size()));
+    return Actions::tr("%n machines are back in their places.", nullptr,
+                       static_cast<int>(places.size()));
 }
 
 // A renamed object keeps its place and its notes.
@@ -51,7 +49,7 @@ Reply Actions::actTogether(std::vector<cluster::Intervention> acts, const Displa
     if (acts.empty()) return {};
     for (const cluster::Intervention& what : acts)
         if (const base::Status status = lesson_.permits(what); !status)
-            return {.ok = false, .text = views::errorText(status.error()).toStdString()};
+            return Reply::refusal(status.error());
     // A renewal that came since the frame that the person saw does not put them into the past.
     const history::Journal& journal = history_.journal();
     const bool overtaken = !playhead_.knowsWhatComes() && journal.forksAt(seen.at) &&
@@ -63,7 +61,7 @@ Reply Actions::actTogether(std::vector<cluster::Intervention> acts, const Displa
     if (const base::Status status = perform(
             std::move(acts.front()), overtaken || ofEndedFilm ? playhead_.displayed() : seen, told);
         !status)
-        return {.ok = false, .text = views::errorText(status.error()).toStdString()};
+        return Reply::refusal(status.error());
     for (std::size_t i = 1; i < acts.size(); ++i)
         if (history_.act(std::move(acts[i])))
             edits_.joinAct(journal.pathAct(journal.pathLength() - 1)->number);
@@ -85,7 +83,7 @@ base::Status Actions::actForClient(cluster::Intervention what) {
     if (renewsLease(what) && !playhead_.knowsWhatComes()) return renewLease(std::move(what));
     Reply told;
     base::Status status = perform(std::move(what), playhead_.displayed(), told);
-    if (!told.text.empty()) playhead_.news_ = std::move(told);
+    if (!told.text.isEmpty()) playhead_.news_ = std::move(told);
     return status;
 }
 
@@ -121,7 +119,7 @@ Reply Actions::edit(cluster::EditObjects what) {
     if (!awaitedEdits_.tryOut(history_, what)) return {};
     Reply told;
     if (const base::Status status = perform(what, playhead_.displayed(), told); !status)
-        return {.ok = false, .text = views::errorText(status.error()).toStdString()};
+        return Reply::refusal(status.error());
     edits_.attach(editor_.changeCanvas(afterRenaming(editor_.document(), what)));
     awaitedEdits_.await(history_, std::move(what));
     if (playhead_.pausedByUndo_) playhead_.play();
@@ -155,7 +153,7 @@ Reply Actions::undo() {
     Reply answer;
     editor_.changeCanvas(edit.before);
     if (edit.act == 0) {
-        answer.text = undoneOnCanvas(edit, history_.journal()).toStdString();
+        answer.text = undoneOnCanvas(edit, history_.journal());
     } else {
         const bool played = playhead_.playing_ || playhead_.pausedByUndo_;
         answer = undoAct(edit.act);
@@ -181,11 +179,9 @@ Reply Actions::undoAct(std::uint64_t number) {
     const history::Branch& own = journal.branches()[branch];
     if (branch != 0 && own.undone == own.acts.size() && !lesson_.exercise())
         branches_.show(own.parent, at);
-    return {.text =
-                QCoreApplication::translate("Player", "Back to %1, before: %2.")
-                    .arg(QString::fromStdString(sim::clockText(taken->at, 0)),
-                         QString::fromStdString(EditList::nameOf(edits_.done().back(), journal)))
-                    .toStdString()};
+    return {.text = tr("Back to %1, before: %2.")
+                        .arg(views::clockText(taken->at),
+                             EditList::nameOf(edits_.done().back(), journal))};
 }
 
 Reply Actions::redo() {
@@ -195,9 +191,7 @@ Reply Actions::redo() {
     const bool played = playhead_.pausedByUndo_;
     editor_.changeCanvas(edit->after);
     if (edit->act == 0) {
-        answer.text = QCoreApplication::translate("Player", "Again: %1.")
-                          .arg(QString::fromStdString(EditList::nameOf(*edit, history_.journal())))
-                          .toStdString();
+        answer.text = tr("Again: %1.").arg(EditList::nameOf(*edit, history_.journal()));
     } else {
         answer = redoAct(edit->act);
         for (const std::uint64_t number : edit->more) redoAct(number);
@@ -226,10 +220,9 @@ Reply Actions::redoAct(std::uint64_t number) {
     playhead_.reshoot(movie);
     if (!std::holds_alternative<cluster::EditObjects>(again->what) || !goToAnswer(number))
         playhead_.runOneBeatWhenPaused();
-    return {.text = QCoreApplication::translate("Player", "Again at %1: %2.")
-                        .arg(QString::fromStdString(sim::clockText(again->at, 0)),
-                             QString::fromStdString(EditList::nameOf({.act = number}, journal)))
-                        .toStdString()};
+    return {.text =
+                tr("Again at %1: %2.")
+                    .arg(views::clockText(again->at), EditList::nameOf({.act = number}, journal))};
 }
 
 Reply Actions::undoTo(std::size_t done) {

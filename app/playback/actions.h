@@ -4,9 +4,13 @@
 #include "app/playback/awaited_edits.h"
 #include "app/playback/moment_maker.h"
 
+#include <QCoreApplication>
+
 namespace maqueta::app {
 
 class Actions {
+    Q_DECLARE_TR_FUNCTIONS(Player)
+
 public:
     Actions(Playhead& playhead, DocumentEditor& editor, Branches& branches, LessonRun& lesson,
             MomentMaker& moments)

@@ -1,15 +1,14 @@
 #include "app/playback/branches.h"
 
+#include "views/canvas/words.h"
 #include "views/style/trace_words.h"
-
-#include <QCoreApplication>
 
 #include <algorithm>
 
 namespace maqueta::app {
 
-std::string Branches::nameOf(std::uint32_t branch) const {
-    return history_.journal().branches()[branch].name;
+QString Branches::nameOf(std::uint32_t branch) const {
+    return views::toQString(history_.journal().branches()[branch].name);
 }
 
 std::vector<BranchInfo> Branches::list() const {
@@ -18,13 +17,13 @@ std::vector<BranchInfo> Branches::list() const {
     for (std::uint32_t i = 0; i < journal.branches().size(); ++i) {
         const history::Branch& branch = journal.branches()[i];
         BranchInfo info{.id = i,
-                        .name = branch.name,
+                        .name = nameOf(i),
                         .parent = branch.parent,
                         .forkedAt = branch.forkedAt,
                         .parting = {},
                         .reached = {},
-                        .acts = static_cast<std::size_t>(std::count_if(
-                            branch.acts.begin(), branch.acts.end() - std::ptrdiff_t(branch.undone),
+                        .acts = static_cast<std::size_t>(std::ranges::count_if(
+                            branch.acts - std::ptrdiff_t(branch.undone),
                             [&](const history::Act& act) { return act.at >= playhead_.begin(); })),
                         .whyKept = {}};
         if (i != journal.current()) info.parting = journal.parting(journal.current(), i);
@@ -34,26 +33,23 @@ std::vector<BranchInfo> Branches::list() const {
         else if (branchFilm != branchFilms_.end())
             info.reached = branchFilm->second.director.film().simulatedAt(branchFilm->second.shown);
         if (const base::Status removable = journal.removable(i); !removable)
-            info.whyKept = views::errorText(removable.error()).toStdString();
+            info.whyKept = views::errorText(removable.error());
         out.push_back(std::move(info));
     }
     return out;
 }
 
 void Branches::nameNewBranch(std::uint32_t branch) {
-    history_.renameBranch(
-        branch, QCoreApplication::translate("Player", "branch %1").arg(branch + 1).toStdString());
+    history_.renameBranch(branch, tr("branch %1").arg(branch + 1).toStdString());
 }
 
-std::string Branches::forkText(std::uint32_t kept, sim::Time at) const {
-    return QCoreApplication::translate("Player", "%1 starts at %2; %3 is kept.")
-        .arg(QString::fromStdString(nameOf(history_.journal().current())),
-             QString::fromStdString(sim::clockText(at, 0)), QString::fromStdString(nameOf(kept)))
-        .toStdString();
+QString Branches::forkText(std::uint32_t kept, sim::Time at) const {
+    return tr("%1 starts at %2; %3 is kept.")
+        .arg(nameOf(history_.journal().current()), views::clockText(at), nameOf(kept));
 }
 
-std::string Branches::forked(std::uint32_t kept, std::optional<Lookahead::BranchFilm> film,
-                             sim::Time at) {
+QString Branches::forked(std::uint32_t kept, std::optional<Lookahead::BranchFilm> film,
+                         sim::Time at) {
     if (film) {
         branchFilms_.insert_or_assign(kept, *std::move(film));
         nameNewBranch(history_.journal().current());
@@ -96,9 +92,7 @@ Reply Branches::switchTo(std::uint32_t branch) {
     if (branch >= history_.journal().branches().size()) return {};
     show(branch, history_.now());
     editor_.setChanged();
-    return {.text = QCoreApplication::translate("Player", "This is %1.")
-                        .arg(QString::fromStdString(nameOf(branch)))
-                        .toStdString()};
+    return {.text = tr("This is %1.").arg(nameOf(branch))};
 }
 
 void Branches::rename(std::uint32_t branch, std::string name) {
@@ -109,9 +103,9 @@ void Branches::rename(std::uint32_t branch, std::string name) {
 
 Reply Branches::remove(std::uint32_t branch) {
     if (branch >= history_.journal().branches().size()) return {};
-    const std::string name = nameOf(branch);
+    const QString name = nameOf(branch);
     if (const base::Status status = history_.removeBranch(branch); !status)
-        return {.ok = false, .text = views::errorText(status.error()).toStdString()};
+        return Reply::refusal(status.error());
     if (compared_ && compared_->branch() == branch) stopComparing();
     if (compared_ && compared_->branch() > branch) compared_->moveUp();
     editor_.edits().forgetGone(history_.journal());
@@ -121,9 +115,7 @@ Reply Branches::remove(std::uint32_t branch) {
         moved.emplace(of - (of > branch ? 1 : 0), std::move(branchFilm));
     branchFilms_ = std::move(moved);
     editor_.setChanged();
-    return {.text = QCoreApplication::translate("Player", "%1 is deleted.")
-                        .arg(QString::fromStdString(name))
-                        .toStdString()};
+    return {.text = tr("%1 is deleted.").arg(name)};
 }
 
 std::uint32_t Branches::add(std::string name, std::vector<history::Act> acts) {
@@ -172,19 +164,14 @@ Reply Branches::compareWith(std::uint32_t branch) {
     if (const sim::Time begin = compared_->history().begin(); begin > history_.now()) {
         compared_.reset();
         return {.ok = false,
-                .text = QCoreApplication::translate(
-                            "Player", "%1 was recorded by another version up to %2: there is no "
-                                      "picture of it before that.")
-                            .arg(QString::fromStdString(nameOf(branch)),
-                                 QString::fromStdString(sim::clockText(begin, 0)))
-                            .toStdString()};
+                .text = tr("%1 was recorded by another version up to %2: there is no "
+                           "picture of it before that.")
+                            .arg(nameOf(branch), views::clockText(begin))};
     }
     setMemoryBudget(memoryBudget_);
     const std::optional<sim::Time> parting = journal.parting(journal.current(), branch);
     if (!parting) return {};
-    return {.text = QCoreApplication::translate("Player", "They part at %1.")
-                        .arg(QString::fromStdString(sim::clockText(*parting, 0)))
-                        .toStdString()};
+    return {.text = tr("They part at %1.").arg(views::clockText(*parting))};
 }
 
 void Branches::stopComparing() {

@@ -6,9 +6,13 @@
 #include "app/playback/document_editor.h"
 #include "app/playback/playhead.h"
 
+#include <QCoreApplication>
+
 namespace maqueta::app {
 
 class Branches {
+    Q_DECLARE_TR_FUNCTIONS(Player)
+
 public:
     Branches(Playhead& playhead, DocumentEditor& editor) : playhead_(playhead), editor_(editor) {}
 
@@ -25,7 +29,7 @@ public:
     // Goes back to `at` on a new branch, on which so many acts of the path stay.
     Reply tryAgain(std::size_t acts, sim::Time at);
     // An act at `at` has left the branch `kept`. Returns what the person is told of that.
-    std::string forked(std::uint32_t kept, std::optional<Lookahead::BranchFilm> film, sim::Time at);
+    QString forked(std::uint32_t kept, std::optional<Lookahead::BranchFilm> film, sim::Time at);
 
     // Shows another branch beside this one, in step with it; not saved, and gone when it is
     // switched to, deleted, or left.
@@ -40,8 +44,8 @@ public:
 
 private:
     void nameNewBranch(std::uint32_t branch);
-    std::string forkText(std::uint32_t kept, sim::Time at) const;
-    std::string nameOf(std::uint32_t branch) const;
+    QString forkText(std::uint32_t kept, sim::Time at) const;
+    QString nameOf(std::uint32_t branch) const;
 
     Playhead& playhead_;
     DocumentEditor& editor_;

@@ -14,17 +14,15 @@ ComparedBranch::ComparedBranch(std::uint32_t branch, const history::History& sho
     history_.switchTo(branch, shown.now());
 }
 
-Comparison ComparedBranch::beside(const Moment& mine, std::string name, sim::Time trail) {
+Comparison ComparedBranch::beside(const Moment& mine, QString name, sim::Time trail) {
     const sim::Time now = mine.frame.picture->now;
     if (history_.now() != now) history_.seek(now);
     const auto& beats = history_.beats();
-    const auto end =
-        std::upper_bound(beats.begin(), beats.end(), history_.now(),
-                         [](sim::Time at, const cluster::Beat& b) { return at < b.at; });
+    const auto end = std::ranges::upper_bound(beats, history_.now(), {}, &cluster::Beat::at);
     const auto near = std::min(mostBeatsBeside, end - beats.begin());
     const auto& transits = history_.transits();
-    const auto from = std::find_if(transits.begin(), transits.end(),
-                                   [&](const cluster::Transit& t) { return t.sent >= trail; });
+    const auto from =
+        std::ranges::find_if(transits, [&](const cluster::Transit& t) { return t.sent >= trail; });
 
     Comparison out{.branch = branch_, .name = std::move(name), .frame = {}};
     views::Frame& frame = out.frame;

@@ -20,7 +20,7 @@ public:
     const history::History& history() const { return history_; }
 
     // What to show of this branch beside `mine`, with its messages since `trail`.
-    Comparison beside(const Moment& mine, std::string name, sim::Time trail);
+    Comparison beside(const Moment& mine, QString name, sim::Time trail);
 
 private:
     std::uint32_t branch_;

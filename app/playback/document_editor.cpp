@@ -63,7 +63,7 @@ Edit DocumentEditor::changeCanvas(const CanvasChange& change) {
     return edit;
 }
 
-void DocumentEditor::editCanvas(const CanvasChange& change, std::string what) {
+void DocumentEditor::editCanvas(const CanvasChange& change, QString what) {
     Edit edit = changeCanvas(change);
     if (edit.after.empty()) return;
     edit.what = std::move(what);
@@ -83,8 +83,8 @@ void DocumentEditor::keepPlaces(const std::map<std::string, diagram::Point>& pla
 
 Reply DocumentEditor::setNotes(std::vector<diagram::Note> notes, const QString& what) {
     if (const auto read = document::notesFromJson(document::notesToJson(notes)); !read)
-        return {.ok = false, .text = views::errorText(read.error()).toStdString()};
-    editCanvas({.notes = std::move(notes)}, what.toStdString());
+        return Reply::refusal(read.error());
+    editCanvas({.notes = std::move(notes)}, what);
     return {};
 }
 

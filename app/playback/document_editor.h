@@ -42,7 +42,7 @@ public:
 
 private:
     void showCanvas();
-    void editCanvas(const CanvasChange& change, std::string what = {});
+    void editCanvas(const CanvasChange& change, QString what = {});
 
     document::Document document_;
     EditList edits_;

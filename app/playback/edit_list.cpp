@@ -4,8 +4,6 @@
 #include "history/save_point.h"
 #include "views/style/trace_words.h"
 
-#include <QCoreApplication>
-
 #include <algorithm>
 
 namespace maqueta::app {
@@ -18,18 +16,16 @@ std::string sessionOf(std::uint64_t number, const history::Journal& journal) {
 
 QString nameOfCanvasEdit(const Edit& edit) {
     const CanvasChange& change = edit.after;
-    if (change.notes) return QString::fromStdString(edit.what);
-    if (change.fleet) return QCoreApplication::translate("Player", "group the nodes anew");
+    if (change.notes) return edit.what;
+    if (change.fleet) return EditList::tr("group the nodes anew");
     if (change.groupBy)
-        return change.groupBy->empty() ? QCoreApplication::translate("Player", "group by namespace")
-                                       : QCoreApplication::translate("Player", "group by %1")
-                                             .arg(QString::fromStdString(*change.groupBy));
+        return change.groupBy->empty()
+                   ? EditList::tr("group by namespace")
+                   : EditList::tr("group by %1").arg(QString::fromStdString(*change.groupBy));
     const std::string& key = change.places.front().key;
     if (change.places.size() == 1)
-        return QCoreApplication::translate("Player", "move %1")
-            .arg(QString::fromStdString(key.substr(key.rfind('/') + 1)));
-    return (isUnitKey(key) ? QCoreApplication::translate("Player", "move %1 units")
-                           : QCoreApplication::translate("Player", "move %1 machines"))
+        return EditList::tr("move %1").arg(QString::fromStdString(key.substr(key.rfind('/') + 1)));
+    return (isUnitKey(key) ? EditList::tr("move %1 units") : EditList::tr("move %1 machines"))
         .arg(change.places.size());
 }
 
@@ -48,7 +44,7 @@ EditList::EditList(const history::Journal& journal, sim::Time begin) {
             if (path[k]->at >= begin && !renewsLease(path[k]->what))
                 numbers.push_back(path[k]->number);
     }
-    std::sort(numbers.begin(), numbers.end());
+    std::ranges::sort(numbers);
     for (const std::uint64_t number : numbers) addAct(number, journal);
 }
 
@@ -106,8 +102,8 @@ void EditList::forgetGone(const history::Journal& journal) {
     listed_.clear(); // The branches have other numbers now.
 }
 
-std::string EditList::nameOf(const Edit& edit, const history::Journal& journal) {
-    if (edit.act == 0) return nameOfCanvasEdit(edit).toStdString();
+QString EditList::nameOf(const Edit& edit, const history::Journal& journal) {
+    if (edit.act == 0) return nameOfCanvasEdit(edit);
     const history::Act* act = journal.act(edit.act);
     if (!act) return {};
     const QString first = views::actText(act->what);
@@ -115,10 +111,8 @@ std::string EditList::nameOf(const Edit& edit, const history::Journal& journal) 
         const history::Act* further = journal.act(number);
         return further && !cluster::continuesSession(further->what);
     }));
-    if (others == 0) return first.toStdString();
-    return QCoreApplication::translate("Player", "%1, and %n more", nullptr, others)
-        .arg(first)
-        .toStdString();
+    if (others == 0) return first;
+    return tr("%1, and %n more", nullptr, others).arg(first);
 }
 
 std::vector<EditInfo> EditList::list(const history::Journal& journal) {

@@ -7,6 +7,8 @@
 #include "diagram/layout/fleet/fleet_labels.h"
 #include "diagram/notes/note.h"
 
+#include <QCoreApplication>
+
 #include <map>
 #include <optional>
 #include <string>
@@ -34,13 +36,15 @@ struct Edit {
     std::uint64_t act = 0; // This is its number in the journal. With 0 only the canvas changed.
     CanvasChange before = {};
     CanvasChange after = {};
-    std::string what = {}; // It names a change of the notes.
+    QString what = {}; // It names a change of the notes.
     // Further acts that belong to it, in their order: one command of a real client asks the API
     // many times, and the switch of a zone has many machines.
     std::vector<std::uint64_t> more = {};
 };
 
 class EditList {
+    Q_DECLARE_TR_FUNCTIONS(Player)
+
 public:
     EditList() = default;
     // For a document that was opened: its acts from `begin` on can be taken back.
@@ -64,7 +68,7 @@ public:
     void forgetGone(const history::Journal& journal);
 
     // "power off worker-2", "move 3 machines": in the person's language.
-    static std::string nameOf(const Edit& edit, const history::Journal& journal);
+    static QString nameOf(const Edit& edit, const history::Journal& journal);
     std::vector<EditInfo> list(const history::Journal& journal);
     void forgetWords() { listed_.clear(); } // The language has changed.
 

@@ -48,9 +48,8 @@ QString inGoalWords(const char* text, const Goal& goal) {
     return QCoreApplication::translate("Goal", text)
         .replace(QLatin1String("%1"),
                  goal.expected ? views::sentenceText(expectations::sentenceOf(*goal.expected))
-                 : goal.kind == Goal::Kind::Moment
-                     ? QString::fromStdString(sim::clockText(goal.at, 0))
-                     : views::partName(goal.part));
+                 : goal.kind == Goal::Kind::Moment ? views::clockText(goal.at)
+                                                   : views::partName(goal.part));
 }
 
 } // namespace

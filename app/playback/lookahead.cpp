@@ -28,6 +28,17 @@ private:
     const Seen& seen_;
 };
 
+void applyActs(history::History& history, cluster::World& world, std::size_t& done, sim::Time until,
+               cluster::Observer& observer) {
+    const history::Journal& journal = history.journal();
+    for (const history::Act* act = nullptr; (act = journal.pathAct(done)) && act->at <= until;) {
+        world.runUntil(act->at, observer);
+        if (act->ofOtherModel) history.fit(*act, world);
+        static_cast<void>(world.apply(act->what, act->number, observer)); // the history tells
+        ++done;
+    }
+}
+
 Lookahead::Lookahead(const history::History& history)
     : director_(history.world().timeouts()), world_(history.world()) {
     if (const history::SavePoint* begin = history.journal().begin()) {
@@ -38,13 +49,7 @@ Lookahead::Lookahead(const history::History& history)
 
 void Lookahead::runTo(history::History& history, sim::Time until, const Seen& seen) {
     BeatFeed observer(*this, seen);
-    const history::Journal& journal = history.journal();
-    for (const history::Act* act = nullptr; (act = journal.pathAct(done_)) && act->at <= until;) {
-        world_.runUntil(act->at, observer);
-        if (act->ofOtherModel) history.fit(*act, world_);
-        static_cast<void>(world_.apply(act->what, act->number, observer)); // the history tells
-        ++done_;
-    }
+    applyActs(history, world_, done_, until, observer);
     if (world_.now() < until) world_.runUntil(until, observer);
     director_.quietUntil(world_.now(), shown_);
 }
@@ -63,9 +68,7 @@ void Lookahead::reshoot(const history::History& history, double movie) {
     director_.cutAfter(movie);
     const cluster::RecordSeq last = film().beatAt(movie);
     const auto& beats = history.beats();
-    auto beat = std::upper_bound(
-        beats.begin(), beats.end(), last,
-        [](cluster::RecordSeq seq, const cluster::Beat& b) { return seq < b.seq; });
+    auto beat = std::ranges::upper_bound(beats, last, {}, &cluster::Beat::seq);
     for (; beat != beats.end() && beat->at <= history.now(); ++beat)
         if (beat->at >= film().simulatedEnd()) director_.watch(*beat, movie);
     world_ = history.world();

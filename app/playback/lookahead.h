@@ -10,6 +10,10 @@
 
 namespace maqueta::app {
 
+// Applies the acts of the path up to `until` to a copy that has had the first `done` of them.
+void applyActs(history::History& history, cluster::World& world, std::size_t& done, sim::Time until,
+               cluster::Observer& observer);
+
 class Lookahead {
 public:
     // Begins a film. Beats that the history knows from before its run are on it already.

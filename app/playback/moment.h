@@ -8,6 +8,7 @@
 #include "history/series.h"
 #include "views/canvas/frame.h"
 #include "views/lessons/lesson_state.h"
+#include "views/style/trace_words.h"
 
 #include <memory>
 #include <optional>
@@ -27,20 +28,20 @@ namespace maqueta::app {
 // A branch of the journal, as lists show it.
 struct BranchInfo {
     std::uint32_t id = 0;
-    std::string name;
+    QString name;
     std::uint32_t parent = 0;
     sim::Time forkedAt;
     // From when it is another one than the shown branch; none = it is not, or it is the same.
     std::optional<sim::Time> parting;
     sim::Time reached; // as far as it was shown; zero = not since the document was opened
     std::size_t acts = 0;
-    std::string whyKept; // why it cannot be deleted; empty when it can
+    QString whyKept; // why it cannot be deleted; empty when it can
     friend bool operator==(const BranchInfo&, const BranchInfo&) = default;
 };
 
 // An entry of the list of what was done, in the order in which it was done.
 struct EditInfo {
-    std::string text;
+    QString text;
     std::optional<sim::Time> at; // Only an act has one.
     std::uint32_t branch = 0;
     bool undone = false;
@@ -58,7 +59,7 @@ struct RunInfo {
 // Another branch at the same moment of the cluster.
 struct Comparison {
     std::uint32_t branch = 0;
-    std::string name;
+    QString name;
     views::Frame frame;
 };
 
@@ -90,15 +91,15 @@ struct Moment {
     bool playing = false;
     bool rests = false; // it does not play, nor does a step of it run
     diagram::Pacing pacing = diagram::Pacing::Story;
-    double rate = 1;      // movie ms a ms in Story; the cluster's seconds a second in Clock
-    std::string undoText; // what undo would take back; empty = nothing
-    std::string redoText;
-    std::string branch = "main";
+    double rate = 1;  // movie ms a ms in Story; the cluster's seconds a second in Clock
+    QString undoText; // what undo would take back; empty = nothing
+    QString redoText;
+    QString branch = "main";
     std::uint32_t branchId = 0;
     std::vector<BranchInfo> branches;
     std::vector<EditInfo> edits;
     // The name of the branch that an act at this moment would start; empty when it starts none.
-    std::string fork;
+    QString fork;
     std::optional<RunInfo> run;
     std::optional<Comparison> comparison;
     std::size_t memoryUsed = 0; // of the budget for time travel, in bytes
@@ -115,7 +116,9 @@ struct CardPlace {
 // The answer to an act, an undo or a redo.
 struct Reply {
     bool ok = true;
-    std::string text; // the reason of a refusal, or what happened
+    QString text; // the reason of a refusal, or what happened
+
+    static Reply refusal(const base::Error& why) { return {false, views::errorText(why)}; }
 };
 
 // It names what the person saw when they acted.

@@ -5,8 +5,6 @@
 #include "views/style/trace_words.h"
 #include "views/timeline/marks.h"
 
-#include <QCoreApplication>
-
 #include <algorithm>
 
 namespace maqueta::app {
@@ -31,13 +29,11 @@ bool tellsOfTrouble(const cluster::Beat& beat) {
 
 views::Caption MomentMaker::caption(const cluster::Picture& picture) const {
     if (editor_.document().origin && !playhead_.explored_ && history_.journal().pathLength() == 0)
-        return {.bold = QCoreApplication::translate("Player", "This is a copy of your cluster."),
-                .rest =
-                    QCoreApplication::translate("Player", "Ask what happens if a part is lost.")};
+        return {.bold = tr("This is a copy of your cluster."),
+                .rest = tr("Ask what happens if a part is lost.")};
     if (!editor_.touched() && !playhead_.explored_)
-        return {.bold = QCoreApplication::translate("Player", "This cluster is running."),
-                .rest = QCoreApplication::translate(
-                    "Player", "Add a worker, drag in a Deployment, or switch a machine off."),
+        return {.bold = tr("This cluster is running."),
+                .rest = tr("Add a worker, drag in a Deployment, or switch a machine off."),
                 .welcomes = true};
     const diagram::Director::Told* last = playhead_.told();
     const views::Caption said = captionOf(last);
@@ -138,15 +134,13 @@ std::shared_ptr<Moment> MomentMaker::moment() {
         out->undoText = EditList::nameOf(editor_.edits().done().back(), journal);
     if (const auto next = editor_.edits().nextRedo(journal))
         out->redoText = EditList::nameOf(*next, journal);
-    out->branch = journal.branches()[journal.current()].name;
     out->branchId = journal.current();
     if (playhead_.run_) out->run = playhead_.run_->info(lookahead_, history_);
     out->branches = branches_.list();
+    out->branch = out->branches[out->branchId].name;
     out->edits = editor_.edits().list(journal);
     if (journal.forksAt(history_.now()))
-        out->fork = QCoreApplication::translate("Player", "branch %1")
-                        .arg(journal.branches().size() + 1)
-                        .toStdString();
+        out->fork = tr("branch %1").arg(journal.branches().size() + 1);
     out->comparison = branches_.beside(*out, trail);
     if (out->comparison && run_.comparedVeil_) run_.comparedVeil_->drawOver(out->comparison->frame);
     out->memoryUsed = branches_.memoryUsed();

@@ -6,9 +6,13 @@
 #include "application/graph_maker.h"
 #include "cluster/picture/picture_maker.h"
 
+#include <QCoreApplication>
+
 namespace maqueta::app {
 
 class MomentMaker {
+    Q_DECLARE_TR_FUNCTIONS(Player)
+
 public:
     MomentMaker(Playhead& playhead, DocumentEditor& editor, Branches& branches, LessonRun& lesson)
         : playhead_(playhead), editor_(editor), branches_(branches), run_(lesson) {}

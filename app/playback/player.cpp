@@ -8,8 +8,8 @@ namespace {
 constexpr sim::Duration longestBoot = sim::seconds(60);
 
 bool everyNodeReady(const cluster::Picture& picture) {
-    return std::all_of(picture.machines.begin(), picture.machines.end(),
-                       [](const auto& m) { return !m.spec.isNode() || !m.on || m.ready; });
+    return std::ranges::all_of(picture.machines,
+                               [](const auto& m) { return !m.spec.isNode() || !m.on || m.ready; });
 }
 
 // The history of an opened document, where its run begins.

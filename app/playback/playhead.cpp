@@ -333,7 +333,7 @@ void Playhead::cancelRun() {
 void Playhead::workOnRun() {
     const GoalRun::State state = run_->work(lookahead_, history_);
     if (state == GoalRun::State::Missed) {
-        news_ = Reply{.ok = false, .text = goalMissed(run_->goal()).toStdString()};
+        news_ = Reply{.ok = false, .text = goalMissed(run_->goal())};
         return cancelRun();
     }
     if (!run_->winds()) return;

@@ -105,7 +105,7 @@ bool isOvertaken(const cluster::Picture& picture, const cluster::Beat& beat) {
     if (beat.kind != cluster::BeatKind::RolloutProgress || !told ||
         picture.now - beat.at < sim::seconds(1))
         return false;
-    return std::any_of(picture.deployments.begin(), picture.deployments.end(), [&](const auto& d) {
+    return std::ranges::any_of(picture.deployments, [&](const auto& d) {
         return beat.object == cluster::objectText("Deployment", d.ns, d.name) &&
                *told != std::to_string(d.available);
     });

@@ -32,9 +32,7 @@ void SharedLists::put(Moment& moment, const history::History& history, const Loo
         }
         captions_ = std::move(captions);
     }
-    const auto reached =
-        std::upper_bound(beats.begin(), beats.end(), history.now(),
-                         [](sim::Time at, const cluster::Beat& b) { return at < b.at; });
+    const auto reached = std::ranges::upper_bound(beats, history.now(), {}, &cluster::Beat::at);
     const cluster::RecordSeq last = reached == beats.begin() ? 0 : std::prev(reached)->seq;
     if (!nearBeats_ || nearBeatsLast_ != last) {
         const auto count = std::min(mostBeatsNear, reached - beats.begin());

@@ -201,11 +201,10 @@ void ClusterThread::languageChanged() {
 
 void ClusterThread::tell(const Reply& reply) {
     dirty_ = true;
-    const QString text = QString::fromStdString(reply.text);
     if (!reply.ok)
-        Q_EMIT session_.refused(text);
-    else if (!text.isEmpty())
-        Q_EMIT session_.told(text);
+        Q_EMIT session_.refused(reply.text);
+    else if (!reply.text.isEmpty())
+        Q_EMIT session_.told(reply.text);
 }
 
 void ClusterThread::refuse(const base::Error& error) {

@@ -97,6 +97,12 @@ private:
     void row(QString name, QString value) {
         out_.rows.emplace_back(std::move(name), std::move(value));
     }
+    void row(QString name, std::string_view value) {
+        row(std::move(name), views::toQString(value));
+    }
+    void row(QString name, std::integral auto value) {
+        row(std::move(name), QString::number(value));
+    }
     static QString yesNo(bool yes) { return yes ? tr("yes") : tr("no"); }
 
     // Beats that concern the part up to the cursor, and the chain that led to the newest of them.
@@ -104,8 +110,7 @@ private:
     void beats(F&& concerns) {
         const auto& all = history_.beats();
         const Beat* newest = nullptr;
-        auto reached = std::upper_bound(all.begin(), all.end(), history_.now(),
-                                        [](sim::Time t, const Beat& b) { return t < b.at; });
+        auto reached = std::ranges::upper_bound(all, history_.now(), {}, &cluster::Beat::at);
         while (reached != all.begin() && out_.events.size() < mostEvents) {
             const Beat& beat = *--reached;
             if (!concerns(beat)) continue;
@@ -173,7 +178,7 @@ private:
         if (!spec->contains("containers")) return;
         const api::Text named = api::codec::textAt(*spec, "serviceAccountName");
         const std::string account = named.empty() ? "default" : named.str();
-        row(QStringLiteral("ServiceAccount"), q(account));
+        row(QStringLiteral("ServiceAccount"), account);
         const auto addRole = [&](const api::Object& object) {
             const api::RoleBinding binding = api::readRoleBinding(object);
             for (const api::RoleSubject& who : binding.subjects)
@@ -214,16 +219,16 @@ private:
         if (m->exists) {
             row(tr("Power"), m->on ? tr("on") : tr("off"));
             row(tr("Cable"), m->plugged ? tr("plugged in") : tr("pulled"));
-            row(tr("Address"), q(m->ip));
+            row(tr("Address"), m->ip);
         } else {
             row(tr("Machine"), tr("none: this is a Node object alone"));
         }
         if (m->registered) {
             row(tr("The API says"), q(m->status()));
-            if (!m->readyReason.empty()) row(tr("Reason"), q(m->readyReason));
+            if (!m->readyReason.empty()) row(tr("Reason"), m->readyReason);
             row(tr("Schedulable"), yesNo(!m->unschedulable));
             row(tr("Last renewal"), clock(m->lastRenewal));
-            row(tr("Pod addresses"), q(m->podCidr));
+            row(tr("Pod addresses"), m->podCidr);
             row(tr("CPU requested"),
                 tr("%1 of %2").arg(cores(m->requestedCpuMilli), cores(m->allocatableCpuMilli)));
             row(tr("CPU used"), cores(m->usedCpuMilli));
@@ -233,7 +238,7 @@ private:
         }
         if (const base::Sentence why = diagram::plainWhyOf(picture_, *m); !why.empty())
             trouble({"NotReady", why}, {});
-        if (!m->spec.zone.empty()) row(tr("Zone"), q(m->spec.zone));
+        if (!m->spec.zone.empty()) row(tr("Zone"), m->spec.zone);
         const network::MachineId id = m->id;
         const std::string node = "Node " + name;
         beats([&](const Beat& b) { return b.object == node || b.machine == id; });
@@ -250,15 +255,15 @@ private:
             row(tr("Running"), yesNo(p.running));
             row(tr("Healthy"), yesNo(p.healthy));
             if (p.kind == cluster::ProcessKind::Etcd) {
-                row(tr("Raft role"), q(p.state));
+                row(tr("Raft role"), p.state);
                 if (p.mistaken())
                     row(tr("Believes it leads"),
                         tr("yes, but term %1 has another leader").arg(picture_.etcdTerm));
-                row(tr("Term"), QString::number(p.term));
-                row(tr("Committed up to"), QString::number(p.commitIndex));
-                row(tr("Log ends at"), QString::number(p.lastIndex));
-                row(tr("Revision"), QString::number(p.revision));
-                if (p.votes > 0) row(tr("Votes"), QString::number(p.votes));
+                row(tr("Term"), p.term);
+                row(tr("Committed up to"), p.commitIndex);
+                row(tr("Log ends at"), p.lastIndex);
+                row(tr("Revision"), p.revision);
+                if (p.votes > 0) row(tr("Votes"), p.votes);
             } else if (p.kind == cluster::ProcessKind::Scheduler ||
                        p.kind == cluster::ProcessKind::ControllerManager) {
                 row(tr("Holds the Lease"), yesNo(p.leads));
@@ -315,7 +320,7 @@ private:
         if (!why.isEmpty() && out_.problems.isEmpty()) row(tr("Why"), why);
         if (const std::int64_t version = picture_.versionOf(*p); version > 0)
             row(tr("Version"), QStringLiteral("v%1").arg(version));
-        if (!p->ip.empty()) row(tr("Address"), q(p->ip));
+        if (!p->ip.empty()) row(tr("Address"), p->ip);
         row(tr("CPU requested"), cores(p->cpuMilli));
         row(tr("Memory requested"), memory(p->memory));
         row(tr("Created"), clock(p->created));
@@ -330,11 +335,11 @@ private:
         for (const cluster::DeploymentPicture& d : picture_.deployments) {
             if (!reference.is(api::Kind::Deployment) || d.ns != ns || d.name != name) continue;
             complaint = d.complaint.message;
-            row(tr("Wanted"), QString::number(d.replicas));
-            row(tr("Up to date"), QString::number(d.updated));
-            row(tr("Ready"), QString::number(d.ready));
-            row(tr("Available"), QString::number(d.available));
-            row(tr("Image"), q(d.image));
+            row(tr("Wanted"), d.replicas);
+            row(tr("Up to date"), d.updated);
+            row(tr("Ready"), d.ready);
+            row(tr("Available"), d.available);
+            row(tr("Image"), d.image);
         }
         for (const cluster::WorkloadPicture& w : picture_.workloads) {
             if (w.kind != kind || w.ns != ns || w.name != name) continue;
@@ -354,34 +359,33 @@ private:
     }
     void rowsOf(const cluster::WorkloadPicture& w) {
         if (w.kind == "CronJob") {
-            row(tr("Schedule"), q(w.schedule));
+            row(tr("Schedule"), w.schedule);
             row(tr("Suspended"), yesNo(w.suspended));
-            row(tr("Jobs that run"), QString::number(w.running));
+            row(tr("Jobs that run"), w.running);
             if (w.last) row(tr("Last run"), clock(*w.last));
             if (w.next) row(tr("Next run"), clock(*w.next));
         } else if (w.kind == "Job") {
-            row(tr("Completions wanted"), QString::number(w.wanted));
-            row(tr("Succeeded"), QString::number(w.succeeded));
-            row(tr("Running"), QString::number(w.running));
-            row(tr("Failed pods"), QString::number(w.failed));
+            row(tr("Completions wanted"), w.wanted);
+            row(tr("Succeeded"), w.succeeded);
+            row(tr("Running"), w.running);
+            row(tr("Failed pods"), w.failed);
         } else {
-            row(tr("Wanted"), QString::number(w.wanted));
-            row(tr("Ready"), QString::number(w.ready));
+            row(tr("Wanted"), w.wanted);
+            row(tr("Ready"), w.ready);
         }
-        row(tr("Image"), q(w.image));
+        row(tr("Image"), w.image);
     }
     void rowsOf(const cluster::ServicePicture& s) {
-        row(tr("Type"), q(s.type));
-        row(tr("Address"), q(s.address));
+        row(tr("Type"), s.type);
+        row(tr("Address"), s.address);
         QStringList ports;
         for (const std::string& port : s.ports) ports << q(port);
         row(tr("Ports"), ports.join(QStringLiteral(", ")));
         row(tr("Ready"), tr("%1 of %2").arg(s.ready).arg(s.all));
     }
     void trafficRowsOf(const cluster::PodPicture& pod) {
-        if (!pod.calls.empty()) row(tr("Calls"), q(pod.calls));
-        for (const std::string& policy : pod.policies)
-            row(QStringLiteral("NetworkPolicy"), q(policy));
+        if (!pod.calls.empty()) row(tr("Calls"), pod.calls);
+        for (const std::string& policy : pod.policies) row(QStringLiteral("NetworkPolicy"), policy);
     }
     // "shop.example.com/cart": "cart:80"
     void rowsOf(const cluster::RouterPicture& router) {
@@ -396,9 +400,9 @@ private:
     }
     void rowsOf(const cluster::VisitorsPicture& v) {
         row(tr("Visits"), tr("%1 per s to %2").arg(v.perSecond).arg(q(v.to)));
-        row(tr("Answered"), QString::number(v.answered));
-        row(tr("Not in time"), QString::number(v.timedOut));
-        row(tr("Refused"), QString::number(v.refused));
+        row(tr("Answered"), v.answered);
+        row(tr("Not in time"), v.timedOut);
+        row(tr("Refused"), v.refused);
         if (v.median) row(tr("Half are faster than"), milliseconds(*v.median));
         if (v.p99) row(tr("99 of 100 are faster than"), milliseconds(*v.p99));
     }
@@ -408,18 +412,18 @@ private:
     void rowsOf(const cluster::AutoscalerPicture& s) {
         row(tr("Autoscaler"), tr("%1 to %2 pods").arg(s.least).arg(s.most));
         row(tr("Measured"), s.use.empty() ? tr("nothing yet") : q(s.use));
-        row(tr("Target"), q(s.aim));
+        row(tr("Target"), s.aim);
     }
 
     void snapshot() {
         out_.title = tr("Snapshot %1").arg(out_.part.snapshot);
         for (const cluster::SnapshotPicture& s : picture_.snapshots) {
             if (s.number != out_.part.snapshot) continue;
-            row(tr("Revision"), QString::number(s.revision));
+            row(tr("Revision"), s.revision);
             row(tr("Taken"), clock(s.taken));
-            row(tr("From"), q(s.machine));
-            if (!s.file.empty()) row(tr("Loaded from"), q(s.file));
-            row(tr("Keys"), QString::number(s.keys));
+            row(tr("From"), s.machine);
+            if (!s.file.empty()) row(tr("Loaded from"), s.file);
+            row(tr("Keys"), s.keys);
             row(tr("Size"), memory(s.bytes));
         }
     }

@@ -109,7 +109,7 @@ private:
         const auto matches = [&](const Labelled& each) { return selector.matches(each.labels); };
         for (const auto& [workload, pods] : workloads_) {
             if (!ns.empty() && workload.ns != ns) continue;
-            const bool whole = std::all_of(pods.begin(), pods.end(), matches);
+            const bool whole = std::ranges::all_of(pods, matches);
             if (whole) parts << views::partOf(workload);
             if (whole && large_) continue;
             for (const Labelled& each : pods)

@@ -126,7 +126,7 @@ private:
         const traffic::Service* service = rules.find(ns_, name_);
         if (!service) return;
         std::vector<traffic::Endpoint> all = service->endpoints;
-        std::stable_partition(all.begin(), all.end(), [](const auto& e) { return !e.ready; });
+        std::ranges::stable_partition(all, [](const auto& e) { return !e.ready; });
         views::EntryList list{tr("Endpoints (%1)").arg(all.size())};
         list.more = all.size() - std::min(all.size(), mostEntries);
         all.resize(all.size() - list.more);
@@ -164,12 +164,11 @@ private:
         api::forEachKey(table_, api::keyOf(api::Kind::Event, ns, name_ + "."), add);
         for (const std::string& set : sets_)
             api::forEachKey(table_, api::keyOf(api::Kind::Event, ns, set + "."), add);
-        std::stable_sort(all.begin(), all.end(),
-                         [](const auto& a, const auto& b) { return a.at > b.at; });
+        std::ranges::stable_sort(all, [](const auto& a, const auto& b) { return a.at > b.at; });
         // Each refused pod has another name, and so an Event of its own. The newest speaks for all.
         std::vector<views::Warning> kept;
         for (const views::Warning& each : all) {
-            const auto same = std::find_if(kept.begin(), kept.end(), [&](const auto& other) {
+            const auto same = std::ranges::find_if(kept, [&](const auto& other) {
                 return other.reason == each.reason && each.reason == QLatin1String("FailedCreate");
             });
             if (same != kept.end())
@@ -192,9 +191,8 @@ private:
 
 views::EntryList podList(const cluster::Picture& picture, std::vector<std::uint32_t> pods,
                          bool withNode) {
-    std::stable_partition(pods.begin(), pods.end(), [&](std::uint32_t pod) {
-        return !picture.troubleOf(picture.pods[pod]).empty();
-    });
+    std::ranges::stable_partition(
+        pods, [&](std::uint32_t pod) { return !picture.troubleOf(picture.pods[pod]).empty(); });
     views::EntryList list{MemberReader::podsHeading(pods.size())};
     list.more = pods.size() - std::min(pods.size(), mostEntries);
     pods.resize(pods.size() - list.more);

@@ -18,6 +18,7 @@ namespace {
 
 // lupdate would take the namespace of a return type for the context of the texts in its function.
 using views::EntryList;
+using views::toQString;
 
 class PodReader {
     Q_DECLARE_TR_FUNCTIONS(Inspection)
@@ -41,8 +42,6 @@ public:
     }
 
 private:
-    static QString words(std::string_view text) { return views::toQString(std::string(text)); }
-
     views::ContainerFacts container(const api::Container& c,
                                     const cluster::ContainerPicture& picture) const {
         api::ContainerStatus status;
@@ -50,10 +49,10 @@ private:
              {&pod_.status.initContainerStatuses, &pod_.status.containerStatuses})
             for (const api::ContainerStatus& each : **list)
                 if (each.name == c.name) status = each;
-        views::ContainerFacts out{.container = picture, .image = words(c.image)};
+        views::ContainerFacts out{.container = picture, .image = toQString(c.image)};
         out.word = status.state.type == StateType::Running ? QStringLiteral("Running")
                    : status.state.reason.empty()           ? QStringLiteral("Waiting")
-                                                           : words(status.state.reason);
+                                                           : toQString(status.state.reason);
         out.plain = picture.state == cluster::ContainerPicture::State::Failed
                         ? views::sentenceText(cluster::plainFailure(root_, pod_, c, status))
                         : views::containerState(picture.state);
@@ -73,7 +72,7 @@ private:
         for (auto line = all.end() -
                          std::min<qsizetype>(std::ssize(all), views::ContainerFacts::mostLogLines);
              line != all.end(); ++line)
-            lines << words(std::string_view(line->text).substr(0, longestLine))
+            lines << toQString(std::string_view(line->text).substr(0, longestLine))
                              .remove('\r')
                              .replace(QChar::ParagraphSeparator, ' ') +
                          (line->text.size() > longestLine ? QStringLiteral("…") : QString());
@@ -87,7 +86,7 @@ private:
         QStringList all;
         for (const char* field : {"command", "args"})
             for (const Json& word : at(valueOf(c.rest), field))
-                if (word.is_string()) all << words(word.get<std::string>());
+                if (word.is_string()) all << toQString(word.get<std::string>());
         const QString line = all.join(' ').simplified();
         return line.size() > longest ? line.left(longest) + u'…' : line;
     }
@@ -104,7 +103,7 @@ private:
         const cluster::PodPlace place = cluster::findPod(world_, pod_.meta.ns, pod_.meta.name);
         const node::ContainerRecord* record = place.record ? place.record->find(c.name) : nullptr;
         if (record && !record->notes->unknown.empty())
-            return {tr("The model does not know %1.").arg(words(record->notes->unknown)),
+            return {tr("The model does not know %1.").arg(toQString(record->notes->unknown)),
                     tr("From there on it assumes that the container does its work.")};
         if (record && !record->current.read &&
             record->current.running(world_.localTime(place.machine)))
@@ -117,15 +116,16 @@ private:
     static QString question(const base::JsonRef& json) {
         const api::Probe& probe = api::readProbe(json);
         const auto port = [](const api::IntOrString& p) {
-            return ':' + (p.strVal.empty() ? QString::number(p.intVal) : words(p.strVal));
+            return ':' + (p.strVal.empty() ? QString::number(p.intVal) : toQString(p.strVal));
         };
         QString asks = QStringLiteral("exec");
-        if (probe.httpGet) asks = "GET " + port(probe.httpGet->port) + words(probe.httpGet->path);
+        if (probe.httpGet)
+            asks = "GET " + port(probe.httpGet->port) + toQString(probe.httpGet->path);
         if (probe.tcpSocket) asks = "TCP " + port(probe.tcpSocket->port);
         if (probe.grpcPort != 0) asks = QStringLiteral("gRPC :%1").arg(probe.grpcPort);
         for (const base::Json& word :
              api::codec::at(api::codec::at(api::codec::valueOf(json), "exec"), "command"))
-            if (word.is_string()) asks += ' ' + words(word.get<std::string>());
+            if (word.is_string()) asks += ' ' + toQString(word.get<std::string>());
         return tr("%1 every %2 s").arg(asks, QString::number(probe.periodSeconds));
     }
 
@@ -174,8 +174,8 @@ private:
     Entry used(api::Kind kind, const api::Text& name, bool optional, const QString& how) const {
         const std::string called(api::info(kind).name);
         const QString title =
-            (kind == api::Kind::PersistentVolumeClaim ? tr("Claim") : words(called)) + ' ' +
-            words(name);
+            (kind == api::Kind::PersistentVolumeClaim ? tr("Claim") : toQString(called)) + ' ' +
+            toQString(name);
         if (!root_.table.find(api::keyOf(kind, pod_.meta.ns, name)))
             return {title, how + QStringLiteral(", ") + tr("is missing"),
                     optional ? Mood::Plain : Mood::Bad};
@@ -188,7 +188,7 @@ private:
             if (each->name.empty()) continue;
             const Entry entry = used(each == &secret ? api::Kind::Secret : api::Kind::ConfigMap,
                                      each->name, each->optional, how);
-            if (std::find(all.begin(), all.end(), entry) == all.end()) all.push_back(entry);
+            if (std::ranges::count(all, entry) == 0) all.push_back(entry);
         }
     }
 
@@ -198,7 +198,7 @@ private:
         for (const Json& each : at(valueOf(pod_.spec->rest), "volumes"))
             if (textAt(each, "name") == volume)
                 for (const auto& field : each.items())
-                    if (field.key() != "name") return words(field.key());
+                    if (field.key() != "name") return toQString(field.key());
         return {};
     }
 
@@ -206,7 +206,7 @@ private:
         using namespace api::codec;
         std::vector<Entry> all;
         for (const Json& mount : at(valueOf(c.rest), "volumeMounts")) {
-            const QString where = tr("at %1").arg(words(textAt(mount, "mountPath")));
+            const QString where = tr("at %1").arg(toQString(textAt(mount, "mountPath")));
             for (const api::Volume& volume : api::readRest(*pod_.spec).volumes) {
                 if (volume.name != textAt(mount, "name")) continue;
                 const std::size_t before = all.size();
@@ -216,7 +216,7 @@ private:
                 if (const auto claim = volume.claimIn(pod_))
                     all.push_back(used(api::Kind::PersistentVolumeClaim, *claim, false, where));
                 if (all.size() == before)
-                    all.push_back({sortOf(volume.name) + ' ' + words(volume.name), where});
+                    all.push_back({sortOf(volume.name) + ' ' + toQString(volume.name), where});
             }
         }
         const api::ContainerRest& rest = api::readRest(c);
@@ -231,8 +231,8 @@ private:
     EntryList owners() const {
         EntryList list{tr("Belongs to")};
         const auto add = [&](const std::string& kind, const std::string& name) {
-            list.entries.push_back(
-                {words(name), words(kind), Mood::Plain, views::objectPart(kind, shown_.ns, name)});
+            list.entries.push_back({toQString(name), toQString(kind), Mood::Plain,
+                                    views::objectPart(kind, shown_.ns, name)});
         };
         if (shown_.workloadKind != "Pod") add(shown_.workloadKind, shown_.workload);
         if (const api::OwnerReference* owner = pod_.meta.controller();
@@ -240,10 +240,10 @@ private:
             add(owner->kind.str(), owner->name.str());
         if (!pod_.nodeName.empty())
             list.entries.push_back(
-                {words(pod_.nodeName),
+                {toQString(pod_.nodeName),
                  tr("Node"),
                  Mood::Plain,
-                 {.kind = views::Part::Kind::Machine, .machine = words(pod_.nodeName)}});
+                 {.kind = views::Part::Kind::Machine, .machine = toQString(pod_.nodeName)}});
         return list;
     }
 
@@ -251,17 +251,16 @@ private:
         EntryList list{tr("Tolerations")};
         if (!shown_.tolerations) return list;
         for (const cluster::TolerationPicture& each : *shown_.tolerations) {
-            const auto nodes = std::count_if(
-                picture_.machines.begin(), picture_.machines.end(), [&](const auto& machine) {
-                    return std::any_of(machine.taints.begin(), machine.taints.end(),
-                                       [&](const auto& taint) { return each.tolerates(taint); });
-                });
+            const auto nodes = std::ranges::count_if(picture_.machines, [&](const auto& machine) {
+                return std::ranges::any_of(
+                    machine.taints, [&](const auto& taint) { return each.tolerates(taint); });
+            });
             const QString says = nodes > 0 ? tr("Nodes with such a taint: %1").arg(nodes)
                                  : each.seconds
                                      ? tr("It may stay on such a node for %1 s.").arg(*each.seconds)
                                      : tr("No node has such a taint now.");
             list.entries.push_back(
-                {words(each.text()), says, nodes > 0 ? Mood::Good : Mood::Plain});
+                {toQString(each.text()), says, nodes > 0 ? Mood::Good : Mood::Plain});
         }
         return list;
     }

@@ -19,7 +19,7 @@ base::Status PromptService::perform(cluster::Intervention what, sim::Time at) {
     if (at > player.history().now()) player.seek(at);
     const Reply reply = player.actions().act(std::move(what), player.displayed());
     thread_.markDirty();
-    if (!reply.ok) return base::Error{reply.text, {}, 0, 0};
+    if (!reply.ok) return base::Error{reply.text.toStdString()};
     thread_.tell(reply);
     return {};
 }

@@ -74,8 +74,7 @@ std::vector<views::RoomOnNode> couldMakeRoom(const Verdict& verdict) {
         for (const std::string& victim : plan.victims) each.victims.append(podPart(victim));
         room.push_back(std::move(each));
     }
-    std::stable_partition(room.begin(), room.end(),
-                          [](const views::RoomOnNode& each) { return each.best; });
+    std::ranges::stable_partition(room, &views::RoomOnNode::best);
     if (room.size() > mostRanked) room.resize(mostRanked);
     return room;
 }
@@ -85,8 +84,7 @@ std::vector<views::RoomOnNode> madeRoom(const history::History& history, const s
                                         const std::string& name) {
     std::vector<views::RoomOnNode> room;
     const auto& beats = history.beats();
-    auto beat = std::upper_bound(beats.begin(), beats.end(), history.now(),
-                                 [](sim::Time t, const cluster::Beat& b) { return t < b.at; });
+    auto beat = std::ranges::upper_bound(beats, history.now(), {}, &cluster::Beat::at);
     const std::string pod = cluster::objectText("Pod", ns, name);
     while (beat != beats.begin()) {
         --beat;
@@ -95,9 +93,8 @@ std::vector<views::RoomOnNode> madeRoom(const history::History& history, const s
         if (beat->get(cluster::field::preemptor) != name ||
             beat->get(cluster::field::preemptorNamespace) != ns)
             continue;
-        const QString where = QString::fromStdString(std::string(beat->get(cluster::field::node)));
-        auto at = std::find_if(room.begin(), room.end(),
-                               [&](const views::RoomOnNode& each) { return each.node == where; });
+        const QString where = views::toQString(beat->get(cluster::field::node));
+        auto at = std::ranges::find(room, where, &views::RoomOnNode::node);
         if (at == room.end())
             at = room.insert(at, {.node = where, .victims = {}, .happened = true});
         at->victims.prepend(podPart(beat->object.substr(beat->object.find(' ') + 1)));
@@ -116,16 +113,15 @@ QString sentenceFor(const Verdict& verdict, const std::vector<std::string>& deci
     if (first.total == second.total) {
         sentence = ReasonsText::tr("Several nodes have the most points; chance chose among them.");
     } else {
-        const auto most = std::max_element(
-            decisive.begin(), decisive.end(), [&](const std::string& a, const std::string& b) {
+        const auto most =
+            std::ranges::max_element(decisive, [&](const std::string& a, const std::string& b) {
                 return points(first, a) - points(second, a) < points(first, b) - points(second, b);
             });
         if (most != decisive.end()) sentence = ReasonsText::decisive(*most);
     }
     QStringList equal;
     for (const ScorePart& p : first.parts)
-        if (p.points() > 0 &&
-            std::find(decisive.begin(), decisive.end(), p.plugin) == decisive.end())
+        if (p.points() > 0 && std::ranges::count(decisive, p.plugin) == 0)
             equal << QStringLiteral("%1 +%2").arg(ReasonsText::column(p.plugin)).arg(p.points());
     if (!equal.isEmpty())
         sentence += ' ' + ReasonsText::tr("Equal for all: %1.").arg(equal.join(", "));
@@ -165,8 +161,7 @@ views::Reasons inWords(const Verdict& verdict, const std::string& node) {
                                         QString::fromStdString(n.message)});
         }
     }
-    std::stable_partition(feasible.begin(), feasible.end(),
-                          [&](const NodeVerdict* n) { return n->node == node; });
+    std::ranges::stable_partition(feasible, [&](const NodeVerdict* n) { return n->node == node; });
     for (const NodeVerdict* n : feasible) {
         if (reasons.ranked.size() == mostRanked) break;
         views::RankedNode ranked{QString::fromStdString(n->node), n->total, {}};
@@ -211,8 +206,8 @@ views::Reasons asRecorded(const BeatBack& decided, const BeatBack& end) {
                                         views::toQString(beat->get(field::plugin)),
                                         views::toQString(beat->get(field::reason))});
     }
-    std::stable_partition(reasons.ranked.begin(), reasons.ranked.end(),
-                          [&](const views::RankedNode& each) { return each.node == chosen; });
+    std::ranges::stable_partition(
+        reasons.ranked, [&](const views::RankedNode& each) { return each.node == chosen; });
     reasons.ranked.resize(std::min(reasons.ranked.size(), mostRanked));
     reasons.ruledOut.resize(std::min(reasons.ruledOut.size(), mostRuledOut));
     return reasons;
@@ -246,9 +241,7 @@ views::Reasons ReasonsDesk::reasonsFor(const history::History& history, const st
     if (history.world().machineCount() > largeCluster && asked_++ < timesPassed) return {};
     const std::string object = cluster::objectText("Pod", ns, name);
     const Beats& beats = history.beats();
-    const auto reached =
-        std::upper_bound(beats.begin(), beats.end(), history.now(),
-                         [](sim::Time t, const cluster::Beat& b) { return t < b.at; });
+    const auto reached = std::ranges::upper_bound(beats, history.now(), {}, &cluster::Beat::at);
     const BeatBack bound =
         newestAbout(BeatBack(reached), beats.crend(), object, cluster::BeatKind::PodScheduled);
     if (bound != beats.crend()) {

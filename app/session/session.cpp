@@ -12,6 +12,7 @@
 #include "document/picture_file.h"
 #include "document/saved_states.h"
 #include "manifest/manifest.h"
+#include "views/canvas/words.h"
 #include "views/lessons/lesson_words.h"
 #include "views/style/trace_words.h"
 
@@ -163,7 +164,7 @@ Resumed Session::read(const QString& path) {
         return {};
     }
     skipStartOfImport(*document);
-    const QString length = QString::fromStdString(sim::clockText(document->cursor, 0));
+    const QString length = views::clockText(document->cursor);
     Resumed resumed = resumedPlayer(*std::move(document), *configuration, openingOf(path, length));
     if (!resumed.player) Q_EMIT openCancelled();
     return resumed;

@@ -8,6 +8,7 @@
 #include "app/window/frame/view_commands.h"
 #include "app/window/panels/window_layout.h"
 #include "views/canvas/controls/picture_buttons.h"
+#include "views/canvas/words.h"
 
 #include <QApplication>
 #include <QCloseEvent>
@@ -88,7 +89,7 @@ void MainWindow::compose() {
         {recovery, w.canvas, w.request, w.compare, w.caption, w.timeline, w.palette, w.dock},
         w.preferences->settings());
     w.files = new DocumentFiles(session_, *w.preferences, recovery, this);
-    w.pictures = new PictureSaver(session_, *w.preferences, w.canvas, this);
+    w.pictures = new PictureSaver(w);
     w.paths = new PathSorter(this);
     setMenuWidget(w.top);
     setCentralWidget(centre);
@@ -146,11 +147,10 @@ void MainWindow::showMoment() {
 }
 
 void MainWindow::showProgress(const std::optional<RunInfo>& run) {
-    const auto clock = [](sim::Time at) { return QString::fromStdString(sim::clockText(at, 0)); };
     if (run) {
         running_->setState({.goal = run->goal,
-                            .reached = clock(run->reached),
-                            .foundAt = run->foundAt ? clock(*run->foundAt) : QString(),
+                            .reached = views::clockText(run->reached),
+                            .foundAt = run->foundAt ? views::clockText(*run->foundAt) : QString(),
                             .part = run->part});
         canvas()->viewport()->setCursor(Qt::BusyCursor);
     } else if (running_->isRunning()) {

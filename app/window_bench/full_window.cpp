@@ -61,10 +61,7 @@ std::optional<Figure> framesOfSubjects(Stage& stage) {
             cluster::ScaleObject{.name = "load-" + std::to_string(grown++),
                                  .replicas = FullCluster::pods / FullCluster::deployments + 100});
         stage.window->session().play();
-        stage.app.watch(stage.window.get());
-        if (!stage.waitFor([&] { return stage.app.busyFrames.size() >= framesEach; },
-                           openTimeoutMs))
-            return {};
+        if (!stage.waitForFrames(framesEach)) return {};
         figure.details.emplace_back(name, quantile(stage.app.busyFrames, 0.95));
         figure.value = std::max(figure.value, figure.details.back().second);
     }

@@ -87,6 +87,10 @@ struct Stage {
             QCoreApplication::processEvents(QEventLoop::WaitForMoreEvents);
         return done();
     }
+    bool waitForFrames(std::size_t count, int longestMs = openTimeoutMs) {
+        app.watch(window.get());
+        return waitFor([&] { return app.busyFrames.size() >= count; }, longestMs);
+    }
     std::shared_ptr<const Moment> moment() { return window->session().latest(); }
     // The window shows a cluster of ten nodes in which something happens.
     bool ready() {

@@ -53,9 +53,7 @@ std::optional<Figure> frameClass(Lab&) {
     };
     constexpr double fullRoad = 30; // Frames count once so many dots are on their way.
     if (!stage.waitFor([&] { return dots() >= fullRoad; }, openTimeoutMs)) return {};
-    stage.app.watch(stage.window.get());
-    if (!stage.waitFor([&] { return stage.app.busyFrames.size() >= frames; }, openTimeoutMs))
-        return {};
+    if (!stage.waitForFrames(frames)) return {};
     return Figure{quantile(stage.app.busyFrames, 0.95), "ms", {{"dots", dots()}}};
 }
 
@@ -79,9 +77,7 @@ std::optional<Figure> frameLarge(Lab&) {
     if (!stage.waitFor(open, openTimeoutMs)) return {};
     stage.window->session().play();
     stage.window->session().act(cluster::ScaleObject{.name = "load-0", .replicas = 200});
-    stage.app.watch(stage.window.get());
-    if (!stage.waitFor([&] { return stage.app.busyFrames.size() >= frames; }, openTimeoutMs))
-        return {};
+    if (!stage.waitForFrames(frames)) return {};
     return Figure{quantile(stage.app.busyFrames, 0.95), "ms"};
 }
 
@@ -120,9 +116,8 @@ std::optional<Figure> inputToPaint(Lab&) {
     useSoftwareRendering();
     Stage stage;
     if (!stage.ready()) return {};
-    stage.app.watch(stage.window.get());
     views::TimelineLane* lane = stage.window->timeline()->lane();
-    if (!stage.waitFor([&] { return stage.app.busyFrames.size() >= 60; })) return {};
+    if (!stage.waitForFrames(60, timeoutMs)) return {};
     sim::Rng rng(1);
     std::vector<double> taken;
     for (int i = 0; i < scrubs; ++i) {

@@ -158,7 +158,7 @@ private Q_SLOTS:
         const double otherShown = player.moment()->shown;
         const std::string five = fingerprint(player);
         player.branches().rename(1, "five of them");
-        QCOMPARE(player.moment()->branch, std::string("five of them"));
+        QCOMPARE(player.moment()->branch, "five of them");
         QVERIFY(!player.branches().remove(1).ok); // it is shown
         QVERIFY(player.branches().switchTo(0).ok);
         QCOMPARE(now(player), at(50));

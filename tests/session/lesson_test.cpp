@@ -179,13 +179,13 @@ private Q_SLOTS:
         const Played played = start(QStringLiteral("node-failure"));
         Player& player = *played.player;
         QVERIFY(playUntil(player, beat(2)) >= 0);
-        QVERIFY(player.moment()->undoText.empty());
+        QVERIFY(player.moment()->undoText.isEmpty());
         QVERIFY(player.actions().act(cluster::PowerOn{"worker-4"}, player.displayed()).ok);
         auto moment = player.moment();
         QVERIFY(moment->lesson.id.isEmpty());
         QVERIFY(moment->frame.focus.isEmpty());
-        QVERIFY(!moment->undoText.empty());
-        QCOMPARE(moment->branch, std::string("main"));
+        QVERIFY(!moment->undoText.isEmpty());
+        QCOMPARE(moment->branch, "main");
         // The script acts no more: nothing but what was done is in the journal.
         const auto path = player.history().journal().path();
         QCOMPARE(path.size(), played.performance.stageActs + 2);
@@ -194,7 +194,7 @@ private Q_SLOTS:
         QVERIFY(player.actions().undo().ok);
         QVERIFY(player.actions().undo().ok);
         QVERIFY(player.history().world().picture().machine("worker-4")->on);
-        QVERIFY(player.moment()->undoText.empty());
+        QVERIFY(player.moment()->undoText.isEmpty());
     }
 
     void aLessonIsSavedAsItsJournal() {

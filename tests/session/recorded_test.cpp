@@ -33,7 +33,7 @@ private Q_SLOTS:
         const auto now = player.moment();
         QVERIFY(now->runBegins == at(70));
         QVERIFY(!now->recorded);
-        QVERIFY(now->undoText.empty());
+        QVERIFY(now->undoText.isEmpty());
         QVERIFY(now->beats->size() > 30);
         QVERIFY(!now->captions->empty());
         player.scrub(now->shown / 2);

@@ -80,7 +80,7 @@ private Q_SLOTS:
         const auto player = *app::lessonPlayer(lesson_, patiently());
         const sim::Time turn = start_->performance.turn;
         QVERIFY(player->begin() > start_->performance.acts[start_->performance.stageActs - 1].at);
-        QVERIFY(scale(*player, 3).text.starts_with("Not in this exercise yet"));
+        QVERIFY(scale(*player, 3).text.startsWith("Not in this exercise yet"));
         bool told = false;
         for (int ticks = 0; ticks < 5000 && !player->moment()->exercise; ++ticks) {
             player->lesson().answer(0);
@@ -169,7 +169,7 @@ private Q_SLOTS:
         const auto player = atTurn(lesson);
         const std::size_t acts = player->history().journal().pathLength();
         const std::string refusal = "Not in this exercise";
-        QVERIFY(scale(*player, 3).text.starts_with(refusal));
+        QVERIFY(scale(*player, 3).text.startsWith(refusal));
         QVERIFY(!player->actions()
                      .actTogether({cluster::SendRequest{}, cluster::PowerOff{"worker-1"}},
                                   player->displayed())
@@ -194,7 +194,7 @@ private Q_SLOTS:
         wait(*player, 50);
         compareWithGrade(*player, lesson_, 2, 1);
 
-        QVERIFY(!player->lesson().goBackBefore(0).text.empty());
+        QVERIFY(!player->lesson().goBackBefore(0).text.isEmpty());
         QCOMPARE(player->history().now().ns, (player->begin() + sim::seconds(3)).ns);
         compareWithGrade(*player, lesson_, 0, 0);
         scale(*player, 3);

@@ -107,7 +107,7 @@ private Q_SLOTS:
         bar.show();
         const TimelineState state = run();
         bar.setState(state);
-        QSignalSpy scrubbed(&bar, &TimelineBar::scrubbed);
+        QSignalSpy scrubbed(bar.lane(), &views::TimelineLane::scrubbed);
         views::TimelineLane* lane = bar.lane();
         const int a = int(lane->xOf(state.shown * 0.8));
         const int b = int(lane->xOf(state.shown * 0.3));
@@ -131,7 +131,7 @@ private Q_SLOTS:
         bar.show();
         const TimelineState state = run();
         bar.setState(state);
-        QSignalSpy scrubbed(&bar, &TimelineBar::scrubbed);
+        QSignalSpy scrubbed(bar.lane(), &views::TimelineLane::scrubbed);
         const double power = state.film->movieOf(61).value();
         QTest::mouseClick(bar.lane(), Qt::LeftButton, {}, {int(bar.lane()->xOf(power)) + 3, 20});
         QCOMPARE(scrubbed.last()[0].toDouble(), power);
@@ -143,11 +143,11 @@ private Q_SLOTS:
         bar.show();
         const TimelineState state = run();
         bar.setState(state);
-        QSignalSpy beat(&bar, &TimelineBar::stepForward);
-        QSignalSpy beatBack(&bar, &TimelineBar::stepBack);
-        QSignalSpy event(&bar, &TimelineBar::stepEvent);
-        QSignalSpy eventBack(&bar, &TimelineBar::stepEventBack);
-        QSignalSpy scrubbed(&bar, &TimelineBar::scrubbed);
+        QSignalSpy beat(bar.lane(), &views::TimelineLane::stepForward);
+        QSignalSpy beatBack(bar.lane(), &views::TimelineLane::stepBack);
+        QSignalSpy event(bar.lane(), &views::TimelineLane::stepEvent);
+        QSignalSpy eventBack(bar.lane(), &views::TimelineLane::stepEventBack);
+        QSignalSpy scrubbed(bar.lane(), &views::TimelineLane::scrubbed);
         QTest::keyClick(bar.lane(), Qt::Key_Right);
         QTest::keyClick(bar.lane(), Qt::Key_Left);
         QTest::keyClick(bar.lane(), Qt::Key_Right, Qt::ShiftModifier);
@@ -182,7 +182,7 @@ private Q_SLOTS:
         bar.show();
         bar.setState(run());
         views::TimelineLane* lane = bar.lane();
-        QSignalSpy scrubbed(&bar, &TimelineBar::scrubbed);
+        QSignalSpy scrubbed(bar.lane(), &views::TimelineLane::scrubbed);
         for (int i = 0; i < 4; ++i) lane->zoomIn();
         const TimeWindow zoomed = lane->window();
         QVERIFY(zoomed.length() < zoomed.room() / 3);
@@ -297,7 +297,7 @@ private Q_SLOTS:
         QCOMPARE(slider->text(QAccessible::Name), QString("Timeline"));
         QCOMPARE(slider->text(QAccessible::Value), QString("00:26.100 of 06:15"));
         QVERIFY(slider->valueInterface());
-        QSignalSpy scrubbed(&bar, &TimelineBar::scrubbed);
+        QSignalSpy scrubbed(bar.lane(), &views::TimelineLane::scrubbed);
         slider->valueInterface()->setCurrentValue(1.5);
         QCOMPARE(scrubbed.last()[0].toDouble(), 1500.0);
         for (const auto* button : bar.findChildren<QAbstractButton*>())

@@ -94,7 +94,7 @@ private Q_SLOTS:
 
     void anActInThePastStartsOneThatIsNamedAndShown() {
         startBranch();
-        QCOMPARE(stage_.now().branch, std::string("branch 2"));
+        QCOMPARE(stage_.now().branch, "branch 2");
         QVERIFY(opener()->text().startsWith("branch 2"));
         stage_.key(Qt::Key_F2);
         QVERIFY(form());
@@ -102,8 +102,7 @@ private Q_SLOTS:
         QVERIFY(field->hasFocus());
         QTest::keyClicks(field, "without worker-1"); // the old name is selected
         QTest::keyClick(field, Qt::Key_Return);
-        QTRY_COMPARE_WITH_TIMEOUT(stage_.now().branch, std::string("without worker-1"),
-                                  tests::waitMs);
+        QTRY_COMPARE_WITH_TIMEOUT(stage_.now().branch, "without worker-1", tests::waitMs);
         const sim::Time at = stage_.picture().now;
         choose("main", "Show it");
         QTRY_COMPARE_WITH_TIMEOUT(stage_.now().branchId, 0U, tests::waitMs);
@@ -177,14 +176,14 @@ private Q_SLOTS:
         QTRY_COMPARE_WITH_TIMEOUT(stage_.now().branchId, 0U, tests::waitMs);
         QVERIFY(stage_.picture().machine("worker-1")->on);
         stage_.key(Qt::Key_Z, Qt::ControlModifier);
-        QTRY_VERIFY_WITH_TIMEOUT(stage_.now().undoText.empty(), tests::waitMs);
+        QTRY_VERIFY_WITH_TIMEOUT(stage_.now().undoText.isEmpty(), tests::waitMs);
         QVERIFY(stage_.picture().machine("worker-2")->on);
         stage_.key(Qt::Key_Z, Qt::ControlModifier | Qt::ShiftModifier);
         QTRY_VERIFY_WITH_TIMEOUT(!stage_.picture().machine("worker-2")->on, tests::waitMs);
         rests();
         stage_.key(Qt::Key_Z, Qt::ControlModifier | Qt::ShiftModifier);
         QTRY_VERIFY_WITH_TIMEOUT(!stage_.picture().machine("worker-1")->on, tests::waitMs);
-        QCOMPARE(stage_.now().branch, std::string("branch 2"));
+        QCOMPARE(stage_.now().branch, "branch 2");
         rests();
         // The list of what was done leads to any of it: its foot is the beginning.
         QMenu* history = nullptr;
@@ -193,7 +192,7 @@ private Q_SLOTS:
         QVERIFY(history);
         QVERIFY(stage_.withBox([&] { history->popup(QPoint(100, 100)); },
                                [&](QWidget*) { QVERIFY(click(history, "The beginning")); }));
-        QTRY_VERIFY_WITH_TIMEOUT(stage_.now().undoText.empty(), tests::waitMs);
+        QTRY_VERIFY_WITH_TIMEOUT(stage_.now().undoText.isEmpty(), tests::waitMs);
         QCOMPARE(stage_.now().edits.size(), std::size_t{2}); // both can be done again
     }
 

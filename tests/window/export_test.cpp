@@ -198,7 +198,7 @@ private Q_SLOTS:
         base::exceptionHandler = [](const char*) {};
         const auto withoutNet = qScopeGuard([] { base::exceptionHandler = nullptr; });
         auto* saver = stage_.window().findChild<app::PictureSaver*>();
-        const QSignalSpy refused(saver, &app::PictureSaver::refused);
+        const QSignalSpy refused(stage_.window().captionStrip(), &views::CaptionStrip::notified);
         const auto load = []() -> base::Result<lessons::Lesson> {
             throw std::runtime_error("out of cheese");
         };
@@ -211,6 +211,7 @@ private Q_SLOTS:
                 QTest::keyClick(files->findChild<QLineEdit*>(), Qt::Key_Return);
             }));
         QCOMPARE(refused.size(), 1);
+        QVERIFY(refused[0][1].toBool());
         QVERIFY(refused[0][0].toString().contains("out of cheese"));
     }
 

@@ -217,7 +217,7 @@ private Q_SLOTS:
         QVERIFY(field);
         QTest::keyClicks(field, "before the storm");
         QTest::keyClick(field, Qt::Key_Return);
-        QTRY_COMPARE_WITH_TIMEOUT(now().branch, std::string("before the storm"), waitMs);
+        QTRY_COMPARE_WITH_TIMEOUT(now().branch, "before the storm", waitMs);
     }
 
     void arrowsStepByBeatsAndWithShiftByEvents() {

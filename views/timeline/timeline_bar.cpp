@@ -26,19 +26,6 @@ TimelineBar::TimelineBar(QWidget* parent)
     row->setSpacing(4);
     row->addWidget(transport_);
     row->addWidget(lane_, 1);
-    connect(transport_, &Transport::playToggled, this, &TimelineBar::playToggled);
-    connect(transport_, &Transport::stepForward, this, &TimelineBar::stepForward);
-    connect(transport_, &Transport::stepBack, this, &TimelineBar::stepBack);
-    connect(transport_, &Transport::toBegin, this, &TimelineBar::toBegin);
-    connect(transport_, &Transport::speedChosen, this, &TimelineBar::speedChosen);
-    connect(transport_, &Transport::speedMenuOpens, this, &TimelineBar::speedMenuOpens);
-    connect(lane_, &TimelineLane::scrubbed, this, &TimelineBar::scrubbed);
-    connect(lane_, &TimelineLane::playToggled, this, &TimelineBar::playToggled);
-    connect(lane_, &TimelineLane::stepForward, this, &TimelineBar::stepForward);
-    connect(lane_, &TimelineLane::stepBack, this, &TimelineBar::stepBack);
-    connect(lane_, &TimelineLane::stepEvent, this, &TimelineBar::stepEvent);
-    connect(lane_, &TimelineLane::stepEventBack, this, &TimelineBar::stepEventBack);
-    connect(lane_, &TimelineLane::forkChosen, this, &TimelineBar::forkChosen);
     fit();
 }
 

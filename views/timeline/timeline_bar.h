@@ -27,18 +27,7 @@ public:
     int xOf(double movie) const;
     QRect playButton() const;
     TimelineLane* lane() { return lane_; }
-
-Q_SIGNALS:
-    void playToggled();
-    void stepForward();
-    void stepBack();
-    void stepEvent();
-    void stepEventBack();
-    void toBegin();
-    void scrubbed(double movie);
-    void speedChosen(maqueta::diagram::Pacing pacing, double rate);
-    void speedMenuOpens(QMenu* menu);
-    void forkChosen(quint32 branch, QPoint at);
+    Transport* transport() { return transport_; }
 
 protected:
     void changeEvent(QEvent* event) override;

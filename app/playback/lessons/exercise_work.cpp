@@ -1,6 +1,7 @@
 #include "app/playback/lessons/exercise_work.h"
 
 #include "lessons/exercise/tools.h"
+#include "views/canvas/words.h"
 #include "views/lessons/lesson_words.h"
 #include "views/style/trace_words.h"
 
@@ -19,8 +20,6 @@ struct ExerciseText {
     Q_DECLARE_TR_FUNCTIONS(ExerciseText)
 
 public:
-    static QString clock(sim::Time at) { return QString::fromStdString(sim::clockText(at, 0)); }
-
     static void tellTrial(ExerciseState::Goal& out, const GoalTrial& trial) {
         const auto& verdict = trial.verdict();
         if (verdict && verdict->failure) {
@@ -56,7 +55,8 @@ public:
             // The ring of a goal that must last counts its seconds alone.
             if (goal.expectation.lasting.ns == 0) out.sign.part = reading.part;
             if (standing.state == Met) out.metAt = standing.since;
-            if (out.metAt && out.now.isEmpty()) out.now = tr("since %1").arg(clock(*out.metAt));
+            if (out.metAt && out.now.isEmpty())
+                out.now = tr("since %1").arg(views::clockText(*out.metAt));
         }
     }
 
@@ -72,7 +72,7 @@ public:
         for (const lessons::Breach& breach : standings.breaches)
             if (breach.rule == index) failures += breach.failures;
         out.brokenAt = first->from;
-        out.now = tr("broken at %1").arg(clock(first->from));
+        out.now = tr("broken at %1").arg(views::clockText(first->from));
         if (failures > 1) out.now = tr("%1, with %2 errors so far").arg(out.now).arg(failures);
     }
 };

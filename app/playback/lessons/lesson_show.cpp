@@ -151,8 +151,7 @@ views::LessonState LessonShow::state(const Told* told) const {
         const lessons::Question& question = *p.beats[answered_].question;
         const auto& answers = question.answers;
         out.right = answers[*verdict_].right;
-        const auto right = std::find_if(answers.begin(), answers.end(),
-                                        [](const auto& answer) { return answer.right; });
+        const auto right = std::ranges::find_if(answers, &lessons::Question::Answer::right);
         out.verdict = out.right ? LessonText::tr("Right.")
                                 : LessonText::tr("Not quite. The right answer is: %1.")
                                       .arg(inLanguage(right->text));

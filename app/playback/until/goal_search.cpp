@@ -1,5 +1,7 @@
 #include "app/playback/until/goal_search.h"
 
+#include "app/playback/lookahead.h"
+
 namespace maqueta::app {
 namespace {
 
@@ -31,19 +33,12 @@ void GoalSearch::step(history::History& history) {
         state_ = watch_.take(seen, !trial_->failure());
         trial_.reset();
     }
-    if (!over()) runTo(history, std::min(watch_.due(), world_.now() + searchStep));
-}
-
-void GoalSearch::runTo(history::History& history, sim::Time until) {
-    cluster::BlindObserver nobody;
-    const history::Journal& journal = history.journal();
-    for (const history::Act* act = nullptr; (act = journal.pathAct(done_)) && act->at <= until;) {
-        world_.runUntil(act->at, nobody);
-        if (act->ofOtherModel) history.fit(*act, world_);
-        static_cast<void>(world_.apply(act->what, act->number, nobody));
-        ++done_;
+    if (!over()) {
+        cluster::BlindObserver nobody;
+        const sim::Time until = std::min(watch_.due(), world_.now() + searchStep);
+        applyActs(history, world_, done_, until, nobody);
+        world_.runUntil(until, nobody);
     }
-    world_.runUntil(until, nobody);
 }
 
 } // namespace maqueta::app

@@ -19,8 +19,6 @@ public:
     sim::Time reached() const { return world_.now(); }
 
 private:
-    void runTo(history::History& history, sim::Time until);
-
     expectations::Expectation expected_;
     cluster::World start_, world_;
     std::size_t done_; // The copy has done so many acts of the path.

@@ -101,7 +101,7 @@ Reply ContainerShell::type(Player& player, std::string_view keys) {
                                                            : Then::Nothing;
         if (const base::Status status = send(player, std::move(typed.line), then); !status) {
             forget();
-            return {.ok = false, .text = views::errorText(status.error()).toStdString()};
+            return Reply::refusal(status.error());
         }
         busy_ = true;
         player.setHurried(true);

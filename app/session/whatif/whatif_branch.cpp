@@ -50,9 +50,9 @@ bool WhatIfBranch::isSpoiled() const {
     const std::optional<std::uint32_t> own = find();
     if (!own || (leadsThroughIt() && !isShown())) return true;
     const history::Branch& branch = player_.history().journal().branches()[*own];
-    const auto done = std::count_if(branch.acts.begin(),
-                                    branch.acts.end() - static_cast<std::ptrdiff_t>(branch.undone),
-                                    [](const history::Act& act) { return !renewsLease(act.what); });
+    const auto done =
+        std::ranges::count_if(branch.acts - static_cast<std::ptrdiff_t>(branch.undone),
+                              [](const history::Act& act) { return !renewsLease(act.what); });
     return static_cast<std::size_t>(done) != acts_;
 }
 

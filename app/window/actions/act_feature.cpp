@@ -90,6 +90,11 @@ void ActFeature::act(cluster::Intervention what) const {
     session().act(std::move(what));
 }
 
+QAction* ActFeature::addAct(QMenu& menu, const QString& text,
+                            const cluster::Intervention& what) const {
+    return menu.addAction(text, this, [this, what] { act(what); });
+}
+
 Part ActFeature::selected() const {
     return workspace_.selection->part();
 }

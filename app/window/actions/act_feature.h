@@ -24,6 +24,21 @@ protected:
     static bool hasPods(const views::Part& part); // It is a pod, or may own some.
 
     void act(cluster::Intervention what) const;
+    QAction* addAct(QMenu& menu, const QString& text, const cluster::Intervention& what) const;
+    // Returns an intervention that names the part's object, or its pods.
+    template <class Act>
+    static Act aimedAt(const views::Part& part) {
+        Act what{};
+        what.ns = part.object.ns.toStdString();
+        if constexpr (requires { what.workload; }) {
+            (part.kind == views::Part::Kind::Object ? what.workload : what.pod) =
+                part.object.name.toStdString();
+        } else {
+            what.kind = part.object.kind.toStdString();
+            what.name = part.object.name.toStdString();
+        }
+        return what;
+    }
     std::shared_ptr<const cluster::Picture> picture() const; // Null until a cluster is open.
     views::Part selected() const;
     QPoint centre() const;

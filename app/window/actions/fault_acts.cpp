@@ -73,13 +73,11 @@ void FaultActs::fillMachineMenu(QMenu& menu, const Part& part, QPoint at) {
         if (now->machines[p.machine].spec.name != name) continue;
         const cluster::ProcessKind kind = p.kind;
         if (p.running)
-            crash->addAction(views::toQString(cluster::text(kind)), this, [=, this] {
-                act(cluster::CrashProcess{name, kind, false});
-            });
+            addAct(*crash, views::toQString(cluster::text(kind)),
+                   cluster::CrashProcess{name, kind, false});
         else
-            start->addAction(views::toQString(cluster::text(kind)), this, [=, this] {
-                act(cluster::StartProcess{name, kind});
-            });
+            addAct(*start, views::toQString(cluster::text(kind)),
+                   cluster::StartProcess{name, kind});
     }
     fillFaults(*more, cluster::FaultPlace::Machine, {.machine = name});
     fillFaults(*more, cluster::FaultPlace::Link, {.machine = name});
@@ -105,21 +103,16 @@ void FaultActs::fillProcessMenu(QMenu& menu, const Part& part) {
             leads = p.leads;
         }
     if (running) {
-        menu.addAction(hands(tr("Crash it once")), this, [=, this] {
-            act(cluster::CrashProcess{name, kind, false});
-        });
-        menu.addAction(hands(tr("Stop it for good")), this, [=, this] {
-            act(cluster::CrashProcess{name, kind, true});
-        });
+        addAct(menu, hands(tr("Crash it once")), cluster::CrashProcess{name, kind, false});
+        addAct(menu, hands(tr("Stop it for good")), cluster::CrashProcess{name, kind, true});
         fillFaults(menu, cluster::FaultPlace::Process, {.machine = name, .process = kind});
     } else {
-        menu.addAction(hands(tr("Start it"), cluster::StartProcess{}), this, [=, this] {
-            act(cluster::StartProcess{name, kind});
-        });
+        addAct(menu, hands(tr("Start it"), cluster::StartProcess{}),
+               cluster::StartProcess{name, kind});
     }
     if (kind == cluster::ProcessKind::Etcd && running && !leads)
-        menu.addAction(hands(tr("Make it the leader"), cluster::MoveLeader{}), this,
-                       [=, this] { act(cluster::MoveLeader{name}); });
+        addAct(menu, hands(tr("Make it the leader"), cluster::MoveLeader{}),
+               cluster::MoveLeader{name});
 }
 
 void FaultActs::fillFaults(QMenu& menu, cluster::FaultPlace place, const cluster::Fault& where) {
@@ -131,7 +124,7 @@ void FaultActs::fillFaults(QMenu& menu, cluster::FaultPlace place, const cluster
         QString text = faultName(info.kind);
         if (info.usual > 0)
             text += QStringLiteral(" (%1 %2)").arg(info.usual).arg(unitOf(info.unit));
-        menu.addAction(hands(text), this, [=, this] { act(cluster::InjectFault{fault}); });
+        addAct(menu, hands(text), cluster::InjectFault{fault});
     }
 }
 

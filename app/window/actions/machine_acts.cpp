@@ -26,7 +26,7 @@ constexpr std::string_view outOfService =
     "node.kubernetes.io/out-of-service=nodeshutdown:NoExecute";
 
 bool isOutOfService(const cluster::MachinePicture& node) {
-    return std::find(node.taints.begin(), node.taints.end(), outOfService) != node.taints.end();
+    return std::ranges::count(node.taints, outOfService) > 0;
 }
 
 // As `kubectl taint` does: all other taints stay.
@@ -110,21 +110,20 @@ void MachineActs::fillPartMenu(QMenu& menu, const Part& part, QPoint at) {
 
 void MachineActs::fillNodeMenu(QMenu& menu, const cluster::MachinePicture& node) {
     const std::string name = node.spec.name;
-    menu.addAction(kubectl(node.unschedulable ? tr("Uncordon") : tr("Cordon")), this,
-                   [this, what = cluster::Cordon{name, !node.unschedulable}] { act(what); })
+    addAct(menu, kubectl(node.unschedulable ? tr("Uncordon") : tr("Cordon")),
+           cluster::Cordon{name, !node.unschedulable})
         ->setPriority(QAction::HighPriority);
-    menu.addAction(kubectl(tr("Drain")), this, [=, this] { act(cluster::Drain{name}); })
-        ->setPriority(QAction::HighPriority);
+    addAct(menu, kubectl(tr("Drain")), cluster::Drain{name})->setPriority(QAction::HighPriority);
     QMenu* more = menu.addMenu(kubectl(tr("Node"), std::nullopt));
     more->addAction(kubectl(tr("Create a pod here (nodeName)")), this,
                     [=, this] { objects_.create("Pod", {}, views::toQString(name)); });
     if (const bool out = isOutOfService(node); out || !node.ready)
-        more->addAction(
+        addAct(
+            *more,
             kubectl(out ? tr("Remove the out-of-service taint") : tr("Taint it as out-of-service")),
-            this, [this, node, out] { act(putOutOfService(node, !out)); });
+            putOutOfService(node, !out));
     const cluster::DeleteObject deletion{"Node", "", name, {}};
-    more->addAction(kubectl(tr("Delete the Node object"), deletion), this,
-                    [=, this] { act(deletion); });
+    addAct(*more, kubectl(tr("Delete the Node object"), deletion), deletion);
 }
 
 bool MachineActs::use(const Drop& drop) {
@@ -146,12 +145,9 @@ bool MachineActs::remove(const Part& part, QPoint at) {
     if (m && m->exists)
         menu.addAction(hands(tr("Take the machine away, with its disk"), cluster::RemoveMachine{}),
                        this, [=, this] { takeAway(part.machine, at); });
+    const cluster::DeleteObject deletion{"Node", "", node, {}};
     if (m && m->registered)
-        menu.addAction(
-            kubectl(tr("Delete the Node object only"), cluster::DeleteObject{"Node", "", node, {}}),
-            this, [=, this] {
-                act(cluster::DeleteObject{"Node", "", node, {}});
-            });
+        addAct(menu, kubectl(tr("Delete the Node object only"), deletion), deletion);
     sign(menu);
     menu.exec(at);
     return true;
@@ -186,10 +182,7 @@ void MachineActs::askToAdd(cluster::Role role) {
     if (!warning) return add(role);
     auto* form = new Popover(tr("Add the machine?"), tr("Add it"), workspace_.window);
     form->addWords(views::sentenceText(*warning) + '.');
-    form->onDone([=, this] {
-        add(role);
-        return QString();
-    });
+    form->onAccept([=, this] { add(role); });
     form->openAt(centre());
 }
 
@@ -198,19 +191,17 @@ void MachineActs::askWorker(QPoint at) {
     if (!now) return;
     const cluster::MachineSpec usual = now->another(cluster::Role::Worker);
     auto* form = new Popover(tr("New worker"), tr("Add it"), workspace_.window);
-    auto* cpus = form->number(1, 256, int(usual.cpuMilli / 1000));
-    auto* memory = form->number(1, 4096, int(usual.memoryBytes >> 30), QStringLiteral(" Gi"));
+    auto* cpus = form->addNumber(tr("CPUs"), 1, 256, int(usual.cpuMilli / 1000));
+    auto* memory =
+        form->addNumber(tr("Memory"), 1, 4096, int(usual.memoryBytes >> 30), QStringLiteral(" Gi"));
     auto* zone = new QLineEdit(views::toQString(usual.zone), form);
-    form->form()->addRow(tr("CPUs"), cpus);
-    form->form()->addRow(tr("Memory"), memory);
     form->form()->addRow(tr("Zone"), zone);
-    form->onDone([=, this]() -> QString {
+    form->onAccept([=, this] {
         cluster::MachineSpec spec = usual;
         spec.cpuMilli = std::int64_t{cpus->value()} * 1000;
         spec.memoryBytes = std::int64_t{memory->value()} << 30;
         spec.zone = zone->text().trimmed().toStdString();
         act(cluster::AddMachine{spec});
-        return {};
     });
     form->openAt(at);
 }
@@ -218,10 +209,9 @@ void MachineActs::askWorker(QPoint at) {
 // Its Deployment is the switch: a person with kubectl turns it on and off in the same way.
 void MachineActs::askAutoscaler(QPoint at) {
     auto* form = new Popover(tr("When pods fit nowhere"), tr("Apply"), workspace_.window);
-    auto* most = form->number(0, 1000, 3);
+    auto* most = form->addNumber(tr("Order at most so many workers"), 0, 1000, 3);
     most->setSpecialValueText(tr("none"));
-    form->form()->addRow(tr("Order at most so many workers"), most);
-    form->onDone([=, this]() -> QString {
+    form->onAccept([=, this] {
         const std::string name(api::clusterAutoscalerName);
         if (most->value() > 0)
             act(cluster::ApplyObjects{.objects = {api::clusterAutoscaler(most->value())},
@@ -229,7 +219,6 @@ void MachineActs::askAutoscaler(QPoint at) {
         else
             act(cluster::DeleteObject{
                 "Deployment", std::string(api::names::systemNamespace), name, {}});
-        return {};
     });
     form->openAt(at);
 }
@@ -248,14 +237,8 @@ void MachineActs::askRemoval(const QString& machine, QPoint at) {
     const std::string name = machine.toStdString();
     auto* form = new Popover(tr("Remove %1?").arg(machine), tr("Remove"), workspace_.window);
     auto* force = new QCheckBox(tr("By force: etcd is not asked"), form);
-    auto* course = new QLabel(form);
-    auto* warning = new QLabel(form);
-    warning->setObjectName(QStringLiteral("wrong"));
-    for (QLabel* label : {course, warning}) {
-        label->setWordWrap(true);
-        label->setMinimumWidth(340);
-        form->form()->addRow(label);
-    }
+    QLabel* course = form->addWords({});
+    QLabel* warning = form->addWords({}, "wrong");
     form->form()->addRow(force);
     const auto tell = [=] {
         const bool forced = force->isChecked();
@@ -264,7 +247,7 @@ void MachineActs::askRemoval(const QString& machine, QPoint at) {
                                : tr("First its etcd member leaves, and the others must agree. Then "
                                     "the machine goes, with its disk."));
         const auto said = cluster::warningBefore(*now, cluster::RemoveMachine{name, forced});
-        warning->setText(said ? views::shownAsIs(views::sentenceText(*said)) : QString());
+        warning->setText(said ? views::sentenceText(*said) : QString());
         warning->setVisible(said.has_value());
         form->fitForm();
     };

@@ -107,10 +107,7 @@ bool ObjectActs::use(const Drop& drop) {
 
 bool ObjectActs::remove(const Part& part, QPoint) {
     if (part.kind != Part::Kind::Pod && part.kind != Part::Kind::Object) return false;
-    act(cluster::DeleteObject{part.object.kind.toStdString(),
-                              part.object.ns.toStdString(),
-                              part.object.name.toStdString(),
-                              {}});
+    act(aimedAt<cluster::DeleteObject>(part));
     return true;
 }
 

@@ -1,6 +1,7 @@
 #include "app/window/actions/snapshot_acts.h"
 
 #include "app/session/snapshot_files.h"
+#include "app/window/dialogs/common.h"
 #include "app/window/dialogs/popover.h"
 #include "views/canvas/controls/picture_buttons.h"
 #include "views/canvas/words.h"
@@ -68,8 +69,7 @@ void SnapshotActs::fillRestores(QMenu& menu, QPoint at) {
     const auto now = picture();
     if (!now) return;
     for (const cluster::SnapshotPicture& s : now->snapshots) {
-        const QString text =
-            tr("Snapshot %1 · %2…").arg(s.number).arg(views::toQString(sim::clockText(s.taken, 0)));
+        const QString text = tr("Snapshot %1 · %2…").arg(s.number).arg(views::clockText(s.taken));
         menu.addAction(hands(text, cluster::RestoreSnapshot{}), this,
                        [this, at, number = s.number] { askRestore(number, at); });
     }
@@ -95,8 +95,8 @@ void SnapshotActs::fillPartMenu(QMenu& menu, const Part& part, QPoint at) {
     if (shelf && !now->snapshots.empty())
         fillRestores(*menu.addMenu(hands(tr("Restore snapshot"), cluster::RestoreSnapshot{})), at);
     if (shelf || etcd)
-        menu.addAction(hands(tr("Take a snapshot"), cluster::SaveSnapshot{}), this,
-                       [=, this] { act(cluster::SaveSnapshot{part.machine.toStdString()}); });
+        addAct(menu, hands(tr("Take a snapshot"), cluster::SaveSnapshot{}),
+               cluster::SaveSnapshot{part.machine.toStdString()});
     if (shelf)
         menu.addAction(hands(tr("Load snapshot from file…"), cluster::LoadSnapshot{}), this,
                        [this] { askSnapshotFile(); });
@@ -126,13 +126,11 @@ std::optional<cluster::SnapshotPicture> SnapshotActs::snapshotOf(std::uint32_t n
 void SnapshotActs::saveSnapshotAs(std::uint32_t number) {
     const auto snapshot = snapshotOf(number);
     if (!snapshot) return;
-    QFileDialog dialog(workspace_.window, tr("Save snapshot %1").arg(snapshot->number), {},
-                       snapshotFilter());
-    dialog.setAcceptMode(QFileDialog::AcceptSave);
-    dialog.setDefaultSuffix(QStringLiteral("snapshot"));
-    dialog.selectFile(QStringLiteral("etcd-%1.snapshot").arg(snapshot->revision));
-    if (dialog.exec() == QDialog::Accepted)
-        saveSnapshot(session(), snapshot->number, dialog.selectedFiles().constFirst());
+    const QString path =
+        askSavePath(workspace_.window,
+                    {tr("Save snapshot %1").arg(snapshot->number), snapshotFilter(), "snapshot",
+                     QStringLiteral("etcd-%1.snapshot").arg(snapshot->revision)});
+    if (!path.isEmpty()) saveSnapshot(session(), snapshot->number, path);
 }
 
 void SnapshotActs::askSnapshotFile() {
@@ -150,10 +148,7 @@ void SnapshotActs::askForeignSnapshot(const QString& path, const QString& why) {
     auto* form = new Popover(tr("A snapshot of another cluster"), tr("Load it all the same"),
                              workspace_.window);
     form->addWords(why);
-    form->onDone([=, this] {
-        loadSnapshot(session(), path, this);
-        return QString();
-    });
+    form->onAccept([=, this] { loadSnapshot(session(), path, this); });
     form->openAt(centre());
 }
 
@@ -201,21 +196,18 @@ void SnapshotActs::showRestore(std::uint32_t snapshot, const RestorePreview& pre
         new QCheckBox(tr("Restart the Scheduler, the Controller Manager and the kubelets"), form);
     restart->setChecked(true);
     auto* why =
-        new QLabel(tr("A part that is not restarted waits for changes after the last revision "
-                      "number that it saw. The snapshot has lower numbers, so that part misses "
-                      "changes. Raising the revisions makes it read everything again."),
-                   form);
-    why->setWordWrap(true);
-    why->setObjectName(QStringLiteral("soft"));
+        paragraphLabel(form, "soft",
+                       tr("A part that is not restarted waits for changes after the last revision "
+                          "number that it saw. The snapshot has lower numbers, so that part misses "
+                          "changes. Raising the revisions makes it read everything again."));
     more->addRow(restart);
     more->addRow(bump);
     more->addRow(why);
-    form->onDone([=, this] {
+    form->onAccept([=, this] {
         act(cluster::RestoreSnapshot{.snapshot = snapshot,
                                      .bumpRevision =
                                          bump->isChecked() ? cluster::usualRevisionBump : 0,
                                      .restartOthers = restart->isChecked()});
-        return QString();
     });
     form->openAt(at);
 }

@@ -1,6 +1,7 @@
 #include "app/window/actions/traffic_acts.h"
 
 #include "app/window/clients/client_commands.h"
+#include "app/window/dialogs/common.h"
 #include "app/window/dialogs/popover.h"
 #include "app/window/dialogs/who_talks_box.h"
 #include "cluster/load/day_curve.h"
@@ -35,10 +36,8 @@ void TrafficActs::fillVisitorsMenu(QMenu& menu, const Part& part) {
     if (const auto now = picture())
         for (const cluster::VisitorsPicture& each : now->visitors)
             if (each.name == part.visitors.toStdString())
-                menu.addAction(hands(tr("Follow one of them"), std::nullopt), this,
-                               [this, to = each.to] {
-                                   act(cluster::SendRequest{.pod = {}, .workload = {}, .to = to});
-                               });
+                addAct(menu, hands(tr("Follow one of them"), std::nullopt),
+                       cluster::SendRequest{.pod = {}, .workload = {}, .to = each.to});
     menu.addAction(hands(tr("Send them away")), this, [=, this] { remove(part, {}); });
 }
 
@@ -101,9 +100,8 @@ void TrafficActs::request(const Part& from, const std::string& ns, const std::st
     const cluster::ServicePicture* asked = now->service(ns, service);
     if (asked && !asked->ports.empty())
         to += ":" + asked->ports.front().substr(0, asked->ports.front().find('/'));
-    cluster::SendRequest what{
-        .ns = from.object.ns.toStdString(), .pod = {}, .workload = {}, .to = to};
-    (from.kind == Part::Kind::Object ? what.workload : what.pod) = from.object.name.toStdString();
+    auto what = aimedAt<cluster::SendRequest>(from);
+    what.to = to;
     act(std::move(what));
 }
 
@@ -115,13 +113,10 @@ void TrafficActs::askVisitors(const Part& part, QPoint at) {
     }
     auto* form = new Popover(tr("Visitors of %1").arg(part.object.name), tr("Let them come"),
                              workspace_.window);
-    auto* rate = form->number(0, 100'000, 10, tr(" per s"));
+    auto* rate = form->addNumber(tr("Visits"), 0, 100'000, 10, tr(" per s"));
     auto* curve = new QComboBox(form);
     curve->addItems({tr("Steady"), tr("With the hours of a day")});
-    auto* present = new QLabel(form);
-    present->setObjectName(QStringLiteral("soft"));
-    present->setWordWrap(true);
-    form->form()->addRow(tr("Visits"), rate);
+    QLabel* present = paragraphLabel(form, "soft");
     form->form()->addRow(tr("Curve"), curve);
     form->form()->addRow(present);
     const auto wish = [=, this] {
@@ -144,10 +139,7 @@ void TrafficActs::askVisitors(const Part& part, QPoint at) {
     connect(rate, &QSpinBox::valueChanged, form, tell);
     connect(curve, &QComboBox::currentIndexChanged, form, tell);
     tell();
-    form->onDone([=, this]() -> QString {
-        act(wish());
-        return {};
-    });
+    form->onAccept([=, this] { act(wish()); });
     form->openBeside(at);
 }
 

@@ -18,13 +18,8 @@ namespace {
 
 constexpr QKeyCombination undoRolloutKey = Qt::CTRL | Qt::SHIFT | Qt::Key_U;
 
-bool isOneOf(const QString& kind, std::initializer_list<const char*> kinds) {
-    return std::any_of(kinds.begin(), kinds.end(),
-                       [&](const char* each) { return kind == QLatin1String(each); });
-}
-
 bool hasRollouts(const Part& part) {
-    return isOneOf(part.object.kind, {"Deployment", "StatefulSet", "DaemonSet"});
+    return QStringList{"Deployment", "StatefulSet", "DaemonSet"}.contains(part.object.kind);
 }
 
 // The copies and the image that a workload has now.
@@ -60,23 +55,16 @@ void WorkloadActs::fillPartMenu(QMenu& menu, const Part& part, QPoint at) {
     }
     if (part.kind == Part::Kind::Pod) fillPodMenu(menu, part, at);
     if (part.kind != Part::Kind::Object) return;
-    const cluster::DeleteObject deletion{part.object.kind.toStdString(),
-                                         part.object.ns.toStdString(),
-                                         part.object.name.toStdString(),
-                                         {}};
-    menu.addAction(kubectl(tr("Delete the %1").arg(part.object.kind)), this,
-                   [=, this] { act(deletion); });
+    addAct(menu, kubectl(tr("Delete the %1").arg(part.object.kind)),
+           aimedAt<cluster::DeleteObject>(part));
 }
 
 void WorkloadActs::fillPodMenu(QMenu& menu, const Part& part, QPoint at) {
     const std::string ns = part.object.ns.toStdString(), name = part.object.name.toStdString();
     QMenu* deletions = menu.addMenu(kubectl(tr("Delete")));
-    deletions->addAction(kubectl(tr("Delete the pod")), this, [=, this] {
-        act(cluster::DeleteObject{"Pod", ns, name, {}});
-    });
-    deletions->addAction(kubectl(tr("Delete without grace period")), this, [=, this] {
-        act(cluster::DeleteObject{"Pod", ns, name, 0});
-    });
+    addAct(*deletions, kubectl(tr("Delete the pod")), cluster::DeleteObject{"Pod", ns, name, {}});
+    addAct(*deletions, kubectl(tr("Delete without grace period")),
+           cluster::DeleteObject{"Pod", ns, name, 0});
     const auto now = picture();
     const cluster::PodPicture* pod = now ? now->pod(ns, name) : nullptr;
     if (!pod || pod->workloadKind == "Pod") return;
@@ -87,8 +75,8 @@ void WorkloadActs::fillPodMenu(QMenu& menu, const Part& part, QPoint at) {
 }
 
 void WorkloadActs::fillRollouts(QMenu& menu, const Part& part, QPoint at) {
-    if (isOneOf(part.object.kind,
-                {"Deployment", "StatefulSet", "ReplicaSet", "ReplicationController"}))
+    if (QStringList{"Deployment", "StatefulSet", "ReplicaSet", "ReplicationController"}.contains(
+            part.object.kind))
         menu.addAction(kubectl(tr("Scale…")), this, [=, this] { askScale(part, at); })
             ->setPriority(QAction::HighPriority);
     if (hasRollouts(part))
@@ -113,8 +101,7 @@ void WorkloadActs::fillImages(QMenu& menu, const Part& part) {
     images.erase("");
     for (const std::string& image : images) {
         const QString text = tr("It exists: %1").arg(views::menuAsIs(views::toQString(image)));
-        menu.addAction(hands(text, cluster::PublishImage{}), this,
-                       [=, this] { act(cluster::PublishImage{image}); })
+        addAct(menu, hands(text, cluster::PublishImage{}), cluster::PublishImage{image})
             ->setPriority(QAction::HighPriority);
     }
 }
@@ -130,13 +117,7 @@ void WorkloadActs::fillTroubles(QMenu& menu, const Part& part, QPoint at) {
         menu.addAction(hands(text), this, [this, part, way = how] { misbehave(part, way); });
     menu.addAction(hands(tr("Set the load…")), this, [=, this] { askUsage(part, at); });
     if (!hasRollouts(part)) return;
-    menu.addAction(kubectl(tr("Set a missing image")), this, [=, this] {
-        act(cluster::SetImage{.kind = part.object.kind.toStdString(),
-                              .ns = part.object.ns.toStdString(),
-                              .name = part.object.name.toStdString(),
-                              .container = {},
-                              .image = "nginx:does-not-exist"});
-    });
+    addAct(menu, kubectl(tr("Set a missing image")), imageChange(part, "nginx:does-not-exist"));
 }
 
 bool WorkloadActs::use(const Drop& drop) {
@@ -146,9 +127,8 @@ bool WorkloadActs::use(const Drop& drop) {
 }
 
 void WorkloadActs::misbehave(const Part& part, cluster::Misbehave::How how) {
-    cluster::Misbehave what{
-        .ns = part.object.ns.toStdString(), .pod = {}, .workload = {}, .container = {}, .how = how};
-    (part.kind == Part::Kind::Object ? what.workload : what.pod) = part.object.name.toStdString();
+    auto what = aimedAt<cluster::Misbehave>(part);
+    what.how = how;
     act(std::move(what));
 }
 
@@ -167,16 +147,20 @@ void WorkloadActs::undoRollout(const Part& part) {
 
 void WorkloadActs::askScale(const Part& part, QPoint at) {
     auto* form = new Popover(tr("Scale %1").arg(part.object.name), tr("Scale"), workspace_.window);
-    auto* replicas = form->number(0, 10'000, presentOf(picture().get(), part).replicas);
-    form->form()->addRow(tr("Replicas"), replicas);
-    form->onDone([=, this]() -> QString {
-        act(cluster::ScaleObject{.kind = part.object.kind.toStdString(),
-                                 .ns = part.object.ns.toStdString(),
-                                 .name = part.object.name.toStdString(),
-                                 .replicas = replicas->value()});
-        return {};
+    auto* replicas =
+        form->addNumber(tr("Replicas"), 0, 10'000, presentOf(picture().get(), part).replicas);
+    form->onAccept([=, this] {
+        auto scale = aimedAt<cluster::ScaleObject>(part);
+        scale.replicas = replicas->value();
+        act(scale);
     });
     form->openAt(at);
+}
+
+cluster::SetImage WorkloadActs::imageChange(const Part& part, const std::string& image) {
+    auto change = aimedAt<cluster::SetImage>(part);
+    change.image = image;
+    return change;
 }
 
 void WorkloadActs::askImage(const Part& part, QPoint at) {
@@ -186,11 +170,7 @@ void WorkloadActs::askImage(const Part& part, QPoint at) {
     form->form()->addRow(tr("Image"), image);
     form->onDone([=, this]() -> QString {
         if (image->text().trimmed().isEmpty()) return tr("Which image?");
-        act(cluster::SetImage{.kind = part.object.kind.toStdString(),
-                              .ns = part.object.ns.toStdString(),
-                              .name = part.object.name.toStdString(),
-                              .container = {},
-                              .image = image->text().trimmed().toStdString()});
+        act(imageChange(part, image->text().trimmed().toStdString()));
         return {};
     });
     form->openAt(at);
@@ -200,19 +180,15 @@ void WorkloadActs::askUsage(const Part& part, QPoint at) {
     const bool whole = part.kind == Part::Kind::Object;
     auto* form =
         new Popover(tr("Load of %1").arg(part.object.name), tr("Set load"), workspace_.window);
-    auto* cpu = form->number(0, 256'000, whole ? 1000 : 500, QStringLiteral(" m"));
-    auto* memory = form->number(0, 4'000'000, 256, QStringLiteral(" Mi"));
-    form->form()->addRow(whole ? tr("CPU used by all together") : tr("CPU used"), cpu);
-    form->form()->addRow(whole ? tr("Memory used by each") : tr("Memory used"), memory);
-    form->onDone([=, this]() -> QString {
-        cluster::SetUsage load{.ns = part.object.ns.toStdString(),
-                               .pod = {},
-                               .container = {},
-                               .cpuMilli = cpu->value(),
-                               .memoryBytes = std::int64_t{memory->value()} << 20};
-        (whole ? load.workload : load.pod) = part.object.name.toStdString();
-        act(std::move(load));
-        return {};
+    auto* cpu = form->addNumber(whole ? tr("CPU used by all together") : tr("CPU used"), 0, 256'000,
+                                whole ? 1000 : 500, QStringLiteral(" m"));
+    auto* memory = form->addNumber(whole ? tr("Memory used by each") : tr("Memory used"), 0,
+                                   4'000'000, 256, QStringLiteral(" Mi"));
+    form->onAccept([=, this] {
+        auto load = aimedAt<cluster::SetUsage>(part);
+        load.cpuMilli = cpu->value();
+        load.memoryBytes = std::int64_t{memory->value()} << 20;
+        act(load);
     });
     form->openAt(at);
 }

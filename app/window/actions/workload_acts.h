@@ -25,6 +25,7 @@ private:
     // kubectl rollout undo, of the Deployment that the part is or belongs to.
     void undoRollout(const views::Part& part);
     void askScale(const views::Part& part, QPoint at);
+    static cluster::SetImage imageChange(const views::Part& part, const std::string& image);
     void askImage(const views::Part& part, QPoint at);
     void askUsage(const views::Part& part, QPoint at);
 };

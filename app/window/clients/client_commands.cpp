@@ -1,11 +1,16 @@
 #include "app/window/clients/client_commands.h"
 
-#include "app/session/browser_service.h"
-#include "app/window/clients/browser_button.h"
 #include "app/window/dialogs/clients_box.h"
 #include "views/canvas/words.h"
+#include "views/chrome/chrome.h"
 #include "views/style/as_is.h"
 #include "views/timeline/timeline_bar.h"
+
+#include <QClipboard>
+#include <QDesktopServices>
+#include <QEvent>
+#include <QGuiApplication>
+#include <QMenu>
 
 namespace maqueta::app {
 
@@ -54,20 +59,23 @@ QVector<BrowserWish> browserWishes(const cluster::Picture* now, const Part& part
     return wishes;
 }
 
-ClientCommands::ClientCommands(Workspace& workspace)
-    : ActFeature(workspace), ports_(new BrowserButton(session(), workspace.timeline)) {
-    workspace.timeline->addButton(ports_);
-    connect(ports_, &BrowserButton::told, this, &ClientCommands::notify);
+ClientCommands::ClientCommands(Workspace& workspace) : ActFeature(workspace) {
+    button_->setObjectName(QStringLiteral("offer"));
+    button_->setPopupMode(QToolButton::InstantPopup);
+    button_->setFocusPolicy(Qt::TabFocus);
+    button_->setMenu(menu_);
+    workspace.timeline->addButton(button_);
+    connect(menu_, &QMenu::aboutToShow, this, &ClientCommands::fillPortsMenu);
+    connect(&service_, &BrowserService::portOpened, this, &ClientCommands::opened);
+    connect(&session(), &Session::opened, this, &ClientCommands::closePorts);
+    retranslate();
 }
 
 std::vector<Action> ClientCommands::actions() {
     return {
         {"letClientsIn", tr("Connect kubectl…"), {}, [this] { letClientsIn(); }},
         {"openInBrowser", tr("Open in my browser"), {}, [this] { openInBrowser(selected()); }},
-        {"closeBrowserPorts",
-         tr("Close the browser's ports"),
-         {},
-         [this] { ports_->closePorts(); }},
+        {"closeBrowserPorts", tr("Close the browser's ports"), {}, [this] { closePorts(); }},
     };
 }
 
@@ -79,7 +87,7 @@ void ClientCommands::fillPartMenu(QMenu& menu, const Part& part, QPoint) {
     for (const BrowserWish& wish : wishes)
         (below ? below : &menu)
             ->addAction(below ? views::menuAsIs(wish.name) : text, this,
-                        [this, wish] { session().service<BrowserService>().openPort(wish); });
+                        [this, wish] { service_.openPort(wish); });
 }
 
 void ClientCommands::openInBrowser(const views::Part& part) {
@@ -87,7 +95,7 @@ void ClientCommands::openInBrowser(const views::Part& part) {
     if (wishes.isEmpty())
         refuse(tr("Select a Service, an Ingress, or a workload that has a Service first."));
     else
-        session().service<BrowserService>().openPort(wishes.first());
+        service_.openPort(wishes.first());
 }
 
 void ClientCommands::letClientsIn() {
@@ -96,6 +104,48 @@ void ClientCommands::letClientsIn() {
     box->show();
     box->raise();
     box->activateWindow();
+}
+
+void ClientCommands::opened(const BrowserWish& wish, int number) {
+    QUrl address(QStringLiteral("http://127.0.0.1:%1").arg(number));
+    address.setPath(wish.path.startsWith('/') ? wish.path : '/' + wish.path);
+    ports_[wish.key()] = {wish, address};
+    retranslate();
+    notify((QDesktopServices::openUrl(address)
+                ? tr("%1 is at %2, for this computer alone. Its button beside the timeline "
+                     "closes the port.")
+                : tr("No browser has opened. %1 is at %2, which its button beside the "
+                     "timeline copies."))
+               .arg(wish.name, address.toString()));
+}
+
+void ClientCommands::closePort(const BrowserWish& wish) {
+    service_.closePort(wish);
+    ports_.remove(wish.key());
+    retranslate();
+}
+
+void ClientCommands::closePorts() {
+    for (const Port& port : std::exchange(ports_, {})) closePort(port.wish);
+}
+
+void ClientCommands::fillPortsMenu() {
+    menu_->clear();
+    for (const Port& port : std::as_const(ports_)) {
+        views::addHeading(*menu_, port.wish.name + " · " + port.address.toString());
+        menu_->addAction(tr("Open in my browser"), this,
+                         [this, port] { service_.openPort(port.wish); });
+        menu_->addAction(tr("Copy the address"), this, [port] {
+            QGuiApplication::clipboard()->setText(port.address.toString());
+        });
+        menu_->addAction(tr("Close the port"), this, [this, port] { closePort(port.wish); });
+    }
+}
+
+void ClientCommands::retranslate() {
+    button_->setText(ports_.size() == 1 ? tr("Port %1 is open").arg(ports_.first().address.port())
+                                        : tr("%1 ports are open").arg(ports_.size()));
+    button_->setVisible(!ports_.isEmpty());
 }
 
 } // namespace maqueta::app

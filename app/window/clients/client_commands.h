@@ -1,13 +1,13 @@
 // Lets kubectl and the person's browser into the cluster.
 #pragma once
 
+#include "app/session/browser_service.h"
 #include "app/window/actions/act_feature.h"
 
-#include "app/session/browser_wish.h"
+#include <QToolButton>
+#include <QUrl>
 
 namespace maqueta::app {
-
-class BrowserButton;
 
 // Where a browser can go for a Service, a router, or a part that has a Service.
 QVector<BrowserWish> browserWishes(const cluster::Picture* now, const views::Part& part);
@@ -21,11 +21,26 @@ public:
     std::vector<Action> actions() override;
     void fillPartMenu(QMenu& menu, const views::Part& part, QPoint at) override;
 
+    void retranslate() override;
+
 private:
+    struct Port {
+        BrowserWish wish;
+        QUrl address;
+    };
+
     void letClientsIn();
     void openInBrowser(const views::Part& part);
 
-    BrowserButton* ports_;
+    void opened(const BrowserWish& wish, int number);
+    void closePort(const BrowserWish& wish);
+    void closePorts();
+    void fillPortsMenu();
+
+    BrowserService& service_ = session().service<BrowserService>();
+    QToolButton* button_ = new QToolButton; // Stands beside the timeline while a port is open.
+    QMenu* menu_ = new QMenu(button_);
+    QMap<QString, Port> ports_;
 };
 
 } // namespace maqueta::app

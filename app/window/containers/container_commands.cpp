@@ -1,28 +1,43 @@
 #include "app/window/containers/container_commands.h"
 
-#include "app/window/containers/container_pages.h"
+#include "app/window/containers/container_shell_page.h"
 #include "app/window/dialogs/popover.h"
 #include "app/window/files/document_files.h"
 #include "app/window/frame/selection.h"
 #include "app/window/panels/dock_pages.h"
 #include "app/window/panels/window_layout.h"
+#include "views/canvas/drag/drop.h"
+#include "views/canvas/words.h"
+#include "views/chrome/chrome.h"
 #include "views/inspector/inspector.h"
+#include "views/style/as_is.h"
+
+#include <QMenu>
 
 namespace maqueta::app {
 namespace {
 
 constexpr QKeyCombination shellKey = Qt::CTRL | Qt::Key_T;
 
+views::Part partOfPod(const cluster::PodPicture& pod) {
+    return views::objectPart("Pod", pod.ns, pod.name);
+}
+
+// The pods of one workload differ in the end of their names.
+QString nameForTab(const QString& pod) {
+    constexpr qsizetype longest = 22, tail = 6;
+    return pod.size() <= longest ? pod : pod.left(longest - tail - 1) + u'…' + pod.right(tail);
+}
+
 } // namespace
 
 ContainerCommands::ContainerCommands(Workspace& workspace)
-    : ActFeature(workspace), pages_(new ContainerPages(session(), workspace.dock)) {
-    connect(workspace.files, &DocumentFiles::opened, pages_, &ContainerPages::closeAll);
-    connect(pages_, &ContainerPages::refused, this, &ContainerCommands::refuse);
-    connect(pages_, &ContainerPages::logWanted, this, [this](const views::Part& pod) {
-        workspace_.selection->showDetails(pod);
-        workspace_.inspector->showLogs();
-    });
+    : ActFeature(workspace), files_(new views::FilesPage(dock_)) {
+    files_->hide();
+    connect(files_, &views::FilesPage::wished, &service_, &ContainerService::lookAtFiles);
+    connect(&service_, &ContainerService::filesRead, files_, &views::FilesPage::setFacts);
+    connect(dock_, &views::Dock::closeWanted, this, &ContainerCommands::closePage);
+    connect(workspace.files, &DocumentFiles::opened, this, &ContainerCommands::closeAll);
 }
 
 std::vector<Action> ContainerCommands::actions() {
@@ -30,12 +45,12 @@ std::vector<Action> ContainerCommands::actions() {
         {"openShell",
          tr("Shell in a pod"),
          {shellKey},
-         [this] { pages_->openShell(selected(), centre()); }},
-        {"podFiles", tr("Files of a pod"), {}, [this] { pages_->openFiles(selected()); }},
+         [this] { openShell(selected(), centre()); }},
+        {"podFiles", tr("Files of a pod"), {}, [this] { openFiles(selected()); }},
         {"podLog",
          tr("Log of a pod"),
          {Qt::CTRL | Qt::SHIFT | Qt::Key_L},
-         [this] { pages_->openLog(selected()); }},
+         [this] { openLog(selected()); }},
         {"readsCommands",
          tr("Run container commands"),
          {},
@@ -46,15 +61,10 @@ std::vector<Action> ContainerCommands::actions() {
 
 void ContainerCommands::fillPartMenu(QMenu& menu, const views::Part& part, QPoint at) {
     if (!hasPods(part)) return;
-    menu.addAction(kubectl(tr("Logs"), std::nullopt), this, [=, this] { pages_->openLog(part); });
+    menu.addAction(kubectl(tr("Logs"), std::nullopt), this, [=, this] { openLog(part); });
     menu.addAction(kubectl(withKey(tr("Open a shell"), shellKey), cluster::ExecInContainer{}), this,
-                   [=, this] { pages_->openShell(part, at); });
-    menu.addAction(kubectl(tr("Files"), std::nullopt), this,
-                   [=, this] { pages_->openFiles(part); });
-}
-
-void ContainerCommands::retranslate() {
-    pages_->retranslate();
+                   [=, this] { openShell(part, at); });
+    menu.addAction(kubectl(tr("Files"), std::nullopt), this, [=, this] { openFiles(part); });
 }
 
 bool ContainerCommands::readsCommands() const {
@@ -75,11 +85,113 @@ void ContainerCommands::askAboutCommands() {
         "\n\n" +
         tr("The cluster goes on from this moment. What came before can still be read, but "
            "not played or undone."));
-    form->onDone([this, reads] {
-        session().setReadsCommands(reads);
-        return QString();
-    });
+    form->onAccept([this, reads] { session().setReadsCommands(reads); });
     form->openOver(*workspace_.window);
+}
+
+// A workload gives a pod that is ready, or else one that runs, or else its newest.
+std::optional<cluster::PodPicture> ContainerCommands::podOf(const views::Part& part) {
+    const auto now = picture();
+    if (!now) return std::nullopt;
+    const std::string ns = part.object.ns.toStdString(), name = part.object.name.toStdString();
+    const std::string kind = part.object.kind.toStdString();
+    const auto rank = [](const cluster::PodPicture& pod) {
+        return std::tuple(pod.look == cluster::PodLook::Ready, pod.running, pod.created);
+    };
+    const cluster::PodPicture* best = nullptr;
+    for (const cluster::PodPicture& pod : now->pods) {
+        const bool meant = kind == "Pod"              ? pod.name == name
+                           : kind == pod.workloadKind ? pod.workload == name
+                                                      : (kind == "ReplicaSet" || kind == "Job") &&
+                                                            name.starts_with(pod.workload + '-') &&
+                                                            pod.name.starts_with(name + '-');
+        if (meant && pod.ns == ns && (!best || rank(pod) > rank(*best))) best = &pod;
+    }
+    if (best) return *best;
+    refuse(kind == "Pod" || views::makesPods(part.object)
+               ? tr("%1 has no container at this moment.").arg(part.object.name)
+               : tr("Select a pod or a workload first."));
+    return std::nullopt;
+}
+
+void ContainerCommands::openShell(const views::Part& part, QPoint at) {
+    using Container = cluster::ContainerPicture;
+    const auto pod = podOf(part);
+    if (!pod) return;
+    std::vector<Container> open = pod->containers;
+    std::erase_if(open, [](const Container& each) {
+        return each.role == Container::Role::Init && each.state == Container::State::Done;
+    });
+    if (open.size() < 2) return addShell(*pod, open.empty() ? "" : views::toQString(open[0].name));
+    QMenu menu(workspace_.window);
+    views::addHeading(menu, tr("In which container?"));
+    for (const Container& each : open) {
+        const QString name = views::toQString(each.name);
+        const bool usual = each.role == Container::Role::Main;
+        menu.addAction(usual ? name : name + '\t' + views::containerRole(each.role), this,
+                       [&, name] { addShell(*pod, name); });
+    }
+    menu.exec(at);
+}
+
+void ContainerCommands::addShell(const cluster::PodPicture& pod, const QString& container) {
+    auto* page = new ContainerShellPage(session(), dock_);
+    const views::Part owner = views::objectPart(pod.workloadKind, pod.ns, pod.workload);
+    connect(page, &ContainerShellPage::anotherWanted, this, [this, page, owner] {
+        const ShellWish before = page->wish();
+        const auto now = picture();
+        const cluster::PodPicture* same =
+            now ? now->pod(before.pod.ns.toStdString(), before.pod.name.toStdString()) : nullptr;
+        // A workload has replaced a pod that has ended, or is about to.
+        const auto next = same && same->running ? std::optional(*same) : podOf(owner);
+        if (!next) return;
+        page->open(partOfPod(*next).object, before.container);
+        retranslate();
+    });
+    shells_.append(page);
+    dock_->addPassingPage(page);
+    page->open(partOfPod(pod).object, container);
+    retranslate();
+    dock_->open(page);
+    page->setFocus();
+}
+
+void ContainerCommands::openFiles(const views::Part& part) {
+    const auto pod = podOf(part);
+    if (!pod) return;
+    files_->setPod(partOfPod(*pod).object);
+    dock_->addPassingPage(files_);
+    retranslate();
+    dock_->open(files_);
+    files_->setFocus();
+}
+
+void ContainerCommands::openLog(const views::Part& part) {
+    if (const auto pod = podOf(part)) {
+        workspace_.selection->showDetails(partOfPod(*pod));
+        workspace_.inspector->showLogs();
+    }
+}
+
+void ContainerCommands::closePage(QWidget* page) {
+    auto* shell = qobject_cast<ContainerShellPage*>(page);
+    if (!shell && page != files_) return;
+    dock_->removePage(page);
+    if (!shell) return files_->setPod({});
+    shells_.removeOne(shell);
+    service_.closeShell(shell->wish().id);
+    shell->deleteLater();
+}
+
+void ContainerCommands::closeAll() {
+    closePage(files_);
+    while (!shells_.isEmpty()) closePage(shells_.last());
+}
+
+void ContainerCommands::retranslate() {
+    dock_->setName(files_, tr("Files · %1").arg(nameForTab(files_->pod().name)));
+    for (const ContainerShellPage* shell : std::as_const(shells_))
+        dock_->setName(shell, tr("Shell · %1").arg(nameForTab(shell->wish().pod.name)));
 }
 
 } // namespace maqueta::app

@@ -1,11 +1,13 @@
 // Leads to the insides of containers, and has the switch for running their commands.
 #pragma once
 
+#include "app/session/containers/container_service.h"
 #include "app/window/actions/act_feature.h"
+#include "views/files/files_page.h"
 
 namespace maqueta::app {
 
-class ContainerPages;
+class ContainerShellPage;
 
 class ContainerCommands final : public ActFeature {
     Q_OBJECT
@@ -21,7 +23,19 @@ private:
     bool readsCommands() const;
     void askAboutCommands();
 
-    ContainerPages* pages_;
+    // These take a pod or what has pods, and refuse any other part.
+    void openShell(const views::Part& part, QPoint at);
+    void openFiles(const views::Part& part);
+    void openLog(const views::Part& part);
+    std::optional<cluster::PodPicture> podOf(const views::Part& part);
+    void addShell(const cluster::PodPicture& pod, const QString& container);
+    void closePage(QWidget* page);
+    void closeAll();
+
+    ContainerService& service_ = session().service<ContainerService>();
+    DockPages* dock_ = workspace_.dock;
+    views::FilesPage* files_;
+    QVector<ContainerShellPage*> shells_;
 };
 
 } // namespace maqueta::app

@@ -2,16 +2,14 @@
 
 #include "app/platform/desktop.h"
 #include "app/platform/shell.h"
-#include "app/session/server_service.h"
+#include "app/window/dialogs/common.h"
 #include "views/style/as_is.h"
 #include "views/style/fonts.h"
 
 #include <QClipboard>
 #include <QEvent>
 #include <QGuiApplication>
-#include <QHBoxLayout>
 #include <QStandardPaths>
-#include <QVBoxLayout>
 
 namespace maqueta::app {
 namespace {
@@ -22,20 +20,15 @@ constexpr int clientsWidth = 700; // the line of a usual runtime folder fits
 
 ClientsBox::ClientsBox(Session& session, QWidget* parent)
     : QDialog(parent)
-    , session_(session)
-    , words_(new QLabel(this))
+    , server_(session.service<ServerService>())
+    , words_(paragraphLabel(this))
     , shell_(new QComboBox(this))
     , line_(new QLineEdit(this))
-    , note_(new QLabel(this))
+    , note_(paragraphLabel(this, "soft"))
     , copy_(new QPushButton(this))
     , terminal_(new QPushButton(this))
     , stop_(new QPushButton(this))
     , close_(new QPushButton(this)) {
-    setAttribute(Qt::WA_DeleteOnClose);
-    setObjectName(QStringLiteral("clients"));
-    words_->setWordWrap(true);
-    note_->setWordWrap(true);
-    note_->setObjectName(QStringLiteral("soft"));
     shell_->setSizeAdjustPolicy(QComboBox::AdjustToContents);
     line_->setObjectName(QStringLiteral("exportLine"));
     line_->setReadOnly(true);
@@ -53,9 +46,7 @@ ClientsBox::ClientsBox(Session& session, QWidget* parent)
     buttons->addStretch();
     buttons->addWidget(stop_);
     buttons->addWidget(close_);
-    auto* rows = new QVBoxLayout(this);
-    rows->setContentsMargins(20, 18, 20, 16);
-    rows->setSpacing(12);
+    QVBoxLayout* rows = setUpDialog(this, "clients", 12);
     rows->addWidget(words_);
     rows->addLayout(paste);
     rows->addWidget(note_);
@@ -66,28 +57,26 @@ ClientsBox::ClientsBox(Session& session, QWidget* parent)
             [this] { QGuiApplication::clipboard()->setText(line_->text()); });
     connect(terminal_, &QPushButton::clicked, this, &ClientsBox::openTerminal);
     connect(stop_, &QPushButton::clicked, this, [this] {
-        if (state_ == State::Open) return session_.service<ServerService>().close();
+        if (state_ == State::Open) return server_.close();
         turn(State::Opening);
-        session_.service<ServerService>().open();
+        server_.open();
     });
     connect(close_, &QPushButton::clicked, this, &QDialog::close);
     connect(shell_, &QComboBox::currentIndexChanged, this, [this] {
         line_->setText(shell_->currentData().toString());
         line_->setCursorPosition(0);
     });
-    connect(&session_.service<ServerService>(), &ServerService::opened, this,
-            [this](const QString& file) {
-                kubeconfig_ = file;
-                shell_->clear();
-                for (const auto& [shell, line] :
-                     platform::exportLines("KUBECONFIG", file.toStdString()))
-                    shell_->addItem(QString::fromStdString(shell), QString::fromStdString(line));
-                turn(State::Open);
-            });
-    connect(&session_.service<ServerService>(), &ServerService::closed, this,
+    connect(&server_, &ServerService::opened, this, [this](const QString& file) {
+        kubeconfig_ = file;
+        shell_->clear();
+        for (const auto& [shell, line] : platform::exportLines("KUBECONFIG", file.toStdString()))
+            shell_->addItem(QString::fromStdString(shell), QString::fromStdString(line));
+        turn(State::Open);
+    });
+    connect(&server_, &ServerService::closed, this,
             [this](const QString& why) { turn(State::Closed, why); });
     turn(State::Opening);
-    session_.service<ServerService>().open();
+    server_.open();
 }
 
 void ClientsBox::turn(State state, const QString& why) {

@@ -2,6 +2,7 @@
 // there. The server stays open when the box is closed, until somebody stops it.
 #pragma once
 
+#include "app/session/server_service.h"
 #include "app/session/session.h"
 
 #include <QComboBox>
@@ -28,7 +29,7 @@ private:
     void turn(State state, const QString& why = {});
     void openTerminal();
 
-    Session& session_;
+    ServerService& server_;
     State state_ = State::Opening;
     QString kubeconfig_;
     QLabel* words_;

@@ -1,14 +1,13 @@
 #include "app/window/dialogs/cluster_boxes.h"
 
 #include "app/import/context.h"
+#include "app/window/dialogs/common.h"
 #include "document/origin.h"
 #include "views/style/as_is.h"
 #include "views/style/fonts.h"
 #include "views/style/trace_words.h"
 
-#include <QBoxLayout>
 #include <QFileDialog>
-#include <QLabel>
 #include <QListWidget>
 #include <QPushButton>
 #include <QTextBrowser>
@@ -19,21 +18,13 @@ namespace {
 constexpr int clusterBoxWidth = 560;
 
 QVBoxLayout* clusterBoxLayout(QDialog* box, const char* name) {
-    box->setObjectName(QLatin1String(name));
-    box->setAttribute(Qt::WA_DeleteOnClose);
     box->setWindowTitle(ClusterChooser::tr("Import a real cluster"));
     box->setMinimumWidth(views::scaled(clusterBoxWidth));
-    auto* all = new QVBoxLayout(box);
-    all->setContentsMargins(20, 18, 20, 16);
-    all->setSpacing(6);
-    return all;
+    return setUpDialog(box, name, 6);
 }
 
 QLabel* addClusterWords(QVBoxLayout* layout, const QString& text, const char* look) {
-    auto* label = new QLabel(text);
-    label->setObjectName(QLatin1String(look));
-    label->setTextFormat(Qt::PlainText);
-    label->setWordWrap(true);
+    QLabel* label = paragraphLabel(nullptr, look, text, Qt::PlainText);
     layout->addWidget(label);
     return label;
 }

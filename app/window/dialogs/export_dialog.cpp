@@ -1,5 +1,6 @@
 #include "app/window/dialogs/export_dialog.h"
 
+#include "app/window/dialogs/common.h"
 #include "views/export/figure/figure_frame.h"
 #include "views/export/sheets.h"
 #include "views/export/web/web_page.h"
@@ -7,13 +8,10 @@
 #include "views/style/texts.h"
 
 #include <QDeadlineTimer>
-#include <QDialogButtonBox>
-#include <QHBoxLayout>
 #include <QLocale>
 #include <QPainter>
 #include <QPushButton>
 #include <QSignalBlocker>
-#include <QVBoxLayout>
 
 #include <algorithm>
 #include <utility>
@@ -64,7 +62,7 @@ ExportDialog::ExportDialog(Preferences& preferences, ExportScene scene, QWidget*
     , document_(new QCheckBox(tr("Opens again: the cluster is inside"), this))
     , secrets_(new QCheckBox(tr("With the values of Secrets"), this))
     , size_(new QLabel(this))
-    , leftOut_(new QLabel(this))
+    , leftOut_(paragraphLabel(this, "soft", {}, Qt::PlainText))
     , previews_(new QStackedWidget(this))
     , preview_(new QLabel(previews_))
     , text_(new QPlainTextEdit(previews_)) {
@@ -95,16 +93,9 @@ ExportDialog::ExportDialog(Preferences& preferences, ExportScene scene, QWidget*
     for (QCheckBox* box : {stateless_, transparent_, legend_, caption_, document_, secrets_})
         form_->addRow(QString(), box);
     left->addStretch();
-    if (const QString lacks = views::filmsLeftOutText(); !lacks.isEmpty()) {
-        auto* note = new QLabel(lacks, this);
-        note->setObjectName(QStringLiteral("soft"));
-        note->setWordWrap(true);
-        left->addWidget(note);
-    }
+    if (const QString lacks = views::filmsLeftOutText(); !lacks.isEmpty())
+        left->addWidget(paragraphLabel(this, "soft", lacks));
     size_->setObjectName(QStringLiteral("soft"));
-    leftOut_->setObjectName(QStringLiteral("soft"));
-    leftOut_->setWordWrap(true);
-    leftOut_->setTextFormat(Qt::PlainText);
     columns->addLayout(left);
     addPreviews();
     auto* right = new QVBoxLayout;

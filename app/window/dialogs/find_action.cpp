@@ -94,8 +94,7 @@ void FindAction::match(const QString& letters) {
         else if (fit >= 0)
             found.emplace_back(fit, i);
     }
-    std::stable_sort(found.begin(), found.end(),
-                     [](const auto& a, const auto& b) { return a.first < b.first; });
+    std::ranges::stable_sort(found, {}, &std::pair<int, std::size_t>::first);
     list_->clear();
     for (const auto& [fit, i] : found) {
         if (list_->count() >= mostShown) break;

@@ -1,13 +1,12 @@
 #include "app/window/dialogs/glossary_box.h"
 
+#include "app/window/dialogs/common.h"
 #include "app/window/dialogs/find_action.h"
 #include "views/style/fonts.h"
 
-#include <QDialogButtonBox>
 #include <QKeyEvent>
 #include <QPushButton>
 #include <QScreen>
-#include <QVBoxLayout>
 
 #include <limits>
 
@@ -32,16 +31,12 @@ GlossaryBox::GlossaryBox(const cluster::Picture& picture, QWidget* parent)
     , words_(new QTreeWidget(this))
     , title_(new QLabel(this))
     , plain_(new QLabel(this))
-    , says_(new QLabel(this)) {
-    setAttribute(Qt::WA_DeleteOnClose);
-    setObjectName(QStringLiteral("glossary"));
+    , says_(paragraphLabel(this, "says")) {
     setWindowTitle(tr("Glossary"));
     resize(QSize(views::scaled(460), views::scaled(520)).boundedTo(screen()->availableSize()));
-    auto* buttons = new QDialogButtonBox(QDialogButtonBox::Close, this);
+    auto* buttons = closeButton(this);
     buttons->button(QDialogButtonBox::Close)->setAutoDefault(false);
-    auto* rows = new QVBoxLayout(this);
-    rows->setContentsMargins(16, 14, 16, 14);
-    rows->setSpacing(4);
+    QVBoxLayout* rows = setUpDialog(this, "glossary", 4, {16, 14, 16, 14});
     rows->addWidget(search_);
     rows->addSpacing(4);
     rows->addWidget(words_, 1);
@@ -59,8 +54,6 @@ GlossaryBox::GlossaryBox(const cluster::Picture& picture, QWidget* parent)
     words_->setObjectName(QStringLiteral("glossaryWords"));
     title_->setObjectName(QStringLiteral("sideTitle"));
     plain_->setObjectName(QStringLiteral("soft"));
-    says_->setObjectName(QStringLiteral("says"));
-    says_->setWordWrap(true);
     says_->setTextInteractionFlags(Qt::TextSelectableByMouse);
     says_->setMinimumHeight(views::scaled(72));
     says_->setAlignment(Qt::AlignTop);
@@ -68,7 +61,6 @@ GlossaryBox::GlossaryBox(const cluster::Picture& picture, QWidget* parent)
         (new QTreeWidgetItem(words_, {term.word, term.plain}))
             ->setFont(0, views::panelFont(13, views::semiBold));
     words_->resizeColumnToContents(0);
-    connect(buttons, &QDialogButtonBox::rejected, this, &QDialog::close);
     connect(search_, &QLineEdit::textChanged, this, &GlossaryBox::filter);
     connect(words_, &QTreeWidget::currentItemChanged, this, &GlossaryBox::tell);
     connect(this, &QDialog::finished, this, [this] { Q_EMIT lit({}); });

@@ -2,6 +2,7 @@
 
 #include "app/input/manifests.h"
 #include "app/session/questions.h"
+#include "app/window/dialogs/common.h"
 #include "manifest/image_remarks.h"
 #include "views/style/colours.h"
 #include "views/style/file_names.h"
@@ -11,9 +12,7 @@
 #include <QDir>
 #include <QEvent>
 #include <QFileInfo>
-#include <QHBoxLayout>
 #include <QScrollBar>
-#include <QVBoxLayout>
 
 #include <algorithm>
 #include <map>
@@ -26,17 +25,13 @@ constexpr int leastReview = 180;
 constexpr int mostReview = 460;
 constexpr qsizetype mostListed = 10; // in a row
 
-QString asWords(std::string_view text) {
-    return QString::fromUtf8(text.data(), static_cast<qsizetype>(text.size()));
-}
-
 // "statefulset.apps/db": "db".
 QString nameIn(const std::string& title) {
-    return asWords(title).section(QLatin1Char('/'), -1);
+    return views::toQString(title).section(QLatin1Char('/'), -1);
 }
 
 QString kindOf(const manifest::ReviewedObject& object) {
-    return asWords(object.manifest.json["kind"].get_ref<const std::string&>());
+    return views::toQString(object.manifest.json["kind"].get_ref<const std::string&>());
 }
 
 // The session adds the namespaces that the files need and the cluster lacks.
@@ -60,8 +55,6 @@ ImportReview::ImportReview(Session& session, QStringList files, QWidget* parent)
     , page_(new QTextBrowser(this))
     , cancel_(new QPushButton(this))
     , apply_(new QPushButton(this)) {
-    setObjectName(QStringLiteral("review"));
-    setAttribute(Qt::WA_DeleteOnClose);
     title_->setObjectName(QStringLiteral("sideTitle"));
     title_->setTextFormat(Qt::PlainText);
     summary_->setObjectName(QStringLiteral("soft"));
@@ -73,9 +66,7 @@ ImportReview::ImportReview(Session& session, QStringList files, QWidget* parent)
     buttons->addStretch();
     buttons->addWidget(cancel_);
     buttons->addWidget(apply_);
-    auto* all = new QVBoxLayout(this);
-    all->setContentsMargins(20, 18, 20, 16);
-    all->setSpacing(4);
+    QVBoxLayout* all = setUpDialog(this, "review", 4);
     all->addWidget(title_);
     all->addWidget(summary_);
     all->addSpacing(8);
@@ -156,15 +147,15 @@ QString ImportReview::shortList(const QStringList& names) {
 
 QString ImportReview::shortName(const std::string& file) const {
     const QDir around = QFileInfo(files_.constFirst()).absoluteDir();
-    const QString path = around.relativeFilePath(asWords(file));
-    return views::shownPath(path.startsWith(QLatin1String("..")) ? asWords(file) : path);
+    const QString path = around.relativeFilePath(views::toQString(file));
+    return views::shownPath(path.startsWith(QLatin1String("..")) ? views::toQString(file) : path);
 }
 
 void ImportReview::retranslate() {
     if (!review_) return;
     setWindowTitle(tr("Apply files"));
-    const auto stored = std::count_if(review_->accepted.begin(), review_->accepted.end(),
-                                      [](const auto& object) { return object.isStored(); });
+    const auto stored =
+        std::ranges::count_if(review_->accepted, &manifest::ReviewedObject::isStored);
     const auto runs = static_cast<int>(review_->accepted.size()) - static_cast<int>(stored);
     const auto objects = [](qsizetype count) {
         return count == 1 ? tr("one object") : tr("%1 objects").arg(count);
@@ -218,7 +209,7 @@ QString ImportReview::page() const {
             for (const auto& [field, value] : error.sentence.fields)
                 if (field == "refusedObject")
                     html += QStringLiteral("<p style=\"margin:10px 0 0 18px\"><b>%1</b></p>")
-                                .arg(asWords(value).toHtmlEscaped());
+                                .arg(views::toQString(value).toHtmlEscaped());
             line(views::errorText(local).toHtmlEscaped(), place);
         }
     };
@@ -230,8 +221,8 @@ QString ImportReview::page() const {
             if (object.isStored() != stored) continue;
             const QString kind = kindOf(object);
             lacking[kind] = object.treatment().lacks;
-            auto row = std::find_if(rows.begin(), rows.end(),
-                                    [&](const auto& each) { return each.first == kind; });
+            auto row =
+                std::ranges::find_if(rows, [&](const auto& each) { return each.first == kind; });
             if (row == rows.end()) row = rows.insert(row, {kind, {}});
             row->second << nameIn(object.title);
         }
@@ -258,8 +249,8 @@ QString ImportReview::page() const {
                  tr("The files use this namespace, and the cluster does not have it yet."));
     }
     const auto any = [&](bool stored) {
-        return std::any_of(review_->accepted.begin(), review_->accepted.end(),
-                           [&](const auto& object) { return object.isStored() == stored; });
+        return std::ranges::count(review_->accepted, stored, &manifest::ReviewedObject::isStored) >
+               0;
     };
     if (any(false)) {
         heading(QStringLiteral("●"), views::Tone::Running, tr("Runs"));
@@ -283,7 +274,7 @@ QString ImportReview::page() const {
                 // The sentence names what is missing, so the field would add nothing.
                 if (subject == Subject::LeftOut || subject == Subject::Mistake)
                     name += QStringLiteral(" (%1)").arg(
-                        asWords(place.field).section(QLatin1Char('.'), -1));
+                        views::toQString(place.field).section(QLatin1Char('.'), -1));
                 if (!where.contains(name)) where << name;
             }
             line(shortList(where).toHtmlEscaped(), views::sentenceText(remark.says));

@@ -1,8 +1,6 @@
 #include "app/window/dialogs/keys_sheet.h"
 
-#include <QDialogButtonBox>
-#include <QLabel>
-#include <QVBoxLayout>
+#include "app/window/dialogs/common.h"
 
 #include <algorithm>
 
@@ -33,15 +31,10 @@ KeysSheet::KeysSheet(const ActionRegistry& registry, QWidget* parent) : QDialog(
     for (const QStringList& rows : columns)
         text += "<td><table cellpadding=2><tr>" + rows.join("</tr><tr>") + "</tr></table></td>";
     // Not a message box: those are never wider than a part of the screen, and cut what is.
-    setAttribute(Qt::WA_DeleteOnClose);
-    setObjectName(QStringLiteral("keys"));
     setWindowTitle(tr("Keys"));
-    auto* layout = new QVBoxLayout(this);
-    layout->setContentsMargins(14, 16, 14, 16);
+    QVBoxLayout* layout = setUpDialog(this, "keys", -1, {14, 16, 14, 16});
     layout->addWidget(new QLabel(text + QStringLiteral("</tr></table>"), this));
-    auto* buttons = new QDialogButtonBox(QDialogButtonBox::Close, this);
-    layout->addWidget(buttons);
-    connect(buttons, &QDialogButtonBox::rejected, this, &QDialog::close);
+    layout->addWidget(closeButton(this));
 }
 
 } // namespace maqueta::app

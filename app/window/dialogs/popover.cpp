@@ -13,16 +13,14 @@ namespace maqueta::app {
 
 Popover::Popover(const QString& title, const QString& doIt, QWidget* parent)
     : QFrame(parent, Qt::Popup | Qt::FramelessWindowHint)
-    , heading_(new QLabel(views::shownAsIs(title), this))
+    , heading_(paragraphLabel(this, "title", views::shownAsIs(title)))
     , scroll_(new QScrollArea(this))
     , form_(new QFormLayout)
     , buttons_(new QHBoxLayout)
-    , wrong_(new QLabel(this)) {
+    , wrong_(paragraphLabel(this, "wrong")) {
     setObjectName(QStringLiteral("popover"));
     setAttribute(Qt::WA_DeleteOnClose);
     setAttribute(Qt::WA_StyledBackground);
-    heading_->setObjectName(QStringLiteral("title"));
-    heading_->setWordWrap(true);
     auto* body = new QWidget;
     body->setLayout(form_);
     form_->setContentsMargins(0, 0, 0, 0);
@@ -34,8 +32,6 @@ Popover::Popover(const QString& title, const QString& doIt, QWidget* parent)
     connect(qApp, &QApplication::focusChanged, this, [this](QWidget*, QWidget* now) {
         if (now && scroll_->widget()->isAncestorOf(now)) scroll_->ensureWidgetVisible(now);
     });
-    wrong_->setObjectName(QStringLiteral("wrong"));
-    wrong_->setWordWrap(true);
     wrong_->hide();
     auto* button = new QPushButton(doIt, this);
     button->setDefault(true);
@@ -54,12 +50,25 @@ Popover::Popover(const QString& title, const QString& doIt, QWidget* parent)
     layout->addLayout(buttons_);
 }
 
-void Popover::addWords(const QString& text) {
-    auto* words = new QLabel(text, this);
-    words->setTextFormat(Qt::PlainText);
-    words->setWordWrap(true);
+QLabel* Popover::addWords(const QString& text, const char* style) {
+    QLabel* words = paragraphLabel(this, style, text, Qt::PlainText);
     words->setMinimumWidth(340);
     form_->addRow(words);
+    return words;
+}
+
+void Popover::onAccept(const std::function<void()>& accept) {
+    onDone([accept] {
+        accept();
+        return QString();
+    });
+}
+
+QSpinBox* Popover::addNumber(const QString& label, int least, int most, int value,
+                             const QString& suffix) {
+    QSpinBox* box = number(least, most, value, suffix);
+    form_->addRow(label, box);
+    return box;
 }
 
 QSpinBox* Popover::number(int least, int most, int value, const QString& suffix) {

@@ -24,11 +24,14 @@ public:
     QFormLayout* form() { return form_; }
     // A box for a number; it is not in the form yet.
     QSpinBox* number(int least, int most, int value, const QString& suffix = {});
-    void addWords(const QString& text); // A row of the form that only says something.
+    QSpinBox* addNumber(const QString& label, int least, int most, int value,
+                        const QString& suffix = {});
+    QLabel* addWords(const QString& text, const char* style = ""); // A row that only tells.
     // Called by the button and by Enter; an empty answer closes, any other is shown as what is
     // wrong.
     void onDone(std::function<QString()> done) { done_ = std::move(done); }
-    // After what it holds has changed.
+    void onAccept(const std::function<void()>& accept); // for a form that cannot be wrong
+                                                        // After what it holds has changed.
     void fitForm();
     // At that height, at the edge of the window where the inspector stands.
     void openAt(QPoint global);

@@ -1,5 +1,6 @@
 #include "app/window/dialogs/run_until_form.h"
 
+#include "app/window/dialogs/common.h"
 #include "application/graph.h"
 #include "expectations/expectation.h"
 #include "views/style/trace_words.h"
@@ -31,15 +32,13 @@ List withFirst(typename List::value_type first, List list) {
 RunUntilForm::RunUntilForm(const views::Frame& frame, QWidget* parent)
     : Popover(tr("Run until something is true"), tr("Run"), parent)
     , lasting_(number(0, 3600, 0, QStringLiteral(" s")))
-    , says_(new QLabel(this)) {
+    , says_(paragraphLabel(this, "", {}, Qt::PlainText)) {
     collectNames(frame);
     addQuestions();
     QComboBox* question = narrowCombo(this);
     for (const auto& each : questions_) question->addItem(each.first);
     question->setAccessibleName(tr("What"));
     lasting_->setAccessibleName(tr("It stays so for"));
-    says_->setTextFormat(Qt::PlainText);
-    says_->setWordWrap(true);
     form()->addRow(tr("What"), question);
     form()->addRow(tr("It stays so for"), lasting_);
     form()->addRow(says_);
@@ -59,7 +58,7 @@ RunUntilForm::RunUntilForm(const views::Frame& frame, QWidget* parent)
 }
 
 void RunUntilForm::collectNames(const views::Frame& frame) {
-    const auto text = [](const std::string& s) { return QString::fromStdString(s); };
+    const auto text = views::toQString;
     for (const cluster::MachinePicture& m : frame.picture->machines) {
         if (!m.spec.isNode()) continue;
         nodes_.push_back({text(m.spec.name), {{"node", m.spec.name}}});

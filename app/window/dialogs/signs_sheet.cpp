@@ -1,10 +1,9 @@
 #include "app/window/dialogs/signs_sheet.h"
 
+#include "app/window/dialogs/common.h"
 #include "app/window/dialogs/find_action.h"
 
-#include <QDialogButtonBox>
 #include <QGridLayout>
-#include <QLabel>
 #include <QLineEdit>
 #include <QPushButton>
 #include <QScreen>
@@ -37,19 +36,12 @@ private:
     views::Look look_;
 };
 
-QLabel* sheetLabel(const QString& text, const char* style) {
-    auto* label = new QLabel(text);
-    label->setObjectName(QLatin1String(style));
-    label->setWordWrap(true);
-    return label;
-}
-
 QLayout* rowOfSign(const views::CanvasSign& sign, views::Theme theme) {
     auto* words = new QVBoxLayout;
     words->setSpacing(0);
     words->addStretch();
-    words->addWidget(sheetLabel(sign.name, "heading"));
-    if (!sign.meaning.isEmpty()) words->addWidget(sheetLabel(sign.meaning, "soft"));
+    words->addWidget(paragraphLabel(nullptr, "heading", sign.name));
+    if (!sign.meaning.isEmpty()) words->addWidget(paragraphLabel(nullptr, "soft", sign.meaning));
     words->addStretch();
     auto* row = new QHBoxLayout;
     row->setSpacing(12);
@@ -62,8 +54,6 @@ QLayout* rowOfSign(const views::CanvasSign& sign, views::Theme theme) {
 
 SignsSheet::SignsSheet(views::Theme theme, QWidget* parent)
     : QDialog(parent), theme_(theme), groups_(views::allSigns()), area_(new QScrollArea(this)) {
-    setAttribute(Qt::WA_DeleteOnClose);
-    setObjectName(QStringLiteral("signs"));
     setWindowTitle(tr("All symbols"));
     resize(QSize(views::scaled(1080), views::scaled(660))
                .boundedTo(screen()->availableSize() - QSize(40, 80)));
@@ -74,15 +64,12 @@ SignsSheet::SignsSheet(views::Theme theme, QWidget* parent)
     search->setClearButtonEnabled(true);
     area_->setWidgetResizable(true);
     area_->setAccessibleName(windowTitle());
-    auto* buttons = new QDialogButtonBox(QDialogButtonBox::Close, this);
+    auto* buttons = closeButton(this);
     buttons->button(QDialogButtonBox::Close)->setAutoDefault(false);
-    auto* rows = new QVBoxLayout(this);
-    rows->setContentsMargins(16, 14, 16, 14);
-    rows->setSpacing(10);
+    QVBoxLayout* rows = setUpDialog(this, "signs", 10, {16, 14, 16, 14});
     rows->addWidget(search);
     rows->addWidget(area_, 1);
     rows->addWidget(buttons);
-    connect(buttons, &QDialogButtonBox::rejected, this, &QDialog::close);
     connect(search, &QLineEdit::textChanged, this, &SignsSheet::showWhatFits);
     showWhatFits({});
     search->setFocus();
@@ -102,7 +89,7 @@ void SignsSheet::showWhatFits(const QString& letters) {
                                      ' ')) < 0)
                 continue;
             if (shown == 0) {
-                QLabel* title = sheetLabel(group.title, "sideTitle");
+                QLabel* title = paragraphLabel(nullptr, "sideTitle", group.title);
                 title->setContentsMargins(0, row == 0 ? 2 : 14, 0, 2);
                 grid->addWidget(title, row++, 0, 1, columns_);
             }
@@ -111,7 +98,9 @@ void SignsSheet::showWhatFits(const QString& letters) {
         }
         row += (shown + columns_ - 1) / columns_;
     }
-    if (row == 0) grid->addWidget(sheetLabel(tr("No symbol has such a name."), "soft"), row++, 0);
+    if (row == 0)
+        grid->addWidget(paragraphLabel(nullptr, "soft", tr("No symbol has such a name.")), row++,
+                        0);
     grid->setRowStretch(row, 1);
     for (int column = 0; column < columns_; ++column) grid->setColumnStretch(column, 1);
     area_->setWidget(page);

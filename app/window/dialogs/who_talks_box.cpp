@@ -1,12 +1,11 @@
 #include "app/window/dialogs/who_talks_box.h"
 
+#include "app/window/dialogs/common.h"
 #include "views/canvas/words.h"
 #include "views/style/as_is.h"
 #include "views/style/colours.h"
 
-#include <QDialogButtonBox>
 #include <QHeaderView>
-#include <QVBoxLayout>
 
 namespace maqueta::app {
 
@@ -32,29 +31,20 @@ QBrush tintOfVerdict(Says says) {
 } // namespace
 
 WhoTalksBox::WhoTalksBox(QWidget* parent)
-    : QDialog(parent, Qt::Tool), table_(new QTableWidget(this)), says_(new QLabel(this)) {
-    setAttribute(Qt::WA_DeleteOnClose);
-    setObjectName(QStringLiteral("whoTalks"));
+    : QDialog(parent, Qt::Tool), table_(new QTableWidget(this)), says_(paragraphLabel(this)) {
     setWindowTitle(tr("Who may talk to whom"));
-    auto* rows = new QVBoxLayout(this);
-    rows->setContentsMargins(16, 14, 16, 14);
-    rows->setSpacing(10);
-    auto* intro =
-        new QLabel(tr("A row asks, a column is asked. A cell tells its reason below."), this);
-    intro->setWordWrap(true);
-    rows->addWidget(intro);
+    QVBoxLayout* rows = setUpDialog(this, "whoTalks", 10, {16, 14, 16, 14});
+    rows->addWidget(paragraphLabel(
+        this, "", tr("A row asks, a column is asked. A cell tells its reason below.")));
     rows->addWidget(table_, 1);
     rows->addWidget(says_);
-    auto* buttons = new QDialogButtonBox(QDialogButtonBox::Close, this);
-    rows->addWidget(buttons);
+    rows->addWidget(closeButton(this));
     table_->setEditTriggers(QAbstractItemView::NoEditTriggers);
     table_->setSelectionMode(QAbstractItemView::SingleSelection);
     table_->setAccessibleName(windowTitle());
     table_->verticalHeader()->setDefaultSectionSize(2 * fontMetrics().height());
-    says_->setWordWrap(true);
     says_->setMinimumHeight(2 * fontMetrics().lineSpacing());
     says_->setAlignment(Qt::AlignTop);
-    connect(buttons, &QDialogButtonBox::rejected, this, &QDialog::close);
     connect(table_, &QTableWidget::currentCellChanged, this, &WhoTalksBox::tell);
 }
 

@@ -47,7 +47,7 @@ EditorConnections::EditorConnections(Workspace& workspace, ObjectActs& objects)
 void EditorConnections::connectEdits() {
     CanvasView* canvas = workspace_.canvas;
     const auto send = [this](const cluster::EditObjects& act) {
-        workspace_.caption->notify({}, false); // This was said of the edit before.
+        notify({}); // This was said of the edit before.
         session().edit(act);
     };
     connect(canvas, &CanvasView::editWanted, this, send);
@@ -168,7 +168,7 @@ void EditorConnections::openPanel() {
 
 bool EditorConnections::bringUp(const Part& part) {
     if (views::form::objectOf(part).kind.isEmpty()) {
-        workspace_.caption->notify(tr("Select an object or a worker first."), true);
+        refuse(tr("Select an object or a worker first."));
         return false;
     }
     if (part != part_) workspace_.selection->goTo(part);
@@ -191,7 +191,7 @@ void EditorConnections::editYaml(const Part& part) {
 
 void EditorConnections::editTaints(const Part& part) {
     if (part.kind == Part::Kind::Machine) return edit(part, QStringLiteral("/spec/taints"));
-    workspace_.caption->notify(tr("Taints belong to a node: select a worker first."), true);
+    refuse(tr("Taints belong to a node: select a worker first."));
 }
 
 void EditorConnections::addNote(diagram::Note::Kind kind) {
@@ -201,7 +201,7 @@ void EditorConnections::addNote(diagram::Note::Kind kind) {
 
 void EditorConnections::showAnswer(const views::EditAnswer& answer) {
     workspace_.canvas->showAnswer(answer);
-    if (!answer.ok) return workspace_.caption->notify(answer.message, true);
+    if (!answer.ok) return refuse(answer.message);
     if (!answer.created) return;
     if (workspace_.view->draws(answer.object.kind.toStdString())) {
         workspace_.selection->goTo(views::objectPart(answer.object));
@@ -209,9 +209,8 @@ void EditorConnections::showAnswer(const views::EditAnswer& answer) {
         workspace_.selection->keepDetailsClosed();
         if (onBoard() && !workspace_.dock->openPage()) openSoon_.start(0);
     } else {
-        workspace_.caption->notify(tr("The %1 %2 is made. Application (4) shows it.")
-                                       .arg(answer.object.kind, answer.object.name),
-                                   false);
+        notify(tr("The %1 %2 is made. Application (4) shows it.")
+                   .arg(answer.object.kind, answer.object.name));
     }
 }
 

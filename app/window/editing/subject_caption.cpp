@@ -21,7 +21,7 @@ views::Caption problemCaption(const std::vector<application::Problem>& problems,
                               const views::Part& selected) {
     const application::ObjectId object = views::idOf(selected.object),
                                 to = views::idOf(selected.to);
-    auto told = std::find_if(problems.begin(), problems.end(), [&](const auto& problem) {
+    auto told = std::ranges::find_if(problems, [&](const auto& problem) {
         return problem.object == object &&
                (selected.kind == views::Part::Kind::Object || problem.target == to);
     });
@@ -49,7 +49,7 @@ QString lastActToTell(const Moment& moment) {
         if (film.simulatedAt(*movie) > *act->at + sim::milliseconds(500)) return {};
         break;
     }
-    return QString::fromStdString(act->text);
+    return act->text;
 }
 
 void tellOfTraffic(Display& display) {

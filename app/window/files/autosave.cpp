@@ -63,8 +63,7 @@ void Autosave::throwAway(const QString& copy) {
 }
 
 void Autosave::takenOver(const QString& copy) {
-    const auto work = std::find_if(kept_.begin(), kept_.end(),
-                                   [&](const KeptWork& each) { return each.copy == copy; });
+    const auto work = std::ranges::find(kept_, copy, &KeptWork::copy);
     if (work == kept_.end()) return;
     work->lock->remove();
     kept_.erase(work);

@@ -37,13 +37,12 @@ struct ClusterOpener::Outcome {
     std::vector<std::string> files = {};
 };
 
-ClusterOpener::ClusterOpener(Session& session, DocumentFiles& files, QWidget* window)
-    : QObject(window), session_(session), files_(files), window_(window) {
-    connect(&session_, &Session::openCancelled, this, [this] { disconnect(onceOpened_); });
+ClusterOpener::ClusterOpener(Workspace& workspace) : Feature(workspace) {
+    connect(&session(), &Session::openCancelled, this, [this] { disconnect(onceOpened_); });
 }
 
 void ClusterOpener::choose() {
-    const QPointer<ClusterChooser> box = new ClusterChooser(window_);
+    const QPointer<ClusterChooser> box = new ClusterChooser(workspace_.window);
     connect(box, &ClusterChooser::pathsChosen, this,
             [this](const QStringList& paths) { open(sourceOfPaths(paths)); });
     connect(box, &ClusterChooser::contextChosen, this,
@@ -115,7 +114,7 @@ void ClusterOpener::open(const ClusterSource& source, const std::function<void()
 
 QProgressDialog* ClusterOpener::showProgress(const ClusterSource& source,
                                              const std::shared_ptr<std::atomic<int>>& steps) {
-    auto* box = new QProgressDialog(window_);
+    auto* box = new QProgressDialog(workspace_.window);
     box->reset(); // It would show itself after four seconds, also when it was cancelled.
     box->setObjectName(QStringLiteral("importing"));
     box->setWindowTitle(tr("Import a real cluster"));
@@ -144,11 +143,11 @@ void ClusterOpener::show(const Outcome& outcome) {
         &files_, &DocumentFiles::opened, this,
         [this, origin = outcome.document->origin, files = outcome.files] {
             files_.setDumpFiles(files);
-            session_.play();
-            showOrigin(*origin, window_);
+            session().play();
+            showOrigin(*origin, workspace_.window);
         },
         Qt::SingleShotConnection);
-    session_.openRun(std::move(*outcome.document));
+    session().openRun(std::move(*outcome.document));
 }
 
 } // namespace maqueta::app

@@ -3,6 +3,7 @@
 #pragma once
 
 #include "app/session/jobs.h"
+#include "app/window/feature.h"
 
 #include <QProgressDialog>
 #include <QStringList>
@@ -13,14 +14,12 @@
 namespace maqueta::app {
 
 struct ClusterSource;
-class DocumentFiles;
-class Session;
 
-class ClusterOpener final : public QObject {
+class ClusterOpener final : public Feature {
     Q_OBJECT
 
 public:
-    ClusterOpener(Session& session, DocumentFiles& files, QWidget* window);
+    explicit ClusterOpener(Workspace& workspace);
 
     // It asks for a file, a folder or a context.
     void choose();
@@ -36,9 +35,7 @@ private:
                                   const std::shared_ptr<std::atomic<int>>& steps);
     void show(const Outcome& outcome);
 
-    Session& session_;
-    DocumentFiles& files_;
-    QWidget* window_;
+    DocumentFiles& files_ = *workspace_.files;
     QMetaObject::Connection onceOpened_;
     Jobs jobs_;
 };

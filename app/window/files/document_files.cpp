@@ -1,13 +1,13 @@
 #include "app/window/files/document_files.h"
 
 #include "app/import/dump_files.h"
+#include "app/window/dialogs/common.h"
+#include "views/canvas/words.h"
 #include "views/style/as_is.h"
 #include "views/style/file_names.h"
 
 #include <QDir>
 #include <QFileDialog>
-#include <QFileInfo>
-#include <QLabel>
 #include <QMessageBox>
 #include <QProgressBar>
 #include <QPushButton>
@@ -89,7 +89,7 @@ void DocumentFiles::begin() {
         broughtBack_ = false;
         autosave_.setDocument(path);
         preferences_.addRecentFile(path);
-        Q_EMIT told(tr("Saved to %1").arg(views::shownPath(path)));
+        Q_EMIT session_.told(tr("Saved to %1").arg(views::shownPath(path)));
         Q_EMIT pathChanged();
         if (onceSaved_) std::exchange(onceSaved_, nullptr)();
     });
@@ -98,16 +98,16 @@ void DocumentFiles::begin() {
         if (QFileInfo(path) == QFileInfo(path_)) path_.clear();
         autosave_.setDocument(path_);
         preferences_.addRecentFile(path);
-        Q_EMIT told(tr("Handed in as %1. What you do next does not change that file.")
-                        .arg(views::shownPath(path)));
+        Q_EMIT session_.told(tr("Handed in as %1. What you do next does not change that file.")
+                                 .arg(views::shownPath(path)));
         Q_EMIT pathChanged();
     });
     connect(&session_, &Session::manifestsSaved, this, [this](const QString& path) {
-        Q_EMIT told(tr("The manifests are saved to %1").arg(views::shownPath(path)));
+        Q_EMIT session_.told(tr("The manifests are saved to %1").arg(views::shownPath(path)));
     });
     connect(&session_, &Session::saveFailed, this, [this](const QString&, const QString& why) {
         onceSaved_ = nullptr;
-        Q_EMIT refused(why);
+        Q_EMIT session_.refused(why);
     });
     connect(&session_, &Session::changedOnDisk, this, &DocumentFiles::askAboutOthers);
     connect(&session_, &Session::readOnly, this, &DocumentFiles::askAboutReadOnly);
@@ -123,22 +123,22 @@ void DocumentFiles::begin() {
 }
 
 void DocumentFiles::refuseOpening(const QString& why) {
-    if (session_.latest()) return Q_EMIT refused(why);
+    if (session_.latest()) return Q_EMIT session_.refused(why);
     // A cluster that opens clears what was said before it.
     connect(
-        this, &DocumentFiles::opened, this, [this, why] { Q_EMIT refused(why); },
+        this, &DocumentFiles::opened, this, [this, why] { Q_EMIT session_.refused(why); },
         Qt::SingleShotConnection);
     session_.openDefault();
 }
 
 void DocumentFiles::tellCancelled() {
-    Q_EMIT told(tr("Nothing was opened."));
+    Q_EMIT session_.told(tr("Nothing was opened."));
     if (!session_.latest()) session_.openDefault();
 }
 
 bool DocumentFiles::refusesToReplace(const QString& path) {
     if (!isOneOf(path.toStdString(), dumpFiles_)) return false;
-    Q_EMIT refused(
+    Q_EMIT session_.refused(
         tr("This cluster was read from %1. Choose another name.").arg(QFileInfo(path).fileName()));
     return true;
 }
@@ -174,8 +174,7 @@ void DocumentFiles::endOpening() {
 }
 
 QString DocumentFiles::whyRunBeginsLater(const Moment& moment) {
-    const QString at =
-        QString::fromStdString(sim::clockText(moment.runBegins.value_or(sim::Time{}), 0));
+    const QString at = views::clockText(moment.runBegins.value_or(sim::Time{}));
     switch (moment.beginReason) {
     case history::BeginReason::OtherFingerprint:
         return tr("The replay did not lead to what was saved: the run can be read up to %1, and "
@@ -208,10 +207,10 @@ void DocumentFiles::askAboutOthers(const QString& path) {
             .arg(QFileInfo(path).fileName()),
         tr("Nothing is written yet."), window_);
     const QString beside = freeNameBeside(path);
-    const QPushButton* both = question.offer(tr("&Keep both"));
+    QPushButton* both = question.offer(tr("&Keep both"));
     const QPushButton* theirs = question.offer(tr("&Take theirs"));
     const QPushButton* overwrite = question.offer(tr("&Overwrite theirs"));
-    question.setDefaultButton(const_cast<QPushButton*>(both));
+    question.setDefaultButton(both);
     question.setToolTip(
         views::shownAsIs(tr("Keep both: yours is saved as %1").arg(views::shownPath(beside))));
     const QAbstractButton* answer = question.ask();
@@ -227,8 +226,8 @@ void DocumentFiles::askAboutReadOnly(const QString& path) {
     FileQuestion question(tr("%1 is read-only.").arg(QFileInfo(path).fileName()),
                           tr("It stays read-only when it is replaced."), window_);
     const QPushButton* replace = question.offer(tr("&Replace it"));
-    const QPushButton* other = question.offer(tr("Save &as…"));
-    question.setDefaultButton(const_cast<QPushButton*>(other));
+    QPushButton* other = question.offer(tr("Save &as…"));
+    question.setDefaultButton(other);
     const QAbstractButton* answer = question.ask();
     // That others changed it was asked before this.
     if (answer == replace) return session_.save(path, {.overOthers = true, .overReadOnly = true});
@@ -259,14 +258,10 @@ void DocumentFiles::save() {
 
 void DocumentFiles::saveAs() {
     Q_EMIT documentNeeded();
-    QFileDialog dialog(window_, tr("Save as"), folder(), documentFilter());
-    dialog.setAcceptMode(QFileDialog::AcceptSave);
-    dialog.setDefaultSuffix(QString::fromLatin1(ownEnding).mid(1));
-    if (!autosave_.document().isEmpty()) dialog.selectFile(autosave_.document());
-    const bool accepted = dialog.exec() == QDialog::Accepted;
-    QString path = accepted ? dialog.selectedFiles().constFirst() : QString();
+    QString path = askSavePath(
+        window_, {tr("Save as"), documentFilter(), "maqueta", autosave_.document(), folder()});
     // "shop.yaml" would be taken for a manifest by everybody else.
-    if (accepted && !path.endsWith(QLatin1String(ownEnding), Qt::CaseInsensitive)) {
+    if (!path.isEmpty() && !path.endsWith(QLatin1String(ownEnding), Qt::CaseInsensitive)) {
         path += QLatin1String(ownEnding);
         if (QFileInfo::exists(path)) {
             FileQuestion question(tr("%1 is there already.").arg(QFileInfo(path).fileName()), {},
@@ -283,14 +278,11 @@ void DocumentFiles::saveAs() {
 
 // The document keeps its own file, and stays as changed as it is.
 void DocumentFiles::saveAsManifests() {
-    QFileDialog dialog(window_, tr("Save as manifests"), folder(), tr("Manifests (*.yaml *.yml)"));
-    dialog.setAcceptMode(QFileDialog::AcceptSave);
-    dialog.setDefaultSuffix(QStringLiteral("yaml"));
-    dialog.selectFile(path_.isEmpty() ? QStringLiteral("application.yaml")
-                                      : QFileInfo(path_).completeBaseName() + ".yaml");
-    if (dialog.exec() == QDialog::Accepted &&
-        !refusesToReplace(dialog.selectedFiles().constFirst()))
-        session_.saveManifests(dialog.selectedFiles().constFirst());
+    const QString name = path_.isEmpty() ? "application" : QFileInfo(path_).completeBaseName();
+    const QString path =
+        askSavePath(window_, {tr("Save as manifests"), tr("Manifests (*.yaml *.yml)"), "yaml",
+                              name + ".yaml", folder()});
+    if (!path.isEmpty() && !refusesToReplace(path)) session_.saveManifests(path);
 }
 
 void DocumentFiles::showKeptWork() {

@@ -7,6 +7,7 @@
 #include "app/window/files/recovery_bar.h"
 #include "app/window/preferences/preferences.h"
 
+#include <QFileInfo>
 #include <QProgressDialog>
 #include <QTimer>
 
@@ -26,6 +27,7 @@ public:
     void begin();
 
     const QString& path() const { return path_; } // of the document; empty = it has no file yet
+    QString ownFolder() const { return path_.isEmpty() ? QString() : QFileInfo(path_).path(); }
     // The document has changes that no file has.
     void setChanged(bool changed) { changed_ = changed; }
     // The question before leaving adds this, to say what would be lost.
@@ -54,9 +56,7 @@ Q_SIGNALS:
     void pathChanged(); // also when the list of recent files has changed
     void chosen(const QStringList& paths);
     void documentNeeded(); // It is about to be saved or left.
-    void told(const QString& what);
-    void refused(const QString& why);
-    void recoveryOver(); // the bar has gone, and may have had the focus
+    void recoveryOver();   // the bar has gone, and may have had the focus
 
 private:
     QString folder() const;

@@ -49,17 +49,13 @@ void changeMenuEntry(Jobs& jobs, QAction* action, QWidget* window) {
 FileCommands::FileCommands(Workspace& workspace, ObjectActs& objects)
     : Feature(workspace)
     , objects_(objects)
-    , clusters_(new ClusterOpener(session(), *workspace.files, workspace.window))
+    , clusters_(new ClusterOpener(workspace))
     , copy_(new QLabel) {
     DocumentFiles* files = workspace.files;
     copy_->setObjectName(QStringLiteral("copy"));
     workspace.timeline->addButton(copy_);
     connect(files, &DocumentFiles::opened, this, &FileCommands::showOpened);
     connect(files, &DocumentFiles::pathChanged, this, &FileCommands::showTitle);
-    connect(files, &DocumentFiles::told, this, &FileCommands::notify);
-    connect(files, &DocumentFiles::refused, this, &FileCommands::refuse);
-    connect(workspace.pictures, &PictureSaver::told, this, &FileCommands::notify);
-    connect(workspace.pictures, &PictureSaver::refused, this, &FileCommands::refuse);
     // Qt would give the focus to what is next to the bar.
     connect(files, &DocumentFiles::recoveryOver, this, [this] { workspace_.canvas->setFocus(); });
     connect(files, &DocumentFiles::chosen, workspace.paths, &PathSorter::open);

@@ -7,6 +7,7 @@
 #include "app/platform/process.h"
 #include "app/playback/player.h"
 #include "app/session/questions.h"
+#include "app/window/dialogs/common.h"
 #include "app/window/dialogs/export_dialog.h"
 #include "base/recover.h"
 #include "views/export/sheets.h"
@@ -18,14 +19,12 @@
 #include <QClipboard>
 #include <QElapsedTimer>
 #include <QEventLoop>
-#include <QFileDialog>
 #include <QFileInfo>
 #include <QMimeData>
 #include <QProgressDialog>
 #include <QTimer>
 
 #include <algorithm>
-#include <functional>
 
 namespace maqueta::app {
 namespace {
@@ -134,17 +133,9 @@ LessonToExport LessonToExport::named(const QString& name) {
     return {QFileInfo(name).completeBaseName(), [name] { return loadLesson(name.toStdString()); }};
 }
 
-PictureSaver::PictureSaver(Session& session, Preferences& preferences, views::CanvasView* canvas,
-                           QWidget* window)
-    : QObject(window)
-    , session_(session)
-    , preferences_(preferences)
-    , canvas_(canvas)
-    , window_(window) {}
-
 void PictureSaver::exportPicture() {
-    session_.ask([&thread = session_.clusterThread()](Player&) { return exportSourceOf(thread); },
-                 this, std::bind_front(&PictureSaver::ask, this));
+    session().ask([&thread = session().clusterThread()](Player&) { return exportSourceOf(thread); },
+                  this, std::bind_front(&PictureSaver::ask, this));
 }
 
 void PictureSaver::setName(const QString& name) {
@@ -153,15 +144,10 @@ void PictureSaver::setName(const QString& name) {
     name_ = name;
 }
 
-void PictureSaver::findLessonWith(std::function<std::optional<LessonToExport>()> find) {
-    findLesson_ = std::move(find);
-}
-
 void PictureSaver::ask(std::shared_ptr<const views::ExportSource> source) {
-    const auto boxes = window_->findChildren<ExportDialog*>();
-    if (std::any_of(boxes.cbegin(), boxes.cend(), [](const auto* box) { return box->isVisible(); }))
+    if (std::ranges::any_of(workspace_.window->findChildren<ExportDialog*>(), &QWidget::isVisible))
         return; // asked twice
-    const auto lesson = findLesson_ ? findLesson_() : std::nullopt;
+    const auto lesson = findLesson ? findLesson() : std::nullopt;
     auto* dialog = new ExportDialog(preferences_,
                                     {.source = source,
                                      .selected = canvas_->selection(),
@@ -174,7 +160,7 @@ void PictureSaver::ask(std::shared_ptr<const views::ExportSource> source) {
                                      .name = name_,
                                      .title = title_,
                                      .hasLesson = lesson.has_value()},
-                                    window_);
+                                    workspace_.window);
     // It goes when all that it asked for is done: the boxes that follow have loops of their own.
     connect(dialog, &QDialog::finished, this, [this, dialog, source, lesson](int result) {
         if (result == QDialog::Accepted)
@@ -188,26 +174,20 @@ QString PictureSaver::askForPath(const QString& title, const views::FormatInfo& 
                                  const QString& name) {
     const QString ending = QLatin1String(info.name);
     QSettings& kept = preferences_.settings();
-    QFileDialog dialog(window_, title, kept.value(QStringLiteral("export/folder")).toString(),
-                       views::ExportText::tr(info.says) + QStringLiteral(" (*.%1)").arg(ending));
-    dialog.setAcceptMode(QFileDialog::AcceptSave);
-    dialog.setDefaultSuffix(ending);
-    dialog.selectFile(views::portableFileName(name, '.' + ending));
-    if (dialog.exec() != QDialog::Accepted) return {};
-    QString path = dialog.selectedFiles().constFirst();
-    kept.setValue(QStringLiteral("export/folder"), QFileInfo(path).absolutePath());
+    QString path = askSavePath(
+        workspace_.window,
+        {title, views::ExportText::tr(info.says) + QStringLiteral(" (*.%1)").arg(ending), ending,
+         views::portableFileName(name, '.' + ending), kept.value("export/folder").toString()});
+    if (!path.isEmpty()) kept.setValue("export/folder", QFileInfo(path).absolutePath());
     return path;
 }
 
 void PictureSaver::tellOutcome(const views::ExportOutcome& outcome, const QString& written) {
     if (outcome.kind == views::ExportOutcome::Kind::Cancelled)
-        Q_EMIT told(tr("Nothing was written."));
-    else if (outcome.why.isEmpty())
-        Q_EMIT told(written);
-    else
-        Q_EMIT refused(outcome.why);
-    if (outcome.kind != views::ExportOutcome::Kind::Cancelled && outcome.why.isEmpty())
-        Q_EMIT exported();
+        return notify(tr("Nothing was written."));
+    if (!outcome.why.isEmpty()) return refuse(outcome.why);
+    notify(written);
+    Q_EMIT exported();
 }
 
 void PictureSaver::write(const views::ExportSource& source, const ExportDialog& wish) {
@@ -219,16 +199,11 @@ void PictureSaver::write(const views::ExportSource& source, const ExportDialog& 
     if (path.isEmpty()) return;
     // Who types another ending means it.
     const views::FormatInfo* typed = views::formatOfFile(path);
-    if (!typed) {
-        Q_EMIT refused(tr("A picture's name ends in %1.").arg(views::endingsText()));
-        return;
-    }
-    if (const QString lacks = views::whyNotWritten(*typed); !lacks.isEmpty()) {
-        Q_EMIT refused(lacks);
-        return;
-    }
+    if (!typed) return refuse(tr("A picture's name ends in %1.").arg(views::endingsText()));
+    if (const QString lacks = views::whyNotWritten(*typed); !lacks.isEmpty()) return refuse(lacks);
     if (typed->nature == views::Nature::Film) options.figure.reset();
-    ExportProgress progress(tr("Writing %1…").arg(QFileInfo(path).fileName()), jobs_, window_);
+    ExportProgress progress(tr("Writing %1…").arg(QFileInfo(path).fileName()), jobs_,
+                            workspace_.window);
     views::ExportOutcome outcome;
     if (typed->format == views::PictureFormat::Html) {
         // The box that was ticked for a picture does not put the document on a web page.
@@ -253,22 +228,20 @@ void PictureSaver::exportLesson(const LessonToExport& lesson) {
     const views::FormatInfo& html = views::infoOf(views::PictureFormat::Html);
     const QString path = askForPath(tr("Export the lesson as a web page"), html, lesson.name);
     if (path.isEmpty()) return;
-    if (views::formatOfFile(path) != &html) {
-        Q_EMIT refused(tr("A web page's name ends in .html."));
-        return;
-    }
+    if (views::formatOfFile(path) != &html) return refuse(tr("A web page's name ends in .html."));
     const PageWork work = [load = lesson.load](lessons::Stop stop) -> base::Result<views::WebPage> {
         const auto loaded = load();
         if (!loaded) return loaded.error();
         return lessonPage(*loaded, stop);
     };
-    ExportProgress progress(tr("Writing %1…").arg(QFileInfo(path).fileName()), jobs_, window_);
+    ExportProgress progress(tr("Writing %1…").arg(QFileInfo(path).fileName()), jobs_,
+                            workspace_.window);
     tellOutcome(webPageOf(work, {}, path, progress),
                 tr("Written to %1").arg(views::shownPath(path)));
 }
 
 void PictureSaver::copy() {
-    const auto moment = session_.latest();
+    const auto moment = session().latest();
     if (!moment) return;
     views::Frame frame = moment->frame;
     views::PictureOptions options;
@@ -288,7 +261,7 @@ void PictureSaver::copy() {
         picture->setImageData(image);
     picture->setData(QStringLiteral("image/svg+xml"), sheets.svg({}));
     QApplication::clipboard()->setMimeData(picture);
-    Q_EMIT told(tr("The picture is on the clipboard"));
+    notify(tr("The picture is on the clipboard"));
 }
 
 } // namespace maqueta::app

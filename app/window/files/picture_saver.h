@@ -2,7 +2,7 @@
 #pragma once
 
 #include "app/session/jobs.h"
-#include "app/session/session.h"
+#include "app/window/feature.h"
 #include "app/window/preferences/preferences.h"
 #include "lessons/lesson.h"
 #include "views/canvas/canvas_view.h"
@@ -23,13 +23,11 @@ struct LessonToExport {
     static LessonToExport named(const QString& name);
 };
 
-class PictureSaver : public QObject {
+class PictureSaver : public Feature {
     Q_OBJECT
 
 public:
-    // Exports the canvas as the person sees it. `window` is the parent of all questions.
-    PictureSaver(Session& session, Preferences& preferences, views::CanvasView* canvas,
-                 QWidget* window);
+    using Feature::Feature;
 
     // What the file is called when nobody says otherwise, without an ending.
     void setName(const QString& name);
@@ -38,13 +36,11 @@ public:
     void copy();
     // Asks for a file, and writes the lesson there as a web page.
     void exportLesson(const LessonToExport& lesson);
-    // `find` returns the lesson that is shown or being recorded. A web page is then of that one.
-    void findLessonWith(std::function<std::optional<LessonToExport>()> find);
+    // Returns the lesson that is shown or being recorded. A web page is then of that one.
+    std::function<std::optional<LessonToExport>()> findLesson;
 
 Q_SIGNALS:
     void exported();
-    void told(const QString& what);
-    void refused(const QString& why);
 
 private:
     void ask(std::shared_ptr<const views::ExportSource> source);
@@ -53,11 +49,8 @@ private:
     QString askForPath(const QString& title, const views::FormatInfo& info, const QString& name);
     void tellOutcome(const views::ExportOutcome& outcome, const QString& written);
 
-    Session& session_;
-    Preferences& preferences_;
-    views::CanvasView* canvas_;
-    QWidget* window_;
-    std::function<std::optional<LessonToExport>()> findLesson_;
+    Preferences& preferences_ = *workspace_.preferences;
+    views::CanvasView* canvas_ = workspace_.canvas;
     QString name_;
     QString title_; // The person gave it to the last figure of this document.
     Jobs jobs_;

@@ -21,9 +21,7 @@ Appearance::Appearance(Workspace& workspace) : Feature(workspace) {
     for (QToolButton* opener : workspace.dock->openers()) workspace.timeline->addOpener(opener);
     workspace.palette->setOpen(
         workspace.preferences->settings().value("paletteNames", true).toBool());
-    applyMotion();
-    applyTextSize();
-    applyMemoryBudget();
+    applyPreferences();
     DesktopTheme::watch(this, [this] { applyTheme(); });
 }
 
@@ -133,22 +131,17 @@ void Appearance::applyMotion() {
     workspace_.refresh();
 }
 
-void Appearance::applyTextSize() {
+void Appearance::applyPreferences() {
+    applyMotion();
     workspace_.canvas->setTextScale(workspace_.preferences->textSize() / 100.0);
     applyTheme();
-}
-
-void Appearance::applyMemoryBudget() {
     session().setMemoryBudget(std::size_t(workspace_.preferences->memoryBudget()) << 20);
 }
 
 void Appearance::showPreferences() {
     auto* dialog = new PreferencesDialog(*workspace_.preferences, workspace_.window);
     if (QAction* entry = workspace_.registry->action("menuEntry")) dialog->addSwitch(entry);
-    connect(dialog, &PreferencesDialog::themeChosen, this, &Appearance::applyTheme);
-    connect(dialog, &PreferencesDialog::textSizeChosen, this, &Appearance::applyTextSize);
-    connect(dialog, &PreferencesDialog::motionChosen, this, &Appearance::applyMotion);
-    connect(dialog, &PreferencesDialog::memoryBudgetChosen, this, &Appearance::applyMemoryBudget);
+    connect(dialog, &PreferencesDialog::changed, this, &Appearance::applyPreferences);
     const auto showUse = [this, dialog] {
         if (const auto moment = session().latest()) dialog->setMemoryUsed(moment->memoryUsed);
     };

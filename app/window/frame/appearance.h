@@ -19,8 +19,7 @@ private:
     std::vector<Action> panelActions();
     void applyTheme();
     void applyMotion();
-    void applyTextSize();
-    void applyMemoryBudget();
+    void applyPreferences();
     void showPreferences();
     void setPresenting(bool presenting);
     void resetLayout();

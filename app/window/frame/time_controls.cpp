@@ -1,6 +1,8 @@
 #include "app/window/frame/time_controls.h"
 
 #include "app/window/actions/typed_keys.h"
+#include "app/window/dialogs/popover.h"
+#include "app/window/dialogs/run_until_form.h"
 #include "app/window/frame/selection.h"
 #include "app/window/panels/compare_pane.h"
 #include "app/window/panels/dock_pages.h"
@@ -10,14 +12,31 @@
 #include "views/style/as_is.h"
 #include "views/timeline/timeline_bar.h"
 
+#include <QLineEdit>
+#include <QRegularExpression>
+#include <algorithm>
+
 namespace maqueta::app {
+namespace {
+
+constexpr std::size_t mostHistoryEntries = 30; // of the list of what was done
+
+// "1:02:03", "12:30", "45.5": hours, minutes, seconds.
+std::optional<sim::Time> momentOf(const QString& text) {
+    static const QRegularExpression form(
+        QStringLiteral("^(?:(?:(\\d{1,3}):)?(\\d{1,3}):)?(\\d{1,6}(?:\\.\\d{1,3})?)$"));
+    const auto match = form.match(text.trimmed());
+    if (!match.hasMatch()) return std::nullopt;
+    const double seconds = match.captured(1).toDouble() * 3600 + match.captured(2).toDouble() * 60 +
+                           match.captured(3).toDouble();
+    return sim::Time{static_cast<std::int64_t>(seconds * 1e9)};
+}
+
+} // namespace
 
 using views::TimelineBar;
 
-TimeControls::TimeControls(Workspace& workspace)
-    : Feature(workspace)
-    , menus_(new TimeActs(session(), workspace.window))
-    , branch_(new QToolButton) {
+TimeControls::TimeControls(Workspace& workspace) : Feature(workspace), branch_(new QToolButton) {
     if (workspace.preferences->settings().value("timelineLanes").toInt() ==
         int(TimelineBar::Lanes::Five))
         workspace.timeline->setLanes(TimelineBar::Lanes::Five);
@@ -27,10 +46,9 @@ TimeControls::TimeControls(Workspace& workspace)
     workspace.timeline->addButton(branch_);
     connect(branch_->menu(), &QMenu::aboutToShow, this, [this] {
         branch_->menu()->clear();
-        menus_->fillBranches(*branch_->menu());
+        fillBranches(*branch_->menu());
     });
     connectTimeline();
-    connect(menus_, &TimeActs::compareWanted, &session(), session().slot(&Branches::compareWith));
     connect(workspace.compare, &ComparePane::closeWanted, &session(),
             session().slot(&Branches::stopComparing));
     connect(workspace.canvas, &views::CanvasView::renameWanted, this, &TimeControls::rename);
@@ -41,21 +59,32 @@ TimeControls::TimeControls(Workspace& workspace)
     });
 }
 
+void connectTransport(const views::Transport* transport, const Workspace& workspace) {
+    using views::Transport;
+    Session* session = workspace.session;
+    QObject::connect(transport, &Transport::playToggled, session, &Session::togglePlay);
+    QObject::connect(transport, &Transport::stepForward, session, &Session::stepForward);
+    QObject::connect(transport, &Transport::stepBack, session, &Session::stepBack);
+    QObject::connect(transport, &Transport::toBegin, session, [=] { session->scrub(0); });
+    QObject::connect(transport, &Transport::speedChosen, session, &Session::setSpeed);
+    QObject::connect(transport, &Transport::speedMenuOpens, session, [&workspace](QMenu* menu) {
+        menu->addAction(workspace.registry->action("runUntil"));
+    });
+}
+
 void TimeControls::connectTimeline() {
-    TimelineBar* timeline = workspace_.timeline;
-    connect(timeline, &TimelineBar::playToggled, &session(), &Session::togglePlay);
-    connect(timeline, &TimelineBar::stepForward, &session(), &Session::stepForward);
-    connect(timeline, &TimelineBar::stepBack, &session(), &Session::stepBack);
-    connect(timeline, &TimelineBar::stepEvent, &session(), &Session::stepEvent);
-    connect(timeline, &TimelineBar::stepEventBack, &session(), &Session::stepEventBack);
-    connect(timeline, &TimelineBar::toBegin, this, [this] { session().scrub(0); });
-    connect(timeline, &TimelineBar::scrubbed, &session(), &Session::scrub);
-    connect(timeline, &TimelineBar::speedChosen, &session(), &Session::setSpeed);
-    connect(timeline, &TimelineBar::speedMenuOpens, this,
-            [this](QMenu* menu) { menu->addAction(workspace_.registry->action("runUntil")); });
-    connect(timeline, &TimelineBar::forkChosen, this, [this](quint32 branch, QPoint at) {
+    using views::TimelineLane;
+    const TimelineLane* lane = workspace_.timeline->lane();
+    connectTransport(workspace_.timeline->transport(), workspace_);
+    connect(lane, &TimelineLane::playToggled, &session(), &Session::togglePlay);
+    connect(lane, &TimelineLane::stepForward, &session(), &Session::stepForward);
+    connect(lane, &TimelineLane::stepBack, &session(), &Session::stepBack);
+    connect(lane, &TimelineLane::stepEvent, &session(), &Session::stepEvent);
+    connect(lane, &TimelineLane::stepEventBack, &session(), &Session::stepEventBack);
+    connect(lane, &TimelineLane::scrubbed, &session(), &Session::scrub);
+    connect(lane, &TimelineLane::forkChosen, this, [this](quint32 branch, QPoint at) {
         QMenu menu(workspace_.window);
-        menus_->fillBranch(menu, branch);
+        fillBranch(menu, branch);
         menu.exec(at - QPoint(0, menu.sizeHint().height()));
     });
 }
@@ -73,9 +102,6 @@ std::vector<Action> TimeControls::actions() {
     };
     const auto toNewest = [=] {
         if (const auto moment = s->latest()) s->scrub(moment->shown);
-    };
-    const auto fillGoals = [this](QMenu& menu) {
-        menus_->fillRunUntil(menu, workspace_.selection->part());
     };
     std::vector<Action> rows{
         // Space is no shortcut, because holding it on the canvas pans.
@@ -104,8 +130,8 @@ std::vector<Action> TimeControls::actions() {
         {"toNewest", tr("To the newest moment"), {Qt::Key_End}, toNewest},
         {"slower", tr("Slower"), {Qt::Key_BracketLeft}, [=] { s->changeSpeed(false); }},
         {"faster", tr("Faster"), {Qt::Key_BracketRight}, [=] { s->changeSpeed(true); }},
-        Action::provider("goals", fillGoals),
-        Action::provider("branchList", [this](QMenu& menu) { menus_->fillBranches(menu); }),
+        Action::provider("goals", [this](QMenu& menu) { fillRunUntil(menu); }),
+        Action::provider("branchList", [this](QMenu& menu) { fillBranches(menu); }),
         lanes("oneLane", tr("One lane"), TimelineBar::Lanes::One),
         lanes("fiveLanes", tr("Five lanes"), TimelineBar::Lanes::Five),
         {"wholeRun", tr("The whole run"), {}, [=] { timeline->lane()->showWhole(); }},
@@ -131,7 +157,7 @@ std::vector<Action> TimeControls::undoActions() {
          {},
          [this] { return !nextEdit(false).isEmpty(); }},
         {"redo", tr("Redo"), redoKeys, redo, {}, [this] { return !nextEdit(true).isEmpty(); }},
-        Action::provider("edits", [this](QMenu& menu) { menus_->fillHistory(menu); }),
+        Action::provider("edits", [this](QMenu& menu) { fillHistory(menu); }),
     };
 }
 
@@ -140,32 +166,34 @@ QString TimeControls::nextEdit(bool redo) const {
         if (QString own = redo ? feature->redoText() : feature->undoText(); !own.isEmpty())
             return own;
     const auto moment = session().latest();
-    return moment ? QString::fromStdString(redo ? moment->redoText : moment->undoText) : QString();
+    return moment ? redo ? moment->redoText : moment->undoText : QString();
+}
+
+views::TimelineState timelineOf(const Moment& moment) {
+    return {.film = moment.frame.film,
+            .beats = moment.beats,
+            .movieMs = moment.frame.movieMs,
+            .shown = moment.shown,
+            .playing = moment.playing,
+            .pacing = moment.pacing,
+            .rate = moment.rate};
 }
 
 void TimeControls::prepare(const Moment& moment, Display& display) {
-    display.timeline = {.film = moment.frame.film,
-                        .beats = moment.beats,
-                        .movieMs = moment.frame.movieMs,
-                        .shown = moment.shown,
-                        .playing = moment.playing,
-                        .pacing = moment.pacing,
-                        .rate = moment.rate};
+    display.timeline = timelineOf(moment);
     for (const BranchInfo& branch : moment.branches)
         if (branch.parting)
-            display.timeline.forks.push_back(
-                {branch.id, views::toQString(branch.name), *branch.parting});
+            display.timeline.forks.push_back({branch.id, branch.name, *branch.parting});
 }
 
 void TimeControls::setMoment(const Moment& moment) {
-    const QString branch = views::toQString(moment.branch);
+    const QString branch = moment.branch;
     workspace_.compare->setMoment(moment);
     workspace_.canvas->setForkNote(
-        moment.fork.empty()
+        moment.fork.isEmpty()
             ? QString()
             : tr("at %1, starts %2; %3 is kept")
-                  .arg(views::toQString(sim::clockText(moment.frame.picture->now, 0)),
-                       views::toQString(moment.fork), branch));
+                  .arg(views::clockText(moment.frame.picture->now), moment.fork, branch));
     branch_->setText(views::menuAsIs(moment.branchId == 0 ? tr("branch %1").arg(branch) : branch));
     branch_->setVisible(moment.branches.size() > 1);
     workspace_.registry->action("undo")->setToolTip(
@@ -212,9 +240,158 @@ void TimeControls::rename(const views::Part& part) {
     case Kind::Network:
     case Kind::Tray:
     case Kind::Shelf: why = tr("There is one of it: its name stays."); break;
-    case Kind::None: return menus_->renameShown();
+    case Kind::None: return moment ? askName(moment->branchId) : void();
     }
     refuse(why);
+}
+
+void TimeControls::fillRunUntil(QMenu& menu) {
+    const views::Part selected = workspace_.selection->part();
+    const auto add = [&](Goal goal) {
+        QString text = goalText(goal);
+        text[0] = text[0].toUpper();
+        menu.addAction(text, this, [this, goal] { session().runUntil(goal); });
+    };
+    for (const auto kind : {Goal::Kind::PodReady, Goal::Kind::LeaderElected,
+                            Goal::Kind::NodeNotReady, Goal::Kind::RolloutDone})
+        add({.kind = kind});
+    using Kind = views::Part::Kind;
+    const bool changes = selected.kind == Kind::Machine || selected.kind == Kind::Process ||
+                         selected.kind == Kind::Pod || selected.kind == Kind::Object;
+    if (changes)
+        add({.kind = Goal::Kind::PartChanges, .part = selected});
+    else
+        menu.addAction(tr("What is selected changes") + QStringLiteral("  –  ") +
+                       (selected ? tr("nothing is noted of it") : tr("nothing is selected")))
+            ->setEnabled(false);
+    menu.addSeparator();
+    menu.addAction(tr("Something is true…"), this, [this] { askExpectation(); });
+    menu.addAction(tr("A moment…"), this, [this] { askMoment(); });
+}
+
+void TimeControls::askExpectation() {
+    const auto moment = session().latest();
+    if (!moment || !moment->frame.picture) return;
+    auto* form = new RunUntilForm(moment->frame, workspace_.window);
+    connect(form, &RunUntilForm::chosen, this,
+            [this](const Goal& goal) { session().runUntil(goal); });
+    form->openOver(*workspace_.window);
+}
+
+void TimeControls::askMoment() {
+    auto* form = new Popover(tr("Run until a moment"), tr("Run"), workspace_.window);
+    auto* field = new QLineEdit(form);
+    field->setPlaceholderText(QStringLiteral("12:30"));
+    field->setAccessibleName(tr("Moment"));
+    form->form()->addRow(tr("Moment (minutes:seconds)"), field);
+    form->onDone([this, field]() -> QString {
+        const auto at = momentOf(field->text());
+        if (!at) return tr("Write it as 12:30, or 1:02:03.");
+        session().runUntil({.kind = Goal::Kind::Moment, .at = *at});
+        return {};
+    });
+    form->openOver(*workspace_.window);
+}
+
+void TimeControls::fillBranches(QMenu& menu) {
+    const auto moment = session().latest();
+    if (!moment) return;
+    for (const BranchInfo& branch : moment->branches) {
+        const QString name = views::menuAsIs(branch.name);
+        const bool shown = branch.id == moment->branchId;
+        const QString label =
+            branch.id == 0 ? name : tr("%1 · from %2").arg(name, views::clockText(branch.forkedAt));
+        if (!shown) {
+            QMenu* sub = menu.addMenu(label);
+            fillBranch(*sub, branch.id);
+            continue;
+        }
+        QAction* action = menu.addAction(label + "  –  " + tr("shown"));
+        action->setCheckable(true);
+        action->setChecked(true);
+        action->setEnabled(false);
+    }
+    menu.addSeparator();
+    if (moment->comparison)
+        menu.addAction(tr("Stop comparing"), this,
+                       [this] { session().change(&Branches::stopComparing); });
+    menu.addAction(tr("Rename the shown one…"), this,
+                   [this, id = moment->branchId] { askName(id); });
+}
+
+void TimeControls::fillBranch(QMenu& menu, std::uint32_t id) {
+    const auto moment = session().latest();
+    if (!moment || id >= moment->branches.size()) return;
+    const BranchInfo& branch = moment->branches[id];
+    menu.addAction(tr("Show it"), this, [this, id] { session().change(&Branches::switchTo, id); });
+    menu.addAction(tr("Compare side by side"), this,
+                   [this, id] { session().change(&Branches::compareWith, id); });
+    menu.addAction(tr("Rename…"), this, [this, id] { askName(id); });
+    const QString why = views::menuAsIs(branch.whyKept);
+    QAction* remove =
+        menu.addAction(why.isEmpty() ? tr("Delete…") : tr("Delete") + QStringLiteral("  –  ") + why,
+                       this, [this, id] { askRemoval(id); });
+    remove->setEnabled(why.isEmpty());
+}
+
+// It cannot be taken back: what was done there is gone with it.
+void TimeControls::askRemoval(std::uint32_t branch) {
+    const auto moment = session().latest();
+    if (!moment || branch >= moment->branches.size()) return;
+    const BranchInfo& info = moment->branches[branch];
+    auto* form = new Popover(tr("Delete %1?").arg(info.name), tr("Delete"), workspace_.window);
+    form->addWords(tr("What was done there goes with it (actions: %1). This cannot be undone.")
+                       .arg(info.acts));
+    form->onAccept([this, branch, name = info.name] {
+        // Meanwhile the list may be another one.
+        const auto then = session().latest();
+        if (then && branch < then->branches.size() && then->branches[branch].name == name)
+            session().change(&Branches::remove, branch);
+    });
+    form->openOver(*workspace_.window);
+}
+
+void TimeControls::askName(std::uint32_t branch) {
+    const auto moment = session().latest();
+    if (!moment || branch >= moment->branches.size()) return;
+    auto* form = new Popover(tr("Name of the branch"), tr("Rename"), workspace_.window);
+    auto* field = new QLineEdit(moment->branches[branch].name, form);
+    field->selectAll();
+    form->form()->addRow(tr("Name"), field);
+    form->onDone([this, field, branch]() -> QString {
+        if (field->text().trimmed().isEmpty()) return tr("A name has at least one letter.");
+        session().change(&Branches::rename, branch, field->text().trimmed().toStdString());
+        return {};
+    });
+    form->openOver(*workspace_.window);
+}
+
+void TimeControls::fillHistory(QMenu& menu) {
+    const auto moment = session().latest();
+    if (!moment) return;
+    const auto& edits = moment->edits;
+    const auto done = static_cast<std::size_t>(std::ranges::count(edits, false, &EditInfo::undone));
+    const std::size_t first =
+        edits.size() > mostHistoryEntries ? edits.size() - mostHistoryEntries : 0;
+    for (std::size_t i = edits.size(); i-- > first;) {
+        const EditInfo& edit = edits[i];
+        QString text = edit.text;
+        if (edit.at) text = views::clockText(*edit.at) + "   " + text;
+        if (edit.branch != 0 && edit.branch < moment->branches.size())
+            text += "   (" + moment->branches[edit.branch].name + ")";
+        QAction* action =
+            menu.addAction(views::menuAsIs(text), this, [this, i] { session().undoTo(i + 1); });
+        action->setCheckable(true);
+        action->setChecked(i + 1 == done);
+        if (!edit.undone) continue;
+        QFont font = action->font();
+        font.setItalic(true);
+        action->setFont(font);
+    }
+    QAction* beginning =
+        menu.addAction(tr("The beginning"), this, [this, first] { session().undoTo(first); });
+    beginning->setCheckable(true);
+    beginning->setChecked(done == first);
 }
 
 } // namespace maqueta::app

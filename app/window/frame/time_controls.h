@@ -1,10 +1,13 @@
 // Joins the timeline, the keys of time, undo and the branches to the session.
 #pragma once
 
-#include "app/window/actions/time_acts.h"
 #include "app/window/feature.h"
+#include "views/timeline/transport.h"
 
 namespace maqueta::app {
+
+void connectTransport(const views::Transport* transport, const Workspace& workspace);
+views::TimelineState timelineOf(const Moment& moment);
 
 class TimeControls final : public Feature {
     Q_OBJECT
@@ -23,7 +26,16 @@ private:
     void jumpTo(quint64 seq);
     void rename(const views::Part& part);
 
-    TimeActs* menus_;
+    void fillRunUntil(QMenu& menu);
+    void fillBranches(QMenu& menu);
+    void fillBranch(QMenu& menu, std::uint32_t branch); // for one that is not shown
+    // Lists every action and moved card, the newest on top. A click goes back to just after it.
+    void fillHistory(QMenu& menu);
+    void askExpectation();
+    void askMoment();
+    void askName(std::uint32_t branch);
+    void askRemoval(std::uint32_t branch);
+
     QToolButton* branch_;
 };
 

@@ -70,9 +70,8 @@ void ComparePane::setMoment(const Moment& moment) {
     const auto marked = views::differences(there, here);
     canvas_->setDifferences(marked);
     differences_ = int(marked.size());
-    const auto say = [](const std::string& branch, const QString& what) {
-        return QStringLiteral("<b>%1</b> &nbsp; %2")
-            .arg(QString::fromStdString(branch).toHtmlEscaped(), what);
+    const auto say = [](const QString& branch, const QString& what) {
+        return QStringLiteral("<b>%1</b> &nbsp; %2").arg(branch.toHtmlEscaped(), what);
     };
     if (const QString words = say(moment.branch, tr("the branch you are on"));
         words != here_->text()) {

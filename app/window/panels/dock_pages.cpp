@@ -6,6 +6,7 @@
 #include "app/window/panels/own_shell.h"
 #include "application/graph.h"
 #include "scheduler/framework/registry.h"
+#include "views/canvas/words.h"
 #include "views/chrome/chrome_style.h"
 #include "views/lessons/exercise/exercise_state.h"
 
@@ -52,7 +53,7 @@ DockPages::DockPages(Session& session, QWidget* parent)
     nameAll();
     QStringList schedulers;
     for (const scheduler::Profile& profile : scheduler::profiles())
-        schedulers << QString::fromStdString(std::string(profile.name));
+        schedulers << views::toQString(profile.name);
     editor_->setSchedulers(schedulers);
     connect(&session, &Session::editAnswered, editor_, &views::EditorPanel::showAnswer);
     connect(editor_, &views::EditorPanel::actWanted, &session, &Session::act);
@@ -67,16 +68,12 @@ DockPages::DockPages(Session& session, QWidget* parent)
         const auto moment = session.latest();
         return moment ? kubectl::completionsOf(line, objectsOfMoment(*moment)) : QStringList();
     });
-    connect(terminal_, &views::TerminalPage::entered, &session.service<PromptService>(),
-            &PromptService::command);
-    connect(terminal_, &views::TerminalPage::interrupted, &session.service<PromptService>(),
-            &PromptService::interrupt);
-    connect(&session.service<PromptService>(), &PromptService::printed, terminal_,
-            &views::TerminalPage::print);
-    connect(&session.service<PromptService>(), &PromptService::commandEnded, terminal_,
-            &views::TerminalPage::endCommand);
-    connect(&session.service<PromptService>(), &PromptService::lineWanted, terminal_,
-            &views::TerminalPage::askLine);
+    const PromptService* prompt = &session.service<PromptService>();
+    connect(terminal_, &views::TerminalPage::entered, prompt, &PromptService::command);
+    connect(terminal_, &views::TerminalPage::interrupted, prompt, &PromptService::interrupt);
+    connect(prompt, &PromptService::printed, terminal_, &views::TerminalPage::print);
+    connect(prompt, &PromptService::commandEnded, terminal_, &views::TerminalPage::endCommand);
+    connect(prompt, &PromptService::lineWanted, terminal_, &views::TerminalPage::askLine);
 }
 
 QWidget* DockPages::widgetOf(Page page) const {
@@ -126,10 +123,7 @@ void DockPages::setMoment(const Moment& moment) {
         for (const auto& [seq, text] : *moment.captions) {
             if (!told.isEmpty() && told.constLast().text == text) continue; // it is still said
             if (const auto movie = moment.frame.film->movieOf(seq))
-                told.append({seq,
-                             QString::fromStdString(
-                                 sim::clockText(moment.frame.film->simulatedAt(*movie), 0)),
-                             text});
+                told.append({seq, views::clockText(moment.frame.film->simulatedAt(*movie)), text});
         }
         views::LessonState state = moment.lesson;
         if (const auto& exercise = moment.exercise) {

@@ -1,7 +1,6 @@
 #include "app/window/preferences/preferences.h"
 
 #include "history/history_options.h"
-#include "views/chrome/chrome.h"
 #include "views/style/system_keys.h"
 
 #include <QCoreApplication>
@@ -21,26 +20,23 @@ namespace {
 constexpr int mostRecent = 8;
 constexpr int usualBudget = int(history::HistoryOptions{}.memoryBudget >> 20);
 
-ThemeChoice themeNamed(const QString& name, ThemeChoice otherwise) {
-    if (name == QLatin1String("system")) return ThemeChoice::System;
-    if (name == QLatin1String("light")) return ThemeChoice::Light;
-    if (name == QLatin1String("dark")) return ThemeChoice::Dark;
-    return otherwise;
-}
+// In the order of ThemeChoice and MotionChoice.
+const QStringList themeNames{"system", "light", "dark"}, motionNames{"system", "full", "reduced"};
 
-QString nameOf(ThemeChoice theme) {
-    const char* const names[] = {"system", "light", "dark"};
-    return QString::fromLatin1(names[static_cast<int>(theme)]);
+template <class Choice>
+Choice choiceNamed(const QVariant& name, const QStringList& names, Choice otherwise) {
+    const qsizetype index = names.indexOf(name.toString());
+    return index < 0 ? otherwise : Choice(index);
 }
 
 } // namespace
 
 ThemeChoice Preferences::theme() const {
-    return themeNamed(settings_.value("theme").toString(), ThemeChoice::System);
+    return choiceNamed(settings_.value("theme"), themeNames, ThemeChoice::System);
 }
 
 void Preferences::setTheme(ThemeChoice theme) {
-    settings_.setValue("theme", nameOf(theme));
+    settings_.setValue("theme", themeNames[int(theme)]);
 }
 
 views::Theme Preferences::worn(ThemeChoice choice) const {
@@ -53,11 +49,11 @@ views::Theme Preferences::themeNow() const {
 }
 
 ThemeChoice Preferences::presentingTheme() const {
-    return themeNamed(settings_.value("presentingTheme").toString(), ThemeChoice::Light);
+    return choiceNamed(settings_.value("presentingTheme"), themeNames, ThemeChoice::Light);
 }
 
 void Preferences::setPresentingTheme(ThemeChoice theme) {
-    settings_.setValue("presentingTheme", nameOf(theme));
+    settings_.setValue("presentingTheme", themeNames[int(theme)]);
 }
 
 views::Theme Preferences::presentingThemeNow() const {
@@ -65,15 +61,11 @@ views::Theme Preferences::presentingThemeNow() const {
 }
 
 MotionChoice Preferences::motion() const {
-    const QString name = settings_.value("motion").toString();
-    if (name == QLatin1String("full")) return MotionChoice::Full;
-    if (name == QLatin1String("reduced")) return MotionChoice::Reduced;
-    return MotionChoice::System;
+    return choiceNamed(settings_.value("motion"), motionNames, MotionChoice::System);
 }
 
 void Preferences::setMotion(MotionChoice motion) {
-    const char* const names[] = {"system", "full", "reduced"};
-    settings_.setValue("motion", QString::fromLatin1(names[static_cast<int>(motion)]));
+    settings_.setValue("motion", motionNames[int(motion)]);
 }
 
 bool Preferences::reducedMotion() const {

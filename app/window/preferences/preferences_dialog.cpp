@@ -1,15 +1,12 @@
 #include "app/window/preferences/preferences_dialog.h"
 
+#include "app/window/dialogs/common.h"
 #include "views/style/file_names.h"
 
 #include <QAction>
-#include <QCheckBox>
-#include <QDialogButtonBox>
 #include <QEvent>
-#include <QHBoxLayout>
 #include <QLocale>
 #include <QSignalBlocker>
-#include <QVBoxLayout>
 
 namespace maqueta::app {
 
@@ -25,13 +22,10 @@ PreferencesDialog::PreferencesDialog(Preferences& preferences, QWidget* parent)
     , memory_(new QWidget(this))
     , budget_(new QSpinBox(memory_))
     , used_(new QLabel(memory_))
-    , autosave_(new QLabel(this)) {
+    , autosave_(paragraphLabel(this, "soft")) {
     autosave_->setTextFormat(Qt::PlainText); // it names a folder
-    setAttribute(Qt::WA_DeleteOnClose);
     setMinimumWidth(460);
-    auto* layout = new QVBoxLayout(this);
-    layout->setContentsMargins(20, 18, 20, 16);
-    layout->setSpacing(16);
+    QVBoxLayout* layout = setUpDialog(this, "preferences", 16);
     form_->setHorizontalSpacing(18);
     form_->setVerticalSpacing(10);
     auto* memory = new QHBoxLayout(memory_);
@@ -52,12 +46,8 @@ PreferencesDialog::PreferencesDialog(Preferences& preferences, QWidget* parent)
          std::initializer_list<QWidget*>{language_, text_, theme_, presenting_, motion_, memory_})
         form_->addRow(new QLabel(this), field);
     layout->addLayout(form_);
-    autosave_->setWordWrap(true);
-    autosave_->setObjectName(QStringLiteral("soft"));
     layout->addWidget(autosave_);
-    auto* buttons = new QDialogButtonBox(QDialogButtonBox::Close, this);
-    layout->addWidget(buttons);
-    connect(buttons, &QDialogButtonBox::rejected, this, &QDialog::close);
+    layout->addWidget(closeButton(this));
     language_->addItem(QStringLiteral("English"), QStringLiteral("en"));
     language_->addItem(QStringLiteral("Español"), QStringLiteral("es"));
     retranslate();
@@ -65,25 +55,25 @@ PreferencesDialog::PreferencesDialog(Preferences& preferences, QWidget* parent)
             [this](int row) { preferences_.setLanguage(language_->itemData(row).toString()); });
     connect(theme_, &QComboBox::activated, this, [this](int row) {
         preferences_.setTheme(static_cast<ThemeChoice>(row));
-        Q_EMIT themeChosen();
+        Q_EMIT changed();
     });
     connect(presenting_, &QComboBox::activated, this, [this](int row) {
         preferences_.setPresentingTheme(static_cast<ThemeChoice>(row));
-        Q_EMIT themeChosen();
+        Q_EMIT changed();
     });
     text_->setValue(preferences_.textSize());
     connect(text_, &QSpinBox::valueChanged, this, [this](int percent) {
         preferences_.setTextSize(percent);
-        Q_EMIT textSizeChosen();
+        Q_EMIT changed();
     });
     budget_->setValue(preferences_.memoryBudget());
     connect(budget_, &QSpinBox::valueChanged, this, [this](int mebibytes) {
         preferences_.setMemoryBudget(mebibytes);
-        Q_EMIT memoryBudgetChosen();
+        Q_EMIT changed();
     });
     connect(motion_, &QComboBox::activated, this, [this](int row) {
         preferences_.setMotion(static_cast<MotionChoice>(row));
-        Q_EMIT motionChosen();
+        Q_EMIT changed();
     });
 }
 

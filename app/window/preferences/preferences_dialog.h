@@ -23,10 +23,7 @@ public:
     void setMemoryUsed(std::size_t bytes);
 
 Q_SIGNALS:
-    void textSizeChosen();
-    void themeChosen();
-    void motionChosen();
-    void memoryBudgetChosen();
+    void changed();
 
 protected:
     void changeEvent(QEvent* event) override;

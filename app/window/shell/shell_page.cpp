@@ -1,7 +1,6 @@
 #include "app/window/shell/shell_page.h"
 
 #include "app/platform/shell.h"
-#include "app/session/server_service.h"
 #include "app/window/panels/own_shell.h"
 #include "app/window/shell/shell_start.h"
 
@@ -19,21 +18,19 @@ QWidget* makeShellPage(Session& session, QWidget* parent) {
 }
 
 ShellPage::ShellPage(Session& session, QWidget* parent)
-    : views::ShellView(parent), session_(session) {
+    : views::ShellView(parent), server_(session.service<ServerService>()) {
     connect(this, &views::ShellView::answered, &pty_, &Pty::write);
     connect(this, &views::ShellView::resized, &pty_, &Pty::resize);
     connect(&pty_, &Pty::said, this, &views::ShellView::take);
     connect(&pty_, &Pty::ended, this, [this] {
         take("\r\n" + tr("The shell has ended. The next key starts another.").toUtf8() + "\r\n");
     });
-    connect(&session_.service<ServerService>(), &ServerService::opened, this,
-            [this](const QString& kubeconfig) {
-                if (std::exchange(wanted_, false)) start(kubeconfig);
-            });
-    connect(&session_.service<ServerService>(), &ServerService::closed, this,
-            [this](const QString& why) {
-                if (std::exchange(wanted_, false)) take(why.toUtf8() + "\r\n");
-            });
+    connect(&server_, &ServerService::opened, this, [this](const QString& kubeconfig) {
+        if (std::exchange(wanted_, false)) start(kubeconfig);
+    });
+    connect(&server_, &ServerService::closed, this, [this](const QString& why) {
+        if (std::exchange(wanted_, false)) take(why.toUtf8() + "\r\n");
+    });
 }
 
 void ShellPage::showEvent(QShowEvent* event) {
@@ -49,7 +46,7 @@ void ShellPage::keyPressEvent(QKeyEvent* event) {
 void ShellPage::begin() {
     if (pty_.isRunning() || wanted_) return;
     wanted_ = true;
-    session_.service<ServerService>().open();
+    server_.open();
 }
 
 // Its lines are short enough for a terminal that stands at the side.

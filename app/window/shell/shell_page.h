@@ -3,6 +3,7 @@
 // The shell starts when the page is first seen, and again after it has ended, with the next key.
 #pragma once
 
+#include "app/session/server_service.h"
 #include "app/session/session.h"
 #include "app/window/shell/pty.h"
 #include "views/terminal/shell_view.h"
@@ -26,7 +27,7 @@ private:
     void greet();
     void start(const QString& kubeconfig);
 
-    Session& session_;
+    ServerService& server_;
     std::optional<QTemporaryDir> startFiles_; // It is made when the first shell starts.
     Pty pty_;
     bool wanted_ = false; // as soon as the server is open

@@ -28,12 +28,10 @@ Findable workloadOffer(const whatif::Choices::Scalable& one, std::function<void(
 void askHowMany(QWidget* window, const QString& title, const QString& label,
                 std::array<int, 3> range, const std::function<void(int)>& chosen) {
     auto* form = new Popover(title, QuestionMenu::tr("Ask"), window);
-    QSpinBox* number = form->number(range[0], range[2], range[1]);
-    form->form()->addRow(label, number);
-    form->onDone([number, chosen] {
+    QSpinBox* number = form->addNumber(label, range[0], range[2], range[1]);
+    form->onAccept([number, chosen] {
         number->interpretText();
         chosen(number->value());
-        return QString();
     });
     form->openOver(*window);
 }

@@ -1,6 +1,7 @@
 #include "app/window/whatif/whatif_connections.h"
 
 #include "app/platform/files.h"
+#include "app/window/dialogs/common.h"
 #include "app/window/files/document_files.h"
 #include "app/window/frame/selection.h"
 #include "app/window/frame/view_commands.h"
@@ -19,7 +20,6 @@
 #include "views/whatif/whatif_words.h"
 #include "whatif/words.h"
 
-#include <QFileDialog>
 #include <QMainWindow>
 #include <QPushButton>
 
@@ -96,7 +96,7 @@ void WhatIfConnections::connectPanel() {
     connect(panel_, &WhatIfPanel::cancelWanted, this,
             [this] { tell(&WhatIfDesk::cancelQuestion); });
     connect(panel_, &WhatIfPanel::cancelWindingWanted, workspace_.session,
-            workspace_.session->slot(&Playhead::cancelRun));
+            session().slot(&Playhead::cancelRun));
     connect(panel_, &WhatIfPanel::fitChoiceWanted, this, &WhatIfConnections::chooseFit);
     connect(panel_, &WhatIfPanel::fitWanted, this, &WhatIfConnections::askFit);
     connect(panel_, &WhatIfPanel::cancelFitWanted, this, [this] { tell(&WhatIfDesk::cancelFit); });
@@ -146,19 +146,19 @@ void WhatIfConnections::connectPage() {
 }
 
 void WhatIfConnections::tell(void (WhatIfDesk::*wish)()) {
-    workspace_.caption->notify({}, false); // A notice would hide the answer.
+    notify({}); // A notice would hide the answer.
     service_.post(wish);
 }
 
 void WhatIfConnections::withChoices(std::function<void(const whatif::Choices&)> then) {
-    workspace_.session->ask([&service = service_](Player&) { return service.desk().choices(); },
-                            this, std::move(then));
+    session().ask([&service = service_](Player&) { return service.desk().choices(); }, this,
+                  std::move(then));
 }
 
 // --- what is shown
 
 void WhatIfConnections::showOpened() {
-    const auto moment = workspace_.session->latest();
+    const auto moment = session().latest();
     const bool imported = moment && moment->origin && !moment->exercise;
     panel_->setVisible(imported);
     workspace_.dock->removePage(page_);
@@ -209,10 +209,10 @@ bool WhatIfConnections::isOpen() const {
 }
 
 bool WhatIfConnections::open() {
-    const auto moment = workspace_.session->latest();
+    const auto moment = session().latest();
     if (!moment) return false;
     if (moment->exercise || moment->lesson.isExercise) {
-        workspace_.caption->notify(tr("An exercise has no what-ifs."), true);
+        refuse(tr("An exercise has no what-ifs."));
         return false;
     }
     workspace_.layout->showSidePanel(panel_);
@@ -243,7 +243,7 @@ void WhatIfConnections::showWeakSpots() {
 
 void WhatIfConnections::ask(const whatif::Question& question) {
     if (!open()) return;
-    workspace_.caption->notify({}, false);
+    notify({});
     showWorkloads();
     service_.post([question](WhatIfDesk& desk) { desk.ask(question); });
 }
@@ -256,7 +256,7 @@ void WhatIfConnections::askAlso(const whatif::Change& change) {
 }
 
 void WhatIfConnections::askFit(const whatif::Workload& workload) {
-    workspace_.caption->notify({}, false);
+    notify({});
     service_.post([workload](WhatIfDesk& desk) { desk.askFit(workload); });
 }
 
@@ -292,7 +292,7 @@ void WhatIfConnections::loseColumn(const QString& label, const QString& value,
 }
 
 void WhatIfConnections::fillPartMenu(QMenu& menu, const views::Part& part, QPoint) {
-    const auto moment = workspace_.session->latest();
+    const auto moment = session().latest();
     if (part.kind != views::Part::Kind::Machine || !moment || moment->exercise) return;
     const whatif::Nodes node{"node", part.machine.toStdString()};
     const cluster::MachinePicture* machine = moment->frame.picture->machine(node.value);
@@ -306,8 +306,7 @@ void WhatIfConnections::fillPartMenu(QMenu& menu, const views::Part& part, QPoin
 }
 
 bool WhatIfConnections::needsAnswer() {
-    if (!state_->answer)
-        workspace_.caption->notify(tr("Ask a question in “What if…” first."), true);
+    if (!state_->answer) refuse(tr("Ask a question in “What if…” first."));
     return !state_->answer;
 }
 
@@ -323,13 +322,8 @@ void WhatIfConnections::watch() {
 
 QString WhatIfConnections::askPath(const QString& title, const QString& filter,
                                    const QString& name) {
-    QFileDialog dialog(workspace_.window, title, {}, filter);
-    dialog.setAcceptMode(QFileDialog::AcceptSave);
-    dialog.setDefaultSuffix(QFileInfo(name).suffix());
-    if (const QString& own = workspace_.files->path(); !own.isEmpty())
-        dialog.setDirectory(QFileInfo(own).dir());
-    dialog.selectFile(name);
-    return dialog.exec() == QDialog::Accepted ? dialog.selectedFiles().constFirst() : QString();
+    return askSavePath(workspace_.window, {title, filter, QFileInfo(name).suffix(), name,
+                                           workspace_.files->ownFolder()});
 }
 
 void WhatIfConnections::showYaml(const QString& title, const std::string& yaml,
@@ -365,13 +359,12 @@ void WhatIfConnections::saveReport() {
     const QString path = askPath(tr("Save as a report"), tr("Reports (*.pdf)"),
                                  views::portableFileName(about, QStringLiteral(".pdf")));
     if (path.isEmpty()) return;
-    workspace_.session->ask(
-        [&service = service_](Player&) { return service.desk().frameForReport(); }, this,
-        [this, path](const views::Frame& frame) { writeReport(frame, path); });
+    session().ask([&service = service_](Player&) { return service.desk().frameForReport(); }, this,
+                  [this, path](const views::Frame& frame) { writeReport(frame, path); });
 }
 
 void WhatIfConnections::writeReport(const views::Frame& frame, const QString& path) {
-    const auto moment = workspace_.session->latest();
+    const auto moment = session().latest();
     const auto state = state_;
     std::optional<whatif::Answer> answer;
     if (state->answer) answer = *state->answer;

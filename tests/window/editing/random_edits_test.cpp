@@ -312,7 +312,7 @@ private Q_SLOTS:
             oneEdit();
             if (QTest::currentTestFailed())
                 return qInfo("edit %d, of %s, after: %s", i, selected_.text().c_str(),
-                             session().latest()->undoText.c_str());
+                             qPrintable(session().latest()->undoText));
         }
         for (const auto& [way, count] : done_) qInfo("%s: %d", way.c_str(), count);
         for (const char* way : {"form", "yaml", "arrow", "create", "delete"})

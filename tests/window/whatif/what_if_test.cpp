@@ -185,7 +185,7 @@ private Q_SLOTS:
         stage_.settle();
         awaitAfterwards();
         QVERIFY(state().remedy->tried->helps);
-        QVERIFY(stage_.now().branch.starts_with("invoices · "));
+        QVERIFY(stage_.now().branch.startsWith("invoices · "));
         QCOMPARE(stage_.now().branches.size(), 2U);
         press("Its YAML");
         auto* box = stage_.window().findChild<views::NoteBox*>();

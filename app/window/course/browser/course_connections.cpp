@@ -2,6 +2,7 @@
 
 #include "app/course/lesson_file.h"
 #include "app/window/course/browser/path_sorter.h"
+#include "app/window/dialogs/common.h"
 #include "app/window/files/document_files.h"
 #include "app/window/files/picture_saver.h"
 #include "app/window/panels/dock_pages.h"
@@ -17,7 +18,6 @@
 
 #include <QFileDialog>
 #include <QMainWindow>
-#include <QMessageBox>
 
 namespace maqueta::app {
 
@@ -101,7 +101,7 @@ void CourseConnections::makeBrowser() {
     connect(browser_, &CourseBrowser::forgetWanted, &shelf_, &CourseShelf::removeShown);
     connect(browser_, &CourseBrowser::closeWanted, this, [this] {
         browser_->hide();
-        if (resumes_) workspace_.session->play();
+        if (resumes_) session().play();
     });
     const EntryDetails* details = browser_->details();
     connect(details, &EntryDetails::editWanted, workspace_.layout, &WindowLayout::showBoard);
@@ -121,9 +121,9 @@ void CourseConnections::makeBrowser() {
 void CourseConnections::browse() {
     if (!browser_) makeBrowser();
     if (browser_->isHidden()) {
-        const auto moment = workspace_.session->latest();
+        const auto moment = session().latest();
         resumes_ = moment && moment->playing;
-        workspace_.session->pause();
+        session().pause();
         shelf_.read(); // A teacher may have changed a folder meanwhile.
     }
     browser_->show();
@@ -147,7 +147,7 @@ void CourseConnections::begin(const QString& name, const lessons::Lesson& lesson
     if (QDir::isAbsolutePath(name)) workspace_.preferences->addRecentFile(name);
     workspace_.layout->showBoard();
     workspace_.canvas->setFocus();
-    workspace_.session->openLesson(lesson);
+    session().openLesson(lesson);
 }
 
 void CourseConnections::startVariant(const QString& id) {
@@ -175,13 +175,10 @@ void CourseConnections::chooseFolder() {
 }
 
 void CourseConnections::askAboutReset() {
-    QMessageBox box(QMessageBox::Question, tr("Maqueta"),
-                    tr("Mark every lesson and exercise of this course as not finished?"),
-                    QMessageBox::Cancel, workspace_.window);
-    const QPushButton* reset = box.addButton(tr("&Reset"), QMessageBox::DestructiveRole);
-    box.setDefaultButton(QMessageBox::Cancel);
-    box.exec();
-    if (box.clickedButton() != reset) return;
+    if (!confirmLoss(workspace_.window, tr("Maqueta"),
+                     tr("Mark every lesson and exercise of this course as not finished?"),
+                     tr("&Reset")))
+        return;
     shelf_.resetShown();
     browser_->begin();
 }
@@ -192,7 +189,7 @@ CourseShelf::Found CourseConnections::running(const QString& id) const {
 }
 
 QString CourseConnections::shownLesson() const {
-    const auto moment = workspace_.session->latest();
+    const auto moment = session().latest();
     if (!moment || moment->lesson.id.isEmpty()) return {};
     return moment->lesson.id == startedId_ ? startedName_ : moment->lesson.id;
 }

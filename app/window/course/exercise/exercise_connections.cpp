@@ -2,6 +2,7 @@
 
 #include "app/window/course/browser/course_connections.h"
 #include "app/window/course/results/replay_pane.h"
+#include "app/window/dialogs/common.h"
 #include "app/window/files/document_files.h"
 #include "app/window/frame/view_commands.h"
 #include "app/window/panels/window_layout.h"
@@ -14,8 +15,6 @@
 
 #include <QAction>
 #include <QDir>
-#include <QFileDialog>
-#include <QLabel>
 #include <QMainWindow>
 #include <QPushButton>
 #include <QRegularExpression>
@@ -69,7 +68,6 @@ ExerciseConnections::ExerciseConnections(Workspace& workspace, CourseConnections
     workspace.window->addAction(hint_);
     retranslate();
 
-    connect(this, &ExerciseConnections::solved, &course, &CourseConnections::markFinished);
     // The window has chosen its own subject for the document by then.
     connect(workspace.files, &DocumentFiles::opened, this, &ExerciseConnections::showOpened,
             Qt::QueuedConnection);
@@ -105,7 +103,7 @@ void ExerciseConnections::retranslate() {
 }
 
 void ExerciseConnections::openHint() {
-    workspace_.session->change(&LessonRun::openHint);
+    session().change(&LessonRun::openHint);
 }
 
 void ExerciseConnections::showOpened() {
@@ -119,12 +117,12 @@ void ExerciseConnections::showOpened() {
     showState();
     // A hand-in has a student's name, and opens without its path.
     if (!state_ || state_->student.isEmpty() || !workspace_.files->path().isEmpty()) return;
-    if (!workspace_.session->latest()->changed) noteHandedIn();
+    if (!session().latest()->changed) noteHandedIn();
 }
 
 void ExerciseConnections::noteHandedIn() {
     if (!state_) return;
-    const sim::Time now = workspace_.session->latest()->frame.picture->now;
+    const sim::Time now = session().latest()->frame.picture->now;
     awaitedAt_ = state_->trying ? std::optional(now) : std::nullopt;
     panel_->setHandedIn(views::HandedIn{state_->met(), state_->broken(), now});
 }
@@ -151,7 +149,7 @@ void ExerciseConnections::showState() {
     panel_->setState(*state_);
     panel_->show();
     if (state_->solved() && !state_->trying && !std::exchange(toldSolved_, true))
-        Q_EMIT solved(state_->id);
+        course_.markFinished(state_->id);
 }
 
 void ExerciseConnections::showMarks() {
@@ -192,11 +190,8 @@ void ExerciseConnections::showFailedCopy(const std::shared_ptr<const document::D
     dialog->setAttribute(Qt::WA_DeleteOnClose);
     dialog->setObjectName(QStringLiteral("failedCopy"));
     dialog->setWindowTitle(tr("The copy that failed"));
-    auto* heading = new QLabel(dialog);
-    heading->setObjectName(QStringLiteral("sideTitle"));
-    heading->setTextFormat(Qt::PlainText);
-    heading->setWordWrap(true);
-    heading->setText(tr("This copy failed: %1.").arg(says));
+    auto* heading =
+        paragraphLabel(dialog, "sideTitle", tr("This copy failed: %1.").arg(says), Qt::PlainText);
     auto* note = new QLabel(tr("It is only a copy. Your own cluster stays as it is."), dialog);
     note->setObjectName(QStringLiteral("soft"));
     auto* pane = new ReplayPane(dialog);
@@ -213,9 +208,9 @@ void ExerciseConnections::showFailedCopy(const std::shared_ptr<const document::D
     pane->open(copy, {.begin = begin, .end = end, .acts = {begin}, .errors = {{copy->cursor, end}}},
                copy->cursor);
     dialog->resize(workspace_.window->size() * 0.85);
-    if (workspace_.session->latest()->playing)
+    if (session().latest()->playing)
         connect(dialog, &QDialog::finished, workspace_.session, &Session::play);
-    workspace_.session->pause();
+    session().pause();
     dialog->open();
 }
 
@@ -236,17 +231,12 @@ void ExerciseConnections::handIn() {
     });
     if (asks.exec() == QDialog::Accepted) {
         settings.setValue(studentNameKey, asks.name());
-        QFileDialog where(workspace_.window, tr("Hand in"), {}, tr("Hand-ins (*.maqueta)"));
-        where.setAcceptMode(QFileDialog::AcceptSave);
-        where.setDefaultSuffix(handInEnding.mid(1));
-        if (const QString& own = workspace_.files->path(); !own.isEmpty())
-            where.setDirectory(QFileInfo(own).dir());
-        where.selectFile(handInFileName(exercise, asks.name()));
-        while (where.exec() == QDialog::Accepted) {
-            const QString path = where.selectedFiles().constFirst();
+        SaveRequest where{tr("Hand in"), tr("Hand-ins (*.maqueta)"), handInEnding.mid(1),
+                          handInFileName(exercise, asks.name()), workspace_.files->ownFolder()};
+        for (QString path; !(path = askSavePath(workspace_.window, where)).isEmpty();) {
             if (path.endsWith(handInEnding, Qt::CaseInsensitive))
                 return session->handIn(path, asks.name());
-            where.selectFile(path + handInEnding); // The teacher's table reads no other files.
+            where.name = path + handInEnding; // The teacher's table reads no other files.
         }
     }
     if (played) session->play();

@@ -33,9 +33,6 @@ public:
     void setMoment(const Moment& moment) override;
     void retranslate() override;
 
-Q_SIGNALS:
-    void solved(const QString& id);
-
 private:
     void openHint();
     void showOpened();

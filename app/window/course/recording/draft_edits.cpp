@@ -6,11 +6,11 @@
 
 namespace maqueta::app {
 
-DraftEdits::DraftEdits(Recorder& recorder, Session& session, QObject* parent)
-    : QObject(parent), recorder_(recorder), session_(session) {}
+DraftEdits::DraftEdits(Workspace& workspace, Recorder& recorder)
+    : Feature(workspace), recorder_(recorder) {}
 
 std::ptrdiff_t DraftEdits::actsDone() const {
-    const auto moment = session_.latest();
+    const auto moment = session().latest();
     return moment ? std::ranges::count(moment->edits, false, &EditInfo::undone) : 0;
 }
 
@@ -48,8 +48,8 @@ QString DraftEdits::undoText() const {
 // Acts that were undone after the step come back first, if they still can.
 QString DraftEdits::redoText() const {
     if (undone_.empty() || recorder_.trying()) return {};
-    const auto moment = session_.latest();
-    const bool waits = undone_.back().actsBefore > actsDone() && !moment->redoText.empty();
+    const auto moment = session().latest();
+    const bool waits = undone_.back().actsBefore > actsDone() && !moment->redoText.isEmpty();
     return waits ? QString() : undone_.back().what;
 }
 

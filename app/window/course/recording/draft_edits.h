@@ -3,25 +3,25 @@
 #pragma once
 
 #include "app/session/lessons/recorder.h"
+#include "app/window/feature.h"
 
 namespace maqueta::app {
 
-class DraftEdits final : public QObject {
+class DraftEdits final : public Feature {
     Q_OBJECT
 
 public:
-    DraftEdits(Recorder& recorder, Session& session, QObject* parent);
+    DraftEdits(Workspace& workspace, Recorder& recorder);
 
     // `work` changes the recorder's draft. Changes of one `field` in a row are one step.
     void step(const QString& what, const std::function<void()>& work, const QString& field = {});
     void set(const QString& what, const lessons::Draft& draft, const QString& field = {});
     void forget();
 
-    // These return nothing, or false, when it is the session's turn.
-    QString undoText() const;
-    QString redoText() const;
-    bool undo();
-    bool redo();
+    QString undoText() const override;
+    QString redoText() const override;
+    bool undo() override;
+    bool redo() override;
 
 Q_SIGNALS:
     void changed();
@@ -37,7 +37,6 @@ private:
     bool take(std::vector<Step>& from, std::vector<Step>& to);
 
     Recorder& recorder_;
-    Session& session_;
     std::vector<Step> done_, undone_;
 };
 

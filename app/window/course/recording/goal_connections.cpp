@@ -14,9 +14,8 @@ using views::GoalPopover;
 using views::GoalSign;
 
 GoalConnections::GoalConnections(Workspace& workspace, Recorder& recorder, DraftEdits& edits,
-                                 views::RecordingPanel& panel, QObject* parent)
-    : QObject(parent)
-    , workspace_(workspace)
+                                 views::RecordingPanel& panel)
+    : Feature(workspace)
     , recorder_(recorder)
     , edits_(edits)
     , panel_(panel)
@@ -34,8 +33,8 @@ void GoalConnections::setShown(bool shown) {
 
 void GoalConnections::ask(const views::Part& part) {
     asked_ = part;
-    workspace_.session->pause();
-    workspace_.caption->notify({}, false);
+    session().pause();
+    notify({});
     recorder_.askOffers(part);
 }
 
@@ -44,8 +43,7 @@ void GoalConnections::offer(const views::Part& part, const lessons::Offers& offe
     const QString thing = views::sentenceText(offers.about);
     if (offers.list.empty()) {
         if (offers.complete)
-            workspace_.caption->notify(
-                tr("This has no goal to offer. Try a machine, a workload or a Service."), false);
+            notify(tr("This has no goal to offer. Try a machine, a workload or a Service."));
         return;
     }
     offers_ = offers;
@@ -91,7 +89,7 @@ void GoalConnections::take() {
     if (!chosen) return;
     edits_.step(tr("add a goal"), [&] {
         if (const base::Status added = recorder_.addGoal(*chosen, holding()); !added)
-            workspace_.caption->notify(views::errorText(added.error()), true);
+            refuse(views::errorText(added.error()));
     });
 }
 

@@ -10,12 +10,12 @@
 
 namespace maqueta::app {
 
-class GoalConnections final : public QObject {
+class GoalConnections final : public Feature {
     Q_OBJECT
 
 public:
     GoalConnections(Workspace& workspace, Recorder& recorder, DraftEdits& edits,
-                    views::RecordingPanel& panel, QObject* parent);
+                    views::RecordingPanel& panel);
 
     void setShown(bool shown);
     void showDraft();
@@ -27,7 +27,6 @@ private:
     lessons::Holding holding() const;
     void take();
 
-    Workspace& workspace_;
     Recorder& recorder_;
     DraftEdits& edits_;
     views::RecordingPanel& panel_;

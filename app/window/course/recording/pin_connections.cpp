@@ -1,11 +1,11 @@
 #include "app/window/course/recording/pin_connections.h"
 
 #include "app/session/session.h"
+#include "app/window/frame/time_controls.h"
 #include "app/window/frame/view_commands.h"
 #include "views/canvas/canvas_view.h"
 #include "views/chrome/caption_strip.h"
 #include "views/lessons/lesson_words.h"
-#include "views/timeline/timeline_bar.h"
 
 #include <QMainWindow>
 #include <QMenu>
@@ -19,15 +19,14 @@ using lessons::Pin;
 using views::PinSign;
 
 PinConnections::PinConnections(Workspace& workspace, Recorder& recorder, DraftEdits& edits,
-                               views::RecordingBar& bar, QObject* parent)
-    : QObject(parent)
-    , workspace_(workspace)
+                               views::RecordingBar& bar)
+    : Feature(workspace)
     , recorder_(recorder)
     , edits_(edits)
     , bar_(bar)
     , picker_(new views::BoardPicker(*workspace.canvas))
     , field_(new views::WordsEdit("captionField", workspace.caption)) {
-    using views::PinLane, views::TimelineBar, views::Transport;
+    using views::PinLane;
     field_->hide();
     // Pins move on the lane when the film grows or gets another pace.
     placesSoon_.setSingleShot(true);
@@ -35,16 +34,7 @@ PinConnections::PinConnections(Workspace& workspace, Recorder& recorder, DraftEd
     placesSoon_.callOnTimeout(this, [this] {
         if (shown_ && RecordingWords::row(recorder_, chosen_).pins != row_.pins) showDraft();
     });
-    connect(bar.transport(), &Transport::playToggled, workspace.timeline,
-            &TimelineBar::playToggled);
-    connect(bar.transport(), &Transport::stepForward, workspace.timeline,
-            &TimelineBar::stepForward);
-    connect(bar.transport(), &Transport::stepBack, workspace.timeline, &TimelineBar::stepBack);
-    connect(bar.transport(), &Transport::toBegin, workspace.timeline, &TimelineBar::toBegin);
-    connect(bar.transport(), &Transport::speedChosen, workspace.timeline,
-            &TimelineBar::speedChosen);
-    connect(bar.transport(), &Transport::speedMenuOpens, workspace.timeline,
-            &TimelineBar::speedMenuOpens);
+    connectTransport(bar.transport(), workspace);
     connect(bar.lane(), &PinLane::scrubbed, workspace.session, &Session::scrub);
     connect(bar.lane(), &PinLane::dragBegins, this, [this] { bar_.lane()->setStops(stops()); });
     connect(bar.lane(), &PinLane::moved, this, &PinConnections::move);
@@ -73,7 +63,7 @@ void PinConnections::connectCard(views::PinCard* card) {
     connect(card, &PinCard::edited, this, &PinConnections::write);
     connect(card, &PinCard::left, this, &PinConnections::leave);
     connect(card, &PinCard::removeWanted, this,
-            [this, card] { remove(QString(card->facts().id)); });
+            [this, card] { removeCard(QString(card->facts().id)); });
     connect(card, &PinCard::stepWanted, this, [this, card](int step) {
         const QString id = card->facts().id;
         const std::optional<double> from = movieOf(id);
@@ -89,7 +79,7 @@ void PinConnections::connectCard(views::PinCard* card) {
         const std::size_t before = recorder_.draft().hints.size();
         edits_.step(tr("make hints"), [this] { recorder_.makeHints(); });
         if (recorder_.draft().hints.size() > before) return focus(CardId::ofHint(before));
-        workspace_.caption->notify(tr("There is no further hint to make of these actions."), false);
+        notify(tr("There is no further hint to make of these actions."));
     });
 }
 
@@ -123,7 +113,7 @@ std::optional<double> PinConnections::movieOf(const QString& id) const {
 std::vector<double> PinConnections::stops() const {
     std::vector<double> movies{0};
     for (const lessons::Spot& stop : recorder_.stops()) movies.push_back(recorder_.movieOf(stop));
-    movies.push_back(workspace_.session->latest()->shown);
+    movies.push_back(session().latest()->shown);
     std::ranges::sort(movies);
     return movies;
 }
@@ -151,15 +141,9 @@ void PinConnections::showDraft() {
 }
 
 void PinConnections::showMoment() {
-    const auto moment = workspace_.session->latest();
+    const auto moment = session().latest();
     if (!shown_ || !moment) return;
-    bar_.setTime({.film = moment->frame.film,
-                  .beats = moment->beats,
-                  .movieMs = moment->frame.movieMs,
-                  .shown = moment->shown,
-                  .playing = moment->playing,
-                  .pacing = moment->pacing,
-                  .rate = moment->rate});
+    bar_.setTime(timelineOf(*moment));
     const bool acted = std::exchange(acts_, moment->edits.size()) < moment->edits.size();
     const bool there = !moment->playing && std::abs(moment->frame.movieMs - target_) < 1;
     const bool gone = std::exchange(arrived_, arrived_ || there) && !there;
@@ -192,7 +176,7 @@ void PinConnections::showCaption() {
                                              tr("Space lets time run") + '\n' +
                                                  tr("Esc stops choosing"));
     views::Caption told;
-    const auto moment = workspace_.session->latest();
+    const auto moment = session().latest();
     for (const views::PinFacts& card : std::as_const(row_.cards)) {
         if (!moment || !tells(card) || !card.trouble.isEmpty()) continue;
         const views::Caption its{QString::fromStdString(card.bold.in(language_)),
@@ -205,17 +189,17 @@ void PinConnections::showCaption() {
 }
 
 void PinConnections::goTo(double movie) {
-    const auto moment = workspace_.session->latest();
+    const auto moment = session().latest();
     target_ = movie;
     arrived_ = false;
-    workspace_.session->pause();
-    if (moment->playing || moment->frame.movieMs != movie) return workspace_.session->scrub(movie);
+    session().pause();
+    if (moment->playing || moment->frame.movieMs != movie) return session().scrub(movie);
     arrived_ = true;
 }
 
 void PinConnections::choose(const QString& id) {
     const bool other = std::exchange(chosen_, id) != id;
-    if (!id.isEmpty()) workspace_.caption->notify({}, false);
+    if (!id.isEmpty()) notify({});
     if (const auto movie = movieOf(id)) goTo(*movie);
     const Pin* pin = recorder_.draft().pin(CardId::pinOf(id));
     if (other && pin && pin->subject) workspace_.view->setSubject(*pin->subject);
@@ -233,7 +217,7 @@ void PinConnections::leave() {
 }
 
 void PinConnections::add(PinSign sign) {
-    const auto moment = workspace_.session->latest();
+    const auto moment = session().latest();
     const double movie = moment->frame.movieMs;
     if (sign == PinSign::Goals) return chooseGoals();
     if (sign == PinSign::Hint) return addHint(movie);
@@ -258,13 +242,13 @@ void PinConnections::add(PinSign sign) {
 
 // Goals are chosen where the solution is over. The cursor stays if it is there already.
 void PinConnections::chooseGoals() {
-    const auto moment = workspace_.session->latest();
+    const auto moment = session().latest();
     double over = movieOf(CardId::goals).value_or(0);
     for (const views::LanePin& pin : std::as_const(row_.pins))
         if (pin.sign == PinSign::Acts && pin.movie > std::max(over, moment->frame.movieMs))
             over = moment->shown;
     chosen_ = CardId::goals;
-    workspace_.caption->notify({}, false);
+    notify({});
     goTo(std::max(over, moment->frame.movieMs));
     workspace_.canvas->setFocus();
     showDraft();
@@ -272,7 +256,7 @@ void PinConnections::chooseGoals() {
 
 // Hints open in the order of their pins. It returns the hint's index.
 std::size_t PinConnections::placeHint(Draft& draft, lessons::Hint hint, double movie) const {
-    const sim::Time at = workspace_.session->latest()->frame.film->simulatedAt(movie);
+    const sim::Time at = session().latest()->frame.film->simulatedAt(movie);
     const auto index = std::ranges::upper_bound(draft.hintTimes, at) - draft.hintTimes.begin();
     draft.hintTimes.insert(draft.hintTimes.begin() + index, at);
     draft.hints.insert(draft.hints.begin() + index, std::move(hint));
@@ -282,11 +266,9 @@ std::size_t PinConnections::placeHint(Draft& draft, lessons::Hint hint, double m
 void PinConnections::addHint(double movie) {
     Draft draft = recorder_.draft();
     if (!draft.first(Pin::Kind::Turn))
-        return workspace_.caption->notify(
-            tr("A hint belongs to an exercise. Press T where the students take over."), true);
+        return refuse(tr("A hint belongs to an exercise. Press T where the students take over."));
     if (draft.hints.size() >= lessons::mostHints)
-        return workspace_.caption->notify(
-            tr("An exercise has %1 hints at most.").arg(lessons::mostHints), true);
+        return refuse(tr("An exercise has %1 hints at most.").arg(lessons::mostHints));
     draft.hintTimes = RecordingWords::hintTimes(recorder_);
     const std::size_t index = placeHint(draft, {}, movie);
     chosen_.clear();
@@ -323,7 +305,7 @@ void PinConnections::move(const QString& id, double movie) {
             moved = CardId::ofHint(placeHint(draft, hint, movie));
             recorder_.setDraft(std::move(draft));
         } else if (id == CardId::begin) {
-            draft.begin = workspace_.session->latest()->frame.film->simulatedAt(movie);
+            draft.begin = session().latest()->frame.film->simulatedAt(movie);
             recorder_.setDraft(std::move(draft));
         } else if (id == CardId::goals) {
             recorder_.addPin(Pin::Kind::End, movie);
@@ -335,7 +317,7 @@ void PinConnections::move(const QString& id, double movie) {
     if (moved == CardId::goals) goTo(movie);
 }
 
-void PinConnections::remove(const QString& id) {
+void PinConnections::removeCard(const QString& id) {
     Draft draft = recorder_.draft();
     if (const auto index = CardId::hintOf(id); index && *index < draft.hints.size()) {
         draft.hintTimes = RecordingWords::hintTimes(recorder_);

@@ -15,12 +15,12 @@
 
 namespace maqueta::app {
 
-class PinConnections final : public QObject {
+class PinConnections final : public Feature {
     Q_OBJECT
 
 public:
     PinConnections(Workspace& workspace, Recorder& recorder, DraftEdits& edits,
-                   views::RecordingBar& bar, QObject* parent);
+                   views::RecordingBar& bar);
 
     void setShown(bool shown);
     void setLanguage(lessons::Language language);
@@ -45,11 +45,10 @@ private:
     void write(const views::PinFacts& facts, const QString& field);
     void move(const QString& id, double movie);
     std::size_t placeHint(lessons::Draft& draft, lessons::Hint hint, double movie) const;
-    void remove(const QString& id);
+    void removeCard(const QString& id);
     void pointAt(const views::Part& part, bool also);
     void askGoalOfHint(std::size_t index, QPoint at);
 
-    Workspace& workspace_;
     Recorder& recorder_;
     DraftEdits& edits_;
     views::RecordingBar& bar_;

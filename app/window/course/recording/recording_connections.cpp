@@ -4,6 +4,7 @@
 #include "app/window/course/browser/course_connections.h"
 #include "app/window/course/recording/goal_connections.h"
 #include "app/window/course/recording/pin_connections.h"
+#include "app/window/dialogs/common.h"
 #include "app/window/files/document_files.h"
 #include "app/window/files/picture_saver.h"
 #include "app/window/frame/view_commands.h"
@@ -17,7 +18,6 @@
 #include "views/style/system_keys.h"
 #include "views/style/trace_words.h"
 
-#include <QFileDialog>
 #include <QMainWindow>
 #include <QMessageBox>
 #include <QPushButton>
@@ -30,34 +30,33 @@ RecordingConnections::RecordingConnections(Workspace& workspace, CourseConnectio
     : Feature(workspace)
     , course_(course)
     , recorder_(new Recorder(*workspace.session, this))
-    , edits_(new DraftEdits(*recorder_, *workspace.session, this))
+    , edits_(new DraftEdits(workspace, *recorder_))
     , sign_(new views::RecordingSign(workspace.top))
     , panel_(new RecordingPanel(workspace.window))
     , bar_(new views::RecordingBar(workspace.window))
-    , pins_(new PinConnections(workspace, *recorder_, *edits_, *bar_, this))
-    , goals_(new GoalConnections(workspace, *recorder_, *edits_, *panel_, this)) {
+    , pins_(new PinConnections(workspace, *recorder_, *edits_, *bar_))
+    , goals_(new GoalConnections(workspace, *recorder_, *edits_, *panel_)) {
     workspace.top->addSign(sign_);
     workspace.layout->addSidePanel(panel_);
     workspace.layout->addBottomPanel(bar_);
     connect(recorder_, &Recorder::activeChanged, this, &RecordingConnections::showPanels);
     connect(recorder_, &Recorder::changed, this, &RecordingConnections::showDraft);
     connect(recorder_, &Recorder::checkChanged, this, &RecordingConnections::showCheck);
-    connect(recorder_, &Recorder::failed, this,
-            [this](const QString& why) { workspace_.caption->notify(why, true); });
+    connect(recorder_, &Recorder::failed, this, &RecordingConnections::refuse);
     connect(edits_, &DraftEdits::changed, this, [this] {
         savesWhenChecked_ = false;
         showDraft();
     });
     connect(pins_, &PinConnections::goalWanted, goals_, &GoalConnections::ask);
     connect(&course, &CourseConnections::editWanted, this, &RecordingConnections::edit);
-    workspace.pictures->findLessonWith([this] { return lessonToExport(); });
+    workspace.pictures->findLesson = [this] { return lessonToExport(); };
     connect(workspace.layout, &WindowLayout::lookChanged, this, &RecordingConnections::showPanels);
     connect(workspace.dock, &views::Dock::pageChanged, this, &RecordingConnections::shareHeight);
     // The recorder has heard of it first. Pins would slide away below a film that plays.
     connect(workspace.session, &Session::opened, this, [this] {
         edits_->forget();
         if (!recorder_->active()) return;
-        workspace_.session->pause();
+        session().pause();
         workspace_.view->setSubject(recorder_->draft().subject);
     });
     connect(workspace.files, &DocumentFiles::documentNeeded, this, &RecordingConnections::comeBack);
@@ -126,37 +125,20 @@ std::optional<LessonToExport> RecordingConnections::lessonToExport() const {
     return name.isEmpty() ? std::nullopt : std::optional(LessonToExport::named(name));
 }
 
-QString RecordingConnections::undoText() const {
-    return edits_->undoText();
-}
-
-QString RecordingConnections::redoText() const {
-    return edits_->redoText();
-}
-
-bool RecordingConnections::undo() {
-    return edits_->undo();
-}
-
-bool RecordingConnections::redo() {
-    return edits_->redo();
-}
-
 void RecordingConnections::record() {
-    const auto moment = workspace_.session->latest();
+    const auto moment = session().latest();
     if (!moment) return;
     if (recorder_->trying()) return comeBack();
     if (recorder_->active()) return end();
     // The run of an exercise holds what was done to the cluster before the student's turn.
     if (moment->exercise || moment->lesson.isExercise)
-        return workspace_.caption->notify(
-            tr("Not in this exercise: open another cluster to record one of your own."), true);
+        return refuse(tr("Not in this exercise: open another cluster to record one of your own."));
     recorder_->start(workspace_.canvas->subject());
 }
 
 void RecordingConnections::edit(const QString& lesson) {
     auto loaded = loadLesson(lesson.toStdString());
-    if (!loaded) return workspace_.caption->notify(views::errorText(loaded.error()), true);
+    if (!loaded) return refuse(views::errorText(loaded.error()));
     workspace_.files->leave([this, opened = *std::move(loaded)] {
         workspace_.layout->showBoard();
         recorder_->edit(opened);
@@ -165,18 +147,12 @@ void RecordingConnections::edit(const QString& lesson) {
 
 void RecordingConnections::end() {
     const lessons::Draft& draft = recorder_->draft();
-    if (!draft.pins.empty() || !draft.title.empty() || !draft.goals.empty()) {
-        QMessageBox box(QMessageBox::Question, tr("End the recording"),
-                        tr("Throw the sentences, goals and hints of this recording away?"),
-                        QMessageBox::Cancel, workspace_.window);
-        box.setInformativeText(tr("The cluster and its run stay, and so do the lesson files that "
-                                  "you have saved."));
-        const QPushButton* away = box.addButton(tr("&Throw away"), QMessageBox::DestructiveRole);
-        box.setDefaultButton(QMessageBox::Cancel);
-        box.exec();
-        if (box.clickedButton() != away) return;
-    }
-    recorder_->discard();
+    if ((draft.pins.empty() && draft.title.empty() && draft.goals.empty()) ||
+        confirmLoss(
+            workspace_.window, tr("End the recording"),
+            tr("Throw the sentences, goals and hints of this recording away?"), tr("&Throw away"),
+            tr("The cluster and its run stay, and so do the lesson files that you have saved.")))
+        recorder_->discard();
 }
 
 // A projector must not show the solution, so the panels go while somebody presents.
@@ -252,8 +228,8 @@ void RecordingConnections::showCheck() {
 
 void RecordingConnections::tryAsStudent() {
     if (const auto lesson = recorder_->lesson(); !lesson)
-        return workspace_.caption->notify(views::errorText(lesson.error()), true);
-    changedBeforeTrying_ = workspace_.session->latest()->changed;
+        return refuse(views::errorText(lesson.error()));
+    changedBeforeTrying_ = session().latest()->changed;
     recorder_->tryAsStudent();
 }
 
@@ -293,39 +269,33 @@ void RecordingConnections::save(Copy copy) {
     if (!lesson) return workspace_.files->save();
     const bool own = copy == Copy::Own;
     if (!own && recorder_->outdatesHandIns(*lesson) && !mayOutdateHandIns()) return;
-    const QString ending =
-        QString::fromUtf8(lessons::fileEnding.data(), lessons::fileEnding.size());
+    const QString ending = views::toQString(lessons::fileEnding);
     const QString folderKey =
         own ? QStringLiteral("recording/ownFolder") : QStringLiteral("recording/classFolder");
     QSettings& settings = workspace_.preferences->settings();
-    QFileDialog dialog(workspace_.window,
-                       own ? tr("Export with the solution") : tr("Save for the class"),
-                       settings.value(folderKey).toString(), tr("Lessons (*.maqueta-lesson)"));
-    dialog.setAcceptMode(QFileDialog::AcceptSave);
-    dialog.setDefaultSuffix(ending.mid(1));
     const QString name = QString::fromStdString(lesson->id);
-    dialog.selectFile(
-        views::portableFileName(own ? tr("%1-with-solution").arg(name) : name, ending));
-    if (dialog.exec() != QDialog::Accepted) return;
-    QString path = dialog.selectedFiles().constFirst();
+    QString path =
+        askSavePath(workspace_.window,
+                    {own ? tr("Export with the solution") : tr("Save for the class"),
+                     tr("Lessons (*.maqueta-lesson)"), ending.mid(1),
+                     views::portableFileName(own ? tr("%1-with-solution").arg(name) : name, ending),
+                     settings.value(folderKey).toString()});
+    if (path.isEmpty()) return;
     if (!path.endsWith(ending, Qt::CaseInsensitive)) {
         path += ending;
         if (QFileInfo::exists(path))
-            return workspace_.caption->notify(
-                tr("%1 is there already.").arg(views::shownPath(path)), true);
+            return refuse(tr("%1 is there already.").arg(views::shownPath(path)));
     }
     settings.setValue(folderKey, QFileInfo(path).absolutePath());
     const base::Status saved =
         saveLesson(own ? *lesson : lessons::forClass(*lesson), path.toStdString());
-    if (!saved) return workspace_.caption->notify(views::errorText(saved.error()), true);
+    if (!saved) return refuse(views::errorText(saved.error()));
     recorder_->noteSaved(*lesson, !own);
     const QString file = QFileInfo(path).fileName();
-    workspace_.caption->notify(
-        !lesson->exercise ? tr("%1 is saved.").arg(file)
-        : own ? tr("%1 is saved. It holds your solution, so do not hand it out.").arg(file)
-              : tr("%1 is saved for the class, without your solution. Ctrl+S saves your work.")
-                    .arg(file),
-        false);
+    notify(!lesson->exercise ? tr("%1 is saved.").arg(file)
+           : own ? tr("%1 is saved. It holds your solution, so do not hand it out.").arg(file)
+                 : tr("%1 is saved for the class, without your solution. Ctrl+S saves your work.")
+                       .arg(file));
 }
 
 } // namespace maqueta::app

@@ -31,10 +31,6 @@ public:
     RecordingConnections(Workspace& workspace, CourseConnections& course);
 
     std::vector<Action> actions() override;
-    QString undoText() const override;
-    QString redoText() const override;
-    bool undo() override;
-    bool redo() override;
 
 protected:
     bool eventFilter(QObject* watched, QEvent* event) override;

@@ -6,6 +6,7 @@
 #include "app/window/course/browser/path_sorter.h"
 #include "app/window/course/results/class_grading.h"
 #include "app/window/course/results/replay_pane.h"
+#include "app/window/dialogs/common.h"
 #include "app/window/files/document_files.h"
 #include "app/window/frame/view_commands.h"
 #include "app/window/panels/window_layout.h"
@@ -118,7 +119,7 @@ void ResultsConnections::connectGrading() {
 }
 
 void ResultsConnections::showPage() {
-    workspace_.session->pause();
+    session().pause();
     page_->show();
     page_->setFocus();
 }
@@ -214,13 +215,11 @@ void ResultsConnections::drop(const QStringList& paths) {
 }
 
 void ResultsConnections::saveCsv() {
-    QFileDialog dialog(workspace_.window, tr("Save as CSV"), nearFolder(), tr("Tables (*.csv)"));
-    dialog.setAcceptMode(QFileDialog::AcceptSave);
-    dialog.setDefaultSuffix(QStringLiteral("csv"));
-    dialog.selectFile(
-        views::portableFileName(QFileInfo(grading_->exercise().name).completeBaseName(), ".csv"));
-    if (dialog.exec() != QDialog::Accepted || !page_->results().lesson()) return;
-    const QString path = dialog.selectedFiles().constFirst();
+    const QString name = QFileInfo(grading_->exercise().name).completeBaseName();
+    const QString path =
+        askSavePath(workspace_.window, {tr("Save as CSV"), tr("Tables (*.csv)"), "csv",
+                                        views::portableFileName(name, ".csv"), nearFolder()});
+    if (path.isEmpty() || !page_->results().lesson()) return;
     std::vector<lessons::Grade> grades = page_->results().grades();
     std::ranges::sort(grades, {}, &lessons::Grade::file);
     const base::Status saved =
@@ -247,10 +246,10 @@ void ResultsConnections::openOnBoard() {
             workspace_.files, &DocumentFiles::opened, this,
             [=, this] {
                 workspace_.view->setSubject(subject);
-                workspace_.caption->notify(says, false);
+                notify(says);
             },
             Qt::SingleShotConnection);
-        workspace_.session->openRun(run);
+        session().openRun(run);
     });
 }
 

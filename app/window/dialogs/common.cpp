@@ -1,0 +1,52 @@
+#include "app/window/dialogs/common.h"
+
+#include <QFileDialog>
+#include <QMessageBox>
+#include <QPushButton>
+
+namespace maqueta::app {
+
+QVBoxLayout* setUpDialog(QDialog* dialog, const char* name, int spacing, QMargins margins) {
+    dialog->setObjectName(name);
+    dialog->setAttribute(Qt::WA_DeleteOnClose);
+    auto* layout = new QVBoxLayout(dialog);
+    layout->setContentsMargins(margins);
+    layout->setSpacing(spacing);
+    return layout;
+}
+
+QDialogButtonBox* closeButton(QDialog* dialog) {
+    auto* buttons = new QDialogButtonBox(QDialogButtonBox::Close, dialog);
+    QObject::connect(buttons, &QDialogButtonBox::rejected, dialog, &QDialog::close);
+    return buttons;
+}
+
+QLabel* paragraphLabel(QWidget* parent, const char* style, const QString& text,
+                       Qt::TextFormat format) {
+    auto* label = new QLabel(parent);
+    label->setObjectName(style);
+    label->setTextFormat(format);
+    label->setText(text);
+    label->setWordWrap(true);
+    return label;
+}
+
+bool confirmLoss(QWidget* parent, const QString& title, const QString& question,
+                 const QString& answer, const QString& details) {
+    QMessageBox box(QMessageBox::Question, title, question, QMessageBox::Cancel, parent);
+    box.setInformativeText(details);
+    const QPushButton* confirm = box.addButton(answer, QMessageBox::DestructiveRole);
+    box.setDefaultButton(QMessageBox::Cancel);
+    box.exec();
+    return box.clickedButton() == confirm;
+}
+
+QString askSavePath(QWidget* parent, const SaveRequest& request) {
+    QFileDialog dialog(parent, request.title, request.folder, request.filter);
+    dialog.setAcceptMode(QFileDialog::AcceptSave);
+    dialog.setDefaultSuffix(request.suffix);
+    dialog.selectFile(request.name);
+    return dialog.exec() == QDialog::Accepted ? dialog.selectedFiles().constFirst() : QString();
+}
+
+} // namespace maqueta::app
