@@ -22,8 +22,8 @@ std::vector<BranchInfo> Branches::list() const {
                         .forkedAt = branch.forkedAt,
                         .parting = {},
                         .reached = {},
-                        .acts = static_cast<std::size_t>(std::ranges::count_if(
-                            branch.acts - std::ptrdiff_t(branch.undone),
+                        .acts = static_cast<std::size_t>(std::count_if(
+                            branch.acts.begin(), branch.acts.end() - std::ptrdiff_t(branch.undone),
                             [&](const history::Act& act) { return act.at >= playhead_.begin(); })),
                         .whyKept = {}};
         if (i != journal.current()) info.parting = journal.parting(journal.current(), i);

@@ -1,7 +1,7 @@
 // Lets kubectl and the person's browser into the cluster.
 #pragma once
 
-#include "app/session/browser_service.h"
+#include "app/session/clients/browser_service.h"
 #include "app/window/actions/act_feature.h"
 
 #include <QToolButton>

@@ -2,7 +2,7 @@
 // there. The server stays open when the box is closed, until somebody stops it.
 #pragma once
 
-#include "app/session/server_service.h"
+#include "app/session/clients/server_service.h"
 #include "app/session/session.h"
 
 #include <QComboBox>

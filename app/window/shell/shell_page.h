@@ -3,7 +3,7 @@
 // The shell starts when the page is first seen, and again after it has ended, with the next key.
 #pragma once
 
-#include "app/session/server_service.h"
+#include "app/session/clients/server_service.h"
 #include "app/session/session.h"
 #include "app/window/shell/pty.h"
 #include "views/terminal/shell_view.h"
