@@ -8,12 +8,12 @@ constexpr const char* asDiscovery =
 constexpr const char* asTable = "application/json;as=Table;v=v1;g=meta.k8s.io";
 
 Resource resourceOf(const Json& group, const Json& version, const Json& entry) {
-    Resource resource{.group = textOf(at(group, "/metadata/name")),
-                      .version = textOf(at(version, "/version")),
-                      .kind = textOf(at(entry, "/responseKind/kind")),
-                      .plural = textOf(at(entry, "/resource")),
+    Resource resource{.group = textAt(group, "/metadata/name"),
+                      .version = textAt(version, "/version"),
+                      .kind = textAt(entry, "/responseKind/kind"),
+                      .plural = textAt(entry, "/resource"),
                       .namespaced = at(entry, "/scope") == "Namespaced",
-                      .names = {textOf(at(entry, "/singularResource"))}};
+                      .names = {textAt(entry, "/singularResource")}};
     resource.names << resource.plural << resource.kind.toLower();
     for (const Json& name : at(entry, "/shortNames")) resource.names << textOf(name);
     // The first version of a group is the preferred one.
@@ -80,9 +80,9 @@ void Builder::add(const Object& wanted, Fetch fetch, std::vector<Object>& found)
     const Json& columns = at(*answer, "/columnDefinitions");
     const bool wide = line.value("output") == "wide" || fetch == Fetch::Details;
     for (std::size_t i = 0; i < columns.size(); ++i) {
-        if (!wide && textOf(at(columns[i], "/priority")).toInt() > 0) continue;
+        if (!wide && textAt(columns[i], "/priority").toInt() > 0) continue;
         shown.push_back(i);
-        each.columns << textOf(at(columns[i], "/name"));
+        each.columns << textAt(columns[i], "/name");
     }
     // A few resources, such as metrics, come as objects although a Table was asked for.
     const bool rows = answer->contains("rows");
@@ -93,8 +93,8 @@ void Builder::add(const Object& wanted, Fetch fetch, std::vector<Object>& found)
         for (const std::size_t i : shown) object.cells << textOf(item["cells"][i]);
         object.json = std::move(rows ? item["object"] : item);
         if (object.json.is_null()) continue;
-        object.ns = textOf(at(object.json, "/metadata/namespace"));
-        object.name = textOf(at(object.json, "/metadata/name"));
+        object.ns = textAt(object.json, "/metadata/namespace");
+        object.name = textAt(object.json, "/metadata/name");
         if (!rows) object.columns = {"Name"}, object.cells = {object.name};
         // The items of a list do not repeat their kind.
         const Resource& resource = object.resource;

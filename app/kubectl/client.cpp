@@ -10,17 +10,17 @@ namespace {
 
 // Words a Status as kubectl does (kubectl/pkg/cmd/util/helpers.go).
 QString statusText(const Json& status) {
-    const QString reason = textOf(at(status, "/reason"));
+    const QString reason = textAt(status, "/reason");
     QStringList causes;
     for (const Json& cause : at(status, "/details/causes"))
-        causes << textOf(at(cause, "/field")) + ": " + textOf(at(cause, "/message"));
+        causes << textAt(cause, "/field") + ": " + textAt(cause, "/message");
     causes.removeDuplicates(); // The API names some causes twice, and kubectl prints them once.
     if (reason == "Invalid" && !causes.isEmpty())
         return QString("The %1 \"%2\" is invalid: %3")
-            .arg(textOf(at(status, "/details/kind")), textOf(at(status, "/details/name")),
+            .arg(textAt(status, "/details/kind"), textAt(status, "/details/name"),
                  (causes.size() > 1 ? "\n* " : "") + causes.join("\n* "));
     return QString("Error from server%1: %2")
-        .arg(reason.isEmpty() ? reason : " (" + reason + ')', textOf(at(status, "/message")));
+        .arg(reason.isEmpty() ? reason : " (" + reason + ')', textAt(status, "/message"));
 }
 
 } // namespace
@@ -34,6 +34,10 @@ const Json& at(const Json& json, std::string_view pointer) {
 QString textOf(const Json& json) {
     if (json.is_null()) return {};
     return QString::fromStdString(json.is_string() ? json.get<std::string>() : json.dump());
+}
+
+QString textAt(const Json& json, std::string_view pointer) {
+    return textOf(at(json, pointer));
 }
 
 QString escaped(const QString& text) {
@@ -125,10 +129,9 @@ bool Client::printMessage(std::string_view message) {
     }
     const Json status = Json::parse(message.substr(1));
     if (status.contains("details"))
-        print("command terminated with exit code " +
-              textOf(at(status, "/details/causes/0/message")));
+        print("command terminated with exit code " + textAt(status, "/details/causes/0/message"));
     else if (status.contains("message"))
-        fail(textOf(at(status, "/message")));
+        fail(textAt(status, "/message"));
     return false;
 }
 

@@ -16,6 +16,7 @@ using base::Json;
 const Json& at(const Json& json, std::string_view pointer);
 // Returns a text without its quotes, a number as its digits, and an empty text for null.
 QString textOf(const Json& json);
+QString textAt(const Json& json, std::string_view pointer);
 // Encodes a text for the path or the query of a URL.
 QString escaped(const QString& text);
 

@@ -45,11 +45,11 @@ std::optional<Object> podOf(Client& client, Builder& builder, const char* cannot
 // Returns the container that was asked for, or else the first one. It is empty when there is none.
 QString containerOf(Client& client, const Object& pod, const QString& wanted) {
     QStringList names;
-    for (const Json& each : at(pod.json, "/spec/containers")) names << textOf(at(each, "/name"));
+    for (const Json& each : at(pod.json, "/spec/containers")) names << textAt(each, "/name");
     for (const Json& each : at(pod.json, "/spec/initContainers"))
-        names << textOf(at(each, "/name")) + " (init)";
+        names << textAt(each, "/name") + " (init)";
     for (const Json& each : at(pod.json, "/spec/ephemeralContainers"))
-        names << textOf(at(each, "/name")) + " (ephem)";
+        names << textAt(each, "/name") + " (ephem)";
     for (const QString& name : names)
         if (name.section(' ', 0, 0) == wanted) return wanted;
     if (!wanted.isEmpty()) {
@@ -57,7 +57,7 @@ QString containerOf(Client& client, const Object& pod, const QString& wanted) {
         return {};
     }
     const QString marked =
-        textOf(at(pod.json, "/metadata/annotations/kubectl.kubernetes.io~1default-container"));
+        textAt(pod.json, "/metadata/annotations/kubectl.kubernetes.io~1default-container");
     if (names.contains(marked)) return marked;
     if (names.size() > 1)
         client.print(
@@ -81,12 +81,12 @@ bool toldEndOfRun(Client& client, const QString& path) {
     const auto pod = client.get(path);
     if (!pod) return true;
     const Json& ended = at(*pod, "/status/containerStatuses/0/state/terminated");
-    const QString name = textOf(at(*pod, "/metadata/name"));
+    const QString name = textAt(*pod, "/metadata/name");
     const bool awaited = at(*pod, "/spec/restartPolicy") == "Never" && !client.failed();
     if (awaited && ended.is_null()) return false;
     if (awaited && at(ended, "/exitCode") != 0)
         client.print(QString("pod %1/%2 terminated (%3)")
-                         .arg(client.line.ns(), name, textOf(at(ended, "/reason"))));
+                         .arg(client.line.ns(), name, textAt(ended, "/reason")));
     if (client.line.has("rm"))
         client.write("DELETE", path, {{"propagationPolicy", "Background"}},
                      QString("pod \"%1\" deleted").arg(name));
@@ -165,12 +165,12 @@ void attachWhenStarted(Client& client, const QString& path) {
         const auto pod = client.failed() ? std::nullopt : client.get(path);
         if (!pod) return true;
         const Json& status = at(*pod, "/status/containerStatuses/0");
-        const QString reason = textOf(at(status, "/state/waiting/reason"));
+        const QString reason = textAt(status, "/state/waiting/reason");
         if (status.is_null() || reason == "ContainerCreating") return false;
         if (!reason.isEmpty() && at(status, "/lastState").empty())
             client.fail("the container cannot start: " + reason);
         else
-            client.converse(path + "/attach?container=" + escaped(textOf(at(status, "/name"))),
+            client.converse(path + "/attach?container=" + escaped(textAt(status, "/name")),
                             client.line.has("stdin"), "kubectl run");
         client.then([&client, path] { return toldEndOfRun(client, path); });
         return true;

@@ -122,15 +122,15 @@ std::vector<Object> objectsOfFiles(Client& client) {
     std::vector<Object> objects;
     Builder builder(client);
     for (const manifest::ManifestObject& each : manifestsOf(client)) {
-        const QString group = textOf(at(each.json, "/apiVersion")).section('/', -2, -2);
-        const QString ns = textOf(at(each.json, "/metadata/namespace"));
-        const QString name = textOf(at(each.json, "/metadata/name"));
+        const QString group = textAt(each.json, "/apiVersion").section('/', -2, -2);
+        const QString ns = textAt(each.json, "/metadata/namespace");
+        const QString name = textAt(each.json, "/metadata/name");
         // Without a name the request would delete the whole collection.
         if (name.isEmpty())
             client.fail("resource name may not be empty");
         else
             for (const Resource& resource :
-                 builder.resourcesOf(textOf(at(each.json, "/kind")) + '.' + group))
+                 builder.resourcesOf(textAt(each.json, "/kind") + '.' + group))
                 objects.push_back({resource, ns.isEmpty() ? client.line.ns() : ns, name});
     }
     return objects;

@@ -98,8 +98,8 @@ QString remarksOf(const Object& object, const ServedObjects& others) {
 QString conditionsOf(const Object& object) {
     Rows rows{{"Type", "Status", "Reason", "Message"}};
     for (const Json& each : at(object.json, "/status/conditions"))
-        rows.push_back({textOf(at(each, "/type")), textOf(at(each, "/status")),
-                        textOf(at(each, "/reason")), textOf(at(each, "/message"))});
+        rows.push_back({textAt(each, "/type"), textAt(each, "/status"), textAt(each, "/reason"),
+                        textAt(each, "/message")});
     return rows.size() > 1 ? section("Conditions", rows) : QString();
 }
 
@@ -112,14 +112,14 @@ QString eventsOf(Client& client, const Object& object) {
     std::multimap<sim::Time, const Json*> events;
     for (const Json& event : at(*list, "/items")) {
         sim::Time last;
-        sim::parseRfc3339(textOf(at(event, "/lastTimestamp")).toStdString(), last);
+        sim::parseRfc3339(textAt(event, "/lastTimestamp").toStdString(), last);
         events.emplace(last, &event);
     }
     Rows rows{{"Type", "Reason", "Age", "From", "Message"}};
     for (const auto& [last, event] : events)
-        rows.push_back({textOf(at(*event, "/type")), textOf(at(*event, "/reason")),
+        rows.push_back({textAt(*event, "/type"), textAt(*event, "/reason"),
                         textOf(api::humanDuration(client.world().now() - last)),
-                        textOf(at(*event, "/source/component")), textOf(at(*event, "/message"))});
+                        textAt(*event, "/source/component"), textAt(*event, "/message")});
     return events.empty() ? "\nEvents:        <none>" : section("Events", rows);
 }
 
@@ -136,7 +136,7 @@ struct Usage {
 
     void add(const Json& amounts) {
         const auto amount = [&](const char* pointer) {
-            const auto parsed = base::Quantity::parse(textOf(at(amounts, pointer)).toStdString());
+            const auto parsed = base::Quantity::parse(textAt(amounts, pointer).toStdString());
             return parsed ? *parsed : base::Quantity();
         };
         milliCpu += amount("/cpu").milliValue();
@@ -167,8 +167,7 @@ void addPodUsage(const CommandLine& line, const Object& pod, Rows& rows) {
     for (const Json& container : at(pod.json, "/containers")) {
         used.add(at(container, "/usage"));
         if (!line.has("containers")) continue;
-        rows.push_back(names +
-                       QStringList{textOf(at(container, "/name")), used.cpu(), used.memory()});
+        rows.push_back(names + QStringList{textAt(container, "/name"), used.cpu(), used.memory()});
         used = {};
     }
     if (!line.has("containers")) rows.push_back(names + QStringList{used.cpu(), used.memory()});

@@ -13,7 +13,7 @@ struct Progress {
 using enum Progress::State;
 
 std::int64_t countAt(const Json& object, const char* pointer) {
-    return textOf(at(object, pointer)).toLongLong();
+    return textAt(object, pointer).toLongLong();
 }
 
 // Deployments and DaemonSets go through the same stages, and call their pods by different words.
@@ -60,8 +60,8 @@ Progress statefulSetProgress(const Json& set) {
 
 Progress progressOf(const Json& object) {
     const auto count = [&](const char* pointer) { return countAt(object, pointer); };
-    const QString kind = textOf(at(object, "/kind")).toLower().replace("daemonset", "daemon set");
-    const QString what = kind + " \"" + textOf(at(object, "/metadata/name")) + '"';
+    const QString kind = textAt(object, "/kind").toLower().replace("daemonset", "daemon set");
+    const QString what = kind + " \"" + textAt(object, "/metadata/name") + '"';
     if (at(object, "/spec/updateStrategy/type") == "OnDelete")
         return {Failed, "rollout status is only available for RollingUpdate strategy type"};
     if (count("/metadata/generation") > count("/status/observedGeneration"))
@@ -88,7 +88,7 @@ void rolloutStatus(Client& client) {
         const Json event = Json::parse(piece);
         const Progress progress =
             event["type"] == "DELETED" ? Progress{Failed, "object has been deleted"}
-            : event["type"] == "ERROR" ? Progress{Failed, textOf(at(event, "/object/message"))}
+            : event["type"] == "ERROR" ? Progress{Failed, textAt(event, "/object/message")}
                                        : progressOf(event["object"]);
         progress.state == Failed ? client.fail(progress.text) : client.print(progress.text);
         return progress.state == Waits && !client.line.switchedOff.contains("watch");

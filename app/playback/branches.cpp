@@ -18,20 +18,13 @@ std::vector<BranchInfo> Branches::list() const {
         const history::Branch& branch = journal.branches()[i];
         BranchInfo info{.id = i,
                         .name = nameOf(i),
-                        .parent = branch.parent,
                         .forkedAt = branch.forkedAt,
                         .parting = {},
-                        .reached = {},
                         .acts = static_cast<std::size_t>(std::count_if(
                             branch.acts.begin(), branch.acts.end() - std::ptrdiff_t(branch.undone),
                             [&](const history::Act& act) { return act.at >= playhead_.begin(); })),
                         .whyKept = {}};
         if (i != journal.current()) info.parting = journal.parting(journal.current(), i);
-        const auto branchFilm = branchFilms_.find(i);
-        if (i == journal.current())
-            info.reached = playhead_.film().simulatedAt(playhead_.shown());
-        else if (branchFilm != branchFilms_.end())
-            info.reached = branchFilm->second.director.film().simulatedAt(branchFilm->second.shown);
         if (const base::Status removable = journal.removable(i); !removable)
             info.whyKept = views::errorText(removable.error());
         out.push_back(std::move(info));

@@ -24,7 +24,7 @@ Comparison ComparedBranch::beside(const Moment& mine, QString name, sim::Time tr
     const auto from =
         std::ranges::find_if(transits, [&](const cluster::Transit& t) { return t.sent >= trail; });
 
-    Comparison out{.branch = branch_, .name = std::move(name), .frame = {}};
+    Comparison out{.name = std::move(name), .frame = {}};
     views::Frame& frame = out.frame;
     frame.picture = std::make_shared<const cluster::Picture>(pictures_.make(history_.world()));
     frame.application = graphs_.make(history_.world().storeRoot(), mine.frame.picture->scope);

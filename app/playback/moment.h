@@ -29,14 +29,11 @@ namespace maqueta::app {
 struct BranchInfo {
     std::uint32_t id = 0;
     QString name;
-    std::uint32_t parent = 0;
     sim::Time forkedAt;
     // From when it is another one than the shown branch; none = it is not, or it is the same.
     std::optional<sim::Time> parting;
-    sim::Time reached; // as far as it was shown; zero = not since the document was opened
     std::size_t acts = 0;
     QString whyKept; // why it cannot be deleted; empty when it can
-    friend bool operator==(const BranchInfo&, const BranchInfo&) = default;
 };
 
 // An entry of the list of what was done, in the order in which it was done.
@@ -45,7 +42,6 @@ struct EditInfo {
     std::optional<sim::Time> at; // Only an act has one.
     std::uint32_t branch = 0;
     bool undone = false;
-    friend bool operator==(const EditInfo&, const EditInfo&) = default;
 };
 
 // "Run until…" under way.
@@ -58,7 +54,6 @@ struct RunInfo {
 
 // Another branch at the same moment of the cluster.
 struct Comparison {
-    std::uint32_t branch = 0;
     QString name;
     views::Frame frame;
 };

@@ -126,7 +126,7 @@ private:
         const traffic::Service* service = rules.find(ns_, name_);
         if (!service) return;
         std::vector<traffic::Endpoint> all = service->endpoints;
-        std::ranges::stable_partition(all, [](const auto& e) { return !e.ready; });
+        std::stable_partition(all.begin(), all.end(), [](const auto& e) { return !e.ready; });
         views::EntryList list{tr("Endpoints (%1)").arg(all.size())};
         list.more = all.size() - std::min(all.size(), mostEntries);
         all.resize(all.size() - list.more);
@@ -191,8 +191,9 @@ private:
 
 views::EntryList podList(const cluster::Picture& picture, std::vector<std::uint32_t> pods,
                          bool withNode) {
-    std::ranges::stable_partition(
-        pods, [&](std::uint32_t pod) { return !picture.troubleOf(picture.pods[pod]).empty(); });
+    std::stable_partition(pods.begin(), pods.end(), [&](std::uint32_t pod) {
+        return !picture.troubleOf(picture.pods[pod]).empty();
+    });
     views::EntryList list{MemberReader::podsHeading(pods.size())};
     list.more = pods.size() - std::min(pods.size(), mostEntries);
     pods.resize(pods.size() - list.more);

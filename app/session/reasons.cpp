@@ -74,7 +74,8 @@ std::vector<views::RoomOnNode> couldMakeRoom(const Verdict& verdict) {
         for (const std::string& victim : plan.victims) each.victims.append(podPart(victim));
         room.push_back(std::move(each));
     }
-    std::ranges::stable_partition(room, &views::RoomOnNode::best);
+    std::stable_partition(room.begin(), room.end(),
+                          [](const views::RoomOnNode& each) { return each.best; });
     if (room.size() > mostRanked) room.resize(mostRanked);
     return room;
 }
@@ -161,7 +162,8 @@ views::Reasons inWords(const Verdict& verdict, const std::string& node) {
                                         QString::fromStdString(n.message)});
         }
     }
-    std::ranges::stable_partition(feasible, [&](const NodeVerdict* n) { return n->node == node; });
+    std::stable_partition(feasible.begin(), feasible.end(),
+                          [&](const NodeVerdict* n) { return n->node == node; });
     for (const NodeVerdict* n : feasible) {
         if (reasons.ranked.size() == mostRanked) break;
         views::RankedNode ranked{QString::fromStdString(n->node), n->total, {}};
@@ -206,8 +208,8 @@ views::Reasons asRecorded(const BeatBack& decided, const BeatBack& end) {
                                         views::toQString(beat->get(field::plugin)),
                                         views::toQString(beat->get(field::reason))});
     }
-    std::ranges::stable_partition(
-        reasons.ranked, [&](const views::RankedNode& each) { return each.node == chosen; });
+    std::stable_partition(reasons.ranked.begin(), reasons.ranked.end(),
+                          [&](const views::RankedNode& each) { return each.node == chosen; });
     reasons.ranked.resize(std::min(reasons.ranked.size(), mostRanked));
     reasons.ruledOut.resize(std::min(reasons.ruledOut.size(), mostRuledOut));
     return reasons;

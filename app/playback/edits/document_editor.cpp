@@ -1,7 +1,6 @@
 #include "app/playback/edits/document_editor.h"
 
 #include "document/notes_json.h"
-#include "views/style/trace_words.h"
 
 #include <cmath>
 #include <utility>

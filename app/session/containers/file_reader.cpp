@@ -211,7 +211,7 @@ private:
         rows.reserve(names.size());
         for (const std::string& name : names)
             rows.push_back(row(shell::pathIn(folder, name), name));
-        std::ranges::stable_partition(rows, &FileRow::folder);
+        std::stable_partition(rows.begin(), rows.end(), [](const auto& one) { return one.folder; });
         return rows;
     }
 

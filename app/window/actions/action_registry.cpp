@@ -1,6 +1,7 @@
 #include "app/window/actions/action_registry.h"
 
 #include "app/window/actions/menus.h"
+#include "views/canvas/words.h"
 
 #include <QActionGroup>
 #include <QRegularExpression>
@@ -83,7 +84,7 @@ ActionRegistry::ActionRegistry(std::vector<Action> table, views::TopBar* bar, QW
 
 QAction* ActionRegistry::makeMenu(const Action& row, QWidget* window) {
     auto* menu = new QMenu(window);
-    menu->setObjectName(QString::fromUtf8(row.id.data(), qsizetype(row.id.size())));
+    menu->setObjectName(views::toQString(row.id));
     new QActionGroup(menu);
     connect(menu, &QMenu::aboutToShow, this, [this, &row] { refresh(row.id); });
     return menu->menuAction();
@@ -91,7 +92,7 @@ QAction* ActionRegistry::makeMenu(const Action& row, QWidget* window) {
 
 QAction* ActionRegistry::makeCommand(const Action& row) {
     auto* command = new QAction(this);
-    command->setObjectName(QString::fromUtf8(row.id.data(), qsizetype(row.id.size())));
+    command->setObjectName(views::toQString(row.id));
     command->setShortcuts(row.keys);
     command->setCheckable(bool(row.checked));
     command->setChecked(row.checked && row.checked());

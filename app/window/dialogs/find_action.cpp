@@ -39,8 +39,8 @@ int fitness(const QString& letters, const QString& called) {
     return total;
 }
 
-FindAction::FindAction(std::vector<Findable> all, QWidget* parent)
-    : QFrame(parent, Qt::Popup | Qt::FramelessWindowHint)
+FindAction::FindAction(std::vector<Findable> all, const QString& prompt, QWidget* window)
+    : QFrame(window, Qt::Popup | Qt::FramelessWindowHint)
     , all_(std::move(all))
     , listed_(all_.size())
     , letters_(new QLineEdit(this))
@@ -52,7 +52,8 @@ FindAction::FindAction(std::vector<Findable> all, QWidget* parent)
     layout->setContentsMargins(10, 10, 10, 10);
     layout->addWidget(letters_);
     layout->addWidget(list_);
-    setPrompt(tr("Find an action or a part"));
+    letters_->setPlaceholderText(prompt);
+    letters_->setAccessibleName(prompt);
     list_->setAccessibleName(tr("What was found"));
     list_->setFocusPolicy(Qt::NoFocus);
     list_->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff); // what is long is elided
@@ -61,14 +62,6 @@ FindAction::FindAction(std::vector<Findable> all, QWidget* parent)
     connect(letters_, &QLineEdit::returnPressed, this, &FindAction::run);
     connect(list_, &QListWidget::itemClicked, this, &FindAction::run);
     match({});
-}
-
-void FindAction::setPrompt(const QString& prompt) {
-    letters_->setPlaceholderText(prompt);
-    letters_->setAccessibleName(prompt);
-}
-
-void FindAction::openOver(QWidget* window) {
     const int row = std::max(24, list_->sizeHintForRow(0));
     resize(boxWidth, 76 + rowsSeen * row);
     move(window->mapToGlobal(QPoint((window->width() - boxWidth) / 2, 60)));

@@ -20,12 +20,11 @@ class FindAction : public QFrame {
     Q_OBJECT
 
 public:
-    FindAction(std::vector<Findable> all, QWidget* parent);
+    // Opens over the window.
+    FindAction(std::vector<Findable> all, const QString& prompt, QWidget* window);
     // It is asked at each change of the letters, for what is too much to be listed beforehand.
     using Source = std::function<std::vector<Findable>(const QString& letters)>;
     void setSource(Source source) { source_ = std::move(source); }
-    void setPrompt(const QString& prompt);
-    void openOver(QWidget* window);
 
 protected:
     bool eventFilter(QObject* watched, QEvent* event) override;

@@ -105,7 +105,7 @@ void RunUntilForm::addQuestions() {
             rows();
         });
     };
-    const base::Json none = base::Json::object(), negated = {{"not", true}};
+    const base::Json none = base::Json::object();
     add(tr("A workload is available"), "available", [this] {
         addChoice(tr("Workload"),
                   withFirst<Options>({tr("every Deployment"), {{"deployment", "*"}}}, available_));
@@ -147,17 +147,17 @@ void RunUntilForm::addQuestions() {
         addChoice(tr("Part"), parts);
     });
     add(tr("So many members of etcd answer"), "members", [this] { addBounds(3); });
-    add(tr("A workload reaches an address"), "reaches", [this, none, negated] {
+    add(tr("A workload reaches an address"), "reaches", [this] {
         Options askers;
         for (const auto& [name, fields] : workloads_)
             askers.push_back({name, {{"from", fields["workload"]}}});
         addChoice(tr("Workload"), askers);
         addText(tr("Address"), "to", addresses_, QStringLiteral("db:5432"));
-        addChoice(tr("Wait until"), {{tr("it is so"), none}, {tr("it is not so"), negated}});
+        addNegation();
     });
-    add(tr("An address answers from outside"), "reaches", [this, none, negated] {
+    add(tr("An address answers from outside"), "reaches", [this] {
         addText(tr("Address"), "to", doors_, QStringLiteral("http://shop.example.com/"));
-        addChoice(tr("Wait until"), {{tr("it is so"), none}, {tr("it is not so"), negated}});
+        addNegation();
     });
     add(tr("More visitors are answered"), "visitors", [this, none] {
         fixed_["since"] = "start";
@@ -171,9 +171,9 @@ void RunUntilForm::addQuestions() {
                  ".spec.taints"});
         addComparison();
     });
-    add(tr("An object exists"), "exists", [this, none, negated] {
+    add(tr("An object exists"), "exists", [this] {
         addText(tr("Object"), "object", objects_);
-        addChoice(tr("Wait until"), {{tr("it is so"), none}, {tr("it is not so"), negated}});
+        addNegation();
     });
     add(tr("A log has a text"), "log", [this] { addTextInPods(); });
     add(tr("A file has a text"), "file", [this] {
@@ -250,6 +250,11 @@ void RunUntilForm::addBounds(int value) {
                                {tr("exactly"), {{"how", "count"}}},
                                {tr("at most"), {{"how", "atMost"}}}});
     addCount("value", value);
+}
+
+void RunUntilForm::addNegation() {
+    addChoice(tr("Wait until"),
+              {{tr("it is so"), base::Json::object()}, {tr("it is not so"), {{"not", true}}}});
 }
 
 void RunUntilForm::addComparison() {

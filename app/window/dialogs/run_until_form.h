@@ -34,6 +34,7 @@ private:
                  const QString& example = {});
     void addCount(const char* field, int value);
     void addBounds(int value);
+    void addNegation();
     void addComparison();
     void addTextInPods();
     base::Result<Goal> goal() const;

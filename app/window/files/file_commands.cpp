@@ -19,7 +19,6 @@
 #include "views/style/trace_words.h"
 #include "views/timeline/timeline_bar.h"
 
-#include <QApplication>
 #include <QFileInfo>
 #include <QMessageBox>
 

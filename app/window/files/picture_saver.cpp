@@ -22,7 +22,6 @@
 #include <QFileInfo>
 #include <QMimeData>
 #include <QProgressDialog>
-#include <QTimer>
 
 #include <algorithm>
 

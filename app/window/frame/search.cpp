@@ -25,14 +25,14 @@ void Search::open() {
     const QSet<QString> listed = addParts(all);
     for (Feature* feature : workspace_.features)
         std::ranges::move(feature->findables(), std::back_inserter(all));
-    auto* box = new FindAction(std::move(all), workspace_.window);
-    box->setPrompt(tr("Find an action, a name, or a label such as app=web"));
+    auto* box =
+        new FindAction(std::move(all), tr("Find an action, a name, or a label such as app=web"),
+                       workspace_.window);
     box->setSource([this, listed](const QString& text) {
         const auto picture = workspace_.canvas->currentFrame().picture;
         const auto chosen = [this](const QVector<Part>& parts) { show(parts); };
         return picture ? findInCluster(*picture, text, listed, chosen) : std::vector<Findable>();
     });
-    box->openOver(workspace_.window);
 }
 
 void Search::addPaletteItems(std::vector<Findable>& all) {

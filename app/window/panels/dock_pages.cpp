@@ -77,16 +77,9 @@ DockPages::DockPages(Session& session, QWidget* parent)
 }
 
 QWidget* DockPages::widgetOf(Page page) const {
-    switch (page) {
-    case Page::Edit: return editor_;
-    case Page::Events: return events_;
-    case Page::Queue: return queue_;
-    case Page::Lesson: return lesson_;
-    case Page::Charts: return charts_;
-    case Page::Terminal: break;
-    }
-    if (shell_) return shell_;
-    return terminal_;
+    QWidget* const pages[] = {editor_, events_, queue_,
+                              lesson_, charts_, shell_ ? shell_ : terminal_};
+    return pages[int(page)];
 }
 
 void DockPages::togglePage(Page page) {

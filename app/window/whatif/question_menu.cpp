@@ -13,12 +13,6 @@ namespace {
 constexpr std::size_t mostZonesAtTheTop = 4, mostInASubmenu = 14;
 constexpr int mostReplicasAsked = 100'000, mostNodesAdded = 1000;
 
-void openOfferSearch(std::vector<Findable> offers, const QString& prompt, QWidget* window) {
-    auto* box = new FindAction(std::move(offers), window);
-    box->setPrompt(prompt);
-    box->openOver(window);
-}
-
 Findable workloadOffer(const whatif::Choices::Scalable& one, std::function<void()> run) {
     const QString kind = views::toQString(one.workload.kind);
     return {views::toQString(one.workload.ns + '/' + one.workload.name),
@@ -119,7 +113,7 @@ void QuestionMenu::popUp(QPoint at) const {
         if (all.size() > mostInASubmenu) {
             menu->addAction(
                 title + QStringLiteral("…"), window_,
-                [all, prompt = title, window = window_] { openOfferSearch(all, prompt, window); });
+                [all, prompt = title, window = window_] { new FindAction(all, prompt, window); });
             continue;
         }
         const bool top = kind == Kind::LoseZone && all.size() <= mostZonesAtTheTop;
@@ -134,7 +128,7 @@ void QuestionMenu::popUp(QPoint at) const {
 void QuestionMenu::search(const std::vector<Kind>& kinds, const QString& prompt) const {
     std::vector<Findable> all;
     for (const Kind kind : kinds) std::ranges::move(offers(kind), std::back_inserter(all));
-    openOfferSearch(std::move(all), prompt, window_);
+    new FindAction(std::move(all), prompt, window_);
 }
 
 void QuestionMenu::searchWorkloads(const whatif::Choices& choices, QWidget* window,
@@ -142,7 +136,7 @@ void QuestionMenu::searchWorkloads(const whatif::Choices& choices, QWidget* wind
     std::vector<Findable> all;
     for (const whatif::Choices::Scalable& one : choices.workloads)
         all.push_back(workloadOffer(one, [chosen, workload = one.workload] { chosen(workload); }));
-    openOfferSearch(std::move(all), tr("How many more pods of which workload fit?"), window);
+    new FindAction(std::move(all), tr("How many more pods of which workload fit?"), window);
 }
 
 } // namespace maqueta::app

@@ -20,7 +20,6 @@
 #include "views/whatif/whatif_words.h"
 #include "whatif/words.h"
 
-#include <QMainWindow>
 #include <QPushButton>
 
 namespace maqueta::app {

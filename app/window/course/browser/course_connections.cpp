@@ -17,7 +17,6 @@
 #include "views/style/trace_words.h"
 
 #include <QFileDialog>
-#include <QMainWindow>
 
 namespace maqueta::app {
 

@@ -14,8 +14,6 @@
 #include "views/timeline/timeline_bar.h"
 
 #include <QAction>
-#include <QDir>
-#include <QMainWindow>
 #include <QPushButton>
 #include <QRegularExpression>
 

@@ -5,8 +5,6 @@
 #include "cluster/picture/subject.h"
 #include "sim/time.h"
 
-#include <QObject>
-
 #include <memory>
 
 class QAction;

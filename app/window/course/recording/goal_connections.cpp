@@ -6,8 +6,6 @@
 #include "views/lessons/lesson_words.h"
 #include "views/style/trace_words.h"
 
-#include <QMainWindow>
-
 namespace maqueta::app {
 
 using views::GoalPopover;

@@ -7,7 +7,6 @@
 #include "views/chrome/caption_strip.h"
 #include "views/lessons/lesson_words.h"
 
-#include <QMainWindow>
 #include <QMenu>
 
 #include <algorithm>

@@ -18,9 +18,7 @@
 #include "views/style/system_keys.h"
 #include "views/style/trace_words.h"
 
-#include <QMainWindow>
 #include <QMessageBox>
-#include <QPushButton>
 
 namespace maqueta::app {
 

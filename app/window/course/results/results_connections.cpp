@@ -18,7 +18,6 @@
 
 #include <QDropEvent>
 #include <QFileDialog>
-#include <QMainWindow>
 #include <QMimeData>
 #include <QPushButton>
 
