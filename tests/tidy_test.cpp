@@ -1,6 +1,7 @@
 // Small by habit, as a test: no source over 600 lines (the aim is 500), no line over 100 columns,
-// no folder over 30 files, no mark of unfinished work in what ships, and no test that waits by the
-// clock. Each rule is itself tested on a planted bad file.
+// no folder over 30 files, no mark of unfinished work in what ships, no class of app or views in
+// several .cpp files, and no test that waits by the clock. Each rule is itself tested on a planted
+// bad file.
 #include "source_tree.h"
 #include "test_program.h"
 
@@ -80,6 +81,33 @@ void checkFolders(const std::vector<SourceFile>& files, std::vector<Finding>& fi
             findings.push_back({folder, 0, std::to_string(count) + " files"});
 }
 
+// A build takes only one of several such files.
+bool isAlternative(const std::string& path) {
+    static const QRegularExpression folders("^app/(platform|desktop)/[^/]+/|/left_out/");
+    return QString::fromStdString(path).contains(folders);
+}
+
+// A definition begins in the first column. Its class stands before the last "::" of its name.
+void checkClasses(const std::vector<SourceFile>& files, std::vector<Finding>& findings) {
+    static const QRegularExpression method(
+        R"(^(?:[\w\[][^=(]*?[ *&])?((?:\w+::)*[A-Z]\w*)::(?:~?\w+|operator[^(]*)\()");
+    std::map<QString, std::string> homes;
+    for (const SourceFile& file : files) {
+        const bool ruled = file.path.starts_with("app/") || file.path.starts_with("views/");
+        if (!ruled || !file.path.ends_with(".cpp") || isAlternative(file.path)) continue;
+        QStringList seen;
+        for (const CodeLine& line : codeLines(file.text)) {
+            const QString name = method.match(QString::fromStdString(line.bare)).captured(1);
+            if (name.isEmpty() || seen.contains(name)) continue;
+            seen << name;
+            const auto [home, first] = homes.try_emplace(name, file.path);
+            if (!first)
+                findings.push_back({file.path, line.number,
+                                    name.toStdString() + " also has methods in " + home->second});
+        }
+    }
+}
+
 std::vector<Finding> check(const std::vector<SourceFile>& files) {
     std::vector<Finding> findings;
     for (const SourceFile& file : files) {
@@ -88,6 +116,7 @@ std::vector<Finding> check(const std::vector<SourceFile>& files) {
         if (file.path.starts_with("tests/") && isCpp(file.path)) checkWaits(file, findings);
     }
     checkFolders(files, findings);
+    checkClasses(files, findings);
     if (files.empty()) findings.push_back({".", 0, "no files found"});
     return findings;
 }
@@ -147,6 +176,28 @@ private Q_SLOTS:
         const auto findings = check(files);
         QCOMPARE(findings.size(), std::size_t(1));
         QCOMPARE(findings.front().text(), std::string("model/api:0: 31 files"));
+    }
+
+    void aClassInTwoFilesIsReported() {
+        const SourceFile home{"views/lane.cpp", "Lane::Lane() {}\nvoid Lane::show() {}\n"};
+        const auto beside = [&](const std::string& path, const std::string& text) {
+            return check({home, {path, text}});
+        };
+        const std::string paint = "\nconst Mark* Lane::markAt(int x) {}\nvoid Lane::paint() {}\n";
+        const auto findings = beside("views/paint.cpp", paint);
+        QCOMPARE(findings.size(), std::size_t(1));
+        QCOMPARE(findings.front().text(),
+                 std::string("views/paint.cpp:2: Lane also has methods in views/lane.cpp"));
+        QCOMPARE(beside("app/platform/lane.cpp", "Lane::~Lane() = default;").size(),
+                 std::size_t(1));
+        for (const char* exempt : {"views/left_out/lane.cpp", "app/platform/windows/lane.cpp",
+                                   "app/desktop/linux/lane.cpp", "model/base/lane.cpp"})
+            QVERIFY(beside(exempt, paint).empty());
+        QVERIFY(beside("views/user.cpp", "Lane::Kind kindOf() {\n    return Lane::first();\n}\n"
+                                         "const int most = Lane::count();\n"
+                                         "// void Lane::paint()\n"
+                                         "void Lane::Painter::paint() {}\n")
+                    .empty());
     }
 
     void aWaitByTheClockIsReported() {

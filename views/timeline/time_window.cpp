@@ -45,6 +45,10 @@ void TimeWindow::pan(double by) {
     clamp();
 }
 
+void TimeWindow::reveal(double movie) {
+    if (movie < from_ || movie > to()) pan(movie - from_ - length_ / 2);
+}
+
 void TimeWindow::showWhole() {
     mode_ = Mode::Whole;
     length_ = room_;

@@ -22,6 +22,7 @@ public:
     // Shows 1/factor as much; the place `around` stays where it is.
     void zoom(double factor, double around);
     void pan(double by);
+    void reveal(double movie); // Brings a moment that lies outside to the middle.
     void showWhole();
     // It shows that stretch with a margin. Without a length it goes back to pages.
     void frame(double from, double to);

@@ -2,10 +2,12 @@
 
 #include "views/chrome/chrome.h"
 #include "views/style/as_is.h"
+#include "views/style/drawing.h"
 #include "views/style/fonts.h"
 #include "views/style/texts.h"
 #include "views/style/trace_words.h"
 #include "views/timeline/lane_access.h"
+#include "views/timeline/lane_signs.h"
 
 #include <QAccessible>
 #include <QHelpEvent>
@@ -15,6 +17,7 @@
 #include <QWheelEvent>
 
 #include <algorithm>
+#include <array>
 #include <cmath>
 #include <optional>
 
@@ -29,6 +32,8 @@ constexpr int pageBarHeight = 8; // of what takes the mouse; painted it is thinn
 constexpr int hitRadius = 5;
 constexpr double forkSignHeight = 14;
 constexpr double keyPan = 0.2; // of the window
+constexpr double laneGoalRadius = 9;
+constexpr sim::Duration worthASign = sim::seconds(10);
 
 } // namespace
 
@@ -40,10 +45,7 @@ TimelineLane::TimelineLane(QWidget* parent) : QWidget(parent) {
     setFocusPolicy(Qt::TabFocus); // a click leaves the focus on the canvas
     setCursor(Qt::PointingHandCursor);
     retranslate();
-    onStyleChange(this, [this] {
-        stale_ = true;
-        update();
-    });
+    onStyleChange(this, [this] { invalidate(); });
 }
 
 void TimelineLane::retranslate() {
@@ -51,6 +53,11 @@ void TimelineLane::retranslate() {
     setAccessibleDescription(
         tr("Left and Right go by step, with Shift by event; Home and End go to the beginning and "
            "to the newest moment; Space plays and pauses; plus and minus zoom."));
+}
+
+void TimelineLane::invalidate() {
+    stale_ = true;
+    update();
 }
 
 void TimelineLane::setState(const TimelineState& state) {
@@ -73,15 +80,13 @@ void TimelineLane::setState(const TimelineState& state) {
 void TimelineLane::setLanes(bool five) {
     if (five_ == five) return;
     five_ = five;
-    stale_ = true;
-    update();
+    invalidate();
 }
 
 void TimelineLane::enlarge(double factor) {
     if (factor == enlarged_) return;
     enlarged_ = factor;
-    stale_ = true;
-    update();
+    invalidate();
 }
 
 TimeScale TimelineLane::scale() const {
@@ -204,8 +209,7 @@ void TimelineLane::mousePressEvent(QMouseEvent* event) {
         // A click beside the shown page brings the page to the pointer.
         const TimeScale s = scale();
         const double movie = (at.x() - s.left) * window_.room() / s.width;
-        if (movie < window_.from() || movie > window_.to())
-            window_.pan(movie - window_.from() - window_.length() / 2);
+        window_.reveal(movie);
         paging_ = true;
         panFrom_ = at;
         update();
@@ -281,15 +285,13 @@ void TimelineLane::resizeEvent(QResizeEvent* event) {
 bool TimelineLane::event(QEvent* event) {
     if (event->type() == QEvent::LanguageChange) {
         retranslate();
-        stale_ = true;
-        update();
+        invalidate();
     }
     const QEvent::Type type = event->type();
     if (type == QEvent::Enter || type == QEvent::Leave || type == QEvent::FocusIn ||
         type == QEvent::FocusOut) {
         detailed_ = underMouse() || hasFocus();
-        stale_ = true;
-        update();
+        invalidate();
     }
     if (type != QEvent::ToolTip) return QWidget::event(event);
     const auto* help = static_cast<QHelpEvent*>(event);
@@ -315,6 +317,233 @@ bool TimelineLane::event(QEvent* event) {
             this);
     }
     return true;
+}
+
+// An exercise's goals stand where they were met, and its rules where they were broken.
+void TimelineLane::setGoals(std::vector<TimelineGoal> goals) {
+    std::ranges::stable_sort(goals, {}, &TimelineGoal::at);
+    goals_ = std::move(goals);
+    update();
+}
+
+void TimelineLane::revealGoal(int id) {
+    for (const TimelineGoal& goal : goals_) {
+        if (goal.mark.id != id || !state_.film) continue;
+        const double movie = state_.film->movieAt(goal.at);
+        window_.reveal(movie);
+    }
+    update();
+}
+
+// Signs of one moment stand side by side.
+std::vector<std::pair<const GoalMark*, QPointF>> TimelineLane::goalPlaces() const {
+    std::vector<std::pair<const GoalMark*, QPointF>> places;
+    const TimeScale s = scale();
+    double free = 0;
+    for (const TimelineGoal& goal : goals_) {
+        const double x = state_.film ? s.x(state_.film->movieAt(goal.at)) : -1;
+        if (x < s.left || x > s.right()) continue;
+        places.emplace_back(&goal.mark, QPointF(std::max(x, free), laneY(Lane::You)));
+        free = places.back().second.x() + 2 * laneGoalRadius + 2;
+    }
+    return places;
+}
+
+const GoalMark* TimelineLane::goalAt(QPoint p) const {
+    for (const auto& [mark, centre] : goalPlaces())
+        if (QLineF(centre, p).length() <= laneGoalRadius) return mark;
+    return nullptr;
+}
+
+void TimelineLane::paintGoals(QPainter& p) const {
+    const Look look{.theme = panelTheme()};
+    Drawing d(p, look);
+    for (const auto& [mark, centre] : goalPlaces()) {
+        if (mark->chosen) drawChosenRing(d, centre, laneGoalRadius);
+        drawGoalSign(d, centre, laneGoalRadius, mark->sign);
+    }
+}
+
+void TimelineLane::paintEvent(QPaintEvent*) {
+    QPainter p(this);
+    p.fillRect(rect(), panelColour(Tone::Panel));
+    if (!state_.film) return;
+    ground();
+    p.drawPixmap(0, 0, ground_);
+    p.setRenderHint(QPainter::Antialiasing);
+    p.scale(enlarged_, enlarged_);
+    paintGoals(p);
+    paintCursor(p);
+    if (!hasFocus()) return;
+    p.setBrush(Qt::NoBrush);
+    p.setPen(QPen(panelColour(Tone::Ink), 1.5));
+    p.drawRoundedRect(QRectF(QPointF(), area()).adjusted(1, 2, -1, -1), 5, 5);
+}
+
+void TimelineLane::ground() {
+    const bool sameWindow = groundFrom_ == window_.from() && groundLength_ == window_.length();
+    // The end of the run moves while time goes on. The lane is painted again when it has moved by a
+    // pixel.
+    const double pixel = window_.length() / scale().width;
+    const bool sameEnd = std::abs(state_.shown - groundShown_) < pixel;
+    if (!stale_ && sameWindow && sameEnd) return;
+    stale_ = false;
+    groundFrom_ = window_.from();
+    groundLength_ = window_.length();
+    groundShown_ = state_.shown;
+    labels_ = labels();
+    const QSize size = this->size() * devicePixelRatioF();
+    if (ground_.size() != size) ground_ = QPixmap(size);
+    ground_.setDevicePixelRatio(devicePixelRatioF());
+    ground_.fill(panelColour(Tone::Panel));
+    QPainter p(&ground_);
+    p.setRenderHint(QPainter::Antialiasing);
+    p.scale(enlarged_, enlarged_);
+    paintGround(p);
+    paintMarks(p);
+    if (!five_) paintMilestones(p);
+    paintForks(p);
+    paintRulerLabels(p, labels_, area().height() - 18);
+}
+
+void TimelineLane::paintGround(QPainter& p) const {
+    const TimeScale s = scale();
+    const double end = std::clamp(s.x(state_.shown), double(s.left), double(s.right()));
+    const auto line = [&](double from, double to, int y, Tone tone, double width,
+                          Qt::PenStyle style = Qt::SolidLine) {
+        if (to <= from) return;
+        p.setPen(QPen(panelColour(tone), width, style, Qt::RoundCap));
+        p.drawLine(QPointF(from, y), QPointF(to, y));
+    };
+    const int lanes = five_ ? laneCount : 1;
+    for (int i = 0; i < lanes; ++i) {
+        const int y = laneY(static_cast<Lane>(i));
+        line(s.left, s.right(), y, Tone::Line, five_ ? 1 : 4);
+        line(s.left, end, y, Tone::Border, five_ ? 1 : 4);
+    }
+    // Stretches of the cluster's time that run ten times faster than life.
+    for (const auto& stretch : state_.film->shortened(worthASign)) {
+        if (stretch.from >= state_.shown || stretch.to < s.from) continue;
+        const double from = std::max(s.x(stretch.from), double(s.left));
+        const double to = std::min(s.x(stretch.to), end);
+        for (int i = 0; i < lanes && from < to; ++i) {
+            const int y = laneY(static_cast<Lane>(i));
+            p.setPen(QPen(panelColour(Tone::Panel), five_ ? 2 : 4, Qt::DotLine));
+            p.drawLine(QPointF(from, y), QPointF(to, y));
+        }
+    }
+    const double ruler = area().height() - 19;
+    p.setPen(QPen(panelColour(Tone::Border), 1));
+    for (const double x : rulerTicks(*state_.film, s, state_.shown).places)
+        p.drawLine(QPointF(std::floor(x) + 0.5, ruler - 3), QPointF(std::floor(x) + 0.5, ruler));
+    if (five_) {
+        p.setFont(textFont(12));
+        p.setPen(panelColour(Tone::InkSoft));
+        for (int i = 0; i < laneCount; ++i)
+            p.drawText(QRectF(0, laneY(static_cast<Lane>(i)) - 8, s.left - 10, 16),
+                       Qt::AlignRight | Qt::AlignVCenter, laneName(static_cast<Lane>(i)));
+    }
+    // A bar tells which part of the run this is, unless the words of milestones stand in its place.
+    if (window_.isWhole() || (!five_ && !state_.milestones.empty())) return;
+    line(s.left, s.right(), 3, Tone::Line, 4);
+    const double part = s.width / window_.room();
+    line(s.left + window_.from() * part, s.left + window_.to() * part, 3, Tone::InkFaint, 4);
+}
+
+void TimelineLane::paintMarks(QPainter& p) const {
+    const TimeScale s = scale();
+    std::array<double, laneCount> last;
+    last.fill(-10);
+    const auto visible = [&](const Mark& mark) {
+        return mark.movie <= state_.shown && mark.movie >= s.from &&
+               mark.movie <= s.from + s.length;
+    };
+    const double radius = five_ ? 2.4 : 3;
+    p.setPen(Qt::NoPen);
+    for (const Mark& mark : marks_) {
+        if (!visible(mark) || mark.style.sign != MarkStyle::Sign::Dot) continue;
+        const double x = s.x(mark.movie);
+        double& before = last[five_ ? static_cast<std::size_t>(mark.style.lane) : 0];
+        if (!five_ && !detailed_ && !isNotable(mark.style)) continue;
+        if (x - before < 1.5) continue; // they would lie on one another
+        before = x;
+        p.setBrush(panelColour(mark.style.tone));
+        p.drawEllipse(QPointF(x, laneY(mark.style.lane)), radius, radius);
+    }
+    for (const Mark& mark : marks_)
+        if (visible(mark) && mark.style.sign != MarkStyle::Sign::Dot)
+            paintMarkSign(p, mark.style, s.x(mark.movie), laneY(mark.style.lane), five_);
+}
+
+// The words of each stand above the lane, as far as the next one leaves them room.
+void TimelineLane::paintMilestones(QPainter& p) const {
+    constexpr double leastWords = 50, besideSigns = 14;
+    const TimeScale s = scale();
+    const auto xAt = [&](double movie) {
+        return std::clamp(s.x(movie), double(s.left), double(s.right()));
+    };
+    const QFontMetricsF metrics(textFont(12));
+    const double y = laneY(Lane::You);
+    double taken = s.left + besideSigns;
+    p.setFont(textFont(12));
+    for (auto one = state_.milestones.begin(); one != state_.milestones.end(); ++one) {
+        if (one->to < s.from || one->from > s.from + s.length) continue;
+        const double from = xAt(one->from), to = xAt(one->to);
+        const Tone tone = to > from ? Tone::Pending : Tone::Ink;
+        p.setPen(QPen(panelColour(tone), 6, Qt::SolidLine, Qt::RoundCap));
+        p.drawLine(QPointF(from, y), QPointF(std::max(to, from + 0.1), y));
+        const double end = one + 1 == state_.milestones.end() ? s.right() : xAt(one[1].from) - 8;
+        const double wide = metrics.horizontalAdvance(one->says) + 1;
+        const double left = std::max(taken, std::min(from - 3, end - wide));
+        if (end - left < std::min(leastWords, wide - 1)) continue;
+        p.fillRect(QRectF(left - 2, 0, std::min(wide, end - left) + 4, y - 5),
+                   panelColour(Tone::Panel));
+        p.setPen(panelColour(Tone::InkSoft));
+        p.drawText(QPointF(left, y - 10),
+                   metrics.elidedText(one->says, Qt::ElideRight, end - left));
+        taken = std::min(left + wide, end) + 8;
+    }
+}
+
+// Above the lanes, where the cursor's label does not hide one.
+void TimelineLane::paintForks(QPainter& p) const {
+    const TimeScale s = scale();
+    for (const ForkMark& fork : state_.forks) {
+        const double x = forkSignX(fork);
+        if (x >= s.left && x <= s.right()) paintForkSign(p, {x, 8});
+    }
+}
+
+void TimelineLane::paintCursor(QPainter& p) const {
+    const TimeScale s = scale();
+    const double x = s.x(state_.movieMs);
+    if (x < s.left - 1 || x > s.right() + 1) return;
+    const QString now =
+        QString::fromStdString(sim::clockText(state_.film->simulatedAt(state_.movieMs), 3));
+    const QFont font = monoFont(12, semiBold);
+    const double width = QFontMetricsF(font).horizontalAdvance(now) + 18;
+    const double top = area().height() - 18;
+    const double least = five_ ? s.left - 4.0 : 0.0; // beside the lanes' names
+    const double left = std::clamp(x - width / 2, least, area().width() - width - 2);
+    const QRectF pill(left, top, width, lanePillHeight);
+    p.setPen(Qt::NoPen);
+    // A label that the pill would cover in part is hidden whole.
+    p.setBrush(panelColour(Tone::Panel));
+    for (const RulerLabel& label : labels_)
+        if (label.left < pill.right() + 6 && label.left + label.width > pill.left() - 6)
+            p.drawRect(QRectF(label.left - 1, top, label.width + 2, 18));
+    p.setBrush(panelColour(Tone::Ink));
+    if (five_) {
+        p.setPen(QPen(panelColour(Tone::Ink), 2));
+        p.drawLine(QPointF(x, 4), QPointF(x, top + 4));
+        p.setPen(Qt::NoPen);
+    } else {
+        p.drawEllipse(QPointF(x, laneY(Lane::You)), 8, 8);
+    }
+    p.drawRoundedRect(pill, lanePillHeight / 2, lanePillHeight / 2);
+    p.setPen(panelColour(Tone::Canvas));
+    p.setFont(font);
+    p.drawText(pill, Qt::AlignCenter, now);
 }
 
 } // namespace maqueta::views

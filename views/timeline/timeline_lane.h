@@ -93,6 +93,7 @@ protected:
 
 private:
     void retranslate();
+    void invalidate(); // Paints the ground anew.
     // All below is in units of `enlarged_` pixels.
     QSizeF area() const { return QSizeF(size()) / enlarged_; }
     QPoint inUnits(QPointF pixels) const { return (pixels / enlarged_).toPoint(); }
@@ -112,8 +113,6 @@ private:
     void paintMarks(QPainter& p) const;
     void paintMilestones(QPainter& p) const;
     void paintForks(QPainter& p) const;
-    void paintSign(QPainter& p, const Mark& mark, double x, int y) const;
-    void paintLabels(QPainter& p) const;
     void paintCursor(QPainter& p) const;
     void ground(); // makes it anew when it is stale
 
