@@ -43,7 +43,7 @@ views::WebPage filmPage(Player& player, const FilmOptions& film, cluster::Subjec
     for (std::size_t i = 0; i < stops.size() && !(stop && *stop); ++i) {
         player.scrub(stops[i]);
         views::Frame frame = player.moment()->frame;
-        const QString clock = views::clockText(player.displayed().at);
+        const QString clock = views::clockLabel(player.displayed().at);
         views::Caption said = frame.caption;
         if (i + 1 == stops.size())
             said = {ExportText::tr("The film ends at %1.").arg(clock), {}};

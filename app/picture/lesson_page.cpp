@@ -61,7 +61,7 @@ private:
     }
 
     void tell(const lessons::Words& bold, const lessons::Words& rest) {
-        WebStep& step = add(views::clockText(player_.displayed().at));
+        WebStep& step = add(views::clockLabel(player_.displayed().at));
         step.bold = inLanguage(bold);
         step.rest = inLanguage(rest);
     }

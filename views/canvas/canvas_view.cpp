@@ -21,6 +21,7 @@
 #include "views/canvas/wiring/unit_mover.h"
 #include "views/canvas/wiring/wire_tool.h"
 #include "views/style/as_is.h"
+#include "views/style/texts.h"
 
 #include <QAccessible>
 #include <QKeyEvent>
@@ -232,7 +233,7 @@ QStringList CanvasView::labelKeys() const {
     QStringList keys;
     if (scene_->empty()) return keys;
     for (const std::string& key : diagram::labelsThatTellApart(scene_->picture()))
-        keys << QString::fromStdString(key);
+        keys << toQString(key);
     return keys;
 }
 

@@ -1,5 +1,7 @@
 #include "views/canvas/differences.h"
 
+#include "views/style/texts.h"
+
 #include <algorithm>
 #include <tuple>
 
@@ -9,10 +11,6 @@ namespace {
 using cluster::MachinePicture;
 using cluster::Picture;
 using cluster::PodPicture;
-
-QString q(const std::string& text) {
-    return QString::fromStdString(text);
-}
 
 auto stateOf(const MachinePicture& m) {
     return std::tie(m.on, m.plugged, m.registered, m.ready, m.unschedulable);
@@ -35,7 +33,7 @@ void machines(const Picture& here, const Picture& there, QVector<Part>& out) {
         const MachinePicture* other = there.machine(m.spec.name);
         if (other && stateOf(*other) == stateOf(m)) continue;
         Part part{.kind = Part::Kind::Machine};
-        part.machine = q(m.spec.name);
+        part.machine = toQString(m.spec.name);
         out.push_back(part);
     }
 }
@@ -45,7 +43,7 @@ void leaders(const Picture& here, const Picture& there, QVector<Part>& out) {
                              cluster::ProcessKind kind) {
         if (mine.empty() || mine == theirs) return;
         Part part{.kind = Part::Kind::Process};
-        part.machine = q(mine);
+        part.machine = toQString(mine);
         part.process = kind;
         out.push_back(part);
     };

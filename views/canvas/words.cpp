@@ -319,18 +319,6 @@ QString revisionText(std::int64_t revision) {
     return CanvasText::tr("rev %1").arg(groupedText(revision));
 }
 
-QString clockText(sim::Time at) {
-    const std::int64_t s = at.ns / 1'000'000'000;
-    if (s >= 3600)
-        return QStringLiteral("%1:%2:%3")
-            .arg(s / 3600)
-            .arg(s / 60 % 60, 2, 10, QLatin1Char('0'))
-            .arg(s % 60, 2, 10, QLatin1Char('0'));
-    return QStringLiteral("%1:%2")
-        .arg(s / 60, 2, 10, QLatin1Char('0'))
-        .arg(s % 60, 2, 10, QLatin1Char('0'));
-}
-
 QString missedText(int heartbeats) {
     if (heartbeats == 1) return CanvasText::tr("a heartbeat is missing");
     return CanvasText::tr("%1 heartbeats are missing").arg(heartbeats);

@@ -8,14 +8,11 @@
 #include "views/canvas/part.h"
 #include "views/style/colours.h"
 #include "views/style/drawing.h"
+#include "views/style/texts.h"
 
 #include <QString>
 
 namespace maqueta::views {
-
-inline QString toQString(std::string_view text) {
-    return QString::fromUtf8(text.data(), qsizetype(text.size()));
-}
 
 QString partName(const Part& part); // "API server on control-plane-1"
 // A machine's name, or a shorter one, "cp-3", "3", for the room there is; empty when none fits.
@@ -53,7 +50,6 @@ QString ringTime(const diagram::Ring& ring);              // "5:03"
 QString ringText(const diagram::Ring& ring);              // "replaced in 5:03"
 QString groupedText(std::int64_t number);                 // "1 284", in every language
 QString revisionText(std::int64_t revision);              // "rev 1 284"
-QString clockText(sim::Time at);                          // "01:12"
 QString missedText(int heartbeats);                       // that a kubelet did not send
 QString labelText(const char* label);                     // a message's label, translated
 

@@ -28,11 +28,7 @@ double roundUp(double value) {
 }
 
 QString timeText(double seconds) {
-    const auto whole = static_cast<qint64>(seconds);
-    const QString minutes = QStringLiteral("%1:%2")
-                                .arg(whole / 60 % 60, 2, 10, QLatin1Char('0'))
-                                .arg(whole % 60, 2, 10, QLatin1Char('0'));
-    return whole < 3600 ? minutes : QStringLiteral("%1:%2").arg(whole / 3600).arg(minutes);
+    return clockLabel(sim::Time() + sim::seconds(static_cast<qint64>(seconds)));
 }
 
 QString numberText(double value) {

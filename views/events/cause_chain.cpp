@@ -1,6 +1,7 @@
 #include "views/events/cause_chain.h"
 
 #include "views/style/colours.h"
+#include "views/style/texts.h"
 #include "views/style/trace_words.h"
 
 #include <QGridLayout>
@@ -61,8 +62,7 @@ CauseChain::CauseChain(const std::vector<cluster::Cause>& causes, QWidget* paren
                                      "</a> <span style=\"color:%4; font-family:'JetBrains Mono'\">"
                                      "%5</span>")
                           .arg(beat.seq)
-                          .arg(ink, beatSentenceHtml(beat), soft,
-                               QString::fromStdString(sim::clockText(beat.at, 3))));
+                          .arg(ink, beatSentenceHtml(beat), soft, clockLabel(beat.at, 3)));
         link->setToolTip(tr("Go to this moment"));
         connect(link, &QLabel::linkActivated, this,
                 [this](const QString& seq) { Q_EMIT beatWanted(seq.toULongLong()); });

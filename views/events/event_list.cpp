@@ -5,6 +5,7 @@
 #include "views/style/as_is.h"
 #include "views/style/fonts.h"
 #include "views/style/tables.h"
+#include "views/style/texts.h"
 #include "views/style/trace_words.h"
 
 #include <QEvent>
@@ -104,11 +105,11 @@ QString EventModel::captionsOf(std::size_t beat) const {
 QString EventModel::cell(std::size_t beat, int column) const {
     const cluster::Beat& b = (*beats_)[beat];
     switch (column) {
-    case 0: return QString::fromStdString(sim::clockText(b.at, 3));
+    case 0: return clockLabel(b.at, 3);
     case 1: return beatPart(b);
     case 2: {
         if (const std::string_view writer = b.get(cluster::field::writer); !writer.empty())
-            return QString::fromStdString(std::string(writer));
+            return toQString(std::string(writer));
         const auto name = machines_.find(b.machine.value);
         return name == machines_.end() ? QString() : name->second;
     }

@@ -1,6 +1,7 @@
 #include "views/events/events_page.h"
 
 #include "views/style/colours.h"
+#include "views/style/texts.h"
 #include "views/style/trace_words.h"
 
 #include <QScrollBar>
@@ -24,8 +25,8 @@ void EventsPage::show(const Facts& facts) {
         html += QStringLiteral("<p style=\"margin:4px 0 6px 0\"><span style=\"color:%1; "
                                "font-family:'JetBrains Mono'\">%2</span> <b style=\"color:%3\">"
                                "%4</b>%5<br>%6</p>")
-                    .arg(soft, QString::fromStdString(sim::clockText(warning.at, 3)),
-                         panelColour(Tone::Failed).name(), warning.reason.toHtmlEscaped(),
+                    .arg(soft, clockLabel(warning.at, 3), panelColour(Tone::Failed).name(),
+                         warning.reason.toHtmlEscaped(),
                          warning.count > 1 ? QStringLiteral(" ×%1").arg(warning.count) : QString(),
                          warning.message.toHtmlEscaped());
     for (const cluster::Beat& beat : facts.events)
@@ -33,8 +34,7 @@ void EventsPage::show(const Facts& facts) {
                                "style=\"color:%2; text-decoration:none; "
                                "font-family:'JetBrains Mono'\">%3</a> "
                                "<span style=\"color:%2\">%4</span><br>%5</p>")
-                    .arg(QString::number(beat.seq), soft,
-                         QString::fromStdString(sim::clockText(beat.at, 3)),
+                    .arg(QString::number(beat.seq), soft, clockLabel(beat.at, 3),
                          beatPart(beat).toHtmlEscaped(),
                          (ownEvents ? beatText(beat) : beatSentence(beat)).toHtmlEscaped());
     const int at = verticalScrollBar()->value();

@@ -173,7 +173,7 @@ QString leftOutText(const Frame& frame, const PictureOptions& options, PictureFo
     if (options.subject == cluster::Subject::Application) return {};
     QStringList kinds;
     for (const auto& [kind, count] : frame.picture->keptKinds)
-        kinds << QStringLiteral("%1 %2").arg(count).arg(QString::fromStdString(kind));
+        kinds << QStringLiteral("%1 %2").arg(count).arg(toQString(kind));
     QStringList lines;
     if (!kinds.isEmpty())
         lines << ExportText::tr("Left out, because it is simulated in part or not at all: %1")

@@ -63,8 +63,7 @@ Sheets::Sheets(const Frame& frame, const PictureOptions& options, const Progress
     if (!frame.picture) return;
     if (options.figure) {
         const Frame still = figureFrame(frame, options);
-        title_ = QString::fromStdString(
-            diagram::plainText(figureTitle(still, *options.figure).toStdString()));
+        title_ = toQString(diagram::plainText(figureTitle(still, *options.figure).toStdString()));
         if (options.isPaperBoard() && frame.application) {
             const QString calls = crossingCallsText(*frame.application, *options.figure);
             if (!calls.isEmpty()) options_.figure->remarks << calls;

@@ -91,7 +91,7 @@ QVector<Term> glossary() {
 QVector<Part> partsCalled(const QString& called, const cluster::Picture& picture) {
     const std::string word = called.toStdString();
     const auto nameOf = [](const cluster::MachinePicture& machine) {
-        return QString::fromStdString(machine.spec.name);
+        return toQString(machine.spec.name);
     };
     QVector<Part> parts;
     for (const cluster::MachinePicture& m : picture.machines)
@@ -133,11 +133,11 @@ QString explained(const Part& part, const cluster::Picture& picture) {
     if (part.kind != Part::Kind::Machine || word.empty()) return says;
     // A card has no address, and may lack the room for its zone and its taints.
     const cluster::MachinePicture& machine = *picture.machine(part.machine.toStdString());
-    if (!machine.ip.empty()) says += QStringLiteral("\nIP: ") + QString::fromStdString(machine.ip);
+    if (!machine.ip.empty()) says += QStringLiteral("\nIP: ") + toQString(machine.ip);
     if (!machine.spec.zone.empty())
-        says += '\n' + CanvasText::tr("zone %1").arg(QString::fromStdString(machine.spec.zone));
+        says += '\n' + CanvasText::tr("zone %1").arg(toQString(machine.spec.zone));
     for (const std::string& taint : diagram::ownTaintsOf(machine))
-        says += QStringLiteral("\nTaint: ") + QString::fromStdString(taint);
+        says += QStringLiteral("\nTaint: ") + toQString(taint);
     return says;
 }
 

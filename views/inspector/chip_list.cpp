@@ -1,6 +1,7 @@
 #include "views/inspector/chip_list.h"
 
 #include "views/style/as_is.h"
+#include "views/style/texts.h"
 
 #include <QLabel>
 
@@ -71,8 +72,7 @@ QVector<Part> ChipList::partsOf(const Chip& chip) const {
     if (!chip.label || !picture_) return parts;
     for (const cluster::MachinePicture& machine : picture_->machines)
         if (std::ranges::count(machine.labels, *chip.label) > 0)
-            parts.append({.kind = Part::Kind::Machine,
-                          .machine = QString::fromStdString(machine.spec.name)});
+            parts.append({.kind = Part::Kind::Machine, .machine = toQString(machine.spec.name)});
     return parts;
 }
 

@@ -3,6 +3,7 @@
 #include "views/canvas/items/workloads/pod_inside.h"
 #include "views/canvas/words.h"
 #include "views/style/glyphs.h"
+#include "views/style/texts.h"
 
 #include <QAbstractTextDocumentLayout>
 #include <QMimeData>
@@ -140,8 +141,8 @@ private:
 
     void container(const ContainerFacts& facts) {
         const cluster::ContainerPicture& c = facts.container;
-        QString inner = bold(QString::fromStdString(c.name)) + "&nbsp; " +
-                        soft(containerRole(c.role)) + "<br>" + soft(facts.image) + "<br>" +
+        QString inner = bold(toQString(c.name)) + "&nbsp; " + soft(containerRole(c.role)) + "<br>" +
+                        soft(facts.image) + "<br>" +
                         plain(facts.word + QStringLiteral(": ") + facts.plain);
         if (c.restarts > 0) inner += "<br>" + bold(QStringLiteral("↻ ") + restartsText(c.restarts));
         QString probes = facts.command.name.isEmpty() ? QString() : entryRows({facts.command}, " ");

@@ -5,6 +5,7 @@
 #include "views/inspector/fact_page.h"
 #include "views/style/as_is.h"
 #include "views/style/fonts.h"
+#include "views/style/texts.h"
 
 #include <QScrollBar>
 #include <QTextBlock>
@@ -58,7 +59,7 @@ void LogsPage::show(const Facts& facts) {
     }
     for (int i = 0; i < container_->count(); ++i) {
         const cluster::ContainerPicture& c = containers_[std::size_t(i)].container;
-        container_->setItemText(i, QString::fromStdString(c.name) + " · " + containerRole(c.role));
+        container_->setItemText(i, toQString(c.name) + " · " + containerRole(c.role));
     }
     container_->setVisible(containers_.size() > 1);
     container_->setAccessibleName(tr("Container"));
@@ -73,7 +74,7 @@ void LogsPage::showChosen() {
     const bool previous = previous_->isChecked();
     QString command = QStringLiteral("kubectl logs ") + part_.object.name;
     if (part_.object.ns != QLatin1String("default")) command += " -n " + part_.object.ns;
-    if (containers_.size() > 1) command += " -c " + QString::fromStdString(chosen.container.name);
+    if (containers_.size() > 1) command += " -c " + toQString(chosen.container.name);
     if (previous) command += QLatin1String(" --previous");
     const QStringList& lines = previous ? chosen.previousLog : chosen.log;
     if (lines.size() == ContainerFacts::mostLogLines)

@@ -24,8 +24,7 @@ std::optional<ProcessKind> processNamed(const QString& name) {
 QString inLanguage(const lessons::Words& words) {
     //: The code of the language that lessons are told in: en or es.
     const bool spanish = LessonText::tr("en") == QLatin1String("es");
-    return QString::fromStdString(
-        words.in(spanish ? lessons::Language::Spanish : lessons::Language::English));
+    return toQString(words.in(spanish ? lessons::Language::Spanish : lessons::Language::English));
 }
 
 QString goalText(const lessons::Goal& goal) {
@@ -37,7 +36,7 @@ QString goalText(const lessons::Goal& goal) {
 }
 
 Part partNamed(const std::string& text) {
-    const QStringList words = QString::fromStdString(text).split(' ', Qt::SkipEmptyParts);
+    const QStringList words = toQString(text).split(' ', Qt::SkipEmptyParts);
     const QString kind = words.value(0);
     if (kind == QLatin1String("machine"))
         return {.kind = Part::Kind::Machine, .machine = words.value(1)};
@@ -74,8 +73,7 @@ std::string nameOfPart(const Part& part) {
     case Part::Kind::Machine: return "machine " + machine;
     case Part::Kind::Process:
         if (machine.empty()) return "rail";
-        if (const std::string kind(cluster::text(part.process));
-            processNamed(QString::fromStdString(kind)))
+        if (const std::string kind(cluster::text(part.process)); processNamed(toQString(kind)))
             return "process " + machine + ' ' + kind;
         return {};
     case Part::Kind::Pod: return "pod " + path;

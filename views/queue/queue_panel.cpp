@@ -3,6 +3,7 @@
 #include "views/style/as_is.h"
 #include "views/style/fonts.h"
 #include "views/style/tables.h"
+#include "views/style/texts.h"
 
 #include <QCoreApplication>
 #include <QEvent>
@@ -19,7 +20,7 @@ using cluster::QueuePlace;
 namespace {
 
 QString clock(sim::Time at) {
-    return QString::fromStdString(sim::clockText(at, 1));
+    return clockLabel(at, 1);
 }
 
 } // namespace
@@ -53,7 +54,7 @@ int QueueModel::rowCount(const QModelIndex& parent) const {
 
 QString QueueModel::cell(const QueuedPicture& pod, int column) const {
     switch (column) {
-    case Pod: return QString::fromStdString(pod.ns + "/" + pod.name);
+    case Pod: return toQString(pod.ns + "/" + pod.name);
     case Place:
         switch (pod.place) {
         case QueuePlace::Active: return tr("active");
@@ -74,7 +75,7 @@ QString QueueModel::cell(const QueuedPicture& pod, int column) const {
     case Attempts: return QString::number(pod.attempts);
     case RejectedBy: {
         QStringList names;
-        for (const std::string& plugin : pod.plugins) names << QString::fromStdString(plugin);
+        for (const std::string& plugin : pod.plugins) names << toQString(plugin);
         return names.join(QStringLiteral(", "));
     }
     default: {
@@ -90,8 +91,7 @@ QVariant QueueModel::data(const QModelIndex& index, int role) const {
     const QueuedPicture& pod = queue_.pods[static_cast<std::size_t>(index.row())];
     if (role == Qt::DisplayRole) return cell(pod, index.column());
     if (role == Qt::ToolTipRole)
-        return shownAsIs(pod.message.empty() ? cell(pod, index.column())
-                                             : QString::fromStdString(pod.message));
+        return shownAsIs(pod.message.empty() ? cell(pod, index.column()) : toQString(pod.message));
     if (role == Qt::FontRole && index.column() == Since) return monoLetters();
     return {};
 }

@@ -1,6 +1,7 @@
 #include "views/style/drawing.h"
 
 #include "diagram/export/outline.h"
+#include "views/style/texts.h"
 
 #include <QFontMetricsF>
 #include <QPaintEngine>
@@ -44,7 +45,7 @@ Lettering letteringOf(const Look& look, const QString& text, const Words& words)
     const QFont font = words.mono ? monoFont(px, words.weight) : textFont(px, words.weight);
     const QFontMetricsF metrics(font);
     // A control character has no glyph, and an SVG that holds one is no XML.
-    const QString plain = QString::fromStdString(diagram::plainText(text.toStdString()));
+    const QString plain = toQString(diagram::plainText(text.toStdString()));
     Lettering made{.shown = plain, .width = metrics.horizontalAdvance(plain), .font = font};
     if (words.widest > 0 && made.width > words.widest) {
         // Names often differ at their ends, and a sentence tells most at its beginning.

@@ -1,6 +1,7 @@
 #include "views/style/file_names.h"
 
 #include "base/utf8.h"
+#include "views/style/texts.h"
 
 #include <QRegularExpression>
 
@@ -18,7 +19,7 @@ QString portableFileName(const QString& text, const QString& ending) {
                        R"((?= *(?:\.|$)))"),
         QRegularExpression::CaseInsensitiveOption);
     const std::string whole = QString(text).replace(forbidden, QStringLiteral("-")).toStdString();
-    QString stem = QString::fromStdString(std::string(base::utf8Prefix(whole, longestStem)));
+    QString stem = toQString(std::string(base::utf8Prefix(whole, longestStem)));
     stem.remove(edges).replace(device, QStringLiteral("\\1_"));
     return (stem.isEmpty() ? QStringLiteral("_") : stem) + ending;
 }

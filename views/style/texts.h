@@ -2,6 +2,8 @@
 // translator would ask about.
 #pragma once
 
+#include "sim/time.h"
+
 #include <QCoreApplication>
 #include <QLocale>
 
@@ -23,6 +25,15 @@ struct TimelineText {
 struct LessonText {
     Q_DECLARE_TR_FUNCTIONS(LessonText)
 };
+
+inline QString toQString(std::string_view text) {
+    return QString::fromUtf8(text.data(), qsizetype(text.size()));
+}
+
+// "01:12", or "01:12.318" with three decimals.
+inline QString clockLabel(sim::Time at, int decimals = 0) {
+    return toQString(sim::clockText(at, decimals));
+}
 
 // How the language that is shown writes numbers; for any thread.
 inline QLocale shownLocale() {

@@ -32,15 +32,15 @@ std::string modelText(const char* pattern) {
 }
 
 QString sentenceText(const base::Sentence& sentence) {
-    return QString::fromStdString(sentence.text(modelText));
+    return toQString(sentence.text(modelText));
 }
 
 QString errorText(const base::Error& error) {
     base::Error local = error;
-    if (const QString file = QString::fromStdString(error.file); QDir::isAbsolutePath(file))
+    if (const QString file = toQString(error.file); QDir::isAbsolutePath(file))
         local.file = shownPath(file).toStdString();
     if (!error.sentence.empty()) local.message = error.sentence.text(modelText);
-    return QString::fromStdString(local.text());
+    return toQString(local.text());
 }
 
 QString reasonText(const base::Error& error) {
@@ -57,7 +57,7 @@ QString beatPart(const cluster::Beat& beat) {
     if (beat.part == "you") return TimelineText::tr("you");
     if (beat.part == "network") return TimelineText::tr("network");
     if (beat.part == "restore") return TimelineText::tr("restore");
-    return QString::fromStdString(beat.part);
+    return toQString(beat.part);
 }
 
 QString beatText(const cluster::Beat& beat) {
@@ -71,7 +71,7 @@ QString beatText(const cluster::Beat& beat) {
     if (around)
         said = base::fillSentence(translatedPattern("Interventions", around->c_str()),
                                   [inner = said](std::string_view) { return inner; });
-    return QString::fromStdString(said);
+    return toQString(said);
 }
 
 QString beatSentence(const cluster::Beat& beat) {

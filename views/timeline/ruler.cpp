@@ -94,7 +94,7 @@ private:
             const double movie = in_.film.movieAt(at);
             const double place = in_.scale.x(movie);
             if (movie > in_.shown || place > x + reach || place < x) continue;
-            return std::pair(place, QString::fromStdString(sim::clockText(at, decimalsOf(step))));
+            return std::pair(place, clockLabel(at, decimalsOf(step)));
         }
         return std::nullopt;
     }

@@ -114,7 +114,7 @@ std::vector<RulerLabel> TimelineLane::labels() const {
 QString TimelineLane::valueText() const {
     if (!state_.film) return {};
     const auto clock = [&](double movie, int decimals) {
-        return QString::fromStdString(sim::clockText(state_.film->simulatedAt(movie), decimals));
+        return clockLabel(state_.film->simulatedAt(movie), decimals);
     };
     return tr("%1 of %2").arg(clock(state_.movieMs, 3), clock(state_.shown, 0));
 }
@@ -303,11 +303,11 @@ bool TimelineLane::event(QEvent* event) {
                            shownAsIs(tr("%1 goes another way from here").arg(fork->name)), this);
     } else if (const Mark* mark = markAt(at)) {
         const cluster::Beat& beat = (*state_.beats)[mark->beat];
-        QToolTip::showText(help->globalPos(),
-                           shownAsIs(QStringLiteral("%1  %2: %3")
-                                         .arg(QString::fromStdString(sim::clockText(beat.at, 3)),
-                                              beatPart(beat), beatSentence(beat))),
-                           this);
+        QToolTip::showText(
+            help->globalPos(),
+            shownAsIs(QStringLiteral("%1  %2: %3")
+                          .arg(clockLabel(beat.at, 3), beatPart(beat), beatSentence(beat))),
+            this);
     } else if (state_.film) {
         const sim::Duration step = rulerTicks(*state_.film, scale(), state_.shown).step;
         QToolTip::showText(
@@ -518,8 +518,7 @@ void TimelineLane::paintCursor(QPainter& p) const {
     const TimeScale s = scale();
     const double x = s.x(state_.movieMs);
     if (x < s.left - 1 || x > s.right() + 1) return;
-    const QString now =
-        QString::fromStdString(sim::clockText(state_.film->simulatedAt(state_.movieMs), 3));
+    const QString now = clockLabel(state_.film->simulatedAt(state_.movieMs), 3);
     const QFont font = monoFont(12, semiBold);
     const double width = QFontMetricsF(font).horizontalAdvance(now) + 18;
     const double top = area().height() - 18;

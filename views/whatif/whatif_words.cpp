@@ -13,10 +13,10 @@ void listDifferences(const base::Json& before, const base::Json& after, const QS
     if (before.is_object() && after.is_object()) {
         for (const auto& [key, value] : after.items())
             listDifferences(before.value(key, base::Json()), value,
-                            path + QStringList{QString::fromStdString(key)}, found);
+                            path + QStringList{toQString(key)}, found);
         for (const auto& [key, value] : before.items())
             if (!after.contains(key))
-                listDifferences(value, {}, path + QStringList{QString::fromStdString(key)}, found);
+                listDifferences(value, {}, path + QStringList{toQString(key)}, found);
         return;
     }
     if (before.is_array() && after.is_array() && before.size() == after.size()) {
@@ -26,7 +26,7 @@ void listDifferences(const base::Json& before, const base::Json& after, const QS
     }
     const QString field = path.mid(std::max<qsizetype>(0, path.size() - 2)).join('.');
     const auto text = [](const base::Json& value) {
-        return QString::fromStdString(value.is_string() ? value.get<std::string>() : value.dump());
+        return toQString(value.is_string() ? value.get<std::string>() : value.dump());
     };
     if (after.is_null())
         found << QStringLiteral("− ") + field;
@@ -51,10 +51,10 @@ QStringList differencesText(const std::vector<whatif::Change>& changes) {
         for (const cluster::ObjectEdit& edit : edited->edit.edits) {
             const bool gone = edit.after.is_null();
             const base::Json& object = gone ? edit.before : edit.after;
-            const QString kind = QString::fromStdString(object.value("kind", ""));
+            const QString kind = toQString(object.value("kind", ""));
             if (gone || edit.before.is_null()) {
                 lines << (gone ? QStringLiteral("− ") : QStringLiteral("+ ")) + kind + ' ' +
-                             QString::fromStdString(object.at("metadata").value("name", ""));
+                             toQString(object.at("metadata").value("name", ""));
                 continue;
             }
             QStringList found;
@@ -84,8 +84,7 @@ Part partOfEvidence(const whatif::Evidence& evidence) {
     if (space == std::string::npos) return {};
     const std::string kind = evidence.object.substr(0, space);
     const std::string name = evidence.object.substr(space + 1);
-    if (kind == "Node")
-        return {.kind = Part::Kind::Machine, .machine = QString::fromStdString(name)};
+    if (kind == "Node") return {.kind = Part::Kind::Machine, .machine = toQString(name)};
     const std::size_t slash = name.find('/');
     if (slash == std::string::npos) return objectPart(kind, {}, name);
     return objectPart(kind, name.substr(0, slash), name.substr(slash + 1));

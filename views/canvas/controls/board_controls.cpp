@@ -4,6 +4,7 @@
 #include "views/canvas/items/application/worker_line.h"
 #include "views/style/as_is.h"
 #include "views/style/fonts.h"
+#include "views/style/texts.h"
 
 #include <QAbstractItemView>
 #include <QComboBox>
@@ -24,7 +25,7 @@ QStringList labelKeysOf(const application::Graph* graph) {
             for (const auto* labels : {&graph->nodes[i].labels, &workload->podLabels})
                 for (const auto& [key, value] : *labels) keys.insert(key);
     QStringList list;
-    for (const std::string& key : keys) list << QString::fromStdString(key);
+    for (const std::string& key : keys) list << toQString(key);
     return list;
 }
 
@@ -86,11 +87,10 @@ void BoardControls::setState(const Frame& frame) {
     if (labels_.isEmpty() || graph_ != frame.application)
         labels_ = labelKeysOf(frame.application.get());
     graph_ = frame.application;
-    offerChoices(*group_, labels_, QString::fromStdString(frame.options().groupBy));
+    offerChoices(*group_, labels_, toQString(frame.options().groupBy));
     QStringList namespaces;
-    for (const std::string& ns : frame.picture->namespaces)
-        namespaces << QString::fromStdString(ns);
-    offerChoices(*show_, namespaces, QString::fromStdString(frame.picture->scope.ns));
+    for (const std::string& ns : frame.picture->namespaces) namespaces << toQString(ns);
+    offerChoices(*show_, namespaces, toQString(frame.picture->scope.ns));
 }
 
 void BoardControls::retranslate() {

@@ -50,7 +50,7 @@ QString PhotoItem::spoken() const {
     return CanvasText::tr(
                "Snapshot %1, %2, taken at %3; drag it onto the control plane to restore it")
         .arg(s->number)
-        .arg(revisionText(s->revision), views::clockText(s->taken));
+        .arg(revisionText(s->revision), clockLabel(s->taken));
 }
 
 void PhotoItem::draw(Drawing& d) {
@@ -60,7 +60,7 @@ void PhotoItem::draw(Drawing& d) {
     d.box(b, corner(), d(Tone::Panel), border(d.look(), Tone::Border));
     const auto& plane = std::get<diagram::ControlPlaneLayout>(canvas().layout().subject);
     const Words words{.px = 12, .weight = medium, .ink = d(Tone::Ink)};
-    const QString time = QStringLiteral(" · ") + views::clockText(s->taken);
+    const QString time = QStringLiteral(" · ") + clockLabel(s->taken);
     d.text({b.x() + 8, b.center().y() + d.look().px(12) * 0.36},
            d.firstThatFits({partName(part()) + time, QString::number(s->number) + time}, words,
                            b.width() - 13 - plane.restores.front().w),

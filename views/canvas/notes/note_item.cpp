@@ -39,7 +39,7 @@ void drawNoteSheet(Drawing& d, const diagram::PlacedNote& note, const QColor& in
     QPointF baseline =
         sheet.topLeft() + QPointF(diagram::notePadding, diagram::notePadding / 2 + px);
     for (std::size_t i = 0; i < note.lines.size(); ++i) {
-        d.text(baseline, QString::fromStdString(note.lines[i]),
+        d.text(baseline, toQString(note.lines[i]),
                {.px = diagram::noteWords,
                 .ink = d(i < note.remarkFrom ? Tone::Ink : Tone::InkSoft),
                 .above = true});
@@ -67,7 +67,7 @@ void drawNoteLeader(Drawing& d, const diagram::PlacedNote& note, const QColor& i
 
 QString spokenThing(const std::string& name) {
     if (name.starts_with("Note/")) return CanvasText::tr("a note");
-    return QString::fromStdString(name).replace('/', ' ');
+    return toQString(name).replace('/', ' ');
 }
 
 } // namespace
@@ -117,7 +117,7 @@ QString NoteItem::spoken() const {
         what = CanvasText::tr("Arrow from %1 to %2").arg(from, to);
     else
         what = to.isEmpty() ? CanvasText::tr("Arrow") : CanvasText::tr("Arrow at %1").arg(to);
-    const QString says = QString::fromStdString(note.text + ' ' + note_.remark).simplified();
+    const QString says = toQString(note.text + ' ' + note_.remark).simplified();
     return says.isEmpty() ? what : what + ": " + says;
 }
 

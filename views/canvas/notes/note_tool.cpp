@@ -8,6 +8,7 @@
 #include "views/canvas/notes/note_item.h"
 #include "views/canvas/object_ids.h"
 #include "views/style/system_keys.h"
+#include "views/style/texts.h"
 
 #include <QMenu>
 #include <QMouseEvent>
@@ -194,7 +195,7 @@ QString NoteTool::tipAt(QPoint at) const {
         return tr("Drag this to what the note is about.");
     const auto note = placed(view().partAt(at));
     if (!note) return {};
-    const QString words = QString::fromStdString(note->note.text + '\n' + note->remark).trimmed();
+    const QString words = toQString(note->note.text + '\n' + note->remark).trimmed();
     return (words + QLatin1String("\n\n") + hintFor(notePart(note->note.id))).trimmed();
 }
 
@@ -292,7 +293,7 @@ void NoteTool::remove(const QVector<Part>& parts) {
 
 void NoteTool::type(const Gesture& gesture) {
     gesture_ = gesture;
-    field_ = new NoteField(QString::fromStdString(gesture.note.text), view().viewport());
+    field_ = new NoteField(toQString(gesture.note.text), view().viewport());
     connect(field_, &NoteField::finished, this, &NoteTool::finishTyping);
     connect(field_, &NoteField::textChanged, this, &NoteTool::follow);
     follow();

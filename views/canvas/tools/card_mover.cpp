@@ -4,6 +4,7 @@
 #include "views/canvas/canvas_view.h"
 #include "views/canvas/fleet/fleet_item.h"
 #include "views/canvas/tools/select_tool.h"
+#include "views/style/texts.h"
 
 #include <QMouseEvent>
 
@@ -114,7 +115,7 @@ CardMoves CardMover::placesOf(Arrangement how, const QString& label) const {
     if (scene().empty()) return moves;
     for (const auto& [name, at] :
          arranged(how, label.toStdString(), scene().picture(), scene().layout()))
-        moves.append({QString::fromStdString(name), {at.x, at.y}});
+        moves.append({toQString(name), {at.x, at.y}});
     return asKept(moves);
 }
 

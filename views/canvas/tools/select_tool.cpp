@@ -8,6 +8,7 @@
 #include "views/palette/fly_back.h"
 #include "views/style/glyphs.h"
 #include "views/style/system_keys.h"
+#include "views/style/texts.h"
 #include "views/style/trace_words.h"
 
 #include <QDrag>
@@ -26,9 +27,9 @@ QString stateInTip(const CanvasScene& scene, const Part& part) {
             scene.picture(), part.object.kind.toStdString(), part.object.ns.toStdString(),
             part.object.name.toStdString());
         if (trouble.empty()) return {};
-        return QString::fromStdString(trouble.word) +
-               (trouble.plain.empty() ? QString()
-                                      : QStringLiteral(": ") + sentenceText(trouble.plain));
+        return toQString(trouble.word) + (trouble.plain.empty()
+                                              ? QString()
+                                              : QStringLiteral(": ") + sentenceText(trouble.plain));
     }
     if (part.kind == Part::Kind::Machine) {
         // These words explain its badge, such as "silent for 58 s".

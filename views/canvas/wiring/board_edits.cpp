@@ -7,6 +7,7 @@
 #include "views/canvas/object_ids.h"
 #include "views/canvas/wiring/wire_label.h"
 #include "views/editor/edit_answer.h"
+#include "views/style/texts.h"
 
 #include <algorithm>
 
@@ -53,7 +54,7 @@ void BoardEdits::tidyUp() {
     CardMoves moves;
     for (const auto& [key, at] :
          diagram::boardOf(&scene().picture(), options, scene().board()->graph).places)
-        moves.append({QString::fromStdString(key), toQt(at)});
+        moves.append({toQString(key), toQt(at)});
     moveUnits(moves);
     view().fit();
 }
@@ -94,7 +95,7 @@ void BoardEdits::showResult() {
     if (!wire.made.empty())
         view().showPart(partOf(wire.made));
     else if (!wire.asked.empty())
-        Q_EMIT view().fieldWanted(partOf(wire.asked), QString::fromStdString(wire.askedField));
+        Q_EMIT view().fieldWanted(partOf(wire.asked), toQString(wire.askedField));
 }
 
 void BoardEdits::watchStructure() {

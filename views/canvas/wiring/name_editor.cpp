@@ -60,8 +60,8 @@ void NameEditor::apply() {
     if (!act)
         return edits_.send({.says = base::verbatim(errorText(act.error()).toStdString())}, {},
                            again);
-    const QString says = DropText::tr("%1 is now called %2")
-                             .arg(QString::fromStdString(id.name), field_->text().trimmed());
+    const QString says =
+        DropText::tr("%1 is now called %2").arg(toQString(id.name), field_->text().trimmed());
     edits_.send({.act = *act, .says = base::verbatim(says.toStdString()), .made = renamed}, {},
                 again);
 }

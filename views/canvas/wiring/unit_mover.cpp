@@ -153,7 +153,7 @@ void UnitMover::finish(QPointF shift) {
     }
     CardMoves moves;
     for (const auto& [key, at] : scene().board()->places)
-        if (moving_.contains(key)) moves.append({QString::fromStdString(key), toQt(at) + shift});
+        if (moving_.contains(key)) moves.append({toQString(key), toQt(at) + shift});
     image_ = {};
     edits_.moveUnits(moves);
 }

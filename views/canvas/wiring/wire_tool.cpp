@@ -212,8 +212,8 @@ void WireTool::beginAt(const Part& part) {
     beginAiming(handlesOf(id).front().at);
     if (!glowing_.empty()) return choose(1, {});
     cancel();
-    Q_EMIT view().refused(DropText::tr("Nothing on the diagram can take an arrow from %1.")
-                              .arg(QString::fromStdString(id.name)));
+    Q_EMIT view().refused(
+        DropText::tr("Nothing on the diagram can take an arrow from %1.").arg(toQString(id.name)));
 }
 
 void WireTool::choose(int step, Qt::KeyboardModifiers held) {
@@ -265,7 +265,7 @@ QString WireTool::tipAt(QPoint at) const {
     if (!handle) return {};
     return (handle->asks ? DropText::tr("Drag from here to a Service that %1 is to ask.")
                          : DropText::tr("Drag from here to what %1 is to select or use."))
-        .arg(QString::fromStdString(handle->id.name));
+        .arg(toQString(handle->id.name));
 }
 
 std::optional<Qt::CursorShape> WireTool::cursorAt(QPoint at) const {

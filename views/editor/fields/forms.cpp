@@ -2,6 +2,7 @@
 
 #include "views/editor/fields/lenses.h"
 #include "views/editor/fields/offers.h"
+#include "views/style/texts.h"
 
 namespace maqueta::views::form {
 namespace {
@@ -181,7 +182,7 @@ private:
 bool hasPods(const application::ObjectId& id) {
     static const QStringList kinds{"Pod", "Deployment", "StatefulSet", "DaemonSet",
                                    "Job", "CronJob",    "ReplicaSet",  "ReplicationController"};
-    return id.group.empty() && kinds.contains(QString::fromStdString(id.kind));
+    return id.group.empty() && kinds.contains(toQString(id.kind));
 }
 
 std::string podPath(const application::ObjectId& id) {

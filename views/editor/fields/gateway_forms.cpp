@@ -2,6 +2,7 @@
 #include "views/editor/fields/forms.h"
 #include "views/editor/fields/lenses.h"
 #include "views/editor/fields/offers.h"
+#include "views/style/texts.h"
 
 namespace maqueta::views::form {
 namespace {
@@ -9,7 +10,7 @@ namespace {
 Options gatewayClasses(const Context& context) {
     Options names;
     for (const application::ObjectId& id : context.graph->leftOut)
-        if (id.kind == "GatewayClass") names.push_back({QString::fromStdString(id.name)});
+        if (id.kind == "GatewayClass") names.push_back({toQString(id.name)});
     return names;
 }
 

@@ -3,6 +3,7 @@
 #include "application/wiring/wire.h"
 #include "base/quantity.h"
 #include "views/editor/fields/lenses.h"
+#include "views/style/texts.h"
 #include "views/style/trace_words.h"
 
 #include <QRegularExpression>
@@ -14,7 +15,7 @@ namespace {
 
 QString plainAt(const Json& tree, std::string_view path) {
     const Json& value = valueAt(tree, path);
-    return value.is_number() ? QString::fromStdString(value.dump()) : textAt(value);
+    return value.is_number() ? toQString(value.dump()) : textAt(value);
 }
 
 Json showProbe(const Json& value) {

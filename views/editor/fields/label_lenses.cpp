@@ -1,6 +1,7 @@
 // These lenses show labels and selectors as kubectl spells them.
 #include "api/codec/parts.h"
 #include "views/editor/fields/lenses.h"
+#include "views/style/texts.h"
 
 #include <QRegularExpression>
 
@@ -33,7 +34,7 @@ Reading readSelector(const QStringList& terms) {
     QStringList spelled;
     for (const QString& term : terms) spelled << withEquals(term);
     const auto selector = api::parseLabelSelector(spelled.join(',').toStdString());
-    if (!selector) return complaint(QString::fromStdString(selector.error().message));
+    if (!selector) return complaint(toQString(selector.error().message));
     const Json value = api::codec::toJson(*selector);
     return {value.is_null() ? Json::object() : value};
 }
@@ -44,7 +45,7 @@ Json showSelector(const Json& value) {
     if (!value.is_object()) return nullptr;
     const api::LabelSelector selector =
         api::codec::selectorAt(Json::object({{"selector", value}}), "selector");
-    const QStringList terms = termsOf(QString::fromStdString(selector.text()));
+    const QStringList terms = termsOf(toQString(selector.text()));
     const Json written = api::codec::toJson(selector);
     for (const auto& [member, inner] : value.items())
         if (!inner.empty() && valueAt(written, stepTo(member)) != inner) return nullptr;

@@ -2,6 +2,7 @@
 
 #include "views/editor/fields/forms.h"
 #include "views/editor/fields/lenses.h"
+#include "views/style/texts.h"
 
 #include <set>
 
@@ -14,7 +15,7 @@ using Offered = std::set<std::string>;
 Options optionsOf(const Offered& values) {
     Options options;
     for (const std::string& value : values)
-        if (!value.empty()) options.push_back({QString::fromStdString(value)});
+        if (!value.empty()) options.push_back({toQString(value)});
     return options;
 }
 
@@ -122,7 +123,7 @@ Options schedulers(const Context& context) {
 
 Options usualProbes(const Context& context) {
     const Json& first = valueAt(context.manifest, context.container + "/ports/0/containerPort");
-    const QString port = QString::fromStdString(first.is_number() ? first.dump() : "8080");
+    const QString port = toQString(first.is_number() ? first.dump() : "8080");
     return {{"GET /ready " + port, FormText::tr("a page answers")},
             {"TCP " + port, FormText::tr("the port is open")},
             {"gRPC " + port, FormText::tr("the health service answers")},

@@ -9,6 +9,7 @@
 #include "views/editor/form/small_editors.h"
 #include "views/style/as_is.h"
 #include "views/style/fonts.h"
+#include "views/style/texts.h"
 
 #include <QLabel>
 #include <QMenu>
@@ -90,7 +91,7 @@ void FieldEditor::setLabelShown(bool shown) {
 
 void FieldEditor::present(const Json& scope, const std::string& at) {
     pointer_ = at + field_.path;
-    if (!pointer_.empty()) input_->setObjectName(QString::fromStdString(pointer_));
+    if (!pointer_.empty()) input_->setObjectName(toQString(pointer_));
     const Json& value = valueAt(scope, field_.path);
     const bool ownValue = !outer_ && !field_.path.empty();
     setStyleFlag(body_, "previewed", ownValue && form_.previews(field_.path));

@@ -8,6 +8,7 @@
 #include "views/editor/form/form.h"
 #include "views/style/as_is.h"
 #include "views/style/fonts.h"
+#include "views/style/texts.h"
 #include "views/style/trace_words.h"
 
 #include <QHBoxLayout>
@@ -31,8 +32,7 @@ QString remarkOn(const application::Edge& edge) {
 }
 
 QString nameSeenFrom(const ObjectId& from, const ObjectId& to) {
-    return QString::fromStdString(to.ns.empty() || to.ns == from.ns ? to.name
-                                                                    : to.name + '.' + to.ns);
+    return toQString(to.ns.empty() || to.ns == from.ns ? to.name : to.name + '.' + to.ns);
 }
 
 bool endsEdges(const application::Node& node, EdgeType type) {
@@ -182,7 +182,7 @@ void LinksEditor::offerTargets() {
                             [this, wire] { carryOut(wire); });
         };
         const bool keys = kind == "ConfigMap" || kind == "Secret";
-        add(plain, keys ? FormText::tr("as environment") : QString::fromStdString(kind));
+        add(plain, keys ? FormText::tr("as environment") : toQString(kind));
         if (keys) add(wireFor(Use::Files), FormText::tr("as files"));
     };
     for (const application::Node& node : graph->nodes)
@@ -192,7 +192,7 @@ void LinksEditor::offerTargets() {
     if (field().edges == EdgeType::Uses && hasPods(id)) {
         menu->addSeparator();
         for (const std::string kind : {"ConfigMap", "Secret", "PersistentVolumeClaim"})
-            offer(kind, FormText::tr("New %1").arg(QString::fromStdString(kind)),
+            offer(kind, FormText::tr("New %1").arg(toQString(kind)),
                   [&](Use use) { return application::wireNew(*graph, kind, id, use); });
     }
     popUp(menu);

@@ -1,6 +1,7 @@
 #include "views/editor/yaml/yaml_completion.h"
 
 #include "api/schema/schema.h"
+#include "views/style/texts.h"
 
 #include <algorithm>
 
@@ -136,10 +137,10 @@ QStringList knownValuesOf(const api::schema::Field& field, const YamlCaret& care
     const bool top = caret.path.size() == 1;
     for (const api::KindInfo& kind : api::allKinds()) {
         if (kind.name.empty()) continue;
-        const QString name = QString::fromStdString(std::string(kind.name));
+        const QString name = toQString(std::string(kind.name));
         if (field.name == "kind") words << name;
         if (field.name == "apiVersion" && (!top || caret.kind.isEmpty() || name == caret.kind))
-            words << QString::fromStdString(kind.apiVersion());
+            words << toQString(kind.apiVersion());
     }
     words.removeDuplicates();
     words.sort();
@@ -150,12 +151,12 @@ QStringList knownValuesOf(const api::schema::Field& field, const YamlCaret& care
 YamlCompletion completionOfField(const api::schema::Field& field, const YamlCaret& caret,
                                  const QString& lead) {
     using api::schema::Shape;
-    const QString word = QString::fromStdString(field.name);
+    const QString word = toQString(field.name);
     const bool list = field.shape == Shape::List, map = field.shape == Shape::Map;
     const QString type = QLatin1String(list  ? "[]"
                                        : map ? "map[string]"
                                              : "") +
-                         QString::fromStdString(bareTypeOf(field));
+                         toQString(bareTypeOf(field));
     if (caret.place == YamlCaret::Place::Key) return {word, type, word};
     const bool opens = !caret.flow && (list || map || field.record);
     const QString below =

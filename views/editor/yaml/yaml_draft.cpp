@@ -3,6 +3,7 @@
 #include "api/schema/tree.h"
 #include "manifest/manifest.h"
 #include "views/canvas/object_ids.h"
+#include "views/style/texts.h"
 #include "views/style/trace_words.h"
 
 #include <algorithm>
@@ -48,16 +49,15 @@ void remarkOnUnknownFields(const manifest::ManifestObject& object, QVector<YamlR
     if (!type || !api::schema::read(object.json, *type, &unknown)) return;
     unknown.resize(std::min(unknown.size(), most));
     for (const std::string& field : unknown)
-        remarks.append(
-            {object.lines.find(manifest::pointerOfField(field)).line - 1,
-             YamlDraft::tr("Kubernetes knows no field %1.").arg(QString::fromStdString(field)),
-             false});
+        remarks.append({object.lines.find(manifest::pointerOfField(field)).line - 1,
+                        YamlDraft::tr("Kubernetes knows no field %1.").arg(toQString(field)),
+                        false});
 }
 
 QString sayWhatIsMade(const application::ObjectId& made, const application::ObjectId& edited,
                       bool instead) {
     const auto named = [](const application::ObjectId& id) {
-        return QString::fromStdString(partOf(id).object.text());
+        return toQString(partOf(id).object.text());
     };
     if (made == edited) return YamlDraft::tr("%1 is gone. Apply makes it anew.").arg(named(made));
     if (!instead) return YamlDraft::tr("Apply also makes %1.").arg(named(made));

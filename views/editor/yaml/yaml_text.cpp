@@ -2,6 +2,7 @@
 
 #include "manifest/write_yaml.h"
 #include "views/editor/yaml/yaml_tokens.h"
+#include "views/style/texts.h"
 
 #include <QHash>
 #include <QSet>
@@ -26,7 +27,7 @@ void takeLongValues(base::Json& json, QHash<QString, QString>& taken) {
     if (json.is_structured())
         for (base::Json& part : json) takeLongValues(part, taken);
     if (!json.is_string() || !hasLongLine(json.get_ref<const std::string&>())) return;
-    const QString value = QString::fromStdString(json.get_ref<const std::string&>());
+    const QString value = toQString(json.get_ref<const std::string&>());
     const QString word = QStringLiteral("long-%1-%2").arg(taken.size()).arg(qHash(value));
     taken.insert(word, value);
     json = word.toStdString();
@@ -89,7 +90,7 @@ QString yamlTextOf(const base::Json& manifest) {
     base::Json shortened = manifest;
     QHash<QString, QString> taken;
     takeLongValues(shortened, taken);
-    QString text = QString::fromStdString(manifest::writeManifest(shortened));
+    QString text = toQString(manifest::writeManifest(shortened));
     for (auto value = taken.cbegin(); value != taken.cend(); ++value) {
         const qsizetype at = text.indexOf(value.key());
         qsizetype indent = 0;

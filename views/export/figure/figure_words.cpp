@@ -180,11 +180,10 @@ QString applicationFoot(const application::Graph& graph, const FigureOptions& op
 QString clusterFoot(const Frame& frame) {
     const cluster::Picture& picture = *frame.picture;
     const bool signs = frame.options().subject == cluster::Subject::Traffic;
-    return dotted(
-        {ExportText::tr("the model of the cluster at %1").arg(views::clockText(picture.now)),
-         howMany(signs ? 0 : qsizetype(picture.services.size()),
-                 ExportText::tr("1 Service is not drawn"),
-                 ExportText::tr("%1 Services are not drawn"))});
+    return dotted({ExportText::tr("the model of the cluster at %1").arg(clockLabel(picture.now)),
+                   howMany(signs ? 0 : qsizetype(picture.services.size()),
+                           ExportText::tr("1 Service is not drawn"),
+                           ExportText::tr("%1 Services are not drawn"))});
 }
 
 } // namespace

@@ -2,6 +2,7 @@
 
 #include "diagram/export/outline.h"
 #include "views/style/text_wrap.h"
+#include "views/style/texts.h"
 
 #include <cmath>
 
@@ -9,7 +10,7 @@ namespace maqueta::views {
 
 Paragraph::Paragraph(const Look& look, const QString& text, const Words& words, double width)
     : words_(words) {
-    const QString plain = QString::fromStdString(diagram::plainText(text.toStdString()));
+    const QString plain = toQString(diagram::plainText(text.toStdString()));
     const QString dot = QStringLiteral(" · ");
     for (const QString& phrase : plain.split(dot, Qt::SkipEmptyParts)) {
         if (!lines_.isEmpty() && textWidth(look, lines_.last() + dot + phrase, words) <= width)

@@ -7,6 +7,7 @@
 #include "views/export/report/report_pages.h"
 #include "views/export/screen_sheet.h"
 #include "views/export/sheets.h"
+#include "views/style/texts.h"
 #include "views/style/trace_words.h"
 #include "whatif/weak_spots/weak_spots.h"
 
@@ -41,7 +42,8 @@ public:
         if (report_.weakSpots) writeWeakSpots(*report_.weakSpots);
         const int assumptions = writeAssumptions();
         if (report_.answer) writeMoves(report_.answer->moves);
-        const QString head = said(diagram::plainText((title + dot() + source()).toStdString()));
+        const QString head =
+            toQString(diagram::plainText((title + dot() + source()).toStdString()));
         const QString foot =
             tr("A model ran on a copy of the cluster. Page %1 says what it assumes and leaves out.")
                 .arg(assumptions);
@@ -52,7 +54,6 @@ private:
     static constexpr std::size_t mostRows = 300;
     static constexpr std::size_t mostSingleMoves = 60;
 
-    static QString said(const std::string& text) { return QString::fromStdString(text); }
     static QString dot() { return QStringLiteral(" · "); }
     static QString number(auto count) { return QString::number(qlonglong(count)); }
     static QString counted(auto count, const QString& one, const QString& many) {
@@ -60,7 +61,8 @@ private:
     }
     static QString nodesText(auto count) { return counted(count, tr("1 node"), tr("%1 nodes")); }
     static Cell cellOf(const whatif::Workload& workload) {
-        return {said(workload.name), said(workload.ns) + dot() + said(workload.kind), true};
+        return {toQString(workload.name), toQString(workload.ns) + dot() + toQString(workload.kind),
+                true};
     }
     static Tone toneOf(whatif::Fate fate) {
         constexpr Tone tones[] = {Tone::Running, Tone::Pending, Tone::Failed, Tone::InkFaint,
@@ -69,7 +71,7 @@ private:
     }
 
     QString source() const {
-        return report_.origin && !report_.origin->source.empty() ? said(report_.origin->source)
+        return report_.origin && !report_.origin->source.empty() ? toQString(report_.origin->source)
                                                                  : report_.name;
     }
 
@@ -85,7 +87,7 @@ private:
             question.changes.erase(question.changes.begin(), rest);
             const QString remedy =
                 tr("A remedy for %1: %2")
-                    .arg(said(spot.workload.name), sentenceText(spot.remedy->title));
+                    .arg(toQString(spot.workload.name), sentenceText(spot.remedy->title));
             return question.changes.empty() ? remedy : remedy + dot() + titleOf(question);
         }
         return tr("What if: %1").arg(sentenceText(sentenceOf(question)));
@@ -109,9 +111,9 @@ private:
         pages_.paragraph(title, 28, semiBold);
         QStringList facts{source()};
         if (const document::Origin* origin = report_.origin) {
-            if (!origin->date.empty()) facts << tr("imported on %1").arg(said(origin->date));
+            if (!origin->date.empty()) facts << tr("imported on %1").arg(toQString(origin->date));
             if (!origin->version.empty())
-                facts << QStringLiteral("Kubernetes ") + said(origin->version);
+                facts << QStringLiteral("Kubernetes ") + toQString(origin->version);
             facts << nodesText(origin->nodes) << counted(origin->pods, tr("1 pod"), tr("%1 pods"))
                   << counted(origin->workloads, tr("1 workload"), tr("%1 workloads"));
         }
@@ -171,8 +173,8 @@ private:
         pages_.heading(tr("What blocks the drain"));
         writeTable({{tr("Pod"), 3}, {tr("Node"), 3}, {tr("Why"), 4}}, answer.blocked,
                    [](const whatif::Blocked& blocked) {
-                       return Row{{said(blocked.pod), {}, true},
-                                  {said(blocked.node)},
+                       return Row{{toQString(blocked.pod), {}, true},
+                                  {toQString(blocked.node)},
                                   {sentenceText(blocked.reason)}};
                    });
     }
@@ -204,7 +206,7 @@ private:
                    answer.down, [&](const whatif::Outage& outage) {
                        return Row{
                            cellOf(outage.workload),
-                           {outage.length ? said(whatif::lengthText(*outage.length))
+                           {outage.length ? toQString(whatif::lengthText(*outage.length))
                                           : sentenceText(outage.until),
                             {},
                             true},
@@ -216,11 +218,11 @@ private:
             counted(answer.hiccup.services.size(),
                     tr("1 Service loses some requests for %2, until the dead pods are taken out."),
                     tr("%1 Services lose some requests for %2, until the dead pods are taken out."))
-                .arg(said(whatif::lengthText(answer.hiccup.length))),
+                .arg(toQString(whatif::lengthText(answer.hiccup.length))),
             14);
         QStringList names;
         for (const std::string& name : answer.hiccup.services)
-            if (std::cmp_less(names.size(), mostRows)) names << said(name);
+            if (std::cmp_less(names.size(), mostRows)) names << toQString(name);
         if (std::cmp_less(names.size(), answer.hiccup.services.size()))
             names << QStringLiteral("…");
         pages_.paragraph(names.join(QStringLiteral(", ")), 13, regular, Tone::InkSoft);
@@ -265,7 +267,7 @@ private:
                     cellOf(entry.first),
                     {number(entry.second.size())},
                     {shortage == answer.shortages.end() ? QString() : sentenceText(shortage->rest),
-                     said(entry.second.front()->reason)}};
+                     toQString(entry.second.front()->reason)}};
             });
     }
 
@@ -274,7 +276,7 @@ private:
         pages_.heading(tr("What does not run again"));
         writeTable({{tr("Pod"), 3.4}, {tr("Why"), 6.6}}, answer.stranded,
                    [](const whatif::Stranded& each) {
-                       return Row{{said(each.pod), {}, true}, {sentenceText(each.reason)}};
+                       return Row{{toQString(each.pod), {}, true}, {sentenceText(each.reason)}};
                    });
     }
 
@@ -282,12 +284,12 @@ private:
         const auto rowOf = [](const QString& when, const whatif::Room& room) {
             return Row{{when},
                        {number(room.fits), {}, true},
-                       {sentenceText(room.says), said(room.message)}};
+                       {sentenceText(room.says), toQString(room.message)}};
         };
         std::vector<Row> rows{rowOf(tr("Today"), fit.today)};
         if (fit.afterwards) rows.push_back(rowOf(sentenceText(condition), *fit.afterwards));
         pages_.heading(tr("How many more pods of %1 fit")
-                           .arg(said(fit.workload.ns + "/" + fit.workload.name)));
+                           .arg(toQString(fit.workload.ns + "/" + fit.workload.name)));
         pages_.table({{tr("When"), 2.6}, {tr("Pods"), 0.8}, {tr("What runs out"), 6.6}}, rows);
     }
 
@@ -366,10 +368,11 @@ private:
         if (moves.empty()) return;
         pages_.heading(tr("Where pods move"));
         if (moves.size() <= mostSingleMoves)
-            return writeTable({{tr("Pod"), 4}, {tr("From"), 3}, {tr("To"), 3}}, moves,
-                              [](const whatif::Move& move) {
-                                  return Row{{said(move.pod)}, {said(move.from)}, {said(move.to)}};
-                              });
+            return writeTable(
+                {{tr("Pod"), 4}, {tr("From"), 3}, {tr("To"), 3}}, moves,
+                [](const whatif::Move& move) {
+                    return Row{{toQString(move.pod)}, {toQString(move.from)}, {toQString(move.to)}};
+                });
         // Hundreds of pods' names would fill pages that nobody reads.
         std::map<std::string, std::vector<const whatif::Move*>> ofNamespace;
         for (const whatif::Move& move : moves) ofNamespace[move.workload.ns].push_back(&move);
@@ -385,7 +388,7 @@ private:
                            from.insert(move->from);
                            to.insert(move->to);
                        }
-                       return Row{{said(entry.first)},
+                       return Row{{toQString(entry.first)},
                                   {number(entry.second.size())},
                                   {number(workloads.size())},
                                   {nodesText(from.size())},

@@ -4,6 +4,7 @@
 #include "views/lessons/exercise/goal_row.h"
 #include "views/style/as_is.h"
 #include "views/style/drawing.h"
+#include "views/style/texts.h"
 
 #include <QBoxLayout>
 #include <QEvent>
@@ -289,7 +290,7 @@ void ExercisePanel::fillHandedIn() {
                                           : tr("Handed in with %1 of %2 at %3."))
                        .arg(handedIn_->met)
                        .arg(state_.goals.size())
-                       .arg(QString::fromStdString(sim::clockText(handedIn_->at, 0)));
+                       .arg(clockLabel(handedIn_->at));
     const bool differs = handedIn_->met != state_.met() || handedIn_->broken != state_.broken();
     if (differs)
         said += ' ' + tr("That is not what you see now. Hand in again if this should count.");

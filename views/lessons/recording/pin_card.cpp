@@ -4,6 +4,7 @@
 #include "views/style/as_is.h"
 #include "views/style/fonts.h"
 #include "views/style/system_keys.h"
+#include "views/style/texts.h"
 
 #include <QKeyEvent>
 #include <QPainter>
@@ -118,7 +119,7 @@ void PinCard::setFacts(const PinFacts& facts, lessons::Language language, bool c
                                                            : tr("What should the class notice?"));
     } else {
         const auto html = [](const lessons::Words& words) {
-            return QString::fromStdString(words.en).toHtmlEscaped();
+            return toQString(words.en).toHtmlEscaped();
         };
         QString rows;
         for (const PinFacts::Act& act : facts.acts)
@@ -165,8 +166,7 @@ void PinCard::showShape() {
 void PinCard::showHead() {
     const lessons::Words& lead = question_ ? facts_.question.text : facts_.bold;
     const QString words =
-        says_ ? QString()
-              : QString::fromStdString((lead.empty() ? facts_.rest : lead).in(language_));
+        says_ ? QString() : toQString((lead.empty() ? facts_.rest : lead).in(language_));
     const QString title = oneLine_ && !words.isEmpty() ? words : facts_.title;
     layout()->activate();
     title_->setText(title_->fontMetrics().elidedText(title, Qt::ElideRight, title_->width()));

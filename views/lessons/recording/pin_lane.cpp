@@ -2,6 +2,7 @@
 
 #include "views/canvas/words.h"
 #include "views/style/as_is.h"
+#include "views/style/texts.h"
 #include "views/style/trace_words.h"
 
 #include <QApplication>
@@ -128,7 +129,7 @@ const Mark* PinLane::nearestMark(double movie) const {
 
 QString PinLane::beatWords(const Mark& mark) const {
     const cluster::Beat& beat = (*time_.beats)[mark.beat];
-    return views::clockText(beat.at) + "  " + beatSentence(beat);
+    return clockLabel(beat.at) + "  " + beatSentence(beat);
 }
 
 void PinLane::mousePressEvent(QMouseEvent* event) {
@@ -157,7 +158,7 @@ void PinLane::mouseMoveEvent(QMouseEvent* event) {
     const Mark* beat = nearestMark(dragged_->movie);
     dragged_->says = beat && beat->movie == dragged_->movie
                          ? beatWords(*beat)
-                         : views::clockText(time_.film->simulatedAt(dragged_->movie));
+                         : clockLabel(time_.film->simulatedAt(dragged_->movie));
     update();
     Q_EMIT placesChanged();
 }

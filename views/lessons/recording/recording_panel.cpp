@@ -5,6 +5,7 @@
 #include "views/style/as_is.h"
 #include "views/style/fonts.h"
 #include "views/style/glyphs.h"
+#include "views/style/texts.h"
 #include "views/style/trace_words.h"
 
 #include <QEvent>
@@ -308,8 +309,7 @@ void RecordingPanel::showGoals() {
         const expectations::Expectation& expected = goal.expectation;
         const QString own =
             goalText({.text = {}, .expect = {}, .expectation = expected, .part = {}});
-        const QString shown =
-            goal.text.empty() ? own : QString::fromStdString(goal.text.in(language()));
+        const QString shown = goal.text.empty() ? own : toQString(goal.text.in(language()));
         const QString lasting = tr("for %1 s").arg(expected.lasting.seconds());
         const bool said = shown.contains(QStringLiteral(" %1 s").arg(expected.lasting.seconds()));
         QStringList note{i >= goals                         ? tr("all the time")

@@ -1,5 +1,7 @@
 #include "views/lessons/recording/words_edit.h"
 
+#include "views/style/texts.h"
+
 #include <QKeyEvent>
 #include <QMimeData>
 #include <QSyntaxHighlighter>
@@ -87,8 +89,8 @@ void WordsEdit::setSentence(const lessons::Words& bold, const lessons::Words& re
 }
 
 void WordsEdit::showWords() {
-    const QString bold = QString::fromStdString(wordsOf(bold_, language_));
-    text_ = (bold + ' ' + QString::fromStdString(wordsOf(words_, language_))).simplified();
+    const QString bold = toQString(wordsOf(bold_, language_));
+    text_ = (bold + ' ' + toQString(wordsOf(words_, language_))).simplified();
     boldEnd_ = bold.size();
     boldChosen_ = boldEnd_ != endOfFirstClause(text_);
     setPlainText(text_);
@@ -105,7 +107,7 @@ void WordsEdit::setInvitation(const QString& text) {
 void WordsEdit::showInvitation() {
     const Language other = language_ == Language::Spanish ? Language::English : Language::Spanish;
     const QString source =
-        QString::fromStdString(wordsOf(bold_, other) + ' ' + wordsOf(words_, other)).trimmed();
+        toQString(wordsOf(bold_, other) + ' ' + wordsOf(words_, other)).trimmed();
     setPlaceholderText(source.isEmpty() ? invitation_ : source);
     updateGeometry();
 }

@@ -7,6 +7,7 @@
 #include "views/style/as_is.h"
 #include "views/style/drawing.h"
 #include "views/style/glyphs.h"
+#include "views/style/texts.h"
 #include "views/style/trace_words.h"
 
 #include <QKeyEvent>
@@ -52,10 +53,6 @@ QPainterPath deedGlyph(DeedKind kind) {
     path.cubicTo(-1.6, -4.4, 4, -3, 0, 0.6);
     path.addEllipse(QPointF(0, 3.2), 0.1, 0.1);
     return path;
-}
-
-QString deedClock(sim::Time at) {
-    return QString::fromStdString(sim::clockText(at, 0));
 }
 
 } // namespace
@@ -133,7 +130,7 @@ void DeedList::setGrade(const lessons::Lesson& lesson, const lessons::Grade& gra
     begin_ = grade.turn;
     for (const lessons::Deed& deed : lessons::deedsOf(*lesson.exercise, grade)) {
         const Line& line = lines_.emplace_back(lineOf(deed, lesson, grade));
-        QStringList said{deedClock(line.at), line.what};
+        QStringList said{clockLabel(line.at), line.what};
         for (const Outcome& outcome : line.outcomes) said << outcome.text;
         auto* item = new QListWidgetItem(said.join(QStringLiteral(" · ")), this);
         item->setToolTip(paragraphAsIs(item->text()));
@@ -167,7 +164,7 @@ void DeedList::paintDeed(QPainter& p, const QRect& box, int at) const {
     QRect rest = box.adjusted(scaled(6), 0, -scaled(6), 0);
     const double y = QRectF(box).center().y();
     rest.setLeft(rest.left() + scaled(30) +
-                 drawTextLine(p, rest, deedClock(line.at), panelMono(12), Tone::InkSoft));
+                 drawTextLine(p, rest, clockLabel(line.at), panelMono(12), Tone::InkSoft));
     d.strokeAt(QPointF(rest.left() - scaled(15), y), deedGlyph(line.kind), look(Tone::Ink), 1.5,
                scaled(20) / 20.0);
     const QFont font = panelFont(13, on ? semiBold : regular);

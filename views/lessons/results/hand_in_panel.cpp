@@ -2,6 +2,7 @@
 
 #include "views/chrome/chrome.h"
 #include "views/lessons/results/results_words.h"
+#include "views/style/texts.h"
 
 #include <QBoxLayout>
 #include <QEvent>
@@ -111,7 +112,7 @@ void HandInPanel::showWords(const QString& title, const QString& words) {
 
 void HandInPanel::setNow(sim::Time now) {
     now_ = now;
-    clock_->setText(QString::fromStdString(sim::clockText(now, 1)));
+    clock_->setText(clockLabel(now, 1));
     deeds_->setNow(now);
 }
 

@@ -81,19 +81,19 @@ void ResultsModel::count() {
 
 QString ResultsModel::nameOf(int row) const {
     if (hidden_) return tr("No. %1").arg(numbers_.at(grade(row).file));
-    const QString name = QString::fromStdString(grade(row).name).simplified();
+    const QString name = toQString(grade(row).name).simplified();
     return name.isEmpty() ? fileOf(row) : name;
 }
 
 QString ResultsModel::fileOf(int row) const {
-    return hidden_ ? QString() : QFileInfo(QString::fromStdString(grade(row).file)).fileName();
+    return hidden_ ? QString() : QFileInfo(toQString(grade(row).file)).fileName();
 }
 
 QString ResultsModel::reasonOf(int row) const {
     const lessons::Grade& one = grade(row);
     if (!one.error) return {};
     QString why = errorText({.message = one.error->message, .sentence = one.error->sentence});
-    const QString path = QString::fromStdString(one.file);
+    const QString path = toQString(one.file);
     if (hidden_)
         for (const QString& name : {path, QFileInfo(path).fileName()})
             why.replace(name, QStringLiteral("…"));

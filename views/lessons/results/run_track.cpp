@@ -1,6 +1,7 @@
 #include "views/lessons/results/run_track.h"
 
 #include "views/style/drawing.h"
+#include "views/style/texts.h"
 
 #include <QMouseEvent>
 #include <QScopedValueRollback>
@@ -90,8 +91,7 @@ void RunTrack::paintEvent(QPaintEvent*) {
     paintRun(p, lane(), run_, run_.end - run_.begin);
     p.setFont(panelMono(12));
     p.setPen(panelColour(Tone::InkSoft));
-    const auto said = [](sim::Time at) { return QString::fromStdString(sim::clockText(at, 0)); };
-    const double room = p.fontMetrics().horizontalAdvance(said(run_.end));
+    const double room = p.fontMetrics().horizontalAdvance(clockLabel(run_.end));
     const double wanted = (run_.end - run_.begin).seconds() * 2 * room / lane().width();
     std::int64_t step = 3600 * (1 + std::int64_t(wanted / 3600));
     for (const int round : {1800, 900, 600, 300, 120, 60, 30, 15, 10, 5, 2, 1})
@@ -101,7 +101,7 @@ void RunTrack::paintEvent(QPaintEvent*) {
          at <= run_.end; at = at + sim::seconds(step)) {
         const QRectF box(xOf(at) - room / 2, scaled(28), room, height() - scaled(28));
         if (at >= run_.begin && box.left() >= 0 && box.right() <= width())
-            p.drawText(box, Qt::AlignCenter | Qt::TextDontClip, said(at));
+            p.drawText(box, Qt::AlignCenter | Qt::TextDontClip, clockLabel(at));
     }
     const double x = xOf(run_.begin + sim::milliseconds(sliderPosition()));
     p.setPen(QPen(panelColour(hasFocus() ? Tone::Leader : Tone::Ink), hasFocus() ? 4 : 2.4));

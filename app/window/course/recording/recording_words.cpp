@@ -62,7 +62,7 @@ PinFacts RecordingWords::actsCard(const Outline& outline) {
     PinFacts card{.id = CardId::acts, .sign = PinSign::Acts, .removable = false};
     for (const Outline::Step& step : outline.steps) {
         if (step.role != Outline::Step::Role::Solution) continue;
-        card.acts.append({views::clockText(step.spot.at), views::sentenceText(step.what)});
+        card.acts.append({views::clockLabel(step.spot.at), views::sentenceText(step.what)});
     }
     if (card.acts.isEmpty()) {
         card.bold = saidAsIs(tr("Solve it yourself."));
@@ -103,7 +103,7 @@ RecordingWords::Row RecordingWords::row(const Recorder& recorder, const QString&
     std::vector<std::pair<double, PinFacts>> cards;
     const auto add = [&](PinFacts card, const lessons::Spot& spot, const QString& beat = {}) {
         if (card.title.isEmpty()) card.title = views::pinSignName(card.sign);
-        card.clock = views::clockText(spot.at);
+        card.clock = views::clockLabel(spot.at);
         row.pins.append({.id = card.id,
                          .sign = card.sign,
                          .movie = recorder.movieOf(spot),
@@ -130,7 +130,7 @@ RecordingWords::Row RecordingWords::row(const Recorder& recorder, const QString&
         const bool solves = step.role == Outline::Step::Role::Solution;
         row.pins.append({solves ? CardId::acts : QLatin1String(), PinSign::Acts,
                          recorder.movieOf(step.spot), false,
-                         views::clockText(step.spot.at) + "  " + views::sentenceText(step.what)});
+                         views::clockLabel(step.spot.at) + "  " + views::sentenceText(step.what)});
         if (solves) acted = row.pins.back().movie;
     }
     if (outline.turn) {

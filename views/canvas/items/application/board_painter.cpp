@@ -4,6 +4,7 @@
 #include "views/canvas/items/workloads/plate_signs.h"
 #include "views/style/glyphs.h"
 #include "views/style/kind_glyphs.h"
+#include "views/style/texts.h"
 
 #include <set>
 
@@ -88,7 +89,7 @@ void paintIcon(Drawing& d, const diagram::Icon& icon, const QColor& ink) {
 
 void paintLabel(Drawing& d, const diagram::Label& label) {
     using Align = diagram::Label::Align;
-    d.text(toQt(label.at), QString::fromStdString(label.text),
+    d.text(toQt(label.at), toQString(label.text),
            {.px = label.style.px,
             .weight = label.style.weight,
             .ink = d(label.style.soft ? Tone::InkSoft : Tone::Ink),

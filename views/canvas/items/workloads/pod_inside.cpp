@@ -1,6 +1,7 @@
 #include "views/canvas/items/workloads/pod_inside.h"
 
 #include "views/canvas/items/workloads/pod_signs.h"
+#include "views/style/texts.h"
 
 #include <algorithm>
 #include <cmath>
@@ -106,13 +107,13 @@ void drawNamedContainers(Drawing& d, const cluster::PodPicture& pod, QPointF at,
                    {.px = px, .weight = semiBold, .ink = words.ink, .align = Qt::AlignHCenter});
     double widest = 0;
     for (const ContainerPicture* each : shown)
-        widest = std::max(widest, close.width(QString::fromStdString(each->name), words));
+        widest = std::max(widest, close.width(toQString(each->name), words));
     const double left = -(std::min(widest, words.widest) + indent) / 2;
     double y = -pitch * static_cast<double>(shown.size()) / 2;
     for (const ContainerPicture* each : shown) {
         drawContainer(close, {left, y + 0.2 * px, 0.9 * px, 0.9 * px}, *each,
                       workloadHue(hue, look.theme));
-        close.text({left + indent, y + px}, QString::fromStdString(each->name), words);
+        close.text({left + indent, y + px}, toQString(each->name), words);
         y += pitch;
     }
     d.painter().restore();
