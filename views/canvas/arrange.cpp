@@ -84,9 +84,8 @@ CardMoves aligned(const QVector<std::pair<QString, QRectF>>& cards, Alignment ho
     const bool row = how == Alignment::Across || how == Alignment::Top ||
                      how == Alignment::Middle || how == Alignment::Bottom;
     QVector<std::pair<QString, QRectF>> order = cards;
-    std::stable_sort(order.begin(), order.end(), [&](const auto& a, const auto& b) {
-        return row ? a.second.x() < b.second.x() : a.second.y() < b.second.y();
-    });
+    std::ranges::stable_sort(
+        order, {}, [&](const auto& one) { return row ? one.second.x() : one.second.y(); });
     double taken = 0;
     for (const auto& [name, box] : order) taken += row ? box.width() : box.height();
     const double gaps = static_cast<double>(order.size() - 1);

@@ -386,7 +386,7 @@ bool CanvasScene::shows(const Part& part) const {
         const cluster::FaultPicture& fault = picture().faults[part.fault];
         if (!fault.machines.empty() && fault.others.empty()) home = nameOf(fault.machines[0]);
     }
-    return std::any_of(only_.cbegin(), only_.cend(), [&](const Part& shown) {
+    return std::ranges::any_of(only_, [&](const Part& shown) {
         return shown == part || (shown.kind == Part::Kind::Machine && shown.machine == home);
     });
 }

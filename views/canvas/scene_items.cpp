@@ -120,7 +120,7 @@ QVector<Part> SceneItems::walk() const {
     for (const PartItem* item : byKey)
         if (item->walkable()) stops.append({item->target(), item->part()});
     // By rows, a card before what is on it.
-    std::sort(stops.begin(), stops.end(), [](const Stop& a, const Stop& b) {
+    std::ranges::sort(stops, [](const Stop& a, const Stop& b) {
         if (a.box.y() != b.box.y()) return a.box.y() < b.box.y();
         return a.box.x() != b.box.x() ? a.box.x() < b.box.x() : a.box.width() > b.box.width();
     });
@@ -135,7 +135,7 @@ QVector<Part> SceneItems::walk() const {
     others.removeIf(isMachine);
     for (const Stop& stop : stops) {
         const auto owns = [&](const Stop& s) { return inside(stop, s); };
-        if (!isMachine(stop) && std::any_of(stops.cbegin(), stops.cend(), owns)) continue;
+        if (!isMachine(stop) && std::ranges::any_of(stops, owns)) continue;
         // A control plane that takes workloads has two cards, and is one stop.
         if (!isMachine(stop) || scene_.layout().controlPlanes().empty() ||
             boxOf(stop.part) == stop.box)

@@ -20,8 +20,7 @@ bool isStandardControl(const QWidget& widget) {
         "QToolButton",      "QPushButton", "QCheckBox", "QRadioButton",      "QLineEdit",
         "QAbstractSpinBox", "QComboBox",   "QSlider",   "QAbstractItemView", "QTextEdit",
         "QPlainTextEdit",   "QScrollArea", "QLabel"};
-    return std::any_of(kinds.begin(), kinds.end(),
-                       [&](const char* kind) { return widget.inherits(kind); });
+    return std::ranges::any_of(kinds, [&](const char* kind) { return widget.inherits(kind); });
 }
 
 class RingOverlay final : public QWidget {

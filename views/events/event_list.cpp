@@ -53,7 +53,7 @@ void EventModel::findMatches() {
     std::map<std::pair<std::uint32_t, std::string_view>, std::size_t> last; // row of a part's beat
     const QStringList words = filter_.split(' ', Qt::SkipEmptyParts);
     for (std::size_t i = beats_->size(); i-- > 0;) {
-        const bool fits = std::all_of(words.begin(), words.end(), [&](const QString& word) {
+        const bool fits = std::ranges::all_of(words, [&](const QString& word) {
             for (int column = 1; column < 4; ++column)
                 if (cell(i, column).contains(word, Qt::CaseInsensitive)) return true;
             return false;

@@ -34,7 +34,7 @@ void ActionRow::show(const Part& part) {
     for (const auto& [text, action] : usualIn(menu)) texts << text;
     const qsizetype usual = texts.size();
     const QList<QAction*> all = menu.actions();
-    if (std::count_if(all.begin(), all.end(), [](QAction* a) { return !a->isSeparator(); }) > usual)
+    if (std::ranges::count_if(all, [](QAction* a) { return !a->isSeparator(); }) > usual)
         texts << tr("More…");
     if (std::exchange(texts_, texts) == texts) return;
     QVector<QWidget*> buttons;

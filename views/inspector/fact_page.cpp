@@ -171,7 +171,7 @@ QString breakable(const QString& text) {
     constexpr qsizetype shortWord = 16, longestPiece = 14;
     QStringList words = text.split(' ');
     for (QString& word : words) {
-        if (word.size() <= shortWord || std::all_of(word.begin(), word.end(), [&](QChar c) {
+        if (word.size() <= shortWord || std::ranges::all_of(word, [&](QChar c) {
                 return word.size() <= 2 * longestPiece && (c.isLetter() || c == ':');
             }))
             continue;

@@ -16,8 +16,8 @@ QString PluginPoints::words() const {
 }
 
 PluginPoints RankedNode::in(const QString& column) const {
-    const auto at = std::find_if(plugins.begin(), plugins.end(),
-                                 [&](const PluginPoints& each) { return each.name == column; });
+    const auto at = std::ranges::find_if(
+        plugins, [&](const PluginPoints& each) { return each.name == column; });
     return at == plugins.end() ? PluginPoints{} : *at;
 }
 

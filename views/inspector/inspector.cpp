@@ -160,8 +160,8 @@ Facts Inspector::ofSelection() const {
         return facts;
     }
     facts.title = tr("%1 parts selected").arg(several_.size());
-    if (std::all_of(several_.cbegin(), several_.cend(),
-                    [](const Part& part) { return part.kind == Part::Kind::Machine; }))
+    if (std::ranges::all_of(several_,
+                            [](const Part& part) { return part.kind == Part::Kind::Machine; }))
         facts.about = tr("They move together, and can be aligned.");
     EntryList& list = facts.lists.emplace_back();
     for (const Part& part : several_)

@@ -48,11 +48,11 @@ void LogsPage::show(const Facts& facts) {
         container_->clear();
         for (std::size_t i = 0; i < containers_.size(); ++i) container_->addItem({});
         // One looks for the container that fails, and else for the one that kubectl would take.
-        auto first = std::find_if(containers_.begin(), containers_.end(), [](const auto& c) {
+        auto first = std::ranges::find_if(containers_, [](const auto& c) {
             return c.container.state == cluster::ContainerPicture::State::Failed;
         });
         if (first == containers_.end())
-            first = std::find_if(containers_.begin(), containers_.end(), [](const auto& c) {
+            first = std::ranges::find_if(containers_, [](const auto& c) {
                 return c.container.role == cluster::ContainerPicture::Role::Main;
             });
         container_->setCurrentIndex(int(first - containers_.begin()));

@@ -143,8 +143,7 @@ void WhyPage::addReasons(const Reasons& reasons) {
     std::vector<std::pair<QString, QStringList>> groups;
     for (const RuledOutNode& out : reasons.ruledOut) {
         const QString why = QStringLiteral("%1: %2").arg(out.plugin, out.message);
-        auto group = std::find_if(groups.begin(), groups.end(),
-                                  [&](const auto& g) { return g.first == why; });
+        auto group = std::ranges::find_if(groups, [&](const auto& g) { return g.first == why; });
         if (group == groups.end()) group = groups.insert(groups.end(), {why, {}});
         group->second << out.node.toHtmlEscaped();
     }

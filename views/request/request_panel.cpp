@@ -196,9 +196,8 @@ void RequestPanel::showSteps(const cluster::Picture& picture, const cluster::Req
     }
     // The steps are equally wide, unless that would cut an answer.
     const int share = questions_->geometry().width() / int(steps_.size());
-    const bool fit = std::all_of(steps_.begin(), steps_.end(), [&](const QuestionStep* step) {
-        return step->sizeHint().width() <= share;
-    });
+    const bool fit = std::ranges::all_of(
+        steps_, [&](const QuestionStep* step) { return step->sizeHint().width() <= share; });
     for (std::size_t i = 0; i < steps_.size(); ++i)
         questions_->setStretch(int(i), fit ? 1 : steps_[i]->sizeHint().width());
 }

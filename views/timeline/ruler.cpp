@@ -42,8 +42,7 @@ public:
         forks();
         shortened();
         moments();
-        std::sort(out_.begin(), out_.end(),
-                  [](const RulerLabel& a, const RulerLabel& b) { return a.left < b.left; });
+        std::ranges::sort(out_, {}, &RulerLabel::left);
         return std::move(out_);
     }
 

@@ -140,7 +140,7 @@ double TimelineLane::forkSignX(const ForkMark& fork) const {
     constexpr double apart = 12;
     const TimeScale s = scale();
     const double x = s.x(state_.film->movieAt(fork.at));
-    const bool taken = std::any_of(marks_.begin(), marks_.end(), [&](const Mark& mark) {
+    const bool taken = std::ranges::any_of(marks_, [&](const Mark& mark) {
         return mark.style.sign != MarkStyle::Sign::Dot && mark.movie <= state_.shown &&
                std::abs(s.x(mark.movie) - x) < apart;
     });

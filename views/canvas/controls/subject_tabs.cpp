@@ -76,7 +76,7 @@ Line workloadsLine(const cluster::Picture& now) {
     const std::size_t all = plates.size();
     for (std::size_t i = now.deployments.size() + now.workloads.size(); i < all; ++i) {
         const std::vector<std::uint32_t>& pods = plates[i].pods;
-        const auto well = std::count_if(pods.begin(), pods.end(), [&](std::uint32_t pod) {
+        const auto well = std::ranges::count_if(pods, [&](std::uint32_t pod) {
             const cluster::PodLook look = now.pods[pod].look;
             return look == cluster::PodLook::Ready || look == cluster::PodLook::Succeeded;
         });

@@ -51,7 +51,7 @@ QString stopped(const Part& target, const cluster::Picture& picture) {
 
 // Its disk is empty, so there is no log to damage.
 bool diskLost(const cluster::MachinePicture& machine, const cluster::Picture& picture) {
-    return std::any_of(picture.faults.begin(), picture.faults.end(), [&](const auto& there) {
+    return std::ranges::any_of(picture.faults, [&](const auto& there) {
         return there.kind == cluster::FaultKind::LostDisk && !there.machines.empty() &&
                &picture.machines[there.machines[0]] == &machine;
     });
@@ -88,7 +88,7 @@ DropVerdict program(const Trouble& trouble, const Part& target, const cluster::P
     const bool whole = target.kind == Part::Kind::Object;
     if (!whole && target.kind != Part::Kind::Pod)
         return {false, DropText::tr("Drop it on a pod, or on a workload")};
-    const bool runs = std::any_of(picture.pods.begin(), picture.pods.end(), [&](const auto& pod) {
+    const bool runs = std::ranges::any_of(picture.pods, [&](const auto& pod) {
         return pod.running && pod.ns == ns && (whole ? pod.workload : pod.name) == name;
     });
     if (!runs) return {false, DropText::tr("No program of %1 runs").arg(target.object.name)};

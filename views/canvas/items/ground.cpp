@@ -64,7 +64,7 @@ void RoadsItem::draw(Drawing& d) {
         return picture.machines[machine].exists && !picture.machines[machine].plugged;
     };
     const auto cutOff = [&](std::uint32_t machine) {
-        return std::any_of(layout.gaps.begin(), layout.gaps.end(), [&](const diagram::Gap& g) {
+        return std::ranges::any_of(layout.gaps, [&](const diagram::Gap& g) {
             return std::find(g.ramps.begin(), g.ramps.end(), machine) != g.ramps.end();
         });
     };
@@ -97,8 +97,7 @@ void HighwayItem::drawRoad(Drawing& d) {
     const Look& look = d.look();
     const QRectF b = box();
     const auto& gaps = canvas().layout().gaps;
-    const auto first =
-        std::find_if(gaps.begin(), gaps.end(), [](const diagram::Gap& g) { return bool(g.x); });
+    const auto first = std::ranges::find_if(gaps, [](const diagram::Gap& g) { return bool(g.x); });
     if (first == gaps.end()) {
         d.box(b, std::min(28.0, b.height() / 2), look(Tone::Road), look(Tone::RoadLine),
               look.stroke(1.6));
@@ -289,7 +288,7 @@ void WaysItem::draw(Drawing& d) {
 
 bool RailItem::inFocus() const {
     const QVector<Part>& focus = canvas().frame().focus;
-    return focus.isEmpty() || std::any_of(focus.cbegin(), focus.cend(), [](const Part& part) {
+    return focus.isEmpty() || std::ranges::any_of(focus, [](const Part& part) {
                return part.kind == Part::Kind::Process &&
                       part.process == cluster::ProcessKind::Etcd;
            });

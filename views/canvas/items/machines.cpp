@@ -265,14 +265,14 @@ void drawProcessDot(Drawing& d, QPointF at, const cluster::ProcessPicture* proce
 
 bool ChipItem::timerRuns() const {
     const auto& timers = canvas().pose().timers;
-    return std::any_of(timers.begin(), timers.end(), [this](const auto& timer) {
+    return std::ranges::any_of(timers, [this](const auto& timer) {
         return static_cast<std::int32_t>(timer.process) == process_;
     });
 }
 
 bool ChipItem::requestWaits() const {
     const auto& glasses = canvas().pose().hourglasses;
-    return std::any_of(glasses.begin(), glasses.end(), [this](const auto& glass) {
+    return std::ranges::any_of(glasses, [this](const auto& glass) {
         return static_cast<std::int32_t>(glass.process) == process_;
     });
 }

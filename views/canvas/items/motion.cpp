@@ -36,7 +36,7 @@ bool saysAll(const CanvasScene& canvas, std::uint32_t machine) {
 }
 
 bool endsFirst(const diagram::Ring& ring, const std::vector<diagram::Ring>& all) {
-    return std::none_of(all.begin(), all.end(), [&](const diagram::Ring& other) {
+    return std::ranges::none_of(all, [&](const diagram::Ring& other) {
         return other.machine == ring.machine && other.remaining < ring.remaining;
     });
 }
@@ -71,8 +71,7 @@ std::vector<RingPill> ringPills(const Drawing& d, const CanvasScene& canvas) {
 }
 
 bool meets(const QRectF& box, const QVector<QRectF>& others) {
-    return std::any_of(others.cbegin(), others.cend(),
-                       [&](const QRectF& other) { return other.intersects(box); });
+    return std::ranges::any_of(others, [&](const QRectF& other) { return other.intersects(box); });
 }
 
 cluster::ProcessKind bearerOf(const diagram::HeadGlyph& glyph) {
@@ -163,7 +162,7 @@ void TokensItem::drawCount(Drawing& d, QPointF at, const QString& text, double s
 }
 
 bool TokensItem::onOther(QPointF own, const QRectF& place) const {
-    return std::any_of(tokens_.cbegin(), tokens_.cend(), [&](const QRectF& token) {
+    return std::ranges::any_of(tokens_, [&](const QRectF& token) {
         return token.center() != own && token.intersects(place);
     });
 }
@@ -174,10 +173,9 @@ bool TokensItem::isFree(const QRectF& place) const {
         return toQt(box).intersects(place) && !toQt(box).contains(place);
     };
     for (const diagram::ControlPlaneCard& card : layout.controlPlanes())
-        if (across(card.box) || std::any_of(card.chips.begin(), card.chips.end(), across))
-            return false;
-    return std::none_of(layout.workers.begin(), layout.workers.end(),
-                        [&](const diagram::WorkerCard& card) { return across(card.box); }) &&
+        if (across(card.box) || std::ranges::any_of(card.chips, across)) return false;
+    return std::ranges::none_of(
+               layout.workers, [&](const diagram::WorkerCard& card) { return across(card.box); }) &&
            box().contains(place) && !meets(place, labels_) &&
            !meets(place.adjusted(-3, 0, 3, 0), canvas().wordBoxes()) && !meets(place, glyphs_);
 }
@@ -316,11 +314,11 @@ void GlyphsItem::drawMembers(Drawing& d) {
 
 bool waitStandsForBadge(const CanvasScene& scene, std::uint32_t machine) {
     const auto& rings = scene.pose().rings;
-    return std::any_of(rings.begin(), rings.end(),
-                       [&](const diagram::Ring& ring) {
-                           return ring.machine == machine &&
-                                  ring.kind == diagram::Wait::Kind::NodeGrace;
-                       }) &&
+    return std::ranges::any_of(rings,
+                               [&](const diagram::Ring& ring) {
+                                   return ring.machine == machine &&
+                                          ring.kind == diagram::Wait::Kind::NodeGrace;
+                               }) &&
            !saysAll(scene, machine);
 }
 

@@ -47,8 +47,8 @@ bool PartItem::inFocus() const {
         return f == part_;
     };
     const QVector<Part>& selected = scene_.marks().selected;
-    return focus.isEmpty() || std::any_of(focus.cbegin(), focus.cend(), isMeant) ||
-           std::any_of(selected.cbegin(), selected.cend(), isMeant);
+    return focus.isEmpty() || std::ranges::any_of(focus, isMeant) ||
+           std::ranges::any_of(selected, isMeant);
 }
 
 bool PartItem::shown() const {

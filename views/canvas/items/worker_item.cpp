@@ -113,8 +113,7 @@ void WorkerItem::drawHeader(Drawing& d, const diagram::WorkerCard& card) {
     if (const QString none = CanvasText::tr("no machine"); !m.exists && fits(none))
         d.text(at, none, soft);
     else if (!m.spec.zone.empty() &&
-             std::all_of(zones.begin(), zones.end(),
-                         [&](const QString& one) { return fits(textOf(one)); }))
+             std::ranges::all_of(zones, [&](const QString& one) { return fits(textOf(one)); }))
         d.text(at, textOf(toQString(m.spec.zone)), soft);
 }
 

@@ -26,17 +26,16 @@ void faultOfWay(SceneSync& sync, std::size_t index, std::vector<diagram::Box>& b
     };
     for (const double part : {0.5, 0.38, 0.62, 0.28, 0.72, 0.2, 0.8}) {
         const diagram::Box box = boxAt(part);
-        const bool taken =
-            std::any_of(badges.begin(), badges.end(),
-                        [&](const diagram::Box& other) { return other.intersects(box); });
+        const bool taken = std::ranges::any_of(
+            badges, [&](const diagram::Box& other) { return other.intersects(box); });
         if (taken) continue;
         badges.push_back(box);
         return faultItem(sync, index, box);
     }
     // Where all of them are taken: above what is there.
     diagram::Box box = boxAt(0.5);
-    while (std::any_of(badges.begin(), badges.end(),
-                       [&](const diagram::Box& other) { return other.intersects(box); }))
+    while (std::ranges::any_of(badges,
+                               [&](const diagram::Box& other) { return other.intersects(box); }))
         box.y -= height + 2;
     badges.push_back(box);
     faultItem(sync, index, box);

@@ -50,9 +50,8 @@ CardMover::Cards CardMover::movable(const Part& part) const {
 QVector<QRectF> CardMover::cardsBut(const Cards& moving) const {
     QVector<QRectF> others;
     for (const Part& part : view().parts()) {
-        const bool moves = std::any_of(moving.cbegin(), moving.cend(), [&](const auto& card) {
-            return card.first == part.machine;
-        });
+        const bool moves = std::ranges::any_of(
+            moving, [&](const auto& card) { return card.first == part.machine; });
         const QRectF box = view().boxOf(part);
         if (part.kind == Part::Kind::Machine && !moves && box.height() > smallestCard)
             others.append(box);

@@ -41,7 +41,7 @@ QVector<CutTool::Stop> CutTool::stops() const {
     for (const auto& card : layout.controlPlanes())
         add(card.machine, card.ramp, card.box.centre().x);
     for (const auto& card : layout.workers) add(card.machine, card.ramp, card.box.centre().x);
-    std::sort(out.begin(), out.end(), [](const Stop& a, const Stop& b) {
+    std::ranges::sort(out, [](const Stop& a, const Stop& b) {
         return a.x != b.x ? a.x < b.x : a.machine < b.machine;
     });
     return out;

@@ -31,9 +31,8 @@ std::vector<AimingTool::Target> AimingTool::takers(QPointF near) const {
         if (it->form == diagram::Element::Form::Gate) gated.insert(it->id);
         ends.push_back({it->id, toQt(it->box)});
     }
-    std::stable_sort(ends.begin(), ends.end(), [&](const Target& a, const Target& b) {
-        return QLineF(near, a.box.center()).length() < QLineF(near, b.box.center()).length();
-    });
+    std::ranges::stable_sort(
+        ends, {}, [&](const Target& end) { return QLineF(near, end.box.center()).length(); });
     ends.resize(std::min(ends.size(), mostJudgedEnds));
     std::erase_if(ends, [&](const Target& end) {
         return !judge(end.id, application::Use::Environment) &&
@@ -49,8 +48,7 @@ AimingTool::Target AimingTool::targetAt(QPoint at) const {
     const diagram::Element* meant = ends.front();
     for (const diagram::Element* end : ends) {
         if (end->form == diagram::Element::Form::Fence) continue;
-        if (std::any_of(glowing_.begin(), glowing_.end(),
-                        [&](const Target& glows) { return glows.id == end->id; }))
+        if (std::ranges::any_of(glowing_, [&](const Target& glows) { return glows.id == end->id; }))
             return {end->id, toQt(end->box)};
         if (meant->form == diagram::Element::Form::Line) meant = end;
     }

@@ -106,9 +106,9 @@ void BoardEdits::watchStructure() {
     const std::string& groupBy = scene().frame().options().groupBy;
     const bool regrouped = std::exchange(groupBy_, groupBy) != groupBy;
     if (keys == keys_ && links == links_ && !regrouped) return;
-    const bool another =
-        keys_.size() > 1 && std::none_of(keys_.begin(), keys_.end(),
-                                         [&](auto& key) { return board.places.contains(key); });
+    const bool another = keys_.size() > 1 && std::ranges::none_of(keys_, [&](auto& key) {
+                             return board.places.contains(key);
+                         });
     if (another || regrouped) building_ = false;
     keys_ = std::move(keys);
     links_ = links;

@@ -110,8 +110,8 @@ Obstacles::Obstacles(const diagram::Board& board, double wider, const std::strin
 
 Obstacle Obstacles::at(const QRectF& box) const {
     const auto hit = [](const std::vector<QRectF>& others, const QRectF& own) {
-        return std::any_of(others.begin(), others.end(),
-                           [&](const QRectF& other) { return other.intersects(own); });
+        return std::ranges::any_of(others,
+                                   [&](const QRectF& other) { return other.intersects(own); });
     };
     if (hit(units_, box)) return Obstacle::Unit;
     // A frame grows with its unit, and must not reach over what belongs to another.

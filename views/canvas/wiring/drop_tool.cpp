@@ -136,9 +136,7 @@ QRectF DropTool::freeBoxAt(QPointF at, const application::ObjectId& ns) const {
     std::vector<QPoint> steps;
     for (int y = -farthestGhost; y <= farthestGhost; ++y)
         for (int x = -farthestGhost; x <= farthestGhost; ++x) steps.emplace_back(x, y);
-    std::stable_sort(steps.begin(), steps.end(), [](QPoint a, QPoint b) {
-        return QPoint::dotProduct(a, a) < QPoint::dotProduct(b, b);
-    });
+    std::ranges::stable_sort(steps, {}, [](QPoint step) { return QPoint::dotProduct(step, step); });
     const Obstacles obstacles(board, wider, group);
     for (const QPoint step : steps) {
         const QPointF there = place + QPointF(step) * gridStep;

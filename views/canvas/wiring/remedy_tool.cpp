@@ -35,7 +35,7 @@ const application::Problem* RemedyTool::problemOf(const Part& part) const {
     const application::ObjectId object = idOf(part.object), target = idOf(part.to);
     const auto fits = [&](const auto& one) { return one.object == object && one.target == target; };
     if (shown_ < all.size() && fits(all[shown_])) return &all[shown_];
-    const auto found = std::find_if(all.begin(), all.end(), fits);
+    const auto found = std::ranges::find_if(all, fits);
     return found == all.end() ? nullptr : &*found;
 }
 

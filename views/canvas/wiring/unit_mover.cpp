@@ -165,8 +165,9 @@ void UnitMover::cancel() {
 
 void UnitMover::follow() {
     const diagram::Board* board = scene().board();
-    if (std::any_of(moving_.begin(), moving_.end(),
-                    [&](const std::string& key) { return !board || !board->places.contains(key); }))
+    if (std::ranges::any_of(moving_, [&](const std::string& key) {
+            return !board || !board->places.contains(key);
+        }))
         cancel();
 }
 

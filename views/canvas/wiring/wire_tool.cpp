@@ -219,7 +219,7 @@ void WireTool::beginAt(const Part& part) {
 void WireTool::choose(int step, Qt::KeyboardModifiers held) {
     const auto count = std::ssize(glowing_);
     if (count == 0) return;
-    const auto now = std::find_if(glowing_.begin(), glowing_.end(), [this](const Target& end) {
+    const auto now = std::ranges::find_if(glowing_, [this](const Target& end) {
         return end.id == target_.id && end.box == target_.box;
     });
     const auto next = now == glowing_.end() ? 0 : (now - glowing_.begin() + step + count) % count;

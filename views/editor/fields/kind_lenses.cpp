@@ -123,10 +123,9 @@ Reading readBudget(const Json& entered, const Json&, const Context& context) {
         act = made.act;
     }
     // The workload may get a label in the same act.
-    cluster::ObjectEdit& edit =
-        *std::find_if(act.edits.begin(), act.edits.end(), [](const auto& each) {
-            return valueAt(each.after, "/kind") == "PodDisruptionBudget";
-        });
+    cluster::ObjectEdit& edit = *std::ranges::find_if(act.edits, [](const auto& each) {
+        return valueAt(each.after, "/kind") == "PodDisruptionBudget";
+    });
     const QString rule = textAt(entered);
     for (const char* path : {"/spec/minAvailable", "/spec/maxUnavailable"})
         writeAt(edit.after, path, nullptr);

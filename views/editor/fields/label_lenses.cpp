@@ -62,7 +62,7 @@ Lens peerSelector(const QString& nameLabel) {
     const auto shown = [named, isBare](const Json& value) -> Json {
         const Json list = showSelector(value);
         QStringList terms = termsIn(list);
-        if (list.is_null() || std::any_of(terms.begin(), terms.end(), isBare)) return nullptr;
+        if (list.is_null() || std::ranges::any_of(terms, isBare)) return nullptr;
         for (QString& term : terms)
             if (term.startsWith(named) && isBare(term.mid(named.size())))
                 term.remove(0, named.size());
@@ -70,7 +70,7 @@ Lens peerSelector(const QString& nameLabel) {
     };
     return textLens(shown, [named, isBare](const QString& text, const Json&, const Context&) {
         QStringList terms = text == "*" ? QStringList() : termsOf(text);
-        if (std::count_if(terms.begin(), terms.end(), isBare) > 1)
+        if (std::ranges::count_if(terms, isBare) > 1)
             return complaint(FormText::tr("Each namespace needs a row of its own."));
         for (QString& term : terms)
             if (isBare(term)) term.prepend(named);

@@ -25,7 +25,7 @@ Json editableText(const Json& value, bool breaks) {
                c != QChar::ParagraphSeparator && c != QChar::ByteOrderMark;
     };
     const QString letters = textAt(value);
-    return std::all_of(letters.begin(), letters.end(), isKept) ? value : Json();
+    return std::ranges::all_of(letters, isKept) ? value : Json();
 }
 
 Json textOrNumber(const Json& value) {

@@ -66,7 +66,7 @@ const Json& resultFor(const application::ObjectId& id, const cluster::EditObject
 }
 
 bool touches(const cluster::EditObjects& act, const application::ObjectId& id) {
-    return std::any_of(act.edits.begin(), act.edits.end(), [&](const cluster::ObjectEdit& edit) {
+    return std::ranges::any_of(act.edits, [&](const cluster::ObjectEdit& edit) {
         return isManifestOf(edit.before, id) || isManifestOf(edit.after, id);
     });
 }
@@ -265,7 +265,7 @@ void Form::present() {
     for (FieldEditor* editor : editors_) editor->present(context_.manifest, {});
     const QWidget* open = stack_->currentWidget();
     containers_->setVisible(
-        hasPods(context_.id) && std::any_of(editors_.begin(), editors_.end(), [&](auto* editor) {
+        hasPods(context_.id) && std::ranges::any_of(editors_, [&](auto* editor) {
             return open->isAncestorOf(editor) && liesIn(editor->pointer(), context_.container);
         }));
     containers_->present();
@@ -297,8 +297,8 @@ void Form::showAnswer(const EditAnswer& answer) {
     const Sent sent = sent_.front();
     sent_.pop_front();
     const bool shown = std::find(editors_.begin(), editors_.end(), sent.origin) != editors_.end();
-    const bool overtaken = std::any_of(
-        sent_.begin(), sent_.end(), [&](const Sent& later) { return later.origin == sent.origin; });
+    const bool overtaken =
+        std::ranges::any_of(sent_, [&](const Sent& later) { return later.origin == sent.origin; });
     if (!answer.ok && shown && !overtaken) sent.origin->keepRefused();
     present();
     if (answer.ok) return;
@@ -353,7 +353,7 @@ int Form::pageOf(const std::string& pointer) const {
     };
     for (std::size_t i = 0; i < pages_.size(); ++i)
         for (const Column& column : pages_[i].columns)
-            if (std::any_of(column.fields.begin(), column.fields.end(), shows)) return int(i);
+            if (std::ranges::any_of(column.fields, shows)) return int(i);
     return -1;
 }
 

@@ -79,8 +79,7 @@ std::vector<LinksEditor::Link> LinksEditor::previewedLinks(const std::vector<Lin
             manifests.push_back(edit.after);
     std::vector<Link> added = linksIn(*application::graphOf(manifests));
     std::erase_if(added, [&](const Link& link) {
-        return std::any_of(present.begin(), present.end(),
-                           [&](const Link& old) { return old.to == link.to; });
+        return std::ranges::any_of(present, [&](const Link& old) { return old.to == link.to; });
     });
     for (Link& link : added) link.previewed = true;
     return added;

@@ -25,7 +25,7 @@ bool isComplete(const Field& list, const Json& row, const Json& stored) {
             !stored.is_null() && cell.isShownIn(stored) && valueAt(stored, cell.path).is_null();
         return !cell.required || !value.is_null() || excused;
     };
-    return !row.empty() && std::all_of(list.cells.begin(), list.cells.end(), isFilled);
+    return !row.empty() && std::ranges::all_of(list.cells, isFilled);
 }
 
 } // namespace
@@ -167,7 +167,7 @@ void RowsEditor::add() {
     Row* row = makeRow();
     row->draft = field().newRow(form().context());
     presentRows();
-    const auto first = std::find_if(row->cells.begin(), row->cells.end(), [&](FieldEditor* cell) {
+    const auto first = std::ranges::find_if(row->cells, [&](FieldEditor* cell) {
         return !cell->isHidden() && valueAt(row->draft, cell->field().path).is_null();
     });
     (first == row->cells.end() ? row->cells.front() : *first)->input()->setFocus();
@@ -201,10 +201,9 @@ void RowsEditor::send() {
 }
 
 bool RowsEditor::holds() const {
-    return std::any_of(rows_.begin(), rows_.end(), [](const Row* row) {
+    return std::ranges::any_of(rows_, [](const Row* row) {
         return !row->draft.is_null() ||
-               std::any_of(row->cells.begin(), row->cells.end(),
-                           [](FieldEditor* cell) { return cell->holds(); });
+               std::ranges::any_of(row->cells, [](FieldEditor* cell) { return cell->holds(); });
     });
 }
 
@@ -233,9 +232,8 @@ void RowsEditor::takeBack() {
 
 // Escape in a cell that has nothing to take back gives up the draft of its row.
 void RowsEditor::keyPressEvent(QKeyEvent* event) {
-    const auto row = std::find_if(rows_.begin(), rows_.end(), [](const Row* each) {
-        return each->holdsFocus() && !each->draft.is_null();
-    });
+    const auto row = std::ranges::find_if(
+        rows_, [](const Row* each) { return each->holdsFocus() && !each->draft.is_null(); });
     if (event->key() != Qt::Key_Escape || row == rows_.end())
         return FieldEditor::keyPressEvent(event);
     (*row)->draft = nullptr;

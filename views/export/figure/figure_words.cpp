@@ -39,8 +39,8 @@ QString howManyOfKind(qsizetype count, QString kind) {
 
 template <class Facts>
 qsizetype writtenNodes(const application::Graph& graph) {
-    return std::count_if(graph.nodes.begin(), graph.nodes.end(),
-                         [](const application::Node& n) { return !n.generated && n.as<Facts>(); });
+    return std::ranges::count_if(
+        graph.nodes, [](const application::Node& n) { return !n.generated && n.as<Facts>(); });
 }
 
 application::ObjectId workloadOf(const cluster::PodPicture& pod) {
@@ -91,8 +91,8 @@ QString applicationCounts(const Frame& frame) {
 QString clusterCounts(const Frame& frame) {
     const cluster::Picture& picture = *frame.picture;
     const auto machines = [&](cluster::Role role) {
-        return std::count_if(picture.machines.begin(), picture.machines.end(),
-                             [&](const auto& m) { return m.exists && m.spec.role == role; });
+        return std::ranges::count_if(
+            picture.machines, [&](const auto& m) { return m.exists && m.spec.role == role; });
     };
     QString first = servicesText(qsizetype(picture.services.size()));
     if (frame.options().subject == cluster::Subject::Workloads)
@@ -155,7 +155,7 @@ QStringList troublesIn(const Frame& frame) {
 QStringList applicationRemarks(const Frame& frame) {
     const application::Graph& graph = *frame.application;
     QStringList lines;
-    if (std::any_of(graph.edges.begin(), graph.edges.end(), [](const application::Edge& edge) {
+    if (std::ranges::any_of(graph.edges, [](const application::Edge& edge) {
             return edge.type == application::EdgeType::Calls &&
                    edge.origin != application::Origin::Annotation;
         }))
@@ -166,8 +166,8 @@ QStringList applicationRemarks(const Frame& frame) {
 }
 
 QString applicationFoot(const application::Graph& graph, const FigureOptions& options) {
-    const qsizetype drawn = std::count_if(graph.nodes.begin(), graph.nodes.end(),
-                                          [](const auto& node) { return !node.generated; });
+    const qsizetype drawn =
+        std::ranges::count_if(graph.nodes, [](const auto& node) { return !node.generated; });
     if (graph.leftOut.empty())
         return howMany(drawn, ExportText::tr("1 object is drawn"),
                        ExportText::tr("all %1 objects are drawn"));

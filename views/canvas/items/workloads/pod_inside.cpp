@@ -23,7 +23,7 @@ std::vector<const ContainerPicture*> containersShown(const cluster::PodPicture& 
                : c->state == ContainerPicture::State::Done ? 3
                                                            : 2;
     };
-    std::stable_sort(all.begin(), all.end(), [&](auto* a, auto* b) { return rank(a) < rank(b); });
+    std::ranges::stable_sort(all, {}, rank);
     all.resize(most);
     std::sort(all.begin(), all.end());
     return all;

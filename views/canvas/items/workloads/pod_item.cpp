@@ -51,8 +51,7 @@ bool PodItem::inFocus() const {
     const cluster::PodPicture& pod = now.pods[slot_.pod];
     if (pod.look != PodLook::Ready) return true; // dimmed, it would have too little contrast
     const QVector<Part>& focus = canvas().frame().focus;
-    return std::any_of(focus.cbegin(), focus.cend(),
-                       [&](const Part& part) { return belongsTo(now, pod, part); });
+    return std::ranges::any_of(focus, [&](const Part& part) { return belongsTo(now, pod, part); });
 }
 
 void PodItem::setSlot(const diagram::PodSlot& slot, bool inTray) {
