@@ -1,5 +1,6 @@
 #include "views/canvas/differences.h"
 
+#include "views/style/glyphs.h"
 #include "views/style/texts.h"
 
 #include <algorithm>
@@ -84,13 +85,10 @@ QPainterPath brackets(const QRectF& box) {
 // An unequal sign on a disc.
 void unequal(Drawing& d, QPointF at) {
     d.dot(at, 8, d(Tone::Ink));
-    QPainterPath sign(at + QPointF(-4, -2));
-    sign.lineTo(at + QPointF(4, -2));
-    sign.moveTo(at + QPointF(-4, 2));
-    sign.lineTo(at + QPointF(4, 2));
-    sign.moveTo(at + QPointF(-2.5, 5));
-    sign.lineTo(at + QPointF(2.5, -5));
-    d.stroke(sign, d(Tone::Canvas), 1.4);
+    d.stroke(polylines({{at + QPointF(-4, -2), at + QPointF(4, -2)},
+                        {at + QPointF(-4, 2), at + QPointF(4, 2)},
+                        {at + QPointF(-2.5, 5), at + QPointF(2.5, -5)}}),
+             d(Tone::Canvas), 1.4);
 }
 
 } // namespace

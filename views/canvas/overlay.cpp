@@ -151,7 +151,7 @@ void drawVerdict(Drawing& d, const QRectF& card, const NodeOpinion& opinion) {
     const QRectF pill(card.center().x() - w / 2, card.y() + above - h, w, h);
     d.pill(pill, d(Tone::Panel), d(opinion.best ? Tone::Leader : Tone::Border),
            d.look().stroke(opinion.best ? 2 : 1.2));
-    d.text({pill.center().x(), pill.center().y() + d.look().px(12) * 0.36}, text, words);
+    d.label(pill.center(), text, words);
 }
 
 } // namespace maqueta::views

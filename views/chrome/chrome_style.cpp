@@ -1,6 +1,8 @@
 #include "views/chrome/chrome_style.h"
 
+#include "views/style/drawing.h"
 #include "views/style/fonts.h"
+#include "views/style/glyphs.h"
 
 #include <QFileDialog>
 #include <QGuiApplication>
@@ -28,7 +30,7 @@ public:
         painter->setRenderHint(QPainter::Antialiasing);
         painter->translate(QRectF(box).center() - QPointF(10, 10) * unit);
         painter->scale(unit, unit);
-        painter->strokePath(path_, QPen(ink, 1.5, Qt::SolidLine, Qt::RoundCap, Qt::RoundJoin));
+        painter->strokePath(path_, roundPen(ink, 1.5));
         painter->restore();
     }
     QPixmap pixmap(const QSize& size, QIcon::Mode mode, QIcon::State state) override {
@@ -42,12 +44,6 @@ public:
 private:
     QPainterPath path_;
 };
-
-QPainterPath strokes(std::initializer_list<QList<QPointF>> lines) {
-    QPainterPath path;
-    for (const QList<QPointF>& line : lines) path.addPolygon(QPolygonF(line));
-    return path;
-}
 
 QPainterPath ringed(QPainterPath path) {
     path.addEllipse(QPointF(10, 10), 8.5, 8.5);
@@ -64,43 +60,43 @@ QPainterPath standardSketch(QStyle::StandardPixmap which) {
                                 {18, 16.5}, {2, 16.5}, {2, 4}};
     switch (which) {
     case QStyle::SP_MessageBoxQuestion: {
-        QPainterPath mark = strokes({dotAt(10, 14.4), {{7.4, 7.8}, {7.4, 7.7}}});
+        QPainterPath mark = polylines({dotAt(10, 14.4), {{7.4, 7.8}, {7.4, 7.7}}});
         mark.cubicTo(7.8, 4.6, 12.7, 4.8, 12.6, 7.9);
         mark.cubicTo(12.5, 9.8, 10, 9.6, 10, 11.5);
         return ringed(mark);
     }
     case QStyle::SP_MessageBoxInformation:
-        return ringed(strokes({dotAt(10, 6.2), {{10, 9.4}, {10, 14.2}}}));
+        return ringed(polylines({dotAt(10, 6.2), {{10, 9.4}, {10, 14.2}}}));
     case QStyle::SP_MessageBoxWarning:
     case QStyle::SP_MessageBoxCritical:
-        return strokes(
+        return polylines(
             {{{10, 2}, {19, 17.5}, {1, 17.5}, {10, 2}}, {{10, 8}, {10, 11.6}}, dotAt(10, 14.6)});
     case QStyle::SP_DirIcon:
     case QStyle::SP_DirOpenIcon:
     case QStyle::SP_DirClosedIcon:
-    case QStyle::SP_DirLinkIcon: return strokes({folder});
+    case QStyle::SP_DirLinkIcon: return polylines({folder});
     case QStyle::SP_FileDialogNewFolder:
-        return strokes({folder, {{10, 9.2}, {10, 13.8}}, {{7.7, 11.5}, {12.3, 11.5}}});
+        return polylines({folder, {{10, 9.2}, {10, 13.8}}, {{7.7, 11.5}, {12.3, 11.5}}});
     case QStyle::SP_FileIcon:
     case QStyle::SP_FileLinkIcon:
-        return strokes({{{4.5, 2}, {11.5, 2}, {15.5, 6}, {15.5, 18}, {4.5, 18}, {4.5, 2}}});
+        return polylines({{{4.5, 2}, {11.5, 2}, {15.5, 6}, {15.5, 18}, {4.5, 18}, {4.5, 2}}});
     case QStyle::SP_DirHomeIcon:
-        return strokes({{{3, 9}, {10, 2.5}, {17, 9}, {17, 17}, {3, 17}, {3, 9}}});
+        return polylines({{{3, 9}, {10, 2.5}, {17, 9}, {17, 17}, {3, 17}, {3, 9}}});
     case QStyle::SP_ComputerIcon:
     case QStyle::SP_DriveHDIcon:
-        return strokes(
+        return polylines(
             {{{2, 3.5}, {18, 3.5}, {18, 13.5}, {2, 13.5}, {2, 3.5}}, {{6, 17}, {14, 17}}});
     case QStyle::SP_ArrowBack:
-    case QStyle::SP_FileDialogBack: return strokes({{{12.5, 4}, {6.5, 10}, {12.5, 16}}});
-    case QStyle::SP_ArrowForward: return strokes({{{7.5, 4}, {13.5, 10}, {7.5, 16}}});
+    case QStyle::SP_FileDialogBack: return polylines({{{12.5, 4}, {6.5, 10}, {12.5, 16}}});
+    case QStyle::SP_ArrowForward: return polylines({{{7.5, 4}, {13.5, 10}, {7.5, 16}}});
     case QStyle::SP_FileDialogToParent:
-        return strokes({{{4.5, 9}, {10, 3.5}, {15.5, 9}}, {{10, 3.5}, {10, 17}}});
+        return polylines({{{4.5, 9}, {10, 3.5}, {15.5, 9}}, {{10, 3.5}, {10, 17}}});
     case QStyle::SP_FileDialogListView:
-        return strokes(
+        return polylines(
             {{{3, 6}, {8, 6}}, {{12, 6}, {17, 6}}, {{3, 14}, {8, 14}}, {{12, 14}, {17, 14}}});
     case QStyle::SP_FileDialogDetailedView:
-        return strokes({{{3, 5}, {17, 5}}, {{3, 10}, {17, 10}}, {{3, 15}, {17, 15}}});
-    case QStyle::SP_LineEditClearButton: return strokes({{{6, 6}, {14, 14}}, {{14, 6}, {6, 14}}});
+        return polylines({{{3, 5}, {17, 5}}, {{3, 10}, {17, 10}}, {{3, 15}, {17, 15}}});
+    case QStyle::SP_LineEditClearButton: return polylines({{{6, 6}, {14, 14}}, {{14, 6}, {6, 14}}});
     default: return {};
     }
 }
@@ -109,25 +105,25 @@ QPainterPath buttonSketch(ButtonIcon which) {
     QPainterPath path;
     switch (which) {
     case ButtonIcon::Undo:
-        path = strokes({{{7, 3}, {3, 7.5}, {7, 12}}, {{3, 7.5}, {12, 7.5}}});
+        path = polylines({{{7, 3}, {3, 7.5}, {7, 12}}, {{3, 7.5}, {12, 7.5}}});
         path.arcTo(7, 7.5, 10, 10, 90, -180);
         path.lineTo(9, 17.5);
         break;
     case ButtonIcon::Redo:
         return QTransform(-1, 0, 0, 1, 20, 0).map(buttonSketch(ButtonIcon::Undo));
     case ButtonIcon::Search:
-        path = strokes({{{13, 13}, {17.5, 17.5}}});
+        path = polylines({{{13, 13}, {17.5, 17.5}}});
         path.addEllipse(QPointF(8.5, 8.5), 6, 6);
         break;
     case ButtonIcon::Export:
-        return strokes({{{6, 6.5}, {10, 2.5}, {14, 6.5}},
-                        {{10, 2.5}, {10, 13}},
-                        {{3, 11}, {3, 17.5}, {17, 17.5}, {17, 11}}});
+        return polylines({{{6, 6.5}, {10, 2.5}, {14, 6.5}},
+                          {{10, 2.5}, {10, 13}},
+                          {{3, 11}, {3, 17.5}, {17, 17.5}, {17, 11}}});
     case ButtonIcon::Present: return standardSketch(QStyle::SP_ComputerIcon);
     case ButtonIcon::Events: return standardSketch(QStyle::SP_FileDialogDetailedView);
     case ButtonIcon::Charts:
-        return strokes({{{3, 3}, {3, 17}, {17, 17}}, {{6, 13}, {10, 8}, {13, 11}, {17, 5}}});
-    case ButtonIcon::Terminal: return strokes({{{3, 5}, {8, 10}, {3, 15}}, {{10, 16}, {17, 16}}});
+        return polylines({{{3, 3}, {3, 17}, {17, 17}}, {{6, 13}, {10, 8}, {13, 11}, {17, 5}}});
+    case ButtonIcon::Terminal: return polylines({{{3, 5}, {8, 10}, {3, 15}}, {{10, 16}, {17, 16}}});
     }
     return path;
 }

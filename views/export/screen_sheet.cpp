@@ -2,6 +2,7 @@
 
 #include "views/canvas/canvas_scene.h"
 #include "views/canvas/words.h"
+#include "views/style/glyphs.h"
 #include "views/style/trace_words.h"
 
 #include <cmath>
@@ -18,8 +19,7 @@ constexpr int mostSide = 16'384; // of a picture without a size of its own
 
 void drawCaption(Drawing& d, const Caption& caption, const QRectF& strip) {
     const Look& look = d.look();
-    QPainterPath line(strip.topLeft());
-    line.lineTo(strip.topRight());
+    const QPainterPath line = polyline({strip.topLeft(), strip.topRight()});
     d.box(strip, 0, look(Tone::Panel));
     d.stroke(line, look(Tone::Line), 1);
     // Shrinks until both halves fit; below 12 px the second half is left out.

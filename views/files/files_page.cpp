@@ -4,6 +4,7 @@
 #include "views/chrome/reading_keys.h"
 #include "views/inspector/fact_page.h"
 #include "views/style/as_is.h"
+#include "views/style/drawing.h"
 #include "views/style/fonts.h"
 
 #include <QBoxLayout>
@@ -54,7 +55,7 @@ QIcon fileIcon(const FileRow& row, const QColor& ink) {
     QPainter painter(&pixmap);
     painter.setRenderHint(QPainter::Antialiasing);
     painter.scale(3, 3);
-    painter.setPen(QPen(ink, 1.2, Qt::SolidLine, Qt::RoundCap, Qt::RoundJoin));
+    painter.setPen(roundPen(ink, 1.2));
     if (row.change != FileRow::Change::None && row.source.isEmpty()) painter.setBrush(ink);
     painter.drawPath(shape);
     painter.end();

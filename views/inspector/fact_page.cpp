@@ -2,6 +2,7 @@
 
 #include "views/canvas/items/workloads/pod_inside.h"
 #include "views/canvas/words.h"
+#include "views/style/drawing.h"
 #include "views/style/glyphs.h"
 #include "views/style/texts.h"
 
@@ -227,8 +228,7 @@ QVariant FactPage::loadResource(int, const QUrl& name) {
     image.fill(Qt::transparent);
     QPainter painter(&image);
     painter.setRenderHint(QPainter::Antialiasing);
-    const Look look{.theme = panelTheme()};
-    Drawing d(painter, look);
+    Drawing d(painter, panelLook());
     const QRectF room(0, 0.15 * size, size, size);
     if (role < 0)
         drawMood(d, Entry::Mood(state), room.center(), size / 2.0);
@@ -252,8 +252,7 @@ QMimeData* FactPage::createMimeDataFromSelection() const {
 void FactPage::paintEvent(QPaintEvent* event) {
     QPainter painter(viewport());
     painter.setRenderHint(QPainter::Antialiasing);
-    const Look look{.theme = panelTheme()};
-    Drawing d(painter, look);
+    Drawing d(painter, panelLook());
     qsizetype nth = 0;
     for (QTextFrame* frame : document()->rootFrame()->childFrames()) {
         const auto* table = qobject_cast<QTextTable*>(frame);
@@ -268,7 +267,7 @@ void FactPage::paintEvent(QPaintEvent* event) {
         const double bottom = std::ceil(around(inner->lastCursorPosition()).bottom()) + boxPadding;
         d.box({pageMargin + 0.5, top + 0.5, viewport()->width() - 2 * pageMargin - 1.0,
                bottom - top + 1},
-              8, alarm ? look(Tone::Failed, 0.06) : d(Tone::Canvas),
+              8, alarm ? d.look()(Tone::Failed, 0.06) : d(Tone::Canvas),
               d(alarm ? Tone::Failed : Tone::Line));
     }
     painter.end();

@@ -99,10 +99,6 @@ private:
     double before_;
 };
 
-QPen penOf(const QColor& ink, double width) {
-    return QPen(ink, width, Qt::SolidLine, Qt::RoundCap, Qt::RoundJoin);
-}
-
 } // namespace
 
 double textWidth(const Look& look, const QString& text, const Words& words) {
@@ -126,6 +122,17 @@ QPainterPath toQt(const diagram::Road& road, double cornerRadius) {
     }
     path.lineTo(toQt(points.back()));
     return path;
+}
+
+void fillRounded(QPainter& p, const QRectF& box, double radius, const QColor& fill) {
+    p.setPen(Qt::NoPen);
+    p.setBrush(fill);
+    p.drawRoundedRect(box, radius, radius);
+}
+
+const Look& panelLook() {
+    static constexpr Look light{.theme = Theme::Light}, dark{.theme = Theme::Dark};
+    return panelTheme() == Theme::Dark ? dark : light;
 }
 
 QColor Drawing::dimmed(const QColor& colour) const {
@@ -268,7 +275,7 @@ void Drawing::fill(const QPainterPath& path, const QColor& fill) {
 
 void Drawing::stroke(const QPainterPath& path, const QColor& ink, double width,
                      const QVector<double>& dashes) {
-    QPen pen = penOf(dimmed(ink), width);
+    QPen pen = roundPen(dimmed(ink), width);
     if (!dashes.isEmpty()) {
         QVector<double> pattern = dashes;
         for (double& d : pattern) d /= width;

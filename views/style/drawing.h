@@ -75,6 +75,15 @@ inline QRectF toQt(const diagram::Box& b) {
 }
 QPainterPath toQt(const diagram::Road& road, double cornerRadius);
 
+inline QPen roundPen(const QColor& ink, double width) {
+    return QPen(ink, width, Qt::SolidLine, Qt::RoundCap, Qt::RoundJoin);
+}
+// Leaves the painter without a pen.
+void fillRounded(QPainter& p, const QRectF& box, double radius, const QColor& fill);
+
+// The look of what a panel draws, in the theme of the moment.
+const Look& panelLook();
+
 struct Words {
     double px = 13;
     int weight = regular;
@@ -104,6 +113,10 @@ public:
 
     // At a baseline. Returns the width of what was drawn.
     double text(QPointF baseline, const QString& text, const Words& words);
+    // The middle of its capitals is at the height of `middle`.
+    double label(QPointF middle, const QString& text, const Words& words) {
+        return this->text(middle + QPointF(0, 0.36 * look_.px(words.px)), text, words);
+    }
     double width(const QString& text, const Words& words) const {
         return textWidth(look_, text, words);
     }

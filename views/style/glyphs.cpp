@@ -5,41 +5,45 @@
 
 namespace maqueta::views {
 
-QPainterPath hexagon(QPointF centre, double radius) {
+QPainterPath polyline(const QList<QPointF>& points) {
+    return polylines({points});
+}
+
+QPainterPath polylines(std::initializer_list<QList<QPointF>> lines) {
     QPainterPath path;
-    for (int i = 0; i < 6; ++i) {
-        const double a = std::numbers::pi / 6 + i * std::numbers::pi / 3;
-        const QPointF p = centre + QPointF(radius * std::cos(a), radius * std::sin(a));
-        if (i == 0)
-            path.moveTo(p);
-        else
-            path.lineTo(p);
-    }
+    for (const QList<QPointF>& line : lines) path.addPolygon(QPolygonF(line));
+    return path;
+}
+
+QPainterPath polygon(const QList<QPointF>& corners) {
+    QPainterPath path = polyline(corners);
     path.closeSubpath();
     return path;
 }
 
+QPainterPath hexagon(QPointF centre, double radius) {
+    QList<QPointF> corners;
+    for (int i = 0; i < 6; ++i) {
+        const double a = std::numbers::pi / 6 + i * std::numbers::pi / 3;
+        corners << centre + QPointF(radius * std::cos(a), radius * std::sin(a));
+    }
+    return polygon(corners);
+}
+
 QPainterPath crownGlyph() {
-    QPainterPath path(QPointF(-7.5, 5.5));
-    path.lineTo(-9.5, -4.5);
-    path.lineTo(-4.1, -0.5);
-    path.lineTo(0.5, -7.1);
-    path.lineTo(5.1, -0.5);
-    path.lineTo(10.5, -4.5);
-    path.lineTo(8.5, 5.5);
-    path.closeSubpath();
-    return path;
+    return polygon({{-7.5, 5.5},
+                    {-9.5, -4.5},
+                    {-4.1, -0.5},
+                    {0.5, -7.1},
+                    {5.1, -0.5},
+                    {10.5, -4.5},
+                    {8.5, 5.5}});
 }
 
 QPainterPath keyGlyph() {
     QPainterPath path;
     path.addEllipse(QPointF(-4.7, 0), 3.8, 3.8);
-    path.moveTo(-0.7, 0);
-    path.lineTo(8.3, 0);
-    path.moveTo(5.3, 0);
-    path.lineTo(5.3, 4);
-    path.moveTo(8.3, 0);
-    path.lineTo(8.3, 3);
+    path.addPath(polylines({{{-0.7, 0}, {8.3, 0}}, {{5.3, 0}, {5.3, 4}}, {{8.3, 0}, {8.3, 3}}}));
     return path;
 }
 
@@ -69,35 +73,21 @@ QPainterPath cameraGlyph() {
     QPainterPath path;
     path.addRoundedRect(QRectF(-11, -8, 22, 16), 3, 3);
     path.addEllipse(QPointF(0, 0), 4.6, 4.6);
-    path.moveTo(-5, -8);
-    path.lineTo(-3, -11);
-    path.lineTo(3, -11);
-    path.lineTo(5, -8);
+    path.addPath(polyline({{-5, -8}, {-3, -11}, {3, -11}, {5, -8}}));
     return path;
 }
 
 QPainterPath boltGlyph() {
-    QPainterPath bolt(QPointF(1, 0));
-    for (const QPointF corner :
-         {QPointF(-5, 9), QPointF(0, 9), QPointF(-2, 17), QPointF(6, 6), QPointF(1, 6)})
-        bolt.lineTo(corner);
-    bolt.closeSubpath();
-    return bolt;
+    return polygon({{1, 0}, {-5, 9}, {0, 9}, {-2, 17}, {6, 6}, {1, 6}});
 }
 
 QPainterPath crossGlyph(double radius) {
-    QPainterPath path(QPointF(-radius, -radius));
-    path.lineTo(radius, radius);
-    path.moveTo(radius, -radius);
-    path.lineTo(-radius, radius);
-    return path;
+    return polylines(
+        {{{-radius, -radius}, {radius, radius}}, {{radius, -radius}, {-radius, radius}}});
 }
 
 QPainterPath tickGlyph(double radius) {
-    QPainterPath path(QPointF(-radius, 0));
-    path.lineTo(-radius * 0.25, radius * 0.75);
-    path.lineTo(radius, -radius * 0.75);
-    return path;
+    return polyline({{-radius, 0}, {-radius * 0.25, radius * 0.75}, {radius, -radius * 0.75}});
 }
 
 QPainterPath hourglassGlyph() {
@@ -115,15 +105,10 @@ QPainterPath hourglassSand(double left) {
     constexpr double height = 5.5;
     QPainterPath path;
     // A cone above, standing on its tip, and a heap below.
-    path.moveTo(0, -0.5);
-    path.lineTo(-3.4 * left, -0.5 - height * left);
-    path.lineTo(3.4 * left, -0.5 - height * left);
-    path.closeSubpath();
+    path.addPath(polygon(
+        {{0, -0.5}, {-3.4 * left, -0.5 - height * left}, {3.4 * left, -0.5 - height * left}}));
     const double heap = 1 - left;
-    path.moveTo(-3.6, 6.2);
-    path.lineTo(0, 6.2 - height * heap);
-    path.lineTo(3.6, 6.2);
-    path.closeSubpath();
+    path.addPath(polygon({{-3.6, 6.2}, {0, 6.2 - height * heap}, {3.6, 6.2}}));
     return path;
 }
 
@@ -141,12 +126,7 @@ QPainterPath handGlyph() {
 }
 
 QPainterPath promptGlyph() {
-    QPainterPath path(QPointF(-6, -4));
-    path.lineTo(-1, 0);
-    path.lineTo(-6, 4);
-    path.moveTo(1, 4);
-    path.lineTo(7, 4);
-    return path;
+    return polylines({{{-6, -4}, {-1, 0}, {-6, 4}}, {{1, 4}, {7, 4}}});
 }
 
 QPainterPath tokenShape(cluster::TransitKind kind) {
@@ -158,27 +138,13 @@ QPainterPath tokenShape(cluster::TransitKind kind) {
     case TransitKind::Reset: path.addEllipse(QPointF(), 6.5, 6.5); break;
     case TransitKind::Heartbeat:
     case TransitKind::HealthCheck:
-        path.moveTo(0, -8.5);
-        path.lineTo(8.5, 0);
-        path.lineTo(0, 8.5);
-        path.lineTo(-8.5, 0);
-        path.closeSubpath();
+        path.addPath(polygon({{0, -8.5}, {8.5, 0}, {0, 8.5}, {-8.5, 0}}));
         break;
     case TransitKind::Replication: path.addRoundedRect(QRectF(-7, -7, 14, 14), 1, 1); break;
     case TransitKind::Vote: // a ballot: a square with its corner folded
-        path.moveTo(-7, -7);
-        path.lineTo(3, -7);
-        path.lineTo(7, -3);
-        path.lineTo(7, 7);
-        path.lineTo(-7, 7);
-        path.closeSubpath();
+        path.addPath(polygon({{-7, -7}, {3, -7}, {7, -3}, {7, 7}, {-7, 7}}));
         break;
-    case TransitKind::Watch:
-        path.moveTo(-8, 6.5);
-        path.lineTo(0, -7.5);
-        path.lineTo(8, 6.5);
-        path.closeSubpath();
-        break;
+    case TransitKind::Watch: path.addPath(polygon({{-8, 6.5}, {0, -7.5}, {8, 6.5}})); break;
     }
     return path;
 }

@@ -8,6 +8,10 @@
 
 namespace maqueta::views {
 
+QPainterPath polyline(const QList<QPointF>& points);
+QPainterPath polylines(std::initializer_list<QList<QPointF>> lines);
+QPainterPath polygon(const QList<QPointF>& corners); // closed
+
 QPainterPath hexagon(QPointF centre, double radius); // pointing up
 QPainterPath crownGlyph();                           // 19 x 11, centred; filled
 QPainterPath keyGlyph();                             // 17 x 8, centred; stroked

@@ -356,8 +356,7 @@ const GoalMark* TimelineLane::goalAt(QPoint p) const {
 }
 
 void TimelineLane::paintGoals(QPainter& p) const {
-    const Look look{.theme = panelTheme()};
-    Drawing d(p, look);
+    Drawing d(p, panelLook());
     for (const auto& [mark, centre] : goalPlaces()) {
         if (mark->chosen) drawChosenRing(d, centre, laneGoalRadius);
         drawGoalSign(d, centre, laneGoalRadius, mark->sign);

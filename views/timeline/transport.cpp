@@ -3,7 +3,9 @@
 #include "views/chrome/chrome.h"
 #include "views/style/as_is.h"
 #include "views/style/colours.h"
+#include "views/style/drawing.h"
 #include "views/style/fonts.h"
+#include "views/style/glyphs.h"
 #include "views/style/texts.h"
 
 #include <QEvent>
@@ -16,11 +18,8 @@ namespace maqueta::views {
 namespace {
 
 QPainterPath triangleAt(QPointF c, double direction) {
-    QPainterPath path(c + QPointF(-7 * direction, -10));
-    path.lineTo(c + QPointF(7 * direction, 0));
-    path.lineTo(c + QPointF(-7 * direction, 10));
-    path.closeSubpath();
-    return path;
+    return polygon({c + QPointF(-7 * direction, -10), c + QPointF(7 * direction, 0),
+                    c + QPointF(-7 * direction, 10)});
 }
 
 QString rateText(double rate) {
@@ -56,12 +55,10 @@ void TransportButton::paintEvent(QPaintEvent*) {
     const QPointF c = box.center();
     p.scale(factor_, factor_);
     if (role_ != Role::Play && (underMouse() || isDown())) {
-        p.setPen(Qt::NoPen);
-        p.setBrush(panelColour(Tone::Hover));
-        p.drawRoundedRect(box, 7, 7);
+        fillRounded(p, box, 7, panelColour(Tone::Hover));
     }
     p.setBrush(Qt::NoBrush);
-    p.setPen(QPen(ink, 1.9, Qt::SolidLine, Qt::RoundCap, Qt::RoundJoin));
+    p.setPen(roundPen(ink, 1.9));
     switch (role_) {
     case Role::Begin:
         p.drawPath(triangleAt(c + QPointF(3, 0), -1));

@@ -1,6 +1,7 @@
 #include "views/whatif/figures.h"
 
 #include "views/style/as_is.h"
+#include "views/style/drawing.h"
 #include "views/style/fonts.h"
 #include "views/style/glyphs.h"
 
@@ -16,12 +17,6 @@ constexpr int figureInset = 6; // The ground under the pointer reaches so far be
 constexpr int figureBarHeight = 8;
 constexpr int figureWraps = Qt::TextWordWrap | Qt::AlignLeft | Qt::AlignTop;
 constexpr int figureOneLine = Qt::TextSingleLine | Qt::AlignLeft | Qt::AlignVCenter;
-
-void fillRounded(QPainter& p, const QRectF& box, double radius, const QColor& fill) {
-    p.setPen(Qt::NoPen);
-    p.setBrush(fill);
-    p.drawRoundedRect(box, radius, radius);
-}
 
 // It returns the width that the words took.
 int drawElided(QPainter& p, const QRect& room, const QString& text, const QFont& font,
@@ -205,7 +200,7 @@ void ChoiceButton::paintEvent(QPaintEvent*) {
     const int side = scaled(30), before = sign_ == Sign::Remove ? 10 : side;
     drawBoldAndSoft(p, rect().adjusted(before, 0, -side, 0), bold_, soft_, panelFont(13));
     const QPointF first(side * 0.55, height() / 2.0), last(width() - side * 0.55, height() / 2.0);
-    QPen pen(panelColour(Tone::InkSoft), 1.5, Qt::SolidLine, Qt::RoundCap, Qt::RoundJoin);
+    QPen pen = roundPen(panelColour(Tone::InkSoft), 1.5);
     if (sign_ == Sign::Remove) return p.strokePath(crossGlyph(3.5).translated(last), pen);
     p.setPen(pen);
     const QPointF chevron[] = {last + QPointF(-4, -2), last + QPointF(0, 2), last + QPointF(4, -2)};

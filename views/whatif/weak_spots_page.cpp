@@ -3,6 +3,7 @@
 #include "views/canvas/words.h"
 #include "views/chrome/message_bar.h"
 #include "views/style/as_is.h"
+#include "views/style/drawing.h"
 #include "views/style/trace_words.h"
 #include "views/whatif/answer_sheet.h"
 
@@ -100,9 +101,7 @@ public:
             const QRectF badge(room.left(), box.top() + (box.height() - 1 - high) / 2.0,
                                std::max(high, QFontMetrics(font).horizontalAdvance(text) + 7),
                                high);
-            p->setPen(Qt::NoPen);
-            p->setBrush(panelColour(Tone::Ink));
-            p->drawRoundedRect(badge, high / 2.0, high / 2.0);
+            fillRounded(*p, badge, high / 2.0, panelColour(Tone::Ink));
             p->setFont(font);
             p->setPen(panelColour(Tone::Panel));
             p->drawText(badge, Qt::AlignCenter, text);

@@ -4,6 +4,7 @@
 #include "views/canvas/canvas_view.h"
 #include "views/canvas/items/shelf_item.h"
 #include "views/canvas/legend/signs_seen.h"
+#include "views/style/glyphs.h"
 #include "views/style/texts.h"
 
 #include <QAbstractButton>
@@ -44,11 +45,7 @@ void placeButton(QAbstractButton& button, const QRect& box, const QString& name)
 }
 
 QPainterPath plusGlyph() {
-    QPainterPath path({-5, 0});
-    path.lineTo(5, 0);
-    path.moveTo(0, -5);
-    path.lineTo(0, 5);
-    return path;
+    return polylines({{{-5, 0}, {5, 0}}, {{0, -5}, {0, 5}}});
 }
 
 QPainterPath fitGlyph() {
@@ -78,8 +75,8 @@ void drawCornerButton(Drawing& d, const QAbstractButton& button, const QPainterP
     const QColor ink = d(lit ? Tone::Ink : Tone::InkSoft);
     d.box(box, 6, d(lit ? Tone::Line : Tone::Canvas));
     d.strokeAt({box.x() + 13, box.center().y()}, glyph, ink, 1.5);
-    d.text({box.x() + beforeCornerText, box.center().y() + d.look().px(12) * 0.36},
-           button.accessibleName(), {.px = 12, .ink = ink, .above = true});
+    d.label({box.x() + beforeCornerText, box.center().y()}, button.accessibleName(),
+            {.px = 12, .ink = ink, .above = true});
 }
 
 } // namespace
@@ -222,8 +219,7 @@ void PictureButtons::drawScene(Drawing& d) const {
     for (std::size_t i = 0; i < plane()->restores.size(); ++i) {
         const QRectF box = toQt(plane()->restores[i]);
         d.box(box, 7, d(Tone::Hover), d(restores_[i]->underMouse() ? Tone::Ink : Tone::Border));
-        d.text(box.center() + QPointF(0, d.look().px(12) * 0.36),
-               d.firstThatFits({tr("Restore…")}, words, box.width() - 4), words);
+        d.label(box.center(), d.firstThatFits({tr("Restore…")}, words, box.width() - 4), words);
     }
 }
 
@@ -254,7 +250,7 @@ void PictureButtons::drawLegend(Drawing& d) const {
                            QPointF(margin + across * column, margin / 2 + (i % rows + 0.5) * pitch);
         const CanvasSign* sign = i + 1 < shown ? &signs[std::size_t(i)] : nullptr;
         if (sign) sign->paint(d, at + QPointF(lead / 2 - 4, 0), half);
-        d.text(at + QPointF(lead, d.look().px(12) * 0.36), sign ? sign->brief : help, words);
+        d.label(at + QPointF(lead, 0), sign ? sign->brief : help, words);
     }
 }
 

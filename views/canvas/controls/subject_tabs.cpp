@@ -6,6 +6,7 @@
 #include "views/canvas/words.h"
 #include "views/style/as_is.h"
 #include "views/style/colours.h"
+#include "views/style/drawing.h"
 #include "views/style/fonts.h"
 #include "views/style/system_keys.h"
 #include "views/style/texts.h"
@@ -190,9 +191,7 @@ QSize SubjectTabs::tabSizeHint(int index) const {
 void SubjectTabs::paintEvent(QPaintEvent*) {
     QPainter p(this);
     p.setRenderHint(QPainter::Antialiasing);
-    p.setPen(Qt::NoPen);
-    p.setBrush(panelColour(Tone::Hover));
-    p.drawRoundedRect(rect(), 9, 9);
+    fillRounded(p, rect(), 9, panelColour(Tone::Hover));
     for (int i = 0; i < count(); ++i) {
         const Line& line = lines_.at(std::size_t(i));
         const bool front = i == currentIndex(), tells = line.news && !front;

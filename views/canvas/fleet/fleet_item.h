@@ -22,7 +22,6 @@ const diagram::WorkerCard* tileBelow(const CanvasScene& scene, const Part& part)
 class RanksItem final : public PartItem {
 public:
     explicit RanksItem(const CanvasScene& scene) : PartItem(scene, {}, Level::Glyph) {}
-    QString spoken() const override { return {}; }
 
 protected:
     void draw(Drawing& d) override;
@@ -31,7 +30,6 @@ protected:
 class FleetItem final : public PartItem {
 public:
     explicit FleetItem(const CanvasScene& scene);
-    QString spoken() const override { return {}; }
     bool shown() const override { return true; } // It leaves single machines out by itself.
     bool inFocus() const override { return true; }
 

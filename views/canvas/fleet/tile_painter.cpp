@@ -19,12 +19,6 @@ using TileFlag = bool TileState::*;
 constexpr TileFlag tileMarks[] = {&TileState::off,    &TileState::cutOff,   &TileState::silent,
                                   &TileState::faulty, &TileState::troubled, &TileState::cordoned};
 
-QPainterPath pathThrough(std::initializer_list<QPointF> points) {
-    QPainterPath path;
-    path.addPolygon(QPolygonF(QList<QPointF>(points)));
-    return path;
-}
-
 // It is a shape, because a letter would be under 12 px in a small tile.
 QPainterPath questionGlyph() {
     QPainterPath path({-2.4, -2.2});
@@ -48,20 +42,20 @@ void drawTileMark(Drawing& d, TileFlag mark, QPointF at, double scale) {
         stroke(questionGlyph(), Tone::InkSoft, 1.4);
     } else if (mark == &TileState::cutOff) {
         onDisc(Tone::Partitioned);
-        stroke(pathThrough({{-3.8, -1.8}, {-1.3, 1.8}, {1.3, -1.8}, {3.8, 1.8}}), Tone::Panel, 1.4);
+        stroke(polyline({{-3.8, -1.8}, {-1.3, 1.8}, {1.3, -1.8}, {3.8, 1.8}}), Tone::Panel, 1.4);
     } else if (mark == &TileState::faulty) {
         d.dot(at, 6.2 * scale, d(Tone::Panel), d(Tone::Failed), 1.2);
-        d.fillAt(
-            at, pathThrough({{1.4, -5}, {-3, 0.9}, {-0.4, 0.9}, {-1.4, 5}, {3, -0.9}, {0.4, -0.9}}),
-            d(Tone::Failed), scale);
+        d.fillAt(at,
+                 polyline({{1.4, -5}, {-3, 0.9}, {-0.4, 0.9}, {-1.4, 5}, {3, -0.9}, {0.4, -0.9}}),
+                 d(Tone::Failed), scale);
     } else if (mark == &TileState::troubled) {
         d.fillAt(at, hexagon({}, 8), d(Tone::Panel), scale);
         d.fillAt(at, hexagon({}, 7), d(Tone::Failed), scale);
-        stroke(pathThrough({{0, -3.4}, {0, 0.6}}), Tone::Panel, 1.7);
-        stroke(pathThrough({{0, 3.3}, {0, 3.4}}), Tone::Panel, 1.7);
+        stroke(polyline({{0, -3.4}, {0, 0.6}}), Tone::Panel, 1.7);
+        stroke(polyline({{0, 3.3}, {0, 3.4}}), Tone::Panel, 1.7);
     } else {
         onDisc(Tone::Ink);
-        stroke(pathThrough({{-3.2, 0}, {3.2, 0}}), Tone::Panel, 2);
+        stroke(polyline({{-3.2, 0}, {3.2, 0}}), Tone::Panel, 2);
     }
 }
 
@@ -112,7 +106,7 @@ void hatchTile(Drawing& d, const QRectF& area, double pitch) {
         };
         const auto [upper, left] = cornersAt(along);
         const auto [right, lower] = cornersAt(along + 0.55 * pitch);
-        stripes.addPath(pathThrough({upper, right, lower, left, upper}));
+        stripes.addPath(polyline({upper, right, lower, left, upper}));
     }
     d.fill(stripes, d(Tone::Bar));
 }
@@ -195,8 +189,8 @@ void drawTilePods(Drawing& d, const QRectF& box, const TileState& state, double 
 void drawRank(Drawing& d, QPointF at, int rank) {
     const double px = d.look().px(12);
     d.dot(at, 0.84 * px, d(Tone::Ink), d(Tone::Panel), px / 9);
-    d.text(at + QPointF(0, 0.36 * px), QString::number(rank),
-           {.px = 12, .weight = semiBold, .ink = d(Tone::Panel), .align = Qt::AlignHCenter});
+    d.label(at, QString::number(rank),
+            {.px = 12, .weight = semiBold, .ink = d(Tone::Panel), .align = Qt::AlignHCenter});
 }
 
 TileState TileSign::sample() const {

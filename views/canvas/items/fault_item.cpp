@@ -58,8 +58,8 @@ void FaultItem::drawBadge(Drawing& d, const QRectF& b, const QStringList& ways, 
         d.strokeAt(cross, crossGlyph(3.6), look(lit ? Tone::Panel : Tone::Ink), look.stroke(1.8));
     }
     Words words{.px = 12, .weight = semiBold, .ink = look(Tone::Ink), .above = true};
-    d.text({b.x() + 12, b.center().y() + look.px(12) * 0.36},
-           d.firstThatFits(ways, words, b.width() - besideWordsIn(look)), words);
+    d.label({b.x() + 12, b.center().y()},
+            d.firstThatFits(ways, words, b.width() - besideWordsIn(look)), words);
 }
 
 } // namespace maqueta::views

@@ -75,7 +75,7 @@ double GaugeItem::drawKept(Drawing& d, double right) {
         if (w > box().width() / 3) continue;
         const QRectF bar(right - w, box().center().y() - h / 2, w, h);
         d.box(bar, 4, {}, look(Tone::Border), look.stroke(1.2), Qt::CustomDashLine);
-        d.text({bar.center().x(), bar.center().y() + look.px(12) * 0.36}, tags[i], words);
+        d.label(bar.center(), tags[i], words);
         right -= w + 6;
     }
     return right;
@@ -113,9 +113,9 @@ void GaugeItem::drawTrack(Drawing& d, const QRectF& track) {
           [&](const QRectF& r) { d.box(r, 2, look(Tone::Canvas), look(Tone::Pending), 1.6); });
     const double over = track.height() / 3; // of the two lines, beyond the track
     for (const int at : {deployment.least, deployment.most}) {
-        QPainterPath line(QPointF(track.x() + step * at, track.y() - over));
-        line.lineTo(track.x() + step * at, track.bottom() + over);
-        d.stroke(line, look(Tone::Ink), look.stroke(at == deployment.least ? 2.4 : 1.6));
+        d.stroke(polyline({{track.x() + step * at, track.y() - over},
+                           {track.x() + step * at, track.bottom() + over}}),
+                 look(Tone::Ink), look.stroke(at == deployment.least ? 2.4 : 1.6));
     }
 }
 

@@ -5,6 +5,7 @@
 #include "views/canvas/canvas_scene.h"
 #include "views/canvas/legend/machine_signs.h"
 #include "views/canvas/words.h"
+#include "views/style/glyphs.h"
 #include "views/style/texts.h"
 
 #include <algorithm>
@@ -170,8 +171,7 @@ bool visitorsComeFromTheLeft(const CanvasScene& scene) {
 }
 
 void writeSign(Drawing& d, const NetworkSign& sign) {
-    d.text({sign.box.x() + aroundSign, sign.box.center().y() + d.look().px(15) * 0.36}, sign.text,
-           signWords(d.look()));
+    d.label({sign.box.x() + aroundSign, sign.box.center().y()}, sign.text, signWords(d.look()));
 }
 
 } // namespace
@@ -260,9 +260,10 @@ void HighwayItem::draw(Drawing& d) {
             writeLane(d, podsRunning_, {upper, x}, canvas().layout().podLane + look.px(12) * 0.36,
                       false);
     }
-    QPainterPath dashes(QPointF(x, between));
-    dashes.lineTo(visited && !sign.text.isEmpty() ? sign.box.x() - 8 : b.right() - 28, between);
-    d.stroke(dashes, look(Tone::RoadLine), look.stroke(1.4), {12, 10});
+    d.stroke(
+        polyline({{x, between},
+                  {visited && !sign.text.isEmpty() ? sign.box.x() - 8 : b.right() - 28, between}}),
+        look(Tone::RoadLine), look.stroke(1.4), {12, 10});
 }
 
 // --- etcd rail
@@ -370,14 +371,13 @@ void RailItem::draw(Drawing& d) {
         name + d.firstThatFits(ways, words, b.right() - 10 - textX - d.width(name, words));
     d.pill({b.topLeft(), QPointF(textX + d.width(text, words) + 10, b.bottom())},
            look(Tone::Canvas));
-    d.text({textX, b.center().y() + look.px(12) * 0.36}, text, words);
+    d.label({textX, b.center().y()}, text, words);
     for (qsizetype i = 0; i < lamps.size(); ++i)
         drawMemberLamp(d, {x + apart * static_cast<double>(i), b.center().y()}, lamps[i]);
     if (picture.etcdQuorum > 0 && static_cast<qsizetype>(picture.etcdQuorum) <= lamps.size()) {
         const double line = x + apart * (static_cast<double>(picture.etcdQuorum) - 0.5);
-        QPainterPath mark(QPointF(line, b.y() + 8));
-        mark.lineTo(line, b.bottom() - 8);
-        d.stroke(mark, look(Tone::InkSoft), look.stroke(1.4));
+        d.stroke(polyline({{line, b.y() + 8}, {line, b.bottom() - 8}}), look(Tone::InkSoft),
+                 look.stroke(1.4));
     }
 }
 

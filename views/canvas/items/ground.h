@@ -9,7 +9,6 @@ namespace maqueta::views {
 class RoadsItem final : public PartItem {
 public:
     explicit RoadsItem(const CanvasScene& scene) : PartItem(scene, {}, Level::Roads) {}
-    QString spoken() const override { return {}; }
     bool inFocus() const override; // with the network
 
 protected:
@@ -17,11 +16,9 @@ protected:
 };
 
 // Zones whose machines stand apart are drawn behind everything else.
-class ZonesItem final : public PartItem {
+class ZonesItem final : public DecorationItem {
 public:
-    explicit ZonesItem(const CanvasScene& scene) : PartItem(scene, {}, Level::Roads) {}
-    QString spoken() const override { return {}; }
-    bool inFocus() const override { return true; }
+    explicit ZonesItem(const CanvasScene& scene) : DecorationItem(scene, Level::Roads) {}
 
 protected:
     void draw(Drawing& d) override;
@@ -35,7 +32,6 @@ private:
 class WaysItem final : public PartItem {
 public:
     explicit WaysItem(const CanvasScene& scene) : PartItem(scene, {}, Level::Ground) {}
-    QString spoken() const override { return {}; }
     bool inFocus() const override; // with the network
 
 protected:
@@ -72,7 +68,6 @@ NetworkSign networkSign(const CanvasScene& scene, const Look& look);
 class NetworkSignItem final : public PartItem {
 public:
     explicit NetworkSignItem(const CanvasScene& scene) : PartItem(scene, {}, Level::Bridge) {}
-    QString spoken() const override { return {}; }
 
 protected:
     void draw(Drawing& d) override;
@@ -81,7 +76,6 @@ protected:
 class RailItem final : public PartItem {
 public:
     explicit RailItem(const CanvasScene& scene) : PartItem(scene, {}, Level::Bridge) {}
-    QString spoken() const override { return {}; }
     bool inFocus() const override; // with any member of etcd
 
 protected:

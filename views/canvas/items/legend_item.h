@@ -6,11 +6,9 @@
 
 namespace maqueta::views {
 
-class LegendItem final : public PartItem {
+class LegendItem final : public DecorationItem {
 public:
-    explicit LegendItem(const CanvasScene& scene) : PartItem(scene, {}, Level::Ground) {}
-    QString spoken() const override { return {}; }
-    bool inFocus() const override { return true; }
+    explicit LegendItem(const CanvasScene& scene) : DecorationItem(scene, Level::Ground) {}
 
 protected:
     void draw(Drawing& d) override;

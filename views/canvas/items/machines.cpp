@@ -215,9 +215,8 @@ void ControlPlaneItem::draw(Drawing& d) {
     if (m.unschedulable)
         drawCordonTape(d, {b.x() + corner(), b.y() + 1, b.width() - 2 * corner(), 5});
     if (!slim) {
-        QPainterPath inner(QPointF(b.center().x(), b.y() + 42));
-        inner.lineTo(b.center().x(), b.bottom() - 1);
-        d.stroke(inner, look(Tone::Line), 3);
+        d.stroke(polyline({{b.center().x(), b.y() + 42}, {b.center().x(), b.bottom() - 1}}),
+                 look(Tone::Line), 3);
     }
 }
 
@@ -368,7 +367,7 @@ void PillItem::draw(Drawing& d) {
         .px = 14, .weight = medium, .ink = look(Tone::Ink), .align = Qt::AlignHCenter};
     const double taken = machine().on || look.paper ? 0 : 44; // by the switch
     const QString text = d.firstThatFits(ways, words, b.width() - 20 - taken);
-    d.text({b.center().x() - taken / 2, b.center().y() + look.px(14) * 0.36}, text, words);
+    d.label({b.center().x() - taken / 2, b.center().y()}, text, words);
     if (!machine().on) drawSwitch(d, {b.right() - 30, b.center().y()});
 }
 

@@ -139,7 +139,7 @@ void TokensItem::drawLabel(Drawing& d, QPointF at, const QString& text) {
             if (!best && isFree(pill) && !(apart && onOther(at, pill))) best = &pill;
     if (!best) return;
     d.pill(*best, look(Tone::Panel), look(Tone::Border));
-    d.text({best->center().x(), best->center().y() + look.px(12) * 0.36}, text, words);
+    d.label(best->center(), text, words);
     labels_.append(*best);
 }
 
@@ -293,8 +293,7 @@ void GlyphsItem::drawRings(Drawing& d) {
         const QPointF at(pill.box.x() + 14, pill.box.center().y());
         const bool lease = pill.ring->kind == diagram::Wait::Kind::LeaderLease;
         drawEmptyingRing(d, at, r, pill.ring->left, look(lease ? Tone::Leader : Tone::NotReady));
-        d.text({pill.box.x() + 27, pill.box.center().y() + look.px(12) * 0.36}, pill.text,
-               ringWords(look));
+        d.label({pill.box.x() + 27, pill.box.center().y()}, pill.text, ringWords(look));
     }
 }
 

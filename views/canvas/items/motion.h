@@ -8,11 +8,9 @@
 
 namespace maqueta::views {
 
-class TokensItem final : public PartItem {
+class TokensItem final : public DecorationItem {
 public:
-    explicit TokensItem(const CanvasScene& scene) : PartItem(scene, {}, Level::Token) {}
-    QString spoken() const override { return {}; }
-    bool inFocus() const override { return true; }
+    explicit TokensItem(const CanvasScene& scene) : DecorationItem(scene, Level::Token) {}
 
 protected:
     void draw(Drawing& d) override;
@@ -34,11 +32,9 @@ private:
     QVector<QRectF> labels_; // of this drawing, so that none covers another
 };
 
-class GlyphsItem final : public PartItem {
+class GlyphsItem final : public DecorationItem {
 public:
-    explicit GlyphsItem(const CanvasScene& scene) : PartItem(scene, {}, Level::Glyph) {}
-    QString spoken() const override { return {}; }
-    bool inFocus() const override { return true; }
+    explicit GlyphsItem(const CanvasScene& scene) : DecorationItem(scene, Level::Glyph) {}
 
 protected:
     void draw(Drawing& d) override;

@@ -20,7 +20,7 @@ public:
 
     const Part& part() const { return part_; }
     // What a screen reader says of it: its name and state, in one sentence.
-    virtual QString spoken() const = 0;
+    virtual QString spoken() const { return {}; }
     // Tab stops at it.
     virtual bool walkable() const { return bool(part_); }
     void place(const diagram::Box& box);
@@ -60,6 +60,13 @@ private:
     const CanvasScene& scene_;
     Part part_;
     QRectF box_;
+};
+
+// An item that stands for no part and is never dimmed.
+class DecorationItem : public PartItem {
+public:
+    DecorationItem(const CanvasScene& scene, Level level) : PartItem(scene, {}, level) {}
+    bool inFocus() const override { return true; }
 };
 
 } // namespace maqueta::views

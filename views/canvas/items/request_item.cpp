@@ -15,9 +15,9 @@ namespace {
 
 void drawStruck(Drawing& d, QPointF baseline, const QString& text, const Words& words) {
     const double w = d.text(baseline, text, words);
-    QPainterPath line(baseline + QPointF(0, -d.look().px(words.px) * 0.3));
-    line.lineTo(baseline + QPointF(w, -d.look().px(words.px) * 0.3));
-    d.stroke(line, words.ink, 1.4);
+    d.stroke(polyline({baseline + QPointF(0, -d.look().px(words.px) * 0.3),
+                       baseline + QPointF(w, -d.look().px(words.px) * 0.3)}),
+             words.ink, 1.4);
 }
 
 } // namespace
@@ -79,12 +79,11 @@ void drawProxy(Drawing& d, const CanvasScene& scene, std::uint32_t machine, cons
         drawStruck(d, {at, base}, struck, asked);
         at += d.width(struck, asked) + 5;
     }
-    QPainterPath arrow(QPointF(at, row.center().y()));
-    arrow.lineTo(at + 14, row.center().y());
-    arrow.moveTo(at + 9, row.center().y() - 4);
-    arrow.lineTo(at + 14, row.center().y());
-    arrow.lineTo(at + 9, row.center().y() + 4);
-    d.stroke(arrow, look(Tone::Ink), look.stroke(1.6));
+    d.stroke(polylines({{{at, row.center().y()}, {at + 14, row.center().y()}},
+                        {{at + 9, row.center().y() - 4},
+                         {at + 14, row.center().y()},
+                         {at + 9, row.center().y() + 4}}}),
+             look(Tone::Ink), look.stroke(1.6));
     Words cut = gets;
     cut.widest = row.right() - 8 - (at + 19);
     d.text({at + 19, base}, to, cut);
@@ -119,7 +118,7 @@ void RequestItem::drawLabel(Drawing& d, const diagram::RequestPath& path,
                                 road.left() + w / 2 + 4, end - w / 2 - 4);
     const QRectF pill(x - w / 2, lane - h / 2, w, h);
     d.pill(pill, look(Tone::Panel), look(path.lost ? Tone::Failed : Tone::Border), 1.6);
-    d.text({pill.center().x(), pill.center().y() + look.px(12) * 0.36}, says, words);
+    d.label(pill.center(), says, words);
 }
 
 void RequestItem::draw(Drawing& d) {
@@ -144,7 +143,7 @@ void RequestItem::draw(Drawing& d) {
         const QPointF at = toQt(*path->dns) - QPointF(look.px(12) + 4, 0);
         const Words words{
             .px = 12, .weight = medium, .ink = look(Tone::Ink), .align = Qt::AlignRight};
-        d.text(at + QPointF(4, look.px(12) * 0.36), CanvasText::tr("dns"), words);
+        d.label(at + QPointF(4, 0), CanvasText::tr("dns"), words);
     }
     for (const diagram::RequestPath::Mark& mark : path->marks)
         drawQuestionMark(d, toQt(mark.at), int(mark.question) + 1, mark.answered, mark.good);

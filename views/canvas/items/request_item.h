@@ -7,11 +7,9 @@
 
 namespace maqueta::views {
 
-class RequestItem final : public PartItem {
+class RequestItem final : public DecorationItem {
 public:
-    explicit RequestItem(const CanvasScene& scene) : PartItem(scene, {}, Level::Token) {}
-    QString spoken() const override { return {}; }
-    bool inFocus() const override { return true; }
+    explicit RequestItem(const CanvasScene& scene) : DecorationItem(scene, Level::Token) {}
 
 protected:
     void draw(Drawing& d) override;

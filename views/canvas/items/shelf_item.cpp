@@ -26,7 +26,7 @@ void drawCamera(Drawing& d, const QRectF& box, const QString& text, const QColor
     d.strokeAt({box.x() + 22, box.center().y()}, cameraGlyph(), d(Tone::Ink), d.look().stroke(1.8),
                0.85);
     if (d.fits(text, words, box.width() - 44))
-        d.text({box.x() + 40, box.center().y() + d.look().px(13) * 0.36}, text, words);
+        d.label({box.x() + 40, box.center().y()}, text, words);
 }
 
 void ShelfItem::draw(Drawing& d) {
@@ -37,11 +37,11 @@ void ShelfItem::draw(Drawing& d) {
     if (plane.firstPhoto == 0) return;
     const Words words{.px = 12, .weight = semiBold, .ink = d(Tone::Ink), .align = Qt::AlignRight};
     const double right = plane.photos.front().x - 6;
-    d.text({right, box().center().y() + d.look().px(12) * 0.36},
-           d.firstThatFits({CanvasText::tr("%1 more…").arg(plane.firstPhoto),
-                            QStringLiteral("+%1").arg(plane.firstPhoto)},
-                           words, right - box().x()),
-           words);
+    d.label({right, box().center().y()},
+            d.firstThatFits({CanvasText::tr("%1 more…").arg(plane.firstPhoto),
+                             QStringLiteral("+%1").arg(plane.firstPhoto)},
+                            words, right - box().x()),
+            words);
 }
 
 QString PhotoItem::spoken() const {
@@ -61,10 +61,10 @@ void PhotoItem::draw(Drawing& d) {
     const auto& plane = std::get<diagram::ControlPlaneLayout>(canvas().layout().subject);
     const Words words{.px = 12, .weight = medium, .ink = d(Tone::Ink)};
     const QString time = QStringLiteral(" · ") + clockLabel(s->taken);
-    d.text({b.x() + 8, b.center().y() + d.look().px(12) * 0.36},
-           d.firstThatFits({partName(part()) + time, QString::number(s->number) + time}, words,
-                           b.width() - 13 - plane.restores.front().w),
-           words);
+    d.label({b.x() + 8, b.center().y()},
+            d.firstThatFits({partName(part()) + time, QString::number(s->number) + time}, words,
+                            b.width() - 13 - plane.restores.front().w),
+            words);
 }
 
 } // namespace maqueta::views

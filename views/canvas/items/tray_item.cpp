@@ -37,17 +37,17 @@ void TrayItem::draw(Drawing& d) {
     const double px = look.px(12);
     if (px > b.height()) return;
     const Words name{.px = 12, .weight = medium, .ink = look(Tone::InkSoft)};
-    d.text({tray.title.x, tray.title.centre().y + px * 0.36},
-           d.firstThatFits({CanvasText::tr("Waiting for a node"), CanvasText::tr("Waiting")}, name,
-                           tray.title.w),
-           name);
+    d.label({tray.title.x, tray.title.centre().y},
+            d.firstThatFits({CanvasText::tr("Waiting for a node"), CanvasText::tr("Waiting")}, name,
+                            tray.title.w),
+            name);
     const cluster::Picture& picture = canvas().picture();
     for (const diagram::TroubleNote& note : tray.notes)
         drawWhy(d, toQt(note.box), toQString(note.who), picture.troubleOf(picture.pods[note.pod]));
     if (tray.unseen > 0 && look.podNamesFit())
-        d.text({b.right() - 12, tray.placeOf(tray.waiting.size()).y + px * 0.36},
-               QStringLiteral("+%1").arg(tray.unseen),
-               {.px = 12, .weight = semiBold, .ink = look(Tone::Ink), .align = Qt::AlignRight});
+        d.label({b.right() - 12, tray.placeOf(tray.waiting.size()).y},
+                QStringLiteral("+%1").arg(tray.unseen),
+                {.px = 12, .weight = semiBold, .ink = look(Tone::Ink), .align = Qt::AlignRight});
 }
 
 } // namespace maqueta::views

@@ -6,6 +6,7 @@
 #include "views/canvas/canvas_scene.h"
 #include "views/canvas/items/ground.h"
 #include "views/canvas/words.h"
+#include "views/style/glyphs.h"
 #include "views/style/texts.h"
 
 #include <algorithm>
@@ -26,11 +27,7 @@ double lostVisitRadius(const Look& look) {
 
 const QPainterPath& lostVisitCross() {
     static const QPainterPath cross = [] {
-        QPainterPath path({-4, -4});
-        path.lineTo(4, 4);
-        path.moveTo(4, -4);
-        path.lineTo(-4, 4);
-        return path;
+        return polylines({{{-4, -4}, {4, 4}}, {{4, -4}, {-4, 4}}});
     }();
     return cross;
 }
@@ -95,7 +92,7 @@ bool drawVisitFigure(Drawing& d, const diagram::PodSlot& slot, double gets, doub
     const double w = d.width(text, words) + 2 * pad;
     const double x = slot.name == diagram::PodName::Below ? room.center().x() - w / 2 : room.x();
     if (lost) d.box({x, room.y(), w, room.height()}, pad, look(Tone::Failed));
-    d.text({x + pad, room.center().y() + 0.36 * px}, text, words);
+    d.label({x + pad, room.center().y()}, text, words);
     return text == inWords;
 }
 
@@ -170,7 +167,7 @@ void VisitsItem::drawEntrance(Drawing& d) {
     const double px = d.look().px(12), h = 1.5 * px;
     const QRectF pill(layout.highway.x, layout.podLane - h / 2, d.width(text, words) + h, h);
     d.pill(pill, d(Tone::Panel), d(Tone::InkSoft), 1.2);
-    d.text({pill.x() + h / 2, layout.podLane + 0.36 * px}, text, words);
+    d.label({pill.x() + h / 2, layout.podLane}, text, words);
     canvas().wordBoxes().append(pill);
 }
 
@@ -188,7 +185,7 @@ void VisitsItem::drawRoadNote(Drawing& d, const std::vector<diagram::VisitLoss>&
         const QString key = CanvasText::tr("1 dot = %1 visits").arg(perDot);
         const Words words{.px = 12, .ink = d(Tone::InkSoft), .align = Qt::AlignRight};
         if (perDot > 1 && !canvas().frame().reducedMotion && d.fits(key, words, room / 2))
-            d.text({right, y + 0.36 * px}, key, words);
+            d.label({right, y}, key, words);
         return;
     }
     const QString reason = visitLossText(picture, losses.front());
@@ -203,7 +200,7 @@ void VisitsItem::drawRoadNote(Drawing& d, const std::vector<diagram::VisitLoss>&
     const QRectF pill(right - w, y - h / 2, w, h);
     d.pill(pill, d(Tone::Panel), d(Tone::Failed), 1.4);
     drawLostVisit(d, {pill.x() + h / 2, y});
-    d.text({pill.x() + h + 0.2 * px, y + 0.36 * px}, text, words);
+    d.label({pill.x() + h + 0.2 * px, y}, text, words);
     canvas().wordBoxes().append(pill);
 }
 

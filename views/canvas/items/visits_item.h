@@ -14,7 +14,6 @@ void drawLostVisit(Drawing& d, QPointF at);
 class VisitsItem final : public PartItem {
 public:
     explicit VisitsItem(const CanvasScene& scene);
-    QString spoken() const override { return {}; }
     bool inFocus() const override { return true; }
 
 protected:

@@ -43,7 +43,7 @@ void WorkerItem::drawKubelet(Drawing& d, const diagram::WorkerCard& card, bool h
     const Words words{.px = 12, .weight = medium, .ink = d(Tone::Ink)};
     const QString name = QStringLiteral("kubelet");
     if (d.fits(name, words, box().right() - diagram::switchRoom - 8 - (at.x() + 15)))
-        d.text(at + QPointF(15, 0.36 * d.look().px(12)), name, words);
+        d.label(at + QPointF(15, 0), name, words);
 }
 
 // The name comes first, then the badge or the kubelet, and the zone gets what is left.
@@ -87,8 +87,7 @@ void WorkerItem::drawHeader(Drawing& d, const diagram::WorkerCard& card) {
     if (zoneFirst) {
         const QString zone = d.firstThatFits({briefZoneText(toQString(m.spec.zone), zones)}, soft,
                                              right - nameX - leastName - 10);
-        if (!zone.isEmpty())
-            right -= d.text({right - 4, middle + 0.36 * look.px(12)}, zone, soft) + 10;
+        if (!zone.isEmpty()) right -= d.label({right - 4, middle}, zone, soft) + 10;
     }
     // A name becomes smaller before it is shortened.
     name.px = 16;
@@ -98,8 +97,8 @@ void WorkerItem::drawHeader(Drawing& d, const diagram::WorkerCard& card) {
     const QString whole = toQString(m.spec.name);
     name.widest = right - nameX;
     const double nameEnd =
-        nameX + d.text({nameX, middle + 0.36 * look.px(name.px)},
-                       d.fits(withWideDigits(whole), name, name.widest) ? whole : host, name);
+        nameX + d.label({nameX, middle},
+                        d.fits(withWideDigits(whole), name, name.widest) ? whole : host, name);
     if (zoneFirst) return;
     const auto textOf = [](const QString& zone) { return CanvasText::tr("zone %1").arg(zone); };
     // A request comes into the card at its entry. Beside a card that says "zone a", one without
@@ -181,8 +180,8 @@ void WorkerItem::drawRequests(Drawing& d, const diagram::WorkerCard& card) {
          {CanvasText::tr("Requested: CPU %1 % · Memory %2 %"),
           CanvasText::tr("CPU %1 % · Memory %2 %"), CanvasText::tr("CPU %1 % · Mem %2 %")}) {
         if (!d.fits(way.arg(88).arg(88), words, line.width())) continue;
-        d.text({line.x(), line.center().y() + 0.36 * d.look().px(12)},
-               way.arg(qRound(cpu * 100)).arg(qRound(memory * 100)), words);
+        d.label({line.x(), line.center().y()}, way.arg(qRound(cpu * 100)).arg(qRound(memory * 100)),
+                words);
         return;
     }
 }
@@ -223,9 +222,7 @@ void WorkerItem::drawFloor(Drawing& d, const QRectF& floor) {
     ground.arcTo(QRectF(b.x(), b.bottom() - 2 * r, 2 * r, 2 * r), -90, -90);
     ground.closeSubpath();
     d.fill(ground, d.look()(Tone::Line, 0.55));
-    QPainterPath edge(b.topLeft());
-    edge.lineTo(b.topRight());
-    d.stroke(edge, d(Tone::InkFaint), 1.2);
+    d.stroke(polyline({b.topLeft(), b.topRight()}), d(Tone::InkFaint), 1.2);
 }
 
 void WorkerItem::draw(Drawing& d) {
@@ -243,9 +240,9 @@ void WorkerItem::draw(Drawing& d) {
     if (d.look().podNamesFit()) drawNotes(d, *card);
     drawTaints(d, toQt(card->taintBox), card->taints, selectedPodOf(canvas()));
     if (px <= card->more.h)
-        d.text({card->more.x + 2, card->more.centre().y + 0.36 * px},
-               QStringLiteral("+%1").arg(card->podsUnseen),
-               {.px = 12, .weight = semiBold, .ink = d(Tone::Ink)});
+        d.label({card->more.x + 2, card->more.centre().y},
+                QStringLiteral("+%1").arg(card->podsUnseen),
+                {.px = 12, .weight = semiBold, .ink = d(Tone::Ink)});
 }
 
 } // namespace maqueta::views

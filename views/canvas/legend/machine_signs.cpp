@@ -30,9 +30,7 @@ void drawLoadBar(Drawing& d, const QRectF& bar, double requested, std::optional<
     if (filled.width() > 1) d.box(filled, r, look(live ? Tone::Bar : Tone::InkFaint));
     if (!used) return;
     const double x = bar.x() + bar.width() * std::clamp(*used, 0.0, 1.0);
-    QPainterPath needle(QPointF(x, bar.y() - 2));
-    needle.lineTo(x, bar.bottom() + 2);
-    d.stroke(needle, look(Tone::Ink), look.stroke(2));
+    d.stroke(polyline({{x, bar.y() - 2}, {x, bar.bottom() + 2}}), look(Tone::Ink), look.stroke(2));
 }
 
 void drawMemberLamp(Drawing& d, QPointF at, MemberLamp lamp) {
@@ -71,10 +69,7 @@ void drawFaultyWay(Drawing& d, const diagram::Road& road, bool oneWay) {
         const QPointF back = toQt(way.at(1 - std::min(1.0, 11 / length)));
         const QPointF along = (tip - back) * 0.5;
         const QPointF aside(-along.y(), along.x());
-        QPainterPath path(back + aside);
-        path.lineTo(tip);
-        path.lineTo(back - aside);
-        d.stroke(path, look(Tone::Failed), look.stroke(2.6));
+        d.stroke(polyline({back + aside, tip, back - aside}), look(Tone::Failed), look.stroke(2.6));
     };
     d.stroke(toQt(road, 6), look(Tone::Failed), look.stroke(2.6), {3, 2.4});
     head(road);

@@ -60,9 +60,8 @@ void drawLostMessage(Drawing& d, QPointF at, double burst) {
     for (int i = 0; i < 8; ++i) {
         const double a = i * 0.785398 + 0.3;
         const QPointF ray(std::cos(a), std::sin(a));
-        QPainterPath spark(at + ray * (4 + 8 * burst));
-        spark.lineTo(at + ray * (8 + 12 * burst));
-        d.stroke(spark, ink, look.stroke(2.2));
+        d.stroke(polyline({at + ray * (4 + 8 * burst), at + ray * (8 + 12 * burst)}), ink,
+                 look.stroke(2.2));
     }
 }
 
@@ -97,13 +96,7 @@ void drawCrownOrKey(Drawing& d, QPointF at, bool crown, const QColor& ink, doubl
 }
 
 QPainterPath proxyGlyph() {
-    QPainterPath path(QPointF(-6, 8));
-    path.lineTo(-6, -7);
-    path.lineTo(4, -7);
-    path.lineTo(8, -2.5);
-    path.lineTo(4, 2);
-    path.lineTo(-6, 2);
-    return path;
+    return polyline({{-6, 8}, {-6, -7}, {4, -7}, {8, -2.5}, {4, 2}, {-6, 2}});
 }
 
 void drawQuestionMark(Drawing& d, QPointF at, int number, bool answered, bool good) {
@@ -112,12 +105,12 @@ void drawQuestionMark(Drawing& d, QPointF at, int number, bool answered, bool go
     const QColor ink = answered && !good ? look(Tone::Failed) : look(Tone::Ink);
     d.dot(at, r, answered ? ink : look(Tone::Panel),
           answered ? look(Tone::Panel) : look(Tone::InkSoft), 1.4);
-    d.text(at + QPointF(0, look.px(12) * 0.36), QString::number(number),
-           {.px = 12,
-            .weight = semiBold,
-            .ink = answered ? look(Tone::Panel) : look(Tone::Ink),
-            .align = Qt::AlignHCenter,
-            .above = true});
+    d.label(at, QString::number(number),
+            {.px = 12,
+             .weight = semiBold,
+             .ink = answered ? look(Tone::Panel) : look(Tone::Ink),
+             .align = Qt::AlignHCenter,
+             .above = true});
 }
 
 } // namespace maqueta::views

@@ -162,7 +162,7 @@ std::vector<CanvasSign> faultSignsSeen(const CanvasScene& scene, const Look& loo
         const auto paint = [=, tone = FaultItem::tone(faults[i])](Drawing& d, QPointF at, double) {
             d.pill(boxAround(at, width, 2 * half - 2), d(Tone::Panel), d(tone),
                    d.look().stroke(1.4));
-            d.text(at + QPointF(0, d.look().px(12) * 0.36), name, bold);
+            d.label(at, name, bold);
         };
         entries.push_back({name, {}, paint, {}, faultMeaning(faults[i]), width / (2 * half)});
     }

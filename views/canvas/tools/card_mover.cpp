@@ -4,6 +4,7 @@
 #include "views/canvas/canvas_view.h"
 #include "views/canvas/fleet/fleet_item.h"
 #include "views/canvas/tools/select_tool.h"
+#include "views/style/glyphs.h"
 #include "views/style/texts.h"
 
 #include <QMouseEvent>
@@ -121,9 +122,7 @@ CardMoves CardMover::placesOf(Arrangement how, const QString& label) const {
 void CardMover::drawScene(Drawing& d) const {
     if (!busy()) return;
     for (const QLineF& guide : guides_) {
-        QPainterPath path(guide.p1());
-        path.lineTo(guide.p2());
-        d.stroke(path, d(Tone::Leader), 1.2, {6, 4});
+        d.stroke(polyline({guide.p1(), guide.p2()}), d(Tone::Leader), 1.2, {6, 4});
     }
 }
 

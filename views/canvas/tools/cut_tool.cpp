@@ -19,12 +19,7 @@ constexpr double buttonHeight = 32;
 
 QPainterPath arrow(QPointF from, QPointF to) {
     const double way = to.x() > from.x() ? 1 : -1;
-    QPainterPath path(from);
-    path.lineTo(to);
-    path.moveTo(to + QPointF(-7 * way, -6));
-    path.lineTo(to);
-    path.lineTo(to + QPointF(-7 * way, 6));
-    return path;
+    return polylines({{from, to}, {to + QPointF(-7 * way, -6), to, to + QPointF(-7 * way, 6)}});
 }
 
 } // namespace
@@ -176,13 +171,12 @@ void CutTool::drawScene(Drawing& d) const {
         // On the card's edge, where no words are.
         const QRectF sign(box.x() + 12, box.bottom() - 11, 28, 22);
         d.pill(sign, d(Tone::Panel), d(tone), 1.8);
-        d.text({sign.center().x(), sign.center().y() + d.look().px(12) * 0.36},
-               a ? QStringLiteral("A") : QStringLiteral("B"),
-               {.px = 12,
-                .weight = semiBold,
-                .ink = d(Tone::Ink),
-                .align = Qt::AlignHCenter,
-                .above = true});
+        d.label(sign.center(), a ? QStringLiteral("A") : QStringLiteral("B"),
+                {.px = 12,
+                 .weight = semiBold,
+                 .ink = d(Tone::Ink),
+                 .align = Qt::AlignHCenter,
+                 .above = true});
     }
     drawLine(d, x_);
     const QPointF at(x_, scene().layout().highway.centre().y);

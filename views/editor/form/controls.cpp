@@ -3,6 +3,7 @@
 #include "views/editor/fields/field.h"
 #include "views/style/as_is.h"
 #include "views/style/colours.h"
+#include "views/style/drawing.h"
 #include "views/style/fonts.h"
 #include "views/style/kind_glyphs.h"
 
@@ -40,8 +41,7 @@ QPixmap kindPixmap(std::string_view kind, int side) {
     painter.setRenderHint(QPainter::Antialiasing);
     painter.translate(pixmap.width() / 2.0, pixmap.height() / 2.0);
     painter.scale(pixmap.width() / kindGlyphSide, pixmap.height() / kindGlyphSide);
-    painter.strokePath(kindGlyph(kind), QPen(panelColour(Tone::Ink), kindGlyphPen, Qt::SolidLine,
-                                             Qt::RoundCap, Qt::RoundJoin));
+    painter.strokePath(kindGlyph(kind), roundPen(panelColour(Tone::Ink), kindGlyphPen));
     painter.end();
     pixmap.setDevicePixelRatio(sharpness);
     return pixmap;

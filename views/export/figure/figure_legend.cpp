@@ -2,6 +2,7 @@
 
 #include "views/canvas/items/application/board_painter.h"
 #include "views/export/figure/paragraph.h"
+#include "views/style/glyphs.h"
 #include "views/style/texts.h"
 
 #include <algorithm>
@@ -59,8 +60,7 @@ double FigureLegend::flowSigns(Drawing* d, QPointF at, double width) const {
 double FigureLegend::flow(Drawing* d, QPointF at, double width) const {
     if (signs_.empty() && troubles_.isEmpty() && remarks_.isEmpty()) return 0;
     if (d) {
-        QPainterPath rule(at);
-        rule.lineTo(at + QPointF(width, 0));
+        const QPainterPath rule = polyline({at, at + QPointF(width, 0)});
         d->stroke(rule, look_(Tone::Border), 0.6);
     }
     double y = betweenLegendParts;

@@ -1,5 +1,7 @@
 #include "views/export/figure/figure_page.h"
 
+#include "views/style/glyphs.h"
+
 #include <algorithm>
 #include <cmath>
 
@@ -86,9 +88,7 @@ bool FigurePage::draw(QPainter& painter, const Progress& progress) {
     Drawing d(painter, look_);
     const double right = size_.width() - figureMargin;
     const auto rule = [&](double y, Tone tone, double width) {
-        QPainterPath line(QPointF(figureMargin, y));
-        line.lineTo(right, y);
-        d.stroke(line, look_(tone), width);
+        d.stroke(polyline({{figureMargin, y}, {right, y}}), look_(tone), width);
     };
     title_.draw(d, {figureMargin, aboveFigureTitle});
     counts_.draw(d, {figureMargin, aboveFigureTitle + title_.height()});

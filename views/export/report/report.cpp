@@ -7,6 +7,7 @@
 #include "views/export/report/report_pages.h"
 #include "views/export/screen_sheet.h"
 #include "views/export/sheets.h"
+#include "views/style/glyphs.h"
 #include "views/style/texts.h"
 #include "views/style/trace_words.h"
 #include "whatif/weak_spots/weak_spots.h"
@@ -188,10 +189,9 @@ private:
             d.pill({track.topLeft(), QSizeF(std::max(7.0, track.width() * share), 7)},
                    d(Tone::Failed));
             if (tip == 0) return;
-            QPainterPath arrow(QPointF(box.right(), y));
-            arrow.lineTo(box.right() - 12, y - 7);
-            arrow.lineTo(box.right() - 12, y + 7);
-            d.fill(arrow, d(Tone::Failed));
+            d.fill(
+                polyline({{box.right(), y}, {box.right() - 12, y - 7}, {box.right() - 12, y + 7}}),
+                d(Tone::Failed));
         }};
     }
 

@@ -2,6 +2,7 @@
 
 #include "views/export/figure/figure_options.h"
 #include "views/export/figure/paragraph.h"
+#include "views/style/glyphs.h"
 
 #include <algorithm>
 
@@ -19,9 +20,7 @@ constexpr qsizetype longestReportText = 900;
 
 ReportPages::Paint reportRule(Tone tone, double thickness) {
     return [=](Drawing& d, const QRectF& box) {
-        QPainterPath line(box.bottomLeft());
-        line.lineTo(box.bottomRight());
-        d.stroke(line, d(tone), thickness);
+        d.stroke(polyline({box.bottomLeft(), box.bottomRight()}), d(tone), thickness);
     };
 }
 

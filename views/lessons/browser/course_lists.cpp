@@ -3,6 +3,7 @@
 #include "views/lessons/goal_marks.h"
 #include "views/style/as_is.h"
 #include "views/style/drawing.h"
+#include "views/style/glyphs.h"
 
 #include <QKeyEvent>
 #include <QScrollBar>
@@ -55,8 +56,7 @@ public:
     }
     void paint(QPainter* painter, const QStyleOptionViewItem& option,
                const QModelIndex& index) const override {
-        const Look look{.theme = panelTheme()};
-        Drawing d(*painter, look);
+        Drawing d(*painter, panelLook());
         painter->save();
         painter->setRenderHint(QPainter::Antialiasing);
         const QRectF box = QRectF(option.rect).adjusted(3, 2, -3, -2);
@@ -238,10 +238,8 @@ void LessonList::draw(Drawing& d, const QRectF& box, int row) const {
     if (entry->fault.isEmpty()) {
         const double side = scaled(10);
         const QPointF tip(right + scaled(26), middle);
-        QPainterPath play(tip);
-        play.lineTo(tip + QPointF(-side, -side * 0.6));
-        play.lineTo(tip + QPointF(-side, side * 0.6));
-        play.closeSubpath();
+        const QPainterPath play =
+            polygon({tip, tip + QPointF(-side, -side * 0.6), tip + QPointF(-side, side * 0.6)});
         if (row == currentRow()) d.fill(play, d(Tone::Ink));
         d.stroke(play, d(row == currentRow() ? Tone::Ink : Tone::InkSoft), 1.5);
     }

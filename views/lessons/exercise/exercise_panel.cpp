@@ -187,8 +187,7 @@ void ExercisePanel::restyle() {
     {
         QPainter p(&bulb);
         p.setRenderHint(QPainter::Antialiasing);
-        const Look look{.theme = panelTheme()};
-        Drawing d(p, look);
+        Drawing d(p, panelLook());
         drawPanelGlyph(d, QPointF(side, side) / 2, PanelGlyph::Bulb, side / 20.0);
     }
     bulb_->setPixmap(bulb);

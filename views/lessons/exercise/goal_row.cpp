@@ -83,8 +83,7 @@ int GoalRow::heightForWidth(int width) const {
 void GoalRow::paintEvent(QPaintEvent*) {
     QPainter p(this);
     p.setRenderHint(QPainter::Antialiasing);
-    const Look look{.theme = panelTheme()};
-    Drawing d(p, look);
+    Drawing d(p, panelLook());
     const QRectF box = QRectF(rect()).adjusted(0.75, 0.75, -0.75, -0.75);
     if (content_.chosen) d.box(box, 9, d(Tone::Hover));
     if (hasFocus()) d.box(box, 9, {}, d(Tone::Leader), 1.5);

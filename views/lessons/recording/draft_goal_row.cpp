@@ -78,9 +78,7 @@ void DraftGoalRow::paintEvent(QPaintEvent*) {
     if (!facts_.offered && !hasFocus()) return;
     QPainter p(this);
     p.setRenderHint(QPainter::Antialiasing);
-    p.setPen(Qt::NoPen);
-    p.setBrush(panelColour(Tone::Hover));
-    p.drawRoundedRect(rect(), 9, 9);
+    fillRounded(p, rect(), 9, panelColour(Tone::Hover));
 }
 
 void DraftGoalRow::keyPressEvent(QKeyEvent* event) {

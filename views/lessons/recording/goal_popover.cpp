@@ -1,6 +1,7 @@
 #include "views/lessons/recording/goal_popover.h"
 
 #include "views/style/as_is.h"
+#include "views/style/drawing.h"
 #include "views/style/fonts.h"
 
 #include <QKeyEvent>
@@ -29,9 +30,7 @@ public:
         const OfferLine& line = lines_[index.row()];
         const bool on = option.state.testFlag(QStyle::State_Selected);
         p->setRenderHint(QPainter::Antialiasing);
-        p->setPen(Qt::NoPen);
-        p->setBrush(panelColour(on ? Tone::Ink : Tone::Panel));
-        p->drawRoundedRect(option.rect, 7, 7);
+        fillRounded(*p, option.rect, 7, panelColour(on ? Tone::Ink : Tone::Panel));
         QRect room = option.rect.adjusted(10, 0, -10, 0);
         const auto write = [&](const QString& text, const QFont& font, Tone tone, int most,
                                Qt::Alignment side) {

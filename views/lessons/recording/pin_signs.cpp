@@ -1,6 +1,7 @@
 #include "views/lessons/recording/pin_signs.h"
 
 #include "views/lessons/lesson_words.h"
+#include "views/style/drawing.h"
 #include "views/style/fonts.h"
 #include "views/style/glyphs.h"
 #include "views/style/texts.h"
@@ -90,7 +91,7 @@ void paintPinSign(QPainter& p, PinSign sign, QPointF centre, double size, const 
     p.save();
     p.translate(centre);
     p.scale(size / 18, size / 18);
-    p.strokePath(pinGlyph(sign), QPen(ink, 1.5, Qt::SolidLine, Qt::RoundCap, Qt::RoundJoin));
+    p.strokePath(pinGlyph(sign), roundPen(ink, 1.5));
     p.restore();
 }
 
@@ -145,9 +146,7 @@ void AddPinButton::paintEvent(QPaintEvent*) {
     QPainter p(this);
     p.setRenderHint(QPainter::Antialiasing);
     if (underMouse()) {
-        p.setPen(Qt::NoPen);
-        p.setBrush(panelColour(Tone::Hover));
-        p.drawRoundedRect(rect(), 6, 6);
+        fillRounded(p, rect(), 6, panelColour(Tone::Hover));
     }
     const QColor ink = panelColour(Tone::Ink);
     paintPinSign(p, sign_, QPointF(scaled(13), height() / 2.0), scaled(17), ink);

@@ -24,8 +24,7 @@ protected:
     void paintEvent(QPaintEvent*) override {
         QPainter p(this);
         p.setRenderHint(QPainter::Antialiasing);
-        const Look look{.theme = panelTheme()};
-        Drawing d(p, look);
+        Drawing d(p, panelLook());
         const QPointF centre = QRectF(rect()).center();
         if (isChecked()) return drawGoalSign(d, centre, scaled(8), {GoalSign::Shape::Met});
         d.dot(centre, scaled(7), d(Tone::Panel), d(Tone::InkFaint), 1.4);

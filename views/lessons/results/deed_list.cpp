@@ -156,16 +156,15 @@ void DeedList::keyPressEvent(QKeyEvent* event) {
 
 void DeedList::paintDeed(QPainter& p, const QRect& box, int at) const {
     const Line& line = lines_[std::size_t(at)];
-    const Look look{.theme = panelTheme()};
-    Drawing d(p, look);
+    Drawing d(p, panelLook());
     p.setRenderHint(QPainter::Antialiasing);
     const bool on = item(at)->isSelected();
-    if (on) d.box(box, 7, look(Tone::Hover));
+    if (on) d.box(box, 7, d(Tone::Hover));
     QRect rest = box.adjusted(scaled(6), 0, -scaled(6), 0);
     const double y = QRectF(box).center().y();
     rest.setLeft(rest.left() + scaled(30) +
                  drawTextLine(p, rest, clockLabel(line.at), panelMono(12), Tone::InkSoft));
-    d.strokeAt(QPointF(rest.left() - scaled(15), y), deedGlyph(line.kind), look(Tone::Ink), 1.5,
+    d.strokeAt(QPointF(rest.left() - scaled(15), y), deedGlyph(line.kind), d(Tone::Ink), 1.5,
                scaled(20) / 20.0);
     const QFont font = panelFont(13, on ? semiBold : regular);
     int wanted = QFontMetrics(font).horizontalAdvance(line.what);

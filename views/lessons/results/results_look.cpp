@@ -10,14 +10,13 @@ void drawVerdict(QPainter& painter, QPointF centre, Verdict verdict) {
     painter.setRenderHint(QPainter::Antialiasing);
     painter.translate(centre);
     painter.scale(scaled(20) / 20.0, scaled(20) / 20.0);
-    const Look look{.theme = panelTheme()};
-    Drawing d(painter, look);
+    Drawing d(painter, panelLook());
     switch (verdict) {
-    case Verdict::Met: d.stroke(tickGlyph(5.5), look(Tone::Running), 2.4); break;
-    case Verdict::NotMet: d.pill({-5, -1, 10, 2}, look(Tone::InkFaint)); break;
+    case Verdict::Met: d.stroke(tickGlyph(5.5), d(Tone::Running), 2.4); break;
+    case Verdict::NotMet: d.pill({-5, -1, 10, 2}, d(Tone::InkFaint)); break;
     case Verdict::Broken:
-        d.dot({}, 8.5, look(Tone::Panel), look(Tone::Failed), 2);
-        d.stroke(crossGlyph(3.2), look(Tone::Failed), 2);
+        d.dot({}, 8.5, d(Tone::Panel), d(Tone::Failed), 2);
+        d.stroke(crossGlyph(3.2), d(Tone::Failed), 2);
         break;
     case Verdict::None: break;
     }

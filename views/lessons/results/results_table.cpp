@@ -256,13 +256,12 @@ void ResultsTable::paintVerdictHead(QPainter& p, const QRect& box, int column) c
         drawTextLine(p, at.adjusted(lead, 0, 0, 0), rest, plain);
     };
     write(QString::number(ticks), headLines_ > 0 ? tr("of %1").arg(all) : QString());
-    const Look look{.theme = panelTheme()};
-    Drawing d(p, look);
+    Drawing d(p, panelLook());
     const double width = std::min(scaled(72), box.width());
     QRectF bar(box.center().x() + 1 - width / 2, line.top() - scaled(11), width, scaled(8));
-    d.pill(bar, look(Tone::Line));
+    d.pill(bar, d(Tone::Line));
     bar.setWidth(std::max(bar.height(), width * ticks / std::max(all, 1)));
-    if (ticks > 0) d.pill(bar, look(Tone::Bar));
+    if (ticks > 0) d.pill(bar, d(Tone::Bar));
     line.translate(0, -scaled(31));
     const QString number = QString::number(index + 1);
     if (headLines_ == 0)
@@ -280,8 +279,7 @@ void ResultsTable::paintVerdictHead(QPainter& p, const QRect& box, int column) c
 }
 
 void ResultsTable::paintRunKey(QPainter& p, const QRect& box) const {
-    const Look look{.theme = panelTheme()};
-    Drawing d(p, look);
+    Drawing d(p, panelLook());
     QRect rest = box;
     const double unit = scaled(10) / 10.0, y = box.center().y() + 1;
     const auto name = [&](int signWidth, const QString& text) {
@@ -289,12 +287,12 @@ void ResultsTable::paintRunKey(QPainter& p, const QRect& box) const {
         const int width = drawTextLine(p, rest, text, panelFont(12), Tone::InkSoft);
         rest.setLeft(rest.left() + width + scaled(8));
     };
-    d.dot({rest.left() + 3.2 * unit, y}, 3.2 * unit, look(Tone::Ink));
+    d.dot({rest.left() + 3.2 * unit, y}, 3.2 * unit, d(Tone::Ink));
     name(6, tr("action"));
-    d.box(QRectF(rest.left(), y - 5 * unit, 12 * unit, 10 * unit), 2, look(Tone::Failed, 0.19),
-          look(Tone::Failed), 1.2);
+    d.box(QRectF(rest.left(), y - 5 * unit, 12 * unit, 10 * unit), 2, d.look()(Tone::Failed, 0.19),
+          d(Tone::Failed), 1.2);
     name(12, tr("errors"));
-    d.dot({rest.left() + 4.5 * unit, y}, 4.5 * unit, look(Tone::Running));
+    d.dot({rest.left() + 4.5 * unit, y}, 4.5 * unit, d(Tone::Running));
     name(9, tr("done"));
 }
 
@@ -305,12 +303,11 @@ void ResultsTable::paintCell(QPainter& p, const QRect& box, const QModelIndex& c
     const ColumnKind kind = results_->column(column).kind;
     const bool on = selectionModel()->isSelected(cell);
     const QRect whole(0, box.top(), horizontalHeader()->length(), box.height());
-    const Look look{.theme = panelTheme()};
-    Drawing d(p, look);
-    p.fillRect(box, look(Tone::Panel));
-    p.fillRect(box.left(), box.bottom(), box.width(), 1, look(Tone::Line));
+    Drawing d(p, panelLook());
+    p.fillRect(box, d(Tone::Panel));
+    p.fillRect(box.left(), box.bottom(), box.width(), 1, d(Tone::Line));
     p.setRenderHint(QPainter::Antialiasing);
-    if (on) d.box(QRectF(whole).adjusted(1, 1, -1, -1), 6, look(Tone::Hover), look(Tone::Ink), 2);
+    if (on) d.box(QRectF(whole).adjusted(1, 1, -1, -1), 6, d(Tone::Hover), d(Tone::Ink), 2);
     const QFont font = panelFont(13, on ? semiBold : regular);
     const int air = scaled(8);
     const QRect inner = box.adjusted(air, 0, -air, 0);
@@ -334,7 +331,7 @@ void ResultsTable::paintCell(QPainter& p, const QRect& box, const QModelIndex& c
     } else if (kind == ColumnKind::Play) {
         QPainterPath play;
         play.addPolygon(QPolygonF({{-4, -5.5}, {5, 0}, {-4, 5.5}, {-4, -5.5}}));
-        d.strokeAt(centre, play, look(on ? Tone::Ink : Tone::InkSoft), 1.6, scaled(20) / 20.0);
+        d.strokeAt(centre, play, d.look()(on ? Tone::Ink : Tone::InkSoft), 1.6, scaled(20) / 20.0);
     } else if (!text.isEmpty()) {
         drawTextLine(p, inner, text, font, Tone::Ink,
                      kind == ColumnKind::Questions ? Qt::AlignHCenter : Qt::AlignRight);

@@ -16,14 +16,13 @@ int trackSteps(sim::Duration length) {
 } // namespace
 
 void paintRun(QPainter& painter, const QRectF& box, const RunMarks& run, sim::Duration span) {
-    const Look look{.theme = panelTheme()};
-    Drawing d(painter, look);
+    Drawing d(painter, panelLook());
     const double unit = box.height() / 14, y = box.center().y();
     const auto x = [&](sim::Time at) {
         const double part = (at - run.begin).seconds() / std::max(span.seconds(), 1e-3);
         return box.left() + box.width() * std::clamp(part, 0.0, 1.0);
     };
-    d.pill(QRectF(box.left(), y - unit, x(run.end) - box.left(), 2 * unit), look(Tone::Border));
+    d.pill(QRectF(box.left(), y - unit, x(run.end) - box.left(), 2 * unit), d(Tone::Border));
     // Errors that would touch each other share one box.
     std::vector<QRectF> boxes;
     for (const auto& [from, to] : run.errors) {
@@ -35,18 +34,18 @@ void paintRun(QPainter& painter, const QRectF& box, const RunMarks& run, sim::Du
             boxes.push_back(one);
     }
     for (const QRectF& one : boxes)
-        d.box(one, 3, look(Tone::Failed, 0.19), look(Tone::Failed), 1.3);
+        d.box(one, 3, d.look()(Tone::Failed, 0.19), d(Tone::Failed), 1.3);
     double last = -1;
     for (const sim::Time at : run.acts) {
         if (x(at) - last < 1) continue;
         last = x(at);
-        d.dot({last, y}, 3.2 * unit, look(Tone::Ink), look(Tone::Panel));
+        d.dot({last, y}, 3.2 * unit, d(Tone::Ink), d(Tone::Panel));
     }
     if (!run.done) return;
     if (*run.done)
-        d.dot({x(run.end), y}, 4.5 * unit, look(Tone::Running));
+        d.dot({x(run.end), y}, 4.5 * unit, d(Tone::Running));
     else
-        d.dot({x(run.end), y}, 3.8 * unit, look(Tone::Panel), look(Tone::InkFaint), 1.6);
+        d.dot({x(run.end), y}, 3.8 * unit, d(Tone::Panel), d(Tone::InkFaint), 1.6);
 }
 
 RunTrack::RunTrack(QWidget* parent) : QAbstractSlider(parent) {

@@ -56,12 +56,6 @@ QPainterPath ticketOutline(const QRectF& b, double k) {
     return path;
 }
 
-QPainterPath straight(QPointF from, QPointF to) {
-    QPainterPath path(from);
-    path.lineTo(to);
-    return path;
-}
-
 void paintDrum(Drawing& d, QPointF top, double half, double high, bool hollow) {
     const double flat = half * 0.3;
     QPainterPath lid, side({top.x() - half, top.y() + flat});
@@ -157,11 +151,11 @@ void paintBody(Drawing& d, const diagram::Element& element, const QRectF& box, b
         const QPainterPath outline = outlineOf(element, box);
         inner.fill(outline, inner(ground));
         for (const double y : element.rules)
-            inner.stroke(straight({1, y}, {box.width() - 1, y}), inner(Tone::Line), 1);
+            inner.stroke(polyline({{1, y}, {box.width() - 1, y}}), inner(Tone::Line), 1);
         inner.stroke(outline, inner(border), width);
         if (form != BoardForm::Sheet) return;
         QPainterPath ear =
-            straight({box.width() - sheetCorner, 0}, {box.width() - sheetCorner, sheetCorner});
+            polyline({{box.width() - sheetCorner, 0}, {box.width() - sheetCorner, sheetCorner}});
         ear.lineTo(box.width(), sheetCorner);
         inner.stroke(ear, inner(border), 1.1);
     });
@@ -244,7 +238,7 @@ void paintElement(Drawing& d, const diagram::Board& board, const diagram::Elemen
         const bool framed = element.unit && !board.units[*element.unit].group.empty();
         d.box(box.adjusted(0, 1, 0, -1.5), 0, framed ? frameGround(d) : d(Tone::Canvas));
         for (const double x : {box.left(), box.right()})
-            d.stroke(straight({x, 0}, {x, box.height() - 1}), d(Tone::Ink), 1.6);
+            d.stroke(polyline({{x, 0}, {x, box.height() - 1}}), d(Tone::Ink), 1.6);
         break;
     }
     case BoardForm::Volume: // Its icon is the drum.
@@ -345,7 +339,7 @@ void paintSign(Drawing& d, std::string_view sign, QPointF middle) {
     } else if (sign == "UnreadyPod") {
         d.stroke(hexagon(middle, 7.4), ink, 1.3);
     } else if (sign == "Call") {
-        d.stroke(straight(middle - QPointF(12, 0), middle + QPointF(7, 0)), ink, 1.6);
+        d.stroke(polyline({middle - QPointF(12, 0), middle + QPointF(7, 0)}), ink, 1.6);
         paintArrowhead(d, middle + QPointF(13, 0), {1, 0}, ink);
     } else {
         paintIcon(d, {std::string(sign), {middle.x(), middle.y()}, sign == "Problem" ? 18.0 : 16.0},

@@ -46,8 +46,7 @@ void drawTaintSign(Drawing& d, QPointF at, double radius, std::optional<bool> to
     const double r = radius;
     if (tolerated) {
         d.dot(at, 1.15 * r, d(*tolerated ? Tone::Running : Tone::InkFaint));
-        QPainterPath bar({-0.55 * r, 0});
-        bar.lineTo(0.55 * r, 0);
+        const QPainterPath bar = polyline({{-0.55 * r, 0}, {0.55 * r, 0}});
         d.strokeAt(at, *tolerated ? tickGlyph(0.62 * r) : bar, d(Tone::Panel), 0.32 * r);
         return;
     }
@@ -105,12 +104,12 @@ void drawTaints(Drawing& d, const QRectF& box, std::span<const std::string> tain
         drawTaintSign(d, {chip.box.x() + 0.75 * px, y}, 0.42 * px, chip.tolerated);
         words.widest = chip.box.width() - sign - end + 1;
         if (words.widest > 2 * px || d.fits(chip.spellings[spelling], words, words.widest))
-            d.text({chip.box.x() + sign, y + 0.36 * px}, chip.spellings[spelling], words);
+            d.label({chip.box.x() + sign, y}, chip.spellings[spelling], words);
     }
     if (seen > 0 && seen < chips.size())
-        d.text({box.right(), box.bottom() - pitch / 2 + 0.36 * px},
-               QStringLiteral("+%1").arg(chips.size() - seen),
-               {.px = 12, .weight = semiBold, .ink = d(Tone::Ink), .align = Qt::AlignRight});
+        d.label({box.right(), box.bottom() - pitch / 2},
+                QStringLiteral("+%1").arg(chips.size() - seen),
+                {.px = 12, .weight = semiBold, .ink = d(Tone::Ink), .align = Qt::AlignRight});
 }
 
 void drawCordonTape(Drawing& d, const QRectF& edge) {

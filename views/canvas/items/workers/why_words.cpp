@@ -72,8 +72,8 @@ void drawWhy(Drawing& d, const QRectF& box, const QString& who, const cluster::T
     if (runs.isEmpty()) return;
     const double top = box.center().y() - pitch * (runs.last().line + 1) / 2;
     for (const WhyRun& run : runs)
-        d.text({box.x() + run.x, top + pitch * (run.line + 0.5) + 0.36 * px}, run.text,
-               {.px = 12, .weight = run.weight, .ink = d(Tone::Ink), .widest = run.widest});
+        d.label({box.x() + run.x, top + pitch * (run.line + 0.5)}, run.text,
+                {.px = 12, .weight = run.weight, .ink = d(Tone::Ink), .widest = run.widest});
 }
 
 } // namespace maqueta::views

@@ -7,7 +7,7 @@ double PlateLine::takes(const QString& text, const Words& words) const {
 }
 
 double PlateLine::write(double x, const QString& text, const Words& words) {
-    return d_.text({x, middle + 0.36 * d_.look().px(words.px)}, text, words) + space_;
+    return d_.label({x, middle}, text, words) + space_;
 }
 
 bool PlateLine::put(const QStringList& ways, const Words& words) {

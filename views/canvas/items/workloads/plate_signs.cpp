@@ -39,8 +39,8 @@ double drawCells(Drawing& d, const QRectF& room, QSizeF pitch, int count,
     };
     for (int i = 0; i < seen; ++i) draw(i, cell(i));
     if (seen < count)
-        d.text({cell(seen).x(), cell(seen).center().y() + d.look().px(12) * 0.36},
-               QStringLiteral("+%1").arg(count - seen), words);
+        d.label({cell(seen).x(), cell(seen).center().y()}, QStringLiteral("+%1").arg(count - seen),
+                words);
     return pitch.width() * columns;
 }
 
@@ -67,9 +67,7 @@ double drawDial(Drawing& d, const QRectF& room, const cluster::AutoscalerPicture
     const auto spoke = [&](double at, double from, double to, double width) {
         const double angle = std::numbers::pi * (1 - at);
         const QPointF way(std::cos(angle), -std::sin(angle));
-        QPainterPath path(hub + way * from);
-        path.lineTo(hub + way * to);
-        d.stroke(path, d(Tone::Ink), width);
+        d.stroke(polyline({hub + way * from, hub + way * to}), d(Tone::Ink), width);
     };
     spoke(aimAt, r - line * 0.7, r + line * 0.8, 2.2);
     if (!scaler.use.empty()) spoke(use, 0, r * 0.72, 2.2);
@@ -129,10 +127,9 @@ double drawClock(Drawing& d, const QRectF& room, const cluster::WorkloadPicture&
         d.fill(slice, d(Tone::Line));
     }
     const double angle = std::numbers::pi / 2 + 2 * std::numbers::pi * left;
-    QPainterPath hands(hub + QPointF(std::cos(angle), -std::sin(angle)) * (r * 0.72));
-    hands.lineTo(hub);
-    hands.lineTo(hub - QPointF(0, r * 0.72));
-    d.stroke(hands, d(Tone::Ink), 1.8);
+    d.stroke(polyline({hub + QPointF(std::cos(angle), -std::sin(angle)) * (r * 0.72), hub,
+                       hub - QPointF(0, r * 0.72)}),
+             d(Tone::Ink), 1.8);
     return 2 * r + 2;
 }
 

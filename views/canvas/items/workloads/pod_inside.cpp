@@ -1,6 +1,7 @@
 #include "views/canvas/items/workloads/pod_inside.h"
 
 #include "views/canvas/items/workloads/pod_signs.h"
+#include "views/style/glyphs.h"
 #include "views/style/texts.h"
 
 #include <algorithm>
@@ -58,11 +59,9 @@ void drawContainer(Drawing& d, const QRectF& room, const ContainerPicture& conta
              container.state == State::Waiting ? QVector<double>{line, line} : QVector<double>());
     if (container.state != State::Failed) return;
     const QPointF reach(0.22 * least, 0.22 * least), across(reach.x(), -reach.y());
-    QPainterPath cross(box.center() - reach);
-    cross.lineTo(box.center() + reach);
-    cross.moveTo(box.center() - across);
-    cross.lineTo(box.center() + across);
-    d.stroke(cross, d(Tone::Panel), line);
+    d.stroke(polylines({{box.center() - reach, box.center() + reach},
+                        {box.center() - across, box.center() + across}}),
+             d(Tone::Panel), line);
 }
 
 void drawContainers(Drawing& d, const cluster::PodPicture& pod, QPointF at, double radius,

@@ -160,11 +160,11 @@ void PodItem::draw(Drawing& d) {
     const double px = d.look().px(12), pitch = diagram::linePitch * px;
     double y = below ? room.top() : room.center().y() - pitch * double(lines.size()) / 2;
     for (const QString& line : lines) {
-        d.text({below ? room.center().x() : room.left(), y + pitch / 2 + 0.36 * px}, line,
-               {.px = 12,
-                .ink = d(style.slotOnly ? Tone::InkSoft : Tone::Ink),
-                .align = below ? Qt::AlignHCenter : Qt::AlignLeft,
-                .widest = room.width()});
+        d.label({below ? room.center().x() : room.left(), y + pitch / 2}, line,
+                {.px = 12,
+                 .ink = d(style.slotOnly ? Tone::InkSoft : Tone::Ink),
+                 .align = below ? Qt::AlignHCenter : Qt::AlignLeft,
+                 .widest = room.width()});
         y += pitch;
     }
 }

@@ -125,23 +125,18 @@ bool showsSign(const Look& look, const cluster::PodPicture& pod, double radius) 
 
 void drawFlag(Drawing& d, QPointF at, double radius, const QColor& ink) {
     const double s = radius * 0.36;
-    QPainterPath pole(at + QPointF(-s * 0.9, -s));
-    pole.lineTo(at + QPointF(-s * 0.9, s * 1.2));
-    d.stroke(pole, ink, std::max(0.8, radius * 0.09));
-    QPainterPath cloth(at + QPointF(-s * 0.9, -s));
-    cloth.lineTo(at + QPointF(s * 1.1, -s * 0.35));
-    cloth.lineTo(at + QPointF(-s * 0.9, s * 0.35));
-    cloth.closeSubpath();
-    d.fill(cloth, ink);
+    d.stroke(polyline({at + QPointF(-s * 0.9, -s), at + QPointF(-s * 0.9, s * 1.2)}), ink,
+             std::max(0.8, radius * 0.09));
+    d.fill(polygon({at + QPointF(-s * 0.9, -s), at + QPointF(s * 1.1, -s * 0.35),
+                    at + QPointF(-s * 0.9, s * 0.35)}),
+           ink);
 }
 
 void drawPlus(Drawing& d, QPointF at, double radius, const QColor& ink) {
     const double s = radius * 0.36;
-    QPainterPath plus(at + QPointF(-s, 0));
-    plus.lineTo(at + QPointF(s, 0));
-    plus.moveTo(at + QPointF(0, -s));
-    plus.lineTo(at + QPointF(0, s));
-    d.stroke(plus, ink, std::max(1.0, radius * 0.11));
+    d.stroke(polylines({{at + QPointF(-s, 0), at + QPointF(s, 0)},
+                        {at + QPointF(0, -s), at + QPointF(0, s)}}),
+             ink, std::max(1.0, radius * 0.11));
 }
 
 void drawDisk(Drawing& d, QPointF at, double radius) {

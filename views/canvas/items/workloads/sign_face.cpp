@@ -163,10 +163,7 @@ void drawCallArrow(Drawing& d, const diagram::Road& road, const QColor& ink, boo
     const QPointF aside = QPointF(back.y() - tip.y(), tip.x() - back.x()) * 0.55;
     d.stroke(toQt(road.upTo(shaft), 0.3 * unit), ink, d.look().stroke(0.11 * unit),
              refused ? QVector<double>{0.3 * unit, 0.25 * unit} : QVector<double>{});
-    QPainterPath head(tip);
-    head.lineTo(back + aside);
-    head.lineTo(back - aside);
-    d.fill(head, ink);
+    d.fill(polyline({tip, back + aside, back - aside}), ink);
     if (refused) drawNoEntry(d, toQt(road.at(std::max(0.3, 1 - 1.3 * unit / length))), 0.42 * unit);
 }
 

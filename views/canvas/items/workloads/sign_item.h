@@ -46,11 +46,9 @@ private:
 
 // It draws what stands between the signs: arrows, posts, the headings of namespaces, and the note
 // "23 more" behind the last plate or sign.
-class AsksItem final : public PartItem {
+class AsksItem final : public DecorationItem {
 public:
-    explicit AsksItem(const CanvasScene& scene) : PartItem(scene, {}, Level::Ground) {}
-    QString spoken() const override { return {}; }
-    bool inFocus() const override { return true; }
+    explicit AsksItem(const CanvasScene& scene) : DecorationItem(scene, Level::Ground) {}
 
 protected:
     void draw(Drawing& d) override;
