@@ -1,5 +1,7 @@
 #include "views/charts/charts_page.h"
 
+#include "views/chrome/widgets.h"
+
 #include <QBoxLayout>
 #include <QEvent>
 #include <QGridLayout>
@@ -63,10 +65,7 @@ ChartsPage::ChartsPage(QWidget* parent) : QScrollArea(parent) {
     about_->setWordWrap(true);
     about_->setAlignment(Qt::AlignTop | Qt::AlignLeft);
     about_->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
-    auto* side = new QVBoxLayout;
-    side->setSpacing(6);
-    side->addLayout(buttons_);
-    side->addWidget(about_, 1);
+    auto* side = newColumn({buttons_, {about_, 1}}, 6);
 
     grid_ = new QGridLayout;
     grid_->setSpacing(8);

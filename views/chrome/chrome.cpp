@@ -1,5 +1,6 @@
 #include "views/chrome/chrome.h"
 
+#include "views/chrome/widgets.h"
 #include "views/editor/yaml/yaml_highlighter.h"
 #include "views/style/as_is.h"
 #include "views/style/colours.h"
@@ -413,8 +414,7 @@ void setStyleFlag(QWidget* widget, const char* property, bool on) {
 // The style sheet's separators have no words.
 void addHeading(QMenu& menu, const QString& text) {
     if (!menu.isEmpty()) menu.addSeparator();
-    auto* words = new QLabel(shownAsIs(text), &menu);
-    words->setObjectName(QStringLiteral("menuHeading"));
+    auto* words = newNamed<QLabel>("menuHeading", shownAsIs(text), &menu);
     auto* line = new QWidgetAction(&menu);
     line->setDefaultWidget(words);
     line->setText(text); // for assistive tools

@@ -2,6 +2,7 @@
 
 #include "views/chrome/dock_access.h"
 #include "views/chrome/fresh_tabs.h"
+#include "views/chrome/widgets.h"
 #include "views/style/as_is.h"
 #include "views/style/fonts.h"
 
@@ -40,31 +41,21 @@ Dock::Dock(QWidget* parent)
     , withGrip_(new QBoxLayout(QBoxLayout::TopToBottom, this))
     , tabs_(new QTabBar(this))
     , pages_(new QStackedWidget(this))
-    , move_(new QToolButton(this))
+    , move_(newButton("moveDock", this))
     , close_(new QToolButton(this))
-    , grip_(new QWidget(this)) {
+    , grip_(newNamed<QWidget>("grip", this)) {
     installDockAccess();
-    setObjectName(QStringLiteral("dock"));
-    setAttribute(Qt::WA_StyledBackground);
-    grip_->setObjectName(QStringLiteral("grip"));
+    setPanelName(this, "dock");
     grip_->setAttribute(Qt::WA_Hover);
     grip_->setFocusPolicy(Qt::TabFocus);
     grip_->installEventFilter(this);
-    auto* top = new QHBoxLayout;
-    top->setContentsMargins(12, 0, 8, 0);
-    top->addWidget(tabs_, 1);
-    top->addWidget(move_);
-    top->addWidget(close_);
-    auto* rows = new QVBoxLayout;
-    rows->addLayout(top);
-    rows->addWidget(pages_, 1);
+    auto* top = newRow(nullptr, {12, 0, 8, 0}, usualSpacing, {{tabs_, 1}, move_, close_});
+    auto* rows = newColumn({top, {pages_, 1}});
     withGrip_->setContentsMargins(0, 1, 0, 0);
     withGrip_->setSpacing(0);
     withGrip_->addWidget(grip_);
     withGrip_->addLayout(rows, 1);
     pages_->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Ignored);
-    move_->setObjectName(QStringLiteral("moveDock"));
-    move_->setFocusPolicy(Qt::TabFocus);
     connect(move_, &QToolButton::clicked, this, [this] { Q_EMIT besideWanted(!beside_); });
     tabs_->setDrawBase(false);
     tabs_->setExpanding(false);
@@ -154,11 +145,9 @@ bool Dock::eventFilter(QObject* watched, QEvent* event) {
 }
 
 QToolButton* Dock::addPage(QWidget* page, Head head) {
-    auto* opener = new QToolButton(this);
+    auto* opener = newButton("opener", this);
     opener->hide();
     opener->setCheckable(true);
-    opener->setObjectName(QStringLiteral("opener"));
-    opener->setFocusPolicy(Qt::TabFocus);
     openers_.append(opener);
     heads_.append(head);
     pages_->addWidget(page);
@@ -178,10 +167,8 @@ QToolButton* Dock::addPage(QWidget* page, Head head) {
 void Dock::addPassingPage(QWidget* page) {
     if (indexOf(page) >= 0) return;
     pages_->addWidget(page);
-    auto* button = new QToolButton(tabs_);
-    button->setObjectName(QStringLiteral("closeTab"));
+    auto* button = newButton("closeTab", tabs_);
     button->setText(QStringLiteral("×"));
-    button->setFocusPolicy(Qt::TabFocus);
     connect(button, &QToolButton::clicked, this, [this, page] { Q_EMIT closeWanted(page); });
     tabs_->setTabButton(tabs_->addTab(QString()), QTabBar::RightSide, button);
 }

@@ -1,5 +1,6 @@
 #include "views/chrome/message_bar.h"
 
+#include "views/chrome/widgets.h"
 #include "views/style/as_is.h"
 
 #include <QAccessible>
@@ -14,15 +15,12 @@ namespace maqueta::views {
 MessageBar::MessageBar(const char* name, QWidget* parent, Text text)
     : QFrame(parent)
     , row_(new QHBoxLayout(this))
-    , text_(new QLabel(this))
+    , text_(wrappingLabel("message", {}, this))
     , progress_(new QProgressBar(this))
     , button_(new QPushButton(this)) {
     const bool wraps = text == Text::Wrapped;
     setObjectName(QLatin1String(name));
-    text_->setObjectName(QStringLiteral("message"));
-    text_->setTextFormat(Qt::PlainText);
     text_->setWordWrap(wraps);
-    text_->setMinimumWidth(1);                                 // A long word must not widen it.
     text_->setTextInteractionFlags(Qt::TextSelectableByMouse); // It may hold a command.
     text_->setFocusPolicy(Qt::NoFocus);
     button_->setFocusPolicy(Qt::TabFocus);

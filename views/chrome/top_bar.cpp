@@ -1,5 +1,6 @@
 #include "views/chrome/top_bar.h"
 
+#include "views/chrome/widgets.h"
 #include "views/style/fonts.h"
 #include "views/style/system_keys.h"
 
@@ -10,8 +11,7 @@ TopBar::TopBar(QWidget* parent)
     , row_(new QHBoxLayout(this))
     , menus_(new QMenuBar(this))
     , tabs_(new SubjectTabs(this)) {
-    setObjectName(QStringLiteral("topBar"));
-    setAttribute(Qt::WA_StyledBackground);
+    setPanelName(this, "topBar");
     row_->setContentsMargins(6, 0, 12, 1);
     row_->setSpacing(4);
     row_->setSizeConstraint(QLayout::SetNoConstraint);

@@ -3,6 +3,7 @@
 #include "views/canvas/object_ids.h"
 #include "views/chrome/chrome.h"
 #include "views/chrome/fresh_tabs.h"
+#include "views/chrome/widgets.h"
 #include "views/editor/form/controls.h"
 #include "views/editor/form/form.h"
 #include "views/editor/yaml/yaml_editor.h"
@@ -74,33 +75,16 @@ void EditorPanel::compose() {
         pages_->addWidget(page);
     why_->setContentsMargins(14, 0, 0, 0);
     events_->document()->setDocumentMargin(14);
-    auto* rule = new QFrame(left_);
-    rule->setObjectName(QStringLiteral("divider"));
+    auto* rule = newNamed<QFrame>("divider", left_);
     rule->setFixedHeight(1);
 
-    auto* head = new QHBoxLayout;
-    head->setContentsMargins(18, 0, 8, 0);
-    head->setSpacing(8);
-    head->addWidget(glyph_);
-    head->addWidget(title_);
-    head->addWidget(subtitle_, 1);
-    head->addWidget(tabs_, 0, Qt::AlignBottom);
-    head->addWidget(close_);
+    auto* head = newRow(nullptr, {18, 0, 8, 0}, 8,
+                        {glyph_, title_, {subtitle_, 1}, {tabs_, 0, Qt::AlignBottom}, close_});
     head->addStrut(35);
-    auto* column = new QVBoxLayout(left_);
-    column->setContentsMargins({});
-    column->setSpacing(0);
-    column->addLayout(head);
-    column->addWidget(rule);
-    column->addWidget(pages_, 1);
-    right_->setObjectName(QStringLiteral("editBeside"));
-    right_->setAttribute(Qt::WA_StyledBackground);
-    auto* beside = new QVBoxLayout(right_);
-    beside->setContentsMargins(1, 0, 0, 0);
-    beside->addWidget(yaml_);
-    auto* both = new QHBoxLayout(this);
-    both->setContentsMargins({});
-    both->setSpacing(0);
+    newColumn(left_, {}, 0, {head, rule, {pages_, 1}});
+    setPanelName(right_, "editBeside");
+    newColumn(right_, {1, 0, 0, 0}, usualSpacing, {yaml_});
+    auto* both = newRow(this, {}, 0);
     for (QWidget* half : {left_, right_})
         half->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Ignored);
     both->addWidget(left_, 2);

@@ -1,5 +1,6 @@
 #include "views/events/cause_chain.h"
 
+#include "views/chrome/widgets.h"
 #include "views/style/colours.h"
 #include "views/style/texts.h"
 #include "views/style/trace_words.h"
@@ -47,8 +48,7 @@ CauseChain::CauseChain(const std::vector<cluster::Cause>& causes, QWidget* paren
     grid->setSpacing(0);
     for (std::size_t i = 0; i < causes.size(); ++i) {
         const auto& [beat, also] = causes[i];
-        auto* link = new QLabel(this);
-        link->setObjectName(QStringLiteral("plain"));
+        auto* link = newNamed<QLabel>("plain", this);
         link->setWordWrap(true);
         link->setContentsMargins(0, 2, 0, 6);
         link->setTextInteractionFlags(Qt::LinksAccessibleByMouse | Qt::LinksAccessibleByKeyboard);

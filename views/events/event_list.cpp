@@ -1,6 +1,7 @@
 #include "views/events/event_list.h"
 
 #include "views/chrome/chrome.h"
+#include "views/chrome/widgets.h"
 #include "views/events/cause_chain.h"
 #include "views/style/as_is.h"
 #include "views/style/fonts.h"
@@ -142,35 +143,24 @@ EventList::EventList(QWidget* parent)
     , model_(new EventModel(this))
     , table_(new QTableView(this))
     , filter_(new QLineEdit(this))
-    , heading_(new QLabel(this))
+    , heading_(newNamed<QLabel>("heading", this))
     , chain_(new QScrollArea(this))
     , both_(new QBoxLayout(QBoxLayout::LeftToRight, this)) {
-    auto* list = new QVBoxLayout;
-    list->addWidget(filter_);
-    list->addWidget(table_);
-    auto* causes = new QVBoxLayout;
-    causes->addWidget(heading_);
-    causes->addWidget(chain_);
+    auto* list = newColumn({filter_, table_}, 4);
+    auto* causes = newColumn({heading_, chain_}, 4);
     both_->setContentsMargins(8, 4, 8, 0);
     both_->setSpacing(12);
-    for (QVBoxLayout* half : {list, causes}) half->setSpacing(4);
     both_->addLayout(list, 5);
     both_->addLayout(causes, 2);
-    heading_->setObjectName(QStringLiteral("heading"));
     heading_->setText(tr("What led here"));
     chain_->setFrameShape(QFrame::NoFrame);
-    chain_->setWidgetResizable(true);
-    chain_->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
+    scrollVertically(chain_);
     chain_->setAccessibleName(heading_->text());
     filter_->setPlaceholderText(tr("Filter: all parts"));
     filter_->setClearButtonEnabled(true);
     table_->setModel(model_);
-    table_->setShowGrid(false);
-    table_->setSelectionBehavior(QAbstractItemView::SelectRows);
-    table_->setSelectionMode(QAbstractItemView::SingleSelection);
+    showAsRows(*table_);
     table_->setEditTriggers(QAbstractItemView::NoEditTriggers);
-    table_->verticalHeader()->hide();
-    table_->horizontalHeader()->setDefaultAlignment(Qt::AlignLeft | Qt::AlignVCenter);
     table_->horizontalHeader()->setStretchLastSection(true);
     table_->setWordWrap(false);
     connect(filter_, &QLineEdit::textChanged, model_, &EventModel::setFilter);

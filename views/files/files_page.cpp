@@ -2,6 +2,7 @@
 
 #include "views/chrome/chrome.h"
 #include "views/chrome/reading_keys.h"
+#include "views/chrome/widgets.h"
 #include "views/inspector/fact_page.h"
 #include "views/style/as_is.h"
 #include "views/style/drawing.h"
@@ -69,14 +70,13 @@ QIcon fileIcon(const FileRow& row, const QColor& ink) {
 FilesPage::FilesPage(QWidget* parent)
     : QWidget(parent)
     , halves_(new QSplitter(this))
-    , tree_(new QTreeWidget(this))
+    , tree_(newNamed<QTreeWidget>("files", this))
     , container_(new QComboBox(this))
     , title_(new QLabel(this))
     , lifetime_(new QLabel(this))
     , remark_(new QLabel(this))
     , reveal_(new QToolButton(this))
     , text_(new QPlainTextEdit(this)) {
-    tree_->setObjectName(QStringLiteral("files"));
     setFocusProxy(tree_);
     new ReadingKeys(tree_);
     new ReadingKeys(text_);
@@ -94,9 +94,7 @@ FilesPage::FilesPage(QWidget* parent)
     halves_->addWidget(makeReader());
     halves_->setChildrenCollapsible(false);
     halves_->setSizes({6700, 3300});
-    auto* all = new QVBoxLayout(this);
-    all->setContentsMargins(8, 2, 8, 2);
-    all->addWidget(halves_);
+    newColumn(this, {8, 2, 8, 2}, usualSpacing, {halves_});
     connect(tree_, &QTreeWidget::itemExpanded, this, &FilesPage::ask);
     connect(tree_, &QTreeWidget::itemCollapsed, this, &FilesPage::ask);
     connect(tree_, &QTreeWidget::currentItemChanged, this, [this](const QTreeWidgetItem* item) {
@@ -122,20 +120,11 @@ QWidget* FilesPage::makeReader() {
     text_->setReadOnly(true);
     text_->setFont(monoLetters());
     text_->setMinimumHeight(24);
-    auto* head = new QHBoxLayout;
-    head->addWidget(title_, 1);
-    head->addWidget(container_);
+    auto* head = newRow({{title_, 1}, container_});
     auto* reader = new QWidget(this);
-    auto* rows = new QVBoxLayout(reader);
-    rows->setContentsMargins(4, 2, 0, 4);
-    rows->setSpacing(4);
+    auto* rows = newColumn(reader, {4, 2, 0, 4}, 4);
     head->setSpacing(6);
-    rows->addLayout(head);
-    rows->addWidget(lifetime_);
-    rows->addWidget(text_, 1);
-    rows->addWidget(remark_);
-    rows->addWidget(reveal_, 0, Qt::AlignLeft);
-    rows->addStretch();
+    addItems(rows, {head, lifetime_, {text_, 1}, remark_, {reveal_, 0, Qt::AlignLeft}, Stretch{}});
     return reader;
 }
 

@@ -1,5 +1,7 @@
 #include "views/inspector/action_row.h"
 
+#include "views/chrome/widgets.h"
+
 #include <QToolButton>
 #include <QWidgetAction>
 
@@ -39,8 +41,7 @@ void ActionRow::show(const Part& part) {
     if (std::exchange(texts_, texts) == texts) return;
     QVector<QWidget*> buttons;
     for (const QString& text : std::as_const(texts)) {
-        auto* button = new QToolButton(this);
-        button->setObjectName(QStringLiteral("offer"));
+        auto* button = newNamed<QToolButton>("offer", this);
         button->setText(text);
         connect(button, &QToolButton::clicked, this,
                 [this, button, meant = buttons.size() < usual ? text : QString()] {

@@ -1,5 +1,6 @@
 #include "views/inspector/chip_list.h"
 
+#include "views/chrome/widgets.h"
 #include "views/style/as_is.h"
 #include "views/style/texts.h"
 
@@ -43,12 +44,10 @@ void ChipList::makeWidgets() {
     QVector<QWidget*> widgets;
     chips_.clear();
     for (const ChipRow& row : rows_) {
-        auto* name = new QLabel(row.name, this);
-        name->setObjectName(QStringLiteral("heading"));
+        auto* name = newNamed<QLabel>("heading", row.name, this);
         widgets << name;
         for (const Chip& chip : row.chips) {
-            auto* button = new QToolButton(this);
-            button->setObjectName(QStringLiteral("chip"));
+            auto* button = newNamed<QToolButton>("chip", this);
             button->setCheckable(true);
             button->setText(menuAsIs(chipLines(chip.text)));
             button->setAccessibleName(row.name + QStringLiteral(": ") + chip.text);

@@ -3,6 +3,7 @@
 #include "views/canvas/words.h"
 #include "views/chrome/chrome.h"
 #include "views/chrome/fresh_tabs.h"
+#include "views/chrome/widgets.h"
 #include "views/style/as_is.h"
 
 #include <QEvent>
@@ -18,8 +19,8 @@ namespace maqueta::views {
 
 Inspector::Inspector(QWidget* parent)
     : QWidget(parent)
-    , title_(new QLabel(this))
-    , subtitle_(new QLabel(this))
+    , title_(newNamed<QLabel>("sideTitle", this))
+    , subtitle_(newNamed<QLabel>("soft", this))
     , close_(new QToolButton(this))
     , tabs_(new QTabWidget(this))
     , actions_(new ActionRow(this))
@@ -29,8 +30,7 @@ Inspector::Inspector(QWidget* parent)
     , why_(new WhyPage(this))
     , events_(new EventsPage(this))
     , logs_(new LogsPage(this)) {
-    setObjectName(QStringLiteral("side"));
-    setAttribute(Qt::WA_StyledBackground);
+    setPanelName(this, "side");
     setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Ignored);
     auto* grid = new QGridLayout(this);
     grid->setVerticalSpacing(4);
@@ -42,10 +42,8 @@ Inspector::Inspector(QWidget* parent)
     grid->setColumnStretch(0, 1);
     grid->setRowStretch(2, 1);
     takeWidth();
-    title_->setObjectName(QStringLiteral("sideTitle"));
     title_->setWordWrap(true);
     title_->setTextInteractionFlags(Qt::TextSelectableByMouse);
-    subtitle_->setObjectName(QStringLiteral("soft"));
     subtitle_->setWordWrap(true);
     close_->setText(QStringLiteral("×"));
     connect(close_, &QToolButton::clicked, this, &Inspector::closeWanted);
@@ -84,22 +82,16 @@ void Inspector::hideEvent(QHideEvent* event) {
 QWidget* Inspector::makeOverview() {
     overview_->setObjectName(QStringLiteral("overview"));
     auto* page = new QWidget;
-    auto* rows = new QVBoxLayout(page);
-    rows->setContentsMargins(0, 4, 0, 8);
-    rows->setSpacing(0);
+    auto* rows = newColumn(page, {0, 4, 0, 8}, 0);
     for (QWidget* box : std::initializer_list<QWidget*>{actions_, chips_})
         box->setContentsMargins(4, 0, 4, 0);
     rows->addWidget(actions_);
     rows->addSpacing(4);
-    rows->addWidget(overview_);
-    rows->addWidget(chips_);
-    rows->addWidget(lists_);
-    rows->addStretch();
+    addItems(rows, {overview_, chips_, lists_, Stretch{}});
     auto* area = new QScrollArea(this);
     area->setWidget(page);
-    area->setWidgetResizable(true);
+    scrollVertically(area);
     area->setFrameShape(QFrame::NoFrame);
-    area->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
     return area;
 }
 

@@ -2,6 +2,7 @@
 
 #include "views/canvas/words.h"
 #include "views/chrome/reading_keys.h"
+#include "views/chrome/widgets.h"
 #include "views/inspector/fact_page.h"
 #include "views/style/as_is.h"
 #include "views/style/fonts.h"
@@ -20,7 +21,7 @@ LogsPage::LogsPage(QWidget* parent)
     , container_(new QComboBox(this))
     , previous_(new QCheckBox(this))
     , lines_(new QPlainTextEdit(this))
-    , command_(new QLabel(this)) {
+    , command_(newNamed<QLabel>("soft", this)) {
     container_->setSizeAdjustPolicy(QComboBox::AdjustToMinimumContentsLengthWithIcon);
     lines_->setReadOnly(true);
     new ReadingKeys(lines_);
@@ -28,10 +29,8 @@ LogsPage::LogsPage(QWidget* parent)
     lines_->setFont(monoLetters());
     lines_->setMinimumHeight(40);
     lines_->document()->setDocumentMargin(0);
-    command_->setObjectName(QStringLiteral("soft"));
     command_->setWordWrap(true);
-    auto* rows = new QVBoxLayout(this);
-    rows->setContentsMargins(0, 10, 8, 6);
+    auto* rows = newColumn(this, {0, 10, 8, 6}, usualSpacing);
     for (QWidget* widget : std::initializer_list<QWidget*>{container_, previous_, lines_, command_})
         rows->addWidget(widget);
     connect(container_, &QComboBox::currentIndexChanged, this, &LogsPage::showChosen);

@@ -1,5 +1,6 @@
 #include "views/inspector/why_page.h"
 
+#include "views/chrome/widgets.h"
 #include "views/events/cause_chain.h"
 #include "views/inspector/fact_page.h"
 #include "views/inspector/node_comparison.h"
@@ -90,11 +91,8 @@ void WhyPage::show(const Facts& facts) {
     }
     facts_ = facts;
     const int at = verticalScrollBar()->value();
-    inner_ = new QWidget;
-    inner_->setObjectName(QStringLiteral("page"));
-    rows_ = new QVBoxLayout(inner_);
-    rows_->setContentsMargins(4, 10, 10, 10);
-    rows_->setSpacing(4);
+    inner_ = newNamed<QWidget>("page");
+    rows_ = newColumn(inner_, {4, 10, 10, 10}, 4);
     if (!facts.problems.isEmpty()) addHeading(tr("What is wrong"));
     for (const QString& problem : facts.problems) addText(breakable(problem), "plain");
     addReasons(facts.reasons);
@@ -110,8 +108,7 @@ void WhyPage::show(const Facts& facts) {
 
 void WhyPage::addHeading(const QString& text) {
     if (rows_->count() > 0) rows_->addSpacing(12);
-    auto* label = new QLabel(shownAsIs(text), inner_);
-    label->setObjectName(QStringLiteral("heading"));
+    auto* label = newNamed<QLabel>("heading", shownAsIs(text), inner_);
     label->setWordWrap(true);
     label->setMinimumWidth(1); // A long word must not widen the page.
     rows_->addWidget(label);
@@ -122,8 +119,7 @@ void WhyPage::addText(const QString& text, const char* look) {
 }
 
 QLabel* WhyPage::addHtml(const QString& html, const char* look) {
-    auto* label = new QLabel(html, inner_);
-    label->setObjectName(QLatin1String(look));
+    auto* label = newNamed<QLabel>(look, html, inner_);
     label->setWordWrap(true);
     label->setMinimumWidth(1);
     label->setTextInteractionFlags(Qt::TextSelectableByMouse);
@@ -226,8 +222,7 @@ void WhyPage::addScores(const Reasons& reasons) {
     grid->setColumnStretch(1, 1);
     rows_->addSpacing(6);
     if (compares) { // above the boxes
-        auto* compare = new QLabel(tr("compare"), inner_);
-        compare->setObjectName(QStringLiteral("soft"));
+        auto* compare = newNamed<QLabel>("soft", tr("compare"), inner_);
         rows_->addWidget(compare, 0, Qt::AlignRight);
     }
     rows_->addLayout(grid);
@@ -252,8 +247,7 @@ QWidget* WhyPage::detailsOf(const RankedNode& node) {
     int row = 0;
     const auto add = [&](const QStringList& cells, const QString& tip) {
         for (int column = 0; column < cells.size(); ++column) {
-            auto* label = new QLabel(shownAsIs(cells[column]), details);
-            label->setObjectName(QStringLiteral("soft"));
+            auto* label = newNamed<QLabel>("soft", shownAsIs(cells[column]), details);
             label->setToolTip(shownAsIs(tip));
             label->setWordWrap(column == 0);
             if (column > 0) label->setAlignment(Qt::AlignRight | Qt::AlignVCenter);
@@ -297,8 +291,7 @@ void WhyPage::addComparison(const Reasons& reasons) {
                                  (lead > 0 ? QStringLiteral("+") : QString()) +
                                      QString::number(lead)};
         for (int column = 0; column < 4; ++column) {
-            auto* label = new QLabel(shownAsIs(cells[column]), inner_);
-            label->setObjectName(QLatin1String(look));
+            auto* label = newNamed<QLabel>(look, shownAsIs(cells[column]), inner_);
             label->setToolTip(shownAsIs(words));
             if (column > 0) label->setAlignment(Qt::AlignRight | Qt::AlignVCenter);
             grid->addWidget(label, row, column);

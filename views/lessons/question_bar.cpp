@@ -2,6 +2,7 @@
 
 #include "views/chrome/caption_strip.h"
 #include "views/chrome/chrome.h"
+#include "views/chrome/widgets.h"
 #include "views/style/as_is.h"
 
 #include <QEvent>
@@ -9,13 +10,10 @@
 namespace maqueta::views {
 
 QuestionBar::QuestionBar(QWidget* parent)
-    : QWidget(parent), row_(new QHBoxLayout(this)), text_(new QLabel(this)) {
-    text_->setTextFormat(Qt::PlainText);
-    setObjectName(QStringLiteral("questionBar"));
-    setAttribute(Qt::WA_StyledBackground);
+    : QWidget(parent), row_(new QHBoxLayout(this)), text_(plainLabel("question", this)) {
+    setPanelName(this, "questionBar");
     row_->setContentsMargins(22, 0, 14, 0);
     row_->setSpacing(8);
-    text_->setObjectName(QStringLiteral("question"));
     row_->addWidget(text_);
     row_->addStretch(1);
     if (parent) parent->installEventFilter(this);
@@ -70,10 +68,8 @@ void QuestionBar::settle() {
 }
 
 QToolButton* QuestionBar::button(const QString& text) {
-    auto* made = new QToolButton(this);
-    made->setObjectName(QStringLiteral("answer"));
+    auto* made = newButton("answer", this);
     made->setText(menuAsIs(text));
-    made->setFocusPolicy(Qt::TabFocus);
     row_->insertWidget(row_->count() - 1, made);
     made->show(); // at once: it counts when the bar is measured
     buttons_.append(made);

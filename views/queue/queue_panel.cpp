@@ -1,5 +1,6 @@
 #include "views/queue/queue_panel.h"
 
+#include "views/chrome/widgets.h"
 #include "views/style/as_is.h"
 #include "views/style/fonts.h"
 #include "views/style/tables.h"
@@ -106,23 +107,14 @@ QVariant QueueModel::headerData(int section, Qt::Orientation orientation, int ro
 QueuePanel::QueuePanel(QWidget* parent)
     : QWidget(parent)
     , model_(new QueueModel(this))
-    , counts_(new QLabel(this))
+    , counts_(newNamed<QLabel>("soft", this))
     , table_(new QTableView(this)) {
-    auto* layout = new QVBoxLayout(this);
-    layout->setContentsMargins(8, 6, 8, 0);
-    layout->setSpacing(4);
-    layout->addWidget(counts_);
-    layout->addWidget(table_);
-    counts_->setObjectName(QStringLiteral("soft"));
+    newColumn(this, {8, 6, 8, 0}, 4, {counts_, table_});
     counts_->setContentsMargins(8, 0, 8, 0);
     table_->setModel(model_);
-    table_->setShowGrid(false);
-    table_->setSelectionBehavior(QAbstractItemView::SelectRows);
-    table_->setSelectionMode(QAbstractItemView::SingleSelection);
+    showAsRows(*table_);
     table_->setEditTriggers(QAbstractItemView::NoEditTriggers);
     table_->setAccessibleName(tr("Scheduling queue"));
-    table_->verticalHeader()->hide();
-    table_->horizontalHeader()->setDefaultAlignment(Qt::AlignLeft | Qt::AlignVCenter);
     table_->horizontalHeader()->setStretchLastSection(true);
     table_->setWordWrap(false);
     const auto choose = [this](const QModelIndex& index) {

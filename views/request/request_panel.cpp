@@ -2,6 +2,7 @@
 
 #include "diagram/motion/request_path.h"
 #include "views/canvas/words.h"
+#include "views/chrome/widgets.h"
 #include "views/style/as_is.h"
 #include "views/style/colours.h"
 #include "views/style/fonts.h"
@@ -29,9 +30,8 @@ QString durationText(sim::Duration length, bool over) {
 } // namespace
 
 QuestionStep::QuestionStep(int number, QWidget* parent) : QAbstractButton(parent), number_(number) {
-    setFocusPolicy(Qt::TabFocus);
+    setClickable(this);
     setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Fixed);
-    setCursor(Qt::PointingHandCursor);
 }
 
 void QuestionStep::setState(const State& state) {
@@ -93,28 +93,19 @@ void QuestionStep::paintEvent(QPaintEvent*) {
 
 RequestPanel::RequestPanel(QWidget* parent)
     : QWidget(parent)
-    , title_(new QLabel(this))
+    , title_(newNamed<QLabel>("requestTitle", this))
     , legs_(new QHBoxLayout)
     , questions_(new QHBoxLayout)
-    , time_(new QLabel(this))
+    , time_(newNamed<QLabel>("aside", this))
     , close_(new QToolButton(this)) {
-    setObjectName(QStringLiteral("requestPanel"));
-    setAttribute(Qt::WA_StyledBackground);
-    title_->setObjectName(QStringLiteral("requestTitle"));
-    time_->setObjectName(QStringLiteral("aside"));
+    setPanelName(this, "requestPanel");
     close_->setText(QStringLiteral("×"));
     close_->setFocusPolicy(Qt::TabFocus);
-    auto* rows = new QVBoxLayout(this);
-    rows->setContentsMargins(16, 6, 12, 6);
-    rows->setSpacing(4);
+    auto* rows = newColumn(this, {16, 6, 12, 6}, 4);
     auto* head = new QHBoxLayout;
     head->setSpacing(8);
     legs_->setSpacing(6);
-    head->addWidget(title_);
-    head->addLayout(legs_);
-    head->addStretch(1);
-    head->addWidget(time_);
-    head->addWidget(close_);
+    addItems(head, {title_, legs_, Stretch{1}, time_, close_});
     questions_->setSpacing(0);
     for (std::size_t i = 0; i < steps_.size(); ++i) {
         steps_[i] = new QuestionStep(static_cast<int>(i) + 1, this);
@@ -147,10 +138,8 @@ void RequestPanel::showLegs(const cluster::Picture& picture, std::size_t now) {
     const std::size_t count = picture.request.size();
     while (tabs_.size() > qsizetype(count)) delete tabs_.takeLast();
     while (tabs_.size() < qsizetype(count)) {
-        auto* tab = new QToolButton(this);
-        tab->setObjectName(QStringLiteral("leg"));
+        auto* tab = newButton("leg", this);
         tab->setCheckable(true);
-        tab->setFocusPolicy(Qt::TabFocus);
         connect(tab, &QToolButton::clicked, this,
                 [this, tab] { Q_EMIT momentWanted(sim::Time{tab->property("at").toLongLong()}); });
         legs_->addWidget(tab);

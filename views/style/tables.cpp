@@ -5,6 +5,14 @@
 
 namespace maqueta::views {
 
+void showAsRows(QTableView& view) {
+    view.setShowGrid(false);
+    view.setSelectionBehavior(QAbstractItemView::SelectRows);
+    view.setSelectionMode(QAbstractItemView::SingleSelection);
+    view.verticalHeader()->hide();
+    view.horizontalHeader()->setDefaultAlignment(Qt::AlignLeft | Qt::AlignVCenter);
+}
+
 void fitToLetters(QTableView& view, std::initializer_list<double> widths) {
     const int letters = view.fontMetrics().height();
     view.verticalHeader()->setDefaultSectionSize(letters + 9);

@@ -7,6 +7,8 @@ class QTableView;
 
 namespace maqueta::views {
 
+// A list of rows without a grid, of which one can be chosen.
+void showAsRows(QTableView& view);
 // Widths of the first columns, as multiples of a letter's height.
 void fitToLetters(QTableView& view, std::initializer_list<double> widths);
 

@@ -1,5 +1,6 @@
 #include "views/timeline/timeline_bar.h"
 
+#include "views/chrome/widgets.h"
 #include "views/style/colours.h"
 #include "views/style/fonts.h"
 
@@ -21,11 +22,7 @@ constexpr int widthForWords = 860; // Below it the panels' buttons show their ic
 TimelineBar::TimelineBar(QWidget* parent)
     : QWidget(parent), transport_(new Transport(this)), lane_(new TimelineLane(this)) {
     setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Fixed);
-    auto* row = new QHBoxLayout(this);
-    row->setContentsMargins(0, 0, 10, 0);
-    row->setSpacing(4);
-    row->addWidget(transport_);
-    row->addWidget(lane_, 1);
+    newRow(this, {0, 0, 10, 0}, 4, {transport_, {lane_, 1}});
     connect(transport_, &Transport::playToggled, this, &TimelineBar::playToggled);
     connect(transport_, &Transport::stepForward, this, &TimelineBar::stepForward);
     connect(transport_, &Transport::stepBack, this, &TimelineBar::stepBack);

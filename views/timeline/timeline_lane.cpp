@@ -1,6 +1,7 @@
 #include "views/timeline/timeline_lane.h"
 
 #include "views/chrome/chrome.h"
+#include "views/chrome/widgets.h"
 #include "views/style/as_is.h"
 #include "views/style/drawing.h"
 #include "views/style/fonts.h"
@@ -42,8 +43,7 @@ TimelineLane::TimelineLane(QWidget* parent) : QWidget(parent) {
     Q_UNUSED(access);
     setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Expanding);
     setMouseTracking(true);
-    setFocusPolicy(Qt::TabFocus); // a click leaves the focus on the canvas
-    setCursor(Qt::PointingHandCursor);
+    setClickable(this);
     retranslate();
     onStyleChange(this, [this] { invalidate(); });
 }

@@ -1,6 +1,7 @@
 #include "views/timeline/transport.h"
 
 #include "views/chrome/chrome.h"
+#include "views/chrome/widgets.h"
 #include "views/style/as_is.h"
 #include "views/style/colours.h"
 #include "views/style/drawing.h"
@@ -30,8 +31,7 @@ QString rateText(double rate) {
 
 TransportButton::TransportButton(Role role, QWidget* parent)
     : QAbstractButton(parent), role_(role) {
-    setFocusPolicy(Qt::TabFocus);
-    setCursor(Qt::PointingHandCursor);
+    setClickable(this);
     setAttribute(Qt::WA_Hover);
 }
 

@@ -1,6 +1,7 @@
 #include "views/whatif/answer_sheet.h"
 
 #include "views/canvas/words.h"
+#include "views/chrome/widgets.h"
 #include "views/style/as_is.h"
 #include "views/style/fonts.h"
 #include "views/style/trace_words.h"
@@ -47,43 +48,20 @@ QStringList textsOfNames(const std::vector<std::string>& names) {
 }
 
 QFrame* answerCard(const QString& bold, const QString& rest, QBoxLayout*& buttons) {
-    auto* card = new QFrame;
-    card->setObjectName(QStringLiteral("card"));
-    auto* column = new QVBoxLayout(card);
-    column->setContentsMargins(17, 12, 17, 11);
-    column->setSpacing(6);
-    QLabel* words = whatIfLabel("cardWords", boldAndRest(bold, rest));
+    auto* card = newNamed<QFrame>("card");
+    auto* column = newColumn(card, {17, 12, 17, 11}, 6);
+    QLabel* words = wrappingLabel("cardWords", boldAndRest(bold, rest));
     words->setTextFormat(Qt::RichText);
     column->addWidget(words);
     column->addLayout(buttons = new QHBoxLayout);
     return card;
 }
 
-QPushButton* cardButton(const char* name, const QString& text) {
-    auto* button = new QPushButton(text);
-    button->setObjectName(QLatin1String(name));
-    button->setFocusPolicy(Qt::TabFocus);
-    return button;
-}
-
 } // namespace
 
-QLabel* whatIfLabel(const char* name, const QString& text) {
-    auto* label = new QLabel;
-    label->setObjectName(QLatin1String(name));
-    label->setTextFormat(Qt::PlainText);
-    label->setText(text);
-    label->setWordWrap(true);
-    label->setMinimumWidth(1); // A long word must not widen the panel.
-    return label;
-}
-
 QToolButton* whatIfLink(const QString& text) {
-    auto* link = new QToolButton;
-    link->setObjectName(QStringLiteral("underlined"));
+    QToolButton* link = namedButton("underlined");
     link->setText(text);
-    link->setFocusPolicy(Qt::TabFocus);
-    link->setCursor(Qt::PointingHandCursor);
     return link;
 }
 
@@ -98,15 +76,13 @@ AnswerSheet::AnswerSheet(const WhatIfState& state)
     addFates();
     addShortages();
     if (answer_->settled) return;
-    column_->addWidget(whatIfLabel("note", tr("The run ended before the cluster came to rest.")));
+    column_->addWidget(wrappingLabel("note", tr("The run ended before the cluster came to rest.")));
 }
 
 void AnswerSheet::addHeading(const QString& text, const QString& aside) {
-    auto* line = new QHBoxLayout;
-    line->setContentsMargins(6, 10, 6, 2);
-    line->addWidget(whatIfLabel("head", text), 1);
+    auto* line = newRow(nullptr, {6, 10, 6, 2}, usualSpacing, {{wrappingLabel("head", text), 1}});
     if (!aside.isEmpty()) {
-        QLabel* label = whatIfLabel("scale", aside);
+        QLabel* label = wrappingLabel("scale", aside);
         label->setWordWrap(false);
         line->addWidget(label, 0, Qt::AlignBottom);
     }
@@ -133,10 +109,7 @@ void AnswerSheet::addRows(std::size_t count, std::size_t first,
     for (std::size_t i = 0; i < shown; ++i) rows->addWidget(make(i));
     if (shown == count) return;
     QToolButton* more = whatIfLink(tr("%1 more").arg(count - shown));
-    auto* line = new QHBoxLayout;
-    line->setContentsMargins(4, 0, 0, 4);
-    line->addWidget(more);
-    line->addStretch();
+    auto* line = newRow(nullptr, {4, 0, 0, 4}, usualSpacing, {more, Stretch{}});
     column_->addLayout(line);
     connect(more, &QToolButton::clicked, this, [=] {
         const auto from = std::size_t(rows->count()), to = std::min(count, from + rowsOnEachClick);
@@ -162,11 +135,11 @@ void AnswerSheet::addRemedy(const RemedyState& remedy) {
     QFrame* card = answerCard(sentenceText(remedy.tried->says), rest, buttons);
     static_cast<QBoxLayout*>(card->layout())
         ->insertWidget(
-            1, whatIfLabel("differences", differencesText(spot.remedy->changes).join('\n')));
+            1, wrappingLabel("differences", differencesText(spot.remedy->changes).join('\n')));
     card->setProperty("helps", remedy.tried->helps);
     column_->addWidget(card);
     if (spot.remedy->yaml.empty()) return;
-    QPushButton* yaml = cardButton("remedyYaml", tr("Its YAML…"));
+    QPushButton* yaml = newButton<QPushButton>("remedyYaml", tr("Its YAML…"));
     buttons->addWidget(yaml);
     buttons->addStretch();
     connect(yaml, &QPushButton::clicked, this, &AnswerSheet::yamlWanted);
@@ -180,9 +153,9 @@ void AnswerSheet::addOutages() {
                none ? QString() : tr("0 to %1").arg(toQString(whatif::lengthText(scale))));
     if (answer_->controlPlaneStops)
         column_->addWidget(
-            whatIfLabel("note", tr("The control plane stops, so no lost pod is replaced.")));
+            wrappingLabel("note", tr("The control plane stops, so no lost pod is replaced.")));
     else if (answer_->down.empty())
-        column_->addWidget(whatIfLabel("note", tr("No workload loses its last ready pod.")));
+        column_->addWidget(wrappingLabel("note", tr("No workload loses its last ready pod.")));
     addRows(answer_->down.size(), 3, [this, scale](std::size_t i) {
         const whatif::Outage& outage = answer_->down[i];
         return figure({.name = toQString(outage.workload.name),
@@ -267,7 +240,7 @@ void AnswerSheet::addShortages() {
             answerCard(sentenceText(shortage.headline), sentenceText(shortage.rest), buttons);
         card->setToolTip(paragraphAsIs(toQString(shortage.message)));
         if (const std::optional<whatif::AddNodes> nodes = shortage.remedy) {
-            QPushButton* more = cardButton(
+            QPushButton* more = newButton<QPushButton>(
                 "moreNodes", nodes->count == 1 ? tr("Try with 1 more node")
                                                : tr("Try with %1 more nodes").arg(nodes->count));
             buttons->addWidget(more);

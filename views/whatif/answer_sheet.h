@@ -6,7 +6,6 @@
 #include "views/whatif/whatif_state.h"
 
 class QBoxLayout;
-class QLabel;
 
 namespace maqueta::views {
 
@@ -39,8 +38,6 @@ private:
     QBoxLayout* column_;
 };
 
-// These make the plain parts of the panel. A label takes no HTML unless it is told to.
-QLabel* whatIfLabel(const char* name, const QString& text = {});
 QToolButton* whatIfLink(const QString& text = {});
 
 } // namespace maqueta::views

@@ -1,5 +1,6 @@
 #include "views/whatif/figures.h"
 
+#include "views/chrome/widgets.h"
 #include "views/style/as_is.h"
 #include "views/style/drawing.h"
 #include "views/style/fonts.h"
@@ -41,8 +42,7 @@ void drawBoldAndSoft(QPainter& p, QRect room, const QString& bold, const QString
 
 FigureButton::FigureButton(Content content) : content_(std::move(content)) {
     setObjectName(QStringLiteral("figure"));
-    setFocusPolicy(Qt::TabFocus);
-    setCursor(Qt::PointingHandCursor);
+    setClickable(this);
     setAttribute(Qt::WA_Hover);
     QSizePolicy policy(QSizePolicy::Ignored, QSizePolicy::Preferred);
     policy.setHeightForWidth(true);
@@ -172,8 +172,7 @@ void ShareBar::paintEvent(QPaintEvent*) {
 }
 
 ChoiceButton::ChoiceButton(Sign sign) : sign_(sign) {
-    setFocusPolicy(Qt::TabFocus);
-    setCursor(Qt::PointingHandCursor);
+    setClickable(this);
     setAttribute(Qt::WA_Hover);
     setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
 }

@@ -1,5 +1,6 @@
 #include "views/whatif/note_box.h"
 
+#include "views/chrome/widgets.h"
 #include "views/style/fonts.h"
 #include "views/whatif/whatif_words.h"
 
@@ -18,10 +19,7 @@ NoteBox::NoteBox(const QString& title, QWidget* parent)
     setAttribute(Qt::WA_DeleteOnClose);
     setWindowTitle(title);
     text_->setAccessibleName(title);
-    auto* column = new QVBoxLayout(this);
-    column->setContentsMargins(16, 12, 16, 14);
-    column->addWidget(text_, 1);
-    column->addWidget(buttons_);
+    newColumn(this, {16, 12, 16, 14}, usualSpacing, {{text_, 1}, buttons_});
     connect(buttons_, &QDialogButtonBox::rejected, this, &QDialog::close);
 }
 

@@ -2,8 +2,10 @@
 
 #include "views/canvas/words.h"
 #include "views/chrome/message_bar.h"
+#include "views/chrome/widgets.h"
 #include "views/style/as_is.h"
 #include "views/style/drawing.h"
+#include "views/style/tables.h"
 #include "views/style/trace_words.h"
 #include "views/whatif/answer_sheet.h"
 
@@ -127,35 +129,21 @@ WeakSpotsPage::WeakSpotsPage(QWidget* parent)
     , table_(new QTableView(this))
     , work_(new MessageBar("searching"))
     , foot_(new QWidget(this))
-    , counts_(whatIfLabel("aside"))
+    , counts_(wrappingLabel("aside"))
     , remedies_(whatIfLink())
     , again_(whatIfLink()) {
     table_->setModel(rows_);
     table_->setItemDelegate(new WeakSpotCells(rows_));
-    table_->setShowGrid(false);
-    table_->setSelectionBehavior(QAbstractItemView::SelectRows);
-    table_->setSelectionMode(QAbstractItemView::SingleSelection);
+    showAsRows(*table_);
     table_->setTabKeyNavigation(false);
     table_->setMouseTracking(true);
     table_->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
-    table_->verticalHeader()->hide();
-    table_->horizontalHeader()->setDefaultAlignment(Qt::AlignLeft | Qt::AlignVCenter);
     table_->horizontalHeader()->setHighlightSections(false);
     table_->installEventFilter(this);
     table_->viewport()->installEventFilter(this);
     counts_->setWordWrap(false);
-    auto* line = new QHBoxLayout(foot_);
-    line->setContentsMargins(8, 0, 8, 1);
-    line->setSpacing(12);
-    line->addWidget(counts_, 1);
-    line->addWidget(remedies_);
-    line->addWidget(again_);
-    auto* column = new QVBoxLayout(this);
-    column->setContentsMargins(6, 0, 6, 0);
-    column->setSpacing(0);
-    column->addWidget(work_, 0, Qt::AlignTop);
-    column->addWidget(table_, 1);
-    column->addWidget(foot_);
+    newRow(foot_, {8, 0, 8, 1}, 12, {{counts_, 1}, remedies_, again_});
+    newColumn(this, {6, 0, 6, 0}, 0, {{work_, 0, Qt::AlignTop}, {table_, 1}, foot_});
     connect(table_, &QTableView::clicked, this, &WeakSpotsPage::choose);
     connect(table_, &QTableView::entered, this, [this](const QModelIndex& index) {
         const bool link = index.column() >= See && !index.data().toString().isEmpty();

@@ -3,6 +3,7 @@
 #include "views/canvas/words.h"
 #include "views/chrome/chrome.h"
 #include "views/chrome/message_bar.h"
+#include "views/chrome/widgets.h"
 #include "views/style/as_is.h"
 #include "views/style/fonts.h"
 #include "views/style/trace_words.h"
@@ -28,14 +29,6 @@ constexpr int whatIfPanelWidth = 372;
 constexpr int tallWhatIfPanel = 800; // From this height on, the assumptions take two lines.
 constexpr int whatIfMargin = 16;
 constexpr int whatIfInset = 6; // What scrolls has so much of the margin inside its own rows.
-
-template <class Button>
-Button* whatIfButton(const char* name) {
-    auto* button = new Button;
-    button->setObjectName(QLatin1String(name));
-    button->setFocusPolicy(Qt::TabFocus); // A click leaves the focus on the canvas.
-    return button;
-}
 
 // One of the widgets may be the button whose click is being handled.
 void removeWidgetsOf(QBoxLayout* layout) {
@@ -65,42 +58,29 @@ std::size_t leadingChange(const whatif::Question& question) {
 } // namespace
 
 WhatIfPanel::WhatIfPanel(QWidget* parent) : QWidget(parent) {
-    setObjectName(QStringLiteral("whatIfPanel"));
-    setAttribute(Qt::WA_StyledBackground);
+    setPanelName(this, "whatIfPanel");
     setSizePolicy(QSizePolicy::Fixed, QSizePolicy::Ignored);
-    auto* all = new QVBoxLayout(this);
-    all->setContentsMargins(1, 0, 0, 0);
-    all->setSpacing(0);
-    all->addLayout(makeHead());
-    all->addWidget(makeMiddle(), 1);
-    all->addLayout(makeFoot());
+    newColumn(this, {1, 0, 0, 0}, 0, {makeHead(), {makeMiddle(), 1}, makeFoot()});
     onStyleChange(this, [this] { restyle(); });
 }
 
 QBoxLayout* WhatIfPanel::makeHead() {
-    auto* sides = new QFrame;
-    sides->setObjectName(QStringLiteral("segments"));
-    auto* both = new QHBoxLayout(sides);
-    both->setContentsMargins(0, 0, 0, 0);
-    both->setSpacing(0);
+    auto* sides = newNamed<QFrame>("segments");
+    auto* both = newRow(sides, {}, 0);
     for (QToolButton** side : {&today_, &afterwards_}) {
-        both->addWidget(*side = whatIfButton<QToolButton>("segment"));
+        both->addWidget(*side = newButton("segment"));
         (*side)->setCheckable(true);
         connect(*side, &QToolButton::clicked, this, [this, afterwards = side == &afterwards_] {
             fillWork(); // The session says which one is shown.
             Q_EMIT sideWanted(afterwards);
         });
     }
-    auto* top = new QHBoxLayout;
-    top->setSpacing(6);
-    top->addWidget(title_ = whatIfLabel("title"), 1);
-    top->addWidget(sides);
-    top->addWidget(close_ = whatIfButton<QToolButton>("cross"));
+    auto* top =
+        newRow({{title_ = wrappingLabel("title"), 1}, sides, close_ = newButton("cross")}, 6);
     close_->setText(QStringLiteral("×"));
-    auto* question = new QHBoxLayout;
-    question->setSpacing(8);
-    question->addWidget(choose_ = new ChoiceButton(ChoiceButton::Sign::Bolt), 1);
-    question->addWidget(also_ = whatIfButton<QPushButton>("also"));
+    auto* question = newRow({{choose_ = new ChoiceButton(ChoiceButton::Sign::Bolt), 1},
+                             also_ = newButton<QPushButton>("also")},
+                            8);
     choose_->setObjectName(QStringLiteral("chooseQuestion"));
     for (QAbstractButton* button : std::initializer_list<QAbstractButton*>{choose_, also_})
         connect(button, &QAbstractButton::clicked, this, [this, button] {
@@ -108,34 +88,25 @@ QBoxLayout* WhatIfPanel::makeHead() {
                                 button == also_);
         });
     connect(close_, &QToolButton::clicked, this, &WhatIfPanel::closeWanted);
-    auto* head = new QVBoxLayout;
-    head->setContentsMargins(whatIfMargin, 10, whatIfMargin, 2);
-    head->setSpacing(8);
-    head->addLayout(top);
-    head->addLayout(question);
+    auto* head = newColumn(nullptr, {whatIfMargin, 10, whatIfMargin, 2}, 8, {top, question});
     return head;
 }
 
 QWidget* WhatIfPanel::makeMiddle() {
     auto* content = new QWidget;
-    auto* column = new QVBoxLayout(content);
-    column->setContentsMargins(whatIfMargin - whatIfInset, 0, whatIfMargin - whatIfInset, 4);
-    column->setSpacing(0);
-    column->addLayout(changes_ = new QVBoxLayout);
+    auto* column =
+        newColumn(content, {whatIfMargin - whatIfInset, 0, whatIfMargin - whatIfInset, 4}, 0,
+                  {changes_ = new QVBoxLayout});
     changes_->setContentsMargins(whatIfInset, 2, whatIfInset, 0);
     changes_->setSpacing(4);
     column->addWidget(asking_ = new MessageBar("asking"));
     column->addLayout(answer_ = new QVBoxLayout);
-    auto* fitQuestion = new QVBoxLayout;
-    fitQuestion->setContentsMargins(whatIfInset, 10, whatIfInset, 4);
-    fitQuestion->setSpacing(4);
-    fitQuestion->addWidget(fitHead_ = whatIfLabel("head"));
-    fitQuestion->addWidget(chooseFit_ = new ChoiceButton(ChoiceButton::Sign::Workload));
+    auto* fitQuestion = newColumn(nullptr, {whatIfInset, 10, whatIfInset, 4}, 4,
+                                  {fitHead_ = wrappingLabel("head"),
+                                   chooseFit_ = new ChoiceButton(ChoiceButton::Sign::Workload)});
     chooseFit_->setObjectName(QStringLiteral("chooseFit"));
-    column->addLayout(fitQuestion);
-    column->addWidget(fitting_ = new MessageBar("fitting"));
-    column->addLayout(fits_ = new QVBoxLayout);
-    column->addStretch(1);
+    addItems(column, {fitQuestion, fitting_ = new MessageBar("fitting"), fits_ = new QVBoxLayout,
+                      Stretch{1}});
     connect(asking_, &MessageBar::cancelled, this, &WhatIfPanel::cancelWanted);
     connect(asking_, &MessageBar::accepted, this, &WhatIfPanel::askAgainWanted);
     connect(chooseFit_, &QToolButton::clicked, this, &WhatIfPanel::fitChoiceWanted);
@@ -145,35 +116,29 @@ QWidget* WhatIfPanel::makeMiddle() {
     });
     scroll_ = new QScrollArea;
     scroll_->setWidget(content);
-    scroll_->setWidgetResizable(true);
+    scrollVertically(scroll_);
     scroll_->setFrameShape(QFrame::NoFrame);
     scroll_->setFocusPolicy(Qt::NoFocus);
-    scroll_->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
     scroll_->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Ignored);
     return scroll_;
 }
 
 QBoxLayout* WhatIfPanel::makeFoot() {
-    auto* rule = new QFrame;
-    rule->setObjectName(QStringLiteral("divider"));
+    auto* rule = newNamed<QFrame>("divider");
     rule->setFixedHeight(1);
     for (QLabel** label : {&assumed_, &notModelled_}) {
-        *label = whatIfLabel("assumed");
+        *label = wrappingLabel("assumed");
         (*label)->setTextFormat(Qt::RichText);
     }
-    auto* second = new QHBoxLayout;
-    second->addWidget(notModelled_, 1);
-    second->addWidget(showAll_ = whatIfLink(), 0, Qt::AlignBottom);
-    buttons_ = new QHBoxLayout;
-    buttons_->setSpacing(8);
-    buttons_->addWidget(watch_ = whatIfButton<QPushButton>("watch"));
-    buttons_->addWidget(report_ = whatIfButton<QPushButton>("report"), 1);
+    auto* second = newRow({{notModelled_, 1}, {showAll_ = whatIfLink(), 0, Qt::AlignBottom}});
+    buttons_ = newRow(
+        {watch_ = newButton<QPushButton>("watch"), {report_ = newButton<QPushButton>("report"), 1}},
+        8);
     connect(showAll_, &QToolButton::clicked, this, &WhatIfPanel::showAssumptions);
     connect(watch_, &QPushButton::clicked, this, &WhatIfPanel::watchWanted);
     connect(report_, &QPushButton::clicked, this, &WhatIfPanel::reportWanted);
-    auto* foot = new QVBoxLayout;
-    foot->setContentsMargins(whatIfMargin, 0, whatIfMargin, 10);
-    foot->addWidget(winding_ = new MessageBar("winding"));
+    auto* foot = newColumn(nullptr, {whatIfMargin, 0, whatIfMargin, 10}, usualSpacing,
+                           {winding_ = new MessageBar("winding")});
     connect(winding_, &MessageBar::cancelled, this, &WhatIfPanel::cancelWindingWanted);
     foot->addWidget(rule);
     foot->addSpacing(6);
@@ -331,7 +296,7 @@ void WhatIfPanel::fillFit() {
         connect(row, &QToolButton::clicked, this,
                 [this, one] { tellWhyItFits(one.first, one.second); });
     }
-    fits_->addWidget(whatIfLabel("note", sentenceText(rooms.back().second.says)));
+    fits_->addWidget(wrappingLabel("note", sentenceText(rooms.back().second.says)));
     if (state_.question == fit->trial()) return;
     QToolButton* start = whatIfLink(rooms.size() > 1 ? tr("Start those of today in a branch")
                                                      : tr("Start them in a branch"));

@@ -2,6 +2,7 @@
 
 #include "application/graph.h"
 #include "views/canvas/items/application/worker_line.h"
+#include "views/chrome/widgets.h"
 #include "views/style/as_is.h"
 #include "views/style/fonts.h"
 #include "views/style/texts.h"
@@ -48,19 +49,14 @@ void offerChoices(QComboBox& box, QStringList choices, const QString& chosen) {
 BoardControls::BoardControls(QWidget* parent)
     : QWidget(parent)
     , groupLabel_(new QLabel(this))
-    , group_(new QComboBox(this))
+    , group_(newNamed<QComboBox>("groupBy", this))
     , showLabel_(new QLabel(this))
-    , show_(new QComboBox(this))
-    , tidy_(new QPushButton(this)) {
+    , show_(newNamed<QComboBox>("showNamespace", this))
+    , tidy_(newNamed<QPushButton>("tidyUp", this)) {
     setObjectName(QStringLiteral("boardControls"));
-    group_->setObjectName(QStringLiteral("groupBy"));
-    show_->setObjectName(QStringLiteral("showNamespace"));
-    tidy_->setObjectName(QStringLiteral("tidyUp"));
     setCursor(Qt::ArrowCursor);
     setAttribute(Qt::WA_NoMousePropagation);
-    auto* row = new QHBoxLayout(this);
-    row->setContentsMargins(0, 0, 0, 0);
-    row->setSpacing(6);
+    auto* row = newRow(this, {}, 6);
     row->setSizeConstraint(QLayout::SetNoConstraint);
     for (const auto& [label, box] :
          {std::pair(groupLabel_, group_), std::pair(showLabel_, show_)}) {

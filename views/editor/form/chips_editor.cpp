@@ -1,5 +1,6 @@
 #include "views/editor/form/chips_editor.h"
 
+#include "views/chrome/widgets.h"
 #include "views/editor/fields/lenses.h"
 #include "views/editor/form/controls.h"
 #include "views/style/as_is.h"
@@ -82,11 +83,7 @@ QWidget* ChipsEditor::makeChip(const QString& term) {
     QToolButton* cross = formButton("×", "step", chip);
     cross->setAccessibleName(FormText::tr("Remove %1").arg(term));
     cross->setFocusPolicy(Qt::NoFocus);
-    auto* line = new QHBoxLayout(chip);
-    line->setContentsMargins({});
-    line->setSpacing(0);
-    line->addWidget(words, 1);
-    line->addWidget(cross);
+    newRow(chip, {}, 0, {{words, 1}, cross});
     chip->stackUnder(input_); // Tab follows this order.
     connect(words, &QToolButton::clicked, this, [this, term] { change(term); });
     connect(cross, &QToolButton::clicked, this, [this, term] { remove(term); });

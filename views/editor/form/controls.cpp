@@ -1,5 +1,6 @@
 #include "views/editor/form/controls.h"
 
+#include "views/chrome/widgets.h"
 #include "views/editor/fields/field.h"
 #include "views/style/as_is.h"
 #include "views/style/colours.h"
@@ -14,12 +15,8 @@
 namespace maqueta::views::form {
 
 QLabel* wrappedLabel(const QString& words, const char* look, QWidget* parent) {
-    auto* label = new QLabel(parent);
+    QLabel* label = wrappingLabel("", words, parent);
     label->setProperty("look", look);
-    label->setTextFormat(Qt::PlainText);
-    label->setText(words);
-    label->setWordWrap(true);
-    label->setMinimumWidth(1); // A long word must not widen the column.
     label->setTextInteractionFlags(Qt::TextSelectableByMouse);
     return label;
 }

@@ -1,6 +1,7 @@
 #include "views/editor/form/field_editor.h"
 
 #include "views/chrome/chrome.h"
+#include "views/chrome/widgets.h"
 #include "views/editor/form/chips_editor.h"
 #include "views/editor/form/controls.h"
 #include "views/editor/form/form.h"
@@ -61,9 +62,7 @@ QToolButton* FieldEditor::setListBody(const QString& add) {
     remark_ = new ElidedLabel({}, this);
     remark_->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
     auto* all = new QWidget(this);
-    list_ = new QVBoxLayout(all);
-    list_->setContentsMargins({});
-    list_->setSpacing(4);
+    list_ = newColumn(all, {}, 4);
     setBody(all, button);
     auto* line = new QHBoxLayout;
     line->setSpacing(6);

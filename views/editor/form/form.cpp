@@ -3,6 +3,7 @@
 #include "cluster/acts/edit_summary.h"
 #include "views/canvas/object_ids.h"
 #include "views/chrome/chrome.h"
+#include "views/chrome/widgets.h"
 #include "views/editor/fields/forms.h"
 #include "views/editor/form/container_choice.h"
 #include "views/editor/form/controls.h"
@@ -85,18 +86,8 @@ Form::Form(QWidget* parent)
     stack_->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Ignored);
     auto* below = new QFrame(this);
     below->setProperty("look", "foot");
-    auto* foot = new QHBoxLayout(below);
-    foot->setContentsMargins(18, 0, 12, 0);
-    foot->setSpacing(12);
-    foot->addWidget(help_, 1);
-    foot->addWidget(containers_);
-    auto* column = new QVBoxLayout(this);
-    column->setContentsMargins({});
-    column->setSpacing(0);
-    column->addWidget(owner_);
-    column->addWidget(refusal_);
-    column->addWidget(stack_, 1);
-    column->addWidget(below);
+    newRow(below, {18, 0, 12, 0}, 12, {{help_, 1}, containers_});
+    newColumn(this, {}, 0, {owner_, refusal_, {stack_, 1}, below});
     // Taking an offer may replace it, so both work on copies.
     connect(owner_, &MessageBar::accepted, this, [this] { Q_EMIT partWanted(Part(ownerPart_)); });
     connect(refusal_, &MessageBar::accepted, this, [this] { std::function{replaceObject_}(); });
@@ -227,17 +218,13 @@ void Form::showPage(int index) {
 
 QWidget* Form::buildPage(const Page& page) {
     auto* sheet = new QWidget(this);
-    auto* columns = new QHBoxLayout(sheet);
-    columns->setContentsMargins(18, 6, 18, 2);
-    columns->setSpacing(20);
+    auto* columns = newRow(sheet, {18, 6, 18, 2}, 20);
     for (const Column& column : page.columns) {
         auto* holder = new QWidget(sheet);
         holder->setMinimumWidth(scaled(130));
         holder->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
         columns->addWidget(holder, column.weight);
-        auto* lines = new QVBoxLayout(holder);
-        lines->setContentsMargins({});
-        lines->setSpacing(5);
+        auto* lines = newColumn(holder, {}, 5);
         QHBoxLayout* last = nullptr;
         for (const Field& field : column.fields) {
             if (!last || !field.sharesLine) lines->addLayout(last = new QHBoxLayout);

@@ -3,6 +3,7 @@
 #include "application/graph_maker.h"
 #include "application/wiring/wire.h"
 #include "views/canvas/object_ids.h"
+#include "views/chrome/widgets.h"
 #include "views/editor/fields/forms.h"
 #include "views/editor/form/controls.h"
 #include "views/editor/form/form.h"
@@ -137,12 +138,7 @@ QWidget* LinksEditor::makeLink(const Link& link) {
     if (link.wrong) remark->setProperty("look", "wrong");
     QToolButton* cross = formButton("×", "step", box);
     cross->setAccessibleName(FormText::tr("Remove %1").arg(link.name));
-    auto* line = new QHBoxLayout(box);
-    line->setContentsMargins(2, 0, 0, 0);
-    line->setSpacing(2);
-    line->addWidget(name);
-    line->addWidget(remark, 1);
-    line->addWidget(cross);
+    newRow(box, {2, 0, 0, 0}, 2, {name, {remark, 1}, cross});
     connect(name, &QToolButton::clicked, this,
             [this, link] { Q_EMIT form().partWanted(partOf(link.to)); });
     connect(cross, &QToolButton::clicked, this, [this, link] {
@@ -153,10 +149,7 @@ QWidget* LinksEditor::makeLink(const Link& link) {
 
 QWidget* LinksEditor::makeTrouble(const Trouble& trouble) {
     auto* both = new QWidget(body());
-    auto* column = new QVBoxLayout(both);
-    column->setContentsMargins({});
-    column->setSpacing(0);
-    column->addWidget(wrappedLabel(trouble.message, "wrong", both));
+    auto* column = newColumn(both, {}, 0, {wrappedLabel(trouble.message, "wrong", both)});
     if (trouble.remedy.isEmpty()) return both;
     QToolButton* remedy = formButton(trouble.remedy, "link", both);
     remedy->setAccessibleDescription(trouble.message);

@@ -1,5 +1,6 @@
 #include "views/editor/form/rows_editor.h"
 
+#include "views/chrome/widgets.h"
 #include "views/editor/form/controls.h"
 #include "views/editor/form/form.h"
 #include "views/style/as_is.h"
@@ -56,9 +57,7 @@ bool RowsEditor::isKeyed() const {
 
 RowsEditor::Row* RowsEditor::makeRow() {
     auto* row = new Row(body());
-    auto* line = new QHBoxLayout(row);
-    line->setContentsMargins({});
-    line->setSpacing(6);
+    auto* line = newRow(row, {}, 6);
     for (const Field& cell : field().cells) {
         FieldEditor* editor = make({cell, form(), this, row});
         if (cell.editor == Editor::Rows) row->setProperty("look", "rule");
@@ -72,9 +71,7 @@ RowsEditor::Row* RowsEditor::makeRow() {
             send();
         });
     }
-    auto* end = new QVBoxLayout;
-    end->setSpacing(2);
-    end->addWidget(row->aboveCross = new ElidedLabel({}, row));
+    auto* end = newColumn({row->aboveCross = new ElidedLabel({}, row)}, 2);
     QToolButton* cross = formButton("×", "step", row);
     cross->setAccessibleName(FormText::tr("Remove this row of %1").arg(field().label));
     cross->setToolTip(shownAsIs(cross->accessibleName()));

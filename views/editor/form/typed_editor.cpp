@@ -1,5 +1,6 @@
 #include "views/editor/form/typed_editor.h"
 
+#include "views/chrome/widgets.h"
 #include "views/editor/form/controls.h"
 #include "views/editor/form/form.h"
 #include "views/style/fonts.h"
@@ -13,16 +14,6 @@
 #include <algorithm>
 
 namespace maqueta::views::form {
-namespace {
-
-QHBoxLayout* lineIn(QWidget* box) {
-    auto* line = new QHBoxLayout(box);
-    line->setContentsMargins({});
-    line->setSpacing(0);
-    return line;
-}
-
-} // namespace
 
 TypedEditor::TypedEditor(const Setting& setting) : FieldEditor(setting), box_(new QFrame(this)) {
     box_->setProperty("look", "box");
@@ -117,7 +108,7 @@ bool TypedEditor::eventFilter(QObject* watched, QEvent* event) {
 
 LineEditor::LineEditor(const Setting& setting)
     : TypedEditor(setting), input_(new QLineEdit(box())) {
-    QHBoxLayout* line = lineIn(box());
+    QBoxLayout* line = newRow(box(), {}, 0);
     input_->setPlaceholderText(field().placeholder);
     input_->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
     line->addWidget(input_, 1);
@@ -164,7 +155,7 @@ void LineEditor::step(int by) {
 
 TextEditor::TextEditor(const Setting& setting)
     : TypedEditor(setting), input_(new QPlainTextEdit(box())) {
-    QHBoxLayout* line = lineIn(box());
+    QBoxLayout* line = newRow(box(), {}, 0);
     input_->setTabChangesFocus(true);
     input_->setLineWrapMode(QPlainTextEdit::NoWrap);
     input_->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);

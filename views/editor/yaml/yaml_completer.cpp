@@ -1,5 +1,6 @@
 #include "views/editor/yaml/yaml_completer.h"
 
+#include "views/chrome/widgets.h"
 #include "views/editor/yaml/yaml_text_edit.h"
 
 #include <QHeaderView>
@@ -12,13 +13,15 @@
 namespace maqueta::views {
 
 YamlCompleter::YamlCompleter(YamlTextEdit& edit)
-    : QCompleter(&edit), edit_(edit), rows_(new QStandardItemModel(this)), list_(new QTreeView) {
+    : QCompleter(&edit)
+    , edit_(edit)
+    , rows_(new QStandardItemModel(this))
+    , list_(newNamed<QTreeView>("completions")) {
     setModel(rows_);
     setWidget(&edit);
     setPopup(list_);
     setCompletionMode(UnfilteredPopupCompletion);
     setMaxVisibleItems(8);
-    list_->setObjectName(QStringLiteral("completions"));
     list_->setHeaderHidden(true);
     list_->setRootIsDecorated(false);
     list_->setEditTriggers(QAbstractItemView::NoEditTriggers);

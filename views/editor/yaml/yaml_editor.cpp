@@ -2,6 +2,7 @@
 
 #include "manifest/manifest.h"
 #include "views/canvas/object_ids.h"
+#include "views/chrome/widgets.h"
 #include "views/editor/yaml/yaml_text.h"
 #include "views/editor/yaml/yaml_text_edit.h"
 #include "views/editor/yaml/yaml_tokens.h"
@@ -50,43 +51,26 @@ bool hasInnerComment(const QString& text) {
 
 YamlEditor::YamlEditor(QWidget* parent)
     : QWidget(parent)
-    , hint_(new QLabel(this))
-    , discard_(new QToolButton(this))
-    , apply_(new QToolButton(this))
+    , hint_(newNamed<QLabel>("soft", this))
+    , discard_(newNamed<QToolButton>("discardYaml", this))
+    , apply_(newNamed<QToolButton>("applyYaml", this))
     , edit_(new YamlTextEdit(this))
     , message_(new QLabel(this)) {
-    auto* title = new QLabel(QStringLiteral("YAML"), this);
-    title->setObjectName(QStringLiteral("heading"));
+    auto* title = newNamed<QLabel>("heading", QStringLiteral("YAML"), this);
     title->setMinimumHeight(35);
-    hint_->setObjectName(QStringLiteral("soft"));
     hint_->setAlignment(Qt::AlignRight | Qt::AlignVCenter);
     hint_->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
-    discard_->setObjectName(QStringLiteral("discardYaml"));
-    apply_->setObjectName(QStringLiteral("applyYaml"));
     message_->setTextFormat(Qt::PlainText);
     message_->setWordWrap(true);
     message_->setTextInteractionFlags(Qt::TextSelectableByMouse);
     message_->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
     message_->setContentsMargins(12, 4, 12, 4);
     edit_->setMinimumHeight(40);
-    auto* line = new QFrame(this);
-    line->setObjectName(QStringLiteral("divider"));
+    auto* line = newNamed<QFrame>("divider", this);
     line->setFixedHeight(1);
 
-    auto* head = new QHBoxLayout;
-    head->setContentsMargins(16, 0, 12, 0);
-    head->setSpacing(6);
-    head->addWidget(title);
-    head->addWidget(hint_, 1);
-    head->addWidget(discard_);
-    head->addWidget(apply_);
-    auto* column = new QVBoxLayout(this);
-    column->setContentsMargins({});
-    column->setSpacing(0);
-    column->addLayout(head);
-    column->addWidget(line);
-    column->addWidget(edit_, 1);
-    column->addWidget(message_);
+    auto* head = newRow(nullptr, {16, 0, 12, 0}, 6, {title, {hint_, 1}, discard_, apply_});
+    newColumn(this, {}, 0, {head, line, {edit_, 1}, message_});
     setObjectName(QStringLiteral("yamlEditor"));
     setFocusProxy(edit_);
     setTabOrder(edit_, apply_);

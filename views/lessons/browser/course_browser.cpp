@@ -1,6 +1,7 @@
 #include "views/lessons/browser/course_browser.h"
 
 #include "views/chrome/chrome.h"
+#include "views/chrome/widgets.h"
 #include "views/style/as_is.h"
 #include "views/style/fonts.h"
 
@@ -39,10 +40,10 @@ QString summaryOfCourse(const CourseState& state) {
 
 CourseBrowser::CourseBrowser(QWidget* parent)
     : QWidget(parent)
-    , title_(plainCourseLabel("courseTitle", this))
-    , summary_(plainCourseLabel("soft", this))
-    , notice_(plainCourseLabel("courseNotice", this))
-    , empty_(plainCourseLabel("soft", this))
+    , title_(wrappingLabel("courseTitle", {}, this))
+    , summary_(wrappingLabel("soft", {}, this))
+    , notice_(wrappingLabel("courseNotice", {}, this))
+    , empty_(wrappingLabel("soft", {}, this))
     , courses_(new QComboBox(this))
     , chapters_(new ChapterList(this))
     , entries_(new LessonList(this))
@@ -50,54 +51,26 @@ CourseBrowser::CourseBrowser(QWidget* parent)
     , file_(new QPushButton(this))
     , folder_(new QPushButton(this))
     , close_(new QPushButton(this))
-    , reset_(new QToolButton(this))
-    , forget_(new QToolButton(this))
-    , keys_(plainCourseLabel("courseSmall", this)) {
-    setObjectName(QStringLiteral("coursePage"));
-    setAttribute(Qt::WA_StyledBackground);
-    reset_->setObjectName(QStringLiteral("resetCourse"));
-    forget_->setObjectName(QStringLiteral("forgetCourse"));
+    , reset_(newNamed<QToolButton>("resetCourse", this))
+    , forget_(newNamed<QToolButton>("forgetCourse", this))
+    , keys_(wrappingLabel("courseSmall", {}, this)) {
+    setPanelName(this, "coursePage");
     courses_->setSizeAdjustPolicy(QComboBox::AdjustToMinimumContentsLengthWithIcon);
     courses_->setMinimumContentsLength(20);
     empty_->setAlignment(Qt::AlignCenter);
     keys_->setAlignment(Qt::AlignRight | Qt::AlignVCenter);
     notice_->hide();
 
-    auto* titles = new QVBoxLayout;
-    titles->setSpacing(2);
-    titles->addWidget(title_);
-    titles->addWidget(summary_);
-    auto* head = new QWidget(this);
-    head->setObjectName(QStringLiteral("courseHead"));
-    auto* top = new QHBoxLayout(head);
-    top->setContentsMargins(22, 12, 18, 12);
-    top->setSpacing(8);
-    top->addLayout(titles, 1);
+    auto* titles = newColumn({title_, summary_}, 2);
+    auto* head = newNamed<QWidget>("courseHead", this);
+    auto* top = newRow(head, {22, 12, 18, 12}, 8, {{titles, 1}});
     for (QWidget* one : QList<QWidget*>{courses_, file_, folder_, close_}) top->addWidget(one);
 
-    auto* lists = new QHBoxLayout;
-    lists->setSpacing(14);
-    lists->addWidget(chapters_);
-    lists->addWidget(entries_, 1);
-    lists->addWidget(empty_, 1);
-    auto* foot = new QHBoxLayout;
-    foot->addWidget(reset_);
-    foot->addWidget(forget_);
-    foot->addWidget(keys_, 1);
-    auto* left = new QVBoxLayout;
-    left->setContentsMargins(12, 8, 12, 6);
-    left->setSpacing(4);
-    left->addWidget(notice_);
-    left->addLayout(lists, 1);
-    left->addLayout(foot);
-    auto* body = new QHBoxLayout;
-    body->addLayout(left, 1);
-    body->addWidget(details_);
-    auto* all = new QVBoxLayout(this);
-    all->setContentsMargins(0, 0, 0, 0);
-    all->setSpacing(0);
-    all->addWidget(head);
-    all->addLayout(body, 1);
+    auto* lists = newRow({chapters_, {entries_, 1}, {empty_, 1}}, 14);
+    auto* foot = newRow({reset_, forget_, {keys_, 1}});
+    auto* left = newColumn(nullptr, {12, 8, 12, 6}, 4, {notice_, {lists, 1}, foot});
+    auto* body = newRow({{left, 1}, details_});
+    newColumn(this, {}, 0, {head, {body, 1}});
 
     connect(entries_, &QListWidget::currentRowChanged, this, &CourseBrowser::showChosen);
     connect(chapters_, &QListWidget::currentRowChanged, entries_, &LessonList::chooseChapter);

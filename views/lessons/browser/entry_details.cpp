@@ -1,31 +1,20 @@
 #include "views/lessons/browser/entry_details.h"
 
+#include "views/chrome/widgets.h"
+
 #include <QScrollArea>
 #include <QVBoxLayout>
 
 namespace maqueta::views {
 
-QLabel* plainCourseLabel(const char* name, QWidget* parent) {
-    auto* label = new QLabel(parent);
-    label->setObjectName(QLatin1String(name));
-    label->setTextFormat(Qt::PlainText);
-    label->setWordWrap(true);
-    label->setMinimumWidth(1); // One long word must not push the others out of the window.
-    return label;
-}
-
 EntryDetails::EntryDetails(QWidget* parent) : QWidget(parent) {
-    setObjectName(QStringLiteral("side"));
-    setAttribute(Qt::WA_StyledBackground);
+    setPanelName(this, "side");
     auto* scroll = new QScrollArea(this);
-    scroll->setWidgetResizable(true);
-    scroll->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
+    scrollVertically(scroll);
     auto* words = new QWidget(scroll);
-    auto* lines = new QVBoxLayout(words);
-    lines->setContentsMargins(0, 0, 0, 0);
-    lines->setSpacing(4);
+    auto* lines = newColumn(words, {}, 4);
     const auto line = [&](const char* name, int above = 0) {
-        QLabel* label = plainCourseLabel(name, words);
+        QLabel* label = wrappingLabel(name, {}, words);
         label->setContentsMargins(0, above, 0, 0);
         lines->addWidget(label);
         return label;
@@ -40,13 +29,9 @@ EntryDetails::EntryDetails(QWidget* parent) : QWidget(parent) {
     lines->addStretch(1);
     scroll->setWidget(words);
 
-    auto* column = new QVBoxLayout(this);
-    column->setContentsMargins(19, 16, 18, 14);
-    column->setSpacing(8);
-    column->addWidget(scroll, 1);
+    auto* column = newColumn(this, {19, 16, 18, 14}, 8, {{scroll, 1}});
     const auto button = [&](const char* name, const auto& pressed) {
-        auto* made = new QPushButton(this);
-        made->setObjectName(QLatin1String(name));
+        auto* made = newNamed<QPushButton>(name, this);
         connect(made, &QPushButton::clicked, this,
                 [this, pressed] { pressed(QString(row_.name)); });
         column->addWidget(made);
@@ -54,7 +39,7 @@ EntryDetails::EntryDetails(QWidget* parent) : QWidget(parent) {
     };
     start_ = button("startEntry", [this](const QString& name) { Q_EMIT startWanted(name); });
     edit_ = button("editEntry", [this](const QString& name) { Q_EMIT editWanted(name); });
-    column->addWidget(spoils_ = plainCourseLabel("courseSmall", this));
+    column->addWidget(spoils_ = wrappingLabel("courseSmall", {}, this));
     spoils_->setAlignment(Qt::AlignHCenter);
     page_ = button("exportEntry", [this](const QString& name) { Q_EMIT pageWanted(name); });
     mark_ = button("markEntry",

@@ -38,7 +38,4 @@ private:
     QPushButton* page_;
 };
 
-// Returns a label that wraps, and that shows what it gets as plain text.
-QLabel* plainCourseLabel(const char* name, QWidget* parent);
-
 } // namespace maqueta::views

@@ -1,5 +1,6 @@
 #include "views/lessons/browser/now_you_bar.h"
 
+#include "views/chrome/widgets.h"
 #include "views/style/fonts.h"
 
 #include <QHBoxLayout>
@@ -8,8 +9,9 @@
 namespace maqueta::views {
 
 NowYouBar::NowYouBar(QWidget* parent)
-    : MessageBar("nowYou", parent), heading_(new QLabel(this)), close_(new QToolButton(this)) {
-    heading_->setObjectName(QStringLiteral("heading"));
+    : MessageBar("nowYou", parent)
+    , heading_(newNamed<QLabel>("heading", this))
+    , close_(new QToolButton(this)) {
     button()->setObjectName(QStringLiteral("nextInCourse"));
     close_->setText(QStringLiteral("×"));
     close_->setFocusPolicy(Qt::TabFocus);

@@ -1,6 +1,7 @@
 #include "views/lessons/exercise/exercise_panel.h"
 
 #include "views/chrome/chrome.h"
+#include "views/chrome/widgets.h"
 #include "views/lessons/exercise/goal_row.h"
 #include "views/style/as_is.h"
 #include "views/style/drawing.h"
@@ -20,27 +21,14 @@ constexpr int exercisePanelWidth = 364;
 constexpr int besideRows = 10; // The ground of a chosen row reaches so near to the edge.
 constexpr int besideWords = 8; // Words stand so much further in.
 
-QLabel* exerciseLabel(const char* name, bool wraps = false) {
-    auto* label = new QLabel;
-    label->setObjectName(QLatin1String(name));
-    label->setTextFormat(Qt::PlainText);
-    label->setWordWrap(wraps);
-    label->setMinimumWidth(1); // A long word must not widen the panel.
+QLabel* exerciseLabel(const char* name) {
+    QLabel* label = wrappingLabel(name);
+    label->setWordWrap(false);
     return label;
 }
 
-QPushButton* exerciseButton(const char* name) {
-    auto* button = new QPushButton;
-    button->setObjectName(QLatin1String(name));
-    button->setFocusPolicy(Qt::TabFocus); // A click leaves the focus on the canvas.
-    button->setCursor(Qt::PointingHandCursor);
-    return button;
-}
-
-QHBoxLayout* exerciseLine(std::initializer_list<QWidget*> widgets, int stretched, QMargins air) {
-    auto* line = new QHBoxLayout;
-    line->setContentsMargins(air);
-    line->setSpacing(8);
+QBoxLayout* exerciseLine(std::initializer_list<QWidget*> widgets, int stretched, QMargins air) {
+    auto* line = newRow(nullptr, air, 8);
     for (QWidget* widget : widgets) line->addWidget(widget, line->count() == stretched ? 1 : 0);
     return line;
 }
@@ -48,20 +36,17 @@ QHBoxLayout* exerciseLine(std::initializer_list<QWidget*> widgets, int stretched
 } // namespace
 
 ExercisePanel::ExercisePanel(QWidget* parent) : QWidget(parent), scroll_(new QScrollArea(this)) {
-    setObjectName(QStringLiteral("exercisePanel"));
-    setAttribute(Qt::WA_StyledBackground);
+    setPanelName(this, "exercisePanel");
     auto* content = new QWidget;
-    auto* column = new QVBoxLayout(content);
-    column->setContentsMargins(besideRows, 14, besideRows, 4);
-    column->setSpacing(0);
+    auto* column = newColumn(content, {besideRows, 14, besideRows, 4}, 0);
     const auto addLine = [column](std::initializer_list<QWidget*> widgets, int above, int below) {
         column->addLayout(exerciseLine(widgets, 0, {besideWords, above, besideWords, below}));
     };
-    addLine({about_ = exerciseLabel("about", true)}, 0, 2);
-    addLine({title_ = exerciseLabel("title", true)}, 0, 4);
-    addLine({task_ = exerciseLabel("task", true)}, 0, 0);
+    addLine({about_ = wrappingLabel("about")}, 0, 2);
+    addLine({title_ = wrappingLabel("title")}, 0, 4);
+    addLine({task_ = wrappingLabel("task")}, 0, 0);
     task_->setTextInteractionFlags(Qt::TextSelectableByMouse); // Its names go into a terminal.
-    tools_ = exerciseLabel("tools", true);
+    tools_ = wrappingLabel("tools");
     tools_->setContentsMargins(0, 6, 0, 0);
     addLine({tools_}, 0, 0);
     addLine({goalsHead_ = exerciseLabel("head"), metCount_ = exerciseLabel("count")}, 18, 7);
@@ -75,21 +60,18 @@ ExercisePanel::ExercisePanel(QWidget* parent) : QWidget(parent), scroll_(new QSc
     addLine({hints_ = makeHints()}, 10, 0);
     column->addStretch(1);
     scroll_->setWidget(content);
-    scroll_->setWidgetResizable(true);
+    scrollVertically(scroll_);
     scroll_->setFrameShape(QFrame::NoFrame);
     scroll_->setFocusPolicy(Qt::NoFocus);
-    scroll_->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
     scroll_->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Ignored);
 
-    auto* all = new QVBoxLayout(this);
-    all->setContentsMargins(1, 0, 0, 0);
-    all->setSpacing(0);
-    all->addWidget(scroll_, 1);
+    auto* all = newColumn(this, {1, 0, 0, 0}, 0, {{scroll_, 1}});
     const int side = besideRows + besideWords;
-    all->addWidget(handedInNote_ = exerciseLabel("handedIn", true));
+    all->addWidget(handedInNote_ = wrappingLabel("handedIn"));
     handedInNote_->setContentsMargins(side, 6, side, 2);
-    buttons_ = exerciseLine({again_ = exerciseButton("again"), handIn_ = exerciseButton("handIn")},
-                            1, {side, 6, side, 14});
+    buttons_ = exerciseLine(
+        {again_ = namedButton<QPushButton>("again"), handIn_ = namedButton<QPushButton>("handIn")},
+        1, {side, 6, side, 14});
     all->addLayout(buttons_);
     connect(again_, &QPushButton::clicked, this, &ExercisePanel::startAgainWanted);
     connect(handIn_, &QPushButton::clicked, this, &ExercisePanel::handInWanted);
@@ -98,7 +80,8 @@ ExercisePanel::ExercisePanel(QWidget* parent) : QWidget(parent), scroll_(new QSc
 
 void ExercisePanel::addRows(QBoxLayout* into, QVector<Row>& rows, std::size_t count, bool rules) {
     for (int i = 0; i < int(count); ++i) {
-        const Row made{new GoalRow(nullptr), exerciseButton(rules ? "goBack" : "failedCopy")};
+        const Row made{new GoalRow(nullptr),
+                       namedButton<QPushButton>(rules ? "goBack" : "failedCopy")};
         into->addWidget(made.row);
         into->addWidget(made.link, 0, Qt::AlignLeft);
         connect(made.row, &GoalRow::clicked, this,
@@ -110,35 +93,30 @@ void ExercisePanel::addRows(QBoxLayout* into, QVector<Row>& rows, std::size_t co
 }
 
 QWidget* ExercisePanel::makeOutcome() {
-    auto* box = new QFrame;
-    box->setObjectName(QStringLiteral("outcome"));
-    auto* column = new QVBoxLayout(box);
-    column->setContentsMargins(8, 8, 8, 8);
-    column->addWidget(verdict_ = new GoalRow(box, 1.15));
+    auto* box = newNamed<QFrame>("outcome");
+    auto* column = newColumn(box, {8, 8, 8, 8}, usualSpacing, {verdict_ = new GoalRow(box, 1.15)});
     verdict_->setObjectName(QStringLiteral("verdict"));
     verdict_->setFocusPolicy(Qt::NoFocus);
     verdict_->unsetCursor();
-    column->addWidget(next_ = exerciseButton("next"));
+    column->addWidget(next_ = namedButton<QPushButton>("next"));
     next_->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
     connect(next_, &QPushButton::clicked, this, &ExercisePanel::nextWanted);
     return box;
 }
 
 QWidget* ExercisePanel::makeHints() {
-    auto* box = new QFrame;
-    box->setObjectName(QStringLiteral("hints"));
-    auto* column = new QVBoxLayout(box);
-    column->setContentsMargins(12, 9, 12, 8);
-    column->setSpacing(5);
-    column->addWidget(earlierHints_ = exerciseLabel("earlier", true));
-    column->addLayout(
-        exerciseLine({bulb_ = exerciseLabel("bulb"), hintHead_ = exerciseLabel("head"),
-                      hintFor_ = exerciseLabel("count")},
-                     1, {}));
-    column->addWidget(hint_ = exerciseLabel("hint", true));
+    auto* box = newNamed<QFrame>("hints");
+    auto* column =
+        newColumn(box, {12, 9, 12, 8}, 5,
+                  {earlierHints_ = wrappingLabel("earlier"),
+                   exerciseLine({bulb_ = exerciseLabel("bulb"), hintHead_ = exerciseLabel("head"),
+                                 hintFor_ = exerciseLabel("count")},
+                                1, {}),
+                   hint_ = wrappingLabel("hint")});
     hint_->setTextInteractionFlags(Qt::TextSelectableByMouse);
     column->addLayout(exerciseLine(
-        {nextHint_ = exerciseButton("nextHint"), hintNote_ = exerciseLabel("note", true)}, 1, {}));
+        {nextHint_ = namedButton<QPushButton>("nextHint"), hintNote_ = wrappingLabel("note")}, 1,
+        {}));
     hintNote_->setAlignment(Qt::AlignRight | Qt::AlignVCenter);
     connect(nextHint_, &QPushButton::clicked, this, &ExercisePanel::hintWanted);
     return box;

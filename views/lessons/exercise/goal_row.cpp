@@ -1,5 +1,6 @@
 #include "views/lessons/exercise/goal_row.h"
 
+#include "views/chrome/widgets.h"
 #include "views/style/drawing.h"
 #include "views/style/text_wrap.h"
 
@@ -44,8 +45,7 @@ GoalRow::GoalRow(QWidget* parent, double larger) : QAbstractButton(parent), larg
     QSizePolicy policy(QSizePolicy::Ignored, QSizePolicy::Preferred);
     policy.setHeightForWidth(true);
     setSizePolicy(policy);
-    setFocusPolicy(Qt::TabFocus); // A click leaves the focus on the canvas.
-    setCursor(Qt::PointingHandCursor);
+    setClickable(this);
 }
 
 void GoalRow::setContent(const Content& content) {

@@ -1,6 +1,7 @@
 #include "views/lessons/exercise/hand_in_dialog.h"
 
 #include "lessons/exercise/hand_in.h"
+#include "views/chrome/widgets.h"
 #include "views/style/fonts.h"
 
 #include <QDialogButtonBox>
@@ -13,8 +14,8 @@ namespace maqueta::views {
 
 HandInDialog::HandInDialog(const QString& name, QWidget* parent)
     : QDialog(parent)
-    , standing_(new QLabel(this))
-    , holds_(new QLabel(this))
+    , standing_(newNamed<QLabel>("heading", this))
+    , holds_(newNamed<QLabel>("soft", this))
     , name_(new QLineEdit(this)) {
     setWindowTitle(tr("Hand in"));
     for (QLabel* label : {standing_, holds_}) {
@@ -22,8 +23,6 @@ HandInDialog::HandInDialog(const QString& name, QWidget* parent)
         label->setWordWrap(true);
         label->setFixedWidth(scaled(420));
     }
-    standing_->setObjectName(QStringLiteral("heading"));
-    holds_->setObjectName(QStringLiteral("soft"));
     name_->setMaxLength(int(lessons::longestName));
     name_->setText(name);
     name_->selectAll();
@@ -37,9 +36,7 @@ HandInDialog::HandInDialog(const QString& name, QWidget* parent)
     connect(name_, &QLineEdit::textChanged, this, offer);
     connect(buttons, &QDialogButtonBox::accepted, this, &QDialog::accept);
     connect(buttons, &QDialogButtonBox::rejected, this, &QDialog::reject);
-    auto* column = new QVBoxLayout(this);
-    column->setContentsMargins(20, 18, 20, 16);
-    column->setSpacing(10);
+    auto* column = newColumn(this, {20, 18, 20, 16}, 10);
     column->setSizeConstraint(QLayout::SetFixedSize);
     for (QWidget* widget : std::initializer_list<QWidget*>{standing_, asks, name_, holds_, buttons})
         column->addWidget(widget);

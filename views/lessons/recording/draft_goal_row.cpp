@@ -1,5 +1,6 @@
 #include "views/lessons/recording/draft_goal_row.h"
 
+#include "views/chrome/widgets.h"
 #include "views/style/as_is.h"
 #include "views/style/drawing.h"
 #include "views/style/system_keys.h"
@@ -18,13 +19,8 @@ DraftGoalRow::DraftGoalRow(QWidget* parent)
     remove_->setText(QStringLiteral("×"));
     note_->setIndent(2);
     note_->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
-    auto* texts = new QVBoxLayout;
-    texts->setSpacing(0);
-    texts->addWidget(words_);
-    texts->addWidget(note_);
-    auto* row = new QHBoxLayout(this);
-    row->setContentsMargins(2, 1, 2, 3);
-    row->setSpacing(7);
+    auto* texts = newColumn({words_, note_}, 0);
+    auto* row = newRow(this, {2, 1, 2, 3}, 7);
     row->addWidget(new SignBox(
         26, [this](QPainter& p, const QRectF& box) { paintSign(p, box); }, this));
     row->addLayout(texts, 1);

@@ -1,5 +1,6 @@
 #include "views/lessons/recording/goal_popover.h"
 
+#include "views/chrome/widgets.h"
 #include "views/style/as_is.h"
 #include "views/style/drawing.h"
 #include "views/style/fonts.h"
@@ -78,16 +79,8 @@ GoalPopover::GoalPopover(const QString& thing, QWidget* parent)
     keepsItsRoom.setRetainSizeWhenHidden(true);
     seconds_->setSizePolicy(keepsItsRoom);
 
-    auto* foot = new QHBoxLayout;
-    foot->setContentsMargins(10, 2, 4, 2);
-    foot->addWidget(when_);
-    foot->addWidget(seconds_);
-    foot->addStretch();
-    auto* rows = new QVBoxLayout(this);
-    rows->setContentsMargins(8, 11, 8, 8);
-    rows->addWidget(title_);
-    rows->addWidget(list_, 1);
-    rows->addLayout(foot);
+    auto* foot = newRow(nullptr, {10, 2, 4, 2}, usualSpacing, {when_, seconds_, Stretch{}});
+    newColumn(this, {8, 11, 8, 8}, usualSpacing, {title_, {list_, 1}, foot});
     connect(list_, &QListWidget::itemEntered, this,
             [this](QListWidgetItem* item) { list_->setCurrentItem(item); });
     connect(list_, &QListWidget::itemClicked, this, &GoalPopover::take);

@@ -1,5 +1,6 @@
 #include "views/lessons/recording/pin_card.h"
 
+#include "views/chrome/widgets.h"
 #include "views/lessons/recording/question_form.h"
 #include "views/style/as_is.h"
 #include "views/style/fonts.h"
@@ -26,13 +27,11 @@ PinCard::PinCard(PinSign sign, QWidget* parent)
         label->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
     auto* scroll = new QScrollArea(this);
     body_ = scroll;
-    scroll->setWidgetResizable(true);
+    scrollVertically(scroll);
     scroll->setFocusPolicy(Qt::NoFocus);
-    scroll->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
     scroll->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Ignored);
     scroll->setWidget(new QWidget);
-    auto* inner = new QVBoxLayout(scroll->widget());
-    inner->setContentsMargins(0, 0, 0, 0);
+    auto* inner = newColumn(scroll->widget(), {}, usualSpacing);
     makeBody(*inner);
     link_ = namedButton("underlined", this);
     remove_ = namedButton("cross", this);
@@ -44,20 +43,11 @@ PinCard::PinCard(PinSign sign, QWidget* parent)
     const auto paint = [sign](QPainter& p, const QRectF& box) {
         paintPinSign(p, sign, box.center(), box.width(), panelColour(Tone::Ink));
     };
-    auto* head = new QHBoxLayout;
-    head->setSpacing(5);
-    head->addWidget(new SignBox(18, paint, this));
-    head->addWidget(title_, 1);
-    head->addWidget(clock_);
-    head->addWidget(remove_);
+    auto* head = newRow({new SignBox(18, paint, this), {title_, 1}, clock_, remove_}, 5);
     auto* rows = new QVBoxLayout(this);
     rows->setSizeConstraint(QLayout::SetNoConstraint);
     rows->setSpacing(2);
-    rows->addLayout(head);
-    rows->addWidget(trouble_);
-    rows->addWidget(body_, 1);
-    rows->addWidget(foot_);
-    rows->addWidget(link_, 0, Qt::AlignLeft);
+    addItems(rows, {head, trouble_, {body_, 1}, foot_, {link_, 0, Qt::AlignLeft}});
 }
 
 void PinCard::makeBody(QVBoxLayout& rows) {

@@ -95,22 +95,6 @@ void paintPinSign(QPainter& p, PinSign sign, QPointF centre, double size, const 
     p.restore();
 }
 
-QLabel* plainLabel(const char* name, QWidget* parent, bool wraps) {
-    auto* label = new QLabel(parent);
-    label->setObjectName(QLatin1String(name));
-    label->setTextFormat(Qt::PlainText);
-    label->setWordWrap(wraps);
-    return label;
-}
-
-QToolButton* namedButton(const char* name, QWidget* parent) {
-    auto* button = new QToolButton(parent);
-    button->setObjectName(QLatin1String(name));
-    button->setFocusPolicy(Qt::TabFocus);
-    button->setCursor(Qt::PointingHandCursor);
-    return button;
-}
-
 SignBox::SignBox(int size, Paint paint, QWidget* parent)
     : QWidget(parent), size_(size), paint_(std::move(paint)) {
     setSizePolicy(QSizePolicy::Fixed, QSizePolicy::Fixed);
@@ -127,8 +111,7 @@ void SignBox::paintEvent(QPaintEvent*) {
 }
 
 AddPinButton::AddPinButton(PinSign sign, QWidget* parent) : QToolButton(parent), sign_(sign) {
-    setFocusPolicy(Qt::TabFocus);
-    setCursor(Qt::PointingHandCursor);
+    setClickable(this);
     setSizePolicy(QSizePolicy::Minimum, QSizePolicy::Preferred);
 }
 
@@ -166,9 +149,7 @@ void AddPinButton::paintEvent(QPaintEvent*) {
 SegmentSwitch::SegmentSwitch(int count, QWidget* parent) : QFrame(parent) {
     setObjectName(QStringLiteral("segments"));
     setSizePolicy(QSizePolicy::Fixed, QSizePolicy::Fixed);
-    auto* row = new QHBoxLayout(this);
-    row->setContentsMargins(0, 0, 0, 0);
-    row->setSpacing(0);
+    auto* row = newRow(this, {}, 0);
     for (int i = 0; i < count; ++i) {
         QToolButton* button = namedButton("segment", this);
         button->setCheckable(true);

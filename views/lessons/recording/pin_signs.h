@@ -2,6 +2,7 @@
 #pragma once
 
 #include "lessons/lesson.h"
+#include "views/chrome/widgets.h"
 #include "views/style/colours.h"
 
 #include <QButtonGroup>
@@ -18,10 +19,6 @@ lessons::Language windowLanguage();
 QString pinSignName(PinSign sign);
 Qt::Key pinSignKey(PinSign sign); // It adds such a pin.
 void paintPinSign(QPainter& p, PinSign sign, QPointF centre, double size, const QColor& ink);
-
-// Returns a label that takes its text for plain text. The style sheet knows it by `name`.
-QLabel* plainLabel(const char* name, QWidget* parent, bool wraps = false);
-QToolButton* namedButton(const char* name, QWidget* parent);
 
 // A small picture stands in a layout, and grows with the letters.
 class SignBox final : public QWidget {

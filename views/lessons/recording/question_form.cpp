@@ -1,5 +1,6 @@
 #include "views/lessons/recording/question_form.h"
 
+#include "views/chrome/widgets.h"
 #include "views/lessons/goal_marks.h"
 #include "views/lessons/recording/pin_signs.h"
 #include "views/style/as_is.h"
@@ -14,8 +15,7 @@ class RightAnswerButton final : public QToolButton {
 public:
     explicit RightAnswerButton(QWidget* parent) : QToolButton(parent) {
         setCheckable(true);
-        setFocusPolicy(Qt::TabFocus);
-        setCursor(Qt::PointingHandCursor);
+        setClickable(this);
     }
     QSize sizeHint() const override { return {scaled(20), scaled(20)}; }
     QSize minimumSizeHint() const override { return sizeHint(); }
@@ -35,25 +35,15 @@ protected:
 
 QuestionForm::QuestionForm(QWidget* parent)
     : QWidget(parent), text_(new WordsEdit("boldInPlace", this)) {
-    auto* asked = new QVBoxLayout;
-    asked->setSpacing(0);
-    asked->addWidget(text_);
+    auto* asked = newColumn({text_}, 0);
     for (std::size_t i = 0; i < rows_.size(); ++i) asked->addWidget((rows_[i] = makeRow(i)).all);
     asked->addWidget(add_ = namedButton("underlined", this), 0, Qt::AlignLeft);
     asked->addStretch(1);
     after_ = new QWidget(this);
-    auto* after = new QVBoxLayout(after_);
-    after->setContentsMargins(0, 0, 0, 0);
-    after->setSpacing(2);
-    after->addWidget(why_ = new WordsEdit("inPlace", after_));
-    after->addWidget(then_ = plainLabel("aside", after_, true));
-    after->addWidget(sentence_ = new WordsEdit("inPlace", after_));
-    after->addStretch(1);
-    auto* columns = new QHBoxLayout(this);
-    columns->setContentsMargins(0, 0, 0, 0);
-    columns->setSpacing(10);
-    columns->addLayout(asked, 5);
-    columns->addWidget(after_, 4);
+    newColumn(after_, {}, 2,
+              {why_ = new WordsEdit("inPlace", after_), then_ = plainLabel("aside", after_, true),
+               sentence_ = new WordsEdit("inPlace", after_), Stretch{1}});
+    newRow(this, {}, 10, {{asked, 5}, {after_, 4}});
 
     connect(text_, &WordsEdit::typed, this, [this] {
         question_.text = text_->words();
@@ -83,12 +73,8 @@ QuestionForm::Row QuestionForm::makeRow(std::size_t index) {
     const Row row{all, new RightAnswerButton(all), new WordsEdit("inPlace", all),
                   namedButton("cross", all)};
     row.remove->setText(QStringLiteral("×"));
-    auto* line = new QHBoxLayout(all);
-    line->setContentsMargins(0, 0, 0, 0);
-    line->setSpacing(3);
-    line->addWidget(row.right, 0, Qt::AlignTop);
-    line->addWidget(row.text, 1);
-    line->addWidget(row.remove, 0, Qt::AlignTop);
+    newRow(all, {}, 3,
+           {{row.right, 0, Qt::AlignTop}, {row.text, 1}, {row.remove, 0, Qt::AlignTop}});
     connect(row.right, &QToolButton::clicked, this, [this, index] {
         for (std::size_t i = 0; i < question_.answers.size(); ++i)
             question_.answers[i].right = i == index;

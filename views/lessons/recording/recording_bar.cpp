@@ -1,5 +1,6 @@
 #include "views/lessons/recording/recording_bar.h"
 
+#include "views/chrome/widgets.h"
 #include "views/style/as_is.h"
 #include "views/style/fonts.h"
 
@@ -46,12 +47,11 @@ RecordingBar::RecordingBar(QWidget* parent)
     , transport_(new Transport(this))
     , lane_(new PinLane(this))
     , scroll_(new QScrollArea(this))
-    , adding_(new QFrame(this))
+    , adding_(newNamed<QFrame>("addHere", this))
     , addTitle_(plainLabel("heading", adding_)) {
     scroll_->setWidget(new QWidget);
     scroll_->setFocusPolicy(Qt::NoFocus);
     scroll_->setVerticalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
-    adding_->setObjectName(QStringLiteral("addHere"));
     auto* list = new QBoxLayout(QBoxLayout::TopToBottom, adding_);
     list->setSizeConstraint(QLayout::SetNoConstraint);
     list->setSpacing(0);

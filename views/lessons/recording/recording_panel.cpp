@@ -1,5 +1,6 @@
 #include "views/lessons/recording/recording_panel.h"
 
+#include "views/chrome/widgets.h"
 #include "views/inspector/flow_box.h"
 #include "views/lessons/lesson_words.h"
 #include "views/style/as_is.h"
@@ -51,19 +52,14 @@ QWidget* findingLine(const lessons::Finding& finding, QWidget* parent) {
     QLabel* says = plainLabel("finding", line, true);
     says->setText(sentenceText(finding.says));
     says->setMinimumWidth(1); // A long word must not widen the panel.
-    auto* row = new QHBoxLayout(line);
-    row->setContentsMargins(0, 0, 0, 0);
-    row->setSpacing(8);
-    row->addWidget(new SignBox(16, paint, line), 0, Qt::AlignTop);
-    row->addWidget(says, 1);
+    newRow(line, {}, 8, {{new SignBox(16, paint, line), 0, Qt::AlignTop}, {says, 1}});
     return line;
 }
 
 } // namespace
 
 RecordingPanel::RecordingPanel(QWidget* parent) : QWidget(parent) {
-    setObjectName(QStringLiteral("side"));
-    setAttribute(Qt::WA_StyledBackground);
+    setPanelName(this, "side");
     setSizePolicy(QSizePolicy::Fixed, QSizePolicy::Ignored);
     languages_ = new SegmentSwitch(2, this); // Tab goes from the title straight to the task.
     title_ = makeField(&Draft::title, "lessonTitle", this);
@@ -71,21 +67,15 @@ RecordingPanel::RecordingPanel(QWidget* parent) : QWidget(parent) {
     languages_->segment(0)->setText(QStringLiteral("EN"));
     languages_->segment(1)->setText(QStringLiteral("ES"));
     connect(languages_, &SegmentSwitch::chosen, this, &RecordingPanel::languageChosen);
-    auto* head = new QHBoxLayout;
-    head->setContentsMargins(recordingInset - 2, 0, recordingInset, 4);
-    head->setSpacing(8);
-    head->addWidget(title_.edit, 1);
-    head->addWidget(languages_, 0, Qt::AlignTop);
+    auto* head = newRow(nullptr, {recordingInset - 2, 0, recordingInset, 4}, 8,
+                        {{title_.edit, 1}, {languages_, 0, Qt::AlignTop}});
 
     scroll_ = new QScrollArea(this);
-    scroll_->setWidgetResizable(true);
+    scrollVertically(scroll_);
     scroll_->setFocusPolicy(Qt::NoFocus);
-    scroll_->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
     auto* body = new QWidget;
     scroll_->setWidget(body);
-    auto* rows = new QVBoxLayout(body);
-    rows->setContentsMargins(recordingInset, 0, recordingInset, 4);
-    rows->setSpacing(3);
+    auto* rows = newColumn(body, {recordingInset, 0, recordingInset, 4}, 3);
     task_ = makeField(&Draft::task, "boxed", body);
     subtitle_ = makeField(&Draft::subtitle, "boxed", body);
     nowYou_ = makeField(&Draft::nowYou, "boxed", body);
@@ -95,24 +85,17 @@ RecordingPanel::RecordingPanel(QWidget* parent) : QWidget(parent) {
         rows->addWidget(field.edit);
     }
     rows->addWidget(exercise_ = new QWidget(body));
-    auto* ofExercise = new QVBoxLayout(exercise_);
-    ofExercise->setContentsMargins(0, 4, 0, 0);
-    ofExercise->setSpacing(2);
+    auto* ofExercise = newColumn(exercise_, {0, 4, 0, 0}, 2);
     makeGoals(*ofExercise);
     makeTools(*ofExercise);
     rows->addSpacing(6);
     rows->addWidget(checkTitle_ = plainLabel("heading", body));
-    rows->addWidget(findings_ = new QFrame(body));
-    findings_->setObjectName(QStringLiteral("findings"));
+    rows->addWidget(findings_ = newNamed<QFrame>("findings", body));
     (new QVBoxLayout(findings_))->setSpacing(3);
     findings_->layout()->setContentsMargins(11, 8, 8, 8);
     rows->addStretch(1);
 
-    auto* all = new QVBoxLayout(this);
-    all->setContentsMargins(1, 10, 0, 10);
-    all->setSpacing(0);
-    all->addLayout(head);
-    all->addWidget(scroll_, 1);
+    auto* all = newColumn(this, {1, 10, 0, 10}, 0, {head, {scroll_, 1}});
     makeFoot(*all);
     retranslate();
 }
@@ -138,9 +121,8 @@ RecordingPanel::Field RecordingPanel::makeField(lessons::Words Draft::*words, co
 }
 
 void RecordingPanel::makeGoals(QVBoxLayout& rows) {
-    auto* head = new QHBoxLayout;
-    head->addWidget(goalsTitle_ = plainLabel("heading", exercise_), 1);
-    head->addWidget(addGoal_ = namedButton("underlined", exercise_));
+    auto* head = newRow({{goalsTitle_ = plainLabel("heading", exercise_), 1},
+                         addGoal_ = namedButton("underlined", exercise_)});
     connect(addGoal_, &QToolButton::clicked, this, &RecordingPanel::goalWanted);
     rows.addLayout(head);
     for (std::size_t i = 0; i < lessons::mostGoals + lessons::mostRules; ++i) {
@@ -192,28 +174,21 @@ void RecordingPanel::makeTools(QVBoxLayout& rows) {
 }
 
 void RecordingPanel::makeFoot(QVBoxLayout& rows) {
-    auto* foot = new QVBoxLayout;
-    foot->setContentsMargins(recordingInset, 4, recordingInset, 0);
-    foot->setSpacing(6);
+    auto* foot = newColumn(nullptr, {recordingInset, 4, recordingInset, 0}, 6);
     // The findings may be out of sight, so their outcome stands here, and leads to them.
-    auto* checking = new QHBoxLayout;
-    checking->addWidget(outcome_ = namedButton("underlined", this));
-    checking->addStretch(1);
-    checking->addWidget(progress_ = new QProgressBar(this));
+    auto* checking = newRow({outcome_ = namedButton("underlined", this), Stretch{1},
+                             progress_ = new QProgressBar(this)});
     progress_->setFixedWidth(90);
     foot->addLayout(checking);
     connect(outcome_, &QToolButton::clicked, this,
             [this] { scroll_->verticalScrollBar()->setValue(checkTitle_->y()); });
     foot->addWidget(next_ = plainLabel("nextStep", this, true));
-    auto* buttons = new QHBoxLayout;
-    buttons->setSpacing(6);
-    buttons->addWidget(try_ = new QPushButton(this));
-    buttons->addWidget(save_ = new QPushButton(this), 1);
+    auto* buttons = newRow({try_ = newNamed<QPushButton>("tryAsStudent", this),
+                            {save_ = newNamed<QPushButton>("saveForClass", this), 1}},
+                           6);
     foot->addLayout(buttons);
     foot->addWidget(saveWork_ = namedButton("underlined", this), 0, Qt::AlignRight);
     rows.addLayout(foot);
-    try_->setObjectName(QStringLiteral("tryAsStudent"));
-    save_->setObjectName(QStringLiteral("saveForClass"));
     for (QPushButton* button : {try_, save_}) button->setFocusPolicy(Qt::TabFocus);
     connect(try_, &QPushButton::clicked, this, &RecordingPanel::tryWanted);
     connect(save_, &QPushButton::clicked, this, &RecordingPanel::saveForClassWanted);

@@ -1,6 +1,7 @@
 #include "views/lessons/results/hand_in_panel.h"
 
 #include "views/chrome/chrome.h"
+#include "views/chrome/widgets.h"
 #include "views/lessons/results/results_words.h"
 #include "views/style/texts.h"
 
@@ -16,47 +17,30 @@ HandInPanel::HandInPanel(QWidget* replay, QWidget* parent)
     : QWidget(parent)
     , name_(new ElidedLabel({}, this, "sideTitle"))
     , standing_(new ElidedLabel({}, this, "soft"))
-    , clock_(new QLabel(this))
+    , clock_(newNamed<QLabel>("replayClock", this))
     , close_(new QToolButton(this))
     , words_(new QLabel(this))
     , body_(new QWidget(this))
     , heading_(new ElidedLabel({}, this, "heading"))
     , howTo_(new ElidedLabel({}, this, "soft"))
     , deeds_(new DeedList(this))
-    , firstError_(new QPushButton(this))
-    , compare_(new QPushButton(this))
-    , open_(new QPushButton(this))
+    , firstError_(newNamed<QPushButton>("firstError", this))
+    , compare_(newNamed<QPushButton>("compareSolution", this))
+    , open_(newNamed<QPushButton>("openOnBoard", this))
     , buttons_(new QHBoxLayout) {
-    setObjectName(QStringLiteral("side"));
-    setAttribute(Qt::WA_StyledBackground);
-    clock_->setObjectName(QStringLiteral("replayClock"));
+    setPanelName(this, "side");
     close_->setText(QStringLiteral("✕"));
     words_->setTextFormat(Qt::PlainText);
     words_->setWordWrap(true);
     words_->setAlignment(Qt::AlignTop);
     words_->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Ignored);
-    firstError_->setObjectName(QStringLiteral("firstError"));
-    compare_->setObjectName(QStringLiteral("compareSolution"));
     compare_->setCheckable(true);
-    open_->setObjectName(QStringLiteral("openOnBoard"));
 
-    auto* head = new QHBoxLayout;
-    head->setSpacing(8);
-    head->addWidget(name_);
-    head->addWidget(standing_, 1);
-    head->addWidget(clock_);
-    head->addWidget(close_);
-    auto* above = new QHBoxLayout;
-    above->addWidget(heading_, 1);
-    above->addWidget(howTo_);
+    auto* head = newRow({name_, {standing_, 1}, clock_, close_}, 8);
+    auto* above = newRow({{heading_, 1}, howTo_});
     // With large letters on a low screen, replay and list scroll between head and buttons.
     auto* middle = new QWidget;
-    auto* parts = new QVBoxLayout(middle);
-    parts->setContentsMargins(0, 0, 0, 0);
-    parts->setSpacing(4);
-    parts->addWidget(replay, 5);
-    parts->addLayout(above);
-    parts->addWidget(deeds_, 2);
+    newColumn(middle, {}, 4, {{replay, 5}, above, {deeds_, 2}});
     auto* scroll = new QScrollArea(body_);
     scroll->setWidget(middle);
     scroll->setWidgetResizable(true);
@@ -64,18 +48,12 @@ HandInPanel::HandInPanel(QWidget* replay, QWidget* parent)
     buttons_->setSpacing(8);
     buttons_->addWidget(compare_);
     buttons_->addWidget(open_, 1);
-    auto* body = new QVBoxLayout(body_);
-    body->setContentsMargins(0, 0, 0, 0);
-    body->setSpacing(8);
-    body->addWidget(scroll, 1);
-    body->addLayout(buttons_);
+    newColumn(body_, {}, 8, {{scroll, 1}, buttons_});
     auto* rows = new QVBoxLayout(this);
     rows->setSizeConstraint(QLayout::SetNoConstraint);
     rows->setContentsMargins(16, 14, 16, 10);
     rows->setSpacing(10);
-    rows->addLayout(head);
-    rows->addWidget(words_, 1);
-    rows->addWidget(body_, 1);
+    addItems(rows, {head, {words_, 1}, {body_, 1}});
 
     connect(deeds_, &DeedList::momentWanted, this, &HandInPanel::momentWanted);
     connect(firstError_, &QPushButton::clicked, this, [this] { Q_EMIT momentWanted(errorAt_); });

@@ -1,6 +1,7 @@
 #include "views/lessons/results/results_page.h"
 
 #include "views/chrome/chrome.h"
+#include "views/chrome/widgets.h"
 #include "views/lessons/lesson_words.h"
 #include "views/style/as_is.h"
 
@@ -17,9 +18,7 @@ namespace {
 constexpr int resultsMargin = 20;
 
 QBoxLayout* resultsRow(std::initializer_list<QWidget*> widgets, QWidget* owner = nullptr) {
-    auto* row = new QHBoxLayout(owner);
-    row->setContentsMargins(0, 0, 0, 0);
-    row->setSpacing(8);
+    auto* row = newRow(owner, {}, 8);
     for (QWidget* widget : widgets) widget ? row->addWidget(widget) : row->addStretch(1);
     return row;
 }
@@ -49,8 +48,7 @@ ResultsPage::ResultsPage(QWidget* replay, QWidget* parent)
 }
 
 void ResultsPage::compose() {
-    setObjectName(QStringLiteral("resultsPage"));
-    setAttribute(Qt::WA_StyledBackground);
+    setPanelName(this, "resultsPage");
     hide_->setObjectName(QStringLiteral("hideNames"));
     hide_->setCheckable(true);
     add_->setObjectName(QStringLiteral("addHandIns"));
@@ -76,8 +74,7 @@ void ResultsPage::compose() {
         legend->addSpacing(10);
     }
     legend->addStretch(1);
-    legend->addWidget(order_ = new QToolButton(legend_));
-    order_->setObjectName(QStringLiteral("small"));
+    legend->addWidget(order_ = newNamed<QToolButton>("small", legend_));
     order_->setPopupMode(QToolButton::InstantPopup);
     order_->setMenu(new QMenu(order_));
 
@@ -85,11 +82,7 @@ void ResultsPage::compose() {
     rows->setSizeConstraint(QLayout::SetNoConstraint);
     rows->setContentsMargins(resultsMargin, 12, resultsMargin, 4);
     rows->setSpacing(8);
-    rows->addLayout(head_);
-    rows->addWidget(notice_);
-    rows->addLayout(cards);
-    rows->addWidget(table_, 1);
-    rows->addWidget(legend_);
+    addItems(rows, {head_, notice_, cards, {table_, 1}, legend_});
 
     foot_->setObjectName(QStringLiteral("resultsFoot"));
     for (ElidedLabel** label : {&handIns_, &exercise_, &keys_})

@@ -1,5 +1,6 @@
 #include "views/lessons/results/run_track.h"
 
+#include "views/chrome/widgets.h"
 #include "views/style/drawing.h"
 #include "views/style/texts.h"
 
@@ -50,8 +51,7 @@ void paintRun(QPainter& painter, const QRectF& box, const RunMarks& run, sim::Du
 
 RunTrack::RunTrack(QWidget* parent) : QAbstractSlider(parent) {
     setOrientation(Qt::Horizontal);
-    setFocusPolicy(Qt::TabFocus);
-    setCursor(Qt::PointingHandCursor);
+    setClickable(this);
     setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Fixed);
     setSingleStep(1000);
     setPageStep(10'000);

@@ -1,5 +1,6 @@
 #include "views/lessons/results/trouble_card.h"
 
+#include "views/chrome/widgets.h"
 #include "views/style/as_is.h"
 #include "views/style/text_wrap.h"
 
@@ -9,8 +10,7 @@ namespace maqueta::views {
 
 TroubleCard::TroubleCard(QWidget* parent) : QAbstractButton(parent) {
     setCheckable(true);
-    setFocusPolicy(Qt::TabFocus);
-    setCursor(Qt::PointingHandCursor);
+    setClickable(this);
     setAttribute(Qt::WA_Hover);
     setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Minimum);
 }
