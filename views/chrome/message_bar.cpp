@@ -2,6 +2,7 @@
 
 #include "views/chrome/widgets.h"
 #include "views/style/as_is.h"
+#include "views/style/system_keys.h"
 
 #include <QAccessible>
 #include <QBoxLayout>
@@ -67,8 +68,7 @@ void MessageBar::setTexts(const QString& text, const QString& button) {
 // Qt's buttons take Enter only in a dialog.
 void MessageBar::keyPressEvent(QKeyEvent* event) {
     auto* focused = qobject_cast<QPushButton*>(focusWidget());
-    if (!focused || (event->key() != Qt::Key_Return && event->key() != Qt::Key_Enter))
-        return QFrame::keyPressEvent(event);
+    if (!focused || !isEnterKey(event->key())) return QFrame::keyPressEvent(event);
     if (!event->isAutoRepeat()) focused->click();
 }
 

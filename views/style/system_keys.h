@@ -20,6 +20,16 @@ inline int commandKeyOf(const QKeyEvent& event) {
     return onMac && event.key() == Qt::Key_Backspace ? Qt::Key_Delete : event.key();
 }
 
+// The two keys do the same everywhere.
+inline bool isEnterKey(int key) {
+    return key == Qt::Key_Return || key == Qt::Key_Enter;
+}
+
+// A menu or another window takes the focus only for a while.
+inline bool focusComesBack(Qt::FocusReason reason) {
+    return reason == Qt::PopupFocusReason || reason == Qt::ActiveWindowFocusReason;
+}
+
 // Returns the text with the signs of a Mac in place of "Ctrl+" and "Alt+".
 QString withMacKeys(QString text);
 

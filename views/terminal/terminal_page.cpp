@@ -250,7 +250,7 @@ void TerminalPage::keyPressEvent(QKeyEvent* event) {
         event->modifiers() & (Qt::ControlModifier | (onMac ? controlKey : Qt::AltModifier));
     const bool scrolls = event->key() == Qt::Key_PageUp || event->key() == Qt::Key_PageDown;
     if (copies || scrolls) return QPlainTextEdit::keyPressEvent(event);
-    const bool line = event->key() == Qt::Key_Return || event->key() == Qt::Key_Enter;
+    const bool line = isEnterKey(event->key());
     if (waiting_) {
         if (line)
             ahead_ += QLatin1Char('\n');

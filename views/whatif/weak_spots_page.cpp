@@ -5,6 +5,7 @@
 #include "views/chrome/widgets.h"
 #include "views/style/as_is.h"
 #include "views/style/drawing.h"
+#include "views/style/system_keys.h"
 #include "views/style/tables.h"
 #include "views/style/trace_words.h"
 #include "views/whatif/answer_sheet.h"
@@ -239,8 +240,7 @@ bool WeakSpotsPage::eventFilter(QObject* watched, QEvent* event) {
     // The keys from Home to Page Down walk through the table here, and not through time.
     if (event->type() == QEvent::ShortcutOverride && key >= Qt::Key_Home && key <= Qt::Key_PageDown)
         event->accept();
-    if (event->type() != QEvent::KeyPress || (key != Qt::Key_Return && key != Qt::Key_Enter))
-        return false;
+    if (event->type() != QEvent::KeyPress || !isEnterKey(key)) return false;
     const QModelIndex at = table_->currentIndex();
     choose(at.column() == Workload || at.column() == Remedy ? at : at.siblingAtColumn(See));
     return true;

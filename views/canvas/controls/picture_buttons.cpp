@@ -5,6 +5,7 @@
 #include "views/canvas/items/shelf_item.h"
 #include "views/canvas/legend/signs_seen.h"
 #include "views/style/glyphs.h"
+#include "views/style/system_keys.h"
 #include "views/style/texts.h"
 
 #include <QAbstractButton>
@@ -27,7 +28,7 @@ protected:
         p.drawRoundedRect(QRectF(rect()).adjusted(1, 1, -1, -1), 8, 8);
     }
     void keyPressEvent(QKeyEvent* event) override {
-        if (event->key() != Qt::Key_Return && event->key() != Qt::Key_Enter)
+        if (!isEnterKey(event->key()))
             QAbstractButton::keyPressEvent(event);
         else if (!event->isAutoRepeat())
             click();

@@ -1,6 +1,7 @@
 #include "views/canvas/notes/note_field.h"
 
 #include "views/canvas/notes/note_item.h"
+#include "views/style/system_keys.h"
 
 #include <QMimeData>
 
@@ -74,7 +75,7 @@ bool NoteField::event(QEvent* event) {
 
 void NoteField::keyPressEvent(QKeyEvent* event) {
     const int code = event->key();
-    const bool enter = code == Qt::Key_Return || code == Qt::Key_Enter;
+    const bool enter = isEnterKey(code);
     if (code == Qt::Key_Escape || code == Qt::Key_Tab || code == Qt::Key_Backtab ||
         (enter && event->modifiers() & Qt::ControlModifier))
         Q_EMIT finished();
@@ -85,8 +86,7 @@ void NoteField::keyPressEvent(QKeyEvent* event) {
 
 void NoteField::focusOutEvent(QFocusEvent* event) {
     QPlainTextEdit::focusOutEvent(event);
-    if (event->reason() != Qt::PopupFocusReason && event->reason() != Qt::ActiveWindowFocusReason)
-        Q_EMIT finished();
+    if (!focusComesBack(event->reason())) Q_EMIT finished();
 }
 
 } // namespace maqueta::views

@@ -6,6 +6,7 @@
 #include "views/canvas/object_ids.h"
 #include "views/canvas/wiring/board_edits.h"
 #include "views/canvas/wiring/board_geometry.h"
+#include "views/style/system_keys.h"
 #include "views/style/texts.h"
 #include "views/style/trace_words.h"
 
@@ -86,13 +87,13 @@ bool NameEditor::eventFilter(QObject* watched, QEvent* event) {
     if (watched != field_ || named_.empty()) return false;
     if (event->type() == QEvent::FocusOut) {
         const Qt::FocusReason reason = static_cast<QFocusEvent*>(event)->reason();
-        if (reason != Qt::PopupFocusReason && reason != Qt::ActiveWindowFocusReason) apply();
+        if (!focusComesBack(reason)) apply();
     }
     if (event->type() != QEvent::KeyPress) return false;
     const int code = static_cast<QKeyEvent*>(event)->key();
     if (code == Qt::Key_Escape)
         cancel();
-    else if (code == Qt::Key_Return || code == Qt::Key_Enter)
+    else if (isEnterKey(code))
         apply();
     else
         return false;

@@ -8,6 +8,7 @@
 #include "views/canvas/wiring/board_edits.h"
 #include "views/canvas/wiring/wire_label.h"
 #include "views/style/as_is.h"
+#include "views/style/system_keys.h"
 #include "views/style/texts.h"
 #include "views/style/trace_words.h"
 
@@ -118,7 +119,7 @@ bool RemedyTool::doubleClick(const QMouseEvent& event) {
 }
 
 bool RemedyTool::key(const QKeyEvent& event) {
-    if (event.key() != Qt::Key_Return && event.key() != Qt::Key_Enter) return false;
+    if (!isEnterKey(event.key())) return false;
     const application::Wire offer = offerFor(view().current());
     if (offer) edits_.send(offer);
     return bool(offer);

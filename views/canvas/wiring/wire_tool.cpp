@@ -243,7 +243,7 @@ bool WireTool::key(const QKeyEvent& event) {
     }
     if (code == Qt::Key_Shift) {
         aimAt(target_, event.type() == QEvent::KeyPress ? Qt::ShiftModifier : Qt::NoModifier);
-    } else if (code == Qt::Key_Return || code == Qt::Key_Enter) {
+    } else if (isEnterKey(code)) {
         aimAt(target_, event.modifiers());
         apply();
     } else if (code == Qt::Key_Tab || code == Qt::Key_Right || code == Qt::Key_Down) {

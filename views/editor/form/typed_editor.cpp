@@ -4,6 +4,7 @@
 #include "views/editor/form/controls.h"
 #include "views/editor/form/form.h"
 #include "views/style/fonts.h"
+#include "views/style/system_keys.h"
 
 #include <QHBoxLayout>
 #include <QKeyEvent>
@@ -79,7 +80,7 @@ bool TypedEditor::press(const QKeyEvent& key) {
         takeBack();
         outermost()->forgive();
         form().forgiveSettled();
-    } else if ((key.key() == Qt::Key_Return || key.key() == Qt::Key_Enter) && appliesOn(key)) {
+    } else if (isEnterKey(key.key()) && appliesOn(key)) {
         apply();
     } else if (key.key() == Qt::Key_Down && more_) {
         more_->click();
@@ -98,8 +99,7 @@ bool TypedEditor::eventFilter(QObject* watched, QEvent* event) {
     }
     if (event->type() == QEvent::FocusOut) {
         const Qt::FocusReason reason = static_cast<QFocusEvent*>(event)->reason();
-        const bool comesBack = reason == Qt::PopupFocusReason ||
-                               reason == Qt::ActiveWindowFocusReason ||
+        const bool comesBack = focusComesBack(reason) ||
                                (reason == Qt::MouseFocusReason && more_ && more_->underMouse());
         if (!comesBack) leave();
     }

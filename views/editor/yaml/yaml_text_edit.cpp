@@ -5,6 +5,7 @@
 #include "views/editor/yaml/yaml_text.h"
 #include "views/editor/yaml/yaml_tokens.h"
 #include "views/style/colours.h"
+#include "views/style/system_keys.h"
 
 #include <QMimeData>
 #include <QPainter>
@@ -137,7 +138,7 @@ bool YamlTextEdit::event(QEvent* event) {
 void YamlTextEdit::keyPressEvent(QKeyEvent* event) {
     const int code = event->key();
     const bool control = event->modifiers() & Qt::ControlModifier;
-    if (control && (code == Qt::Key_Return || code == Qt::Key_Enter)) {
+    if (control && isEnterKey(code)) {
         completer_->close();
         Q_EMIT applyWanted();
         return;
@@ -205,7 +206,7 @@ void YamlTextEdit::shiftLines(bool right) {
 }
 
 void YamlTextEdit::focusInEvent(QFocusEvent* event) {
-    if (event->reason() != Qt::PopupFocusReason && event->reason() != Qt::ActiveWindowFocusReason)
+    if (!focusComesBack(event->reason()))
         setTabChangesFocus(event->reason() == Qt::TabFocusReason ||
                            event->reason() == Qt::BacktabFocusReason);
     QPlainTextEdit::focusInEvent(event);

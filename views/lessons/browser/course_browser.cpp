@@ -4,6 +4,7 @@
 #include "views/chrome/widgets.h"
 #include "views/style/as_is.h"
 #include "views/style/fonts.h"
+#include "views/style/system_keys.h"
 
 #include <QApplication>
 #include <QKeyEvent>
@@ -155,8 +156,7 @@ void CourseBrowser::resizeEvent(QResizeEvent*) {
 
 void CourseBrowser::keyPressEvent(QKeyEvent* event) {
     if (event->key() == Qt::Key_Escape) return Q_EMIT closeWanted();
-    if (event->key() != Qt::Key_Return && event->key() != Qt::Key_Enter)
-        return QWidget::keyPressEvent(event);
+    if (!isEnterKey(event->key())) return QWidget::keyPressEvent(event);
     // Qt's buttons take Enter only in a dialog.
     if (auto* button = qobject_cast<QPushButton*>(QApplication::focusWidget()))
         button->click();

@@ -4,6 +4,7 @@
 #include "views/style/as_is.h"
 #include "views/style/drawing.h"
 #include "views/style/glyphs.h"
+#include "views/style/system_keys.h"
 
 #include <QKeyEvent>
 #include <QScrollBar>
@@ -190,7 +191,7 @@ void LessonList::start(int row) {
 }
 
 void LessonList::keyPressEvent(QKeyEvent* event) {
-    if (event->key() == Qt::Key_Return || event->key() == Qt::Key_Enter) return start(currentRow());
+    if (isEnterKey(event->key())) return start(currentRow());
     if (event->key() == Qt::Key_Home && count() > 0) return chooseUnderHeading(1);
     DrawnList::keyPressEvent(event);
     if (currentRow() == 1) scrollToTop(); // No key can reach the first heading.

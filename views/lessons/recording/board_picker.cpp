@@ -1,6 +1,7 @@
 #include "views/lessons/recording/board_picker.h"
 
 #include "views/canvas/canvas_view.h"
+#include "views/style/system_keys.h"
 
 #include <QKeyEvent>
 
@@ -24,7 +25,7 @@ bool BoardPicker::key(const QKeyEvent& event) {
     if (mode_ == Mode::Off) return false;
     if (event.key() == Qt::Key_Escape)
         Q_EMIT left();
-    else if (event.key() == Qt::Key_Return || event.key() == Qt::Key_Enter)
+    else if (isEnterKey(event.key()))
         Q_EMIT picked(view().current(), event.modifiers().testFlag(Qt::ShiftModifier));
     else
         return false;

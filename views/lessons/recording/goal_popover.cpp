@@ -4,6 +4,7 @@
 #include "views/style/as_is.h"
 #include "views/style/drawing.h"
 #include "views/style/fonts.h"
+#include "views/style/system_keys.h"
 
 #include <QKeyEvent>
 #include <QPainter>
@@ -159,7 +160,7 @@ bool GoalPopover::eventFilter(QObject*, QEvent* event) {
 }
 
 void GoalPopover::keyPressEvent(QKeyEvent* event) {
-    if (event->key() == Qt::Key_Return || event->key() == Qt::Key_Enter) return take();
+    if (isEnterKey(event->key())) return take();
     QFrame::keyPressEvent(event);
 }
 

@@ -216,7 +216,7 @@ void PinCard::keyPressEvent(QKeyEvent* event) {
         return Q_EMIT stepWanted(key == Qt::Key_Left ? -1 : 1);
     if (key == Qt::Key_Escape) return Q_EMIT left();
     if (commandKeyOf(*event) == Qt::Key_Delete && facts_.removable) return Q_EMIT removeWanted();
-    if (key != Qt::Key_Return && key != Qt::Key_Enter && key != Qt::Key_F2) return event->ignore();
+    if (!isEnterKey(key) && key != Qt::Key_F2) return event->ignore();
     Q_EMIT chosen();
     typeOver();
 }

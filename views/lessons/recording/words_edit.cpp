@@ -1,5 +1,6 @@
 #include "views/lessons/recording/words_edit.h"
 
+#include "views/style/system_keys.h"
 #include "views/style/texts.h"
 
 #include <QKeyEvent>
@@ -174,7 +175,7 @@ bool WordsEdit::event(QEvent* event) {
 }
 
 void WordsEdit::keyPressEvent(QKeyEvent* event) {
-    const bool enter = event->key() == Qt::Key_Return || event->key() == Qt::Key_Enter;
+    const bool enter = isEnterKey(event->key());
     if (enter || event->key() == Qt::Key_Escape) return Q_EMIT finished(enter);
     if (sentence_ && event->matches(QKeySequence::Bold)) return endBoldAtCursor();
     QTextEdit::keyPressEvent(event);
@@ -189,8 +190,7 @@ void WordsEdit::focusInEvent(QFocusEvent* event) {
 }
 
 void WordsEdit::focusOutEvent(QFocusEvent* event) {
-    if (event->reason() != Qt::PopupFocusReason && event->reason() != Qt::ActiveWindowFocusReason)
-        moveCursor(QTextCursor::Start);
+    if (!focusComesBack(event->reason())) moveCursor(QTextCursor::Start);
     QTextEdit::focusOutEvent(event);
 }
 
