@@ -15,8 +15,7 @@ QPixmap gridDot(double size, const QColor& ink, double pixelRatio) {
     QPixmap dot(QSize(side, side) * pixelRatio);
     dot.setDevicePixelRatio(pixelRatio);
     dot.fill(Qt::transparent);
-    QPainter p(&dot);
-    p.setRenderHint(QPainter::Antialiasing);
+    SmoothPainter p(&dot);
     p.setPen(Qt::NoPen);
     p.setBrush(ink);
     p.drawEllipse(QPointF(side / 2.0, side / 2.0), size / 2, size / 2);

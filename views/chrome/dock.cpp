@@ -4,6 +4,7 @@
 #include "views/chrome/fresh_tabs.h"
 #include "views/chrome/widgets.h"
 #include "views/style/as_is.h"
+#include "views/style/drawing.h"
 #include "views/style/fonts.h"
 
 #include <QGuiApplication>
@@ -23,8 +24,7 @@ constexpr int gripKeyStep = 24;
 QIcon dockPlaceIcon(bool beside, const QColor& ink) {
     QPixmap pixmap(80, 64); // It keeps a gap to the words.
     pixmap.fill(Qt::transparent);
-    QPainter p(&pixmap);
-    p.setRenderHint(QPainter::Antialiasing);
+    SmoothPainter p(&pixmap);
     p.scale(4, 4);
     p.translate(1, 0);
     p.setPen(QPen(ink, 1.3));

@@ -1,6 +1,7 @@
 #include "views/chrome/focus_ring.h"
 
 #include "views/style/colours.h"
+#include "views/style/drawing.h"
 
 #include <QApplication>
 #include <QEvent>
@@ -38,8 +39,7 @@ protected:
         return false;
     }
     void paintEvent(QPaintEvent*) override {
-        QPainter p(this);
-        p.setRenderHint(QPainter::Antialiasing);
+        SmoothPainter p(this);
         p.setPen(QPen(panelColour(Tone::Leader), 2));
         p.drawRoundedRect(QRectF(rect()).adjusted(1, 1, -1, -1), 6, 6);
     }

@@ -2,6 +2,7 @@
 
 #include "views/chrome/widgets.h"
 #include "views/style/colours.h"
+#include "views/style/drawing.h"
 #include "views/style/texts.h"
 #include "views/style/trace_words.h"
 
@@ -22,8 +23,7 @@ public:
 
 protected:
     void paintEvent(QPaintEvent*) override {
-        QPainter p(this);
-        p.setRenderHint(QPainter::Antialiasing);
+        SmoothPainter p(this);
         const QPointF dot(6, 11);
         p.setPen(QPen(panelColour(Tone::Border), 1.4));
         if (!first_) p.drawLine(QPointF(6, 0), dot);

@@ -2,6 +2,7 @@
 
 #include "views/canvas/canvas_scene.h"
 #include "views/canvas/words.h"
+#include "views/style/drawing.h"
 #include "views/style/glyphs.h"
 #include "views/style/trace_words.h"
 
@@ -18,10 +19,9 @@ constexpr int leastSide = 16;
 constexpr int mostSide = 16'384; // of a picture without a size of its own
 
 void drawCaption(Drawing& d, const Caption& caption, const QRectF& strip) {
-    const Look& look = d.look();
     const QPainterPath line = polyline({strip.topLeft(), strip.topRight()});
-    d.box(strip, 0, look(Tone::Panel));
-    d.stroke(line, look(Tone::Line), 1);
+    d.box(strip, 0, d(Tone::Panel));
+    d.stroke(line, d(Tone::Line), 1);
     // Shrinks until both halves fit; below 12 px the second half is left out.
     double px = 19;
     const double room = strip.width() - 44;
@@ -32,10 +32,10 @@ void drawCaption(Drawing& d, const Caption& caption, const QRectF& strip) {
     while (px > 12 && length(px) > room) px -= 1;
     const double base = strip.center().y() + px * 0.36;
     const double w = d.text({strip.x() + 22, base}, caption.bold,
-                            {.px = px, .weight = semiBold, .ink = look(Tone::Ink), .widest = room});
+                            {.px = px, .weight = semiBold, .ink = d(Tone::Ink), .widest = room});
     if (length(px) <= room)
         d.text({strip.x() + 22 + w, base}, QStringLiteral(" ") + caption.rest,
-               {.px = px, .ink = look(Tone::Ink)});
+               {.px = px, .ink = d(Tone::Ink)});
 }
 
 class ScreenSheet final : public Sheet {

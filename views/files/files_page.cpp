@@ -53,8 +53,7 @@ QIcon fileIcon(const FileRow& row, const QColor& ink) {
     }
     QPixmap pixmap(48, 48);
     pixmap.fill(Qt::transparent);
-    QPainter painter(&pixmap);
-    painter.setRenderHint(QPainter::Antialiasing);
+    SmoothPainter painter(&pixmap);
     painter.scale(3, 3);
     painter.setPen(roundPen(ink, 1.2));
     if (row.change != FileRow::Change::None && row.source.isEmpty()) painter.setBrush(ink);

@@ -226,8 +226,7 @@ QVariant FactPage::loadResource(int, const QUrl& name) {
     QImage image(QSize(size, size * 6 / 5) * ratio, QImage::Format_ARGB32_Premultiplied);
     image.setDevicePixelRatio(ratio);
     image.fill(Qt::transparent);
-    QPainter painter(&image);
-    painter.setRenderHint(QPainter::Antialiasing);
+    SmoothPainter painter(&image);
     Drawing d(painter, panelLook());
     const QRectF room(0, 0.15 * size, size, size);
     if (role < 0)
@@ -250,8 +249,7 @@ QMimeData* FactPage::createMimeDataFromSelection() const {
 }
 
 void FactPage::paintEvent(QPaintEvent* event) {
-    QPainter painter(viewport());
-    painter.setRenderHint(QPainter::Antialiasing);
+    SmoothPainter painter(viewport());
     Drawing d(painter, panelLook());
     qsizetype nth = 0;
     for (QTextFrame* frame : document()->rootFrame()->childFrames()) {
@@ -267,7 +265,7 @@ void FactPage::paintEvent(QPaintEvent* event) {
         const double bottom = std::ceil(around(inner->lastCursorPosition()).bottom()) + boxPadding;
         d.box({pageMargin + 0.5, top + 0.5, viewport()->width() - 2 * pageMargin - 1.0,
                bottom - top + 1},
-              8, alarm ? d.look()(Tone::Failed, 0.06) : d(Tone::Canvas),
+              8, alarm ? d(Tone::Failed, 0.06) : d(Tone::Canvas),
               d(alarm ? Tone::Failed : Tone::Line));
     }
     painter.end();

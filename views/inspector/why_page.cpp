@@ -61,8 +61,7 @@ ScoreBar::ScoreBar(const RankedNode& node, const QStringList& columns, qint64 mo
 }
 
 void ScoreBar::paintEvent(QPaintEvent*) {
-    QPainter p(this);
-    p.setRenderHint(QPainter::Antialiasing);
+    SmoothPainter p(this);
     p.setPen(Qt::NoPen);
     double x = 0;
     for (const PluginPoints& part : parts_) {

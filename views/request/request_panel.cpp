@@ -5,6 +5,7 @@
 #include "views/chrome/widgets.h"
 #include "views/style/as_is.h"
 #include "views/style/colours.h"
+#include "views/style/drawing.h"
 #include "views/style/fonts.h"
 #include "views/style/texts.h"
 #include "views/style/trace_words.h"
@@ -54,8 +55,7 @@ QSize QuestionStep::sizeHint() const {
 }
 
 void QuestionStep::paintEvent(QPaintEvent*) {
-    QPainter p(this);
-    p.setRenderHint(QPainter::Antialiasing);
+    SmoothPainter p(this);
     const double unit = boxScale();
     const double r = 11 * unit, line = 15 * unit;
     const QPointF hub(r + 4, line);
@@ -77,8 +77,7 @@ void QuestionStep::paintEvent(QPaintEvent*) {
     p.drawEllipse(hub, r, r);
     p.setFont(panelFont(12, semiBold));
     p.setPen(state_.answered ? panelColour(Tone::Panel) : panelColour(Tone::Ink));
-    p.drawText(QRectF(hub.x() - r, hub.y() - r, 2 * r, 2 * r), Qt::AlignCenter,
-               QString::number(number_));
+    p.drawText(squareAround(hub, r), Qt::AlignCenter, QString::number(number_));
     const auto write = [&](double y, const QString& text, int weight, Tone t) {
         const QFont font = panelFont(13, weight);
         p.setFont(font);

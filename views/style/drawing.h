@@ -75,6 +75,15 @@ inline QRectF toQt(const diagram::Box& b) {
 }
 QPainterPath toQt(const diagram::Road& road, double cornerRadius);
 
+inline QRectF squareAround(QPointF centre, double radius) {
+    return {centre.x() - radius, centre.y() - radius, 2 * radius, 2 * radius};
+}
+
+class SmoothPainter : public QPainter {
+public:
+    explicit SmoothPainter(QPaintDevice* device) : QPainter(device) { setRenderHint(Antialiasing); }
+};
+
 inline QPen roundPen(const QColor& ink, double width) {
     return QPen(ink, width, Qt::SolidLine, Qt::RoundCap, Qt::RoundJoin);
 }
@@ -110,6 +119,7 @@ public:
     QPainter& painter() { return p_; }
     const Look& look() const { return look_; }
     QColor operator()(Tone tone) const { return look_(tone); }
+    QColor operator()(Tone tone, double alpha) const { return look_(tone, alpha); }
 
     // At a baseline. Returns the width of what was drawn.
     double text(QPointF baseline, const QString& text, const Words& words);
@@ -157,5 +167,13 @@ private:
     double strength_;
     QVector<QRectF>* told_ = nullptr;
 };
+
+// The two usual kinds of small words.
+inline Words softWords(const Drawing& d, Qt::AlignmentFlag align = Qt::AlignLeft) {
+    return {.px = 12, .ink = d(Tone::InkSoft), .align = align};
+}
+inline Words boldWords(const Drawing& d, Qt::AlignmentFlag align = Qt::AlignLeft) {
+    return {.px = 12, .weight = semiBold, .ink = d(Tone::Ink), .align = align};
+}
 
 } // namespace maqueta::views

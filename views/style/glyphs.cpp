@@ -138,13 +138,13 @@ QPainterPath tokenShape(cluster::TransitKind kind) {
     case TransitKind::Reset: path.addEllipse(QPointF(), 6.5, 6.5); break;
     case TransitKind::Heartbeat:
     case TransitKind::HealthCheck:
-        path.addPath(polygon({{0, -8.5}, {8.5, 0}, {0, 8.5}, {-8.5, 0}}));
+        path = polygon({{0, -8.5}, {8.5, 0}, {0, 8.5}, {-8.5, 0}});
         break;
     case TransitKind::Replication: path.addRoundedRect(QRectF(-7, -7, 14, 14), 1, 1); break;
     case TransitKind::Vote: // a ballot: a square with its corner folded
-        path.addPath(polygon({{-7, -7}, {3, -7}, {7, -3}, {7, 7}, {-7, 7}}));
+        path = polygon({{-7, -7}, {3, -7}, {7, -3}, {7, 7}, {-7, 7}});
         break;
-    case TransitKind::Watch: path.addPath(polygon({{-8, 6.5}, {0, -7.5}, {8, 6.5}})); break;
+    case TransitKind::Watch: path = polygon({{-8, 6.5}, {0, -7.5}, {8, 6.5}}); break;
     }
     return path;
 }

@@ -35,6 +35,12 @@ QString sentenceText(const base::Sentence& sentence) {
     return toQString(sentence.text(modelText));
 }
 
+QStringList sentenceTexts(const std::vector<base::Sentence>& sentences) {
+    QStringList texts;
+    for (const base::Sentence& sentence : sentences) texts << sentenceText(sentence);
+    return texts;
+}
+
 QString errorText(const base::Error& error) {
     base::Error local = error;
     if (const QString file = toQString(error.file); QDir::isAbsolutePath(file))

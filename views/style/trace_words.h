@@ -5,7 +5,7 @@
 #include "base/result.h"
 #include "cluster/trace/trace.h"
 
-#include <QString>
+#include <QStringList>
 
 namespace maqueta::views {
 
@@ -13,6 +13,7 @@ namespace maqueta::views {
 std::string modelText(const char* pattern);
 // A sentence of the model: "the disk of control-plane-1 is full".
 QString sentenceText(const base::Sentence& sentence);
+QStringList sentenceTexts(const std::vector<base::Sentence>& sentences);
 // Why something was refused, with its place in the file when it has one. What Kubernetes' own
 // programs say is English.
 QString errorText(const base::Error& error);

@@ -395,8 +395,7 @@ void TimelineLane::ground() {
     if (ground_.size() != size) ground_ = QPixmap(size);
     ground_.setDevicePixelRatio(devicePixelRatioF());
     ground_.fill(panelColour(Tone::Panel));
-    QPainter p(&ground_);
-    p.setRenderHint(QPainter::Antialiasing);
+    SmoothPainter p(&ground_);
     p.scale(enlarged_, enlarged_);
     paintGround(p);
     paintMarks(p);

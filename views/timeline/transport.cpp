@@ -47,8 +47,7 @@ void TransportButton::enlarge(double factor) {
 }
 
 void TransportButton::paintEvent(QPaintEvent*) {
-    QPainter p(this);
-    p.setRenderHint(QPainter::Antialiasing);
+    SmoothPainter p(this);
     const QColor ink = panelColour(Tone::Ink);
     if (role_ == Role::Speed) return paintText(p);
     const QRectF box(QPointF(), QSizeF(size()) / factor_);

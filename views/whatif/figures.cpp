@@ -81,8 +81,7 @@ int FigureButton::heightForWidth(int width) const {
 }
 
 void FigureButton::paintEvent(QPaintEvent*) {
-    QPainter p(this);
-    p.setRenderHint(QPainter::Antialiasing);
+    SmoothPainter p(this);
     if (underMouse()) fillRounded(p, rect(), 6, panelColour(Tone::Hover));
     const QRect room = rect().adjusted(figureInset, 2, -figureInset, 0);
     switch (content_.shape) {
@@ -157,8 +156,7 @@ ShareBar::ShareBar(std::vector<std::pair<Tone, std::size_t>> parts) : parts_(std
 
 void ShareBar::paintEvent(QPaintEvent*) {
     constexpr double gap = 2, least = 5;
-    QPainter p(this);
-    p.setRenderHint(QPainter::Antialiasing);
+    SmoothPainter p(this);
     const double all =
         std::accumulate(parts_.begin(), parts_.end(), 0.0,
                         [](double sum, auto part) { return sum + double(part.second); });
@@ -191,8 +189,7 @@ QSize ChoiceButton::sizeHint() const {
 }
 
 void ChoiceButton::paintEvent(QPaintEvent*) {
-    QPainter p(this);
-    p.setRenderHint(QPainter::Antialiasing);
+    SmoothPainter p(this);
     p.setPen(panelColour(Tone::Border));
     p.setBrush(panelColour(underMouse() ? Tone::Hover : Tone::Panel));
     p.drawRoundedRect(QRectF(rect()).adjusted(0.5, 0.5, -0.5, -0.5), 7, 7);

@@ -39,12 +39,6 @@ void removeWidgetsOf(QBoxLayout* layout) {
     }
 }
 
-QStringList textsOfSentences(const std::vector<base::Sentence>& sentences) {
-    QStringList texts;
-    for (const base::Sentence& one : sentences) texts << sentenceText(one);
-    return texts;
-}
-
 // A loss, a drain or an upgrade heads a question, although the other changes come before it.
 std::size_t leadingChange(const whatif::Question& question) {
     const auto strikes = std::ranges::find_if(question.changes, [](const whatif::Change& change) {
@@ -317,16 +311,16 @@ void WhatIfPanel::tellWhyItFits(const QString& when, const whatif::Room& room) {
 
 QStringList WhatIfPanel::assumptions() const {
     QStringList all;
-    if (state_.answer) all << textsOfSentences(state_.answer->assumed);
-    if (origin_) all << textsOfSentences(origin_->assumed);
-    if (state_.spots) all << textsOfSentences(state_.spots->assumed);
+    if (state_.answer) all << sentenceTexts(state_.answer->assumed);
+    if (origin_) all << sentenceTexts(origin_->assumed);
+    if (state_.spots) all << sentenceTexts(state_.spots->assumed);
     all << tr("The cluster behaves as the model of Kubernetes does.");
     all.removeDuplicates();
     return all;
 }
 
 QStringList WhatIfPanel::notModelled() const {
-    QStringList all = origin_ ? textsOfSentences(origin_->notModelled) : QStringList();
+    QStringList all = origin_ ? sentenceTexts(origin_->notModelled) : QStringList();
     return all << tr("What real programs and a cloud do.");
 }
 
@@ -352,7 +346,7 @@ void WhatIfPanel::showAssumptions() {
     auto* box = new NoteBox(tr("What is assumed"), window());
     box->addList(tr("Assumed:"), assumptions());
     box->addList(tr("Not modelled:"), notModelled());
-    if (origin_) box->addList(tr("Left out of the copy:"), textsOfSentences(origin_->skipped));
+    if (origin_) box->addList(tr("Left out of the copy:"), sentenceTexts(origin_->skipped));
     box->show();
 }
 

@@ -2,6 +2,7 @@
 
 #include "diagram/board/board.h"
 #include "views/canvas/canvas_scene.h"
+#include "views/style/drawing.h"
 
 #include <QEvent>
 #include <QMouseEvent>
@@ -60,8 +61,7 @@ QTransform Minimap::toMap() const {
 }
 
 void Minimap::paintEvent(QPaintEvent*) {
-    QPainter p(this);
-    p.setRenderHint(QPainter::Antialiasing);
+    SmoothPainter p(this);
     Look look = scene_.look();
     look.words = nullptr;
     Drawing d(p, look);

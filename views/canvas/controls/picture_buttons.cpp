@@ -4,6 +4,7 @@
 #include "views/canvas/canvas_view.h"
 #include "views/canvas/items/shelf_item.h"
 #include "views/canvas/legend/signs_seen.h"
+#include "views/style/drawing.h"
 #include "views/style/glyphs.h"
 #include "views/style/system_keys.h"
 #include "views/style/texts.h"
@@ -22,8 +23,7 @@ public:
 protected:
     void paintEvent(QPaintEvent*) override {
         if (!hasFocus()) return;
-        QPainter p(this);
-        p.setRenderHint(QPainter::Antialiasing);
+        SmoothPainter p(this);
         p.setPen(QPen(colour(Tone::Leader, canvas_.theme()), 2));
         p.drawRoundedRect(QRectF(rect()).adjusted(1, 1, -1, -1), 8, 8);
     }
@@ -216,7 +216,7 @@ void PictureButtons::drawScene(Drawing& d) const {
     if (!plane() || !scene().frame().machines) return;
     drawCamera(d, toQt(plane()->camera), snapshot_->accessibleName(),
                d(snapshot_->underMouse() ? Tone::Ink : Tone::Border));
-    const Words words{.px = 12, .weight = semiBold, .ink = d(Tone::Ink), .align = Qt::AlignHCenter};
+    const Words words = boldWords(d, Qt::AlignHCenter);
     for (std::size_t i = 0; i < plane()->restores.size(); ++i) {
         const QRectF box = toQt(plane()->restores[i]);
         d.box(box, 7, d(Tone::Hover), d(restores_[i]->underMouse() ? Tone::Ink : Tone::Border));

@@ -189,8 +189,7 @@ QSize SubjectTabs::tabSizeHint(int index) const {
 }
 
 void SubjectTabs::paintEvent(QPaintEvent*) {
-    QPainter p(this);
-    p.setRenderHint(QPainter::Antialiasing);
+    SmoothPainter p(this);
     fillRounded(p, rect(), 9, panelColour(Tone::Hover));
     for (int i = 0; i < count(); ++i) {
         const Line& line = lines_.at(std::size_t(i));

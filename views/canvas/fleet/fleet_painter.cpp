@@ -33,14 +33,6 @@ Look lookInUnits(Look look, double unit) {
     return look;
 }
 
-Words softWords(const Drawing& d, Qt::AlignmentFlag align = Qt::AlignLeft) {
-    return {.px = 12, .ink = d(Tone::InkSoft), .align = align};
-}
-
-Words boldWords(const Drawing& d, Qt::AlignmentFlag align = Qt::AlignLeft) {
-    return {.px = 12, .weight = semiBold, .ink = d(Tone::Ink), .align = align};
-}
-
 } // namespace
 
 bool showsBars(const diagram::FleetPool& pool, double scale) {

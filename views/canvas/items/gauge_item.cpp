@@ -4,6 +4,7 @@
 #include "views/canvas/items/workloads/plate_line.h"
 #include "views/canvas/items/workloads/plate_words.h"
 #include "views/canvas/words.h"
+#include "views/style/drawing.h"
 #include "views/style/glyphs.h"
 #include "views/style/texts.h"
 
@@ -67,7 +68,7 @@ QStringList GaugeItem::keptTags() const {
 double GaugeItem::drawKept(Drawing& d, double right) {
     constexpr int most = 2;
     const Look& look = d.look();
-    const Words words{.px = 12, .ink = look(Tone::InkSoft), .align = Qt::AlignHCenter};
+    const Words words = softWords(d, Qt::AlignHCenter);
     const QStringList tags = keptTags();
     const double h = std::min(box().height() - 8, std::max(18.0, look.px(12) + 5));
     for (int i = std::min(most, int(tags.size())) - 1; i >= 0; --i) {
@@ -122,7 +123,7 @@ void GaugeItem::drawTrack(Drawing& d, const QRectF& track) {
 void GaugeItem::drawRollout(Drawing& d) {
     const QRectF b = box();
     const double em = d.look().px(12), leastTrack = 3 * em;
-    const Words bold{.px = 12, .weight = semiBold, .ink = d(Tone::Ink)};
+    const Words bold = boldWords(d);
     const Words plain{.px = 12, .ink = d(Tone::Ink)};
     if (b.height() < 1.2 * em) return;
     PlateLine line(d, b.x() + inset, b.right() - inset, b.center().y());
@@ -147,7 +148,7 @@ void GaugeItem::drawProgress(Drawing& d, const diagram::Ring& wait) {
     const QPointF at(b.right() - inset - r, middle);
     d.dot(at, r, {}, look(Tone::Line), 2.4);
     QPainterPath arc;
-    const QRectF circle(at.x() - r, at.y() - r, 2 * r, 2 * r);
+    const QRectF circle = squareAround(at, r);
     arc.arcMoveTo(circle, 90);
     arc.arcTo(circle, 90, -360 * wait.left);
     d.stroke(arc, look(Tone::Failed), 2.4);
@@ -157,7 +158,7 @@ void GaugeItem::drawProgress(Drawing& d, const diagram::Ring& wait) {
     const QString says =
         d.firstThatFits({ringText(wait), ringTime(wait)}, words, right - b.x() - inset);
     d.text({right, base}, says, words);
-    const Words name{.px = 12, .weight = semiBold, .ink = look(Tone::Ink)};
+    const Words name = boldWords(d);
     const QString called = toQString(deployment().name);
     PlateLine(d, b.x() + inset, right - d.width(says, words) - 8, middle)
         .put({called + ' ' + versions(), called}, name);

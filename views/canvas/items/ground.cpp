@@ -5,6 +5,7 @@
 #include "views/canvas/canvas_scene.h"
 #include "views/canvas/legend/machine_signs.h"
 #include "views/canvas/words.h"
+#include "views/style/drawing.h"
 #include "views/style/glyphs.h"
 #include "views/style/texts.h"
 
@@ -209,7 +210,7 @@ void NetworkSignItem::draw(Drawing& d) {
 // As near behind one of the places as can be, the first before the others. Returns where it begins.
 double HighwayItem::writeLane(Drawing& d, const QString& name, const QVector<double>& places,
                               double baseline, bool above) {
-    const Words words{.px = 12, .ink = d(Tone::InkSoft)};
+    const Words words = softWords(d);
     const diagram::Layout& layout = canvas().layout();
     Crossings crossings;
     const auto crossing = [&](double x, double room) { // The tiles of a zone share their ramp.

@@ -2,6 +2,7 @@
 
 #include "views/canvas/canvas_scene.h"
 #include "views/canvas/legend/signs_seen.h"
+#include "views/style/drawing.h"
 
 #include <algorithm>
 
@@ -15,7 +16,7 @@ void LegendItem::draw(Drawing& d) {
     const double px = look.px(12), half = legendSignHalf(look);
     const int rows = std::min(2, static_cast<int>(b.height() / (2 * half)));
     if (rows == 0) return; // A person has zoomed out, and the words have outgrown the box.
-    const Words words{.px = 12, .ink = look(Tone::InkSoft)};
+    const Words words = softWords(d);
     const auto middleOf = [&](int row) { return b.y() + b.height() * (row + 0.5) / rows; };
     std::vector<double> taken(static_cast<std::size_t>(rows), 0); // So much of each row is.
     for (const CanvasSign& sign : signsSeen(canvas(), look)) {

@@ -7,6 +7,7 @@
 #include "views/canvas/items/workers/taint_signs.h"
 #include "views/canvas/legend/machine_signs.h"
 #include "views/canvas/words.h"
+#include "views/style/drawing.h"
 #include "views/style/glyphs.h"
 #include "views/style/texts.h"
 #include "views/style/trace_words.h"
@@ -222,15 +223,14 @@ void ControlPlaneItem::draw(Drawing& d) {
 
 // A machine of external etcd: its name, its one chip and its switch on one line.
 void ControlPlaneItem::drawStore(Drawing& d, const diagram::ControlPlaneCard& card) {
-    const Look& look = d.look();
     const QRectF b = box();
     const double x = b.x() + 14;
     const double room = card.chips[static_cast<std::size_t>(diagram::Chip::Etcd)].x - 8 - x;
     const double line = b.center().y() + 5;
     const double w = d.text({x, line}, toQString(machine().spec.name),
-                            {.px = 16, .weight = semiBold, .ink = look(Tone::Ink), .widest = room});
+                            {.px = 16, .weight = semiBold, .ink = d(Tone::Ink), .widest = room});
     Tone tone = Tone::Running;
-    const Words state{.px = 12, .weight = semiBold, .ink = look(Tone::Pending)};
+    const Words state{.px = 12, .weight = semiBold, .ink = d(Tone::Pending)};
     const QString says = badge(tone);
     if (!says.isEmpty() && d.fits(says, state, room - w - 8))
         d.text({x + w + 8, line}, says, state);
@@ -328,7 +328,7 @@ void ChipItem::draw(Drawing& d) {
     const bool alone = canvas().layout().controlPlanes().size() == 1;
     QString state = process ? processState(*process) : QString();
     if (state.isEmpty()) state = process && !alone ? processRole(*process) : processJob(kind);
-    if (alone) job = {.px = 12, .ink = look(Tone::InkSoft)};
+    if (alone) job = softWords(d);
     if (slim_) {
         job.align = Qt::AlignRight;
         const double right = keyed ? 34 : 10 + headRoom();

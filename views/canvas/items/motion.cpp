@@ -6,6 +6,7 @@
 #include "views/canvas/legend/message_signs.h"
 #include "views/canvas/overlay.h"
 #include "views/canvas/words.h"
+#include "views/style/drawing.h"
 #include "views/style/glyphs.h"
 #include "views/style/texts.h"
 
@@ -146,7 +147,7 @@ void TokensItem::drawLabel(Drawing& d, QPointF at, const QString& text) {
 // How many it stands for, right or left of it, where that covers no other word.
 void TokensItem::drawCount(Drawing& d, QPointF at, const QString& text, double scale) {
     const Look& look = d.look();
-    const Words words{.px = 12, .weight = semiBold, .ink = look(Tone::Ink)};
+    const Words words = boldWords(d);
     const double w = d.width(text, words);
     const double h = look.px(12);
     for (const bool apart : {true, false})

@@ -4,6 +4,7 @@
 #include "views/canvas/items/workloads/plate_signs.h"
 #include "views/canvas/legend/message_signs.h"
 #include "views/canvas/words.h"
+#include "views/style/drawing.h"
 #include "views/style/glyphs.h"
 #include "views/style/texts.h"
 
@@ -42,7 +43,7 @@ void drawProxy(Drawing& d, const CanvasScene& scene, std::uint32_t machine, cons
     if (!decides) {
         if (path && path->towards == index) return; // the request passes there
         const cluster::MachinePicture& m = scene.picture().machines[machine];
-        const Words soft{.px = 12, .ink = look(Tone::InkSoft)};
+        const Words soft = softWords(d);
         const QString knows = m.services == 1 ? CanvasText::tr("knows 1 Service")
                                               : CanvasText::tr("knows %1 Services").arg(m.services);
         const QString brief = m.services == 1 ? CanvasText::tr("1 Service")

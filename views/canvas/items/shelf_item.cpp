@@ -2,6 +2,7 @@
 
 #include "views/canvas/canvas_scene.h"
 #include "views/canvas/words.h"
+#include "views/style/drawing.h"
 #include "views/style/glyphs.h"
 #include "views/style/texts.h"
 
@@ -35,7 +36,7 @@ void ShelfItem::draw(Drawing& d) {
     if (!covered && !plane.camera.empty())
         drawCamera(d, toQt(plane.camera), partName(part()), border(d.look(), Tone::Border));
     if (plane.firstPhoto == 0) return;
-    const Words words{.px = 12, .weight = semiBold, .ink = d(Tone::Ink), .align = Qt::AlignRight};
+    const Words words = boldWords(d, Qt::AlignRight);
     const double right = plane.photos.front().x - 6;
     d.label({right, box().center().y()},
             d.firstThatFits({CanvasText::tr("%1 more…").arg(plane.firstPhoto),

@@ -3,6 +3,7 @@
 #include "views/canvas/canvas_scene.h"
 #include "views/canvas/items/workers/why_words.h"
 #include "views/canvas/words.h"
+#include "views/style/drawing.h"
 #include "views/style/texts.h"
 #include "views/style/trace_words.h"
 
@@ -46,8 +47,7 @@ void TrayItem::draw(Drawing& d) {
         drawWhy(d, toQt(note.box), toQString(note.who), picture.troubleOf(picture.pods[note.pod]));
     if (tray.unseen > 0 && look.podNamesFit())
         d.label({b.right() - 12, tray.placeOf(tray.waiting.size()).y},
-                QStringLiteral("+%1").arg(tray.unseen),
-                {.px = 12, .weight = semiBold, .ink = look(Tone::Ink), .align = Qt::AlignRight});
+                QStringLiteral("+%1").arg(tray.unseen), boldWords(d, Qt::AlignRight));
 }
 
 } // namespace maqueta::views

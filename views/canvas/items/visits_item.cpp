@@ -6,6 +6,7 @@
 #include "views/canvas/canvas_scene.h"
 #include "views/canvas/items/ground.h"
 #include "views/canvas/words.h"
+#include "views/style/drawing.h"
 #include "views/style/glyphs.h"
 #include "views/style/texts.h"
 
@@ -26,9 +27,7 @@ double lostVisitRadius(const Look& look) {
 }
 
 const QPainterPath& lostVisitCross() {
-    static const QPainterPath cross = [] {
-        return polylines({{{-4, -4}, {4, 4}}, {{4, -4}, {-4, 4}}});
-    }();
+    static const QPainterPath cross = [] { return crossGlyph(4); }();
     return cross;
 }
 
@@ -161,7 +160,7 @@ std::vector<std::int32_t> VisitsItem::drawFigures(Drawing& d, const diagram::Vis
 
 void VisitsItem::drawEntrance(Drawing& d) {
     const diagram::Layout& layout = canvas().layout();
-    const Words words{.px = 12, .weight = semiBold, .ink = d(Tone::Ink)};
+    const Words words = boldWords(d);
     const QString text = CanvasText::tr("Visitors") + ' ' +
                          visitRateText(double(canvas().picture().visits().perSecond));
     const double px = d.look().px(12), h = 1.5 * px;
@@ -183,7 +182,7 @@ void VisitsItem::drawRoadNote(Drawing& d, const std::vector<diagram::VisitLoss>&
     if (losses.empty()) {
         const std::int64_t perDot = diagram::visitsPerDot(picture);
         const QString key = CanvasText::tr("1 dot = %1 visits").arg(perDot);
-        const Words words{.px = 12, .ink = d(Tone::InkSoft), .align = Qt::AlignRight};
+        const Words words = softWords(d, Qt::AlignRight);
         if (perDot > 1 && !canvas().frame().reducedMotion && d.fits(key, words, room / 2))
             d.label({right, y}, key, words);
         return;
@@ -192,7 +191,7 @@ void VisitsItem::drawRoadNote(Drawing& d, const std::vector<diagram::VisitLoss>&
     double perSecond = 0;
     for (const diagram::VisitLoss& loss : losses)
         if (visitLossText(picture, loss) == reason) perSecond += loss.perSecond;
-    const Words words{.px = 12, .weight = semiBold, .ink = d(Tone::Ink)};
+    const Words words = boldWords(d);
     const QString lost = CanvasText::tr("%1 lost").arg(visitRateText(perSecond));
     const QString text = d.firstThatFits({lost + QStringLiteral(": ") + reason, lost}, words, room);
     if (text.isEmpty()) return;

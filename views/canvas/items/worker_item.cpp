@@ -8,6 +8,7 @@
 #include "views/canvas/items/workers/why_words.h"
 #include "views/canvas/legend/machine_signs.h"
 #include "views/canvas/words.h"
+#include "views/style/drawing.h"
 #include "views/style/glyphs.h"
 #include "views/style/texts.h"
 #include "views/style/trace_words.h"
@@ -54,7 +55,7 @@ void WorkerItem::drawHeader(Drawing& d, const diagram::WorkerCard& card) {
     if (m.exists) drawSwitch(d, toQt(card.power).center());
     const double nameX = box().x() + diagram::nameAt;
     const QString host = toQString(diagram::hostOf(m.spec.name)), wide = withWideDigits(host);
-    Words name{.px = 12, .weight = semiBold, .ink = look(Tone::Ink)};
+    Words name = boldWords(d);
     const double leastName = std::min(d.width(wide, name), 7 * look.px(12));
     double right = box().right() - 10 - (m.exists ? diagram::switchRoom : 0);
     Tone tone = Tone::Running;
@@ -80,7 +81,7 @@ void WorkerItem::drawHeader(Drawing& d, const diagram::WorkerCard& card) {
         right = card.ear.x - 8;
     }
     if (look.px(12) > card.head.h) return;
-    const Words soft{.px = 12, .ink = look(Tone::InkSoft), .align = Qt::AlignRight};
+    const Words soft = softWords(d, Qt::AlignRight);
     const QStringList& zones = canvas().zones();
     // The names of real nodes would leave no room for their zones, which a what-if is about.
     const bool zoneFirst = !m.spec.like.empty() && !m.spec.zone.empty() && zones.size() > 1;
@@ -144,7 +145,7 @@ void WorkerItem::drawBar(Drawing& d, const QRectF& line, const QString& name, do
     QRectF bar(line.x(), line.center().y() - 5, line.width(), 10);
     if (look.px(12) <= line.height()) {
         const double baseline = line.center().y() + 0.36 * look.px(12);
-        const Words label{.px = 12, .ink = look(Tone::InkSoft)};
+        const Words label = softWords(d);
         d.text({line.x(), baseline}, name, label);
         // Both bars begin where the longer name leaves room, also when words have grown.
         const double longer = std::max(d.width(CanvasText::tr("CPU"), label),
@@ -173,7 +174,7 @@ void WorkerItem::drawRequests(Drawing& d, const diagram::WorkerCard& card) {
                 share(m.usedMemory, m.allocatableMemory));
         return;
     }
-    const Words words{.px = 12, .ink = d(Tone::InkSoft)};
+    const Words words = softWords(d);
     if (d.look().px(12) > line.height()) return;
     // All cards say it in the same way, whatever their numbers are.
     for (const QString& way :
@@ -241,8 +242,7 @@ void WorkerItem::draw(Drawing& d) {
     drawTaints(d, toQt(card->taintBox), card->taints, selectedPodOf(canvas()));
     if (px <= card->more.h)
         d.label({card->more.x + 2, card->more.centre().y},
-                QStringLiteral("+%1").arg(card->podsUnseen),
-                {.px = 12, .weight = semiBold, .ink = d(Tone::Ink)});
+                QStringLiteral("+%1").arg(card->podsUnseen), boldWords(d));
 }
 
 } // namespace maqueta::views

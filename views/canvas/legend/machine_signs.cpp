@@ -7,7 +7,7 @@
 namespace maqueta::views {
 
 void drawNodeBadge(Drawing& d, QPointF right, const QString& text, Tone tone) {
-    const Words words{.px = 12, .weight = semiBold, .ink = d(Tone::Ink), .align = Qt::AlignHCenter};
+    const Words words = boldWords(d, Qt::AlignHCenter);
     const double w = d.width(text, words) + nodeBadgeRoom;
     const double h = std::max(23.0, d.look().px(12) + 10);
     const QRectF pill(right.x() - w, right.y() - h / 2, w, h);

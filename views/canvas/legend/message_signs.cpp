@@ -75,7 +75,7 @@ void drawEmptyingRing(Drawing& d, QPointF at, double radius, double left, const 
     constexpr double width = 3;
     d.dot(at, radius, {}, d(Tone::Line), width);
     QPainterPath arc;
-    const QRectF circle(at.x() - radius, at.y() - radius, 2 * radius, 2 * radius);
+    const QRectF circle = squareAround(at, radius);
     arc.arcMoveTo(circle, 90);
     arc.arcTo(circle, 90, -360 * left);
     d.stroke(arc, ink, width);

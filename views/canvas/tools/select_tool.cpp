@@ -6,6 +6,7 @@
 #include "views/canvas/words.h"
 #include "views/glossary/glossary.h"
 #include "views/palette/fly_back.h"
+#include "views/style/drawing.h"
 #include "views/style/glyphs.h"
 #include "views/style/system_keys.h"
 #include "views/style/texts.h"
@@ -96,8 +97,7 @@ void SelectTool::startDrag(const Part& part) {
     QPixmap picture(80, 64);
     picture.setDevicePixelRatio(2);
     picture.fill(Qt::transparent);
-    QPainter painter(&picture);
-    painter.setRenderHint(QPainter::Antialiasing);
+    SmoothPainter painter(&picture);
     Look look = scene().look();
     look.scale = 1;
     Drawing d(painter, look);

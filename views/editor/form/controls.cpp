@@ -34,8 +34,7 @@ QPixmap kindPixmap(std::string_view kind, int side) {
     constexpr int sharpness = 2;
     QPixmap pixmap(sharpness * side, sharpness * side);
     pixmap.fill(Qt::transparent);
-    QPainter painter(&pixmap);
-    painter.setRenderHint(QPainter::Antialiasing);
+    SmoothPainter painter(&pixmap);
     painter.translate(pixmap.width() / 2.0, pixmap.height() / 2.0);
     painter.scale(pixmap.width() / kindGlyphSide, pixmap.height() / kindGlyphSide);
     painter.strokePath(kindGlyph(kind), roundPen(panelColour(Tone::Ink), kindGlyphPen));

@@ -336,11 +336,6 @@ private:
 
     // It returns the page on which they begin.
     int writeAssumptions() {
-        const auto textsOf = [](const std::vector<base::Sentence>& sentences) {
-            QStringList texts;
-            for (const base::Sentence& sentence : sentences) texts << sentenceText(sentence);
-            return texts;
-        };
         const auto writeList = [&](const QStringList& texts) {
             std::vector<Row> rows;
             for (const QString& text : texts) rows.push_back({{text}});
@@ -349,14 +344,15 @@ private:
         const document::Origin none;
         const document::Origin& origin = report_.origin ? *report_.origin : none;
         QStringList assumed{tr("A workload is down while it has no ready pod.")};
-        if (report_.answer) assumed << textsOf(report_.answer->assumed);
-        if (report_.weakSpots) assumed << textsOf(report_.weakSpots->assumed);
-        assumed << textsOf(origin.assumed);
+        if (report_.answer) assumed << sentenceTexts(report_.answer->assumed);
+        if (report_.weakSpots) assumed << sentenceTexts(report_.weakSpots->assumed);
+        assumed << sentenceTexts(origin.assumed);
         assumed.removeDuplicates();
         pages_.heading(tr("What was assumed"));
         const int page = pages_.pageNumber();
         writeList(assumed);
-        if (const QStringList left = textsOf(origin.notModelled) + textsOf(origin.skipped);
+        if (const QStringList left =
+                sentenceTexts(origin.notModelled) + sentenceTexts(origin.skipped);
             !left.isEmpty()) {
             pages_.heading(tr("What is not modelled"));
             writeList(left);

@@ -163,8 +163,7 @@ void ExercisePanel::restyle() {
     bulb.setDevicePixelRatio(devicePixelRatioF());
     bulb.fill(Qt::transparent);
     {
-        QPainter p(&bulb);
-        p.setRenderHint(QPainter::Antialiasing);
+        SmoothPainter p(&bulb);
         Drawing d(p, panelLook());
         drawPanelGlyph(d, QPointF(side, side) / 2, PanelGlyph::Bulb, side / 20.0);
     }

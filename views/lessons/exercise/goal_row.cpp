@@ -81,8 +81,7 @@ int GoalRow::heightForWidth(int width) const {
 }
 
 void GoalRow::paintEvent(QPaintEvent*) {
-    QPainter p(this);
-    p.setRenderHint(QPainter::Antialiasing);
+    SmoothPainter p(this);
     Drawing d(p, panelLook());
     const QRectF box = QRectF(rect()).adjusted(0.75, 0.75, -0.75, -0.75);
     if (content_.chosen) d.box(box, 9, d(Tone::Hover));

@@ -72,8 +72,7 @@ void DraftGoalRow::paintSign(QPainter& p, const QRectF& box) const {
 
 void DraftGoalRow::paintEvent(QPaintEvent*) {
     if (!facts_.offered && !hasFocus()) return;
-    QPainter p(this);
-    p.setRenderHint(QPainter::Antialiasing);
+    SmoothPainter p(this);
     fillRounded(p, rect(), 9, panelColour(Tone::Hover));
 }
 

@@ -3,6 +3,7 @@
 #include "views/chrome/widgets.h"
 #include "views/lessons/recording/question_form.h"
 #include "views/style/as_is.h"
+#include "views/style/drawing.h"
 #include "views/style/fonts.h"
 #include "views/style/system_keys.h"
 #include "views/style/texts.h"
@@ -187,8 +188,7 @@ void PinCard::resizeEvent(QResizeEvent*) {
 }
 
 void PinCard::paintEvent(QPaintEvent*) {
-    QPainter p(this);
-    p.setRenderHint(QPainter::Antialiasing);
+    SmoothPainter p(this);
     const bool troubled = !facts_.trouble.isEmpty();
     const double pen = chosen_ || troubled || hasFocus() ? 2 : 1;
     p.setPen(QPen(panelColour(hasFocus() ? Tone::Leader

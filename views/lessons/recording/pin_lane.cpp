@@ -2,6 +2,7 @@
 
 #include "views/canvas/words.h"
 #include "views/style/as_is.h"
+#include "views/style/drawing.h"
 #include "views/style/texts.h"
 #include "views/style/trace_words.h"
 
@@ -258,13 +259,12 @@ void PinLane::paintGroup(QPainter& p, const Group& group) const {
     if (group.pins.size() == 1) return paintPinSign(p, sign, centre, radius * 1.25, ink);
     p.setPen(ink);
     p.setFont(panelFont(12, semiBold));
-    p.drawText(QRectF(centre.x() - radius, centre.y() - radius, 2 * radius, 2 * radius),
-               Qt::AlignCenter | Qt::TextDontClip, QString::number(group.pins.size()));
+    p.drawText(squareAround(centre, radius), Qt::AlignCenter | Qt::TextDontClip,
+               QString::number(group.pins.size()));
 }
 
 void PinLane::paintEvent(QPaintEvent*) {
-    QPainter p(this);
-    p.setRenderHint(QPainter::Antialiasing);
+    SmoothPainter p(this);
     paintStretches(p);
     const double y = trackY();
     p.setPen(QPen(panelColour(Tone::Border), 3, Qt::SolidLine, Qt::RoundCap));

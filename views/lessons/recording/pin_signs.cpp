@@ -105,8 +105,7 @@ QSize SignBox::sizeHint() const {
 }
 
 void SignBox::paintEvent(QPaintEvent*) {
-    QPainter p(this);
-    p.setRenderHint(QPainter::Antialiasing);
+    SmoothPainter p(this);
     paint_(p, rect());
 }
 
@@ -126,8 +125,7 @@ QSize AddPinButton::sizeHint() const {
 }
 
 void AddPinButton::paintEvent(QPaintEvent*) {
-    QPainter p(this);
-    p.setRenderHint(QPainter::Antialiasing);
+    SmoothPainter p(this);
     if (underMouse()) {
         fillRounded(p, rect(), 6, panelColour(Tone::Hover));
     }
@@ -167,8 +165,7 @@ RecordingSign::RecordingSign(QWidget* parent) : QToolButton(parent) {
 
 void RecordingSign::paintEvent(QPaintEvent* event) {
     QToolButton::paintEvent(event);
-    QPainter p(this);
-    p.setRenderHint(QPainter::Antialiasing);
+    SmoothPainter p(this);
     p.setPen(Qt::NoPen);
     p.setBrush(panelColour(Tone::Failed));
     p.drawEllipse(QPointF(17, height() / 2.0), 5, 5);

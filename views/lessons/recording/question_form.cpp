@@ -22,8 +22,7 @@ public:
 
 protected:
     void paintEvent(QPaintEvent*) override {
-        QPainter p(this);
-        p.setRenderHint(QPainter::Antialiasing);
+        SmoothPainter p(this);
         Drawing d(p, panelLook());
         const QPointF centre = QRectF(rect()).center();
         if (isChecked()) return drawGoalSign(d, centre, scaled(8), {GoalSign::Shape::Met});

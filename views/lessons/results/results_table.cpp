@@ -289,7 +289,7 @@ void ResultsTable::paintRunKey(QPainter& p, const QRect& box) const {
     };
     d.dot({rest.left() + 3.2 * unit, y}, 3.2 * unit, d(Tone::Ink));
     name(6, tr("action"));
-    d.box(QRectF(rest.left(), y - 5 * unit, 12 * unit, 10 * unit), 2, d.look()(Tone::Failed, 0.19),
+    d.box(QRectF(rest.left(), y - 5 * unit, 12 * unit, 10 * unit), 2, d(Tone::Failed, 0.19),
           d(Tone::Failed), 1.2);
     name(12, tr("errors"));
     d.dot({rest.left() + 4.5 * unit, y}, 4.5 * unit, d(Tone::Running));
@@ -331,7 +331,7 @@ void ResultsTable::paintCell(QPainter& p, const QRect& box, const QModelIndex& c
     } else if (kind == ColumnKind::Play) {
         QPainterPath play;
         play.addPolygon(QPolygonF({{-4, -5.5}, {5, 0}, {-4, 5.5}, {-4, -5.5}}));
-        d.strokeAt(centre, play, d.look()(on ? Tone::Ink : Tone::InkSoft), 1.6, scaled(20) / 20.0);
+        d.strokeAt(centre, play, d(on ? Tone::Ink : Tone::InkSoft), 1.6, scaled(20) / 20.0);
     } else if (!text.isEmpty()) {
         drawTextLine(p, inner, text, font, Tone::Ink,
                      kind == ColumnKind::Questions ? Qt::AlignHCenter : Qt::AlignRight);

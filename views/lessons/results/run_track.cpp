@@ -34,8 +34,7 @@ void paintRun(QPainter& painter, const QRectF& box, const RunMarks& run, sim::Du
         else
             boxes.push_back(one);
     }
-    for (const QRectF& one : boxes)
-        d.box(one, 3, d.look()(Tone::Failed, 0.19), d(Tone::Failed), 1.3);
+    for (const QRectF& one : boxes) d.box(one, 3, d(Tone::Failed, 0.19), d(Tone::Failed), 1.3);
     double last = -1;
     for (const sim::Time at : run.acts) {
         if (x(at) - last < 1) continue;
@@ -85,8 +84,7 @@ double RunTrack::xOf(sim::Time at) const {
 }
 
 void RunTrack::paintEvent(QPaintEvent*) {
-    QPainter p(this);
-    p.setRenderHint(QPainter::Antialiasing);
+    SmoothPainter p(this);
     paintRun(p, lane(), run_, run_.end - run_.begin);
     p.setFont(panelMono(12));
     p.setPen(panelColour(Tone::InkSoft));

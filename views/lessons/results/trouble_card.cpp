@@ -2,6 +2,7 @@
 
 #include "views/chrome/widgets.h"
 #include "views/style/as_is.h"
+#include "views/style/drawing.h"
 #include "views/style/text_wrap.h"
 
 #include <QPainter>
@@ -42,8 +43,7 @@ QSize TroubleCard::sizeHint() const {
 }
 
 void TroubleCard::paintEvent(QPaintEvent*) {
-    QPainter p(this);
-    p.setRenderHint(QPainter::Antialiasing);
+    SmoothPainter p(this);
     const Tone border = hasFocus() ? Tone::Leader : isChecked() ? Tone::Ink : Tone::Border;
     const double pen = hasFocus() || isChecked() ? 2 : 1;
     p.setPen(QPen(panelColour(border), pen));

@@ -108,8 +108,7 @@ void drawTaints(Drawing& d, const QRectF& box, std::span<const std::string> tain
     }
     if (seen > 0 && seen < chips.size())
         d.label({box.right(), box.bottom() - pitch / 2},
-                QStringLiteral("+%1").arg(chips.size() - seen),
-                {.px = 12, .weight = semiBold, .ink = d(Tone::Ink), .align = Qt::AlignRight});
+                QStringLiteral("+%1").arg(chips.size() - seen), boldWords(d, Qt::AlignRight));
 }
 
 void drawCordonTape(Drawing& d, const QRectF& edge) {

@@ -4,6 +4,7 @@
 #include "views/canvas/items/workloads/plate_line.h"
 #include "views/canvas/items/workloads/plate_signs.h"
 #include "views/canvas/words.h"
+#include "views/style/drawing.h"
 #include "views/style/texts.h"
 
 namespace maqueta::views {
@@ -63,7 +64,7 @@ void NamespaceItem::draw(Drawing& d) {
     if (box().height() >= heading.height() + 1.6 * em &&
         std::ranges::none_of(plates, [&](const auto& plate) { return plate.ns == area().name; }))
         PlateLine(d, heading.left() + 0.3 * em, heading.right(), heading.bottom() + 0.8 * em)
-            .put({CanvasText::tr("no workloads")}, {.px = 12, .ink = look(Tone::InkSoft)});
+            .put({CanvasText::tr("no workloads")}, softWords(d));
 }
 
 } // namespace maqueta::views

@@ -6,6 +6,7 @@
 #include "views/canvas/items/workloads/plate_words.h"
 #include "views/canvas/items/workloads/pod_painter.h"
 #include "views/canvas/words.h"
+#include "views/style/drawing.h"
 #include "views/style/glyphs.h"
 #include "views/style/texts.h"
 
@@ -33,9 +34,9 @@ public:
         , em_(std::max(scene.layout().fit.words, d.look().px(12)))
         , margin_(plate_em::margin(plate.fold) * scene.layout().fit.words)
         , zoomedOut_(em_ > 1.04 * scene.layout().fit.words)
-        , bold_{.px = 12, .weight = semiBold, .ink = d(Tone::Ink)}
+        , bold_boldWords(d)
         , plain_{.px = 12, .ink = d(Tone::Ink)}
-        , soft_{.px = 12, .ink = d(Tone::InkSoft)} {}
+        , soft_softWords(d) {}
 
     void draw() {
         // Words that have outgrown the layout get as many lines as the box still holds.

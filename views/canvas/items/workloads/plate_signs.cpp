@@ -21,7 +21,7 @@ int cellsIn(const QRectF& room, QSizeF pitch) {
 
 double drawCells(Drawing& d, const QRectF& room, QSizeF pitch, int count,
                  const std::function<void(int, const QRectF&)>& draw) {
-    const Words words{.px = 12, .weight = semiBold, .ink = d(Tone::Ink)};
+    const Words words = boldWords(d);
     const int across = static_cast<int>(room.width() / pitch.width());
     if (across <= 0 || count == 0) return 0;
     const int rows = count > across ? cellsIn(room, pitch) / across : 1;
@@ -48,7 +48,7 @@ double drawDial(Drawing& d, const QRectF& room, const cluster::AutoscalerPicture
     constexpr double aimAt = 0.6; // of the arc; beyond it is too much
     const double r = std::min(room.height() * 0.6, room.width() / 2.28), line = r * 0.28;
     const QPointF hub(room.x() + r + line / 2, room.center().y() + r * 0.5);
-    const QRectF circle(hub.x() - r, hub.y() - r, 2 * r, 2 * r);
+    const QRectF circle = squareAround(hub, r);
     const auto arc = [&](double from, double to, const QColor& ink) {
         QPainterPath path;
         path.arcMoveTo(circle, 180 - 180 * from);
@@ -122,7 +122,7 @@ double drawClock(Drawing& d, const QRectF& room, const cluster::WorkloadPicture&
         left = std::clamp((*cronJob.next - now).seconds() / length, 0.0, 1.0);
         QPainterPath slice(hub);
         const double inner = r - 1.6;
-        slice.arcTo(QRectF(hub.x() - inner, hub.y() - inner, 2 * inner, 2 * inner), 90, 360 * left);
+        slice.arcTo(squareAround(hub, inner), 90, 360 * left);
         slice.closeSubpath();
         d.fill(slice, d(Tone::Line));
     }

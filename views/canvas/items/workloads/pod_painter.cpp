@@ -2,6 +2,7 @@
 
 #include "views/canvas/canvas_scene.h"
 #include "views/canvas/items/workloads/pod_inside.h"
+#include "views/style/drawing.h"
 #include "views/style/glyphs.h"
 
 #include <algorithm>
@@ -204,8 +205,7 @@ private:
         if (!countFits(d.look(), r_, style_.version > 0))
             return d.dot(style_.at + QPointF(0.68, 0.68) * r_, 0.26 * r_, d(Tone::Panel),
                          d(Tone::Failed), 1.2);
-        const Words words{
-            .px = 12, .weight = semiBold, .ink = d(Tone::Ink), .align = Qt::AlignHCenter};
+        const Words words = boldWords(d, Qt::AlignHCenter);
         const QString count = restarts > 99 ? QStringLiteral("99+") : QString::number(restarts);
         const double high = 1.1 * d.look().px(12);
         const double wide = std::max(high, d.width(count, words) + 0.35 * high);

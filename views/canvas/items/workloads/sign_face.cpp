@@ -52,7 +52,7 @@ void drawPillWords(Drawing& d, const QRectF& box, const SignFace& face, double u
                       .ink = d(Tone::Ink),
                       .align = Qt::AlignHCenter,
                       .widest = room};
-    const Words line{.px = 12, .ink = d(Tone::InkSoft), .align = Qt::AlignHCenter};
+    const Words line = softWords(d, Qt::AlignHCenter);
     if (lines.count == 0) return;
     const QString both = face.title + QStringLiteral(" · ") + face.second.value(0);
     d.text({x, lines.baseline(0)},
@@ -142,7 +142,7 @@ void drawPolicyFace(Drawing& d, const QRectF& box, const QString& title, const Q
                      .ink = look(Tone::Ink),
                      .widest = edge - x};
     Words rule{.px = 12, .ink = look(Tone::Ink)};
-    const Words soft{.px = 12, .ink = look(Tone::InkSoft)};
+    const Words soft = softWords(d);
     const QString kind = QStringLiteral("NetworkPolicy");
     const double behindKind = d.width(title, name) + (wanted == 1 ? gap + d.width(says, rule) : 0);
     if (d.fits(kind, soft, edge - x - gap - behindKind)) x += d.text({x, y}, kind, soft) + gap;

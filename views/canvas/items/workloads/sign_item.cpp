@@ -5,6 +5,7 @@
 #include "views/canvas/items/workloads/plate_signs.h"
 #include "views/canvas/items/workloads/sign_face.h"
 #include "views/canvas/words.h"
+#include "views/style/drawing.h"
 #include "views/style/texts.h"
 #include "views/style/trace_words.h"
 
@@ -285,7 +286,7 @@ void AsksItem::drawCalls(Drawing& d, const diagram::SignBand& band) {
         if (isLit(*call)) d.dot(toQt(call->road.points.front()), 0.2 * unit, d(tone));
     }
     // Arrows that end at one sign have their word in one place.
-    const Words word{.px = 12, .ink = d(Tone::InkSoft), .align = Qt::AlignHCenter};
+    const Words word = softWords(d, Qt::AlignHCenter);
     std::vector<diagram::Box> written;
     for (const diagram::CallEdge* call : shown) {
         const auto covers = [&](const diagram::Box& box) { return box.intersects(call->word); };
@@ -315,12 +316,12 @@ void AsksItem::drawCallsNote(Drawing& d, const diagram::SignBand& band) {
     if (band.callEdgesUnseen > 0 && !canvas().frame().options().onPaper)
         ways.prepend(
             withDot(asks, CanvasText::tr("%1 (point at a Service to see its arrows)").arg(unseen)));
-    writeInBox(d, box, ways, {.px = 12, .ink = d(Tone::InkSoft)});
+    writeInBox(d, box, ways, softWords(d));
 }
 
 void AsksItem::draw(Drawing& d) {
     const diagram::Layout& layout = canvas().layout();
-    const Words note{.px = 12, .ink = d(Tone::InkSoft), .align = Qt::AlignHCenter};
+    const Words note = softWords(d, Qt::AlignHCenter);
     for (const diagram::MoreNote& more : layout.more)
         writeInBox(d, more.box, {CanvasText::tr("%1 more").arg(more.count)}, note);
     const diagram::SignBand* band = layout.signs();
