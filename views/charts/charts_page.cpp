@@ -1,5 +1,6 @@
 #include "views/charts/charts_page.h"
 
+#include "views/chrome/chrome.h"
 #include "views/chrome/widgets.h"
 
 #include <QBoxLayout>
@@ -76,6 +77,7 @@ ChartsPage::ChartsPage(QWidget* parent) : QScrollArea(parent) {
     all_->addLayout(grid_, 1);
     for (ChartFace*& chart : charts_) chart = makeChartFace(*this);
     fill();
+    onLanguageChange(this, [this] { fill(); });
 }
 
 void ChartsPage::setBegin(double seconds) {
@@ -201,11 +203,6 @@ void ChartsPage::arrange() {
         if (i < shown_)
             grid_->addWidget(chart, i / columns, i % columns, low ? Qt::AlignTop : Qt::Alignment());
     }
-}
-
-void ChartsPage::changeEvent(QEvent* event) {
-    if (event->type() == QEvent::LanguageChange) fill();
-    QScrollArea::changeEvent(event);
 }
 
 void ChartsPage::resizeEvent(QResizeEvent* event) {

@@ -75,7 +75,6 @@ Q_SIGNALS:
     void momentChosen(double seconds);
 
 protected:
-    void changeEvent(QEvent* event) override;
     void resizeEvent(QResizeEvent* event) override;
 
 private:

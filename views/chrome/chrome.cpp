@@ -368,24 +368,22 @@ QPalette chromePalette(Theme theme) {
     return p;
 }
 
-class StyleWatcher final : public QObject {
+class ChangeWatcher final : public QObject {
 public:
-    StyleWatcher(QWidget* widget, std::function<void()> restyle)
-        : QObject(widget), restyle_(std::move(restyle)) {
+    ChangeWatcher(QWidget* widget, QEvent::Type type, std::function<void()> changed)
+        : QObject(widget), type_(type), changed_(std::move(changed)) {
         widget->installEventFilter(this);
     }
 
 protected:
     bool eventFilter(QObject*, QEvent* event) override {
-        if (event->type() != QEvent::StyleChange || sheet_ == qApp->styleSheet()) return false;
-        sheet_ = qApp->styleSheet();
-        QMetaObject::invokeMethod(this, restyle_, Qt::QueuedConnection);
+        if (event->type() == type_) changed_();
         return false;
     }
 
 private:
-    std::function<void()> restyle_;
-    QString sheet_ = qApp->styleSheet();
+    QEvent::Type type_;
+    std::function<void()> changed_;
 };
 
 } // namespace
@@ -400,7 +398,14 @@ void applyPanelLook(Theme theme, double textScale, bool presenting) {
 
 void onStyleChange(QWidget* widget, std::function<void()> restyle) {
     restyle();
-    new StyleWatcher(widget, std::move(restyle));
+    new ChangeWatcher(widget, QEvent::StyleChange, [=, sheet = qApp->styleSheet()]() mutable {
+        if (std::exchange(sheet, qApp->styleSheet()) != qApp->styleSheet())
+            QMetaObject::invokeMethod(widget, restyle, Qt::QueuedConnection);
+    });
+}
+
+void onLanguageChange(QWidget* widget, std::function<void()> retranslate) {
+    new ChangeWatcher(widget, QEvent::LanguageChange, std::move(retranslate));
 }
 
 void setStyleFlag(QWidget* widget, const char* property, bool on) {

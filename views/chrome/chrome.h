@@ -22,6 +22,9 @@ void applyPanelLook(Theme theme, double textScale = 1, bool presenting = false);
 // polished, and while it holds pointers to them.
 void onStyleChange(QWidget* widget, std::function<void()> restyle);
 
+// Calls `retranslate` after each change of the language, before the widget's children hear of it.
+void onLanguageChange(QWidget* widget, std::function<void()> retranslate);
+
 // Sets a property that the style sheet reads.
 void setStyleFlag(QWidget* widget, const char* property, bool on);
 

@@ -15,7 +15,7 @@ namespace maqueta::views {
 
 MessageBar::MessageBar(const char* name, QWidget* parent, Text text)
     : QFrame(parent)
-    , row_(new QHBoxLayout(this))
+    , row_(newRow(this, {}, 12))
     , text_(wrappingLabel("message", {}, this))
     , progress_(new QProgressBar(this))
     , button_(new QPushButton(this)) {
@@ -29,8 +29,6 @@ MessageBar::MessageBar(const char* name, QWidget* parent, Text text)
     both->setSpacing(wraps ? 4 : 16);
     both->addWidget(text_);
     both->addWidget(progress_, 1);
-    row_->setContentsMargins({});
-    row_->setSpacing(12);
     row_->addLayout(both, 1);
     row_->addWidget(button_);
     connect(button_, &QPushButton::clicked, this,

@@ -8,12 +8,10 @@ namespace maqueta::views {
 
 TopBar::TopBar(QWidget* parent)
     : QWidget(parent)
-    , row_(new QHBoxLayout(this))
+    , row_(newRow(this, {6, 0, 12, 1}, 4))
     , menus_(new QMenuBar(this))
     , tabs_(new SubjectTabs(this)) {
     setPanelName(this, "topBar");
-    row_->setContentsMargins(6, 0, 12, 1);
-    row_->setSpacing(4);
     row_->setSizeConstraint(QLayout::SetNoConstraint);
     menus_->setNativeMenuBar(false); // it stands in this row
     menus_->setSizePolicy(QSizePolicy::Fixed, QSizePolicy::Fixed);

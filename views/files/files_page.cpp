@@ -108,6 +108,7 @@ FilesPage::FilesPage(QWidget* parent)
     });
     retranslate();
     onStyleChange(this, [this] { showFacts(); });
+    onLanguageChange(this, [this] { retranslate(); });
 }
 
 QWidget* FilesPage::makeReader() {
@@ -263,11 +264,6 @@ void FilesPage::resizeEvent(QResizeEvent* event) {
     for (const int column : {FileOwner, FileMode})
         tree_->setColumnHidden(column, width() < scaled(widthForRights));
     QWidget::resizeEvent(event);
-}
-
-void FilesPage::changeEvent(QEvent* event) {
-    if (event->type() == QEvent::LanguageChange) retranslate();
-    QWidget::changeEvent(event);
 }
 
 } // namespace maqueta::views

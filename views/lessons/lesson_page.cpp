@@ -18,6 +18,7 @@ LessonPage::LessonPage(QWidget* parent) : QTextBrowser(parent) {
             Q_EMIT courseWanted();
     });
     onStyleChange(this, [this] { write(); });
+    onLanguageChange(this, [this] { write(); });
 }
 
 void LessonPage::setState(const LessonState& state, const QVector<ToldSentence>& told) {
@@ -61,11 +62,6 @@ void LessonPage::write() {
     setHtml(html);
     verticalScrollBar()->setValue(atEnd ? verticalScrollBar()->maximum() : place);
     setAccessibleName(tr("Lesson"));
-}
-
-void LessonPage::changeEvent(QEvent* event) {
-    if (event->type() == QEvent::LanguageChange) write();
-    QTextBrowser::changeEvent(event);
 }
 
 } // namespace maqueta::views

@@ -27,9 +27,6 @@ Q_SIGNALS:
     void beatWanted(quint64 seq);
     void courseWanted();
 
-protected:
-    void changeEvent(QEvent* event) override;
-
 private:
     void write();
 

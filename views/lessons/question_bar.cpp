@@ -10,10 +10,8 @@
 namespace maqueta::views {
 
 QuestionBar::QuestionBar(QWidget* parent)
-    : QWidget(parent), row_(new QHBoxLayout(this)), text_(plainLabel("question", this)) {
+    : QWidget(parent), row_(newRow(this, {22, 0, 14, 0}, 8)), text_(plainLabel("question", this)) {
     setPanelName(this, "questionBar");
-    row_->setContentsMargins(22, 0, 14, 0);
-    row_->setSpacing(8);
     row_->addWidget(text_);
     row_->addStretch(1);
     if (parent) parent->installEventFilter(this);

@@ -2,6 +2,7 @@
 
 #include "diagram/motion/request_path.h"
 #include "views/canvas/words.h"
+#include "views/chrome/chrome.h"
 #include "views/chrome/widgets.h"
 #include "views/style/as_is.h"
 #include "views/style/colours.h"
@@ -117,6 +118,7 @@ RequestPanel::RequestPanel(QWidget* parent)
     connect(close_, &QToolButton::clicked, this, &RequestPanel::closeWanted);
     retranslate();
     hide();
+    onLanguageChange(this, [this] { retranslate(); });
 }
 
 void RequestPanel::setPicture(const cluster::Picture& picture) {
@@ -194,11 +196,6 @@ void RequestPanel::retranslate() {
     title_->setText(tr("One request"));
     close_->setToolTip(tr("Close; the request goes on"));
     close_->setAccessibleName(tr("Close"));
-}
-
-void RequestPanel::changeEvent(QEvent* event) {
-    if (event->type() == QEvent::LanguageChange) retranslate();
-    QWidget::changeEvent(event);
 }
 
 } // namespace maqueta::views

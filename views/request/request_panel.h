@@ -52,9 +52,6 @@ Q_SIGNALS:
     void momentWanted(sim::Time at);
     void closeWanted();
 
-protected:
-    void changeEvent(QEvent* event) override;
-
 private:
     void showLegs(const cluster::Picture& picture, std::size_t now);
     void showSteps(const cluster::Picture& picture, const cluster::RequestLeg& leg);

@@ -1,5 +1,6 @@
 #include "views/terminal/terminal_page.h"
 
+#include "views/chrome/chrome.h"
 #include "views/style/system_keys.h"
 
 #include <QEvent>
@@ -30,6 +31,7 @@ TerminalPage::TerminalPage(QWidget* parent, bool withoutShell)
     retranslate();
     append(greeting_.join(QLatin1Char('\n')) + QLatin1Char('\n'));
     prompt();
+    onLanguageChange(this, [this] { retranslate(); });
 }
 
 void TerminalPage::retranslate() {
@@ -61,11 +63,6 @@ bool TerminalPage::event(QEvent* event) {
         }
     }
     return QPlainTextEdit::event(event);
-}
-
-void TerminalPage::changeEvent(QEvent* event) {
-    if (event->type() == QEvent::LanguageChange) retranslate();
-    QPlainTextEdit::changeEvent(event);
 }
 
 void TerminalPage::showEvent(QShowEvent* event) {

@@ -113,6 +113,7 @@ Transport::Transport(QWidget* parent) : QWidget(parent) {
     speed_ = make(Role::Speed, [this] { chooseSpeed(); });
     retranslate();
     place();
+    onLanguageChange(this, [this] { retranslate(); });
 }
 
 void Transport::setShape(int height) {
@@ -160,11 +161,6 @@ void Transport::retranslate() {
     speed_->setToolTip(tr("Speed ([ slower, ] faster)"));
     speed_->setAccessibleName(tr("Speed: %1").arg(speed_->text()));
     speed_->update();
-}
-
-void Transport::changeEvent(QEvent* event) {
-    if (event->type() == QEvent::LanguageChange) retranslate();
-    QWidget::changeEvent(event);
 }
 
 void Transport::chooseSpeed() {

@@ -50,9 +50,6 @@ Q_SIGNALS:
     void speedMenuOpens(QMenu* menu); // Others may add entries.
     void speedChosen(maqueta::diagram::Pacing pacing, double rate);
 
-protected:
-    void changeEvent(QEvent* event) override;
-
 private:
     void retranslate();
     void place();

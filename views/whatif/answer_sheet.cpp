@@ -66,9 +66,7 @@ QToolButton* whatIfLink(const QString& text) {
 }
 
 AnswerSheet::AnswerSheet(const WhatIfState& state)
-    : answer_(state.answer), column_(new QVBoxLayout(this)) {
-    column_->setContentsMargins(0, 0, 0, 0);
-    column_->setSpacing(0);
+    : answer_(state.answer), column_(newColumn(this, {}, 0)) {
     if (state.remedy && state.remedy->tried && !state.outdated) addRemedy(*state.remedy);
     if (!answer_) return;
     addOutages();

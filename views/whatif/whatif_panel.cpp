@@ -56,6 +56,7 @@ WhatIfPanel::WhatIfPanel(QWidget* parent) : QWidget(parent) {
     setSizePolicy(QSizePolicy::Fixed, QSizePolicy::Ignored);
     newColumn(this, {1, 0, 0, 0}, 0, {makeHead(), {makeMiddle(), 1}, makeFoot()});
     onStyleChange(this, [this] { restyle(); });
+    onLanguageChange(this, [this] { fillAll(); });
 }
 
 QBoxLayout* WhatIfPanel::makeHead() {
@@ -148,11 +149,6 @@ void WhatIfPanel::restyle() {
     const int widest = std::max(whatIfPanelWidth, screen()->availableGeometry().width() / 3);
     setFixedWidth(std::min(scaled(whatIfPanelWidth), widest));
     fillAll();
-}
-
-void WhatIfPanel::changeEvent(QEvent* event) {
-    if (event->type() == QEvent::LanguageChange) fillAll();
-    QWidget::changeEvent(event);
 }
 
 void WhatIfPanel::resizeEvent(QResizeEvent*) {

@@ -45,7 +45,6 @@ Q_SIGNALS:
     void closeWanted();
 
 protected:
-    void changeEvent(QEvent* event) override;
     void resizeEvent(QResizeEvent* event) override;
 
 private:

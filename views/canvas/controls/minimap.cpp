@@ -2,6 +2,7 @@
 
 #include "diagram/board/board.h"
 #include "views/canvas/canvas_scene.h"
+#include "views/chrome/chrome.h"
 #include "views/style/drawing.h"
 
 #include <QEvent>
@@ -23,16 +24,12 @@ Minimap::Minimap(const CanvasScene& scene, QWidget* parent) : QWidget(parent), s
     setCursor(Qt::PointingHandCursor);
     hide();
     retranslate();
+    onLanguageChange(this, [this] { retranslate(); });
 }
 
 void Minimap::retranslate() {
     setToolTip(tr("Click to look there; Ctrl+0 shows everything"));
     setAccessibleName(tr("Map of the picture"));
-}
-
-void Minimap::changeEvent(QEvent* event) {
-    if (event->type() == QEvent::LanguageChange) retranslate();
-    QWidget::changeEvent(event);
 }
 
 void Minimap::setSeen(const QRectF& seen) {

@@ -40,11 +40,9 @@ FieldEditor::FieldEditor(const Setting& setting)
     , field_(setting.field)
     , form_(setting.form)
     , outer_(setting.outer)
-    , column_(new QVBoxLayout(this))
+    , column_(newColumn(this, {}, 2))
     , label_(new ElidedLabel(field_.label, this)) {
     setToolTip(paragraphAsIs(field_.help));
-    column_->setContentsMargins({});
-    column_->setSpacing(2);
     column_->addWidget(label_);
 }
 

@@ -101,6 +101,7 @@ Form::Form(QWidget* parent)
     connect(qApp, &QApplication::focusChanged, help_,
             [this](QWidget*, QWidget* now) { showHelp(now); });
     onStyleChange(this, [this] { restyle(); });
+    onLanguageChange(this, [this] { restyle(); });
 }
 
 Form::~Form() {
@@ -148,11 +149,6 @@ bool Form::previews(const std::string& path) const {
 void Form::restyle() {
     leave();
     rebuild();
-}
-
-void Form::changeEvent(QEvent* event) {
-    if (event->type() == QEvent::LanguageChange) restyle();
-    QWidget::changeEvent(event);
 }
 
 // The window would take a key that no editor wants for one of its own.

@@ -61,7 +61,6 @@ Q_SIGNALS:
     void pagesChanged(); // There are other titles, or another page is shown.
 
 protected:
-    void changeEvent(QEvent* event) override;
     void keyPressEvent(QKeyEvent* event) override;
 
 private:

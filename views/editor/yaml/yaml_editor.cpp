@@ -2,6 +2,7 @@
 
 #include "manifest/manifest.h"
 #include "views/canvas/object_ids.h"
+#include "views/chrome/chrome.h"
 #include "views/chrome/widgets.h"
 #include "views/editor/yaml/yaml_text.h"
 #include "views/editor/yaml/yaml_text_edit.h"
@@ -84,6 +85,7 @@ YamlEditor::YamlEditor(QWidget* parent)
     connect(discard_, &QToolButton::clicked, this, &YamlEditor::discard);
     retranslate();
     showObject(false);
+    onLanguageChange(this, [this] { retranslate(); });
 }
 
 void YamlEditor::retranslate() {
@@ -96,11 +98,6 @@ void YamlEditor::retranslate() {
     hint_->setToolTip(tr("Ctrl+Enter applies. Ctrl+Space completes. Tab indents; after Escape it "
                          "leaves the text."));
     showState();
-}
-
-void YamlEditor::changeEvent(QEvent* event) {
-    if (event->type() == QEvent::LanguageChange) retranslate();
-    QWidget::changeEvent(event);
 }
 
 QString YamlEditor::text() const {

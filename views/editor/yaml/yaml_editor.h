@@ -46,9 +46,6 @@ public Q_SLOTS:
 Q_SIGNALS:
     void editWanted(const maqueta::cluster::EditObjects& act);
 
-protected:
-    void changeEvent(QEvent* event) override;
-
 private:
     struct Sent {
         application::ObjectId id;

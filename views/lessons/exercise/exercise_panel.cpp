@@ -76,6 +76,7 @@ ExercisePanel::ExercisePanel(QWidget* parent) : QWidget(parent), scroll_(new QSc
     connect(again_, &QPushButton::clicked, this, &ExercisePanel::startAgainWanted);
     connect(handIn_, &QPushButton::clicked, this, &ExercisePanel::handInWanted);
     onStyleChange(this, [this] { restyle(); });
+    onLanguageChange(this, [this] { fit(); });
 }
 
 void ExercisePanel::addRows(QBoxLayout* into, QVector<Row>& rows, std::size_t count, bool rules) {
@@ -169,11 +170,6 @@ void ExercisePanel::restyle() {
     }
     bulb_->setPixmap(bulb);
     fit();
-}
-
-void ExercisePanel::changeEvent(QEvent* event) {
-    if (event->type() == QEvent::LanguageChange) fit();
-    QWidget::changeEvent(event);
 }
 
 void ExercisePanel::resizeEvent(QResizeEvent*) {

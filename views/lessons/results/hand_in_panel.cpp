@@ -62,6 +62,7 @@ HandInPanel::HandInPanel(QWidget* replay, QWidget* parent)
     connect(compare_, &QPushButton::toggled, this, &HandInPanel::retranslate);
     retranslate();
     onStyleChange(this, [this] { fit(); });
+    onLanguageChange(this, [this] { retranslate(); });
 }
 
 void HandInPanel::showGrade(const QString& name, const lessons::Lesson& lesson,
@@ -119,11 +120,6 @@ void HandInPanel::fit() {
     const int wanted = compare_->sizeHint().width() + open_->sizeHint().width() + 40;
     buttons_->setDirection(wanted > width() ? QBoxLayout::TopToBottom : QBoxLayout::LeftToRight);
     name_->setMaximumWidth(width() * 2 / 5);
-}
-
-void HandInPanel::changeEvent(QEvent* event) {
-    if (event->type() == QEvent::LanguageChange) retranslate();
-    QWidget::changeEvent(event);
 }
 
 void HandInPanel::resizeEvent(QResizeEvent*) {

@@ -45,6 +45,7 @@ ResultsPage::ResultsPage(QWidget* replay, QWidget* parent)
         showLegend();
         place();
     });
+    onLanguageChange(this, [this] { retranslate(); });
 }
 
 void ResultsPage::compose() {
@@ -298,11 +299,6 @@ void ResultsPage::place() {
     head_->setDirection(twoRows ? QBoxLayout::TopToBottom : QBoxLayout::LeftToRight);
     titles_->setDirection(stacked ? QBoxLayout::TopToBottom : QBoxLayout::LeftToRight);
     titles_->setSpacing(stacked ? 0 : 8);
-}
-
-void ResultsPage::changeEvent(QEvent* event) {
-    if (event->type() == QEvent::LanguageChange) retranslate();
-    QWidget::changeEvent(event);
 }
 
 void ResultsPage::resizeEvent(QResizeEvent*) {
