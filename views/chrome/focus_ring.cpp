@@ -1,6 +1,7 @@
 #include "views/chrome/focus_ring.h"
 
 #include "views/style/colours.h"
+#include "views/style/drawing.h"
 
 #include <QApplication>
 #include <QEvent>
@@ -20,8 +21,7 @@ bool isStandardControl(const QWidget& widget) {
         "QToolButton",      "QPushButton", "QCheckBox", "QRadioButton",      "QLineEdit",
         "QAbstractSpinBox", "QComboBox",   "QSlider",   "QAbstractItemView", "QTextEdit",
         "QPlainTextEdit",   "QScrollArea", "QLabel"};
-    return std::any_of(kinds.begin(), kinds.end(),
-                       [&](const char* kind) { return widget.inherits(kind); });
+    return std::ranges::any_of(kinds, [&](const char* kind) { return widget.inherits(kind); });
 }
 
 class RingOverlay final : public QWidget {
@@ -39,8 +39,7 @@ protected:
         return false;
     }
     void paintEvent(QPaintEvent*) override {
-        QPainter p(this);
-        p.setRenderHint(QPainter::Antialiasing);
+        SmoothPainter p(this);
         p.setPen(QPen(panelColour(Tone::Leader), 2));
         p.drawRoundedRect(QRectF(rect()).adjusted(1, 1, -1, -1), 6, 6);
     }

@@ -1,6 +1,8 @@
 #include "views/chrome/message_bar.h"
 
+#include "views/chrome/widgets.h"
 #include "views/style/as_is.h"
+#include "views/style/system_keys.h"
 
 #include <QAccessible>
 #include <QBoxLayout>
@@ -13,16 +15,13 @@ namespace maqueta::views {
 
 MessageBar::MessageBar(const char* name, QWidget* parent, Text text)
     : QFrame(parent)
-    , row_(new QHBoxLayout(this))
-    , text_(new QLabel(this))
+    , row_(newRow(this, {}, 12))
+    , text_(wrappingLabel("message", {}, this))
     , progress_(new QProgressBar(this))
     , button_(new QPushButton(this)) {
     const bool wraps = text == Text::Wrapped;
     setObjectName(QLatin1String(name));
-    text_->setObjectName(QStringLiteral("message"));
-    text_->setTextFormat(Qt::PlainText);
     text_->setWordWrap(wraps);
-    text_->setMinimumWidth(1);                                 // A long word must not widen it.
     text_->setTextInteractionFlags(Qt::TextSelectableByMouse); // It may hold a command.
     text_->setFocusPolicy(Qt::NoFocus);
     button_->setFocusPolicy(Qt::TabFocus);
@@ -30,8 +29,6 @@ MessageBar::MessageBar(const char* name, QWidget* parent, Text text)
     both->setSpacing(wraps ? 4 : 16);
     both->addWidget(text_);
     both->addWidget(progress_, 1);
-    row_->setContentsMargins({});
-    row_->setSpacing(12);
     row_->addLayout(both, 1);
     row_->addWidget(button_);
     connect(button_, &QPushButton::clicked, this,
@@ -69,8 +66,7 @@ void MessageBar::setTexts(const QString& text, const QString& button) {
 // Qt's buttons take Enter only in a dialog.
 void MessageBar::keyPressEvent(QKeyEvent* event) {
     auto* focused = qobject_cast<QPushButton*>(focusWidget());
-    if (!focused || (event->key() != Qt::Key_Return && event->key() != Qt::Key_Enter))
-        return QFrame::keyPressEvent(event);
+    if (!focused || !isEnterKey(event->key())) return QFrame::keyPressEvent(event);
     if (!event->isAutoRepeat()) focused->click();
 }
 

@@ -1,5 +1,6 @@
 #include "views/chrome/top_bar.h"
 
+#include "views/chrome/widgets.h"
 #include "views/style/fonts.h"
 #include "views/style/system_keys.h"
 
@@ -7,13 +8,10 @@ namespace maqueta::views {
 
 TopBar::TopBar(QWidget* parent)
     : QWidget(parent)
-    , row_(new QHBoxLayout(this))
+    , row_(newRow(this, {6, 0, 12, 1}, 4))
     , menus_(new QMenuBar(this))
     , tabs_(new SubjectTabs(this)) {
-    setObjectName(QStringLiteral("topBar"));
-    setAttribute(Qt::WA_StyledBackground);
-    row_->setContentsMargins(6, 0, 12, 1);
-    row_->setSpacing(4);
+    setPanelName(this, "topBar");
     row_->setSizeConstraint(QLayout::SetNoConstraint);
     menus_->setNativeMenuBar(false); // it stands in this row
     menus_->setSizePolicy(QSizePolicy::Fixed, QSizePolicy::Fixed);

@@ -1,6 +1,9 @@
 #include "views/events/cause_chain.h"
 
+#include "views/chrome/widgets.h"
 #include "views/style/colours.h"
+#include "views/style/drawing.h"
+#include "views/style/texts.h"
 #include "views/style/trace_words.h"
 
 #include <QGridLayout>
@@ -20,8 +23,7 @@ public:
 
 protected:
     void paintEvent(QPaintEvent*) override {
-        QPainter p(this);
-        p.setRenderHint(QPainter::Antialiasing);
+        SmoothPainter p(this);
         const QPointF dot(6, 11);
         p.setPen(QPen(panelColour(Tone::Border), 1.4));
         if (!first_) p.drawLine(QPointF(6, 0), dot);
@@ -46,8 +48,7 @@ CauseChain::CauseChain(const std::vector<cluster::Cause>& causes, QWidget* paren
     grid->setSpacing(0);
     for (std::size_t i = 0; i < causes.size(); ++i) {
         const auto& [beat, also] = causes[i];
-        auto* link = new QLabel(this);
-        link->setObjectName(QStringLiteral("plain"));
+        auto* link = newNamed<QLabel>("plain", this);
         link->setWordWrap(true);
         link->setContentsMargins(0, 2, 0, 6);
         link->setTextInteractionFlags(Qt::LinksAccessibleByMouse | Qt::LinksAccessibleByKeyboard);
@@ -61,8 +62,7 @@ CauseChain::CauseChain(const std::vector<cluster::Cause>& causes, QWidget* paren
                                      "</a> <span style=\"color:%4; font-family:'JetBrains Mono'\">"
                                      "%5</span>")
                           .arg(beat.seq)
-                          .arg(ink, beatSentenceHtml(beat), soft,
-                               QString::fromStdString(sim::clockText(beat.at, 3))));
+                          .arg(ink, beatSentenceHtml(beat), soft, clockLabel(beat.at, 3)));
         link->setToolTip(tr("Go to this moment"));
         connect(link, &QLabel::linkActivated, this,
                 [this](const QString& seq) { Q_EMIT beatWanted(seq.toULongLong()); });

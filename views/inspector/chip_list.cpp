@@ -1,6 +1,8 @@
 #include "views/inspector/chip_list.h"
 
+#include "views/chrome/widgets.h"
 #include "views/style/as_is.h"
+#include "views/style/texts.h"
 
 #include <QLabel>
 
@@ -42,12 +44,10 @@ void ChipList::makeWidgets() {
     QVector<QWidget*> widgets;
     chips_.clear();
     for (const ChipRow& row : rows_) {
-        auto* name = new QLabel(row.name, this);
-        name->setObjectName(QStringLiteral("heading"));
+        auto* name = newNamed<QLabel>("heading", row.name, this);
         widgets << name;
         for (const Chip& chip : row.chips) {
-            auto* button = new QToolButton(this);
-            button->setObjectName(QStringLiteral("chip"));
+            auto* button = newNamed<QToolButton>("chip", this);
             button->setCheckable(true);
             button->setText(menuAsIs(chipLines(chip.text)));
             button->setAccessibleName(row.name + QStringLiteral(": ") + chip.text);
@@ -71,8 +71,7 @@ QVector<Part> ChipList::partsOf(const Chip& chip) const {
     if (!chip.label || !picture_) return parts;
     for (const cluster::MachinePicture& machine : picture_->machines)
         if (std::ranges::count(machine.labels, *chip.label) > 0)
-            parts.append({.kind = Part::Kind::Machine,
-                          .machine = QString::fromStdString(machine.spec.name)});
+            parts.append({.kind = Part::Kind::Machine, .machine = toQString(machine.spec.name)});
     return parts;
 }
 

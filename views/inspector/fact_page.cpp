@@ -2,7 +2,9 @@
 
 #include "views/canvas/items/workloads/pod_inside.h"
 #include "views/canvas/words.h"
+#include "views/style/drawing.h"
 #include "views/style/glyphs.h"
+#include "views/style/texts.h"
 
 #include <QAbstractTextDocumentLayout>
 #include <QMimeData>
@@ -140,8 +142,8 @@ private:
 
     void container(const ContainerFacts& facts) {
         const cluster::ContainerPicture& c = facts.container;
-        QString inner = bold(QString::fromStdString(c.name)) + "&nbsp; " +
-                        soft(containerRole(c.role)) + "<br>" + soft(facts.image) + "<br>" +
+        QString inner = bold(toQString(c.name)) + "&nbsp; " + soft(containerRole(c.role)) + "<br>" +
+                        soft(facts.image) + "<br>" +
                         plain(facts.word + QStringLiteral(": ") + facts.plain);
         if (c.restarts > 0) inner += "<br>" + bold(QStringLiteral("↻ ") + restartsText(c.restarts));
         QString probes = facts.command.name.isEmpty() ? QString() : entryRows({facts.command}, " ");
@@ -170,7 +172,7 @@ QString breakable(const QString& text) {
     constexpr qsizetype shortWord = 16, longestPiece = 14;
     QStringList words = text.split(' ');
     for (QString& word : words) {
-        if (word.size() <= shortWord || std::all_of(word.begin(), word.end(), [&](QChar c) {
+        if (word.size() <= shortWord || std::ranges::all_of(word, [&](QChar c) {
                 return word.size() <= 2 * longestPiece && (c.isLetter() || c == ':');
             }))
             continue;
@@ -224,10 +226,8 @@ QVariant FactPage::loadResource(int, const QUrl& name) {
     QImage image(QSize(size, size * 6 / 5) * ratio, QImage::Format_ARGB32_Premultiplied);
     image.setDevicePixelRatio(ratio);
     image.fill(Qt::transparent);
-    QPainter painter(&image);
-    painter.setRenderHint(QPainter::Antialiasing);
-    const Look look{.theme = panelTheme()};
-    Drawing d(painter, look);
+    SmoothPainter painter(&image);
+    Drawing d(painter, panelLook());
     const QRectF room(0, 0.15 * size, size, size);
     if (role < 0)
         drawMood(d, Entry::Mood(state), room.center(), size / 2.0);
@@ -249,10 +249,8 @@ QMimeData* FactPage::createMimeDataFromSelection() const {
 }
 
 void FactPage::paintEvent(QPaintEvent* event) {
-    QPainter painter(viewport());
-    painter.setRenderHint(QPainter::Antialiasing);
-    const Look look{.theme = panelTheme()};
-    Drawing d(painter, look);
+    SmoothPainter painter(viewport());
+    Drawing d(painter, panelLook());
     qsizetype nth = 0;
     for (QTextFrame* frame : document()->rootFrame()->childFrames()) {
         const auto* table = qobject_cast<QTextTable*>(frame);
@@ -267,7 +265,7 @@ void FactPage::paintEvent(QPaintEvent* event) {
         const double bottom = std::ceil(around(inner->lastCursorPosition()).bottom()) + boxPadding;
         d.box({pageMargin + 0.5, top + 0.5, viewport()->width() - 2 * pageMargin - 1.0,
                bottom - top + 1},
-              8, alarm ? look(Tone::Failed, 0.06) : d(Tone::Canvas),
+              8, alarm ? d(Tone::Failed, 0.06) : d(Tone::Canvas),
               d(alarm ? Tone::Failed : Tone::Line));
     }
     painter.end();

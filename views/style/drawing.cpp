@@ -1,6 +1,7 @@
 #include "views/style/drawing.h"
 
 #include "diagram/export/outline.h"
+#include "views/style/texts.h"
 
 #include <QFontMetricsF>
 #include <QPaintEngine>
@@ -44,7 +45,7 @@ Lettering letteringOf(const Look& look, const QString& text, const Words& words)
     const QFont font = words.mono ? monoFont(px, words.weight) : textFont(px, words.weight);
     const QFontMetricsF metrics(font);
     // A control character has no glyph, and an SVG that holds one is no XML.
-    const QString plain = QString::fromStdString(diagram::plainText(text.toStdString()));
+    const QString plain = toQString(diagram::plainText(text.toStdString()));
     Lettering made{.shown = plain, .width = metrics.horizontalAdvance(plain), .font = font};
     if (words.widest > 0 && made.width > words.widest) {
         // Names often differ at their ends, and a sentence tells most at its beginning.
@@ -98,10 +99,6 @@ private:
     double before_;
 };
 
-QPen penOf(const QColor& ink, double width) {
-    return QPen(ink, width, Qt::SolidLine, Qt::RoundCap, Qt::RoundJoin);
-}
-
 } // namespace
 
 double textWidth(const Look& look, const QString& text, const Words& words) {
@@ -125,6 +122,17 @@ QPainterPath toQt(const diagram::Road& road, double cornerRadius) {
     }
     path.lineTo(toQt(points.back()));
     return path;
+}
+
+void fillRounded(QPainter& p, const QRectF& box, double radius, const QColor& fill) {
+    p.setPen(Qt::NoPen);
+    p.setBrush(fill);
+    p.drawRoundedRect(box, radius, radius);
+}
+
+const Look& panelLook() {
+    static constexpr Look light{.theme = Theme::Light}, dark{.theme = Theme::Dark};
+    return panelTheme() == Theme::Dark ? dark : light;
 }
 
 QColor Drawing::dimmed(const QColor& colour) const {
@@ -267,7 +275,7 @@ void Drawing::fill(const QPainterPath& path, const QColor& fill) {
 
 void Drawing::stroke(const QPainterPath& path, const QColor& ink, double width,
                      const QVector<double>& dashes) {
-    QPen pen = penOf(dimmed(ink), width);
+    QPen pen = roundPen(dimmed(ink), width);
     if (!dashes.isEmpty()) {
         QVector<double> pattern = dashes;
         for (double& d : pattern) d /= width;

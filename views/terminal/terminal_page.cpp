@@ -1,5 +1,6 @@
 #include "views/terminal/terminal_page.h"
 
+#include "views/chrome/chrome.h"
 #include "views/style/system_keys.h"
 
 #include <QEvent>
@@ -30,6 +31,7 @@ TerminalPage::TerminalPage(QWidget* parent, bool withoutShell)
     retranslate();
     append(greeting_.join(QLatin1Char('\n')) + QLatin1Char('\n'));
     prompt();
+    onLanguageChange(this, [this] { retranslate(); });
 }
 
 void TerminalPage::retranslate() {
@@ -61,11 +63,6 @@ bool TerminalPage::event(QEvent* event) {
         }
     }
     return QPlainTextEdit::event(event);
-}
-
-void TerminalPage::changeEvent(QEvent* event) {
-    if (event->type() == QEvent::LanguageChange) retranslate();
-    QPlainTextEdit::changeEvent(event);
 }
 
 void TerminalPage::showEvent(QShowEvent* event) {
@@ -250,7 +247,7 @@ void TerminalPage::keyPressEvent(QKeyEvent* event) {
         event->modifiers() & (Qt::ControlModifier | (onMac ? controlKey : Qt::AltModifier));
     const bool scrolls = event->key() == Qt::Key_PageUp || event->key() == Qt::Key_PageDown;
     if (copies || scrolls) return QPlainTextEdit::keyPressEvent(event);
-    const bool line = event->key() == Qt::Key_Return || event->key() == Qt::Key_Enter;
+    const bool line = isEnterKey(event->key());
     if (waiting_) {
         if (line)
             ahead_ += QLatin1Char('\n');

@@ -42,8 +42,7 @@ public:
         forks();
         shortened();
         moments();
-        std::sort(out_.begin(), out_.end(),
-                  [](const RulerLabel& a, const RulerLabel& b) { return a.left < b.left; });
+        std::ranges::sort(out_, {}, &RulerLabel::left);
         return std::move(out_);
     }
 
@@ -94,7 +93,7 @@ private:
             const double movie = in_.film.movieAt(at);
             const double place = in_.scale.x(movie);
             if (movie > in_.shown || place > x + reach || place < x) continue;
-            return std::pair(place, QString::fromStdString(sim::clockText(at, decimalsOf(step))));
+            return std::pair(place, clockLabel(at, decimalsOf(step)));
         }
         return std::nullopt;
     }

@@ -1,9 +1,12 @@
 #include "views/timeline/transport.h"
 
 #include "views/chrome/chrome.h"
+#include "views/chrome/widgets.h"
 #include "views/style/as_is.h"
 #include "views/style/colours.h"
+#include "views/style/drawing.h"
 #include "views/style/fonts.h"
+#include "views/style/glyphs.h"
 #include "views/style/texts.h"
 
 #include <QEvent>
@@ -16,11 +19,8 @@ namespace maqueta::views {
 namespace {
 
 QPainterPath triangleAt(QPointF c, double direction) {
-    QPainterPath path(c + QPointF(-7 * direction, -10));
-    path.lineTo(c + QPointF(7 * direction, 0));
-    path.lineTo(c + QPointF(-7 * direction, 10));
-    path.closeSubpath();
-    return path;
+    return polygon({c + QPointF(-7 * direction, -10), c + QPointF(7 * direction, 0),
+                    c + QPointF(-7 * direction, 10)});
 }
 
 QString rateText(double rate) {
@@ -31,8 +31,7 @@ QString rateText(double rate) {
 
 TransportButton::TransportButton(Role role, QWidget* parent)
     : QAbstractButton(parent), role_(role) {
-    setFocusPolicy(Qt::TabFocus);
-    setCursor(Qt::PointingHandCursor);
+    setClickable(this);
     setAttribute(Qt::WA_Hover);
 }
 
@@ -48,20 +47,17 @@ void TransportButton::enlarge(double factor) {
 }
 
 void TransportButton::paintEvent(QPaintEvent*) {
-    QPainter p(this);
-    p.setRenderHint(QPainter::Antialiasing);
+    SmoothPainter p(this);
     const QColor ink = panelColour(Tone::Ink);
     if (role_ == Role::Speed) return paintText(p);
     const QRectF box(QPointF(), QSizeF(size()) / factor_);
     const QPointF c = box.center();
     p.scale(factor_, factor_);
     if (role_ != Role::Play && (underMouse() || isDown())) {
-        p.setPen(Qt::NoPen);
-        p.setBrush(panelColour(Tone::Hover));
-        p.drawRoundedRect(box, 7, 7);
+        fillRounded(p, box, 7, panelColour(Tone::Hover));
     }
     p.setBrush(Qt::NoBrush);
-    p.setPen(QPen(ink, 1.9, Qt::SolidLine, Qt::RoundCap, Qt::RoundJoin));
+    p.setPen(roundPen(ink, 1.9));
     switch (role_) {
     case Role::Begin:
         p.drawPath(triangleAt(c + QPointF(3, 0), -1));
@@ -117,6 +113,7 @@ Transport::Transport(QWidget* parent) : QWidget(parent) {
     speed_ = make(Role::Speed, [this] { chooseSpeed(); });
     retranslate();
     place();
+    onLanguageChange(this, [this] { retranslate(); });
 }
 
 void Transport::setShape(int height) {
@@ -164,11 +161,6 @@ void Transport::retranslate() {
     speed_->setToolTip(tr("Speed ([ slower, ] faster)"));
     speed_->setAccessibleName(tr("Speed: %1").arg(speed_->text()));
     speed_->update();
-}
-
-void Transport::changeEvent(QEvent* event) {
-    if (event->type() == QEvent::LanguageChange) retranslate();
-    QWidget::changeEvent(event);
 }
 
 void Transport::chooseSpeed() {

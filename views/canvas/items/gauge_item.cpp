@@ -4,6 +4,7 @@
 #include "views/canvas/items/workloads/plate_line.h"
 #include "views/canvas/items/workloads/plate_words.h"
 #include "views/canvas/words.h"
+#include "views/style/drawing.h"
 #include "views/style/glyphs.h"
 #include "views/style/texts.h"
 
@@ -67,7 +68,7 @@ QStringList GaugeItem::keptTags() const {
 double GaugeItem::drawKept(Drawing& d, double right) {
     constexpr int most = 2;
     const Look& look = d.look();
-    const Words words{.px = 12, .ink = look(Tone::InkSoft), .align = Qt::AlignHCenter};
+    const Words words = softWords(d, Qt::AlignHCenter);
     const QStringList tags = keptTags();
     const double h = std::min(box().height() - 8, std::max(18.0, look.px(12) + 5));
     for (int i = std::min(most, int(tags.size())) - 1; i >= 0; --i) {
@@ -75,7 +76,7 @@ double GaugeItem::drawKept(Drawing& d, double right) {
         if (w > box().width() / 3) continue;
         const QRectF bar(right - w, box().center().y() - h / 2, w, h);
         d.box(bar, 4, {}, look(Tone::Border), look.stroke(1.2), Qt::CustomDashLine);
-        d.text({bar.center().x(), bar.center().y() + look.px(12) * 0.36}, tags[i], words);
+        d.label(bar.center(), tags[i], words);
         right -= w + 6;
     }
     return right;
@@ -113,16 +114,16 @@ void GaugeItem::drawTrack(Drawing& d, const QRectF& track) {
           [&](const QRectF& r) { d.box(r, 2, look(Tone::Canvas), look(Tone::Pending), 1.6); });
     const double over = track.height() / 3; // of the two lines, beyond the track
     for (const int at : {deployment.least, deployment.most}) {
-        QPainterPath line(QPointF(track.x() + step * at, track.y() - over));
-        line.lineTo(track.x() + step * at, track.bottom() + over);
-        d.stroke(line, look(Tone::Ink), look.stroke(at == deployment.least ? 2.4 : 1.6));
+        d.stroke(polyline({{track.x() + step * at, track.y() - over},
+                           {track.x() + step * at, track.bottom() + over}}),
+                 look(Tone::Ink), look.stroke(at == deployment.least ? 2.4 : 1.6));
     }
 }
 
 void GaugeItem::drawRollout(Drawing& d) {
     const QRectF b = box();
     const double em = d.look().px(12), leastTrack = 3 * em;
-    const Words bold{.px = 12, .weight = semiBold, .ink = d(Tone::Ink)};
+    const Words bold = boldWords(d);
     const Words plain{.px = 12, .ink = d(Tone::Ink)};
     if (b.height() < 1.2 * em) return;
     PlateLine line(d, b.x() + inset, b.right() - inset, b.center().y());
@@ -147,7 +148,7 @@ void GaugeItem::drawProgress(Drawing& d, const diagram::Ring& wait) {
     const QPointF at(b.right() - inset - r, middle);
     d.dot(at, r, {}, look(Tone::Line), 2.4);
     QPainterPath arc;
-    const QRectF circle(at.x() - r, at.y() - r, 2 * r, 2 * r);
+    const QRectF circle = squareAround(at, r);
     arc.arcMoveTo(circle, 90);
     arc.arcTo(circle, 90, -360 * wait.left);
     d.stroke(arc, look(Tone::Failed), 2.4);
@@ -157,7 +158,7 @@ void GaugeItem::drawProgress(Drawing& d, const diagram::Ring& wait) {
     const QString says =
         d.firstThatFits({ringText(wait), ringTime(wait)}, words, right - b.x() - inset);
     d.text({right, base}, says, words);
-    const Words name{.px = 12, .weight = semiBold, .ink = look(Tone::Ink)};
+    const Words name = boldWords(d);
     const QString called = toQString(deployment().name);
     PlateLine(d, b.x() + inset, right - d.width(says, words) - 8, middle)
         .put({called + ' ' + versions(), called}, name);

@@ -6,6 +6,7 @@
 #include "views/canvas/legend/message_signs.h"
 #include "views/canvas/overlay.h"
 #include "views/canvas/words.h"
+#include "views/style/drawing.h"
 #include "views/style/glyphs.h"
 #include "views/style/texts.h"
 
@@ -36,7 +37,7 @@ bool saysAll(const CanvasScene& canvas, std::uint32_t machine) {
 }
 
 bool endsFirst(const diagram::Ring& ring, const std::vector<diagram::Ring>& all) {
-    return std::none_of(all.begin(), all.end(), [&](const diagram::Ring& other) {
+    return std::ranges::none_of(all, [&](const diagram::Ring& other) {
         return other.machine == ring.machine && other.remaining < ring.remaining;
     });
 }
@@ -71,8 +72,7 @@ std::vector<RingPill> ringPills(const Drawing& d, const CanvasScene& canvas) {
 }
 
 bool meets(const QRectF& box, const QVector<QRectF>& others) {
-    return std::any_of(others.cbegin(), others.cend(),
-                       [&](const QRectF& other) { return other.intersects(box); });
+    return std::ranges::any_of(others, [&](const QRectF& other) { return other.intersects(box); });
 }
 
 cluster::ProcessKind bearerOf(const diagram::HeadGlyph& glyph) {
@@ -140,14 +140,14 @@ void TokensItem::drawLabel(Drawing& d, QPointF at, const QString& text) {
             if (!best && isFree(pill) && !(apart && onOther(at, pill))) best = &pill;
     if (!best) return;
     d.pill(*best, look(Tone::Panel), look(Tone::Border));
-    d.text({best->center().x(), best->center().y() + look.px(12) * 0.36}, text, words);
+    d.label(best->center(), text, words);
     labels_.append(*best);
 }
 
 // How many it stands for, right or left of it, where that covers no other word.
 void TokensItem::drawCount(Drawing& d, QPointF at, const QString& text, double scale) {
     const Look& look = d.look();
-    const Words words{.px = 12, .weight = semiBold, .ink = look(Tone::Ink)};
+    const Words words = boldWords(d);
     const double w = d.width(text, words);
     const double h = look.px(12);
     for (const bool apart : {true, false})
@@ -163,7 +163,7 @@ void TokensItem::drawCount(Drawing& d, QPointF at, const QString& text, double s
 }
 
 bool TokensItem::onOther(QPointF own, const QRectF& place) const {
-    return std::any_of(tokens_.cbegin(), tokens_.cend(), [&](const QRectF& token) {
+    return std::ranges::any_of(tokens_, [&](const QRectF& token) {
         return token.center() != own && token.intersects(place);
     });
 }
@@ -174,10 +174,9 @@ bool TokensItem::isFree(const QRectF& place) const {
         return toQt(box).intersects(place) && !toQt(box).contains(place);
     };
     for (const diagram::ControlPlaneCard& card : layout.controlPlanes())
-        if (across(card.box) || std::any_of(card.chips.begin(), card.chips.end(), across))
-            return false;
-    return std::none_of(layout.workers.begin(), layout.workers.end(),
-                        [&](const diagram::WorkerCard& card) { return across(card.box); }) &&
+        if (across(card.box) || std::ranges::any_of(card.chips, across)) return false;
+    return std::ranges::none_of(
+               layout.workers, [&](const diagram::WorkerCard& card) { return across(card.box); }) &&
            box().contains(place) && !meets(place, labels_) &&
            !meets(place.adjusted(-3, 0, 3, 0), canvas().wordBoxes()) && !meets(place, glyphs_);
 }
@@ -295,8 +294,7 @@ void GlyphsItem::drawRings(Drawing& d) {
         const QPointF at(pill.box.x() + 14, pill.box.center().y());
         const bool lease = pill.ring->kind == diagram::Wait::Kind::LeaderLease;
         drawEmptyingRing(d, at, r, pill.ring->left, look(lease ? Tone::Leader : Tone::NotReady));
-        d.text({pill.box.x() + 27, pill.box.center().y() + look.px(12) * 0.36}, pill.text,
-               ringWords(look));
+        d.label({pill.box.x() + 27, pill.box.center().y()}, pill.text, ringWords(look));
     }
 }
 
@@ -316,11 +314,11 @@ void GlyphsItem::drawMembers(Drawing& d) {
 
 bool waitStandsForBadge(const CanvasScene& scene, std::uint32_t machine) {
     const auto& rings = scene.pose().rings;
-    return std::any_of(rings.begin(), rings.end(),
-                       [&](const diagram::Ring& ring) {
-                           return ring.machine == machine &&
-                                  ring.kind == diagram::Wait::Kind::NodeGrace;
-                       }) &&
+    return std::ranges::any_of(rings,
+                               [&](const diagram::Ring& ring) {
+                                   return ring.machine == machine &&
+                                          ring.kind == diagram::Wait::Kind::NodeGrace;
+                               }) &&
            !saysAll(scene, machine);
 }
 

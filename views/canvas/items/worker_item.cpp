@@ -8,6 +8,7 @@
 #include "views/canvas/items/workers/why_words.h"
 #include "views/canvas/legend/machine_signs.h"
 #include "views/canvas/words.h"
+#include "views/style/drawing.h"
 #include "views/style/glyphs.h"
 #include "views/style/texts.h"
 #include "views/style/trace_words.h"
@@ -43,7 +44,7 @@ void WorkerItem::drawKubelet(Drawing& d, const diagram::WorkerCard& card, bool h
     const Words words{.px = 12, .weight = medium, .ink = d(Tone::Ink)};
     const QString name = QStringLiteral("kubelet");
     if (d.fits(name, words, box().right() - diagram::switchRoom - 8 - (at.x() + 15)))
-        d.text(at + QPointF(15, 0.36 * d.look().px(12)), name, words);
+        d.label(at + QPointF(15, 0), name, words);
 }
 
 // The name comes first, then the badge or the kubelet, and the zone gets what is left.
@@ -54,7 +55,7 @@ void WorkerItem::drawHeader(Drawing& d, const diagram::WorkerCard& card) {
     if (m.exists) drawSwitch(d, toQt(card.power).center());
     const double nameX = box().x() + diagram::nameAt;
     const QString host = toQString(diagram::hostOf(m.spec.name)), wide = withWideDigits(host);
-    Words name{.px = 12, .weight = semiBold, .ink = look(Tone::Ink)};
+    Words name = boldWords(d);
     const double leastName = std::min(d.width(wide, name), 7 * look.px(12));
     double right = box().right() - 10 - (m.exists ? diagram::switchRoom : 0);
     Tone tone = Tone::Running;
@@ -81,15 +82,14 @@ void WorkerItem::drawHeader(Drawing& d, const diagram::WorkerCard& card) {
         right = card.ear.x - 8;
     }
     if (look.px(12) > card.head.h) return;
-    const Words soft{.px = 12, .ink = look(Tone::InkSoft), .align = Qt::AlignRight};
+    const Words soft = softWords(d, Qt::AlignRight);
     const QStringList& zones = canvas().zones();
     // The names of real nodes would leave no room for their zones, which a what-if is about.
     const bool zoneFirst = !m.spec.like.empty() && !m.spec.zone.empty() && zones.size() > 1;
     if (zoneFirst) {
         const QString zone = d.firstThatFits({briefZoneText(toQString(m.spec.zone), zones)}, soft,
                                              right - nameX - leastName - 10);
-        if (!zone.isEmpty())
-            right -= d.text({right - 4, middle + 0.36 * look.px(12)}, zone, soft) + 10;
+        if (!zone.isEmpty()) right -= d.label({right - 4, middle}, zone, soft) + 10;
     }
     // A name becomes smaller before it is shortened.
     name.px = 16;
@@ -99,8 +99,8 @@ void WorkerItem::drawHeader(Drawing& d, const diagram::WorkerCard& card) {
     const QString whole = toQString(m.spec.name);
     name.widest = right - nameX;
     const double nameEnd =
-        nameX + d.text({nameX, middle + 0.36 * look.px(name.px)},
-                       d.fits(withWideDigits(whole), name, name.widest) ? whole : host, name);
+        nameX + d.label({nameX, middle},
+                        d.fits(withWideDigits(whole), name, name.widest) ? whole : host, name);
     if (zoneFirst) return;
     const auto textOf = [](const QString& zone) { return CanvasText::tr("zone %1").arg(zone); };
     // A request comes into the card at its entry. Beside a card that says "zone a", one without
@@ -114,8 +114,7 @@ void WorkerItem::drawHeader(Drawing& d, const diagram::WorkerCard& card) {
     if (const QString none = CanvasText::tr("no machine"); !m.exists && fits(none))
         d.text(at, none, soft);
     else if (!m.spec.zone.empty() &&
-             std::all_of(zones.begin(), zones.end(),
-                         [&](const QString& one) { return fits(textOf(one)); }))
+             std::ranges::all_of(zones, [&](const QString& one) { return fits(textOf(one)); }))
         d.text(at, textOf(toQString(m.spec.zone)), soft);
 }
 
@@ -147,7 +146,7 @@ void WorkerItem::drawBar(Drawing& d, const QRectF& line, const QString& name, do
     QRectF bar(line.x(), line.center().y() - 5, line.width(), 10);
     if (look.px(12) <= line.height()) {
         const double baseline = line.center().y() + 0.36 * look.px(12);
-        const Words label{.px = 12, .ink = look(Tone::InkSoft)};
+        const Words label = softWords(d);
         d.text({line.x(), baseline}, name, label);
         // Both bars begin where the longer name leaves room, also when words have grown.
         const double longer = std::max(d.width(CanvasText::tr("CPU"), label),
@@ -176,15 +175,15 @@ void WorkerItem::drawRequests(Drawing& d, const diagram::WorkerCard& card) {
                 share(m.usedMemory, m.allocatableMemory));
         return;
     }
-    const Words words{.px = 12, .ink = d(Tone::InkSoft)};
+    const Words words = softWords(d);
     if (d.look().px(12) > line.height()) return;
     // All cards say it in the same way, whatever their numbers are.
     for (const QString& way :
          {CanvasText::tr("Requested: CPU %1 % · Memory %2 %"),
           CanvasText::tr("CPU %1 % · Memory %2 %"), CanvasText::tr("CPU %1 % · Mem %2 %")}) {
         if (!d.fits(way.arg(88).arg(88), words, line.width())) continue;
-        d.text({line.x(), line.center().y() + 0.36 * d.look().px(12)},
-               way.arg(qRound(cpu * 100)).arg(qRound(memory * 100)), words);
+        d.label({line.x(), line.center().y()}, way.arg(qRound(cpu * 100)).arg(qRound(memory * 100)),
+                words);
         return;
     }
 }
@@ -225,9 +224,7 @@ void WorkerItem::drawFloor(Drawing& d, const QRectF& floor) {
     ground.arcTo(QRectF(b.x(), b.bottom() - 2 * r, 2 * r, 2 * r), -90, -90);
     ground.closeSubpath();
     d.fill(ground, d.look()(Tone::Line, 0.55));
-    QPainterPath edge(b.topLeft());
-    edge.lineTo(b.topRight());
-    d.stroke(edge, d(Tone::InkFaint), 1.2);
+    d.stroke(polyline({b.topLeft(), b.topRight()}), d(Tone::InkFaint), 1.2);
 }
 
 void WorkerItem::draw(Drawing& d) {
@@ -244,9 +241,8 @@ void WorkerItem::draw(Drawing& d) {
     if (d.look().podNamesFit()) drawNotes(d, *card);
     drawTaints(d, toQt(card->taintBox), card->taints, selectedPodOf(canvas()));
     if (px <= card->more.h)
-        d.text({card->more.x + 2, card->more.centre().y + 0.36 * px},
-               QStringLiteral("+%1").arg(card->podsUnseen),
-               {.px = 12, .weight = semiBold, .ink = d(Tone::Ink)});
+        d.label({card->more.x + 2, card->more.centre().y},
+                QStringLiteral("+%1").arg(card->podsUnseen), boldWords(d));
 }
 
 } // namespace maqueta::views

@@ -4,6 +4,8 @@
 #include "views/canvas/canvas_view.h"
 #include "views/canvas/fleet/fleet_item.h"
 #include "views/canvas/tools/select_tool.h"
+#include "views/style/glyphs.h"
+#include "views/style/texts.h"
 
 #include <QMouseEvent>
 
@@ -49,9 +51,8 @@ CardMover::Cards CardMover::movable(const Part& part) const {
 QVector<QRectF> CardMover::cardsBut(const Cards& moving) const {
     QVector<QRectF> others;
     for (const Part& part : view().parts()) {
-        const bool moves = std::any_of(moving.cbegin(), moving.cend(), [&](const auto& card) {
-            return card.first == part.machine;
-        });
+        const bool moves = std::ranges::any_of(
+            moving, [&](const auto& card) { return card.first == part.machine; });
         const QRectF box = view().boxOf(part);
         if (part.kind == Part::Kind::Machine && !moves && box.height() > smallestCard)
             others.append(box);
@@ -114,16 +115,14 @@ CardMoves CardMover::placesOf(Arrangement how, const QString& label) const {
     if (scene().empty()) return moves;
     for (const auto& [name, at] :
          arranged(how, label.toStdString(), scene().picture(), scene().layout()))
-        moves.append({QString::fromStdString(name), {at.x, at.y}});
+        moves.append({toQString(name), {at.x, at.y}});
     return asKept(moves);
 }
 
 void CardMover::drawScene(Drawing& d) const {
     if (!busy()) return;
     for (const QLineF& guide : guides_) {
-        QPainterPath path(guide.p1());
-        path.lineTo(guide.p2());
-        d.stroke(path, d(Tone::Leader), 1.2, {6, 4});
+        d.stroke(polyline({guide.p1(), guide.p2()}), d(Tone::Leader), 1.2, {6, 4});
     }
 }
 

@@ -6,8 +6,10 @@
 #include "views/canvas/words.h"
 #include "views/glossary/glossary.h"
 #include "views/palette/fly_back.h"
+#include "views/style/drawing.h"
 #include "views/style/glyphs.h"
 #include "views/style/system_keys.h"
+#include "views/style/texts.h"
 #include "views/style/trace_words.h"
 
 #include <QDrag>
@@ -26,9 +28,9 @@ QString stateInTip(const CanvasScene& scene, const Part& part) {
             scene.picture(), part.object.kind.toStdString(), part.object.ns.toStdString(),
             part.object.name.toStdString());
         if (trouble.empty()) return {};
-        return QString::fromStdString(trouble.word) +
-               (trouble.plain.empty() ? QString()
-                                      : QStringLiteral(": ") + sentenceText(trouble.plain));
+        return toQString(trouble.word) + (trouble.plain.empty()
+                                              ? QString()
+                                              : QStringLiteral(": ") + sentenceText(trouble.plain));
     }
     if (part.kind == Part::Kind::Machine) {
         // These words explain its badge, such as "silent for 58 s".
@@ -95,8 +97,7 @@ void SelectTool::startDrag(const Part& part) {
     QPixmap picture(80, 64);
     picture.setDevicePixelRatio(2);
     picture.fill(Qt::transparent);
-    QPainter painter(&picture);
-    painter.setRenderHint(QPainter::Antialiasing);
+    SmoothPainter painter(&picture);
     Look look = scene().look();
     look.scale = 1;
     Drawing d(painter, look);

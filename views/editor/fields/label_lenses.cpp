@@ -1,6 +1,7 @@
 // These lenses show labels and selectors as kubectl spells them.
 #include "api/codec/parts.h"
 #include "views/editor/fields/lenses.h"
+#include "views/style/texts.h"
 
 #include <QRegularExpression>
 
@@ -33,7 +34,7 @@ Reading readSelector(const QStringList& terms) {
     QStringList spelled;
     for (const QString& term : terms) spelled << withEquals(term);
     const auto selector = api::parseLabelSelector(spelled.join(',').toStdString());
-    if (!selector) return complaint(QString::fromStdString(selector.error().message));
+    if (!selector) return complaint(toQString(selector.error().message));
     const Json value = api::codec::toJson(*selector);
     return {value.is_null() ? Json::object() : value};
 }
@@ -44,7 +45,7 @@ Json showSelector(const Json& value) {
     if (!value.is_object()) return nullptr;
     const api::LabelSelector selector =
         api::codec::selectorAt(Json::object({{"selector", value}}), "selector");
-    const QStringList terms = termsOf(QString::fromStdString(selector.text()));
+    const QStringList terms = termsOf(toQString(selector.text()));
     const Json written = api::codec::toJson(selector);
     for (const auto& [member, inner] : value.items())
         if (!inner.empty() && valueAt(written, stepTo(member)) != inner) return nullptr;
@@ -61,7 +62,7 @@ Lens peerSelector(const QString& nameLabel) {
     const auto shown = [named, isBare](const Json& value) -> Json {
         const Json list = showSelector(value);
         QStringList terms = termsIn(list);
-        if (list.is_null() || std::any_of(terms.begin(), terms.end(), isBare)) return nullptr;
+        if (list.is_null() || std::ranges::any_of(terms, isBare)) return nullptr;
         for (QString& term : terms)
             if (term.startsWith(named) && isBare(term.mid(named.size())))
                 term.remove(0, named.size());
@@ -69,7 +70,7 @@ Lens peerSelector(const QString& nameLabel) {
     };
     return textLens(shown, [named, isBare](const QString& text, const Json&, const Context&) {
         QStringList terms = text == "*" ? QStringList() : termsOf(text);
-        if (std::count_if(terms.begin(), terms.end(), isBare) > 1)
+        if (std::ranges::count_if(terms, isBare) > 1)
             return complaint(FormText::tr("Each namespace needs a row of its own."));
         for (QString& term : terms)
             if (isBare(term)) term.prepend(named);

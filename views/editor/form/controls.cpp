@@ -1,8 +1,10 @@
 #include "views/editor/form/controls.h"
 
+#include "views/chrome/widgets.h"
 #include "views/editor/fields/field.h"
 #include "views/style/as_is.h"
 #include "views/style/colours.h"
+#include "views/style/drawing.h"
 #include "views/style/fonts.h"
 #include "views/style/kind_glyphs.h"
 
@@ -13,12 +15,8 @@
 namespace maqueta::views::form {
 
 QLabel* wrappedLabel(const QString& words, const char* look, QWidget* parent) {
-    auto* label = new QLabel(parent);
+    QLabel* label = wrappingLabel("", words, parent);
     label->setProperty("look", look);
-    label->setTextFormat(Qt::PlainText);
-    label->setText(words);
-    label->setWordWrap(true);
-    label->setMinimumWidth(1); // A long word must not widen the column.
     label->setTextInteractionFlags(Qt::TextSelectableByMouse);
     return label;
 }
@@ -36,12 +34,10 @@ QPixmap kindPixmap(std::string_view kind, int side) {
     constexpr int sharpness = 2;
     QPixmap pixmap(sharpness * side, sharpness * side);
     pixmap.fill(Qt::transparent);
-    QPainter painter(&pixmap);
-    painter.setRenderHint(QPainter::Antialiasing);
+    SmoothPainter painter(&pixmap);
     painter.translate(pixmap.width() / 2.0, pixmap.height() / 2.0);
     painter.scale(pixmap.width() / kindGlyphSide, pixmap.height() / kindGlyphSide);
-    painter.strokePath(kindGlyph(kind), QPen(panelColour(Tone::Ink), kindGlyphPen, Qt::SolidLine,
-                                             Qt::RoundCap, Qt::RoundJoin));
+    painter.strokePath(kindGlyph(kind), roundPen(panelColour(Tone::Ink), kindGlyphPen));
     painter.end();
     pixmap.setDevicePixelRatio(sharpness);
     return pixmap;

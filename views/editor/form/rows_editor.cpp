@@ -1,5 +1,6 @@
 #include "views/editor/form/rows_editor.h"
 
+#include "views/chrome/widgets.h"
 #include "views/editor/form/controls.h"
 #include "views/editor/form/form.h"
 #include "views/style/as_is.h"
@@ -25,7 +26,7 @@ bool isComplete(const Field& list, const Json& row, const Json& stored) {
             !stored.is_null() && cell.isShownIn(stored) && valueAt(stored, cell.path).is_null();
         return !cell.required || !value.is_null() || excused;
     };
-    return !row.empty() && std::all_of(list.cells.begin(), list.cells.end(), isFilled);
+    return !row.empty() && std::ranges::all_of(list.cells, isFilled);
 }
 
 } // namespace
@@ -56,9 +57,7 @@ bool RowsEditor::isKeyed() const {
 
 RowsEditor::Row* RowsEditor::makeRow() {
     auto* row = new Row(body());
-    auto* line = new QHBoxLayout(row);
-    line->setContentsMargins({});
-    line->setSpacing(6);
+    auto* line = newRow(row, {}, 6);
     for (const Field& cell : field().cells) {
         FieldEditor* editor = make({cell, form(), this, row});
         if (cell.editor == Editor::Rows) row->setProperty("look", "rule");
@@ -72,9 +71,7 @@ RowsEditor::Row* RowsEditor::makeRow() {
             send();
         });
     }
-    auto* end = new QVBoxLayout;
-    end->setSpacing(2);
-    end->addWidget(row->aboveCross = new ElidedLabel({}, row));
+    auto* end = newColumn({row->aboveCross = new ElidedLabel({}, row)}, 2);
     QToolButton* cross = formButton("×", "step", row);
     cross->setAccessibleName(FormText::tr("Remove this row of %1").arg(field().label));
     cross->setToolTip(shownAsIs(cross->accessibleName()));
@@ -167,7 +164,7 @@ void RowsEditor::add() {
     Row* row = makeRow();
     row->draft = field().newRow(form().context());
     presentRows();
-    const auto first = std::find_if(row->cells.begin(), row->cells.end(), [&](FieldEditor* cell) {
+    const auto first = std::ranges::find_if(row->cells, [&](FieldEditor* cell) {
         return !cell->isHidden() && valueAt(row->draft, cell->field().path).is_null();
     });
     (first == row->cells.end() ? row->cells.front() : *first)->input()->setFocus();
@@ -201,10 +198,9 @@ void RowsEditor::send() {
 }
 
 bool RowsEditor::holds() const {
-    return std::any_of(rows_.begin(), rows_.end(), [](const Row* row) {
+    return std::ranges::any_of(rows_, [](const Row* row) {
         return !row->draft.is_null() ||
-               std::any_of(row->cells.begin(), row->cells.end(),
-                           [](FieldEditor* cell) { return cell->holds(); });
+               std::ranges::any_of(row->cells, [](FieldEditor* cell) { return cell->holds(); });
     });
 }
 
@@ -233,9 +229,8 @@ void RowsEditor::takeBack() {
 
 // Escape in a cell that has nothing to take back gives up the draft of its row.
 void RowsEditor::keyPressEvent(QKeyEvent* event) {
-    const auto row = std::find_if(rows_.begin(), rows_.end(), [](const Row* each) {
-        return each->holdsFocus() && !each->draft.is_null();
-    });
+    const auto row = std::ranges::find_if(
+        rows_, [](const Row* each) { return each->holdsFocus() && !each->draft.is_null(); });
     if (event->key() != Qt::Key_Escape || row == rows_.end())
         return FieldEditor::keyPressEvent(event);
     (*row)->draft = nullptr;

@@ -1,5 +1,6 @@
 #include "views/lessons/exercise/goal_row.h"
 
+#include "views/chrome/widgets.h"
 #include "views/style/drawing.h"
 #include "views/style/text_wrap.h"
 
@@ -44,8 +45,7 @@ GoalRow::GoalRow(QWidget* parent, double larger) : QAbstractButton(parent), larg
     QSizePolicy policy(QSizePolicy::Ignored, QSizePolicy::Preferred);
     policy.setHeightForWidth(true);
     setSizePolicy(policy);
-    setFocusPolicy(Qt::TabFocus); // A click leaves the focus on the canvas.
-    setCursor(Qt::PointingHandCursor);
+    setClickable(this);
 }
 
 void GoalRow::setContent(const Content& content) {
@@ -81,10 +81,8 @@ int GoalRow::heightForWidth(int width) const {
 }
 
 void GoalRow::paintEvent(QPaintEvent*) {
-    QPainter p(this);
-    p.setRenderHint(QPainter::Antialiasing);
-    const Look look{.theme = panelTheme()};
-    Drawing d(p, look);
+    SmoothPainter p(this);
+    Drawing d(p, panelLook());
     const QRectF box = QRectF(rect()).adjusted(0.75, 0.75, -0.75, -0.75);
     if (content_.chosen) d.box(box, 9, d(Tone::Hover));
     if (hasFocus()) d.box(box, 9, {}, d(Tone::Leader), 1.5);

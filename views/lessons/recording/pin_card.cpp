@@ -1,9 +1,12 @@
 #include "views/lessons/recording/pin_card.h"
 
+#include "views/chrome/widgets.h"
 #include "views/lessons/recording/question_form.h"
 #include "views/style/as_is.h"
+#include "views/style/drawing.h"
 #include "views/style/fonts.h"
 #include "views/style/system_keys.h"
+#include "views/style/texts.h"
 
 #include <QKeyEvent>
 #include <QPainter>
@@ -25,13 +28,11 @@ PinCard::PinCard(PinSign sign, QWidget* parent)
         label->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
     auto* scroll = new QScrollArea(this);
     body_ = scroll;
-    scroll->setWidgetResizable(true);
+    scrollVertically(scroll);
     scroll->setFocusPolicy(Qt::NoFocus);
-    scroll->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
     scroll->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Ignored);
     scroll->setWidget(new QWidget);
-    auto* inner = new QVBoxLayout(scroll->widget());
-    inner->setContentsMargins(0, 0, 0, 0);
+    auto* inner = newColumn(scroll->widget(), {}, usualSpacing);
     makeBody(*inner);
     link_ = namedButton("underlined", this);
     remove_ = namedButton("cross", this);
@@ -43,20 +44,11 @@ PinCard::PinCard(PinSign sign, QWidget* parent)
     const auto paint = [sign](QPainter& p, const QRectF& box) {
         paintPinSign(p, sign, box.center(), box.width(), panelColour(Tone::Ink));
     };
-    auto* head = new QHBoxLayout;
-    head->setSpacing(5);
-    head->addWidget(new SignBox(18, paint, this));
-    head->addWidget(title_, 1);
-    head->addWidget(clock_);
-    head->addWidget(remove_);
+    auto* head = newRow({new SignBox(18, paint, this), {title_, 1}, clock_, remove_}, 5);
     auto* rows = new QVBoxLayout(this);
     rows->setSizeConstraint(QLayout::SetNoConstraint);
     rows->setSpacing(2);
-    rows->addLayout(head);
-    rows->addWidget(trouble_);
-    rows->addWidget(body_, 1);
-    rows->addWidget(foot_);
-    rows->addWidget(link_, 0, Qt::AlignLeft);
+    addItems(rows, {head, trouble_, {body_, 1}, foot_, {link_, 0, Qt::AlignLeft}});
 }
 
 void PinCard::makeBody(QVBoxLayout& rows) {
@@ -118,7 +110,7 @@ void PinCard::setFacts(const PinFacts& facts, lessons::Language language, bool c
                                                            : tr("What should the class notice?"));
     } else {
         const auto html = [](const lessons::Words& words) {
-            return QString::fromStdString(words.en).toHtmlEscaped();
+            return toQString(words.en).toHtmlEscaped();
         };
         QString rows;
         for (const PinFacts::Act& act : facts.acts)
@@ -165,8 +157,7 @@ void PinCard::showShape() {
 void PinCard::showHead() {
     const lessons::Words& lead = question_ ? facts_.question.text : facts_.bold;
     const QString words =
-        says_ ? QString()
-              : QString::fromStdString((lead.empty() ? facts_.rest : lead).in(language_));
+        says_ ? QString() : toQString((lead.empty() ? facts_.rest : lead).in(language_));
     const QString title = oneLine_ && !words.isEmpty() ? words : facts_.title;
     layout()->activate();
     title_->setText(title_->fontMetrics().elidedText(title, Qt::ElideRight, title_->width()));
@@ -197,8 +188,7 @@ void PinCard::resizeEvent(QResizeEvent*) {
 }
 
 void PinCard::paintEvent(QPaintEvent*) {
-    QPainter p(this);
-    p.setRenderHint(QPainter::Antialiasing);
+    SmoothPainter p(this);
     const bool troubled = !facts_.trouble.isEmpty();
     const double pen = chosen_ || troubled || hasFocus() ? 2 : 1;
     p.setPen(QPen(panelColour(hasFocus() ? Tone::Leader
@@ -226,7 +216,7 @@ void PinCard::keyPressEvent(QKeyEvent* event) {
         return Q_EMIT stepWanted(key == Qt::Key_Left ? -1 : 1);
     if (key == Qt::Key_Escape) return Q_EMIT left();
     if (commandKeyOf(*event) == Qt::Key_Delete && facts_.removable) return Q_EMIT removeWanted();
-    if (key != Qt::Key_Return && key != Qt::Key_Enter && key != Qt::Key_F2) return event->ignore();
+    if (!isEnterKey(key) && key != Qt::Key_F2) return event->ignore();
     Q_EMIT chosen();
     typeOver();
 }

@@ -1,6 +1,7 @@
 #include "views/lessons/recording/pin_signs.h"
 
 #include "views/lessons/lesson_words.h"
+#include "views/style/drawing.h"
 #include "views/style/fonts.h"
 #include "views/style/glyphs.h"
 #include "views/style/texts.h"
@@ -90,24 +91,8 @@ void paintPinSign(QPainter& p, PinSign sign, QPointF centre, double size, const 
     p.save();
     p.translate(centre);
     p.scale(size / 18, size / 18);
-    p.strokePath(pinGlyph(sign), QPen(ink, 1.5, Qt::SolidLine, Qt::RoundCap, Qt::RoundJoin));
+    p.strokePath(pinGlyph(sign), roundPen(ink, 1.5));
     p.restore();
-}
-
-QLabel* plainLabel(const char* name, QWidget* parent, bool wraps) {
-    auto* label = new QLabel(parent);
-    label->setObjectName(QLatin1String(name));
-    label->setTextFormat(Qt::PlainText);
-    label->setWordWrap(wraps);
-    return label;
-}
-
-QToolButton* namedButton(const char* name, QWidget* parent) {
-    auto* button = new QToolButton(parent);
-    button->setObjectName(QLatin1String(name));
-    button->setFocusPolicy(Qt::TabFocus);
-    button->setCursor(Qt::PointingHandCursor);
-    return button;
 }
 
 SignBox::SignBox(int size, Paint paint, QWidget* parent)
@@ -120,14 +105,12 @@ QSize SignBox::sizeHint() const {
 }
 
 void SignBox::paintEvent(QPaintEvent*) {
-    QPainter p(this);
-    p.setRenderHint(QPainter::Antialiasing);
+    SmoothPainter p(this);
     paint_(p, rect());
 }
 
 AddPinButton::AddPinButton(PinSign sign, QWidget* parent) : QToolButton(parent), sign_(sign) {
-    setFocusPolicy(Qt::TabFocus);
-    setCursor(Qt::PointingHandCursor);
+    setClickable(this);
     setSizePolicy(QSizePolicy::Minimum, QSizePolicy::Preferred);
 }
 
@@ -142,12 +125,9 @@ QSize AddPinButton::sizeHint() const {
 }
 
 void AddPinButton::paintEvent(QPaintEvent*) {
-    QPainter p(this);
-    p.setRenderHint(QPainter::Antialiasing);
+    SmoothPainter p(this);
     if (underMouse()) {
-        p.setPen(Qt::NoPen);
-        p.setBrush(panelColour(Tone::Hover));
-        p.drawRoundedRect(rect(), 6, 6);
+        fillRounded(p, rect(), 6, panelColour(Tone::Hover));
     }
     const QColor ink = panelColour(Tone::Ink);
     paintPinSign(p, sign_, QPointF(scaled(13), height() / 2.0), scaled(17), ink);
@@ -167,9 +147,7 @@ void AddPinButton::paintEvent(QPaintEvent*) {
 SegmentSwitch::SegmentSwitch(int count, QWidget* parent) : QFrame(parent) {
     setObjectName(QStringLiteral("segments"));
     setSizePolicy(QSizePolicy::Fixed, QSizePolicy::Fixed);
-    auto* row = new QHBoxLayout(this);
-    row->setContentsMargins(0, 0, 0, 0);
-    row->setSpacing(0);
+    auto* row = newRow(this, {}, 0);
     for (int i = 0; i < count; ++i) {
         QToolButton* button = namedButton("segment", this);
         button->setCheckable(true);
@@ -187,8 +165,7 @@ RecordingSign::RecordingSign(QWidget* parent) : QToolButton(parent) {
 
 void RecordingSign::paintEvent(QPaintEvent* event) {
     QToolButton::paintEvent(event);
-    QPainter p(this);
-    p.setRenderHint(QPainter::Antialiasing);
+    SmoothPainter p(this);
     p.setPen(Qt::NoPen);
     p.setBrush(panelColour(Tone::Failed));
     p.drawEllipse(QPointF(17, height() / 2.0), 5, 5);

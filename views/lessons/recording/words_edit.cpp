@@ -1,5 +1,8 @@
 #include "views/lessons/recording/words_edit.h"
 
+#include "views/style/system_keys.h"
+#include "views/style/texts.h"
+
 #include <QKeyEvent>
 #include <QMimeData>
 #include <QSyntaxHighlighter>
@@ -87,8 +90,8 @@ void WordsEdit::setSentence(const lessons::Words& bold, const lessons::Words& re
 }
 
 void WordsEdit::showWords() {
-    const QString bold = QString::fromStdString(wordsOf(bold_, language_));
-    text_ = (bold + ' ' + QString::fromStdString(wordsOf(words_, language_))).simplified();
+    const QString bold = toQString(wordsOf(bold_, language_));
+    text_ = (bold + ' ' + toQString(wordsOf(words_, language_))).simplified();
     boldEnd_ = bold.size();
     boldChosen_ = boldEnd_ != endOfFirstClause(text_);
     setPlainText(text_);
@@ -105,7 +108,7 @@ void WordsEdit::setInvitation(const QString& text) {
 void WordsEdit::showInvitation() {
     const Language other = language_ == Language::Spanish ? Language::English : Language::Spanish;
     const QString source =
-        QString::fromStdString(wordsOf(bold_, other) + ' ' + wordsOf(words_, other)).trimmed();
+        toQString(wordsOf(bold_, other) + ' ' + wordsOf(words_, other)).trimmed();
     setPlaceholderText(source.isEmpty() ? invitation_ : source);
     updateGeometry();
 }
@@ -172,7 +175,7 @@ bool WordsEdit::event(QEvent* event) {
 }
 
 void WordsEdit::keyPressEvent(QKeyEvent* event) {
-    const bool enter = event->key() == Qt::Key_Return || event->key() == Qt::Key_Enter;
+    const bool enter = isEnterKey(event->key());
     if (enter || event->key() == Qt::Key_Escape) return Q_EMIT finished(enter);
     if (sentence_ && event->matches(QKeySequence::Bold)) return endBoldAtCursor();
     QTextEdit::keyPressEvent(event);
@@ -187,8 +190,7 @@ void WordsEdit::focusInEvent(QFocusEvent* event) {
 }
 
 void WordsEdit::focusOutEvent(QFocusEvent* event) {
-    if (event->reason() != Qt::PopupFocusReason && event->reason() != Qt::ActiveWindowFocusReason)
-        moveCursor(QTextCursor::Start);
+    if (!focusComesBack(event->reason())) moveCursor(QTextCursor::Start);
     QTextEdit::focusOutEvent(event);
 }
 

@@ -1,6 +1,8 @@
 #include "views/lessons/results/run_track.h"
 
+#include "views/chrome/widgets.h"
 #include "views/style/drawing.h"
+#include "views/style/texts.h"
 
 #include <QMouseEvent>
 #include <QScopedValueRollback>
@@ -15,14 +17,13 @@ int trackSteps(sim::Duration length) {
 } // namespace
 
 void paintRun(QPainter& painter, const QRectF& box, const RunMarks& run, sim::Duration span) {
-    const Look look{.theme = panelTheme()};
-    Drawing d(painter, look);
+    Drawing d(painter, panelLook());
     const double unit = box.height() / 14, y = box.center().y();
     const auto x = [&](sim::Time at) {
         const double part = (at - run.begin).seconds() / std::max(span.seconds(), 1e-3);
         return box.left() + box.width() * std::clamp(part, 0.0, 1.0);
     };
-    d.pill(QRectF(box.left(), y - unit, x(run.end) - box.left(), 2 * unit), look(Tone::Border));
+    d.pill(QRectF(box.left(), y - unit, x(run.end) - box.left(), 2 * unit), d(Tone::Border));
     // Errors that would touch each other share one box.
     std::vector<QRectF> boxes;
     for (const auto& [from, to] : run.errors) {
@@ -33,25 +34,23 @@ void paintRun(QPainter& painter, const QRectF& box, const RunMarks& run, sim::Du
         else
             boxes.push_back(one);
     }
-    for (const QRectF& one : boxes)
-        d.box(one, 3, look(Tone::Failed, 0.19), look(Tone::Failed), 1.3);
+    for (const QRectF& one : boxes) d.box(one, 3, d(Tone::Failed, 0.19), d(Tone::Failed), 1.3);
     double last = -1;
     for (const sim::Time at : run.acts) {
         if (x(at) - last < 1) continue;
         last = x(at);
-        d.dot({last, y}, 3.2 * unit, look(Tone::Ink), look(Tone::Panel));
+        d.dot({last, y}, 3.2 * unit, d(Tone::Ink), d(Tone::Panel));
     }
     if (!run.done) return;
     if (*run.done)
-        d.dot({x(run.end), y}, 4.5 * unit, look(Tone::Running));
+        d.dot({x(run.end), y}, 4.5 * unit, d(Tone::Running));
     else
-        d.dot({x(run.end), y}, 3.8 * unit, look(Tone::Panel), look(Tone::InkFaint), 1.6);
+        d.dot({x(run.end), y}, 3.8 * unit, d(Tone::Panel), d(Tone::InkFaint), 1.6);
 }
 
 RunTrack::RunTrack(QWidget* parent) : QAbstractSlider(parent) {
     setOrientation(Qt::Horizontal);
-    setFocusPolicy(Qt::TabFocus);
-    setCursor(Qt::PointingHandCursor);
+    setClickable(this);
     setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Fixed);
     setSingleStep(1000);
     setPageStep(10'000);
@@ -85,13 +84,11 @@ double RunTrack::xOf(sim::Time at) const {
 }
 
 void RunTrack::paintEvent(QPaintEvent*) {
-    QPainter p(this);
-    p.setRenderHint(QPainter::Antialiasing);
+    SmoothPainter p(this);
     paintRun(p, lane(), run_, run_.end - run_.begin);
     p.setFont(panelMono(12));
     p.setPen(panelColour(Tone::InkSoft));
-    const auto said = [](sim::Time at) { return QString::fromStdString(sim::clockText(at, 0)); };
-    const double room = p.fontMetrics().horizontalAdvance(said(run_.end));
+    const double room = p.fontMetrics().horizontalAdvance(clockLabel(run_.end));
     const double wanted = (run_.end - run_.begin).seconds() * 2 * room / lane().width();
     std::int64_t step = 3600 * (1 + std::int64_t(wanted / 3600));
     for (const int round : {1800, 900, 600, 300, 120, 60, 30, 15, 10, 5, 2, 1})
@@ -101,7 +98,7 @@ void RunTrack::paintEvent(QPaintEvent*) {
          at <= run_.end; at = at + sim::seconds(step)) {
         const QRectF box(xOf(at) - room / 2, scaled(28), room, height() - scaled(28));
         if (at >= run_.begin && box.left() >= 0 && box.right() <= width())
-            p.drawText(box, Qt::AlignCenter | Qt::TextDontClip, said(at));
+            p.drawText(box, Qt::AlignCenter | Qt::TextDontClip, clockLabel(at));
     }
     const double x = xOf(run_.begin + sim::milliseconds(sliderPosition()));
     p.setPen(QPen(panelColour(hasFocus() ? Tone::Leader : Tone::Ink), hasFocus() ? 4 : 2.4));

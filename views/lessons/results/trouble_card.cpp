@@ -1,6 +1,8 @@
 #include "views/lessons/results/trouble_card.h"
 
+#include "views/chrome/widgets.h"
 #include "views/style/as_is.h"
+#include "views/style/drawing.h"
 #include "views/style/text_wrap.h"
 
 #include <QPainter>
@@ -9,8 +11,7 @@ namespace maqueta::views {
 
 TroubleCard::TroubleCard(QWidget* parent) : QAbstractButton(parent) {
     setCheckable(true);
-    setFocusPolicy(Qt::TabFocus);
-    setCursor(Qt::PointingHandCursor);
+    setClickable(this);
     setAttribute(Qt::WA_Hover);
     setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Minimum);
 }
@@ -42,8 +43,7 @@ QSize TroubleCard::sizeHint() const {
 }
 
 void TroubleCard::paintEvent(QPaintEvent*) {
-    QPainter p(this);
-    p.setRenderHint(QPainter::Antialiasing);
+    SmoothPainter p(this);
     const Tone border = hasFocus() ? Tone::Leader : isChecked() ? Tone::Ink : Tone::Border;
     const double pen = hasFocus() || isChecked() ? 2 : 1;
     p.setPen(QPen(panelColour(border), pen));

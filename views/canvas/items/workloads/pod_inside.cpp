@@ -1,6 +1,8 @@
 #include "views/canvas/items/workloads/pod_inside.h"
 
 #include "views/canvas/items/workloads/pod_signs.h"
+#include "views/style/glyphs.h"
+#include "views/style/texts.h"
 
 #include <algorithm>
 #include <cmath>
@@ -22,7 +24,7 @@ std::vector<const ContainerPicture*> containersShown(const cluster::PodPicture& 
                : c->state == ContainerPicture::State::Done ? 3
                                                            : 2;
     };
-    std::stable_sort(all.begin(), all.end(), [&](auto* a, auto* b) { return rank(a) < rank(b); });
+    std::ranges::stable_sort(all, {}, rank);
     all.resize(most);
     std::sort(all.begin(), all.end());
     return all;
@@ -57,11 +59,9 @@ void drawContainer(Drawing& d, const QRectF& room, const ContainerPicture& conta
              container.state == State::Waiting ? QVector<double>{line, line} : QVector<double>());
     if (container.state != State::Failed) return;
     const QPointF reach(0.22 * least, 0.22 * least), across(reach.x(), -reach.y());
-    QPainterPath cross(box.center() - reach);
-    cross.lineTo(box.center() + reach);
-    cross.moveTo(box.center() - across);
-    cross.lineTo(box.center() + across);
-    d.stroke(cross, d(Tone::Panel), line);
+    d.stroke(polylines({{box.center() - reach, box.center() + reach},
+                        {box.center() - across, box.center() + across}}),
+             d(Tone::Panel), line);
 }
 
 void drawContainers(Drawing& d, const cluster::PodPicture& pod, QPointF at, double radius,
@@ -106,13 +106,13 @@ void drawNamedContainers(Drawing& d, const cluster::PodPicture& pod, QPointF at,
                    {.px = px, .weight = semiBold, .ink = words.ink, .align = Qt::AlignHCenter});
     double widest = 0;
     for (const ContainerPicture* each : shown)
-        widest = std::max(widest, close.width(QString::fromStdString(each->name), words));
+        widest = std::max(widest, close.width(toQString(each->name), words));
     const double left = -(std::min(widest, words.widest) + indent) / 2;
     double y = -pitch * static_cast<double>(shown.size()) / 2;
     for (const ContainerPicture* each : shown) {
         drawContainer(close, {left, y + 0.2 * px, 0.9 * px, 0.9 * px}, *each,
                       workloadHue(hue, look.theme));
-        close.text({left + indent, y + px}, QString::fromStdString(each->name), words);
+        close.text({left + indent, y + px}, toQString(each->name), words);
         y += pitch;
     }
     d.painter().restore();

@@ -52,7 +52,7 @@ void drawPillWords(Drawing& d, const QRectF& box, const SignFace& face, double u
                       .ink = d(Tone::Ink),
                       .align = Qt::AlignHCenter,
                       .widest = room};
-    const Words line{.px = 12, .ink = d(Tone::InkSoft), .align = Qt::AlignHCenter};
+    const Words line = softWords(d, Qt::AlignHCenter);
     if (lines.count == 0) return;
     const QString both = face.title + QStringLiteral(" · ") + face.second.value(0);
     d.text({x, lines.baseline(0)},
@@ -142,7 +142,7 @@ void drawPolicyFace(Drawing& d, const QRectF& box, const QString& title, const Q
                      .ink = look(Tone::Ink),
                      .widest = edge - x};
     Words rule{.px = 12, .ink = look(Tone::Ink)};
-    const Words soft{.px = 12, .ink = look(Tone::InkSoft)};
+    const Words soft = softWords(d);
     const QString kind = QStringLiteral("NetworkPolicy");
     const double behindKind = d.width(title, name) + (wanted == 1 ? gap + d.width(says, rule) : 0);
     if (d.fits(kind, soft, edge - x - gap - behindKind)) x += d.text({x, y}, kind, soft) + gap;
@@ -163,10 +163,7 @@ void drawCallArrow(Drawing& d, const diagram::Road& road, const QColor& ink, boo
     const QPointF aside = QPointF(back.y() - tip.y(), tip.x() - back.x()) * 0.55;
     d.stroke(toQt(road.upTo(shaft), 0.3 * unit), ink, d.look().stroke(0.11 * unit),
              refused ? QVector<double>{0.3 * unit, 0.25 * unit} : QVector<double>{});
-    QPainterPath head(tip);
-    head.lineTo(back + aside);
-    head.lineTo(back - aside);
-    d.fill(head, ink);
+    d.fill(polyline({tip, back + aside, back - aside}), ink);
     if (refused) drawNoEntry(d, toQt(road.at(std::max(0.3, 1 - 1.3 * unit / length))), 0.42 * unit);
 }
 
