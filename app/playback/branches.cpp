@@ -38,7 +38,7 @@ void Branches::nameNewBranch(std::uint32_t branch) {
 
 QString Branches::forkText(std::uint32_t kept, sim::Time at) const {
     return tr("%1 starts at %2; %3 is kept.")
-        .arg(nameOf(history_.journal().current()), views::clockText(at), nameOf(kept));
+        .arg(nameOf(history_.journal().current()), views::clockLabel(at), nameOf(kept));
 }
 
 QString Branches::forked(std::uint32_t kept, std::optional<Lookahead::BranchFilm> film,
@@ -159,12 +159,12 @@ Reply Branches::compareWith(std::uint32_t branch) {
         return {.ok = false,
                 .text = tr("%1 was recorded by another version up to %2: there is no "
                            "picture of it before that.")
-                            .arg(nameOf(branch), views::clockText(begin))};
+                            .arg(nameOf(branch), views::clockLabel(begin))};
     }
     setMemoryBudget(memoryBudget_);
     const std::optional<sim::Time> parting = journal.parting(journal.current(), branch);
     if (!parting) return {};
-    return {.text = tr("They part at %1.").arg(views::clockText(*parting))};
+    return {.text = tr("They part at %1.").arg(views::clockLabel(*parting))};
 }
 
 void Branches::stopComparing() {

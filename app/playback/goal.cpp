@@ -48,7 +48,7 @@ QString inGoalWords(const char* text, const Goal& goal) {
     return QCoreApplication::translate("Goal", text)
         .replace(QLatin1String("%1"),
                  goal.expected ? views::sentenceText(expectations::sentenceOf(*goal.expected))
-                 : goal.kind == Goal::Kind::Moment ? views::clockText(goal.at)
+                 : goal.kind == Goal::Kind::Moment ? views::clockLabel(goal.at)
                                                    : views::partName(goal.part));
 }
 

@@ -42,7 +42,7 @@ QString q(const std::string& text) {
     return QString::fromStdString(text);
 }
 QString clock(sim::Time at) {
-    return q(sim::clockText(at, 1));
+    return views::clockLabel(at, 1);
 }
 // As the language of the window writes it.
 QString number(double value, int decimals) {

@@ -164,7 +164,7 @@ Resumed Session::read(const QString& path) {
         return {};
     }
     skipStartOfImport(*document);
-    const QString length = views::clockText(document->cursor);
+    const QString length = views::clockLabel(document->cursor);
     Resumed resumed = resumedPlayer(*std::move(document), *configuration, openingOf(path, length));
     if (!resumed.player) Q_EMIT openCancelled();
     return resumed;

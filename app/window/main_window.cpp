@@ -9,6 +9,7 @@
 #include "app/window/panels/window_layout.h"
 #include "views/canvas/controls/picture_buttons.h"
 #include "views/canvas/words.h"
+#include "views/style/system_keys.h"
 
 #include <QApplication>
 #include <QCloseEvent>
@@ -88,7 +89,7 @@ void MainWindow::compose() {
         centre,
         {recovery, w.canvas, w.request, w.compare, w.caption, w.timeline, w.palette, w.dock},
         w.preferences->settings());
-    w.files = new DocumentFiles(session_, *w.preferences, recovery, this);
+    w.files = new DocumentFiles(w, recovery);
     w.pictures = new PictureSaver(w);
     w.paths = new PathSorter(this);
     setMenuWidget(w.top);
@@ -149,8 +150,8 @@ void MainWindow::showMoment() {
 void MainWindow::showProgress(const std::optional<RunInfo>& run) {
     if (run) {
         running_->setState({.goal = run->goal,
-                            .reached = views::clockText(run->reached),
-                            .foundAt = run->foundAt ? views::clockText(*run->foundAt) : QString(),
+                            .reached = views::clockLabel(run->reached),
+                            .foundAt = run->foundAt ? views::clockLabel(*run->foundAt) : QString(),
                             .part = run->part});
         canvas()->viewport()->setCursor(Qt::BusyCursor);
     } else if (running_->isRunning()) {
@@ -204,7 +205,7 @@ void MainWindow::keyPressEvent(QKeyEvent* event) {
 
 // Enter presses what has the focus, as Space does; Qt's own buttons do so in dialogs only.
 bool MainWindow::pressEnter(QObject* watched, const QKeyEvent& pressed) {
-    if (pressed.key() != Qt::Key_Return && pressed.key() != Qt::Key_Enter) return false;
+    if (!views::isEnterKey(pressed.key())) return false;
     auto* button = qobject_cast<QAbstractButton*>(watched);
     if (!button || button->window() != this || qobject_cast<QPushButton*>(watched)) return false;
     if (pressed.isAutoRepeat()) return true;

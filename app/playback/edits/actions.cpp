@@ -180,7 +180,7 @@ Reply Actions::undoAct(std::uint64_t number) {
     if (branch != 0 && own.undone == own.acts.size() && !lesson_.exercise())
         branches_.show(own.parent, at);
     return {.text = tr("Back to %1, before: %2.")
-                        .arg(views::clockText(taken->at),
+                        .arg(views::clockLabel(taken->at),
                              EditList::nameOf(edits_.done().back(), journal))};
 }
 
@@ -222,7 +222,7 @@ Reply Actions::redoAct(std::uint64_t number) {
         playhead_.runOneBeatWhenPaused();
     return {.text =
                 tr("Again at %1: %2.")
-                    .arg(views::clockText(again->at), EditList::nameOf({.act = number}, journal))};
+                    .arg(views::clockLabel(again->at), EditList::nameOf({.act = number}, journal))};
 }
 
 Reply Actions::undoTo(std::size_t done) {

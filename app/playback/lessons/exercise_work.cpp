@@ -56,7 +56,7 @@ public:
             if (goal.expectation.lasting.ns == 0) out.sign.part = reading.part;
             if (standing.state == Met) out.metAt = standing.since;
             if (out.metAt && out.now.isEmpty())
-                out.now = tr("since %1").arg(views::clockText(*out.metAt));
+                out.now = tr("since %1").arg(views::clockLabel(*out.metAt));
         }
     }
 
@@ -72,7 +72,7 @@ public:
         for (const lessons::Breach& breach : standings.breaches)
             if (breach.rule == index) failures += breach.failures;
         out.brokenAt = first->from;
-        out.now = tr("broken at %1").arg(views::clockText(first->from));
+        out.now = tr("broken at %1").arg(views::clockLabel(first->from));
         if (failures > 1) out.now = tr("%1, with %2 errors so far").arg(out.now).arg(failures);
     }
 };

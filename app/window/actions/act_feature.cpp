@@ -5,6 +5,7 @@
 #include "views/canvas/drag/drop.h"
 #include "views/canvas/words.h"
 #include "views/lessons/exercise/exercise_state.h"
+#include "views/style/drawing.h"
 #include "views/style/glyphs.h"
 
 #include <QPainter>
@@ -25,8 +26,7 @@ QIcon iconOf(const QPainterPath& glyph, const QPalette& palette) {
     pixmap.fill(Qt::transparent);
     QPainter painter(&pixmap);
     painter.setRenderHint(QPainter::Antialiasing);
-    painter.setPen(
-        QPen(palette.color(QPalette::WindowText), 1.6, Qt::SolidLine, Qt::RoundCap, Qt::RoundJoin));
+    painter.setPen(views::roundPen(palette.color(QPalette::WindowText), 1.6));
     painter.translate(9, 9);
     painter.drawPath(glyph);
     return QIcon(pixmap);

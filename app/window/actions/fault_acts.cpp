@@ -4,6 +4,7 @@
 #include "views/canvas/canvas_view.h"
 #include "views/canvas/words.h"
 #include "views/chrome/chrome.h"
+#include "views/chrome/widgets.h"
 #include "views/style/trace_words.h"
 
 #include <QComboBox>
@@ -244,8 +245,7 @@ void FaultActs::askLink(cluster::FaultKind kind, const QString& from, const QStr
     QComboBox* way = choice("way");
     way->addItem(QString(), false);
     way->addItem(QString(), true);
-    auto* strength = new QSpinBox(form);
-    strength->setObjectName(QStringLiteral("strength"));
+    auto* strength = views::newNamed<QSpinBox>("strength", form);
     form->form()->addRow(tr("What"), what);
     form->form()->addRow(tr("From"), one);
     form->form()->addRow(tr("To"), other);

@@ -69,7 +69,7 @@ void SnapshotActs::fillRestores(QMenu& menu, QPoint at) {
     const auto now = picture();
     if (!now) return;
     for (const cluster::SnapshotPicture& s : now->snapshots) {
-        const QString text = tr("Snapshot %1 · %2…").arg(s.number).arg(views::clockText(s.taken));
+        const QString text = tr("Snapshot %1 · %2…").arg(s.number).arg(views::clockLabel(s.taken));
         menu.addAction(hands(text, cluster::RestoreSnapshot{}), this,
                        [this, at, number = s.number] { askRestore(number, at); });
     }
@@ -195,11 +195,12 @@ void SnapshotActs::showRestore(std::uint32_t snapshot, const RestorePreview& pre
     auto* restart =
         new QCheckBox(tr("Restart the Scheduler, the Controller Manager and the kubelets"), form);
     restart->setChecked(true);
-    auto* why =
-        paragraphLabel(form, "soft",
-                       tr("A part that is not restarted waits for changes after the last revision "
-                          "number that it saw. The snapshot has lower numbers, so that part misses "
-                          "changes. Raising the revisions makes it read everything again."));
+    auto* why = views::wrappingLabel(
+        "soft",
+        tr("A part that is not restarted waits for changes after the last revision "
+           "number that it saw. The snapshot has lower numbers, so that part misses "
+           "changes. Raising the revisions makes it read everything again."),
+        form);
     more->addRow(restart);
     more->addRow(bump);
     more->addRow(why);

@@ -1,11 +1,11 @@
 #include "app/window/actions/traffic_acts.h"
 
 #include "app/window/clients/client_commands.h"
-#include "app/window/dialogs/common.h"
 #include "app/window/dialogs/popover.h"
 #include "app/window/dialogs/who_talks_box.h"
 #include "cluster/load/day_curve.h"
 #include "cluster/query/who_talks.h"
+#include "views/chrome/widgets.h"
 #include "views/style/as_is.h"
 
 #include <QComboBox>
@@ -116,7 +116,7 @@ void TrafficActs::askVisitors(const Part& part, QPoint at) {
     auto* rate = form->addNumber(tr("Visits"), 0, 100'000, 10, tr(" per s"));
     auto* curve = new QComboBox(form);
     curve->addItems({tr("Steady"), tr("With the hours of a day")});
-    QLabel* present = paragraphLabel(form, "soft");
+    QLabel* present = views::plainLabel("soft", form, true);
     form->form()->addRow(tr("Curve"), curve);
     form->form()->addRow(present);
     const auto wish = [=, this] {

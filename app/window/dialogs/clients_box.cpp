@@ -3,7 +3,6 @@
 #include "app/platform/desktop.h"
 #include "app/platform/shell.h"
 #include "app/window/dialogs/common.h"
-#include "views/style/as_is.h"
 #include "views/style/fonts.h"
 
 #include <QClipboard>
@@ -21,36 +20,22 @@ constexpr int clientsWidth = 700; // the line of a usual runtime folder fits
 ClientsBox::ClientsBox(Session& session, QWidget* parent)
     : QDialog(parent)
     , server_(session.service<ServerService>())
-    , words_(paragraphLabel(this))
+    , words_(views::plainLabel("", this, true))
     , shell_(new QComboBox(this))
-    , line_(new QLineEdit(this))
-    , note_(paragraphLabel(this, "soft"))
-    , copy_(new QPushButton(this))
-    , terminal_(new QPushButton(this))
-    , stop_(new QPushButton(this))
+    , line_(views::newNamed<QLineEdit>("exportLine", this))
+    , note_(views::plainLabel("soft", this, true))
+    , copy_(views::newNamed<QPushButton>("copy", this))
+    , terminal_(views::newNamed<QPushButton>("ownTerminal", this))
+    , stop_(views::newNamed<QPushButton>("stop", this))
     , close_(new QPushButton(this)) {
     shell_->setSizeAdjustPolicy(QComboBox::AdjustToContents);
-    line_->setObjectName(QStringLiteral("exportLine"));
     line_->setReadOnly(true);
     line_->setFont(views::panelMono(13));
-    copy_->setObjectName(QStringLiteral("copy"));
-    terminal_->setObjectName(QStringLiteral("ownTerminal"));
-    stop_->setObjectName(QStringLiteral("stop"));
     copy_->setDefault(true);
-    auto* paste = new QHBoxLayout;
-    paste->addWidget(shell_);
-    paste->addWidget(line_, 1);
-    paste->addWidget(copy_);
-    auto* buttons = new QHBoxLayout;
-    buttons->addWidget(terminal_);
-    buttons->addStretch();
-    buttons->addWidget(stop_);
-    buttons->addWidget(close_);
-    QVBoxLayout* rows = setUpDialog(this, "clients", 12);
-    rows->addWidget(words_);
-    rows->addLayout(paste);
-    rows->addWidget(note_);
-    rows->addLayout(buttons);
+    auto* paste = views::newRow({shell_, {line_, 1}, copy_});
+    auto* buttons = views::newRow({terminal_, views::Stretch{}, stop_, close_});
+    QBoxLayout* rows = setUpDialog(this, "clients", 12);
+    views::addItems(rows, {words_, paste, note_, buttons});
     setMinimumWidth(clientsWidth);
 
     connect(copy_, &QPushButton::clicked, this,
@@ -88,7 +73,7 @@ void ClientsBox::turn(State state, const QString& why) {
     terminal_->setEnabled(state == State::Open && platform::canOpenTerminal());
     stop_->setEnabled(state != State::Opening);
     retranslate();
-    if (!why.isEmpty()) note_->setText(views::shownAsIs(why));
+    if (!why.isEmpty()) note_->setText(why);
 }
 
 void ClientsBox::retranslate() {

@@ -17,22 +17,23 @@ namespace {
 
 constexpr int clusterBoxWidth = 560;
 
-QVBoxLayout* clusterBoxLayout(QDialog* box, const char* name) {
+QBoxLayout* clusterBoxLayout(QDialog* box, const char* name) {
     box->setWindowTitle(ClusterChooser::tr("Import a real cluster"));
     box->setMinimumWidth(views::scaled(clusterBoxWidth));
     return setUpDialog(box, name, 6);
 }
 
-QLabel* addClusterWords(QVBoxLayout* layout, const QString& text, const char* look) {
-    QLabel* label = paragraphLabel(nullptr, look, text, Qt::PlainText);
+QLabel* addClusterWords(QBoxLayout* layout, const QString& text, const char* look) {
+    QLabel* label = views::wrappingLabel(look, text);
     layout->addWidget(label);
     return label;
 }
 
 } // namespace
 
-ClusterChooser::ClusterChooser(QWidget* parent) : QDialog(parent), contexts_(new QListWidget) {
-    QVBoxLayout* all = clusterBoxLayout(this, "clusterChooser");
+ClusterChooser::ClusterChooser(QWidget* parent)
+    : QDialog(parent), contexts_(views::newNamed<QListWidget>("contexts")) {
+    QBoxLayout* all = clusterBoxLayout(this, "clusterChooser");
     addClusterWords(all, tr("From a dump"), "sideTitle");
     addClusterWords(all,
                     tr("It may be what “kubectl get” or “kubectl cluster-info dump” printed, a "
@@ -40,18 +41,13 @@ ClusterChooser::ClusterChooser(QWidget* parent) : QDialog(parent), contexts_(new
                     "soft");
     auto* file = new QPushButton(tr("Choose &files…"));
     auto* folder = new QPushButton(tr("Choose a f&older…"));
-    auto* dumps = new QHBoxLayout;
-    dumps->addWidget(file);
-    dumps->addWidget(folder);
-    dumps->addStretch();
-    all->addLayout(dumps);
+    all->addLayout(views::newRow({file, folder, views::Stretch{}}));
     all->addSpacing(14);
     addClusterWords(all, tr("From a context of your kubeconfig"), "sideTitle");
     addClusterWords(all, tr("Your own kubectl reads it with “get”, and never asks for Secrets."),
                     "soft");
     contexts_->setAccessibleName(tr("From a context of your kubeconfig"));
     contexts_->setFixedHeight(views::scaled(120));
-    contexts_->setObjectName(QStringLiteral("contexts"));
     contexts_->hide();
     all->addWidget(contexts_);
     whyNone_ = addClusterWords(all, tr("Looking for contexts…"), "");
@@ -63,11 +59,7 @@ ClusterChooser::ClusterChooser(QWidget* parent) : QDialog(parent), contexts_(new
     auto* cancel = new QPushButton(tr("Cancel"));
     auto* read = new QPushButton(tr("&Read the context"));
     read->setEnabled(false);
-    auto* buttons = new QHBoxLayout;
-    buttons->addStretch();
-    buttons->addWidget(cancel);
-    buttons->addWidget(read);
-    all->addLayout(buttons);
+    all->addLayout(views::newRow({views::Stretch{}, cancel, read}));
     connect(file, &QPushButton::clicked, this,
             [this] { choosePaths(QFileDialog::getOpenFileNames(this, windowTitle())); });
     connect(folder, &QPushButton::clicked, this,
@@ -121,7 +113,7 @@ QString countsOf(const document::Origin& origin) {
 
 void showOrigin(const document::Origin& origin, QWidget* parent) {
     auto* box = new QDialog(parent);
-    QVBoxLayout* all = clusterBoxLayout(box, "origin");
+    QBoxLayout* all = clusterBoxLayout(box, "origin");
     addClusterWords(all, QString::fromStdString(origin.source), "sideTitle");
     QString found = countsOf(origin);
     if (!origin.version.empty())

@@ -6,29 +6,16 @@
 
 namespace maqueta::app {
 
-QVBoxLayout* setUpDialog(QDialog* dialog, const char* name, int spacing, QMargins margins) {
+QBoxLayout* setUpDialog(QDialog* dialog, const char* name, int spacing, QMargins margins) {
     dialog->setObjectName(name);
     dialog->setAttribute(Qt::WA_DeleteOnClose);
-    auto* layout = new QVBoxLayout(dialog);
-    layout->setContentsMargins(margins);
-    layout->setSpacing(spacing);
-    return layout;
+    return views::newColumn(dialog, margins, spacing);
 }
 
 QDialogButtonBox* closeButton(QDialog* dialog) {
     auto* buttons = new QDialogButtonBox(QDialogButtonBox::Close, dialog);
     QObject::connect(buttons, &QDialogButtonBox::rejected, dialog, &QDialog::close);
     return buttons;
-}
-
-QLabel* paragraphLabel(QWidget* parent, const char* style, const QString& text,
-                       Qt::TextFormat format) {
-    auto* label = new QLabel(parent);
-    label->setObjectName(style);
-    label->setTextFormat(format);
-    label->setText(text);
-    label->setWordWrap(true);
-    return label;
 }
 
 bool confirmLoss(QWidget* parent, const QString& title, const QString& question,

@@ -1,20 +1,17 @@
 // What the window's dialogs and forms share.
 #pragma once
 
-#include <QBoxLayout>
+#include "views/chrome/widgets.h"
+
 #include <QDialog>
 #include <QDialogButtonBox>
-#include <QLabel>
 
 namespace maqueta::app {
 
 // Names the dialog, has it deleted when it closes, and returns its layout.
-QVBoxLayout* setUpDialog(QDialog* dialog, const char* name, int spacing,
-                         QMargins margins = {20, 18, 20, 16});
+QBoxLayout* setUpDialog(QDialog* dialog, const char* name, int spacing,
+                        QMargins margins = {20, 18, 20, 16});
 QDialogButtonBox* closeButton(QDialog* dialog);
-// A label that wraps its text. `style` is its name in the style sheet.
-QLabel* paragraphLabel(QWidget* parent, const char* style = "", const QString& text = {},
-                       Qt::TextFormat format = Qt::AutoText);
 
 // Returns whether the person has pressed the button `answer`. Cancel is the default.
 bool confirmLoss(QWidget* parent, const QString& title, const QString& question,

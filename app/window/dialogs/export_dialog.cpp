@@ -1,6 +1,6 @@
 #include "app/window/dialogs/export_dialog.h"
 
-#include "app/window/dialogs/common.h"
+#include "views/chrome/widgets.h"
 #include "views/export/figure/figure_frame.h"
 #include "views/export/sheets.h"
 #include "views/export/web/web_page.h"
@@ -61,16 +61,14 @@ ExportDialog::ExportDialog(Preferences& preferences, ExportScene scene, QWidget*
     , caption_(new QCheckBox(tr("Caption below"), this))
     , document_(new QCheckBox(tr("Opens again: the cluster is inside"), this))
     , secrets_(new QCheckBox(tr("With the values of Secrets"), this))
-    , size_(new QLabel(this))
-    , leftOut_(paragraphLabel(this, "soft", {}, Qt::PlainText))
+    , size_(views::newNamed<QLabel>("soft", this))
+    , leftOut_(views::plainLabel("soft", this, true))
     , previews_(new QStackedWidget(this))
     , preview_(new QLabel(previews_))
     , text_(new QPlainTextEdit(previews_)) {
     setObjectName(QStringLiteral("export"));
     setWindowTitle(tr("Export the picture"));
-    auto* all = new QVBoxLayout(this);
-    all->setContentsMargins(20, 18, 20, 16);
-    all->setSpacing(16);
+    auto* all = views::newColumn(this, {20, 18, 20, 16}, 16);
     auto* columns = new QHBoxLayout;
     columns->setSpacing(24);
     auto* left = new QVBoxLayout;
@@ -94,16 +92,10 @@ ExportDialog::ExportDialog(Preferences& preferences, ExportScene scene, QWidget*
         form_->addRow(QString(), box);
     left->addStretch();
     if (const QString lacks = views::filmsLeftOutText(); !lacks.isEmpty())
-        left->addWidget(paragraphLabel(this, "soft", lacks));
-    size_->setObjectName(QStringLiteral("soft"));
+        left->addWidget(views::wrappingLabel("soft", lacks, this));
     columns->addLayout(left);
     addPreviews();
-    auto* right = new QVBoxLayout;
-    right->setSpacing(10);
-    right->addWidget(previews_, 1);
-    right->addWidget(size_);
-    right->addWidget(leftOut_);
-    columns->addLayout(right, 1);
+    columns->addLayout(views::newColumn({{previews_, 1}, size_, leftOut_}, 10), 1);
     all->addLayout(columns, 1);
     auto* buttons = new QDialogButtonBox(QDialogButtonBox::Cancel, this);
     QPushButton* go = buttons->addButton(tr("Export…"), QDialogButtonBox::AcceptRole);

@@ -1,7 +1,8 @@
 #include "app/window/dialogs/find_action.h"
 
+#include "views/chrome/widgets.h"
+
 #include <QKeyEvent>
-#include <QVBoxLayout>
 
 #include <algorithm>
 
@@ -45,13 +46,9 @@ FindAction::FindAction(std::vector<Findable> all, const QString& prompt, QWidget
     , listed_(all_.size())
     , letters_(new QLineEdit(this))
     , list_(new QListWidget(this)) {
-    setObjectName(QStringLiteral("popover"));
+    views::setPanelName(this, "popover");
     setAttribute(Qt::WA_DeleteOnClose);
-    setAttribute(Qt::WA_StyledBackground);
-    auto* layout = new QVBoxLayout(this);
-    layout->setContentsMargins(10, 10, 10, 10);
-    layout->addWidget(letters_);
-    layout->addWidget(list_);
+    views::newColumn(this, {10, 10, 10, 10}, views::usualSpacing, {letters_, list_});
     letters_->setPlaceholderText(prompt);
     letters_->setAccessibleName(prompt);
     list_->setAccessibleName(tr("What was found"));

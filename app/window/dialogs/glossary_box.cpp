@@ -28,15 +28,15 @@ GlossaryBox::GlossaryBox(const cluster::Picture& picture, QWidget* parent)
     , picture_(picture)
     , terms_(views::glossary())
     , search_(new QLineEdit(this))
-    , words_(new QTreeWidget(this))
-    , title_(new QLabel(this))
-    , plain_(new QLabel(this))
-    , says_(paragraphLabel(this, "says")) {
+    , words_(views::newNamed<QTreeWidget>("glossaryWords", this))
+    , title_(views::newNamed<QLabel>("sideTitle", this))
+    , plain_(views::newNamed<QLabel>("soft", this))
+    , says_(views::plainLabel("says", this, true)) {
     setWindowTitle(tr("Glossary"));
     resize(QSize(views::scaled(460), views::scaled(520)).boundedTo(screen()->availableSize()));
     auto* buttons = closeButton(this);
     buttons->button(QDialogButtonBox::Close)->setAutoDefault(false);
-    QVBoxLayout* rows = setUpDialog(this, "glossary", 4, {16, 14, 16, 14});
+    QBoxLayout* rows = setUpDialog(this, "glossary", 4, {16, 14, 16, 14});
     rows->addWidget(search_);
     rows->addSpacing(4);
     rows->addWidget(words_, 1);
@@ -51,9 +51,6 @@ GlossaryBox::GlossaryBox(const cluster::Picture& picture, QWidget* parent)
     words_->setHeaderHidden(true);
     words_->setRootIsDecorated(false);
     words_->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
-    words_->setObjectName(QStringLiteral("glossaryWords"));
-    title_->setObjectName(QStringLiteral("sideTitle"));
-    plain_->setObjectName(QStringLiteral("soft"));
     says_->setTextInteractionFlags(Qt::TextSelectableByMouse);
     says_->setMinimumHeight(views::scaled(72));
     says_->setAlignment(Qt::AlignTop);

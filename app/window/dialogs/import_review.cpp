@@ -50,23 +50,18 @@ ImportReview::ImportReview(Session& session, QStringList files, QWidget* parent)
     : QDialog(parent)
     , session_(session)
     , files_(std::move(files))
-    , title_(new QLabel(this))
-    , summary_(new QLabel(this))
+    , title_(views::newNamed<QLabel>("sideTitle", this))
+    , summary_(views::newNamed<QLabel>("soft", this))
     , page_(new QTextBrowser(this))
     , cancel_(new QPushButton(this))
     , apply_(new QPushButton(this)) {
-    title_->setObjectName(QStringLiteral("sideTitle"));
     title_->setTextFormat(Qt::PlainText);
-    summary_->setObjectName(QStringLiteral("soft"));
     page_->setOpenLinks(false);
     page_->setFrameShape(QFrame::NoFrame);
     page_->document()->setDocumentMargin(0);
     apply_->setDefault(true);
-    auto* buttons = new QHBoxLayout;
-    buttons->addStretch();
-    buttons->addWidget(cancel_);
-    buttons->addWidget(apply_);
-    QVBoxLayout* all = setUpDialog(this, "review", 4);
+    auto* buttons = views::newRow({views::Stretch{}, cancel_, apply_});
+    QBoxLayout* all = setUpDialog(this, "review", 4);
     all->addWidget(title_);
     all->addWidget(summary_);
     all->addSpacing(8);

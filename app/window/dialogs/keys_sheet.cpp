@@ -32,7 +32,7 @@ KeysSheet::KeysSheet(const ActionRegistry& registry, QWidget* parent) : QDialog(
         text += "<td><table cellpadding=2><tr>" + rows.join("</tr><tr>") + "</tr></table></td>";
     // Not a message box: those are never wider than a part of the screen, and cut what is.
     setWindowTitle(tr("Keys"));
-    QVBoxLayout* layout = setUpDialog(this, "keys", -1, {14, 16, 14, 16});
+    QBoxLayout* layout = setUpDialog(this, "keys", views::usualSpacing, {14, 16, 14, 16});
     layout->addWidget(new QLabel(text + QStringLiteral("</tr></table>"), this));
     layout->addWidget(closeButton(this));
 }

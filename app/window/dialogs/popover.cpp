@@ -1,34 +1,32 @@
 #include "app/window/dialogs/popover.h"
 
 #include "views/chrome/caption_strip.h"
-#include "views/style/as_is.h"
+#include "views/chrome/widgets.h"
+#include "views/style/system_keys.h"
 
 #include <QApplication>
 #include <QKeyEvent>
 #include <QScreen>
 #include <QScrollBar>
-#include <QVBoxLayout>
 
 namespace maqueta::app {
 
 Popover::Popover(const QString& title, const QString& doIt, QWidget* parent)
     : QFrame(parent, Qt::Popup | Qt::FramelessWindowHint)
-    , heading_(paragraphLabel(this, "title", views::shownAsIs(title)))
+    , heading_(views::wrappingLabel("title", title, this))
     , scroll_(new QScrollArea(this))
     , form_(new QFormLayout)
     , buttons_(new QHBoxLayout)
-    , wrong_(paragraphLabel(this, "wrong")) {
-    setObjectName(QStringLiteral("popover"));
+    , wrong_(views::plainLabel("wrong", this, true)) {
+    views::setPanelName(this, "popover");
     setAttribute(Qt::WA_DeleteOnClose);
-    setAttribute(Qt::WA_StyledBackground);
     auto* body = new QWidget;
     body->setLayout(form_);
     form_->setContentsMargins(0, 0, 0, 0);
     scroll_->setWidget(body);
-    scroll_->setWidgetResizable(true);
+    views::scrollVertically(scroll_);
     scroll_->setFrameShape(QFrame::NoFrame);
     scroll_->setFocusPolicy(Qt::NoFocus);
-    scroll_->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
     connect(qApp, &QApplication::focusChanged, this, [this](QWidget*, QWidget* now) {
         if (now && scroll_->widget()->isAncestorOf(now)) scroll_->ensureWidgetVisible(now);
     });
@@ -38,20 +36,12 @@ Popover::Popover(const QString& title, const QString& doIt, QWidget* parent)
     connect(button, &QPushButton::clicked, this, &Popover::finish);
     auto* cancel = new QPushButton(tr("Cancel"), this); // for those who look for one
     connect(cancel, &QPushButton::clicked, this, &Popover::close);
-    buttons_->addStretch();
-    buttons_->addWidget(cancel);
-    buttons_->addWidget(button);
-    auto* layout = new QVBoxLayout(this);
-    layout->setContentsMargins(16, 14, 16, 14);
-    layout->setSpacing(10);
-    layout->addWidget(heading_);
-    layout->addWidget(scroll_, 1);
-    layout->addWidget(wrong_);
-    layout->addLayout(buttons_);
+    views::addItems(buttons_, {views::Stretch{}, cancel, button});
+    views::newColumn(this, {16, 14, 16, 14}, 10, {heading_, {scroll_, 1}, wrong_, buttons_});
 }
 
 QLabel* Popover::addWords(const QString& text, const char* style) {
-    QLabel* words = paragraphLabel(this, style, text, Qt::PlainText);
+    QLabel* words = views::wrappingLabel(style, text, this);
     words->setMinimumWidth(340);
     form_->addRow(words);
     return words;
@@ -147,13 +137,13 @@ void Popover::finish() {
         close();
         return;
     }
-    wrong_->setText(views::shownAsIs(wrong));
+    wrong_->setText(wrong);
     wrong_->show();
     fitForm();
 }
 
 void Popover::keyPressEvent(QKeyEvent* event) {
-    if (event->key() == Qt::Key_Return || event->key() == Qt::Key_Enter) {
+    if (views::isEnterKey(event->key())) {
         // On a button that has the focus it means that one: it may be Cancel.
         if (auto* button = qobject_cast<QPushButton*>(focusWidget())) return button->click();
         return finish();

@@ -1,8 +1,8 @@
 #include "app/window/dialogs/run_until_form.h"
 
-#include "app/window/dialogs/common.h"
 #include "application/graph.h"
 #include "expectations/expectation.h"
+#include "views/chrome/widgets.h"
 #include "views/style/trace_words.h"
 
 #include <QComboBox>
@@ -32,7 +32,7 @@ List withFirst(typename List::value_type first, List list) {
 RunUntilForm::RunUntilForm(const views::Frame& frame, QWidget* parent)
     : Popover(tr("Run until something is true"), tr("Run"), parent)
     , lasting_(number(0, 3600, 0, QStringLiteral(" s")))
-    , says_(paragraphLabel(this, "", {}, Qt::PlainText)) {
+    , says_(views::plainLabel("", this, true)) {
     collectNames(frame);
     addQuestions();
     QComboBox* question = narrowCombo(this);

@@ -37,17 +37,11 @@ private:
 };
 
 QLayout* rowOfSign(const views::CanvasSign& sign, views::Theme theme) {
-    auto* words = new QVBoxLayout;
-    words->setSpacing(0);
+    auto* words =
+        views::newColumn({views::Stretch{}, views::wrappingLabel("heading", sign.name)}, 0);
+    if (!sign.meaning.isEmpty()) words->addWidget(views::wrappingLabel("soft", sign.meaning));
     words->addStretch();
-    words->addWidget(paragraphLabel(nullptr, "heading", sign.name));
-    if (!sign.meaning.isEmpty()) words->addWidget(paragraphLabel(nullptr, "soft", sign.meaning));
-    words->addStretch();
-    auto* row = new QHBoxLayout;
-    row->setSpacing(12);
-    row->addWidget(new SignSample(sign.paint, theme));
-    row->addLayout(words, 1);
-    return row;
+    return views::newRow({new SignSample(sign.paint, theme), {words, 1}}, 12);
 }
 
 } // namespace
@@ -66,10 +60,8 @@ SignsSheet::SignsSheet(views::Theme theme, QWidget* parent)
     area_->setAccessibleName(windowTitle());
     auto* buttons = closeButton(this);
     buttons->button(QDialogButtonBox::Close)->setAutoDefault(false);
-    QVBoxLayout* rows = setUpDialog(this, "signs", 10, {16, 14, 16, 14});
-    rows->addWidget(search);
-    rows->addWidget(area_, 1);
-    rows->addWidget(buttons);
+    QBoxLayout* rows = setUpDialog(this, "signs", 10, {16, 14, 16, 14});
+    views::addItems(rows, {search, {area_, 1}, buttons});
     connect(search, &QLineEdit::textChanged, this, &SignsSheet::showWhatFits);
     showWhatFits({});
     search->setFocus();
@@ -89,7 +81,7 @@ void SignsSheet::showWhatFits(const QString& letters) {
                                      ' ')) < 0)
                 continue;
             if (shown == 0) {
-                QLabel* title = paragraphLabel(nullptr, "sideTitle", group.title);
+                QLabel* title = views::wrappingLabel("sideTitle", group.title);
                 title->setContentsMargins(0, row == 0 ? 2 : 14, 0, 2);
                 grid->addWidget(title, row++, 0, 1, columns_);
             }
@@ -99,8 +91,7 @@ void SignsSheet::showWhatFits(const QString& letters) {
         row += (shown + columns_ - 1) / columns_;
     }
     if (row == 0)
-        grid->addWidget(paragraphLabel(nullptr, "soft", tr("No symbol has such a name.")), row++,
-                        0);
+        grid->addWidget(views::wrappingLabel("soft", tr("No symbol has such a name.")), row++, 0);
     grid->setRowStretch(row, 1);
     for (int column = 0; column < columns_; ++column) grid->setColumnStretch(column, 1);
     area_->setWidget(page);

@@ -31,14 +31,17 @@ QBrush tintOfVerdict(Says says) {
 } // namespace
 
 WhoTalksBox::WhoTalksBox(QWidget* parent)
-    : QDialog(parent, Qt::Tool), table_(new QTableWidget(this)), says_(paragraphLabel(this)) {
+    : QDialog(parent, Qt::Tool)
+    , table_(new QTableWidget(this))
+    , says_(views::plainLabel("", this, true)) {
     setWindowTitle(tr("Who may talk to whom"));
-    QVBoxLayout* rows = setUpDialog(this, "whoTalks", 10, {16, 14, 16, 14});
-    rows->addWidget(paragraphLabel(
-        this, "", tr("A row asks, a column is asked. A cell tells its reason below.")));
-    rows->addWidget(table_, 1);
-    rows->addWidget(says_);
-    rows->addWidget(closeButton(this));
+    QBoxLayout* rows = setUpDialog(this, "whoTalks", 10, {16, 14, 16, 14});
+    views::addItems(
+        rows, {views::wrappingLabel(
+                   "", tr("A row asks, a column is asked. A cell tells its reason below."), this),
+               {table_, 1},
+               says_,
+               closeButton(this)});
     table_->setEditTriggers(QAbstractItemView::NoEditTriggers);
     table_->setSelectionMode(QAbstractItemView::SingleSelection);
     table_->setAccessibleName(windowTitle());
@@ -133,7 +136,7 @@ void WhoTalksBox::tell() {
     if (rules_.unseen > 0)
         text +=
             QStringLiteral(" ") + tr("%1 more workloads are not in the table.").arg(rules_.unseen);
-    says_->setText(views::shownAsIs(text));
+    says_->setText(text);
 }
 
 } // namespace maqueta::app

@@ -1,13 +1,16 @@
 #include "app/window/files/document_files.h"
 
 #include "app/import/dump_files.h"
+#include "app/window/course/browser/path_sorter.h"
 #include "app/window/dialogs/common.h"
+#include "views/canvas/canvas_view.h"
 #include "views/canvas/words.h"
 #include "views/style/as_is.h"
 #include "views/style/file_names.h"
 
 #include <QDir>
 #include <QFileDialog>
+#include <QMainWindow>
 #include <QMessageBox>
 #include <QProgressBar>
 #include <QPushButton>
@@ -50,16 +53,8 @@ public:
 
 } // namespace
 
-DocumentFiles::DocumentFiles(Session& session, Preferences& preferences, RecoveryBar* bar,
-                             QWidget* window)
-    : QObject(window)
-    , session_(session)
-    , preferences_(preferences)
-    , bar_(bar)
-    , window_(window)
-    , autosave_(preferences.folder()) {}
-
-void DocumentFiles::begin() {
+DocumentFiles::DocumentFiles(const Workspace& workspace, RecoveryBar* bar)
+    : QObject(workspace.window), workspace_(workspace), bar_(bar), window_(workspace.window) {
     connect(&session_, &Session::opening, this, &DocumentFiles::showOpening);
     connect(&session_, &Session::openCancelled, this, [this] {
         endOpening();
@@ -174,7 +169,7 @@ void DocumentFiles::endOpening() {
 }
 
 QString DocumentFiles::whyRunBeginsLater(const Moment& moment) {
-    const QString at = views::clockText(moment.runBegins.value_or(sim::Time{}));
+    const QString at = views::clockLabel(moment.runBegins.value_or(sim::Time{}));
     switch (moment.beginReason) {
     case history::BeginReason::OtherFingerprint:
         return tr("The replay did not lead to what was saved: the run can be read up to %1, and "
@@ -241,7 +236,7 @@ QString DocumentFiles::folder() const {
 }
 
 void DocumentFiles::chooseAndOpen() {
-    Q_EMIT chosen(QFileDialog::getOpenFileNames(
+    workspace_.paths->open(QFileDialog::getOpenFileNames(
         window_, tr("Open"), folder(),
         tr("Documents, lessons, manifests, and pictures that hold a document "
            "(*.maqueta *.maqueta-lesson *.yaml *.yml *.json *.svg *.png *.html)") +
@@ -287,7 +282,7 @@ void DocumentFiles::saveAsManifests() {
 
 void DocumentFiles::showKeptWork() {
     const bool any = !autosave_.kept().empty();
-    if (!any && bar_->isVisible()) Q_EMIT recoveryOver();
+    if (!any && bar_->isVisible()) workspace_.canvas->setFocus();
     bar_->setWork(autosave_.kept());
 }
 

@@ -6,6 +6,7 @@
 #include "app/window/files/autosave.h"
 #include "app/window/files/recovery_bar.h"
 #include "app/window/preferences/preferences.h"
+#include "app/window/workspace.h"
 
 #include <QFileInfo>
 #include <QProgressDialog>
@@ -19,12 +20,8 @@ class DocumentFiles : public QObject {
     Q_OBJECT
 
 public:
-    // `bar` offers the work of runs that ended unexpectedly. `window` is the parent of all
-    // questions.
-    DocumentFiles(Session& session, Preferences& preferences, RecoveryBar* bar, QWidget* window);
-
-    // Listens to the session and keeps copies, from now on.
-    void begin();
+    // `bar` offers the work of runs that ended unexpectedly.
+    DocumentFiles(const Workspace& workspace, RecoveryBar* bar);
 
     const QString& path() const { return path_; } // of the document; empty = it has no file yet
     QString ownFolder() const { return path_.isEmpty() ? QString() : QFileInfo(path_).path(); }
@@ -52,11 +49,9 @@ public:
     static QString whyRunBeginsLater(const Moment& moment);
 
 Q_SIGNALS:
-    void opened();      // another cluster is shown
-    void pathChanged(); // also when the list of recent files has changed
-    void chosen(const QStringList& paths);
+    void opened();         // another cluster is shown
+    void pathChanged();    // also when the list of recent files has changed
     void documentNeeded(); // It is about to be saved or left.
-    void recoveryOver();   // the bar has gone, and may have had the focus
 
 private:
     QString folder() const;
@@ -68,11 +63,12 @@ private:
     void askAboutOthers(const QString& path);
     void askAboutReadOnly(const QString& path);
 
-    Session& session_;
-    Preferences& preferences_;
+    const Workspace& workspace_;
+    Session& session_ = *workspace_.session;
+    Preferences& preferences_ = *workspace_.preferences;
     RecoveryBar* bar_;
     QWidget* window_;
-    Autosave autosave_;
+    Autosave autosave_{preferences_.folder()};
     QTimer autosaveTimer_;
     QProgressDialog* opening_ = nullptr; // while a long run is replayed
     QString path_;

@@ -13,6 +13,7 @@
 #include "app/window/panels/dock_pages.h"
 #include "app/window/panels/window_layout.h"
 #include "document/origin.h"
+#include "views/chrome/widgets.h"
 #include "views/lessons/exercise/exercise_state.h"
 #include "views/style/as_is.h"
 #include "views/style/file_names.h"
@@ -49,19 +50,15 @@ FileCommands::FileCommands(Workspace& workspace, ObjectActs& objects)
     : Feature(workspace)
     , objects_(objects)
     , clusters_(new ClusterOpener(workspace))
-    , copy_(new QLabel) {
+    , copy_(views::newNamed<QLabel>("copy")) {
     DocumentFiles* files = workspace.files;
-    copy_->setObjectName(QStringLiteral("copy"));
     workspace.timeline->addButton(copy_);
     connect(files, &DocumentFiles::opened, this, &FileCommands::showOpened);
     connect(files, &DocumentFiles::pathChanged, this, &FileCommands::showTitle);
     // Qt would give the focus to what is next to the bar.
-    connect(files, &DocumentFiles::recoveryOver, this, [this] { workspace_.canvas->setFocus(); });
-    connect(files, &DocumentFiles::chosen, workspace.paths, &PathSorter::open);
     connect(workspace.paths, &PathSorter::others, this, &FileCommands::openOthers);
     connect(workspace.paths, &PathSorter::failed, this,
             [this](const base::Error& error) { refuse(views::errorText(error)); });
-    files->begin();
     showTitle();
 }
 

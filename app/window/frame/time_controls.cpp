@@ -8,6 +8,7 @@
 #include "app/window/panels/dock_pages.h"
 #include "app/window/preferences/preferences.h"
 #include "views/canvas/words.h"
+#include "views/chrome/widgets.h"
 #include "views/inspector/inspector.h"
 #include "views/style/as_is.h"
 #include "views/timeline/timeline_bar.h"
@@ -36,11 +37,11 @@ std::optional<sim::Time> momentOf(const QString& text) {
 
 using views::TimelineBar;
 
-TimeControls::TimeControls(Workspace& workspace) : Feature(workspace), branch_(new QToolButton) {
+TimeControls::TimeControls(Workspace& workspace)
+    : Feature(workspace), branch_(views::newNamed<QToolButton>("branch")) {
     if (workspace.preferences->settings().value("timelineLanes").toInt() ==
         int(TimelineBar::Lanes::Five))
         workspace.timeline->setLanes(TimelineBar::Lanes::Five);
-    branch_->setObjectName(QStringLiteral("branch"));
     branch_->setPopupMode(QToolButton::InstantPopup);
     branch_->setMenu(new QMenu(branch_));
     workspace.timeline->addButton(branch_);
@@ -193,7 +194,7 @@ void TimeControls::setMoment(const Moment& moment) {
         moment.fork.isEmpty()
             ? QString()
             : tr("at %1, starts %2; %3 is kept")
-                  .arg(views::clockText(moment.frame.picture->now), moment.fork, branch));
+                  .arg(views::clockLabel(moment.frame.picture->now), moment.fork, branch));
     branch_->setText(views::menuAsIs(moment.branchId == 0 ? tr("branch %1").arg(branch) : branch));
     branch_->setVisible(moment.branches.size() > 1);
     workspace_.registry->action("undo")->setToolTip(
@@ -300,7 +301,8 @@ void TimeControls::fillBranches(QMenu& menu) {
         const QString name = views::menuAsIs(branch.name);
         const bool shown = branch.id == moment->branchId;
         const QString label =
-            branch.id == 0 ? name : tr("%1 · from %2").arg(name, views::clockText(branch.forkedAt));
+            branch.id == 0 ? name
+                           : tr("%1 · from %2").arg(name, views::clockLabel(branch.forkedAt));
         if (!shown) {
             QMenu* sub = menu.addMenu(label);
             fillBranch(*sub, branch.id);
@@ -376,7 +378,7 @@ void TimeControls::fillHistory(QMenu& menu) {
     for (std::size_t i = edits.size(); i-- > first;) {
         const EditInfo& edit = edits[i];
         QString text = edit.text;
-        if (edit.at) text = views::clockText(*edit.at) + "   " + text;
+        if (edit.at) text = views::clockLabel(*edit.at) + "   " + text;
         if (edit.branch != 0 && edit.branch < moment->branches.size())
             text += "   (" + moment->branches[edit.branch].name + ")";
         QAction* action =

@@ -1,9 +1,9 @@
 #include "app/window/panels/compare_pane.h"
 
 #include "views/canvas/differences.h"
+#include "views/chrome/widgets.h"
 
 #include <QEvent>
-#include <QVBoxLayout>
 
 namespace maqueta::app {
 
@@ -14,11 +14,8 @@ ComparePane::ComparePane(views::CanvasView* shown, QWidget* parent)
     , here_(new QLabel(shown))
     , words_(new QLabel(this))
     , close_(new QToolButton(this)) {
-    setObjectName(QStringLiteral("side"));
-    setAttribute(Qt::WA_StyledBackground);
-    auto* rows = new QVBoxLayout(this);
-    rows->setContentsMargins(1, 0, 0, 0);
-    rows->addWidget(canvas_);
+    views::setPanelName(this, "side");
+    views::newColumn(this, {1, 0, 0, 0}, views::usualSpacing, {canvas_});
     for (QLabel* label : {here_, words_}) label->setContentsMargins(16, 6, 16, 6);
     here_->setAttribute(Qt::WA_TransparentForMouseEvents);
     here_->hide();

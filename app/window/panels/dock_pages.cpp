@@ -116,7 +116,7 @@ void DockPages::setMoment(const Moment& moment) {
         for (const auto& [seq, text] : *moment.captions) {
             if (!told.isEmpty() && told.constLast().text == text) continue; // it is still said
             if (const auto movie = moment.frame.film->movieOf(seq))
-                told.append({seq, views::clockText(moment.frame.film->simulatedAt(*movie)), text});
+                told.append({seq, views::clockLabel(moment.frame.film->simulatedAt(*movie)), text});
         }
         views::LessonState state = moment.lesson;
         if (const auto& exercise = moment.exercise) {

@@ -1,5 +1,6 @@
 #include "app/window/panels/window_layout.h"
 
+#include "views/chrome/widgets.h"
 #include "views/style/fonts.h"
 
 #include <QKeyEvent>
@@ -45,30 +46,15 @@ WindowLayout::WindowLayout(QWidget* centre, const Views& views, QSettings& setti
     , views_(views)
     , settings_(settings) {
     canvasRow_->addWidget(views.canvas, 1);
-    auto* board = new QVBoxLayout;
-    board->addLayout(canvasRow_, 1);
-    board->addWidget(views.request);
-    auto* columns = new QHBoxLayout;
-    columns->addLayout(board, 1);
-    columns->addWidget(views.compare, 1);
-    rows_->addLayout(columns, 1);
+    auto* board = views::newColumn({{canvasRow_, 1}, views.request});
+    rows_->addLayout(views::newRow({{board, 1}, {views.compare, 1}}), 1);
     rows_->addWidget(views.dock);
     middle_->addLayout(rows_, 1);
-    right_->addWidget(views.recovery);
-    right_->addLayout(middle_, 1);
-    right_->addWidget(views.caption);
-    right_->addWidget(views.timeline);
-    auto* body = new QHBoxLayout;
-    body->addWidget(views.palette);
-    body->addLayout(right_, 1);
-    auto* whole = new QVBoxLayout(centre);
-    whole->setContentsMargins(0, 0, 0, 0);
-    whole->addWidget(board_);
+    views::addItems(right_, {views.recovery, {middle_, 1}, views.caption, views.timeline});
+    auto* body = views::newRow({views.palette, {right_, 1}});
+    views::newColumn(centre, {}, views::usualSpacing, {board_});
     board_->setMinimumSize(leastBoard);
-    all_ = new QVBoxLayout(board_);
-    all_->setContentsMargins(0, 0, 0, 0);
-    all_->setSpacing(0); // The layouts inside it inherit this.
-    all_->addLayout(body, 1);
+    all_ = views::newColumn(board_, {}, 0, {{body, 1}}); // The layouts inside inherit the spacing.
     // Qt would add up what the panels need, and push the window past the screen's edges before
     // any of them has given way.
     centre->setMinimumSize(leastBoard);
@@ -119,9 +105,7 @@ bool WindowLayout::filterPage(QWidget* page, QEvent* event) {
 
 void WindowLayout::addSidePanel(QWidget* panel, Stay stay) {
     auto* cover = new QWidget(board_);
-    auto* inside = new QHBoxLayout(cover);
-    inside->setContentsMargins(0, 0, 0, 0);
-    inside->addWidget(panel);
+    views::newRow(cover, {}, views::usualSpacing, {panel});
     panel->hide();
     cover->hide();
     middle_->addWidget(cover);

@@ -21,19 +21,13 @@ PreferencesDialog::PreferencesDialog(Preferences& preferences, QWidget* parent)
     , text_(new QSpinBox(this))
     , memory_(new QWidget(this))
     , budget_(new QSpinBox(memory_))
-    , used_(new QLabel(memory_))
-    , autosave_(paragraphLabel(this, "soft")) {
-    autosave_->setTextFormat(Qt::PlainText); // it names a folder
+    , used_(views::newNamed<QLabel>("soft", memory_))
+    , autosave_(views::plainLabel("soft", this, true)) {
     setMinimumWidth(460);
-    QVBoxLayout* layout = setUpDialog(this, "preferences", 16);
+    QBoxLayout* layout = setUpDialog(this, "preferences", 16);
     form_->setHorizontalSpacing(18);
     form_->setVerticalSpacing(10);
-    auto* memory = new QHBoxLayout(memory_);
-    memory->setContentsMargins(0, 0, 0, 0);
-    memory->setSpacing(12);
-    memory->addWidget(budget_);
-    memory->addWidget(used_, 1);
-    used_->setObjectName(QStringLiteral("soft"));
+    views::newRow(memory_, {}, 12, {budget_, {used_, 1}});
     text_->setRange(Preferences::smallestText, Preferences::largestText);
     text_->setSingleStep(10);
     text_->setSuffix(QStringLiteral(" %"));
@@ -45,9 +39,7 @@ PreferencesDialog::PreferencesDialog(Preferences& preferences, QWidget* parent)
     for (QWidget* field :
          std::initializer_list<QWidget*>{language_, text_, theme_, presenting_, motion_, memory_})
         form_->addRow(new QLabel(this), field);
-    layout->addLayout(form_);
-    layout->addWidget(autosave_);
-    layout->addWidget(closeButton(this));
+    views::addItems(layout, {form_, autosave_, closeButton(this)});
     language_->addItem(QStringLiteral("English"), QStringLiteral("en"));
     language_->addItem(QStringLiteral("Español"), QStringLiteral("es"));
     retranslate();

@@ -55,12 +55,11 @@ ExerciseConnections::ExerciseConnections(Workspace& workspace, CourseConnections
     , course_(course)
     , panel_(new views::ExercisePanel(workspace.window->centralWidget()))
     , marks_(new views::GoalMarks(*workspace.canvas))
-    , skip_(new QToolButton)
+    , skip_(views::newNamed<QToolButton>("offer"))
     , hint_(new QAction(this)) {
     using views::ExercisePanel;
     Session* session = workspace.session;
     workspace.layout->addSidePanel(panel_);
-    skip_->setObjectName(QStringLiteral("offer"));
     workspace.timeline->addButton(skip_);
     hint_->setAutoRepeat(false); // A key that is held must not use up the hints.
     workspace.window->addAction(hint_);
@@ -184,14 +183,13 @@ void ExerciseConnections::choose(int index) {
 
 void ExerciseConnections::showFailedCopy(const std::shared_ptr<const document::Document>& copy,
                                          sim::Time begin, const QString& says) {
-    auto* dialog = new QDialog(workspace_.window);
+    auto* dialog = views::newNamed<QDialog>("failedCopy", workspace_.window);
     dialog->setAttribute(Qt::WA_DeleteOnClose);
-    dialog->setObjectName(QStringLiteral("failedCopy"));
     dialog->setWindowTitle(tr("The copy that failed"));
     auto* heading =
-        paragraphLabel(dialog, "sideTitle", tr("This copy failed: %1.").arg(says), Qt::PlainText);
-    auto* note = new QLabel(tr("It is only a copy. Your own cluster stays as it is."), dialog);
-    note->setObjectName(QStringLiteral("soft"));
+        views::wrappingLabel("sideTitle", tr("This copy failed: %1.").arg(says), dialog);
+    auto* note = views::newNamed<QLabel>(
+        "soft", tr("It is only a copy. Your own cluster stays as it is."), dialog);
     auto* pane = new ReplayPane(dialog);
     auto* close = new QPushButton(tr("Close"), dialog);
     connect(close, &QPushButton::clicked, dialog, &QDialog::reject);
@@ -199,9 +197,7 @@ void ExerciseConnections::showFailedCopy(const std::shared_ptr<const document::D
     pane->setSubject(workspace_.canvas->subject());
     pane->setReducedMotion(workspace_.preferences->reducedMotion());
     auto* column = new QVBoxLayout(dialog);
-    column->addWidget(heading);
-    column->addWidget(note);
-    column->addWidget(pane, 1);
+    views::addItems(column, {heading, note, {pane, 1}});
     const sim::Time end = copy->cursor + afterFailure;
     pane->open(copy, {.begin = begin, .end = end, .acts = {begin}, .errors = {{copy->cursor, end}}},
                copy->cursor);

@@ -3,13 +3,12 @@
 #include "app/session/session.h"
 #include "views/canvas/canvas_view.h"
 #include "views/chrome/chrome.h"
+#include "views/chrome/widgets.h"
 #include "views/style/colours.h"
 #include "views/style/fonts.h"
 #include "views/timeline/transport.h"
 
-#include <QBoxLayout>
 #include <QKeyEvent>
-#include <QLabel>
 
 namespace maqueta::app {
 namespace {
@@ -24,7 +23,7 @@ ReplayPane::ReplayPane(QWidget* parent)
     : QWidget(parent)
     , session_(new Session(this))
     , canvas_(new views::CanvasView(this))
-    , caption_(new QLabel(this))
+    , caption_(views::newNamed<QLabel>("replayCaption", this))
     , track_(new views::RunTrack(this))
     , transport_(new views::Transport(this))
     , buttons_(new QHBoxLayout) {
@@ -35,26 +34,17 @@ ReplayPane::ReplayPane(QWidget* parent)
     canvas_->setFocusPolicy(Qt::NoFocus);
     canvas_->setAcceptDrops(false);
     canvas_->leaveNoRoomForControls();
-    caption_->setObjectName(QStringLiteral("replayCaption"));
     caption_->setTextFormat(Qt::RichText);
     caption_->setWordWrap(true);
     caption_->setAlignment(Qt::AlignTop);
     caption_->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
-    auto* frame = new QFrame(this);
-    frame->setObjectName(QStringLiteral("popover"));
-    auto* framed = new QVBoxLayout(frame);
-    framed->setContentsMargins(3, 3, 3, 3);
-    framed->addWidget(canvas_);
+    auto* frame = views::newNamed<QFrame>("popover", this);
+    views::newColumn(frame, {3, 3, 3, 3}, views::usualSpacing, {canvas_});
     buttons_->addWidget(transport_);
     buttons_->addStretch();
-    auto* rows = new QVBoxLayout(this);
-    rows->setContentsMargins(0, 0, 0, 0);
-    rows->setSpacing(0);
-    rows->addWidget(frame, 1);
+    auto* rows = views::newColumn(this, {}, 0, {{frame, 1}});
     rows->addSpacing(8);
-    rows->addWidget(caption_);
-    rows->addWidget(track_);
-    rows->addLayout(buttons_);
+    views::addItems(rows, {caption_, track_, buttons_});
 
     connect(session_, &Session::changed, this, &ReplayPane::showMoment);
     connect(session_, &Session::opened, this, [this] {
