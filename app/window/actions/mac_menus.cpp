@@ -1,5 +1,7 @@
 #include "app/window/actions/mac_menus.h"
 
+#include "views/chrome/chrome.h"
+
 #include <QGuiApplication>
 #include <QMenuBar>
 
@@ -21,12 +23,7 @@ public:
         registry.action("preferences")->setMenuRole(QAction::PreferencesRole);
         menu_->addActions({registry.action("about"), registry.action("preferences")});
         showTexts();
-    }
-
-protected:
-    void changeEvent(QEvent* event) override {
-        if (event->type() == QEvent::LanguageChange) showTexts();
-        QMenuBar::changeEvent(event);
+        views::onLanguageChange(this, [this] { showTexts(); });
     }
 
 private:

@@ -3,6 +3,7 @@
 #include "app/platform/desktop.h"
 #include "app/platform/shell.h"
 #include "app/window/dialogs/common.h"
+#include "views/chrome/chrome.h"
 #include "views/style/fonts.h"
 
 #include <QClipboard>
@@ -62,6 +63,7 @@ ClientsBox::ClientsBox(Session& session, QWidget* parent)
             [this](const QString& why) { turn(State::Closed, why); });
     turn(State::Opening);
     server_.open();
+    views::onLanguageChange(this, [this] { retranslate(); });
 }
 
 void ClientsBox::turn(State state, const QString& why) {
@@ -97,11 +99,6 @@ void ClientsBox::retranslate() {
 void ClientsBox::openTerminal() {
     if (!platform::openTerminal("KUBECONFIG", kubeconfig_.toStdString()))
         note_->setText(tr("The terminal did not start."));
-}
-
-void ClientsBox::changeEvent(QEvent* event) {
-    if (event->type() == QEvent::LanguageChange) retranslate();
-    QDialog::changeEvent(event);
 }
 
 } // namespace maqueta::app

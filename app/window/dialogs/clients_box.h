@@ -19,9 +19,6 @@ class ClientsBox : public QDialog {
 public:
     ClientsBox(Session& session, QWidget* parent);
 
-protected:
-    void changeEvent(QEvent* event) override;
-
 private:
     enum class State { Opening, Open, Closed };
 

@@ -1,5 +1,7 @@
 #include "app/window/files/recovery_bar.h"
 
+#include "views/chrome/chrome.h"
+
 #include <QEvent>
 #include <QFileInfo>
 #include <QHBoxLayout>
@@ -22,6 +24,7 @@ RecoveryBar::RecoveryBar(QWidget* parent)
     connect(this, &MessageBar::accepted, this, [this, chosen] { Q_EMIT restoreWanted(chosen()); });
     connect(forget_, &QPushButton::clicked, this,
             [this, chosen] { Q_EMIT forgetWanted(chosen()); });
+    views::onLanguageChange(this, [this] { retranslate(); });
 }
 
 void RecoveryBar::setWork(const std::vector<KeptWork>& work) {
@@ -46,11 +49,6 @@ void RecoveryBar::retranslate() {
     }
     choice_->setCurrentIndex(std::max(0, choice_->findData(before)));
     choice_->setAccessibleName(accessibleName());
-}
-
-void RecoveryBar::changeEvent(QEvent* event) {
-    if (event->type() == QEvent::LanguageChange) retranslate();
-    MessageBar::changeEvent(event);
 }
 
 } // namespace maqueta::app

@@ -23,9 +23,6 @@ Q_SIGNALS:
     void restoreWanted(const QString& copy);
     void forgetWanted(const QString& copy);
 
-protected:
-    void changeEvent(QEvent* event) override;
-
 private:
     void retranslate();
 

@@ -1,6 +1,7 @@
 #include "app/window/panels/compare_pane.h"
 
 #include "views/canvas/differences.h"
+#include "views/chrome/chrome.h"
 #include "views/chrome/widgets.h"
 
 #include <QEvent>
@@ -26,6 +27,7 @@ ComparePane::ComparePane(views::CanvasView* shown, QWidget* parent)
     connect(close_, &QToolButton::clicked, this, &ComparePane::closeWanted);
     retranslate();
     hide();
+    views::onLanguageChange(this, [this] { retranslate(); });
 }
 
 // The words lie over the canvas, so that both pictures stand at one height.
@@ -42,11 +44,6 @@ void ComparePane::retranslate() {
     canvas_->setAccessibleName(tr("The cluster on the other branch"));
     close_->setToolTip(tr("Stop comparing"));
     close_->setAccessibleName(close_->toolTip());
-}
-
-void ComparePane::changeEvent(QEvent* event) {
-    if (event->type() == QEvent::LanguageChange) retranslate();
-    QWidget::changeEvent(event);
 }
 
 void ComparePane::setMoment(const Moment& moment) {

@@ -7,6 +7,7 @@
 #include "application/graph.h"
 #include "scheduler/framework/registry.h"
 #include "views/canvas/words.h"
+#include "views/chrome/chrome.h"
 #include "views/chrome/chrome_style.h"
 #include "views/lessons/exercise/exercise_state.h"
 
@@ -74,6 +75,7 @@ DockPages::DockPages(Session& session, QWidget* parent)
     connect(prompt, &PromptService::printed, terminal_, &views::TerminalPage::print);
     connect(prompt, &PromptService::commandEnded, terminal_, &views::TerminalPage::endCommand);
     connect(prompt, &PromptService::lineWanted, terminal_, &views::TerminalPage::askLine);
+    views::onLanguageChange(this, [this] { nameAll(); });
 }
 
 QWidget* DockPages::widgetOf(Page page) const {
@@ -93,11 +95,6 @@ void DockPages::nameAll() {
     setName(lesson_, tr("Lesson"));
     setName(charts_, tr("Charts"));
     setName(widgetOf(Page::Terminal), tr("Terminal"));
-}
-
-void DockPages::changeEvent(QEvent* event) {
-    if (event->type() == QEvent::LanguageChange) nameAll();
-    views::Dock::changeEvent(event);
 }
 
 void DockPages::setMoment(const Moment& moment) {

@@ -36,9 +36,6 @@ Q_SIGNALS:
     void courseWanted();
     void timeWanted(double seconds);
 
-protected:
-    void changeEvent(QEvent* event) override;
-
 private:
     void nameAll();
     QWidget* widgetOf(Page page) const;

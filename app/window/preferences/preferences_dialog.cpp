@@ -1,6 +1,7 @@
 #include "app/window/preferences/preferences_dialog.h"
 
 #include "app/window/dialogs/common.h"
+#include "views/chrome/chrome.h"
 #include "views/style/file_names.h"
 
 #include <QAction>
@@ -67,6 +68,7 @@ PreferencesDialog::PreferencesDialog(Preferences& preferences, QWidget* parent)
         preferences_.setMotion(static_cast<MotionChoice>(row));
         Q_EMIT changed();
     });
+    views::onLanguageChange(this, [this] { retranslate(); });
 }
 
 void PreferencesDialog::addSwitch(QAction* action) {
@@ -119,11 +121,6 @@ void PreferencesDialog::setMemoryUsed(std::size_t bytes) {
     used_->setText(
         tr("%1 MiB in use")
             .arg(QLocale(preferences_.language()).toString(double(bytes) / (1 << 20), 'f', 1)));
-}
-
-void PreferencesDialog::changeEvent(QEvent* event) {
-    if (event->type() == QEvent::LanguageChange) retranslate();
-    QDialog::changeEvent(event);
 }
 
 } // namespace maqueta::app
