@@ -101,7 +101,7 @@ RequestPanel::RequestPanel(QWidget* parent)
     setPanelName(this, "requestPanel");
     close_->setText(QStringLiteral("×"));
     close_->setFocusPolicy(Qt::TabFocus);
-    auto* rows = newColumn(this, {16, 6, 12, 6}, 4);
+    auto* rows = newColumn(this, {16, 6, 12, 6}, 2);
     auto* head = new QHBoxLayout;
     head->setSpacing(8);
     legs_->setSpacing(6);
