@@ -164,12 +164,11 @@ private:
         api::forEachKey(table_, api::keyOf(api::Kind::Event, ns, name_ + "."), add);
         for (const std::string& set : sets_)
             api::forEachKey(table_, api::keyOf(api::Kind::Event, ns, set + "."), add);
-        std::stable_sort(all.begin(), all.end(),
-                         [](const auto& a, const auto& b) { return a.at > b.at; });
+        std::ranges::stable_sort(all, [](const auto& a, const auto& b) { return a.at > b.at; });
         // Each refused pod has another name, and so an Event of its own. The newest speaks for all.
         std::vector<views::Warning> kept;
         for (const views::Warning& each : all) {
-            const auto same = std::find_if(kept.begin(), kept.end(), [&](const auto& other) {
+            const auto same = std::ranges::find_if(kept, [&](const auto& other) {
                 return other.reason == each.reason && each.reason == QLatin1String("FailedCreate");
             });
             if (same != kept.end())

@@ -1,5 +1,8 @@
 #include "views/canvas/differences.h"
 
+#include "views/style/glyphs.h"
+#include "views/style/texts.h"
+
 #include <algorithm>
 #include <tuple>
 
@@ -9,10 +12,6 @@ namespace {
 using cluster::MachinePicture;
 using cluster::Picture;
 using cluster::PodPicture;
-
-QString q(const std::string& text) {
-    return QString::fromStdString(text);
-}
 
 auto stateOf(const MachinePicture& m) {
     return std::tie(m.on, m.plugged, m.registered, m.ready, m.unschedulable);
@@ -35,7 +34,7 @@ void machines(const Picture& here, const Picture& there, QVector<Part>& out) {
         const MachinePicture* other = there.machine(m.spec.name);
         if (other && stateOf(*other) == stateOf(m)) continue;
         Part part{.kind = Part::Kind::Machine};
-        part.machine = q(m.spec.name);
+        part.machine = toQString(m.spec.name);
         out.push_back(part);
     }
 }
@@ -45,7 +44,7 @@ void leaders(const Picture& here, const Picture& there, QVector<Part>& out) {
                              cluster::ProcessKind kind) {
         if (mine.empty() || mine == theirs) return;
         Part part{.kind = Part::Kind::Process};
-        part.machine = q(mine);
+        part.machine = toQString(mine);
         part.process = kind;
         out.push_back(part);
     };
@@ -86,13 +85,10 @@ QPainterPath brackets(const QRectF& box) {
 // An unequal sign on a disc.
 void unequal(Drawing& d, QPointF at) {
     d.dot(at, 8, d(Tone::Ink));
-    QPainterPath sign(at + QPointF(-4, -2));
-    sign.lineTo(at + QPointF(4, -2));
-    sign.moveTo(at + QPointF(-4, 2));
-    sign.lineTo(at + QPointF(4, 2));
-    sign.moveTo(at + QPointF(-2.5, 5));
-    sign.lineTo(at + QPointF(2.5, -5));
-    d.stroke(sign, d(Tone::Canvas), 1.4);
+    d.stroke(polylines({{at + QPointF(-4, -2), at + QPointF(4, -2)},
+                        {at + QPointF(-4, 2), at + QPointF(4, 2)},
+                        {at + QPointF(-2.5, 5), at + QPointF(2.5, -5)}}),
+             d(Tone::Canvas), 1.4);
 }
 
 } // namespace

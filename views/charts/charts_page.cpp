@@ -1,5 +1,8 @@
 #include "views/charts/charts_page.h"
 
+#include "views/chrome/chrome.h"
+#include "views/chrome/widgets.h"
+
 #include <QBoxLayout>
 #include <QEvent>
 #include <QGridLayout>
@@ -63,10 +66,7 @@ ChartsPage::ChartsPage(QWidget* parent) : QScrollArea(parent) {
     about_->setWordWrap(true);
     about_->setAlignment(Qt::AlignTop | Qt::AlignLeft);
     about_->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
-    auto* side = new QVBoxLayout;
-    side->setSpacing(6);
-    side->addLayout(buttons_);
-    side->addWidget(about_, 1);
+    auto* side = newColumn({buttons_, {about_, 1}}, 6);
 
     grid_ = new QGridLayout;
     grid_->setSpacing(8);
@@ -77,6 +77,7 @@ ChartsPage::ChartsPage(QWidget* parent) : QScrollArea(parent) {
     all_->addLayout(grid_, 1);
     for (ChartFace*& chart : charts_) chart = makeChartFace(*this);
     fill();
+    onLanguageChange(this, [this] { fill(); });
 }
 
 void ChartsPage::setBegin(double seconds) {
@@ -202,11 +203,6 @@ void ChartsPage::arrange() {
         if (i < shown_)
             grid_->addWidget(chart, i / columns, i % columns, low ? Qt::AlignTop : Qt::Alignment());
     }
-}
-
-void ChartsPage::changeEvent(QEvent* event) {
-    if (event->type() == QEvent::LanguageChange) fill();
-    QScrollArea::changeEvent(event);
 }
 
 void ChartsPage::resizeEvent(QResizeEvent* event) {

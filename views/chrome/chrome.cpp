@@ -1,5 +1,6 @@
 #include "views/chrome/chrome.h"
 
+#include "views/chrome/widgets.h"
 #include "views/editor/yaml/yaml_highlighter.h"
 #include "views/style/as_is.h"
 #include "views/style/colours.h"
@@ -367,24 +368,22 @@ QPalette chromePalette(Theme theme) {
     return p;
 }
 
-class StyleWatcher final : public QObject {
+class ChangeWatcher final : public QObject {
 public:
-    StyleWatcher(QWidget* widget, std::function<void()> restyle)
-        : QObject(widget), restyle_(std::move(restyle)) {
+    ChangeWatcher(QWidget* widget, QEvent::Type type, std::function<void()> changed)
+        : QObject(widget), type_(type), changed_(std::move(changed)) {
         widget->installEventFilter(this);
     }
 
 protected:
     bool eventFilter(QObject*, QEvent* event) override {
-        if (event->type() != QEvent::StyleChange || sheet_ == qApp->styleSheet()) return false;
-        sheet_ = qApp->styleSheet();
-        QMetaObject::invokeMethod(this, restyle_, Qt::QueuedConnection);
+        if (event->type() == type_) changed_();
         return false;
     }
 
 private:
-    std::function<void()> restyle_;
-    QString sheet_ = qApp->styleSheet();
+    QEvent::Type type_;
+    std::function<void()> changed_;
 };
 
 } // namespace
@@ -399,7 +398,14 @@ void applyPanelLook(Theme theme, double textScale, bool presenting) {
 
 void onStyleChange(QWidget* widget, std::function<void()> restyle) {
     restyle();
-    new StyleWatcher(widget, std::move(restyle));
+    new ChangeWatcher(widget, QEvent::StyleChange, [=, sheet = qApp->styleSheet()]() mutable {
+        if (std::exchange(sheet, qApp->styleSheet()) != qApp->styleSheet())
+            QMetaObject::invokeMethod(widget, restyle, Qt::QueuedConnection);
+    });
+}
+
+void onLanguageChange(QWidget* widget, std::function<void()> retranslate) {
+    new ChangeWatcher(widget, QEvent::LanguageChange, std::move(retranslate));
 }
 
 void setStyleFlag(QWidget* widget, const char* property, bool on) {
@@ -413,8 +419,7 @@ void setStyleFlag(QWidget* widget, const char* property, bool on) {
 // The style sheet's separators have no words.
 void addHeading(QMenu& menu, const QString& text) {
     if (!menu.isEmpty()) menu.addSeparator();
-    auto* words = new QLabel(shownAsIs(text), &menu);
-    words->setObjectName(QStringLiteral("menuHeading"));
+    auto* words = newNamed<QLabel>("menuHeading", shownAsIs(text), &menu);
     auto* line = new QWidgetAction(&menu);
     line->setDefaultWidget(words);
     line->setText(text); // for assistive tools

@@ -1,10 +1,12 @@
 #include "views/events/event_list.h"
 
 #include "views/chrome/chrome.h"
+#include "views/chrome/widgets.h"
 #include "views/events/cause_chain.h"
 #include "views/style/as_is.h"
 #include "views/style/fonts.h"
 #include "views/style/tables.h"
+#include "views/style/texts.h"
 #include "views/style/trace_words.h"
 
 #include <QEvent>
@@ -52,7 +54,7 @@ void EventModel::findMatches() {
     std::map<std::pair<std::uint32_t, std::string_view>, std::size_t> last; // row of a part's beat
     const QStringList words = filter_.split(' ', Qt::SkipEmptyParts);
     for (std::size_t i = beats_->size(); i-- > 0;) {
-        const bool fits = std::all_of(words.begin(), words.end(), [&](const QString& word) {
+        const bool fits = std::ranges::all_of(words, [&](const QString& word) {
             for (int column = 1; column < 4; ++column)
                 if (cell(i, column).contains(word, Qt::CaseInsensitive)) return true;
             return false;
@@ -104,11 +106,11 @@ QString EventModel::captionsOf(std::size_t beat) const {
 QString EventModel::cell(std::size_t beat, int column) const {
     const cluster::Beat& b = (*beats_)[beat];
     switch (column) {
-    case 0: return QString::fromStdString(sim::clockText(b.at, 3));
+    case 0: return clockLabel(b.at, 3);
     case 1: return beatPart(b);
     case 2: {
         if (const std::string_view writer = b.get(cluster::field::writer); !writer.empty())
-            return QString::fromStdString(std::string(writer));
+            return toQString(std::string(writer));
         const auto name = machines_.find(b.machine.value);
         return name == machines_.end() ? QString() : name->second;
     }
@@ -141,35 +143,24 @@ EventList::EventList(QWidget* parent)
     , model_(new EventModel(this))
     , table_(new QTableView(this))
     , filter_(new QLineEdit(this))
-    , heading_(new QLabel(this))
+    , heading_(newNamed<QLabel>("heading", this))
     , chain_(new QScrollArea(this))
     , both_(new QBoxLayout(QBoxLayout::LeftToRight, this)) {
-    auto* list = new QVBoxLayout;
-    list->addWidget(filter_);
-    list->addWidget(table_);
-    auto* causes = new QVBoxLayout;
-    causes->addWidget(heading_);
-    causes->addWidget(chain_);
+    auto* list = newColumn({filter_, table_}, 4);
+    auto* causes = newColumn({heading_, chain_}, 4);
     both_->setContentsMargins(8, 4, 8, 0);
     both_->setSpacing(12);
-    for (QVBoxLayout* half : {list, causes}) half->setSpacing(4);
     both_->addLayout(list, 5);
     both_->addLayout(causes, 2);
-    heading_->setObjectName(QStringLiteral("heading"));
     heading_->setText(tr("What led here"));
     chain_->setFrameShape(QFrame::NoFrame);
-    chain_->setWidgetResizable(true);
-    chain_->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
+    scrollVertically(chain_);
     chain_->setAccessibleName(heading_->text());
     filter_->setPlaceholderText(tr("Filter: all parts"));
     filter_->setClearButtonEnabled(true);
     table_->setModel(model_);
-    table_->setShowGrid(false);
-    table_->setSelectionBehavior(QAbstractItemView::SelectRows);
-    table_->setSelectionMode(QAbstractItemView::SingleSelection);
+    showAsRows(*table_);
     table_->setEditTriggers(QAbstractItemView::NoEditTriggers);
-    table_->verticalHeader()->hide();
-    table_->horizontalHeader()->setDefaultAlignment(Qt::AlignLeft | Qt::AlignVCenter);
     table_->horizontalHeader()->setStretchLastSection(true);
     table_->setWordWrap(false);
     connect(filter_, &QLineEdit::textChanged, model_, &EventModel::setFilter);

@@ -1,5 +1,7 @@
 #include "views/inspector/action_row.h"
 
+#include "views/chrome/widgets.h"
+
 #include <QToolButton>
 #include <QWidgetAction>
 
@@ -34,13 +36,12 @@ void ActionRow::show(const Part& part) {
     for (const auto& [text, action] : usualIn(menu)) texts << text;
     const qsizetype usual = texts.size();
     const QList<QAction*> all = menu.actions();
-    if (std::count_if(all.begin(), all.end(), [](QAction* a) { return !a->isSeparator(); }) > usual)
+    if (std::ranges::count_if(all, [](QAction* a) { return !a->isSeparator(); }) > usual)
         texts << tr("More…");
     if (std::exchange(texts_, texts) == texts) return;
     QVector<QWidget*> buttons;
     for (const QString& text : std::as_const(texts)) {
-        auto* button = new QToolButton(this);
-        button->setObjectName(QStringLiteral("offer"));
+        auto* button = newNamed<QToolButton>("offer", this);
         button->setText(text);
         connect(button, &QToolButton::clicked, this,
                 [this, button, meant = buttons.size() < usual ? text : QString()] {

@@ -2,13 +2,14 @@
 
 #include "views/canvas/words.h"
 #include "views/chrome/reading_keys.h"
+#include "views/chrome/widgets.h"
 #include "views/inspector/fact_page.h"
 #include "views/style/as_is.h"
 #include "views/style/fonts.h"
+#include "views/style/texts.h"
 
 #include <QScrollBar>
 #include <QTextBlock>
-#include <QVBoxLayout>
 
 #include <algorithm>
 
@@ -19,7 +20,7 @@ LogsPage::LogsPage(QWidget* parent)
     , container_(new QComboBox(this))
     , previous_(new QCheckBox(this))
     , lines_(new QPlainTextEdit(this))
-    , command_(new QLabel(this)) {
+    , command_(newNamed<QLabel>("soft", this)) {
     container_->setSizeAdjustPolicy(QComboBox::AdjustToMinimumContentsLengthWithIcon);
     lines_->setReadOnly(true);
     new ReadingKeys(lines_);
@@ -27,10 +28,8 @@ LogsPage::LogsPage(QWidget* parent)
     lines_->setFont(monoLetters());
     lines_->setMinimumHeight(40);
     lines_->document()->setDocumentMargin(0);
-    command_->setObjectName(QStringLiteral("soft"));
     command_->setWordWrap(true);
-    auto* rows = new QVBoxLayout(this);
-    rows->setContentsMargins(0, 10, 8, 6);
+    auto* rows = newColumn(this, {0, 10, 8, 6}, usualSpacing);
     for (QWidget* widget : std::initializer_list<QWidget*>{container_, previous_, lines_, command_})
         rows->addWidget(widget);
     connect(container_, &QComboBox::currentIndexChanged, this, &LogsPage::showChosen);
@@ -47,18 +46,18 @@ void LogsPage::show(const Facts& facts) {
         container_->clear();
         for (std::size_t i = 0; i < containers_.size(); ++i) container_->addItem({});
         // One looks for the container that fails, and else for the one that kubectl would take.
-        auto first = std::find_if(containers_.begin(), containers_.end(), [](const auto& c) {
+        auto first = std::ranges::find_if(containers_, [](const auto& c) {
             return c.container.state == cluster::ContainerPicture::State::Failed;
         });
         if (first == containers_.end())
-            first = std::find_if(containers_.begin(), containers_.end(), [](const auto& c) {
+            first = std::ranges::find_if(containers_, [](const auto& c) {
                 return c.container.role == cluster::ContainerPicture::Role::Main;
             });
         container_->setCurrentIndex(int(first - containers_.begin()));
     }
     for (int i = 0; i < container_->count(); ++i) {
         const cluster::ContainerPicture& c = containers_[std::size_t(i)].container;
-        container_->setItemText(i, QString::fromStdString(c.name) + " · " + containerRole(c.role));
+        container_->setItemText(i, toQString(c.name) + " · " + containerRole(c.role));
     }
     container_->setVisible(containers_.size() > 1);
     container_->setAccessibleName(tr("Container"));
@@ -73,7 +72,7 @@ void LogsPage::showChosen() {
     const bool previous = previous_->isChecked();
     QString command = QStringLiteral("kubectl logs ") + part_.object.name;
     if (part_.object.ns != QLatin1String("default")) command += " -n " + part_.object.ns;
-    if (containers_.size() > 1) command += " -c " + QString::fromStdString(chosen.container.name);
+    if (containers_.size() > 1) command += " -c " + toQString(chosen.container.name);
     if (previous) command += QLatin1String(" --previous");
     const QStringList& lines = previous ? chosen.previousLog : chosen.log;
     if (lines.size() == ContainerFacts::mostLogLines)

@@ -2,15 +2,16 @@
 
 #include "diagram/motion/request_path.h"
 #include "views/canvas/words.h"
+#include "views/chrome/chrome.h"
+#include "views/chrome/widgets.h"
 #include "views/style/as_is.h"
 #include "views/style/colours.h"
+#include "views/style/drawing.h"
 #include "views/style/fonts.h"
 #include "views/style/texts.h"
 #include "views/style/trace_words.h"
 
 #include <QEvent>
-#include <QPainter>
-#include <QVBoxLayout>
 
 #include <algorithm>
 
@@ -29,9 +30,8 @@ QString durationText(sim::Duration length, bool over) {
 } // namespace
 
 QuestionStep::QuestionStep(int number, QWidget* parent) : QAbstractButton(parent), number_(number) {
-    setFocusPolicy(Qt::TabFocus);
+    setClickable(this);
     setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Fixed);
-    setCursor(Qt::PointingHandCursor);
 }
 
 void QuestionStep::setState(const State& state) {
@@ -54,8 +54,7 @@ QSize QuestionStep::sizeHint() const {
 }
 
 void QuestionStep::paintEvent(QPaintEvent*) {
-    QPainter p(this);
-    p.setRenderHint(QPainter::Antialiasing);
+    SmoothPainter p(this);
     const double unit = boxScale();
     const double r = 11 * unit, line = 15 * unit;
     const QPointF hub(r + 4, line);
@@ -77,8 +76,7 @@ void QuestionStep::paintEvent(QPaintEvent*) {
     p.drawEllipse(hub, r, r);
     p.setFont(panelFont(12, semiBold));
     p.setPen(state_.answered ? panelColour(Tone::Panel) : panelColour(Tone::Ink));
-    p.drawText(QRectF(hub.x() - r, hub.y() - r, 2 * r, 2 * r), Qt::AlignCenter,
-               QString::number(number_));
+    p.drawText(squareAround(hub, r), Qt::AlignCenter, QString::number(number_));
     const auto write = [&](double y, const QString& text, int weight, Tone t) {
         const QFont font = panelFont(13, weight);
         p.setFont(font);
@@ -93,28 +91,19 @@ void QuestionStep::paintEvent(QPaintEvent*) {
 
 RequestPanel::RequestPanel(QWidget* parent)
     : QWidget(parent)
-    , title_(new QLabel(this))
+    , title_(newNamed<QLabel>("requestTitle", this))
     , legs_(new QHBoxLayout)
     , questions_(new QHBoxLayout)
-    , time_(new QLabel(this))
+    , time_(newNamed<QLabel>("aside", this))
     , close_(new QToolButton(this)) {
-    setObjectName(QStringLiteral("requestPanel"));
-    setAttribute(Qt::WA_StyledBackground);
-    title_->setObjectName(QStringLiteral("requestTitle"));
-    time_->setObjectName(QStringLiteral("aside"));
+    setPanelName(this, "requestPanel");
     close_->setText(QStringLiteral("×"));
     close_->setFocusPolicy(Qt::TabFocus);
-    auto* rows = new QVBoxLayout(this);
-    rows->setContentsMargins(16, 6, 12, 6);
-    rows->setSpacing(2);
+    auto* rows = newColumn(this, {16, 6, 12, 6}, 2);
     auto* head = new QHBoxLayout;
     head->setSpacing(8);
     legs_->setSpacing(6);
-    head->addWidget(title_);
-    head->addLayout(legs_);
-    head->addStretch(1);
-    head->addWidget(time_);
-    head->addWidget(close_);
+    addItems(head, {title_, legs_, Stretch{1}, time_, close_});
     questions_->setSpacing(0);
     for (std::size_t i = 0; i < steps_.size(); ++i) {
         steps_[i] = new QuestionStep(static_cast<int>(i) + 1, this);
@@ -127,6 +116,7 @@ RequestPanel::RequestPanel(QWidget* parent)
     connect(close_, &QToolButton::clicked, this, &RequestPanel::closeWanted);
     retranslate();
     hide();
+    onLanguageChange(this, [this] { retranslate(); });
 }
 
 void RequestPanel::setPicture(const cluster::Picture& picture) {
@@ -147,10 +137,8 @@ void RequestPanel::showLegs(const cluster::Picture& picture, std::size_t now) {
     const std::size_t count = picture.request.size();
     while (tabs_.size() > qsizetype(count)) delete tabs_.takeLast();
     while (tabs_.size() < qsizetype(count)) {
-        auto* tab = new QToolButton(this);
-        tab->setObjectName(QStringLiteral("leg"));
+        auto* tab = newButton("leg", this);
         tab->setCheckable(true);
-        tab->setFocusPolicy(Qt::TabFocus);
         connect(tab, &QToolButton::clicked, this,
                 [this, tab] { Q_EMIT momentWanted(sim::Time{tab->property("at").toLongLong()}); });
         legs_->addWidget(tab);
@@ -196,9 +184,8 @@ void RequestPanel::showSteps(const cluster::Picture& picture, const cluster::Req
     }
     // The steps are equally wide, unless that would cut an answer.
     const int share = questions_->geometry().width() / int(steps_.size());
-    const bool fit = std::all_of(steps_.begin(), steps_.end(), [&](const QuestionStep* step) {
-        return step->sizeHint().width() <= share;
-    });
+    const bool fit = std::ranges::all_of(
+        steps_, [&](const QuestionStep* step) { return step->sizeHint().width() <= share; });
     for (std::size_t i = 0; i < steps_.size(); ++i)
         questions_->setStretch(int(i), fit ? 1 : steps_[i]->sizeHint().width());
 }
@@ -207,11 +194,6 @@ void RequestPanel::retranslate() {
     title_->setText(tr("One request"));
     close_->setToolTip(tr("Close; the request goes on"));
     close_->setAccessibleName(tr("Close"));
-}
-
-void RequestPanel::changeEvent(QEvent* event) {
-    if (event->type() == QEvent::LanguageChange) retranslate();
-    QWidget::changeEvent(event);
 }
 
 } // namespace maqueta::views

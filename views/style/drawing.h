@@ -75,6 +75,24 @@ inline QRectF toQt(const diagram::Box& b) {
 }
 QPainterPath toQt(const diagram::Road& road, double cornerRadius);
 
+inline QRectF squareAround(QPointF centre, double radius) {
+    return {centre.x() - radius, centre.y() - radius, 2 * radius, 2 * radius};
+}
+
+class SmoothPainter : public QPainter {
+public:
+    explicit SmoothPainter(QPaintDevice* device) : QPainter(device) { setRenderHint(Antialiasing); }
+};
+
+inline QPen roundPen(const QColor& ink, double width) {
+    return QPen(ink, width, Qt::SolidLine, Qt::RoundCap, Qt::RoundJoin);
+}
+// Leaves the painter without a pen.
+void fillRounded(QPainter& p, const QRectF& box, double radius, const QColor& fill);
+
+// The look of what a panel draws, in the theme of the moment.
+const Look& panelLook();
+
 struct Words {
     double px = 13;
     int weight = regular;
@@ -101,9 +119,14 @@ public:
     QPainter& painter() { return p_; }
     const Look& look() const { return look_; }
     QColor operator()(Tone tone) const { return look_(tone); }
+    QColor operator()(Tone tone, double alpha) const { return look_(tone, alpha); }
 
     // At a baseline. Returns the width of what was drawn.
     double text(QPointF baseline, const QString& text, const Words& words);
+    // The middle of its capitals is at the height of `middle`.
+    double label(QPointF middle, const QString& text, const Words& words) {
+        return this->text(middle + QPointF(0, 0.36 * look_.px(words.px)), text, words);
+    }
     double width(const QString& text, const Words& words) const {
         return textWidth(look_, text, words);
     }
@@ -144,5 +167,13 @@ private:
     double strength_;
     QVector<QRectF>* told_ = nullptr;
 };
+
+// The two usual kinds of small words.
+inline Words softWords(const Drawing& d, Qt::AlignmentFlag align = Qt::AlignLeft) {
+    return {.px = 12, .ink = d(Tone::InkSoft), .align = align};
+}
+inline Words boldWords(const Drawing& d, Qt::AlignmentFlag align = Qt::AlignLeft) {
+    return {.px = 12, .weight = semiBold, .ink = d(Tone::Ink), .align = align};
+}
 
 } // namespace maqueta::views

@@ -1,5 +1,6 @@
 #include "views/terminal/terminal_page.h"
 
+#include "views/chrome/chrome.h"
 #include "views/style/system_keys.h"
 
 #include <QEvent>
@@ -30,6 +31,7 @@ TerminalPage::TerminalPage(QWidget* parent, bool withoutShell)
     retranslate();
     append(greeting_.join(QLatin1Char('\n')) + QLatin1Char('\n'));
     prompt();
+    onLanguageChange(this, [this] { retranslate(); });
 }
 
 void TerminalPage::retranslate() {
@@ -54,18 +56,13 @@ bool TerminalPage::event(QEvent* event) {
     // A text edit claims Ctrl+Z for its own text. Here it has to take back the last command.
     if (event->type() == QEvent::ShortcutOverride) {
         const auto* key = static_cast<QKeyEvent*>(event);
-        if (key->matches(QKeySequence::Undo) || key->matches(QKeySequence::Redo)) return false;
+        if (isUndoOrRedo(*key)) return false;
         if (commandSign_ && key->modifiers() == controlKey && key->key() == Qt::Key_D) {
             event->accept();
             return true;
         }
     }
     return QPlainTextEdit::event(event);
-}
-
-void TerminalPage::changeEvent(QEvent* event) {
-    if (event->type() == QEvent::LanguageChange) retranslate();
-    QPlainTextEdit::changeEvent(event);
 }
 
 void TerminalPage::showEvent(QShowEvent* event) {
@@ -250,7 +247,7 @@ void TerminalPage::keyPressEvent(QKeyEvent* event) {
         event->modifiers() & (Qt::ControlModifier | (onMac ? controlKey : Qt::AltModifier));
     const bool scrolls = event->key() == Qt::Key_PageUp || event->key() == Qt::Key_PageDown;
     if (copies || scrolls) return QPlainTextEdit::keyPressEvent(event);
-    const bool line = event->key() == Qt::Key_Return || event->key() == Qt::Key_Enter;
+    const bool line = isEnterKey(event->key());
     if (waiting_) {
         if (line)
             ahead_ += QLatin1Char('\n');

@@ -1,10 +1,10 @@
 #include "views/timeline/timeline_bar.h"
 
+#include "views/chrome/widgets.h"
 #include "views/style/colours.h"
 #include "views/style/fonts.h"
 
 #include <QEvent>
-#include <QHBoxLayout>
 #include <QPainter>
 
 #include <cmath>
@@ -21,24 +21,7 @@ constexpr int widthForWords = 860; // Below it the panels' buttons show their ic
 TimelineBar::TimelineBar(QWidget* parent)
     : QWidget(parent), transport_(new Transport(this)), lane_(new TimelineLane(this)) {
     setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Fixed);
-    auto* row = new QHBoxLayout(this);
-    row->setContentsMargins(0, 0, 10, 0);
-    row->setSpacing(4);
-    row->addWidget(transport_);
-    row->addWidget(lane_, 1);
-    connect(transport_, &Transport::playToggled, this, &TimelineBar::playToggled);
-    connect(transport_, &Transport::stepForward, this, &TimelineBar::stepForward);
-    connect(transport_, &Transport::stepBack, this, &TimelineBar::stepBack);
-    connect(transport_, &Transport::toBegin, this, &TimelineBar::toBegin);
-    connect(transport_, &Transport::speedChosen, this, &TimelineBar::speedChosen);
-    connect(transport_, &Transport::speedMenuOpens, this, &TimelineBar::speedMenuOpens);
-    connect(lane_, &TimelineLane::scrubbed, this, &TimelineBar::scrubbed);
-    connect(lane_, &TimelineLane::playToggled, this, &TimelineBar::playToggled);
-    connect(lane_, &TimelineLane::stepForward, this, &TimelineBar::stepForward);
-    connect(lane_, &TimelineLane::stepBack, this, &TimelineBar::stepBack);
-    connect(lane_, &TimelineLane::stepEvent, this, &TimelineBar::stepEvent);
-    connect(lane_, &TimelineLane::stepEventBack, this, &TimelineBar::stepEventBack);
-    connect(lane_, &TimelineLane::forkChosen, this, &TimelineBar::forkChosen);
+    newRow(this, {0, 0, 10, 0}, 4, {transport_, {lane_, 1}});
     fit();
 }
 

@@ -1,6 +1,8 @@
 #include "views/whatif/figures.h"
 
+#include "views/chrome/widgets.h"
 #include "views/style/as_is.h"
+#include "views/style/drawing.h"
 #include "views/style/fonts.h"
 #include "views/style/glyphs.h"
 
@@ -16,12 +18,6 @@ constexpr int figureInset = 6; // The ground under the pointer reaches so far be
 constexpr int figureBarHeight = 8;
 constexpr int figureWraps = Qt::TextWordWrap | Qt::AlignLeft | Qt::AlignTop;
 constexpr int figureOneLine = Qt::TextSingleLine | Qt::AlignLeft | Qt::AlignVCenter;
-
-void fillRounded(QPainter& p, const QRectF& box, double radius, const QColor& fill) {
-    p.setPen(Qt::NoPen);
-    p.setBrush(fill);
-    p.drawRoundedRect(box, radius, radius);
-}
 
 // It returns the width that the words took.
 int drawElided(QPainter& p, const QRect& room, const QString& text, const QFont& font,
@@ -46,8 +42,7 @@ void drawBoldAndSoft(QPainter& p, QRect room, const QString& bold, const QString
 
 FigureButton::FigureButton(Content content) : content_(std::move(content)) {
     setObjectName(QStringLiteral("figure"));
-    setFocusPolicy(Qt::TabFocus);
-    setCursor(Qt::PointingHandCursor);
+    setClickable(this);
     setAttribute(Qt::WA_Hover);
     QSizePolicy policy(QSizePolicy::Ignored, QSizePolicy::Preferred);
     policy.setHeightForWidth(true);
@@ -86,8 +81,7 @@ int FigureButton::heightForWidth(int width) const {
 }
 
 void FigureButton::paintEvent(QPaintEvent*) {
-    QPainter p(this);
-    p.setRenderHint(QPainter::Antialiasing);
+    SmoothPainter p(this);
     if (underMouse()) fillRounded(p, rect(), 6, panelColour(Tone::Hover));
     const QRect room = rect().adjusted(figureInset, 2, -figureInset, 0);
     switch (content_.shape) {
@@ -162,8 +156,7 @@ ShareBar::ShareBar(std::vector<std::pair<Tone, std::size_t>> parts) : parts_(std
 
 void ShareBar::paintEvent(QPaintEvent*) {
     constexpr double gap = 2, least = 5;
-    QPainter p(this);
-    p.setRenderHint(QPainter::Antialiasing);
+    SmoothPainter p(this);
     const double all =
         std::accumulate(parts_.begin(), parts_.end(), 0.0,
                         [](double sum, auto part) { return sum + double(part.second); });
@@ -177,8 +170,7 @@ void ShareBar::paintEvent(QPaintEvent*) {
 }
 
 ChoiceButton::ChoiceButton(Sign sign) : sign_(sign) {
-    setFocusPolicy(Qt::TabFocus);
-    setCursor(Qt::PointingHandCursor);
+    setClickable(this);
     setAttribute(Qt::WA_Hover);
     setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
 }
@@ -197,15 +189,14 @@ QSize ChoiceButton::sizeHint() const {
 }
 
 void ChoiceButton::paintEvent(QPaintEvent*) {
-    QPainter p(this);
-    p.setRenderHint(QPainter::Antialiasing);
+    SmoothPainter p(this);
     p.setPen(panelColour(Tone::Border));
     p.setBrush(panelColour(underMouse() ? Tone::Hover : Tone::Panel));
     p.drawRoundedRect(QRectF(rect()).adjusted(0.5, 0.5, -0.5, -0.5), 7, 7);
     const int side = scaled(30), before = sign_ == Sign::Remove ? 10 : side;
     drawBoldAndSoft(p, rect().adjusted(before, 0, -side, 0), bold_, soft_, panelFont(13));
     const QPointF first(side * 0.55, height() / 2.0), last(width() - side * 0.55, height() / 2.0);
-    QPen pen(panelColour(Tone::InkSoft), 1.5, Qt::SolidLine, Qt::RoundCap, Qt::RoundJoin);
+    QPen pen = roundPen(panelColour(Tone::InkSoft), 1.5);
     if (sign_ == Sign::Remove) return p.strokePath(crossGlyph(3.5).translated(last), pen);
     p.setPen(pen);
     const QPointF chevron[] = {last + QPointF(-4, -2), last + QPointF(0, 2), last + QPointF(4, -2)};

@@ -2,14 +2,16 @@
 
 #include "views/canvas/words.h"
 #include "views/chrome/message_bar.h"
+#include "views/chrome/widgets.h"
 #include "views/style/as_is.h"
+#include "views/style/drawing.h"
+#include "views/style/system_keys.h"
+#include "views/style/tables.h"
 #include "views/style/trace_words.h"
 #include "views/whatif/answer_sheet.h"
 
-#include <QBoxLayout>
 #include <QHeaderView>
 #include <QKeyEvent>
-#include <QLabel>
 #include <QPainter>
 #include <QStyledItemDelegate>
 #include <QTableView>
@@ -100,9 +102,7 @@ public:
             const QRectF badge(room.left(), box.top() + (box.height() - 1 - high) / 2.0,
                                std::max(high, QFontMetrics(font).horizontalAdvance(text) + 7),
                                high);
-            p->setPen(Qt::NoPen);
-            p->setBrush(panelColour(Tone::Ink));
-            p->drawRoundedRect(badge, high / 2.0, high / 2.0);
+            fillRounded(*p, badge, high / 2.0, panelColour(Tone::Ink));
             p->setFont(font);
             p->setPen(panelColour(Tone::Panel));
             p->drawText(badge, Qt::AlignCenter, text);
@@ -128,35 +128,21 @@ WeakSpotsPage::WeakSpotsPage(QWidget* parent)
     , table_(new QTableView(this))
     , work_(new MessageBar("searching"))
     , foot_(new QWidget(this))
-    , counts_(whatIfLabel("aside"))
+    , counts_(wrappingLabel("aside"))
     , remedies_(whatIfLink())
     , again_(whatIfLink()) {
     table_->setModel(rows_);
     table_->setItemDelegate(new WeakSpotCells(rows_));
-    table_->setShowGrid(false);
-    table_->setSelectionBehavior(QAbstractItemView::SelectRows);
-    table_->setSelectionMode(QAbstractItemView::SingleSelection);
+    showAsRows(*table_);
     table_->setTabKeyNavigation(false);
     table_->setMouseTracking(true);
     table_->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
-    table_->verticalHeader()->hide();
-    table_->horizontalHeader()->setDefaultAlignment(Qt::AlignLeft | Qt::AlignVCenter);
     table_->horizontalHeader()->setHighlightSections(false);
     table_->installEventFilter(this);
     table_->viewport()->installEventFilter(this);
     counts_->setWordWrap(false);
-    auto* line = new QHBoxLayout(foot_);
-    line->setContentsMargins(8, 0, 8, 1);
-    line->setSpacing(12);
-    line->addWidget(counts_, 1);
-    line->addWidget(remedies_);
-    line->addWidget(again_);
-    auto* column = new QVBoxLayout(this);
-    column->setContentsMargins(6, 0, 6, 0);
-    column->setSpacing(0);
-    column->addWidget(work_, 0, Qt::AlignTop);
-    column->addWidget(table_, 1);
-    column->addWidget(foot_);
+    newRow(foot_, {8, 0, 8, 1}, 12, {{counts_, 1}, remedies_, again_});
+    newColumn(this, {6, 0, 6, 0}, 0, {{work_, 0, Qt::AlignTop}, {table_, 1}, foot_});
     connect(table_, &QTableView::clicked, this, &WeakSpotsPage::choose);
     connect(table_, &QTableView::entered, this, [this](const QModelIndex& index) {
         const bool link = index.column() >= See && !index.data().toString().isEmpty();
@@ -252,8 +238,7 @@ bool WeakSpotsPage::eventFilter(QObject* watched, QEvent* event) {
     // The keys from Home to Page Down walk through the table here, and not through time.
     if (event->type() == QEvent::ShortcutOverride && key >= Qt::Key_Home && key <= Qt::Key_PageDown)
         event->accept();
-    if (event->type() != QEvent::KeyPress || (key != Qt::Key_Return && key != Qt::Key_Enter))
-        return false;
+    if (event->type() != QEvent::KeyPress || !isEnterKey(key)) return false;
     const QModelIndex at = table_->currentIndex();
     choose(at.column() == Workload || at.column() == Remedy ? at : at.siblingAtColumn(See));
     return true;

@@ -2,16 +2,14 @@
 
 #include "app/platform/desktop.h"
 #include "app/platform/shell.h"
-#include "app/session/clients/server_service.h"
-#include "views/style/as_is.h"
+#include "app/window/dialogs/common.h"
+#include "views/chrome/chrome.h"
 #include "views/style/fonts.h"
 
 #include <QClipboard>
 #include <QEvent>
 #include <QGuiApplication>
-#include <QHBoxLayout>
 #include <QStandardPaths>
-#include <QVBoxLayout>
 
 namespace maqueta::app {
 namespace {
@@ -22,72 +20,50 @@ constexpr int clientsWidth = 700; // the line of a usual runtime folder fits
 
 ClientsBox::ClientsBox(Session& session, QWidget* parent)
     : QDialog(parent)
-    , session_(session)
-    , words_(new QLabel(this))
+    , server_(session.service<ServerService>())
+    , words_(views::plainLabel("", this, true))
     , shell_(new QComboBox(this))
-    , line_(new QLineEdit(this))
-    , note_(new QLabel(this))
-    , copy_(new QPushButton(this))
-    , terminal_(new QPushButton(this))
-    , stop_(new QPushButton(this))
+    , line_(views::newNamed<QLineEdit>("exportLine", this))
+    , note_(views::plainLabel("soft", this, true))
+    , copy_(views::newNamed<QPushButton>("copy", this))
+    , terminal_(views::newNamed<QPushButton>("ownTerminal", this))
+    , stop_(views::newNamed<QPushButton>("stop", this))
     , close_(new QPushButton(this)) {
-    setAttribute(Qt::WA_DeleteOnClose);
-    setObjectName(QStringLiteral("clients"));
-    words_->setWordWrap(true);
-    note_->setWordWrap(true);
-    note_->setObjectName(QStringLiteral("soft"));
     shell_->setSizeAdjustPolicy(QComboBox::AdjustToContents);
-    line_->setObjectName(QStringLiteral("exportLine"));
     line_->setReadOnly(true);
     line_->setFont(views::panelMono(13));
-    copy_->setObjectName(QStringLiteral("copy"));
-    terminal_->setObjectName(QStringLiteral("ownTerminal"));
-    stop_->setObjectName(QStringLiteral("stop"));
     copy_->setDefault(true);
-    auto* paste = new QHBoxLayout;
-    paste->addWidget(shell_);
-    paste->addWidget(line_, 1);
-    paste->addWidget(copy_);
-    auto* buttons = new QHBoxLayout;
-    buttons->addWidget(terminal_);
-    buttons->addStretch();
-    buttons->addWidget(stop_);
-    buttons->addWidget(close_);
-    auto* rows = new QVBoxLayout(this);
-    rows->setContentsMargins(20, 18, 20, 16);
-    rows->setSpacing(12);
-    rows->addWidget(words_);
-    rows->addLayout(paste);
-    rows->addWidget(note_);
-    rows->addLayout(buttons);
+    auto* paste = views::newRow({shell_, {line_, 1}, copy_});
+    auto* buttons = views::newRow({terminal_, views::Stretch{}, stop_, close_});
+    QBoxLayout* rows = setUpDialog(this, "clients", 12);
+    views::addItems(rows, {words_, paste, note_, buttons});
     setMinimumWidth(clientsWidth);
 
     connect(copy_, &QPushButton::clicked, this,
             [this] { QGuiApplication::clipboard()->setText(line_->text()); });
     connect(terminal_, &QPushButton::clicked, this, &ClientsBox::openTerminal);
     connect(stop_, &QPushButton::clicked, this, [this] {
-        if (state_ == State::Open) return session_.service<ServerService>().close();
+        if (state_ == State::Open) return server_.close();
         turn(State::Opening);
-        session_.service<ServerService>().open();
+        server_.open();
     });
     connect(close_, &QPushButton::clicked, this, &QDialog::close);
     connect(shell_, &QComboBox::currentIndexChanged, this, [this] {
         line_->setText(shell_->currentData().toString());
         line_->setCursorPosition(0);
     });
-    connect(&session_.service<ServerService>(), &ServerService::opened, this,
-            [this](const QString& file) {
-                kubeconfig_ = file;
-                shell_->clear();
-                for (const auto& [shell, line] :
-                     platform::exportLines("KUBECONFIG", file.toStdString()))
-                    shell_->addItem(QString::fromStdString(shell), QString::fromStdString(line));
-                turn(State::Open);
-            });
-    connect(&session_.service<ServerService>(), &ServerService::closed, this,
+    connect(&server_, &ServerService::opened, this, [this](const QString& file) {
+        kubeconfig_ = file;
+        shell_->clear();
+        for (const auto& [shell, line] : platform::exportLines("KUBECONFIG", file.toStdString()))
+            shell_->addItem(QString::fromStdString(shell), QString::fromStdString(line));
+        turn(State::Open);
+    });
+    connect(&server_, &ServerService::closed, this,
             [this](const QString& why) { turn(State::Closed, why); });
     turn(State::Opening);
-    session_.service<ServerService>().open();
+    server_.open();
+    views::onLanguageChange(this, [this] { retranslate(); });
 }
 
 void ClientsBox::turn(State state, const QString& why) {
@@ -99,7 +75,7 @@ void ClientsBox::turn(State state, const QString& why) {
     terminal_->setEnabled(state == State::Open && platform::canOpenTerminal());
     stop_->setEnabled(state != State::Opening);
     retranslate();
-    if (!why.isEmpty()) note_->setText(views::shownAsIs(why));
+    if (!why.isEmpty()) note_->setText(why);
 }
 
 void ClientsBox::retranslate() {
@@ -123,11 +99,6 @@ void ClientsBox::retranslate() {
 void ClientsBox::openTerminal() {
     if (!platform::openTerminal("KUBECONFIG", kubeconfig_.toStdString()))
         note_->setText(tr("The terminal did not start."));
-}
-
-void ClientsBox::changeEvent(QEvent* event) {
-    if (event->type() == QEvent::LanguageChange) retranslate();
-    QDialog::changeEvent(event);
 }
 
 } // namespace maqueta::app

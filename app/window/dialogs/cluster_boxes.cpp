@@ -1,14 +1,13 @@
 #include "app/window/dialogs/cluster_boxes.h"
 
 #include "app/import/context.h"
+#include "app/window/dialogs/common.h"
 #include "document/origin.h"
 #include "views/style/as_is.h"
 #include "views/style/fonts.h"
 #include "views/style/trace_words.h"
 
-#include <QBoxLayout>
 #include <QFileDialog>
-#include <QLabel>
 #include <QListWidget>
 #include <QPushButton>
 #include <QTextBrowser>
@@ -18,30 +17,23 @@ namespace {
 
 constexpr int clusterBoxWidth = 560;
 
-QVBoxLayout* clusterBoxLayout(QDialog* box, const char* name) {
-    box->setObjectName(QLatin1String(name));
-    box->setAttribute(Qt::WA_DeleteOnClose);
+QBoxLayout* clusterBoxLayout(QDialog* box, const char* name) {
     box->setWindowTitle(ClusterChooser::tr("Import a real cluster"));
     box->setMinimumWidth(views::scaled(clusterBoxWidth));
-    auto* all = new QVBoxLayout(box);
-    all->setContentsMargins(20, 18, 20, 16);
-    all->setSpacing(6);
-    return all;
+    return setUpDialog(box, name, 6);
 }
 
-QLabel* addClusterWords(QVBoxLayout* layout, const QString& text, const char* look) {
-    auto* label = new QLabel(text);
-    label->setObjectName(QLatin1String(look));
-    label->setTextFormat(Qt::PlainText);
-    label->setWordWrap(true);
+QLabel* addClusterWords(QBoxLayout* layout, const QString& text, const char* look) {
+    QLabel* label = views::wrappingLabel(look, text);
     layout->addWidget(label);
     return label;
 }
 
 } // namespace
 
-ClusterChooser::ClusterChooser(QWidget* parent) : QDialog(parent), contexts_(new QListWidget) {
-    QVBoxLayout* all = clusterBoxLayout(this, "clusterChooser");
+ClusterChooser::ClusterChooser(QWidget* parent)
+    : QDialog(parent), contexts_(views::newNamed<QListWidget>("contexts")) {
+    QBoxLayout* all = clusterBoxLayout(this, "clusterChooser");
     addClusterWords(all, tr("From a dump"), "sideTitle");
     addClusterWords(all,
                     tr("It may be what “kubectl get” or “kubectl cluster-info dump” printed, a "
@@ -49,18 +41,13 @@ ClusterChooser::ClusterChooser(QWidget* parent) : QDialog(parent), contexts_(new
                     "soft");
     auto* file = new QPushButton(tr("Choose &files…"));
     auto* folder = new QPushButton(tr("Choose a f&older…"));
-    auto* dumps = new QHBoxLayout;
-    dumps->addWidget(file);
-    dumps->addWidget(folder);
-    dumps->addStretch();
-    all->addLayout(dumps);
+    all->addLayout(views::newRow({file, folder, views::Stretch{}}));
     all->addSpacing(14);
     addClusterWords(all, tr("From a context of your kubeconfig"), "sideTitle");
     addClusterWords(all, tr("Your own kubectl reads it with “get”, and never asks for Secrets."),
                     "soft");
     contexts_->setAccessibleName(tr("From a context of your kubeconfig"));
     contexts_->setFixedHeight(views::scaled(120));
-    contexts_->setObjectName(QStringLiteral("contexts"));
     contexts_->hide();
     all->addWidget(contexts_);
     whyNone_ = addClusterWords(all, tr("Looking for contexts…"), "");
@@ -72,11 +59,7 @@ ClusterChooser::ClusterChooser(QWidget* parent) : QDialog(parent), contexts_(new
     auto* cancel = new QPushButton(tr("Cancel"));
     auto* read = new QPushButton(tr("&Read the context"));
     read->setEnabled(false);
-    auto* buttons = new QHBoxLayout;
-    buttons->addStretch();
-    buttons->addWidget(cancel);
-    buttons->addWidget(read);
-    all->addLayout(buttons);
+    all->addLayout(views::newRow({views::Stretch{}, cancel, read}));
     connect(file, &QPushButton::clicked, this,
             [this] { choosePaths(QFileDialog::getOpenFileNames(this, windowTitle())); });
     connect(folder, &QPushButton::clicked, this,
@@ -130,7 +113,7 @@ QString countsOf(const document::Origin& origin) {
 
 void showOrigin(const document::Origin& origin, QWidget* parent) {
     auto* box = new QDialog(parent);
-    QVBoxLayout* all = clusterBoxLayout(box, "origin");
+    QBoxLayout* all = clusterBoxLayout(box, "origin");
     addClusterWords(all, QString::fromStdString(origin.source), "sideTitle");
     QString found = countsOf(origin);
     if (!origin.version.empty())

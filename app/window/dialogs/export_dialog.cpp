@@ -1,5 +1,6 @@
 #include "app/window/dialogs/export_dialog.h"
 
+#include "views/chrome/widgets.h"
 #include "views/export/figure/figure_frame.h"
 #include "views/export/sheets.h"
 #include "views/export/web/web_page.h"
@@ -7,13 +8,10 @@
 #include "views/style/texts.h"
 
 #include <QDeadlineTimer>
-#include <QDialogButtonBox>
-#include <QHBoxLayout>
 #include <QLocale>
 #include <QPainter>
 #include <QPushButton>
 #include <QSignalBlocker>
-#include <QVBoxLayout>
 
 #include <algorithm>
 #include <utility>
@@ -63,16 +61,14 @@ ExportDialog::ExportDialog(Preferences& preferences, ExportScene scene, QWidget*
     , caption_(new QCheckBox(tr("Caption below"), this))
     , document_(new QCheckBox(tr("Opens again: the cluster is inside"), this))
     , secrets_(new QCheckBox(tr("With the values of Secrets"), this))
-    , size_(new QLabel(this))
-    , leftOut_(new QLabel(this))
+    , size_(views::newNamed<QLabel>("soft", this))
+    , leftOut_(views::plainLabel("soft", this, true))
     , previews_(new QStackedWidget(this))
     , preview_(new QLabel(previews_))
     , text_(new QPlainTextEdit(previews_)) {
     setObjectName(QStringLiteral("export"));
     setWindowTitle(tr("Export the picture"));
-    auto* all = new QVBoxLayout(this);
-    all->setContentsMargins(20, 18, 20, 16);
-    all->setSpacing(16);
+    auto* all = views::newColumn(this, {20, 18, 20, 16}, 16);
     auto* columns = new QHBoxLayout;
     columns->setSpacing(24);
     auto* left = new QVBoxLayout;
@@ -95,24 +91,11 @@ ExportDialog::ExportDialog(Preferences& preferences, ExportScene scene, QWidget*
     for (QCheckBox* box : {stateless_, transparent_, legend_, caption_, document_, secrets_})
         form_->addRow(QString(), box);
     left->addStretch();
-    if (const QString lacks = views::filmsLeftOutText(); !lacks.isEmpty()) {
-        auto* note = new QLabel(lacks, this);
-        note->setObjectName(QStringLiteral("soft"));
-        note->setWordWrap(true);
-        left->addWidget(note);
-    }
-    size_->setObjectName(QStringLiteral("soft"));
-    leftOut_->setObjectName(QStringLiteral("soft"));
-    leftOut_->setWordWrap(true);
-    leftOut_->setTextFormat(Qt::PlainText);
+    if (const QString lacks = views::filmsLeftOutText(); !lacks.isEmpty())
+        left->addWidget(views::wrappingLabel("soft", lacks, this));
     columns->addLayout(left);
     addPreviews();
-    auto* right = new QVBoxLayout;
-    right->setSpacing(10);
-    right->addWidget(previews_, 1);
-    right->addWidget(size_);
-    right->addWidget(leftOut_);
-    columns->addLayout(right, 1);
+    columns->addLayout(views::newColumn({{previews_, 1}, size_, leftOut_}, 10), 1);
     all->addLayout(columns, 1);
     auto* buttons = new QDialogButtonBox(QDialogButtonBox::Cancel, this);
     QPushButton* go = buttons->addButton(tr("Export…"), QDialogButtonBox::AcceptRole);

@@ -1,65 +1,64 @@
 #include "app/window/dialogs/popover.h"
 
 #include "views/chrome/caption_strip.h"
-#include "views/style/as_is.h"
+#include "views/chrome/widgets.h"
+#include "views/style/system_keys.h"
 
 #include <QApplication>
 #include <QKeyEvent>
 #include <QScreen>
 #include <QScrollBar>
-#include <QVBoxLayout>
 
 namespace maqueta::app {
 
 Popover::Popover(const QString& title, const QString& doIt, QWidget* parent)
     : QFrame(parent, Qt::Popup | Qt::FramelessWindowHint)
-    , heading_(new QLabel(views::shownAsIs(title), this))
+    , heading_(views::wrappingLabel("title", title, this))
     , scroll_(new QScrollArea(this))
     , form_(new QFormLayout)
     , buttons_(new QHBoxLayout)
-    , wrong_(new QLabel(this)) {
-    setObjectName(QStringLiteral("popover"));
+    , wrong_(views::plainLabel("wrong", this, true)) {
+    views::setPanelName(this, "popover");
     setAttribute(Qt::WA_DeleteOnClose);
-    setAttribute(Qt::WA_StyledBackground);
-    heading_->setObjectName(QStringLiteral("title"));
-    heading_->setWordWrap(true);
     auto* body = new QWidget;
     body->setLayout(form_);
     form_->setContentsMargins(0, 0, 0, 0);
     scroll_->setWidget(body);
-    scroll_->setWidgetResizable(true);
+    views::scrollVertically(scroll_);
     scroll_->setFrameShape(QFrame::NoFrame);
     scroll_->setFocusPolicy(Qt::NoFocus);
-    scroll_->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
     connect(qApp, &QApplication::focusChanged, this, [this](QWidget*, QWidget* now) {
         if (now && scroll_->widget()->isAncestorOf(now)) scroll_->ensureWidgetVisible(now);
     });
-    wrong_->setObjectName(QStringLiteral("wrong"));
-    wrong_->setWordWrap(true);
     wrong_->hide();
     auto* button = new QPushButton(doIt, this);
     button->setDefault(true);
     connect(button, &QPushButton::clicked, this, &Popover::finish);
     auto* cancel = new QPushButton(tr("Cancel"), this); // for those who look for one
     connect(cancel, &QPushButton::clicked, this, &Popover::close);
-    buttons_->addStretch();
-    buttons_->addWidget(cancel);
-    buttons_->addWidget(button);
-    auto* layout = new QVBoxLayout(this);
-    layout->setContentsMargins(16, 14, 16, 14);
-    layout->setSpacing(10);
-    layout->addWidget(heading_);
-    layout->addWidget(scroll_, 1);
-    layout->addWidget(wrong_);
-    layout->addLayout(buttons_);
+    views::addItems(buttons_, {views::Stretch{}, cancel, button});
+    views::newColumn(this, {16, 14, 16, 14}, 10, {heading_, {scroll_, 1}, wrong_, buttons_});
 }
 
-void Popover::addWords(const QString& text) {
-    auto* words = new QLabel(text, this);
-    words->setTextFormat(Qt::PlainText);
-    words->setWordWrap(true);
+QLabel* Popover::addWords(const QString& text, const char* style) {
+    QLabel* words = views::wrappingLabel(style, text, this);
     words->setMinimumWidth(340);
     form_->addRow(words);
+    return words;
+}
+
+void Popover::onAccept(const std::function<void()>& accept) {
+    onDone([accept] {
+        accept();
+        return QString();
+    });
+}
+
+QSpinBox* Popover::addNumber(const QString& label, int least, int most, int value,
+                             const QString& suffix) {
+    QSpinBox* box = number(least, most, value, suffix);
+    form_->addRow(label, box);
+    return box;
 }
 
 QSpinBox* Popover::number(int least, int most, int value, const QString& suffix) {
@@ -138,13 +137,13 @@ void Popover::finish() {
         close();
         return;
     }
-    wrong_->setText(views::shownAsIs(wrong));
+    wrong_->setText(wrong);
     wrong_->show();
     fitForm();
 }
 
 void Popover::keyPressEvent(QKeyEvent* event) {
-    if (event->key() == Qt::Key_Return || event->key() == Qt::Key_Enter) {
+    if (views::isEnterKey(event->key())) {
         // On a button that has the focus it means that one: it may be Cancel.
         if (auto* button = qobject_cast<QPushButton*>(focusWidget())) return button->click();
         return finish();

@@ -2,6 +2,7 @@
 
 #include "application/graph.h"
 #include "expectations/expectation.h"
+#include "views/chrome/widgets.h"
 #include "views/style/trace_words.h"
 
 #include <QComboBox>
@@ -31,15 +32,13 @@ List withFirst(typename List::value_type first, List list) {
 RunUntilForm::RunUntilForm(const views::Frame& frame, QWidget* parent)
     : Popover(tr("Run until something is true"), tr("Run"), parent)
     , lasting_(number(0, 3600, 0, QStringLiteral(" s")))
-    , says_(new QLabel(this)) {
+    , says_(views::plainLabel("", this, true)) {
     collectNames(frame);
     addQuestions();
     QComboBox* question = narrowCombo(this);
     for (const auto& each : questions_) question->addItem(each.first);
     question->setAccessibleName(tr("What"));
     lasting_->setAccessibleName(tr("It stays so for"));
-    says_->setTextFormat(Qt::PlainText);
-    says_->setWordWrap(true);
     form()->addRow(tr("What"), question);
     form()->addRow(tr("It stays so for"), lasting_);
     form()->addRow(says_);
@@ -59,7 +58,7 @@ RunUntilForm::RunUntilForm(const views::Frame& frame, QWidget* parent)
 }
 
 void RunUntilForm::collectNames(const views::Frame& frame) {
-    const auto text = [](const std::string& s) { return QString::fromStdString(s); };
+    const auto text = views::toQString;
     for (const cluster::MachinePicture& m : frame.picture->machines) {
         if (!m.spec.isNode()) continue;
         nodes_.push_back({text(m.spec.name), {{"node", m.spec.name}}});
@@ -106,7 +105,7 @@ void RunUntilForm::addQuestions() {
             rows();
         });
     };
-    const base::Json none = base::Json::object(), negated = {{"not", true}};
+    const base::Json none = base::Json::object();
     add(tr("A workload is available"), "available", [this] {
         addChoice(tr("Workload"),
                   withFirst<Options>({tr("every Deployment"), {{"deployment", "*"}}}, available_));
@@ -148,17 +147,17 @@ void RunUntilForm::addQuestions() {
         addChoice(tr("Part"), parts);
     });
     add(tr("So many members of etcd answer"), "members", [this] { addBounds(3); });
-    add(tr("A workload reaches an address"), "reaches", [this, none, negated] {
+    add(tr("A workload reaches an address"), "reaches", [this] {
         Options askers;
         for (const auto& [name, fields] : workloads_)
             askers.push_back({name, {{"from", fields["workload"]}}});
         addChoice(tr("Workload"), askers);
         addText(tr("Address"), "to", addresses_, QStringLiteral("db:5432"));
-        addChoice(tr("Wait until"), {{tr("it is so"), none}, {tr("it is not so"), negated}});
+        addNegation();
     });
-    add(tr("An address answers from outside"), "reaches", [this, none, negated] {
+    add(tr("An address answers from outside"), "reaches", [this] {
         addText(tr("Address"), "to", doors_, QStringLiteral("http://shop.example.com/"));
-        addChoice(tr("Wait until"), {{tr("it is so"), none}, {tr("it is not so"), negated}});
+        addNegation();
     });
     add(tr("More visitors are answered"), "visitors", [this, none] {
         fixed_["since"] = "start";
@@ -172,9 +171,9 @@ void RunUntilForm::addQuestions() {
                  ".spec.taints"});
         addComparison();
     });
-    add(tr("An object exists"), "exists", [this, none, negated] {
+    add(tr("An object exists"), "exists", [this] {
         addText(tr("Object"), "object", objects_);
-        addChoice(tr("Wait until"), {{tr("it is so"), none}, {tr("it is not so"), negated}});
+        addNegation();
     });
     add(tr("A log has a text"), "log", [this] { addTextInPods(); });
     add(tr("A file has a text"), "file", [this] {
@@ -251,6 +250,11 @@ void RunUntilForm::addBounds(int value) {
                                {tr("exactly"), {{"how", "count"}}},
                                {tr("at most"), {{"how", "atMost"}}}});
     addCount("value", value);
+}
+
+void RunUntilForm::addNegation() {
+    addChoice(tr("Wait until"),
+              {{tr("it is so"), base::Json::object()}, {tr("it is not so"), {{"not", true}}}});
 }
 
 void RunUntilForm::addComparison() {

@@ -13,13 +13,13 @@
 #include "app/window/panels/dock_pages.h"
 #include "app/window/panels/window_layout.h"
 #include "document/origin.h"
+#include "views/chrome/widgets.h"
 #include "views/lessons/exercise/exercise_state.h"
 #include "views/style/as_is.h"
 #include "views/style/file_names.h"
 #include "views/style/trace_words.h"
 #include "views/timeline/timeline_bar.h"
 
-#include <QApplication>
 #include <QFileInfo>
 #include <QMessageBox>
 
@@ -49,24 +49,16 @@ void changeMenuEntry(Jobs& jobs, QAction* action, QWidget* window) {
 FileCommands::FileCommands(Workspace& workspace, ObjectActs& objects)
     : Feature(workspace)
     , objects_(objects)
-    , clusters_(new ClusterOpener(session(), *workspace.files, workspace.window))
-    , copy_(new QLabel) {
+    , clusters_(new ClusterOpener(workspace))
+    , copy_(views::newNamed<QLabel>("copy")) {
     DocumentFiles* files = workspace.files;
-    copy_->setObjectName(QStringLiteral("copy"));
     workspace.timeline->addButton(copy_);
     connect(files, &DocumentFiles::opened, this, &FileCommands::showOpened);
     connect(files, &DocumentFiles::pathChanged, this, &FileCommands::showTitle);
-    connect(files, &DocumentFiles::told, this, &FileCommands::notify);
-    connect(files, &DocumentFiles::refused, this, &FileCommands::refuse);
-    connect(workspace.pictures, &PictureSaver::told, this, &FileCommands::notify);
-    connect(workspace.pictures, &PictureSaver::refused, this, &FileCommands::refuse);
     // Qt would give the focus to what is next to the bar.
-    connect(files, &DocumentFiles::recoveryOver, this, [this] { workspace_.canvas->setFocus(); });
-    connect(files, &DocumentFiles::chosen, workspace.paths, &PathSorter::open);
     connect(workspace.paths, &PathSorter::others, this, &FileCommands::openOthers);
     connect(workspace.paths, &PathSorter::failed, this,
             [this](const base::Error& error) { refuse(views::errorText(error)); });
-    files->begin();
     showTitle();
 }
 

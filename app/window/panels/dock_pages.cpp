@@ -6,6 +6,8 @@
 #include "app/window/panels/own_shell.h"
 #include "application/graph.h"
 #include "scheduler/framework/registry.h"
+#include "views/canvas/words.h"
+#include "views/chrome/chrome.h"
 #include "views/chrome/chrome_style.h"
 #include "views/lessons/exercise/exercise_state.h"
 
@@ -52,7 +54,7 @@ DockPages::DockPages(Session& session, QWidget* parent)
     nameAll();
     QStringList schedulers;
     for (const scheduler::Profile& profile : scheduler::profiles())
-        schedulers << QString::fromStdString(std::string(profile.name));
+        schedulers << views::toQString(profile.name);
     editor_->setSchedulers(schedulers);
     connect(&session, &Session::editAnswered, editor_, &views::EditorPanel::showAnswer);
     connect(editor_, &views::EditorPanel::actWanted, &session, &Session::act);
@@ -67,29 +69,19 @@ DockPages::DockPages(Session& session, QWidget* parent)
         const auto moment = session.latest();
         return moment ? kubectl::completionsOf(line, objectsOfMoment(*moment)) : QStringList();
     });
-    connect(terminal_, &views::TerminalPage::entered, &session.service<PromptService>(),
-            &PromptService::command);
-    connect(terminal_, &views::TerminalPage::interrupted, &session.service<PromptService>(),
-            &PromptService::interrupt);
-    connect(&session.service<PromptService>(), &PromptService::printed, terminal_,
-            &views::TerminalPage::print);
-    connect(&session.service<PromptService>(), &PromptService::commandEnded, terminal_,
-            &views::TerminalPage::endCommand);
-    connect(&session.service<PromptService>(), &PromptService::lineWanted, terminal_,
-            &views::TerminalPage::askLine);
+    const PromptService* prompt = &session.service<PromptService>();
+    connect(terminal_, &views::TerminalPage::entered, prompt, &PromptService::command);
+    connect(terminal_, &views::TerminalPage::interrupted, prompt, &PromptService::interrupt);
+    connect(prompt, &PromptService::printed, terminal_, &views::TerminalPage::print);
+    connect(prompt, &PromptService::commandEnded, terminal_, &views::TerminalPage::endCommand);
+    connect(prompt, &PromptService::lineWanted, terminal_, &views::TerminalPage::askLine);
+    views::onLanguageChange(this, [this] { nameAll(); });
 }
 
 QWidget* DockPages::widgetOf(Page page) const {
-    switch (page) {
-    case Page::Edit: return editor_;
-    case Page::Events: return events_;
-    case Page::Queue: return queue_;
-    case Page::Lesson: return lesson_;
-    case Page::Charts: return charts_;
-    case Page::Terminal: break;
-    }
-    if (shell_) return shell_;
-    return terminal_;
+    QWidget* const pages[] = {editor_, events_, queue_,
+                              lesson_, charts_, shell_ ? shell_ : terminal_};
+    return pages[int(page)];
 }
 
 void DockPages::togglePage(Page page) {
@@ -103,11 +95,6 @@ void DockPages::nameAll() {
     setName(lesson_, tr("Lesson"));
     setName(charts_, tr("Charts"));
     setName(widgetOf(Page::Terminal), tr("Terminal"));
-}
-
-void DockPages::changeEvent(QEvent* event) {
-    if (event->type() == QEvent::LanguageChange) nameAll();
-    views::Dock::changeEvent(event);
 }
 
 void DockPages::setMoment(const Moment& moment) {
@@ -126,10 +113,7 @@ void DockPages::setMoment(const Moment& moment) {
         for (const auto& [seq, text] : *moment.captions) {
             if (!told.isEmpty() && told.constLast().text == text) continue; // it is still said
             if (const auto movie = moment.frame.film->movieOf(seq))
-                told.append({seq,
-                             QString::fromStdString(
-                                 sim::clockText(moment.frame.film->simulatedAt(*movie), 0)),
-                             text});
+                told.append({seq, views::clockLabel(moment.frame.film->simulatedAt(*movie)), text});
         }
         views::LessonState state = moment.lesson;
         if (const auto& exercise = moment.exercise) {

@@ -2,13 +2,14 @@
 
 #include "application/graph.h"
 #include "views/canvas/items/application/worker_line.h"
+#include "views/chrome/widgets.h"
 #include "views/style/as_is.h"
 #include "views/style/fonts.h"
+#include "views/style/texts.h"
 
 #include <QAbstractItemView>
 #include <QComboBox>
 #include <QEvent>
-#include <QHBoxLayout>
 #include <QLabel>
 #include <QPushButton>
 
@@ -24,7 +25,7 @@ QStringList labelKeysOf(const application::Graph* graph) {
             for (const auto* labels : {&graph->nodes[i].labels, &workload->podLabels})
                 for (const auto& [key, value] : *labels) keys.insert(key);
     QStringList list;
-    for (const std::string& key : keys) list << QString::fromStdString(key);
+    for (const std::string& key : keys) list << toQString(key);
     return list;
 }
 
@@ -47,19 +48,14 @@ void offerChoices(QComboBox& box, QStringList choices, const QString& chosen) {
 BoardControls::BoardControls(QWidget* parent)
     : QWidget(parent)
     , groupLabel_(new QLabel(this))
-    , group_(new QComboBox(this))
+    , group_(newNamed<QComboBox>("groupBy", this))
     , showLabel_(new QLabel(this))
-    , show_(new QComboBox(this))
-    , tidy_(new QPushButton(this)) {
+    , show_(newNamed<QComboBox>("showNamespace", this))
+    , tidy_(newNamed<QPushButton>("tidyUp", this)) {
     setObjectName(QStringLiteral("boardControls"));
-    group_->setObjectName(QStringLiteral("groupBy"));
-    show_->setObjectName(QStringLiteral("showNamespace"));
-    tidy_->setObjectName(QStringLiteral("tidyUp"));
     setCursor(Qt::ArrowCursor);
     setAttribute(Qt::WA_NoMousePropagation);
-    auto* row = new QHBoxLayout(this);
-    row->setContentsMargins(0, 0, 0, 0);
-    row->setSpacing(6);
+    auto* row = newRow(this, {}, 6);
     row->setSizeConstraint(QLayout::SetNoConstraint);
     for (const auto& [label, box] :
          {std::pair(groupLabel_, group_), std::pair(showLabel_, show_)}) {
@@ -86,11 +82,10 @@ void BoardControls::setState(const Frame& frame) {
     if (labels_.isEmpty() || graph_ != frame.application)
         labels_ = labelKeysOf(frame.application.get());
     graph_ = frame.application;
-    offerChoices(*group_, labels_, QString::fromStdString(frame.options().groupBy));
+    offerChoices(*group_, labels_, toQString(frame.options().groupBy));
     QStringList namespaces;
-    for (const std::string& ns : frame.picture->namespaces)
-        namespaces << QString::fromStdString(ns);
-    offerChoices(*show_, namespaces, QString::fromStdString(frame.picture->scope.ns));
+    for (const std::string& ns : frame.picture->namespaces) namespaces << toQString(ns);
+    offerChoices(*show_, namespaces, toQString(frame.picture->scope.ns));
 }
 
 void BoardControls::retranslate() {

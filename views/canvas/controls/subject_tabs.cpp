@@ -6,12 +6,12 @@
 #include "views/canvas/words.h"
 #include "views/style/as_is.h"
 #include "views/style/colours.h"
+#include "views/style/drawing.h"
 #include "views/style/fonts.h"
 #include "views/style/system_keys.h"
 #include "views/style/texts.h"
 
 #include <QKeyEvent>
-#include <QPainter>
 #include <QToolTip>
 
 #include <algorithm>
@@ -76,7 +76,7 @@ Line workloadsLine(const cluster::Picture& now) {
     const std::size_t all = plates.size();
     for (std::size_t i = now.deployments.size() + now.workloads.size(); i < all; ++i) {
         const std::vector<std::uint32_t>& pods = plates[i].pods;
-        const auto well = std::count_if(pods.begin(), pods.end(), [&](std::uint32_t pod) {
+        const auto well = std::ranges::count_if(pods, [&](std::uint32_t pod) {
             const cluster::PodLook look = now.pods[pod].look;
             return look == cluster::PodLook::Ready || look == cluster::PodLook::Succeeded;
         });
@@ -188,11 +188,8 @@ QSize SubjectTabs::tabSizeHint(int index) const {
 }
 
 void SubjectTabs::paintEvent(QPaintEvent*) {
-    QPainter p(this);
-    p.setRenderHint(QPainter::Antialiasing);
-    p.setPen(Qt::NoPen);
-    p.setBrush(panelColour(Tone::Hover));
-    p.drawRoundedRect(rect(), 9, 9);
+    SmoothPainter p(this);
+    fillRounded(p, rect(), 9, panelColour(Tone::Hover));
     for (int i = 0; i < count(); ++i) {
         const Line& line = lines_.at(std::size_t(i));
         const bool front = i == currentIndex(), tells = line.news && !front;

@@ -5,6 +5,8 @@
 #include "views/canvas/canvas_scene.h"
 #include "views/canvas/legend/machine_signs.h"
 #include "views/canvas/words.h"
+#include "views/style/drawing.h"
+#include "views/style/glyphs.h"
 #include "views/style/texts.h"
 
 #include <algorithm>
@@ -64,7 +66,7 @@ void RoadsItem::draw(Drawing& d) {
         return picture.machines[machine].exists && !picture.machines[machine].plugged;
     };
     const auto cutOff = [&](std::uint32_t machine) {
-        return std::any_of(layout.gaps.begin(), layout.gaps.end(), [&](const diagram::Gap& g) {
+        return std::ranges::any_of(layout.gaps, [&](const diagram::Gap& g) {
             return std::find(g.ramps.begin(), g.ramps.end(), machine) != g.ramps.end();
         });
     };
@@ -97,8 +99,7 @@ void HighwayItem::drawRoad(Drawing& d) {
     const Look& look = d.look();
     const QRectF b = box();
     const auto& gaps = canvas().layout().gaps;
-    const auto first =
-        std::find_if(gaps.begin(), gaps.end(), [](const diagram::Gap& g) { return bool(g.x); });
+    const auto first = std::ranges::find_if(gaps, [](const diagram::Gap& g) { return bool(g.x); });
     if (first == gaps.end()) {
         d.box(b, std::min(28.0, b.height() / 2), look(Tone::Road), look(Tone::RoadLine),
               look.stroke(1.6));
@@ -171,8 +172,7 @@ bool visitorsComeFromTheLeft(const CanvasScene& scene) {
 }
 
 void writeSign(Drawing& d, const NetworkSign& sign) {
-    d.text({sign.box.x() + aroundSign, sign.box.center().y() + d.look().px(15) * 0.36}, sign.text,
-           signWords(d.look()));
+    d.label({sign.box.x() + aroundSign, sign.box.center().y()}, sign.text, signWords(d.look()));
 }
 
 } // namespace
@@ -210,7 +210,7 @@ void NetworkSignItem::draw(Drawing& d) {
 // As near behind one of the places as can be, the first before the others. Returns where it begins.
 double HighwayItem::writeLane(Drawing& d, const QString& name, const QVector<double>& places,
                               double baseline, bool above) {
-    const Words words{.px = 12, .ink = d(Tone::InkSoft)};
+    const Words words = softWords(d);
     const diagram::Layout& layout = canvas().layout();
     Crossings crossings;
     const auto crossing = [&](double x, double room) { // The tiles of a zone share their ramp.
@@ -261,9 +261,10 @@ void HighwayItem::draw(Drawing& d) {
             writeLane(d, podsRunning_, {upper, x}, canvas().layout().podLane + look.px(12) * 0.36,
                       false);
     }
-    QPainterPath dashes(QPointF(x, between));
-    dashes.lineTo(visited && !sign.text.isEmpty() ? sign.box.x() - 8 : b.right() - 28, between);
-    d.stroke(dashes, look(Tone::RoadLine), look.stroke(1.4), {12, 10});
+    d.stroke(
+        polyline({{x, between},
+                  {visited && !sign.text.isEmpty() ? sign.box.x() - 8 : b.right() - 28, between}}),
+        look(Tone::RoadLine), look.stroke(1.4), {12, 10});
 }
 
 // --- etcd rail
@@ -289,7 +290,7 @@ void WaysItem::draw(Drawing& d) {
 
 bool RailItem::inFocus() const {
     const QVector<Part>& focus = canvas().frame().focus;
-    return focus.isEmpty() || std::any_of(focus.cbegin(), focus.cend(), [](const Part& part) {
+    return focus.isEmpty() || std::ranges::any_of(focus, [](const Part& part) {
                return part.kind == Part::Kind::Process &&
                       part.process == cluster::ProcessKind::Etcd;
            });
@@ -371,14 +372,13 @@ void RailItem::draw(Drawing& d) {
         name + d.firstThatFits(ways, words, b.right() - 10 - textX - d.width(name, words));
     d.pill({b.topLeft(), QPointF(textX + d.width(text, words) + 10, b.bottom())},
            look(Tone::Canvas));
-    d.text({textX, b.center().y() + look.px(12) * 0.36}, text, words);
+    d.label({textX, b.center().y()}, text, words);
     for (qsizetype i = 0; i < lamps.size(); ++i)
         drawMemberLamp(d, {x + apart * static_cast<double>(i), b.center().y()}, lamps[i]);
     if (picture.etcdQuorum > 0 && static_cast<qsizetype>(picture.etcdQuorum) <= lamps.size()) {
         const double line = x + apart * (static_cast<double>(picture.etcdQuorum) - 0.5);
-        QPainterPath mark(QPointF(line, b.y() + 8));
-        mark.lineTo(line, b.bottom() - 8);
-        d.stroke(mark, look(Tone::InkSoft), look.stroke(1.4));
+        d.stroke(polyline({{line, b.y() + 8}, {line, b.bottom() - 8}}), look(Tone::InkSoft),
+                 look.stroke(1.4));
     }
 }
 

@@ -7,6 +7,7 @@
 #include "views/canvas/items/workers/taint_signs.h"
 #include "views/canvas/legend/machine_signs.h"
 #include "views/canvas/words.h"
+#include "views/style/drawing.h"
 #include "views/style/glyphs.h"
 #include "views/style/texts.h"
 #include "views/style/trace_words.h"
@@ -215,23 +216,21 @@ void ControlPlaneItem::draw(Drawing& d) {
     if (m.unschedulable)
         drawCordonTape(d, {b.x() + corner(), b.y() + 1, b.width() - 2 * corner(), 5});
     if (!slim) {
-        QPainterPath inner(QPointF(b.center().x(), b.y() + 42));
-        inner.lineTo(b.center().x(), b.bottom() - 1);
-        d.stroke(inner, look(Tone::Line), 3);
+        d.stroke(polyline({{b.center().x(), b.y() + 42}, {b.center().x(), b.bottom() - 1}}),
+                 look(Tone::Line), 3);
     }
 }
 
 // A machine of external etcd: its name, its one chip and its switch on one line.
 void ControlPlaneItem::drawStore(Drawing& d, const diagram::ControlPlaneCard& card) {
-    const Look& look = d.look();
     const QRectF b = box();
     const double x = b.x() + 14;
     const double room = card.chips[static_cast<std::size_t>(diagram::Chip::Etcd)].x - 8 - x;
     const double line = b.center().y() + 5;
     const double w = d.text({x, line}, toQString(machine().spec.name),
-                            {.px = 16, .weight = semiBold, .ink = look(Tone::Ink), .widest = room});
+                            {.px = 16, .weight = semiBold, .ink = d(Tone::Ink), .widest = room});
     Tone tone = Tone::Running;
-    const Words state{.px = 12, .weight = semiBold, .ink = look(Tone::Pending)};
+    const Words state{.px = 12, .weight = semiBold, .ink = d(Tone::Pending)};
     const QString says = badge(tone);
     if (!says.isEmpty() && d.fits(says, state, room - w - 8))
         d.text({x + w + 8, line}, says, state);
@@ -265,14 +264,14 @@ void drawProcessDot(Drawing& d, QPointF at, const cluster::ProcessPicture* proce
 
 bool ChipItem::timerRuns() const {
     const auto& timers = canvas().pose().timers;
-    return std::any_of(timers.begin(), timers.end(), [this](const auto& timer) {
+    return std::ranges::any_of(timers, [this](const auto& timer) {
         return static_cast<std::int32_t>(timer.process) == process_;
     });
 }
 
 bool ChipItem::requestWaits() const {
     const auto& glasses = canvas().pose().hourglasses;
-    return std::any_of(glasses.begin(), glasses.end(), [this](const auto& glass) {
+    return std::ranges::any_of(glasses, [this](const auto& glass) {
         return static_cast<std::int32_t>(glass.process) == process_;
     });
 }
@@ -329,7 +328,7 @@ void ChipItem::draw(Drawing& d) {
     const bool alone = canvas().layout().controlPlanes().size() == 1;
     QString state = process ? processState(*process) : QString();
     if (state.isEmpty()) state = process && !alone ? processRole(*process) : processJob(kind);
-    if (alone) job = {.px = 12, .ink = look(Tone::InkSoft)};
+    if (alone) job = softWords(d);
     if (slim_) {
         job.align = Qt::AlignRight;
         const double right = keyed ? 34 : 10 + headRoom();
@@ -368,7 +367,7 @@ void PillItem::draw(Drawing& d) {
         .px = 14, .weight = medium, .ink = look(Tone::Ink), .align = Qt::AlignHCenter};
     const double taken = machine().on || look.paper ? 0 : 44; // by the switch
     const QString text = d.firstThatFits(ways, words, b.width() - 20 - taken);
-    d.text({b.center().x() - taken / 2, b.center().y() + look.px(14) * 0.36}, text, words);
+    d.label({b.center().x() - taken / 2, b.center().y()}, text, words);
     if (!machine().on) drawSwitch(d, {b.right() - 30, b.center().y()});
 }
 

@@ -4,6 +4,7 @@
 #include "views/canvas/items/workloads/plate_signs.h"
 #include "views/canvas/legend/message_signs.h"
 #include "views/canvas/words.h"
+#include "views/style/drawing.h"
 #include "views/style/glyphs.h"
 #include "views/style/texts.h"
 
@@ -15,9 +16,9 @@ namespace {
 
 void drawStruck(Drawing& d, QPointF baseline, const QString& text, const Words& words) {
     const double w = d.text(baseline, text, words);
-    QPainterPath line(baseline + QPointF(0, -d.look().px(words.px) * 0.3));
-    line.lineTo(baseline + QPointF(w, -d.look().px(words.px) * 0.3));
-    d.stroke(line, words.ink, 1.4);
+    d.stroke(polyline({baseline + QPointF(0, -d.look().px(words.px) * 0.3),
+                       baseline + QPointF(w, -d.look().px(words.px) * 0.3)}),
+             words.ink, 1.4);
 }
 
 } // namespace
@@ -42,7 +43,7 @@ void drawProxy(Drawing& d, const CanvasScene& scene, std::uint32_t machine, cons
     if (!decides) {
         if (path && path->towards == index) return; // the request passes there
         const cluster::MachinePicture& m = scene.picture().machines[machine];
-        const Words soft{.px = 12, .ink = look(Tone::InkSoft)};
+        const Words soft = softWords(d);
         const QString knows = m.services == 1 ? CanvasText::tr("knows 1 Service")
                                               : CanvasText::tr("knows %1 Services").arg(m.services);
         const QString brief = m.services == 1 ? CanvasText::tr("1 Service")
@@ -79,12 +80,11 @@ void drawProxy(Drawing& d, const CanvasScene& scene, std::uint32_t machine, cons
         drawStruck(d, {at, base}, struck, asked);
         at += d.width(struck, asked) + 5;
     }
-    QPainterPath arrow(QPointF(at, row.center().y()));
-    arrow.lineTo(at + 14, row.center().y());
-    arrow.moveTo(at + 9, row.center().y() - 4);
-    arrow.lineTo(at + 14, row.center().y());
-    arrow.lineTo(at + 9, row.center().y() + 4);
-    d.stroke(arrow, look(Tone::Ink), look.stroke(1.6));
+    d.stroke(polylines({{{at, row.center().y()}, {at + 14, row.center().y()}},
+                        {{at + 9, row.center().y() - 4},
+                         {at + 14, row.center().y()},
+                         {at + 9, row.center().y() + 4}}}),
+             look(Tone::Ink), look.stroke(1.6));
     Words cut = gets;
     cut.widest = row.right() - 8 - (at + 19);
     d.text({at + 19, base}, to, cut);
@@ -119,7 +119,7 @@ void RequestItem::drawLabel(Drawing& d, const diagram::RequestPath& path,
                                 road.left() + w / 2 + 4, end - w / 2 - 4);
     const QRectF pill(x - w / 2, lane - h / 2, w, h);
     d.pill(pill, look(Tone::Panel), look(path.lost ? Tone::Failed : Tone::Border), 1.6);
-    d.text({pill.center().x(), pill.center().y() + look.px(12) * 0.36}, says, words);
+    d.label(pill.center(), says, words);
 }
 
 void RequestItem::draw(Drawing& d) {
@@ -144,7 +144,7 @@ void RequestItem::draw(Drawing& d) {
         const QPointF at = toQt(*path->dns) - QPointF(look.px(12) + 4, 0);
         const Words words{
             .px = 12, .weight = medium, .ink = look(Tone::Ink), .align = Qt::AlignRight};
-        d.text(at + QPointF(4, look.px(12) * 0.36), CanvasText::tr("dns"), words);
+        d.label(at + QPointF(4, 0), CanvasText::tr("dns"), words);
     }
     for (const diagram::RequestPath::Mark& mark : path->marks)
         drawQuestionMark(d, toQt(mark.at), int(mark.question) + 1, mark.answered, mark.good);

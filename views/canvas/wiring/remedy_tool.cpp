@@ -8,6 +8,7 @@
 #include "views/canvas/wiring/board_edits.h"
 #include "views/canvas/wiring/wire_label.h"
 #include "views/style/as_is.h"
+#include "views/style/system_keys.h"
 #include "views/style/texts.h"
 #include "views/style/trace_words.h"
 
@@ -35,7 +36,7 @@ const application::Problem* RemedyTool::problemOf(const Part& part) const {
     const application::ObjectId object = idOf(part.object), target = idOf(part.to);
     const auto fits = [&](const auto& one) { return one.object == object && one.target == target; };
     if (shown_ < all.size() && fits(all[shown_])) return &all[shown_];
-    const auto found = std::find_if(all.begin(), all.end(), fits);
+    const auto found = std::ranges::find_if(all, fits);
     return found == all.end() ? nullptr : &*found;
 }
 
@@ -118,7 +119,7 @@ bool RemedyTool::doubleClick(const QMouseEvent& event) {
 }
 
 bool RemedyTool::key(const QKeyEvent& event) {
-    if (event.key() != Qt::Key_Return && event.key() != Qt::Key_Enter) return false;
+    if (!isEnterKey(event.key())) return false;
     const application::Wire offer = offerFor(view().current());
     if (offer) edits_.send(offer);
     return bool(offer);

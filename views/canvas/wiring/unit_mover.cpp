@@ -153,7 +153,7 @@ void UnitMover::finish(QPointF shift) {
     }
     CardMoves moves;
     for (const auto& [key, at] : scene().board()->places)
-        if (moving_.contains(key)) moves.append({QString::fromStdString(key), toQt(at) + shift});
+        if (moving_.contains(key)) moves.append({toQString(key), toQt(at) + shift});
     image_ = {};
     edits_.moveUnits(moves);
 }
@@ -165,8 +165,9 @@ void UnitMover::cancel() {
 
 void UnitMover::follow() {
     const diagram::Board* board = scene().board();
-    if (std::any_of(moving_.begin(), moving_.end(),
-                    [&](const std::string& key) { return !board || !board->places.contains(key); }))
+    if (std::ranges::any_of(moving_, [&](const std::string& key) {
+            return !board || !board->places.contains(key);
+        }))
         cancel();
 }
 

@@ -212,14 +212,14 @@ void WireTool::beginAt(const Part& part) {
     beginAiming(handlesOf(id).front().at);
     if (!glowing_.empty()) return choose(1, {});
     cancel();
-    Q_EMIT view().refused(DropText::tr("Nothing on the diagram can take an arrow from %1.")
-                              .arg(QString::fromStdString(id.name)));
+    Q_EMIT view().refused(
+        DropText::tr("Nothing on the diagram can take an arrow from %1.").arg(toQString(id.name)));
 }
 
 void WireTool::choose(int step, Qt::KeyboardModifiers held) {
     const auto count = std::ssize(glowing_);
     if (count == 0) return;
-    const auto now = std::find_if(glowing_.begin(), glowing_.end(), [this](const Target& end) {
+    const auto now = std::ranges::find_if(glowing_, [this](const Target& end) {
         return end.id == target_.id && end.box == target_.box;
     });
     const auto next = now == glowing_.end() ? 0 : (now - glowing_.begin() + step + count) % count;
@@ -243,7 +243,7 @@ bool WireTool::key(const QKeyEvent& event) {
     }
     if (code == Qt::Key_Shift) {
         aimAt(target_, event.type() == QEvent::KeyPress ? Qt::ShiftModifier : Qt::NoModifier);
-    } else if (code == Qt::Key_Return || code == Qt::Key_Enter) {
+    } else if (isEnterKey(code)) {
         aimAt(target_, event.modifiers());
         apply();
     } else if (code == Qt::Key_Tab || code == Qt::Key_Right || code == Qt::Key_Down) {
@@ -265,7 +265,7 @@ QString WireTool::tipAt(QPoint at) const {
     if (!handle) return {};
     return (handle->asks ? DropText::tr("Drag from here to a Service that %1 is to ask.")
                          : DropText::tr("Drag from here to what %1 is to select or use."))
-        .arg(QString::fromStdString(handle->id.name));
+        .arg(toQString(handle->id.name));
 }
 
 std::optional<Qt::CursorShape> WireTool::cursorAt(QPoint at) const {

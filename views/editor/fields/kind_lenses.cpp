@@ -3,6 +3,7 @@
 #include "application/wiring/wire.h"
 #include "base/quantity.h"
 #include "views/editor/fields/lenses.h"
+#include "views/style/texts.h"
 #include "views/style/trace_words.h"
 
 #include <QRegularExpression>
@@ -14,7 +15,7 @@ namespace {
 
 QString plainAt(const Json& tree, std::string_view path) {
     const Json& value = valueAt(tree, path);
-    return value.is_number() ? QString::fromStdString(value.dump()) : textAt(value);
+    return value.is_number() ? toQString(value.dump()) : textAt(value);
 }
 
 Json showProbe(const Json& value) {
@@ -122,10 +123,9 @@ Reading readBudget(const Json& entered, const Json&, const Context& context) {
         act = made.act;
     }
     // The workload may get a label in the same act.
-    cluster::ObjectEdit& edit =
-        *std::find_if(act.edits.begin(), act.edits.end(), [](const auto& each) {
-            return valueAt(each.after, "/kind") == "PodDisruptionBudget";
-        });
+    cluster::ObjectEdit& edit = *std::ranges::find_if(act.edits, [](const auto& each) {
+        return valueAt(each.after, "/kind") == "PodDisruptionBudget";
+    });
     const QString rule = textAt(entered);
     for (const char* path : {"/spec/minAvailable", "/spec/maxUnavailable"})
         writeAt(edit.after, path, nullptr);

@@ -1,6 +1,7 @@
 #include "views/editor/form/field_editor.h"
 
 #include "views/chrome/chrome.h"
+#include "views/chrome/widgets.h"
 #include "views/editor/form/chips_editor.h"
 #include "views/editor/form/controls.h"
 #include "views/editor/form/form.h"
@@ -9,11 +10,10 @@
 #include "views/editor/form/small_editors.h"
 #include "views/style/as_is.h"
 #include "views/style/fonts.h"
+#include "views/style/texts.h"
 
-#include <QLabel>
 #include <QMenu>
 #include <QToolButton>
-#include <QVBoxLayout>
 
 namespace maqueta::views::form {
 
@@ -38,11 +38,9 @@ FieldEditor::FieldEditor(const Setting& setting)
     , field_(setting.field)
     , form_(setting.form)
     , outer_(setting.outer)
-    , column_(new QVBoxLayout(this))
+    , column_(newColumn(this, {}, 2))
     , label_(new ElidedLabel(field_.label, this)) {
     setToolTip(paragraphAsIs(field_.help));
-    column_->setContentsMargins({});
-    column_->setSpacing(2);
     column_->addWidget(label_);
 }
 
@@ -60,9 +58,7 @@ QToolButton* FieldEditor::setListBody(const QString& add) {
     remark_ = new ElidedLabel({}, this);
     remark_->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
     auto* all = new QWidget(this);
-    list_ = new QVBoxLayout(all);
-    list_->setContentsMargins({});
-    list_->setSpacing(4);
+    list_ = newColumn(all, {}, 4);
     setBody(all, button);
     auto* line = new QHBoxLayout;
     line->setSpacing(6);
@@ -90,7 +86,7 @@ void FieldEditor::setLabelShown(bool shown) {
 
 void FieldEditor::present(const Json& scope, const std::string& at) {
     pointer_ = at + field_.path;
-    if (!pointer_.empty()) input_->setObjectName(QString::fromStdString(pointer_));
+    if (!pointer_.empty()) input_->setObjectName(toQString(pointer_));
     const Json& value = valueAt(scope, field_.path);
     const bool ownValue = !outer_ && !field_.path.empty();
     setStyleFlag(body_, "previewed", ownValue && form_.previews(field_.path));

@@ -3,6 +3,7 @@
 #include "cluster/acts/edit_summary.h"
 #include "views/canvas/object_ids.h"
 #include "views/chrome/chrome.h"
+#include "views/chrome/widgets.h"
 #include "views/editor/fields/forms.h"
 #include "views/editor/form/container_choice.h"
 #include "views/editor/form/controls.h"
@@ -16,7 +17,6 @@
 #include <QScrollArea>
 #include <QStackedWidget>
 #include <QTimer>
-#include <QVBoxLayout>
 
 #include <algorithm>
 
@@ -66,7 +66,7 @@ const Json& resultFor(const application::ObjectId& id, const cluster::EditObject
 }
 
 bool touches(const cluster::EditObjects& act, const application::ObjectId& id) {
-    return std::any_of(act.edits.begin(), act.edits.end(), [&](const cluster::ObjectEdit& edit) {
+    return std::ranges::any_of(act.edits, [&](const cluster::ObjectEdit& edit) {
         return isManifestOf(edit.before, id) || isManifestOf(edit.after, id);
     });
 }
@@ -85,18 +85,8 @@ Form::Form(QWidget* parent)
     stack_->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Ignored);
     auto* below = new QFrame(this);
     below->setProperty("look", "foot");
-    auto* foot = new QHBoxLayout(below);
-    foot->setContentsMargins(18, 0, 12, 0);
-    foot->setSpacing(12);
-    foot->addWidget(help_, 1);
-    foot->addWidget(containers_);
-    auto* column = new QVBoxLayout(this);
-    column->setContentsMargins({});
-    column->setSpacing(0);
-    column->addWidget(owner_);
-    column->addWidget(refusal_);
-    column->addWidget(stack_, 1);
-    column->addWidget(below);
+    newRow(below, {18, 0, 12, 0}, 12, {{help_, 1}, containers_});
+    newColumn(this, {}, 0, {owner_, refusal_, {stack_, 1}, below});
     // Taking an offer may replace it, so both work on copies.
     connect(owner_, &MessageBar::accepted, this, [this] { Q_EMIT partWanted(Part(ownerPart_)); });
     connect(refusal_, &MessageBar::accepted, this, [this] { std::function{replaceObject_}(); });
@@ -110,6 +100,7 @@ Form::Form(QWidget* parent)
     connect(qApp, &QApplication::focusChanged, help_,
             [this](QWidget*, QWidget* now) { showHelp(now); });
     onStyleChange(this, [this] { restyle(); });
+    onLanguageChange(this, [this] { restyle(); });
 }
 
 Form::~Form() {
@@ -157,11 +148,6 @@ bool Form::previews(const std::string& path) const {
 void Form::restyle() {
     leave();
     rebuild();
-}
-
-void Form::changeEvent(QEvent* event) {
-    if (event->type() == QEvent::LanguageChange) restyle();
-    QWidget::changeEvent(event);
 }
 
 // The window would take a key that no editor wants for one of its own.
@@ -227,17 +213,13 @@ void Form::showPage(int index) {
 
 QWidget* Form::buildPage(const Page& page) {
     auto* sheet = new QWidget(this);
-    auto* columns = new QHBoxLayout(sheet);
-    columns->setContentsMargins(18, 6, 18, 2);
-    columns->setSpacing(20);
+    auto* columns = newRow(sheet, {18, 6, 18, 2}, 20);
     for (const Column& column : page.columns) {
         auto* holder = new QWidget(sheet);
         holder->setMinimumWidth(scaled(130));
         holder->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
         columns->addWidget(holder, column.weight);
-        auto* lines = new QVBoxLayout(holder);
-        lines->setContentsMargins({});
-        lines->setSpacing(5);
+        auto* lines = newColumn(holder, {}, 5);
         QHBoxLayout* last = nullptr;
         for (const Field& field : column.fields) {
             if (!last || !field.sharesLine) lines->addLayout(last = new QHBoxLayout);
@@ -265,7 +247,7 @@ void Form::present() {
     for (FieldEditor* editor : editors_) editor->present(context_.manifest, {});
     const QWidget* open = stack_->currentWidget();
     containers_->setVisible(
-        hasPods(context_.id) && std::any_of(editors_.begin(), editors_.end(), [&](auto* editor) {
+        hasPods(context_.id) && std::ranges::any_of(editors_, [&](auto* editor) {
             return open->isAncestorOf(editor) && liesIn(editor->pointer(), context_.container);
         }));
     containers_->present();
@@ -297,8 +279,8 @@ void Form::showAnswer(const EditAnswer& answer) {
     const Sent sent = sent_.front();
     sent_.pop_front();
     const bool shown = std::find(editors_.begin(), editors_.end(), sent.origin) != editors_.end();
-    const bool overtaken = std::any_of(
-        sent_.begin(), sent_.end(), [&](const Sent& later) { return later.origin == sent.origin; });
+    const bool overtaken =
+        std::ranges::any_of(sent_, [&](const Sent& later) { return later.origin == sent.origin; });
     if (!answer.ok && shown && !overtaken) sent.origin->keepRefused();
     present();
     if (answer.ok) return;
@@ -353,7 +335,7 @@ int Form::pageOf(const std::string& pointer) const {
     };
     for (std::size_t i = 0; i < pages_.size(); ++i)
         for (const Column& column : pages_[i].columns)
-            if (std::any_of(column.fields.begin(), column.fields.end(), shows)) return int(i);
+            if (std::ranges::any_of(column.fields, shows)) return int(i);
     return -1;
 }
 

@@ -3,14 +3,15 @@
 #include "application/graph_maker.h"
 #include "application/wiring/wire.h"
 #include "views/canvas/object_ids.h"
+#include "views/chrome/widgets.h"
 #include "views/editor/fields/forms.h"
 #include "views/editor/form/controls.h"
 #include "views/editor/form/form.h"
 #include "views/style/as_is.h"
 #include "views/style/fonts.h"
+#include "views/style/texts.h"
 #include "views/style/trace_words.h"
 
-#include <QHBoxLayout>
 #include <QMenu>
 #include <QToolButton>
 
@@ -31,8 +32,7 @@ QString remarkOn(const application::Edge& edge) {
 }
 
 QString nameSeenFrom(const ObjectId& from, const ObjectId& to) {
-    return QString::fromStdString(to.ns.empty() || to.ns == from.ns ? to.name
-                                                                    : to.name + '.' + to.ns);
+    return toQString(to.ns.empty() || to.ns == from.ns ? to.name : to.name + '.' + to.ns);
 }
 
 bool endsEdges(const application::Node& node, EdgeType type) {
@@ -79,8 +79,7 @@ std::vector<LinksEditor::Link> LinksEditor::previewedLinks(const std::vector<Lin
             manifests.push_back(edit.after);
     std::vector<Link> added = linksIn(*application::graphOf(manifests));
     std::erase_if(added, [&](const Link& link) {
-        return std::any_of(present.begin(), present.end(),
-                           [&](const Link& old) { return old.to == link.to; });
+        return std::ranges::any_of(present, [&](const Link& old) { return old.to == link.to; });
     });
     for (Link& link : added) link.previewed = true;
     return added;
@@ -138,12 +137,7 @@ QWidget* LinksEditor::makeLink(const Link& link) {
     if (link.wrong) remark->setProperty("look", "wrong");
     QToolButton* cross = formButton("×", "step", box);
     cross->setAccessibleName(FormText::tr("Remove %1").arg(link.name));
-    auto* line = new QHBoxLayout(box);
-    line->setContentsMargins(2, 0, 0, 0);
-    line->setSpacing(2);
-    line->addWidget(name);
-    line->addWidget(remark, 1);
-    line->addWidget(cross);
+    newRow(box, {2, 0, 0, 0}, 2, {name, {remark, 1}, cross});
     connect(name, &QToolButton::clicked, this,
             [this, link] { Q_EMIT form().partWanted(partOf(link.to)); });
     connect(cross, &QToolButton::clicked, this, [this, link] {
@@ -154,10 +148,7 @@ QWidget* LinksEditor::makeLink(const Link& link) {
 
 QWidget* LinksEditor::makeTrouble(const Trouble& trouble) {
     auto* both = new QWidget(body());
-    auto* column = new QVBoxLayout(both);
-    column->setContentsMargins({});
-    column->setSpacing(0);
-    column->addWidget(wrappedLabel(trouble.message, "wrong", both));
+    auto* column = newColumn(both, {}, 0, {wrappedLabel(trouble.message, "wrong", both)});
     if (trouble.remedy.isEmpty()) return both;
     QToolButton* remedy = formButton(trouble.remedy, "link", both);
     remedy->setAccessibleDescription(trouble.message);
@@ -182,7 +173,7 @@ void LinksEditor::offerTargets() {
                             [this, wire] { carryOut(wire); });
         };
         const bool keys = kind == "ConfigMap" || kind == "Secret";
-        add(plain, keys ? FormText::tr("as environment") : QString::fromStdString(kind));
+        add(plain, keys ? FormText::tr("as environment") : toQString(kind));
         if (keys) add(wireFor(Use::Files), FormText::tr("as files"));
     };
     for (const application::Node& node : graph->nodes)
@@ -192,7 +183,7 @@ void LinksEditor::offerTargets() {
     if (field().edges == EdgeType::Uses && hasPods(id)) {
         menu->addSeparator();
         for (const std::string kind : {"ConfigMap", "Secret", "PersistentVolumeClaim"})
-            offer(kind, FormText::tr("New %1").arg(QString::fromStdString(kind)),
+            offer(kind, FormText::tr("New %1").arg(toQString(kind)),
                   [&](Use use) { return application::wireNew(*graph, kind, id, use); });
     }
     popUp(menu);

@@ -1,10 +1,11 @@
 #include "views/editor/form/typed_editor.h"
 
+#include "views/chrome/widgets.h"
 #include "views/editor/form/controls.h"
 #include "views/editor/form/form.h"
 #include "views/style/fonts.h"
+#include "views/style/system_keys.h"
 
-#include <QHBoxLayout>
 #include <QKeyEvent>
 #include <QLineEdit>
 #include <QPlainTextEdit>
@@ -13,16 +14,6 @@
 #include <algorithm>
 
 namespace maqueta::views::form {
-namespace {
-
-QHBoxLayout* lineIn(QWidget* box) {
-    auto* line = new QHBoxLayout(box);
-    line->setContentsMargins({});
-    line->setSpacing(0);
-    return line;
-}
-
-} // namespace
 
 TypedEditor::TypedEditor(const Setting& setting) : FieldEditor(setting), box_(new QFrame(this)) {
     box_->setProperty("look", "box");
@@ -88,7 +79,7 @@ bool TypedEditor::press(const QKeyEvent& key) {
         takeBack();
         outermost()->forgive();
         form().forgiveSettled();
-    } else if ((key.key() == Qt::Key_Return || key.key() == Qt::Key_Enter) && appliesOn(key)) {
+    } else if (isEnterKey(key.key()) && appliesOn(key)) {
         apply();
     } else if (key.key() == Qt::Key_Down && more_) {
         more_->click();
@@ -103,12 +94,11 @@ bool TypedEditor::eventFilter(QObject* watched, QEvent* event) {
     // While nothing is typed, undo and redo are those of the window.
     if (event->type() == QEvent::ShortcutOverride && !holds()) {
         const auto* key = static_cast<QKeyEvent*>(event);
-        if (key->matches(QKeySequence::Undo) || key->matches(QKeySequence::Redo)) return true;
+        if (isUndoOrRedo(*key)) return true;
     }
     if (event->type() == QEvent::FocusOut) {
         const Qt::FocusReason reason = static_cast<QFocusEvent*>(event)->reason();
-        const bool comesBack = reason == Qt::PopupFocusReason ||
-                               reason == Qt::ActiveWindowFocusReason ||
+        const bool comesBack = focusComesBack(reason) ||
                                (reason == Qt::MouseFocusReason && more_ && more_->underMouse());
         if (!comesBack) leave();
     }
@@ -117,7 +107,7 @@ bool TypedEditor::eventFilter(QObject* watched, QEvent* event) {
 
 LineEditor::LineEditor(const Setting& setting)
     : TypedEditor(setting), input_(new QLineEdit(box())) {
-    QHBoxLayout* line = lineIn(box());
+    QBoxLayout* line = newRow(box(), {}, 0);
     input_->setPlaceholderText(field().placeholder);
     input_->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
     line->addWidget(input_, 1);
@@ -164,7 +154,7 @@ void LineEditor::step(int by) {
 
 TextEditor::TextEditor(const Setting& setting)
     : TypedEditor(setting), input_(new QPlainTextEdit(box())) {
-    QHBoxLayout* line = lineIn(box());
+    QBoxLayout* line = newRow(box(), {}, 0);
     input_->setTabChangesFocus(true);
     input_->setLineWrapMode(QPlainTextEdit::NoWrap);
     input_->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);

@@ -1,7 +1,10 @@
 #include "views/lessons/recording/goal_popover.h"
 
+#include "views/chrome/widgets.h"
 #include "views/style/as_is.h"
+#include "views/style/drawing.h"
 #include "views/style/fonts.h"
+#include "views/style/system_keys.h"
 
 #include <QKeyEvent>
 #include <QPainter>
@@ -29,9 +32,7 @@ public:
         const OfferLine& line = lines_[index.row()];
         const bool on = option.state.testFlag(QStyle::State_Selected);
         p->setRenderHint(QPainter::Antialiasing);
-        p->setPen(Qt::NoPen);
-        p->setBrush(panelColour(on ? Tone::Ink : Tone::Panel));
-        p->drawRoundedRect(option.rect, 7, 7);
+        fillRounded(*p, option.rect, 7, panelColour(on ? Tone::Ink : Tone::Panel));
         QRect room = option.rect.adjusted(10, 0, -10, 0);
         const auto write = [&](const QString& text, const QFont& font, Tone tone, int most,
                                Qt::Alignment side) {
@@ -79,16 +80,8 @@ GoalPopover::GoalPopover(const QString& thing, QWidget* parent)
     keepsItsRoom.setRetainSizeWhenHidden(true);
     seconds_->setSizePolicy(keepsItsRoom);
 
-    auto* foot = new QHBoxLayout;
-    foot->setContentsMargins(10, 2, 4, 2);
-    foot->addWidget(when_);
-    foot->addWidget(seconds_);
-    foot->addStretch();
-    auto* rows = new QVBoxLayout(this);
-    rows->setContentsMargins(8, 11, 8, 8);
-    rows->addWidget(title_);
-    rows->addWidget(list_, 1);
-    rows->addLayout(foot);
+    auto* foot = newRow(nullptr, {10, 2, 4, 2}, usualSpacing, {when_, seconds_, Stretch{}});
+    newColumn(this, {8, 11, 8, 8}, usualSpacing, {title_, {list_, 1}, foot});
     connect(list_, &QListWidget::itemEntered, this,
             [this](QListWidgetItem* item) { list_->setCurrentItem(item); });
     connect(list_, &QListWidget::itemClicked, this, &GoalPopover::take);
@@ -167,7 +160,7 @@ bool GoalPopover::eventFilter(QObject*, QEvent* event) {
 }
 
 void GoalPopover::keyPressEvent(QKeyEvent* event) {
-    if (event->key() == Qt::Key_Return || event->key() == Qt::Key_Enter) return take();
+    if (isEnterKey(event->key())) return take();
     QFrame::keyPressEvent(event);
 }
 

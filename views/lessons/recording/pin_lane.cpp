@@ -2,6 +2,8 @@
 
 #include "views/canvas/words.h"
 #include "views/style/as_is.h"
+#include "views/style/drawing.h"
+#include "views/style/texts.h"
 #include "views/style/trace_words.h"
 
 #include <QApplication>
@@ -128,7 +130,7 @@ const Mark* PinLane::nearestMark(double movie) const {
 
 QString PinLane::beatWords(const Mark& mark) const {
     const cluster::Beat& beat = (*time_.beats)[mark.beat];
-    return views::clockText(beat.at) + "  " + beatSentence(beat);
+    return clockLabel(beat.at) + "  " + beatSentence(beat);
 }
 
 void PinLane::mousePressEvent(QMouseEvent* event) {
@@ -157,7 +159,7 @@ void PinLane::mouseMoveEvent(QMouseEvent* event) {
     const Mark* beat = nearestMark(dragged_->movie);
     dragged_->says = beat && beat->movie == dragged_->movie
                          ? beatWords(*beat)
-                         : views::clockText(time_.film->simulatedAt(dragged_->movie));
+                         : clockLabel(time_.film->simulatedAt(dragged_->movie));
     update();
     Q_EMIT placesChanged();
 }
@@ -257,13 +259,12 @@ void PinLane::paintGroup(QPainter& p, const Group& group) const {
     if (group.pins.size() == 1) return paintPinSign(p, sign, centre, radius * 1.25, ink);
     p.setPen(ink);
     p.setFont(panelFont(12, semiBold));
-    p.drawText(QRectF(centre.x() - radius, centre.y() - radius, 2 * radius, 2 * radius),
-               Qt::AlignCenter | Qt::TextDontClip, QString::number(group.pins.size()));
+    p.drawText(squareAround(centre, radius), Qt::AlignCenter | Qt::TextDontClip,
+               QString::number(group.pins.size()));
 }
 
 void PinLane::paintEvent(QPaintEvent*) {
-    QPainter p(this);
-    p.setRenderHint(QPainter::Antialiasing);
+    SmoothPainter p(this);
     paintStretches(p);
     const double y = trackY();
     p.setPen(QPen(panelColour(Tone::Border), 3, Qt::SolidLine, Qt::RoundCap));

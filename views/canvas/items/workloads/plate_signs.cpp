@@ -21,7 +21,7 @@ int cellsIn(const QRectF& room, QSizeF pitch) {
 
 double drawCells(Drawing& d, const QRectF& room, QSizeF pitch, int count,
                  const std::function<void(int, const QRectF&)>& draw) {
-    const Words words{.px = 12, .weight = semiBold, .ink = d(Tone::Ink)};
+    const Words words = boldWords(d);
     const int across = static_cast<int>(room.width() / pitch.width());
     if (across <= 0 || count == 0) return 0;
     const int rows = count > across ? cellsIn(room, pitch) / across : 1;
@@ -39,8 +39,8 @@ double drawCells(Drawing& d, const QRectF& room, QSizeF pitch, int count,
     };
     for (int i = 0; i < seen; ++i) draw(i, cell(i));
     if (seen < count)
-        d.text({cell(seen).x(), cell(seen).center().y() + d.look().px(12) * 0.36},
-               QStringLiteral("+%1").arg(count - seen), words);
+        d.label({cell(seen).x(), cell(seen).center().y()}, QStringLiteral("+%1").arg(count - seen),
+                words);
     return pitch.width() * columns;
 }
 
@@ -48,7 +48,7 @@ double drawDial(Drawing& d, const QRectF& room, const cluster::AutoscalerPicture
     constexpr double aimAt = 0.6; // of the arc; beyond it is too much
     const double r = std::min(room.height() * 0.6, room.width() / 2.28), line = r * 0.28;
     const QPointF hub(room.x() + r + line / 2, room.center().y() + r * 0.5);
-    const QRectF circle(hub.x() - r, hub.y() - r, 2 * r, 2 * r);
+    const QRectF circle = squareAround(hub, r);
     const auto arc = [&](double from, double to, const QColor& ink) {
         QPainterPath path;
         path.arcMoveTo(circle, 180 - 180 * from);
@@ -67,9 +67,7 @@ double drawDial(Drawing& d, const QRectF& room, const cluster::AutoscalerPicture
     const auto spoke = [&](double at, double from, double to, double width) {
         const double angle = std::numbers::pi * (1 - at);
         const QPointF way(std::cos(angle), -std::sin(angle));
-        QPainterPath path(hub + way * from);
-        path.lineTo(hub + way * to);
-        d.stroke(path, d(Tone::Ink), width);
+        d.stroke(polyline({hub + way * from, hub + way * to}), d(Tone::Ink), width);
     };
     spoke(aimAt, r - line * 0.7, r + line * 0.8, 2.2);
     if (!scaler.use.empty()) spoke(use, 0, r * 0.72, 2.2);
@@ -124,15 +122,14 @@ double drawClock(Drawing& d, const QRectF& room, const cluster::WorkloadPicture&
         left = std::clamp((*cronJob.next - now).seconds() / length, 0.0, 1.0);
         QPainterPath slice(hub);
         const double inner = r - 1.6;
-        slice.arcTo(QRectF(hub.x() - inner, hub.y() - inner, 2 * inner, 2 * inner), 90, 360 * left);
+        slice.arcTo(squareAround(hub, inner), 90, 360 * left);
         slice.closeSubpath();
         d.fill(slice, d(Tone::Line));
     }
     const double angle = std::numbers::pi / 2 + 2 * std::numbers::pi * left;
-    QPainterPath hands(hub + QPointF(std::cos(angle), -std::sin(angle)) * (r * 0.72));
-    hands.lineTo(hub);
-    hands.lineTo(hub - QPointF(0, r * 0.72));
-    d.stroke(hands, d(Tone::Ink), 1.8);
+    d.stroke(polyline({hub + QPointF(std::cos(angle), -std::sin(angle)) * (r * 0.72), hub,
+                       hub - QPointF(0, r * 0.72)}),
+             d(Tone::Ink), 1.8);
     return 2 * r + 2;
 }
 

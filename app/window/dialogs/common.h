@@ -1,0 +1,30 @@
+// What the window's dialogs and forms share.
+#pragma once
+
+#include "views/chrome/widgets.h"
+
+#include <QDialog>
+#include <QDialogButtonBox>
+
+namespace maqueta::app {
+
+// Names the dialog, has it deleted when it closes, and returns its layout.
+QBoxLayout* setUpDialog(QDialog* dialog, const char* name, int spacing,
+                        QMargins margins = {20, 18, 20, 16});
+QDialogButtonBox* closeButton(QDialog* dialog);
+
+// Returns whether the person has pressed the button `answer`. Cancel is the default.
+bool confirmLoss(QWidget* parent, const QString& title, const QString& question,
+                 const QString& answer, const QString& details = {});
+
+struct SaveRequest {
+    QString title;
+    QString filter;
+    QString suffix; // It is added to a name that has none.
+    QString name;
+    QString folder = {};
+};
+// Returns an empty path when the person cancels.
+QString askSavePath(QWidget* parent, const SaveRequest& request);
+
+} // namespace maqueta::app
