@@ -9689,6 +9689,13 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
         <source>Add a worker, drag in a Deployment, or switch a machine off.</source>
         <translation>Añade un worker, arrastra un Deployment o apaga una máquina.</translation>
     </message>
+    <message numerus="yes">
+        <source>%n machines are back in their places.</source>
+        <translation type="unfinished">
+            <numerusform></numerusform>
+            <numerusform></numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>PresentText</name>
@@ -16393,37 +16400,6 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
     </message>
 </context>
 <context>
-    <name>maqueta::app::BrowserButton</name>
-    <message>
-        <source>Open in my browser</source>
-        <translation>Abrir en mi navegador</translation>
-    </message>
-    <message>
-        <source>Copy the address</source>
-        <translation>Copiar la dirección</translation>
-    </message>
-    <message>
-        <source>Close the port</source>
-        <translation>Cerrar el puerto</translation>
-    </message>
-    <message>
-        <source>Port %1 is open</source>
-        <translation>Puerto %1 abierto</translation>
-    </message>
-    <message>
-        <source>%1 ports are open</source>
-        <translation>%1 puertos abiertos</translation>
-    </message>
-    <message>
-        <source>%1 is at %2, for this computer alone. Its button beside the timeline closes the port.</source>
-        <translation>%1 está en %2, solo para este ordenador. Su botón junto a la línea de tiempo cierra el puerto.</translation>
-    </message>
-    <message>
-        <source>No browser has opened. %1 is at %2, which its button beside the timeline copies.</source>
-        <translation>No se ha abierto ningún navegador. %1 está en %2; su botón junto a la línea de tiempo copia la dirección.</translation>
-    </message>
-</context>
-<context>
     <name>maqueta::app::ClientCommands</name>
     <message>
         <source>Connect kubectl…</source>
@@ -16440,6 +16416,30 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
     <message>
         <source>Select a Service, an Ingress, or a workload that has a Service first.</source>
         <translation>Selecciona primero un Service, un Ingress o una carga de trabajo que tenga un Service.</translation>
+    </message>
+    <message>
+        <source>%1 is at %2, for this computer alone. Its button beside the timeline closes the port.</source>
+        <translation>%1 está en %2, solo para este ordenador. Su botón junto a la línea de tiempo cierra el puerto.</translation>
+    </message>
+    <message>
+        <source>No browser has opened. %1 is at %2, which its button beside the timeline copies.</source>
+        <translation>No se ha abierto ningún navegador. %1 está en %2; su botón junto a la línea de tiempo copia la dirección.</translation>
+    </message>
+    <message>
+        <source>Copy the address</source>
+        <translation>Copiar la dirección</translation>
+    </message>
+    <message>
+        <source>Close the port</source>
+        <translation>Cerrar el puerto</translation>
+    </message>
+    <message>
+        <source>Port %1 is open</source>
+        <translation>Puerto %1 abierto</translation>
+    </message>
+    <message>
+        <source>%1 ports are open</source>
+        <translation>%1 puertos abiertos</translation>
     </message>
 </context>
 <context>
@@ -16684,9 +16684,6 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
         <source>The cluster goes on from this moment. What came before can still be read, but not played or undone.</source>
         <translation>El clúster sigue desde este momento. Lo anterior aún se puede leer, pero no reproducir ni deshacer.</translation>
     </message>
-</context>
-<context>
-    <name>maqueta::app::ContainerPages</name>
     <message>
         <source>%1 has no container at this moment.</source>
         <translation>%1 no tiene ningún contenedor en este momento.</translation>
@@ -16900,10 +16897,6 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
         <translation>Los manifiestos se han guardado en %1</translation>
     </message>
     <message>
-        <source>Save as manifests</source>
-        <translation>Guardar como manifiestos</translation>
-    </message>
-    <message>
         <source>Manifests (*.yaml *.yml)</source>
         <translation>Manifiestos (*.yaml *.yml)</translation>
     </message>
@@ -16934,6 +16927,10 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
     <message>
         <source>A copy: nothing here reaches your cluster</source>
         <translation>Una copia: nada de lo que pasa aquí llega a tu clúster</translation>
+    </message>
+    <message>
+        <source>Save as YAML</source>
+        <translation>Guardar como YAML</translation>
     </message>
 </context>
 <context>
@@ -17381,10 +17378,6 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
 </context>
 <context>
     <name>maqueta::app::FindAction</name>
-    <message>
-        <source>Find an action or a part</source>
-        <translation>Busca una acción o una pieza</translation>
-    </message>
     <message>
         <source>What was found</source>
         <translation>Lo encontrado</translation>
@@ -18794,113 +18787,6 @@ GPL-3.0-or-later</translation>
     </message>
 </context>
 <context>
-    <name>maqueta::app::TimeActs</name>
-    <message>
-        <source>What is selected changes</source>
-        <translation>Cambie lo seleccionado</translation>
-    </message>
-    <message>
-        <source>A moment…</source>
-        <translation>Un momento…</translation>
-    </message>
-    <message>
-        <source>Run until a moment</source>
-        <translation>Correr hasta un momento</translation>
-    </message>
-    <message>
-        <source>Run</source>
-        <translation>Correr</translation>
-    </message>
-    <message>
-        <source>Moment</source>
-        <translation>Momento</translation>
-    </message>
-    <message>
-        <source>Moment (minutes:seconds)</source>
-        <translation>Momento (minutos:segundos)</translation>
-    </message>
-    <message>
-        <source>Write it as 12:30, or 1:02:03.</source>
-        <translation>Escríbelo como 12:30 o 1:02:03.</translation>
-    </message>
-    <message>
-        <source>%1 · from %2</source>
-        <translation>%1 · desde %2</translation>
-    </message>
-    <message>
-        <source>shown</source>
-        <translation>a la vista</translation>
-    </message>
-    <message>
-        <source>Rename the shown one…</source>
-        <translation>Cambiar el nombre de la que se ve…</translation>
-    </message>
-    <message>
-        <source>Show it</source>
-        <translation>Mostrarla</translation>
-    </message>
-    <message>
-        <source>Compare side by side</source>
-        <translation>Comparar lado a lado</translation>
-    </message>
-    <message>
-        <source>Rename…</source>
-        <translation>Cambiar el nombre…</translation>
-    </message>
-    <message>
-        <source>Delete</source>
-        <translation>Borrar</translation>
-    </message>
-    <message>
-        <source>Name of the branch</source>
-        <translation>Nombre de la rama</translation>
-    </message>
-    <message>
-        <source>Rename</source>
-        <translation>Cambiar el nombre</translation>
-    </message>
-    <message>
-        <source>Name</source>
-        <translation>Nombre</translation>
-    </message>
-    <message>
-        <source>A name has at least one letter.</source>
-        <translation>Un nombre tiene al menos una letra.</translation>
-    </message>
-    <message>
-        <source>The beginning</source>
-        <translation>El principio</translation>
-    </message>
-    <message>
-        <source>nothing is noted of it</source>
-        <translation>de esto no se anota nada</translation>
-    </message>
-    <message>
-        <source>nothing is selected</source>
-        <translation>no hay nada seleccionado</translation>
-    </message>
-    <message>
-        <source>Stop comparing</source>
-        <translation>Dejar de comparar</translation>
-    </message>
-    <message>
-        <source>Delete…</source>
-        <translation>Borrar…</translation>
-    </message>
-    <message>
-        <source>Delete %1?</source>
-        <translation>¿Borrar %1?</translation>
-    </message>
-    <message>
-        <source>Something is true…</source>
-        <translation>Algo se cumpla…</translation>
-    </message>
-    <message>
-        <source>What was done there goes with it (actions: %1). This cannot be undone.</source>
-        <translation>Lo que se hizo ahí se va con ella (acciones: %1). No se puede deshacer.</translation>
-    </message>
-</context>
-<context>
     <name>maqueta::app::TimeControls</name>
     <message>
         <source>Play or pause</source>
@@ -19005,6 +18891,110 @@ GPL-3.0-or-later</translation>
     <message>
         <source>There is one of it: its name stays.</source>
         <translation>Solo hay uno: su nombre se queda.</translation>
+    </message>
+    <message>
+        <source>What is selected changes</source>
+        <translation>Cambie lo seleccionado</translation>
+    </message>
+    <message>
+        <source>nothing is noted of it</source>
+        <translation>de esto no se anota nada</translation>
+    </message>
+    <message>
+        <source>nothing is selected</source>
+        <translation>no hay nada seleccionado</translation>
+    </message>
+    <message>
+        <source>Something is true…</source>
+        <translation>Algo se cumpla…</translation>
+    </message>
+    <message>
+        <source>A moment…</source>
+        <translation>Un momento…</translation>
+    </message>
+    <message>
+        <source>Run until a moment</source>
+        <translation>Correr hasta un momento</translation>
+    </message>
+    <message>
+        <source>Run</source>
+        <translation>Correr</translation>
+    </message>
+    <message>
+        <source>Moment</source>
+        <translation>Momento</translation>
+    </message>
+    <message>
+        <source>Moment (minutes:seconds)</source>
+        <translation>Momento (minutos:segundos)</translation>
+    </message>
+    <message>
+        <source>Write it as 12:30, or 1:02:03.</source>
+        <translation>Escríbelo como 12:30 o 1:02:03.</translation>
+    </message>
+    <message>
+        <source>%1 · from %2</source>
+        <translation>%1 · desde %2</translation>
+    </message>
+    <message>
+        <source>shown</source>
+        <translation>a la vista</translation>
+    </message>
+    <message>
+        <source>Stop comparing</source>
+        <translation>Dejar de comparar</translation>
+    </message>
+    <message>
+        <source>Rename the shown one…</source>
+        <translation>Cambiar el nombre de la que se ve…</translation>
+    </message>
+    <message>
+        <source>Show it</source>
+        <translation>Mostrarla</translation>
+    </message>
+    <message>
+        <source>Compare side by side</source>
+        <translation>Comparar lado a lado</translation>
+    </message>
+    <message>
+        <source>Rename…</source>
+        <translation>Cambiar el nombre…</translation>
+    </message>
+    <message>
+        <source>Delete…</source>
+        <translation>Borrar…</translation>
+    </message>
+    <message>
+        <source>Delete</source>
+        <translation>Borrar</translation>
+    </message>
+    <message>
+        <source>Delete %1?</source>
+        <translation>¿Borrar %1?</translation>
+    </message>
+    <message>
+        <source>What was done there goes with it (actions: %1). This cannot be undone.</source>
+        <translation>Lo que se hizo ahí se va con ella (acciones: %1). No se puede deshacer.</translation>
+    </message>
+    <message>
+        <source>Name of the branch</source>
+        <translation>Nombre de la rama</translation>
+    </message>
+    <message>
+        <source>Rename</source>
+        <translation>Cambiar el nombre</translation>
+    </message>
+    <message>
+        <source>Name</source>
+        <translation>Nombre</translation>
+    </message>
+    <message>
+        <source>A name has at least one letter.</source>
+        <translation>Un nombre tiene al menos una letra.</translation>
+    </message>
+    <message>
+        <source>The beginning</source>
+        <translation>El principio</translation>
     </message>
 </context>
 <context>

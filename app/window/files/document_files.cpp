@@ -274,9 +274,8 @@ void DocumentFiles::saveAs() {
 // The document keeps its own file, and stays as changed as it is.
 void DocumentFiles::saveAsManifests() {
     const QString name = path_.isEmpty() ? "application" : QFileInfo(path_).completeBaseName();
-    const QString path =
-        askSavePath(window_, {tr("Save as manifests"), tr("Manifests (*.yaml *.yml)"), "yaml",
-                              name + ".yaml", folder()});
+    const QString path = askSavePath(window_, {tr("Save as YAML"), tr("Manifests (*.yaml *.yml)"),
+                                               "yaml", name + ".yaml", folder()});
     if (!path.isEmpty() && !refusesToReplace(path)) session_.saveManifests(path);
 }
 
