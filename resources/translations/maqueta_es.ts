@@ -9691,9 +9691,9 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
     </message>
     <message numerus="yes">
         <source>%n machines are back in their places.</source>
-        <translation type="unfinished">
-            <numerusform></numerusform>
-            <numerusform></numerusform>
+        <translation>
+            <numerusform>%n máquina vuelve a su sitio.</numerusform>
+            <numerusform>%n máquinas vuelven a su sitio.</numerusform>
         </translation>
     </message>
 </context>
