@@ -109,6 +109,7 @@ std::shared_ptr<Moment> MomentMaker::moment() {
     frame.caption = caption(*frame.picture);
     if (lesson_) frame.focus = lesson_->focus(playhead_.told(), movie_);
     frame.verdicts = frame.focus.isEmpty() || isAboutScheduling(playhead_.told());
+    if (isAboutScheduling(playhead_.told())) frame.toldPod = playhead_.told()->beat.object;
     frame.asks = lesson_ && lesson_->asks();
     if (frame.asks) frame.transits = nullptr; // nothing moves while people think
     frame.layout = editor_.layout();

@@ -228,6 +228,11 @@ std::optional<Conclusion> conclusionOf(const Moment& moment) {
                 : StoryText::tr("The control plane works, but %1 pods are missing.").arg(missing);
     } else if (now.visits().answeredOfThousand < 1000) {
         out.verdict = StoryText::tr("The control plane works, but some visitors get no answer.");
+    } else if (lastOf(story, {PodDeleted}) && !lastOf(story, {PodCreated}) &&
+               !lastOf(story, {RestoreDone, PowerLost, CablePulled, NetworkCut, MachineLeaving,
+                               MachineRemoved})) {
+        out.verdict = StoryText::tr("The deleted pods are gone, and nothing replaces them.");
+        out.nextFailure.clear();
     } else {
         out.verdict = lastOf(story, {RestoreDone})
                           ? StoryText::tr("The cluster is back at its snapshot.")

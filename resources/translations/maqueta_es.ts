@@ -934,7 +934,7 @@
     </message>
     <message>
         <source>no leader · %1 must agree</source>
-        <translation>sin líder · %1 de acuerdo</translation>
+        <translation>sin líder · necesita %1</translation>
     </message>
     <message>
         <source>Waiting for a node: %1 pods</source>
@@ -1262,7 +1262,7 @@
     </message>
     <message>
         <source>%1 · %2 must agree</source>
-        <translation>%1 · %2 de acuerdo</translation>
+        <translation>%1 · necesita %2</translation>
     </message>
     <message>
         <source>%1 of %2 · %3 needed</source>
@@ -1319,7 +1319,7 @@
     </message>
     <message>
         <source>%1 vote, %2 learning · %3 must agree</source>
-        <translation>votan %1, %2 aprende · %3 de acuerdo</translation>
+        <translation>votan %1, %2 aprende · necesita %3</translation>
     </message>
     <message>
         <source>%1 vote, %2 learning</source>
@@ -1327,7 +1327,7 @@
     </message>
     <message>
         <source>%1 + %2 · %3 must agree</source>
-        <translation>%1 + %2 · %3 de acuerdo</translation>
+        <translation>%1 + %2 · necesita %3</translation>
     </message>
     <message>
         <source>%1 + %2</source>
@@ -14232,6 +14232,10 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
     <message>
         <source>There were no visitors.</source>
         <translation>No había visitantes.</translation>
+    </message>
+    <message>
+        <source>The deleted pods are gone, and nothing replaces them.</source>
+        <translation>Los pods borrados ya no están, y nada los sustituye.</translation>
     </message>
 </context>
 <context>

@@ -92,6 +92,8 @@ struct PoseStage {
         film.add({.seq = beat.seq, .at = beat.at});
         beats.push_back(std::move(beat));
     }
+    std::string toldPod;
+
     Pose at_(double movieSeconds, bool stillLife = false, bool straight = false) {
         film.quietUntil(at(movieSeconds + 10));
         return diagram::poseAt({.picture = picture,
@@ -103,7 +105,8 @@ struct PoseStage {
                                 .straight = straight,
                                 .stillLife = stillLife,
                                 .fades = fades,
-                                .settled = settled});
+                                .settled = settled,
+                                .toldPod = toldPod});
     }
     Point chip(std::size_t card, diagram::Chip which) const {
         return layout.controlPlanes()[card].chips[static_cast<std::size_t>(which)].centre();

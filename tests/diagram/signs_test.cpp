@@ -58,6 +58,18 @@ private Q_SLOTS:
         QVERIFY(uneven.verdicts[0].tied && !uneven.verdicts[1].tied);
     }
 
+    void thePointsAreThoseOfThePodThatTheCaptionTellsOf() {
+        Set set;
+        using Points = std::vector<cluster::NodePoints>;
+        set.happens(BeatKind::NodesScored, 1, {{cluster::field::scores, Points{{"worker-1", 691}}}},
+                    "Pod default/a");
+        set.happens(BeatKind::NodesScored, 2, {{cluster::field::scores, Points{{"worker-1", 617}}}},
+                    "Pod default/b");
+        QCOMPARE(set.at_(2.5).verdicts.at(0).points, std::int64_t(617));
+        set.toldPod = "Pod default/a";
+        QCOMPARE(set.at_(2.5).verdicts.at(0).points, std::int64_t(691));
+    }
+
     void theCrownChangesHeadsWithALittleOvershoot() {
         Set set;
         set.happens(BeatKind::LeaderElected, 0.5, {{cluster::field::machine, "cp-2"}});

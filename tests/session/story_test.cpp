@@ -81,6 +81,12 @@ private Q_SLOTS:
         QVERIFY2(lost > 100 && lost < 450, qPrintable(said));
     }
 
+    void aDeletionIsNothingToSurvive() {
+        app::Player player = running();
+        act(player, cluster::DeleteObject{"Deployment", "default", "web", {}});
+        begins(concluded(player, 100), "The deleted pods are gone, and nothing replaces them.");
+    }
+
     void aRestoreEndsAtItsSnapshot() {
         app::Player player = running();
         act(player, cluster::SaveSnapshot{});

@@ -92,7 +92,8 @@ void CanvasScene::takePose() {
          .fades = frame_.reducedMotion,
          .settled = frame_.settled,
          .oneMover = !frame_.focus.isEmpty(),
-         .verdicts = frame_.verdicts});
+         .verdicts = frame_.verdicts,
+         .toldPod = frame_.toldPod});
     update();
 }
 

@@ -366,7 +366,7 @@ private:
         if (!m_.verdicts || m_.layout.fleet) return; // Tiles have no room for them.
         constexpr double busyMs = 2500;
         constexpr std::size_t busyPods = 3;
-        std::string_view pod;
+        std::string_view pod = m_.toldPod;
         std::vector<std::string_view> lately;
         std::vector<const Beat*> said;
         for (auto b = past_.rbegin(); b != past_.rend(); ++b) {

@@ -41,6 +41,7 @@ struct PoseInput {
     bool settled = false;   // nothing is on its way in, nothing flashes: time stands still
     bool oneMover = false;  // a lesson tells a beat: all messages but one stay in the background
     bool verdicts = true;   // what the scheduler says of each node is shown
+    std::string_view toldPod = {}; // The verdicts are for this pod, and else for the latest one.
 };
 
 struct Token {
