@@ -5,7 +5,6 @@
 
 #include <QApplication>
 #include <QEvent>
-#include <QPainter>
 
 #include <algorithm>
 #include <array>

@@ -7,7 +7,6 @@
 #include <QAccessible>
 #include <QBoxLayout>
 #include <QKeyEvent>
-#include <QLabel>
 #include <QProgressBar>
 #include <QPushButton>
 

@@ -15,7 +15,6 @@
 #include <QStackedWidget>
 #include <QTabBar>
 #include <QToolButton>
-#include <QVBoxLayout>
 
 namespace maqueta::views {
 namespace {

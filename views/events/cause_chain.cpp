@@ -8,7 +8,6 @@
 
 #include <QGridLayout>
 #include <QLabel>
-#include <QPainter>
 
 namespace maqueta::views {
 namespace {

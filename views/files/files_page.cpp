@@ -8,10 +8,8 @@
 #include "views/style/drawing.h"
 #include "views/style/fonts.h"
 
-#include <QBoxLayout>
 #include <QEvent>
 #include <QHeaderView>
-#include <QPainter>
 #include <QPainterPath>
 #include <QScrollBar>
 #include <QTreeWidgetItemIterator>

@@ -12,8 +12,6 @@
 #include "views/style/trace_words.h"
 
 #include <QEvent>
-#include <QPainter>
-#include <QVBoxLayout>
 
 #include <algorithm>
 

@@ -56,7 +56,7 @@ bool TerminalPage::event(QEvent* event) {
     // A text edit claims Ctrl+Z for its own text. Here it has to take back the last command.
     if (event->type() == QEvent::ShortcutOverride) {
         const auto* key = static_cast<QKeyEvent*>(event);
-        if (key->matches(QKeySequence::Undo) || key->matches(QKeySequence::Redo)) return false;
+        if (isUndoOrRedo(*key)) return false;
         if (commandSign_ && key->modifiers() == controlKey && key->key() == Qt::Key_D) {
             event->accept();
             return true;

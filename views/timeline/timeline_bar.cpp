@@ -5,7 +5,6 @@
 #include "views/style/fonts.h"
 
 #include <QEvent>
-#include <QHBoxLayout>
 #include <QPainter>
 
 #include <cmath>

@@ -4,7 +4,6 @@
 #include "views/style/fonts.h"
 #include "views/whatif/whatif_words.h"
 
-#include <QBoxLayout>
 #include <QDialogButtonBox>
 #include <QPushButton>
 #include <QScreen>

@@ -10,10 +10,8 @@
 #include "views/style/trace_words.h"
 #include "views/whatif/answer_sheet.h"
 
-#include <QBoxLayout>
 #include <QHeaderView>
 #include <QKeyEvent>
-#include <QLabel>
 #include <QPainter>
 #include <QStyledItemDelegate>
 #include <QTableView>

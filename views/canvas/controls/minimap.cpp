@@ -7,7 +7,6 @@
 
 #include <QEvent>
 #include <QMouseEvent>
-#include <QPainter>
 
 namespace maqueta::views {
 namespace {

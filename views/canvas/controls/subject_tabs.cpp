@@ -12,7 +12,6 @@
 #include "views/style/texts.h"
 
 #include <QKeyEvent>
-#include <QPainter>
 #include <QToolTip>
 
 #include <algorithm>

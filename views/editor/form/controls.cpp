@@ -9,7 +9,6 @@
 #include "views/style/kind_glyphs.h"
 
 #include <QMenu>
-#include <QPainter>
 #include <QToolButton>
 
 namespace maqueta::views::form {

@@ -12,10 +12,8 @@
 #include "views/style/fonts.h"
 #include "views/style/texts.h"
 
-#include <QLabel>
 #include <QMenu>
 #include <QToolButton>
-#include <QVBoxLayout>
 
 namespace maqueta::views::form {
 

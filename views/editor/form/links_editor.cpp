@@ -12,7 +12,6 @@
 #include "views/style/texts.h"
 #include "views/style/trace_words.h"
 
-#include <QHBoxLayout>
 #include <QMenu>
 #include <QToolButton>
 

@@ -5,7 +5,6 @@
 #include "views/editor/form/form.h"
 #include "views/style/as_is.h"
 
-#include <QHBoxLayout>
 #include <QKeyEvent>
 #include <QToolButton>
 

@@ -6,7 +6,6 @@
 #include "views/style/fonts.h"
 #include "views/style/system_keys.h"
 
-#include <QHBoxLayout>
 #include <QKeyEvent>
 #include <QLineEdit>
 #include <QPlainTextEdit>
@@ -95,7 +94,7 @@ bool TypedEditor::eventFilter(QObject* watched, QEvent* event) {
     // While nothing is typed, undo and redo are those of the window.
     if (event->type() == QEvent::ShortcutOverride && !holds()) {
         const auto* key = static_cast<QKeyEvent*>(event);
-        if (key->matches(QKeySequence::Undo) || key->matches(QKeySequence::Redo)) return true;
+        if (isUndoOrRedo(*key)) return true;
     }
     if (event->type() == QEvent::FocusOut) {
         const Qt::FocusReason reason = static_cast<QFocusEvent*>(event)->reason();

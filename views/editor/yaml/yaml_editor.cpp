@@ -9,7 +9,6 @@
 #include "views/editor/yaml/yaml_tokens.h"
 
 #include <QAccessible>
-#include <QBoxLayout>
 #include <QLabel>
 #include <QScrollBar>
 #include <QStyle>

@@ -8,7 +8,6 @@
 
 #include <QApplication>
 #include <QKeyEvent>
-#include <QVBoxLayout>
 
 namespace maqueta::views {
 namespace {

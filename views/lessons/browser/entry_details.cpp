@@ -3,7 +3,6 @@
 #include "views/chrome/widgets.h"
 
 #include <QScrollArea>
-#include <QVBoxLayout>
 
 namespace maqueta::views {
 

@@ -3,7 +3,6 @@
 #include "views/chrome/widgets.h"
 #include "views/style/fonts.h"
 
-#include <QHBoxLayout>
 #include <QPushButton>
 
 namespace maqueta::views {

@@ -5,7 +5,6 @@
 #include "views/style/drawing.h"
 #include "views/style/system_keys.h"
 
-#include <QBoxLayout>
 #include <QKeyEvent>
 
 namespace maqueta::views {

@@ -6,7 +6,6 @@
 #include "views/style/glyphs.h"
 #include "views/style/texts.h"
 
-#include <QHBoxLayout>
 #include <QPainter>
 
 namespace maqueta::views {

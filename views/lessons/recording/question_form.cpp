@@ -6,8 +6,6 @@
 #include "views/style/as_is.h"
 #include "views/style/drawing.h"
 
-#include <QVBoxLayout>
-
 namespace maqueta::views {
 namespace {
 

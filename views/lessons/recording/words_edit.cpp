@@ -168,7 +168,7 @@ void WordsEdit::takeText() {
 bool WordsEdit::event(QEvent* event) {
     if (event->type() == QEvent::ShortcutOverride) {
         const auto* key = static_cast<QKeyEvent*>(event);
-        if (key->matches(QKeySequence::Undo) || key->matches(QKeySequence::Redo)) return false;
+        if (isUndoOrRedo(*key)) return false;
         if (key->matches(QKeySequence::Bold) || key->key() == Qt::Key_Escape) event->accept();
     }
     return QTextEdit::event(event);

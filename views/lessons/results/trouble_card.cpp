@@ -5,8 +5,6 @@
 #include "views/style/drawing.h"
 #include "views/style/text_wrap.h"
 
-#include <QPainter>
-
 namespace maqueta::views {
 
 TroubleCard::TroubleCard(QWidget* parent) : QAbstractButton(parent) {

@@ -34,9 +34,9 @@ public:
         , em_(std::max(scene.layout().fit.words, d.look().px(12)))
         , margin_(plate_em::margin(plate.fold) * scene.layout().fit.words)
         , zoomedOut_(em_ > 1.04 * scene.layout().fit.words)
-        , bold_boldWords(d)
+        , bold_(boldWords(d))
         , plain_{.px = 12, .ink = d(Tone::Ink)}
-        , soft_softWords(d) {}
+        , soft_(softWords(d)) {}
 
     void draw() {
         // Words that have outgrown the layout get as many lines as the box still holds.
