@@ -8,6 +8,8 @@
 #include "app/window/frame/view_commands.h"
 #include "app/window/panels/window_layout.h"
 #include "views/canvas/controls/picture_buttons.h"
+#include "views/canvas/words.h"
+#include "views/style/system_keys.h"
 
 #include <QApplication>
 #include <QCloseEvent>
@@ -87,8 +89,8 @@ void MainWindow::compose() {
         centre,
         {recovery, w.canvas, w.request, w.compare, w.caption, w.timeline, w.palette, w.dock},
         w.preferences->settings());
-    w.files = new DocumentFiles(session_, *w.preferences, recovery, this);
-    w.pictures = new PictureSaver(session_, *w.preferences, w.canvas, this);
+    w.files = new DocumentFiles(w, recovery);
+    w.pictures = new PictureSaver(w);
     w.paths = new PathSorter(this);
     setMenuWidget(w.top);
     setCentralWidget(centre);
@@ -146,11 +148,10 @@ void MainWindow::showMoment() {
 }
 
 void MainWindow::showProgress(const std::optional<RunInfo>& run) {
-    const auto clock = [](sim::Time at) { return QString::fromStdString(sim::clockText(at, 0)); };
     if (run) {
         running_->setState({.goal = run->goal,
-                            .reached = clock(run->reached),
-                            .foundAt = run->foundAt ? clock(*run->foundAt) : QString(),
+                            .reached = views::clockLabel(run->reached),
+                            .foundAt = run->foundAt ? views::clockLabel(*run->foundAt) : QString(),
                             .part = run->part});
         canvas()->viewport()->setCursor(Qt::BusyCursor);
     } else if (running_->isRunning()) {
@@ -204,7 +205,7 @@ void MainWindow::keyPressEvent(QKeyEvent* event) {
 
 // Enter presses what has the focus, as Space does; Qt's own buttons do so in dialogs only.
 bool MainWindow::pressEnter(QObject* watched, const QKeyEvent& pressed) {
-    if (pressed.key() != Qt::Key_Return && pressed.key() != Qt::Key_Enter) return false;
+    if (!views::isEnterKey(pressed.key())) return false;
     auto* button = qobject_cast<QAbstractButton*>(watched);
     if (!button || button->window() != this || qobject_cast<QPushButton*>(watched)) return false;
     if (pressed.isAutoRepeat()) return true;

@@ -1,7 +1,8 @@
 #include "app/window/dialogs/find_action.h"
 
+#include "views/chrome/widgets.h"
+
 #include <QKeyEvent>
-#include <QVBoxLayout>
 
 #include <algorithm>
 
@@ -39,20 +40,17 @@ int fitness(const QString& letters, const QString& called) {
     return total;
 }
 
-FindAction::FindAction(std::vector<Findable> all, QWidget* parent)
-    : QFrame(parent, Qt::Popup | Qt::FramelessWindowHint)
+FindAction::FindAction(std::vector<Findable> all, const QString& prompt, QWidget* window)
+    : QFrame(window, Qt::Popup | Qt::FramelessWindowHint)
     , all_(std::move(all))
     , listed_(all_.size())
     , letters_(new QLineEdit(this))
     , list_(new QListWidget(this)) {
-    setObjectName(QStringLiteral("popover"));
+    views::setPanelName(this, "popover");
     setAttribute(Qt::WA_DeleteOnClose);
-    setAttribute(Qt::WA_StyledBackground);
-    auto* layout = new QVBoxLayout(this);
-    layout->setContentsMargins(10, 10, 10, 10);
-    layout->addWidget(letters_);
-    layout->addWidget(list_);
-    setPrompt(tr("Find an action or a part"));
+    views::newColumn(this, {10, 10, 10, 10}, views::usualSpacing, {letters_, list_});
+    letters_->setPlaceholderText(prompt);
+    letters_->setAccessibleName(prompt);
     list_->setAccessibleName(tr("What was found"));
     list_->setFocusPolicy(Qt::NoFocus);
     list_->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff); // what is long is elided
@@ -61,14 +59,6 @@ FindAction::FindAction(std::vector<Findable> all, QWidget* parent)
     connect(letters_, &QLineEdit::returnPressed, this, &FindAction::run);
     connect(list_, &QListWidget::itemClicked, this, &FindAction::run);
     match({});
-}
-
-void FindAction::setPrompt(const QString& prompt) {
-    letters_->setPlaceholderText(prompt);
-    letters_->setAccessibleName(prompt);
-}
-
-void FindAction::openOver(QWidget* window) {
     const int row = std::max(24, list_->sizeHintForRow(0));
     resize(boxWidth, 76 + rowsSeen * row);
     move(window->mapToGlobal(QPoint((window->width() - boxWidth) / 2, 60)));
@@ -94,8 +84,7 @@ void FindAction::match(const QString& letters) {
         else if (fit >= 0)
             found.emplace_back(fit, i);
     }
-    std::stable_sort(found.begin(), found.end(),
-                     [](const auto& a, const auto& b) { return a.first < b.first; });
+    std::ranges::stable_sort(found, {}, &std::pair<int, std::size_t>::first);
     list_->clear();
     for (const auto& [fit, i] : found) {
         if (list_->count() >= mostShown) break;

@@ -1,9 +1,10 @@
 #include "app/window/panels/compare_pane.h"
 
 #include "views/canvas/differences.h"
+#include "views/chrome/chrome.h"
+#include "views/chrome/widgets.h"
 
 #include <QEvent>
-#include <QVBoxLayout>
 
 namespace maqueta::app {
 
@@ -14,11 +15,8 @@ ComparePane::ComparePane(views::CanvasView* shown, QWidget* parent)
     , here_(new QLabel(shown))
     , words_(new QLabel(this))
     , close_(new QToolButton(this)) {
-    setObjectName(QStringLiteral("side"));
-    setAttribute(Qt::WA_StyledBackground);
-    auto* rows = new QVBoxLayout(this);
-    rows->setContentsMargins(1, 0, 0, 0);
-    rows->addWidget(canvas_);
+    views::setPanelName(this, "side");
+    views::newColumn(this, {1, 0, 0, 0}, views::usualSpacing, {canvas_});
     for (QLabel* label : {here_, words_}) label->setContentsMargins(16, 6, 16, 6);
     here_->setAttribute(Qt::WA_TransparentForMouseEvents);
     here_->hide();
@@ -29,6 +27,7 @@ ComparePane::ComparePane(views::CanvasView* shown, QWidget* parent)
     connect(close_, &QToolButton::clicked, this, &ComparePane::closeWanted);
     retranslate();
     hide();
+    views::onLanguageChange(this, [this] { retranslate(); });
 }
 
 // The words lie over the canvas, so that both pictures stand at one height.
@@ -45,11 +44,6 @@ void ComparePane::retranslate() {
     canvas_->setAccessibleName(tr("The cluster on the other branch"));
     close_->setToolTip(tr("Stop comparing"));
     close_->setAccessibleName(close_->toolTip());
-}
-
-void ComparePane::changeEvent(QEvent* event) {
-    if (event->type() == QEvent::LanguageChange) retranslate();
-    QWidget::changeEvent(event);
 }
 
 void ComparePane::setMoment(const Moment& moment) {
@@ -70,9 +64,8 @@ void ComparePane::setMoment(const Moment& moment) {
     const auto marked = views::differences(there, here);
     canvas_->setDifferences(marked);
     differences_ = int(marked.size());
-    const auto say = [](const std::string& branch, const QString& what) {
-        return QStringLiteral("<b>%1</b> &nbsp; %2")
-            .arg(QString::fromStdString(branch).toHtmlEscaped(), what);
+    const auto say = [](const QString& branch, const QString& what) {
+        return QStringLiteral("<b>%1</b> &nbsp; %2").arg(branch.toHtmlEscaped(), what);
     };
     if (const QString words = say(moment.branch, tr("the branch you are on"));
         words != here_->text()) {

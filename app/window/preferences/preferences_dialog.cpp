@@ -1,15 +1,13 @@
 #include "app/window/preferences/preferences_dialog.h"
 
+#include "app/window/dialogs/common.h"
+#include "views/chrome/chrome.h"
 #include "views/style/file_names.h"
 
 #include <QAction>
-#include <QCheckBox>
-#include <QDialogButtonBox>
 #include <QEvent>
-#include <QHBoxLayout>
 #include <QLocale>
 #include <QSignalBlocker>
-#include <QVBoxLayout>
 
 namespace maqueta::app {
 
@@ -24,22 +22,13 @@ PreferencesDialog::PreferencesDialog(Preferences& preferences, QWidget* parent)
     , text_(new QSpinBox(this))
     , memory_(new QWidget(this))
     , budget_(new QSpinBox(memory_))
-    , used_(new QLabel(memory_))
-    , autosave_(new QLabel(this)) {
-    autosave_->setTextFormat(Qt::PlainText); // it names a folder
-    setAttribute(Qt::WA_DeleteOnClose);
+    , used_(views::newNamed<QLabel>("soft", memory_))
+    , autosave_(views::plainLabel("soft", this, true)) {
     setMinimumWidth(460);
-    auto* layout = new QVBoxLayout(this);
-    layout->setContentsMargins(20, 18, 20, 16);
-    layout->setSpacing(16);
+    QBoxLayout* layout = setUpDialog(this, "preferences", 16);
     form_->setHorizontalSpacing(18);
     form_->setVerticalSpacing(10);
-    auto* memory = new QHBoxLayout(memory_);
-    memory->setContentsMargins(0, 0, 0, 0);
-    memory->setSpacing(12);
-    memory->addWidget(budget_);
-    memory->addWidget(used_, 1);
-    used_->setObjectName(QStringLiteral("soft"));
+    views::newRow(memory_, {}, 12, {budget_, {used_, 1}});
     text_->setRange(Preferences::smallestText, Preferences::largestText);
     text_->setSingleStep(10);
     text_->setSuffix(QStringLiteral(" %"));
@@ -51,13 +40,7 @@ PreferencesDialog::PreferencesDialog(Preferences& preferences, QWidget* parent)
     for (QWidget* field :
          std::initializer_list<QWidget*>{language_, text_, theme_, presenting_, motion_, memory_})
         form_->addRow(new QLabel(this), field);
-    layout->addLayout(form_);
-    autosave_->setWordWrap(true);
-    autosave_->setObjectName(QStringLiteral("soft"));
-    layout->addWidget(autosave_);
-    auto* buttons = new QDialogButtonBox(QDialogButtonBox::Close, this);
-    layout->addWidget(buttons);
-    connect(buttons, &QDialogButtonBox::rejected, this, &QDialog::close);
+    views::addItems(layout, {form_, autosave_, closeButton(this)});
     language_->addItem(QStringLiteral("English"), QStringLiteral("en"));
     language_->addItem(QStringLiteral("Español"), QStringLiteral("es"));
     retranslate();
@@ -65,26 +48,27 @@ PreferencesDialog::PreferencesDialog(Preferences& preferences, QWidget* parent)
             [this](int row) { preferences_.setLanguage(language_->itemData(row).toString()); });
     connect(theme_, &QComboBox::activated, this, [this](int row) {
         preferences_.setTheme(static_cast<ThemeChoice>(row));
-        Q_EMIT themeChosen();
+        Q_EMIT changed();
     });
     connect(presenting_, &QComboBox::activated, this, [this](int row) {
         preferences_.setPresentingTheme(static_cast<ThemeChoice>(row));
-        Q_EMIT themeChosen();
+        Q_EMIT changed();
     });
     text_->setValue(preferences_.textSize());
     connect(text_, &QSpinBox::valueChanged, this, [this](int percent) {
         preferences_.setTextSize(percent);
-        Q_EMIT textSizeChosen();
+        Q_EMIT changed();
     });
     budget_->setValue(preferences_.memoryBudget());
     connect(budget_, &QSpinBox::valueChanged, this, [this](int mebibytes) {
         preferences_.setMemoryBudget(mebibytes);
-        Q_EMIT memoryBudgetChosen();
+        Q_EMIT changed();
     });
     connect(motion_, &QComboBox::activated, this, [this](int row) {
         preferences_.setMotion(static_cast<MotionChoice>(row));
-        Q_EMIT motionChosen();
+        Q_EMIT changed();
     });
+    views::onLanguageChange(this, [this] { retranslate(); });
 }
 
 void PreferencesDialog::addSwitch(QAction* action) {
@@ -137,11 +121,6 @@ void PreferencesDialog::setMemoryUsed(std::size_t bytes) {
     used_->setText(
         tr("%1 MiB in use")
             .arg(QLocale(preferences_.language()).toString(double(bytes) / (1 << 20), 'f', 1)));
-}
-
-void PreferencesDialog::changeEvent(QEvent* event) {
-    if (event->type() == QEvent::LanguageChange) retranslate();
-    QDialog::changeEvent(event);
 }
 
 } // namespace maqueta::app

@@ -23,13 +23,7 @@ public:
     void setMemoryUsed(std::size_t bytes);
 
 Q_SIGNALS:
-    void textSizeChosen();
-    void themeChosen();
-    void motionChosen();
-    void memoryBudgetChosen();
-
-protected:
-    void changeEvent(QEvent* event) override;
+    void changed();
 
 private:
     void retranslate();
