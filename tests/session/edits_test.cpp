@@ -20,7 +20,7 @@ private Q_SLOTS:
         player.seek(at(38));
         const app::Reply answer = player.actions().act(scale(5), player.displayed());
         QVERIFY(answer.ok);
-        QCOMPARE(answer.text, std::string("branch 2 starts at 00:38; main is kept."));
+        QCOMPARE(answer.text, QString("branch 2 starts at 00:38; main is kept."));
         QCOMPARE(branch(player), std::string("branch 2"));
         player.seek(at(100));
         QVERIFY(alive(player, "worker-1"));
@@ -42,9 +42,8 @@ private Q_SLOTS:
 
         const app::Reply answer = player.actions().undo();
         QVERIFY(answer.ok);
-        QCOMPARE(QString::fromStdString(answer.text),
-                 QString("Back to %1, before: cut the power of worker-1.")
-                     .arg(QString::fromStdString(sim::clockText(done, 0))));
+        QCOMPARE(answer.text, QString("Back to %1, before: cut the power of worker-1.")
+                                  .arg(QString::fromStdString(sim::clockText(done, 0))));
         QCOMPARE(now(player), done);
         QCOMPARE(fingerprint(player), before);
         QVERIFY(alive(player, "worker-1"));
@@ -72,10 +71,8 @@ private Q_SLOTS:
         create("c", "create");
         const auto edits = player.moment()->edits;
         QCOMPARE(edits.size(), std::size_t{2});
-        QCOMPARE(QString::fromStdString(edits[0].text),
-                 QString("kubectl: create ConfigMap default/a, and 1 more"));
-        QCOMPARE(QString::fromStdString(edits[1].text),
-                 QString("kubectl: create ConfigMap default/c"));
+        QCOMPARE(edits[0].text, QString("kubectl: create ConfigMap default/a, and 1 more"));
+        QCOMPARE(edits[1].text, QString("kubectl: create ConfigMap default/c"));
         QVERIFY(player.actions().undo().ok);
         QVERIFY(fingerprint(player) != before);
         QVERIFY(player.actions().undo().ok);
@@ -101,7 +98,7 @@ private Q_SLOTS:
         player.seek(at(100));
         QCOMPARE(fingerprint(player), future);
         QCOMPARE(player.history().beats().size(), beats);
-        QCOMPARE(player.moment()->redoText, std::string());
+        QCOMPARE(player.moment()->redoText, QString());
     }
 
     void aMovedCardIsUndoneInPlace() {
@@ -110,7 +107,7 @@ private Q_SLOTS:
         playUntil(player, at(45));
         const sim::Time shown = now(player);
         player.editor().moveCards({{"worker-2", std::pair{100.0, 200.0}}});
-        QCOMPARE(player.actions().undo().text, std::string("worker-2 is back in its place."));
+        QCOMPARE(player.actions().undo().text, QString("worker-2 is back in its place."));
         QCOMPARE(now(player), shown);
         QVERIFY(player.document().layout.empty());
         // The list is one: the next undo takes the act back.
@@ -137,12 +134,12 @@ private Q_SLOTS:
         QVERIFY(player.actions().undo().ok);
         QVERIFY(player.actions().undo().ok);
         QVERIFY(player.history().journal().path(0).size() == 1); // the shop is the beginning
-        QCOMPARE(player.actions().undo().text, std::string());
+        QCOMPARE(player.actions().undo().text, QString());
         QVERIFY(player.actions().undoTo(2).ok);
         QCOMPARE(branch(player), std::string("branch 2"));
         const auto edits = player.moment()->edits;
         QCOMPARE(edits.size(), std::size_t{2});
-        QCOMPARE(edits[0].text, std::string("cut the power of worker-1"));
+        QCOMPARE(edits[0].text, QString("cut the power of worker-1"));
         QCOMPARE(edits[1].branch, std::uint32_t{1});
         QVERIFY(!edits[0].undone && !edits[1].undone);
     }
@@ -152,7 +149,7 @@ private Q_SLOTS:
         player.seek(at(60));
         QVERIFY(player.actions().act(powerCut(), player.displayed()).ok);
         player.seek(at(45));
-        QCOMPARE(player.moment()->fork, std::string("branch 2"));
+        QCOMPARE(player.moment()->fork, QString("branch 2"));
         QVERIFY(player.actions().act(scale(5), player.displayed()).ok);
         player.seek(at(50));
         const double otherShown = player.moment()->shown;
@@ -189,7 +186,7 @@ private Q_SLOTS:
             player.seek(at(seconds));
             const auto moment = player.moment();
             QVERIFY(moment->comparison.has_value());
-            QCOMPARE(moment->comparison->name, std::string("main"));
+            QCOMPARE(moment->comparison->name, QString("main"));
             const views::Frame& other = moment->comparison->frame;
             QCOMPARE(other.picture->now, at(seconds));
             QCOMPARE(other.film->simulatedAt(other.movieMs),
@@ -260,9 +257,9 @@ private Q_SLOTS:
         const app::Reply answer =
             player.actions().act(cluster::PowerOff{"worker-9"}, player.displayed());
         QVERIFY(!answer.ok);
-        QVERIFY(!answer.text.empty());
+        QVERIFY(!answer.text.isEmpty());
         QCOMPARE(fingerprint(player), before);
-        QCOMPARE(player.moment()->undoText, std::string());
+        QCOMPARE(player.moment()->undoText, QString());
         QVERIFY(!player.moment()->changed);
     }
 

@@ -127,7 +127,7 @@ private Q_SLOTS:
         QCOMPARE(now(opened), now(player));
         QCOMPARE(fingerprint(opened), fingerprint(player));
         QCOMPARE(opened.moment()->frame.layout->positions.size(), std::size_t{1});
-        QCOMPARE(opened.moment()->undoText, std::string("scale Deployment default/web to 4"));
+        QCOMPARE(opened.moment()->undoText, QString("scale Deployment default/web to 4"));
         QVERIFY(!opened.moment()->changed);
     }
 
@@ -181,7 +181,7 @@ private Q_SLOTS:
         expected->lasting = {};
         player.runUntil({.kind = app::Goal::Kind::Holds, .expected = expected});
         ticksToRun(player);
-        QVERIFY(player.takeNews().value_or(app::Reply()).text.starts_with("This is true already"));
+        QVERIFY(player.takeNews().value_or(app::Reply()).text.startsWith("This is true already"));
     }
 
     void runUntilANodeIsNotReadyStopsAtThatBeat() {
@@ -247,7 +247,7 @@ private Q_SLOTS:
         ticksToRun(player);
         const auto news = player.takeNews();
         QVERIFY(news.has_value());
-        QCOMPARE(news->text, std::string("For the next hour, no node becomes NotReady."));
+        QCOMPARE(news->text, QString("For the next hour, no node becomes NotReady."));
         QCOMPARE(now(player), before);
     }
 };

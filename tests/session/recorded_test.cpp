@@ -54,7 +54,7 @@ private Q_SLOTS:
         QVERIFY(!player.moment()->recorded);
         QVERIFY(player.actions().undo().ok);
         QCOMPARE(now(player), at(70));
-        QVERIFY(player.actions().undo().text.empty()); // nothing is left to undo
+        QVERIFY(player.actions().undo().text.isEmpty()); // nothing is left to undo
     }
 
     void theOtherBranchGoesOnFromItsEnd() {

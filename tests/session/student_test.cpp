@@ -169,7 +169,7 @@ private Q_SLOTS:
         const auto player = atTurn(lesson);
         const std::size_t acts = player->history().journal().pathLength();
         const std::string refusal = "Not in this exercise";
-        QVERIFY(scale(*player, 3).text.startsWith(refusal));
+        QVERIFY(scale(*player, 3).text.toStdString().starts_with(refusal));
         QVERIFY(!player->actions()
                      .actTogether({cluster::SendRequest{}, cluster::PowerOff{"worker-1"}},
                                   player->displayed())
