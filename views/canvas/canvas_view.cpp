@@ -456,6 +456,7 @@ CanvasTool* CanvasView::offer(bool (CanvasTool::*handler)(const Event&), const E
 
 void CanvasView::mousePressEvent(QMouseEvent* event) {
     if (event->button() != Qt::LeftButton) return;
+    pressedAt_ = event->pos();
     pressed_ = true;
     offer(event->type() == QEvent::MouseButtonPress ? &CanvasTool::press : &CanvasTool::doubleClick,
           *event);

@@ -195,6 +195,7 @@ private:
     CanvasScene* scene_ = nullptr;
     Stock stock_;
     QVector<Part> differences_;
+    QPoint pressedAt_;
     bool pressed_ = false;
     QString forkNote_;
     Frame frame_; // as it came; while cards are moved the scene has another layout
