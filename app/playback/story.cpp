@@ -200,9 +200,14 @@ QString nextFailureText(const Picture& now) {
 std::optional<Conclusion> conclusionOf(const Moment& moment) {
     using enum BeatKind;
     const Picture& now = *moment.frame.picture;
-    const Beats soFar = beatsSoFar(moment), story = sinceLastAction(soFar);
+    const Beats soFar = beatsSoFar(moment);
+    Beats story = sinceLastAction(soFar);
     const bool broke = std::ranges::any_of(story, breaksSomething);
     if (!broke && !lastOf(story, {PowerBack, CablePlugged, NetworkHealed, FaultHealed})) return {};
+    // A repair ends the story that its fault began.
+    if (const Beat* fault = lastOf(soFar, {PowerLost, CablePulled, NetworkCut, FaultInjected});
+        fault && !broke)
+        story = {fault, soFar.data() + soFar.size()};
     const std::size_t interrupted = interruptedPods(now, story);
     const std::int64_t missing = missingPods(now);
     Conclusion out{.verdict = controlPlaneTrouble(now, soFar),

@@ -12792,6 +12792,14 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
         <source>deploy manifests</source>
         <translation>desplegar manifiestos</translation>
     </message>
+    <message>
+        <source>what if</source>
+        <translation>qué pasa si</translation>
+    </message>
+    <message>
+        <source>today or afterwards</source>
+        <translation>hoy o después</translation>
+    </message>
 </context>
 <context>
     <name>SignText</name>
@@ -19229,10 +19237,6 @@ GPL-3.0-or-later</translation>
         <translation>¿Y si…?</translation>
     </message>
     <message>
-        <source>The panel “What if…”</source>
-        <translation>El panel «¿Y si…?»</translation>
-    </message>
-    <message>
         <source>Lose zone, pool or node…</source>
         <translation>Perder zona, grupo o nodo…</translation>
     </message>
@@ -19253,10 +19257,6 @@ GPL-3.0-or-later</translation>
         <translation>¿Cuántos más caben?</translation>
     </message>
     <message>
-        <source>Today or afterwards</source>
-        <translation>Hoy o después</translation>
-    </message>
-    <message>
         <source>Watch it happen</source>
         <translation>Ver cómo ocurre</translation>
     </message>
@@ -19267,6 +19267,14 @@ GPL-3.0-or-later</translation>
     <message>
         <source>What if: today or afterwards</source>
         <translation>¿Y si…?: hoy o después</translation>
+    </message>
+    <message>
+        <source>Show the panel</source>
+        <translation>Mostrar el panel</translation>
+    </message>
+    <message>
+        <source>Switch before and after</source>
+        <translation>Alternar antes y después</translation>
     </message>
 </context>
 <context>
@@ -21229,10 +21237,6 @@ GPL-3.0-or-later</translation>
         <translation>Guardar para la clase…</translation>
     </message>
     <message>
-        <source>Workloads</source>
-        <translation>Cargas</translation>
-    </message>
-    <message>
         <source>Students may create, change and delete objects.</source>
         <translation>Los alumnos pueden crear, cambiar y borrar objetos.</translation>
     </message>
@@ -21327,6 +21331,10 @@ GPL-3.0-or-later</translation>
     <message>
         <source>add one on the diagram (G)</source>
         <translation>añade uno en el diagrama (G)</translation>
+    </message>
+    <message>
+        <source>Objects</source>
+        <translation>Objetos</translation>
     </message>
 </context>
 <context>
@@ -21709,6 +21717,10 @@ GPL-3.0-or-later</translation>
         <source>Export</source>
         <translation>Exportar</translation>
     </message>
+    <message>
+        <source>End  Esc</source>
+        <translation>Salir  Esc</translation>
+    </message>
 </context>
 <context>
     <name>maqueta::views::Transport</name>
@@ -21981,10 +21993,6 @@ GPL-3.0-or-later</translation>
         <translation>No se han contado.</translation>
     </message>
     <message>
-        <source>Start those of today in a branch</source>
-        <translation>Arrancar los de hoy en una rama</translation>
-    </message>
-    <message>
         <source>Start them in a branch</source>
         <translation>Arrancarlos en una rama</translation>
     </message>
@@ -21995,6 +22003,10 @@ GPL-3.0-or-later</translation>
     <message>
         <source>Count</source>
         <translation>Contar</translation>
+    </message>
+    <message>
+        <source>Try today&apos;s number in a branch</source>
+        <translation>Probar la cifra de hoy en una rama</translation>
     </message>
 </context>
 <context>

@@ -81,6 +81,17 @@ private Q_SLOTS:
         QVERIFY2(lost > 100 && lost < 450, qPrintable(said));
     }
 
+    void aRepairIsJudgedFromItsFault() {
+        app::Player player = running();
+        act(player, powerCut());
+        concluded(player, 130);
+        act(player, cluster::PowerOn{"worker-1"});
+        const QString said = concluded(player, 200);
+        begins(said, "Everything works again.");
+        QVERIFY2(said.contains("stopped or w"), qPrintable(said));
+        QVERIFY2(said.section("It took ", 1).section(' ', 0, 0).toInt() > 80, qPrintable(said));
+    }
+
     void aDeletionIsNothingToSurvive() {
         app::Player player = running();
         act(player, cluster::DeleteObject{"Deployment", "default", "web", {}});

@@ -72,11 +72,12 @@ void TopBar::fit() {
     search_->defaultAction()->setIconText(tr("Search") +
                                           withSystemKeys(QStringLiteral("  Ctrl+K")));
     export_->defaultAction()->setIconText(tr("Export"));
+    present_->defaultAction()->setIconText(presenting_ ? tr("End  Esc") : QString());
     menus_->updateGeometry();
     const auto crowded = [this] { return row_->sizeHint().width() > width(); };
     for (QToolButton* button : {undo_, redo_, search_, export_, present_}) {
         button->setIconSize(QSize(scaled(16), scaled(16)));
-        button->setHidden(presenting_);
+        button->setHidden(presenting_ && button != present_);
     }
     for (QToolButton* button : {present_, search_, export_})
         button->setToolButtonStyle(Qt::ToolButtonTextBesideIcon);

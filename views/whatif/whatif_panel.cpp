@@ -288,7 +288,7 @@ void WhatIfPanel::fillFit() {
     }
     fits_->addWidget(wrappingLabel("note", sentenceText(rooms.back().second.says)));
     if (state_.question == fit->trial()) return;
-    QToolButton* start = whatIfLink(rooms.size() > 1 ? tr("Start those of today in a branch")
+    QToolButton* start = whatIfLink(rooms.size() > 1 ? tr("Try today's number in a branch")
                                                      : tr("Start them in a branch"));
     start->setToolTip(tr("The workload gets the pods that fit today, and one more."));
     fits_->addWidget(start, 0, Qt::AlignLeft);

@@ -146,6 +146,8 @@ constexpr std::pair<std::string_view, const char*> keywordTable[] = {
     {"restore", QT_TRANSLATE_NOOP("Search", "restore backup recover")},
     {"saveSnapshot", QT_TRANSLATE_NOOP("Search", "save a snapshot as file")},
     {"loadSnapshot", QT_TRANSLATE_NOOP("Search", "load a snapshot from file")},
+    {"whatIfPanel", QT_TRANSLATE_NOOP("Search", "what if")},
+    {"todayOrAfterwards", QT_TRANSLATE_NOOP("Search", "today or afterwards")},
     {"whatIfLost", QT_TRANSLATE_NOOP("Search", "lose a zone pool or node")},
     {"saveReport", QT_TRANSLATE_NOOP("Search", "pdf")},
     {"letClientsIn", QT_TRANSLATE_NOOP("Search", "kubeconfig let kubectl in")},

@@ -30,7 +30,10 @@ FirstSteps::FirstSteps(Workspace& workspace)
             lessons->menu()->popup(card_->mapToGlobal(card_->rect().topRight()));
     });
     connect(workspace.pictures, &PictureSaver::exported, this, [this] { tick(Step::Export); });
-    connect(&session(), &Session::opened, this, [this] { leader_.clear(); });
+    connect(&session(), &Session::opened, this, [this] {
+        leader_.clear();
+        editsAtOpening_.reset();
+    });
 }
 
 std::vector<Action> FirstSteps::actions() {
@@ -68,6 +71,7 @@ void FirstSteps::tick(Step step) {
 // An exercise has a task of its own.
 void FirstSteps::setMoment(const Moment& moment) {
     const cluster::Picture& now = *moment.frame.picture;
+    editsAtOpening_ = std::min(editsAtOpening_.value_or(SIZE_MAX), moment.edits.size());
     card_->setVisible(open_ && !moment.exercise && !moment.lesson.isExercise && !moment.recording);
     const bool ownCluster = moment.lesson.id.isEmpty() && !moment.origin;
     outline(card_->isVisible() && ownCluster ? card_->next() : Step::StepCount,
@@ -80,11 +84,12 @@ void FirstSteps::setMoment(const Moment& moment) {
     if (std::exchange(read_, moment.frame.beats) != moment.frame.beats) readBeats(moment);
 }
 
-// What came before a person's first action is not theirs.
+// What came before a person's first action in this document is not theirs.
 void FirstSteps::readBeats(const Moment& moment) {
     using enum cluster::BeatKind;
     const auto first = std::ranges::find_if(
-        moment.edits, [](const EditInfo& edit) { return edit.at && !edit.undone; });
+        moment.edits.begin() + std::ptrdiff_t(editsAtOpening_.value_or(0)), moment.edits.end(),
+        [](const EditInfo& edit) { return edit.at && !edit.undone; });
     if (first == moment.edits.end()) return;
     for (const cluster::Beat& beat : *moment.frame.beats) {
         if (beat.at < *first->at) continue;

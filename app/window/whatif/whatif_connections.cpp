@@ -62,7 +62,7 @@ std::vector<Action> WhatIfConnections::actions() {
                      "whatIfPanel - whatIfLost whatIfDrained whatIfUpgraded whatIfScaled whatIfFit "
                      "weakSpots - todayOrAfterwards watchWhatIf saveReport"),
         {"whatIfPanel",
-         tr("The panel “What if…”"),
+         tr("Show the panel"),
          {},
          [this] { togglePanel(); },
          [this] { return isOpen(); }},
@@ -72,7 +72,7 @@ std::vector<Action> WhatIfConnections::actions() {
         question("whatIfScaled", tr("Scale a workload…"), {Scale}),
         {"whatIfFit", tr("How many more fit?"), {}, [this] { chooseFit(); }},
         {"weakSpots", tr("Weak spots"), {}, [this] { showWeakSpots(); }},
-        {"todayOrAfterwards", tr("Today or afterwards"), {}, [this] { toggleSide(); }},
+        {"todayOrAfterwards", tr("Switch before and after"), {}, [this] { toggleSide(); }},
         {"watchWhatIf", tr("Watch it happen"), {}, [this] { watch(); }},
         {"saveReport", tr("Save as a report…"), {}, [this] { saveReport(); }},
         // T is a shortcut only while there is an answer, because Record has it, too.

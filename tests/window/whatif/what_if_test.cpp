@@ -212,7 +212,7 @@ private Q_SLOTS:
         QTRY_VERIFY_WITH_TIMEOUT(state().fit && state().fit->workload == workload, tests::waitMs);
         const whatif::Fit fit = *state().fit;
         QVERIFY(fit.today.fits > 10);
-        press("Start those of today in a branch");
+        press("Try today's number in a branch");
         awaitAfterwards();
         const auto& pods = stage_.picture().pods;
         const auto count = [&](cluster::PodLook look) {

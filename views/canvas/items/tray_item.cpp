@@ -26,11 +26,10 @@ void TrayItem::draw(Drawing& d) {
     const QRectF b = box();
     if (b.isEmpty()) return;
     const diagram::Tray& tray = *canvas().layout().tray();
-    // Beside the control plane an empty tray shows only when somebody may look for it.
+    // An empty tray shows only when somebody may look for it.
     const Marks& marks = canvas().marks();
     if (tray.waiting.empty() && tray.unseen == 0 && isNothing(marks.dragged) && !hovered() &&
-        marks.focused != part() && !canvas().frame().focus.contains(part()) &&
-        canvas().layout().as<diagram::ControlPlaneLayout>())
+        marks.focused != part() && !canvas().frame().focus.contains(part()))
         return;
     const bool stuck = !tray.notes.empty();
     d.box(b, corner(), look(stuck ? Tone::Panel : Tone::Canvas),

@@ -248,7 +248,7 @@ void RecordingPanel::setDraft(const Draft& draft, const lessons::Tools& tools) {
     show(nowYou_, !exercise);
     show(note_, false);
     const std::array<std::pair<QString, QString>, lessons::toolNames.size()> names{
-        {{tr("Workloads"), tr("Students may create, change and delete objects.")},
+        {{tr("Objects"), tr("Students may create, change and delete objects.")},
          {tr("Terminal"), tr("Students may use kubectl, and shells in pods.")},
          {tr("Machines"), tr("Students may switch, add and remove machines, and use snapshots.")},
          {tr("Faults"), tr("Students may break things, and change the load and the visitors.")},

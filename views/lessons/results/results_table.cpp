@@ -51,7 +51,7 @@ private:
 
 QString headWordsOf(const ResultsModel& results, int column) {
     const auto [kind, index] = results.column(column);
-    return (kind == ColumnKind::Goal ? QString::number(index + 1) + QChar(QChar::Nbsp)
+    return (kind == ColumnKind::Goal ? QString::number(index + 1) + '.' + QChar(QChar::Nbsp)
                                      : QString()) +
            results.titleOf(column);
 }
