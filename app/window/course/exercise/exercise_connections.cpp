@@ -66,6 +66,7 @@ ExerciseConnections::ExerciseConnections(Workspace& workspace, CourseConnections
     retranslate();
 
     // The window has chosen its own subject for the document by then.
+    connect(this, &ExerciseConnections::solved, &course, &CourseConnections::markFinished);
     connect(workspace.files, &DocumentFiles::opened, this, &ExerciseConnections::showOpened,
             Qt::QueuedConnection);
     connect(session, &Session::handedIn, this, &ExerciseConnections::noteHandedIn);
@@ -146,7 +147,7 @@ void ExerciseConnections::showState() {
     panel_->setState(*state_);
     panel_->show();
     if (state_->solved() && !state_->trying && !std::exchange(toldSolved_, true))
-        course_.markFinished(state_->id);
+        Q_EMIT solved(state_->id);
 }
 
 void ExerciseConnections::showMarks() {

@@ -5,6 +5,8 @@
 #include "cluster/picture/subject.h"
 #include "sim/time.h"
 
+#include <QObject>
+
 #include <memory>
 
 class QAction;
@@ -30,6 +32,9 @@ public:
 
     void setMoment(const Moment& moment) override;
     void retranslate() override;
+
+Q_SIGNALS:
+    void solved(const QString& id);
 
 private:
     void openHint();
