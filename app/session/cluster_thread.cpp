@@ -222,8 +222,7 @@ void ClusterThread::tellRefusedActs() {
     const auto& all = player_->history().refusedActs();
     QString text = views::errorText(std::next(all.begin(), std::ptrdiff_t(toldRefused_))->second);
     if (all.size() > toldRefused_ + 1)
-        text += QStringLiteral(" · ") +
-                Session::tr("and %n more", nullptr, int(all.size() - toldRefused_ - 1));
+        text += " · " + Session::tr("and %n more", nullptr, int(all.size() - toldRefused_ - 1));
     toldRefused_ = all.size();
     Q_EMIT session_.refused(text);
 }

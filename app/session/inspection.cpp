@@ -380,7 +380,7 @@ private:
         row(tr("Address"), s.address);
         QStringList ports;
         for (const std::string& port : s.ports) ports << q(port);
-        row(tr("Ports"), ports.join(QStringLiteral(", ")));
+        row(tr("Ports"), ports.join(", "));
         row(tr("Ready"), tr("%1 of %2").arg(s.ready).arg(s.all));
     }
     void trafficRowsOf(const cluster::PodPicture& pod) {
@@ -407,7 +407,7 @@ private:
         if (v.p99) row(tr("99 of 100 are faster than"), milliseconds(*v.p99));
     }
     static QString milliseconds(sim::Duration time) {
-        return number(static_cast<double>(time.ns) / 1e6, 1) + QStringLiteral(" ms");
+        return number(static_cast<double>(time.ns) / 1e6, 1) + " ms";
     }
     void rowsOf(const cluster::AutoscalerPicture& s) {
         row(tr("Autoscaler"), tr("%1 to %2 pods").arg(s.least).arg(s.most));

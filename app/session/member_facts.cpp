@@ -22,7 +22,7 @@ constexpr std::size_t mostEntries = 30;
 
 QString dotted(QStringList facts) {
     facts.removeAll(QString());
-    return facts.join(QStringLiteral(" · "));
+    return facts.join(" · ");
 }
 
 class MemberReader {
@@ -138,7 +138,7 @@ private:
             const QString address = toQString(e.address.text());
             list.entries.push_back(
                 {pod.isEmpty() ? address : pod,
-                 dotted({conditions.join(QStringLiteral(", ")), pod.isEmpty() ? pod : address,
+                 dotted({conditions.join(", "), pod.isEmpty() ? pod : address,
                          toQString(e.node.str())}),
                  e.ready ? Mood::Good : Mood::Bad,
                  pod.isEmpty() ? views::Part{} : views::objectPart("Pod", ns_, pod.toStdString())});
@@ -169,7 +169,7 @@ private:
         std::vector<views::Warning> kept;
         for (const views::Warning& each : all) {
             const auto same = std::ranges::find_if(kept, [&](const auto& other) {
-                return other.reason == each.reason && each.reason == QLatin1String("FailedCreate");
+                return other.reason == each.reason && each.reason == "FailedCreate";
             });
             if (same != kept.end())
                 same->count += each.count;

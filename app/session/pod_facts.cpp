@@ -177,8 +177,7 @@ private:
             (kind == api::Kind::PersistentVolumeClaim ? tr("Claim") : toQString(called)) + ' ' +
             toQString(name);
         if (!root_.table.find(api::keyOf(kind, pod_.meta.ns, name)))
-            return {title, how + QStringLiteral(", ") + tr("is missing"),
-                    optional ? Mood::Plain : Mood::Bad};
+            return {title, how + ", " + tr("is missing"), optional ? Mood::Plain : Mood::Bad};
         return {title, how, Mood::Plain, views::objectPart(called, shown_.ns, name.str())};
     }
 

@@ -300,7 +300,7 @@ void Session::saveManifests(const QString& path) {
         for (const std::string& object : yaml.leftOut) leftOut << QString::fromStdString(object);
         if (!leftOut.isEmpty())
             Q_EMIT refused(tr("These are left out, because a picture did not hold their values: %1")
-                               .arg(leftOut.join(QStringLiteral(", "))));
+                               .arg(leftOut.join(", ")));
     });
 }
 

@@ -221,8 +221,7 @@ bool MainWindow::pressEnter(QObject* watched, const QKeyEvent& pressed) {
 bool MainWindow::eventFilter(QObject* watched, QEvent* event) {
     // Qt would give the focus of a panel that closes to the next button, and Space would press it.
     if (event->type() == QEvent::Hide && !event->spontaneous() && isVisible() &&
-        (watched == dock() || watched == workspace_.request ||
-         watched->objectName() == QLatin1String("side")) &&
+        (watched == dock() || watched == workspace_.request || watched->objectName() == "side") &&
         static_cast<QWidget*>(watched)->isAncestorOf(focusWidget()))
         canvas()->setFocus();
     const bool key = event->type() == QEvent::KeyPress || event->type() == QEvent::KeyRelease;

@@ -143,7 +143,7 @@ void drawVerdict(Drawing& d, const QRectF& card, const NodeOpinion& opinion) {
                                   : DropText::tr("%1 points").arg(opinion.points);
     if (!opinion.fits) {
         text = DropText::tr("ruled out");
-        const QString whole = text + QStringLiteral(": ") + opinion.why;
+        const QString whole = text + ": " + opinion.why;
         if (!opinion.why.isEmpty() && d.fits(whole, words, card.width() - 40)) text = whole;
     }
     const double w = d.width(text, words) + 24;

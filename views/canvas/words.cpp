@@ -22,7 +22,7 @@ QString partName(const Part& part) {
     case Part::Kind::Shelf: return CanvasText::tr("Snapshots");
     case Part::Kind::Snapshot: return CanvasText::tr("Snapshot %1").arg(part.snapshot);
     case Part::Kind::Fault: return CanvasText::tr("Fault %1").arg(part.fault + 1);
-    case Part::Kind::Edge: return part.object.name + QStringLiteral(" → ") + part.to.name;
+    case Part::Kind::Edge: return part.object.name + " → " + part.to.name;
     case Part::Kind::Problem: return CanvasText::tr("Problem of %1").arg(part.object.name);
     case Part::Kind::Note: return CanvasText::tr("Note");
     case Part::Kind::None: break;
@@ -148,7 +148,7 @@ QString namesAndWhy(const cluster::Picture& picture, const List& list, const Nam
             lines << QStringLiteral("…");
             break;
         }
-        lines << toQString(nameOf(one)) + QStringLiteral(": ") + sentenceText(why);
+        lines << toQString(nameOf(one)) + ": " + sentenceText(why);
     }
     return lines.join('\n');
 }
@@ -204,7 +204,7 @@ QString podState(const cluster::Picture& picture, const cluster::PodPicture& pod
     case PodLook::Failed: text = CanvasText::tr("Failed"); break;
     }
     const base::Sentence why = picture.why(pod);
-    return why.empty() ? text : text + QStringLiteral(": ") + sentenceText(why);
+    return why.empty() ? text : text + ": " + sentenceText(why);
 }
 
 QString containerRole(cluster::ContainerPicture::Role role) {
@@ -236,7 +236,7 @@ QString restartsText(int restarts) {
 
 QString troubleText(const cluster::Trouble& trouble) {
     if (trouble.empty()) return {};
-    return toQString(trouble.word) + QStringLiteral(": ") + sentenceText(trouble.plain);
+    return toQString(trouble.word) + ": " + sentenceText(trouble.plain);
 }
 
 QString podInWords(const cluster::Picture& picture, const cluster::PodPicture& pod) {
@@ -252,13 +252,13 @@ QString podInWords(const cluster::Picture& picture, const cluster::PodPicture& p
             facts << containerRole(c.role) + ' ' + toQString(c.name) + ' ' +
                          containerState(c.state);
         if (c.restarts > 0) facts << restartsText(c.restarts);
-        if (!facts.isEmpty()) said << facts.join(QStringLiteral(", "));
+        if (!facts.isEmpty()) said << facts.join(", ");
     }
     for (const std::string& claim : pod.claims)
         said << CanvasText::tr("keeps its data in the claim %1").arg(toQString(claim));
     for (const std::string& policy : pod.policies)
         said << CanvasText::tr("fenced by the NetworkPolicy %1").arg(toQString(policy));
-    return said.join(QStringLiteral("; "));
+    return said.join("; ");
 }
 
 Tone sideTone(bool a) {

@@ -240,7 +240,7 @@ QString Chart::readAt(double seconds) const {
     QStringList values;
     for (const ChartLine& line : data_.lines)
         values.append(line.name + QLatin1Char(' ') + numberText(line.values[row]));
-    return timeText(data_.seconds[row]) + QStringLiteral(": ") + values.join(QStringLiteral(", "));
+    return timeText(data_.seconds[row]) + ": " + values.join(", ");
 }
 
 void Chart::mousePressEvent(QMouseEvent* event) {

@@ -50,7 +50,7 @@ ChartsPage::ChartsPage(QWidget* parent) : QScrollArea(parent) {
     buttons_->setSpacing(4);
     for (QToolButton** button : {&ofRun_, &ofSelection_}) {
         *button = new QToolButton(widget());
-        (*button)->setObjectName(QStringLiteral("leg")); // They look like the legs of a request.
+        (*button)->setObjectName("leg"); // They look like the legs of a request.
         (*button)->setCheckable(true);
         (*button)->setAutoExclusive(true);
         (*button)->setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Fixed);

@@ -65,7 +65,7 @@ CaptionStrip::CaptionStrip(QWidget* parent)
     next_->setFocusPolicy(Qt::NoFocus);
     connect(previous_, &QToolButton::clicked, this, [this] { Q_EMIT problemWanted(-1); });
     connect(next_, &QToolButton::clicked, this, [this] { Q_EMIT problemWanted(1); });
-    offer_->setObjectName(QStringLiteral("offer"));
+    offer_->setObjectName("offer");
     offer_->hide();
     connect(offer_, &QToolButton::clicked, this, &CaptionStrip::offerTaken);
     noticeOver_.setSingleShot(true);

@@ -61,7 +61,7 @@ Dock::Dock(QWidget* parent)
     tabs_->setExpanding(false);
     new FreshTabs(tabs_);
     tabs_->setFocusPolicy(Qt::TabFocus);
-    close_->setText(QStringLiteral("×"));
+    close_->setText("×");
     close_->setFocusPolicy(Qt::TabFocus);
     connect(close_, &QToolButton::clicked, this, &Dock::close);
     connect(tabs_, &QTabBar::currentChanged, this, [this](int index) {
@@ -168,7 +168,7 @@ void Dock::addPassingPage(QWidget* page) {
     if (indexOf(page) >= 0) return;
     pages_->addWidget(page);
     auto* button = newButton("closeTab", tabs_);
-    button->setText(QStringLiteral("×"));
+    button->setText("×");
     connect(button, &QToolButton::clicked, this, [this, page] { Q_EMIT closeWanted(page); });
     tabs_->setTabButton(tabs_->addTab(QString()), QTabBar::RightSide, button);
 }

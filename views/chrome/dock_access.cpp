@@ -83,8 +83,7 @@ private:
 QAccessibleInterface* makeDockAccess(const QString&, QObject* object) {
     if (auto* bar = qobject_cast<QTabBar*>(object); bar && !bar->accessibleName().isEmpty())
         return new DockTabBarAccess(bar);
-    if (!qobject_cast<Dock*>(object->parent()) || object->objectName() != QLatin1String("grip"))
-        return nullptr;
+    if (!qobject_cast<Dock*>(object->parent()) || object->objectName() != "grip") return nullptr;
     return new QAccessibleWidget(static_cast<QWidget*>(object), QAccessible::Splitter);
 }
 

@@ -9,7 +9,7 @@
 namespace maqueta::views {
 
 ElidedLabel::ElidedLabel(const QString& text, QWidget* parent, const char* name) : QLabel(parent) {
-    setObjectName(QLatin1String(name));
+    setObjectName(name);
     setTextFormat(Qt::PlainText);
     setText(text);
     setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Fixed);

@@ -19,7 +19,7 @@ MessageBar::MessageBar(const char* name, QWidget* parent, Text text)
     , progress_(new QProgressBar(this))
     , button_(new QPushButton(this)) {
     const bool wraps = text == Text::Wrapped;
-    setObjectName(QLatin1String(name));
+    setObjectName(name);
     text_->setWordWrap(wraps);
     text_->setTextInteractionFlags(Qt::TextSelectableByMouse); // It may hold a command.
     text_->setFocusPolicy(Qt::NoFocus);

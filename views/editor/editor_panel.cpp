@@ -61,14 +61,14 @@ EditorPanel::EditorPanel(QWidget* parent)
 
 void EditorPanel::compose() {
     subtitle_->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
-    nothing_->setObjectName(QStringLiteral("soft"));
+    nothing_->setObjectName("soft");
     nothing_->setAlignment(Qt::AlignCenter);
-    tabs_->setObjectName(QStringLiteral("editTabs"));
+    tabs_->setObjectName("editTabs");
     tabs_->setDrawBase(false);
     tabs_->setExpanding(false);
     tabs_->setFocusPolicy(Qt::StrongFocus);
     new FreshTabs(tabs_);
-    close_->setText(QStringLiteral("×"));
+    close_->setText("×");
     close_->setFocusPolicy(Qt::TabFocus);
     for (QWidget* page : std::initializer_list<QWidget*>{nothing_, form_, why_, events_})
         pages_->addWidget(page);

@@ -98,7 +98,7 @@ QString EventModel::captionsOf(std::size_t beat) const {
     auto said = std::lower_bound(captions_->begin(), captions_->end(), from, before);
     for (; said != captions_->end(); ++said) {
         if (beat + 1 < beats_->size() && said->first >= (*beats_)[beat + 1].seq) break;
-        out += QStringLiteral("   “") + said->second + QStringLiteral("”");
+        out += "   “" + said->second + "”";
     }
     return out;
 }
@@ -204,7 +204,7 @@ void EventList::showChain() {
         return;
     }
     auto* chain = new CauseChain(cluster::causesOf(*shown_, beat->seq));
-    chain->setObjectName(QStringLiteral("page"));
+    chain->setObjectName("page");
     connect(chain, &CauseChain::beatWanted, this, &EventList::chosen);
     chain_->setWidget(chain);
     // The beat itself and what comes right before it are at the end. The chain's height is known

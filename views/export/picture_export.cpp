@@ -177,7 +177,7 @@ QString leftOutText(const Frame& frame, const PictureOptions& options, PictureFo
     QStringList lines;
     if (!kinds.isEmpty())
         lines << ExportText::tr("Left out, because it is simulated in part or not at all: %1")
-                     .arg(kinds.join(QStringLiteral(", ")));
+                     .arg(kinds.join(", "));
     // A drawn picture says by itself what has no room on it.
     if (infoOf(format).nature != Nature::Outline) return lines.join('\n');
     const diagram::Layout layout =

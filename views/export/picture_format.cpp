@@ -144,7 +144,7 @@ QString endingsOf(const std::vector<FormatInfo>& formats) {
     for (const FormatInfo& info : formats) endings << '.' + QLatin1String(info.name);
     if (endings.size() < 2) return endings.value(0);
     const QString last = endings.takeLast();
-    return ExportText::tr("%1 or %2").arg(endings.join(QStringLiteral(", ")), last);
+    return ExportText::tr("%1 or %2").arg(endings.join(", "), last);
 }
 
 QString filmEndingsText(bool written) {

@@ -110,11 +110,11 @@ FilesPage::FilesPage(QWidget* parent)
 }
 
 QWidget* FilesPage::makeReader() {
-    title_->setObjectName(QStringLiteral("heading"));
-    for (QLabel* label : {lifetime_, remark_}) label->setObjectName(QStringLiteral("soft"));
+    title_->setObjectName("heading");
+    for (QLabel* label : {lifetime_, remark_}) label->setObjectName("soft");
     for (QLabel* label : {title_, lifetime_, remark_}) label->setWordWrap(true);
-    reveal_->setObjectName(QStringLiteral("offer"));
-    text_->setObjectName(QStringLiteral("fileText"));
+    reveal_->setObjectName("offer");
+    text_->setObjectName("fileText");
     text_->setReadOnly(true);
     text_->setFont(monoLetters());
     text_->setMinimumHeight(24);

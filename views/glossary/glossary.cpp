@@ -133,11 +133,11 @@ QString explained(const Part& part, const cluster::Picture& picture) {
     if (part.kind != Part::Kind::Machine || word.empty()) return says;
     // A card has no address, and may lack the room for its zone and its taints.
     const cluster::MachinePicture& machine = *picture.machine(part.machine.toStdString());
-    if (!machine.ip.empty()) says += QStringLiteral("\nIP: ") + toQString(machine.ip);
+    if (!machine.ip.empty()) says += "\nIP: " + toQString(machine.ip);
     if (!machine.spec.zone.empty())
         says += '\n' + CanvasText::tr("zone %1").arg(toQString(machine.spec.zone));
     for (const std::string& taint : diagram::ownTaintsOf(machine))
-        says += QStringLiteral("\nTaint: ") + toQString(taint);
+        says += "\nTaint: " + toQString(taint);
     return says;
 }
 

@@ -1,9 +1,9 @@
 #include "views/guide/first_steps_card.h"
 
+#include "views/chrome/widgets.h"
 #include "views/style/fonts.h"
 #include "views/style/glyphs.h"
 
-#include <QBoxLayout>
 #include <QEvent>
 #include <QGuiApplication>
 #include <QPainter>
@@ -36,22 +36,19 @@ QIcon stepIcon(int number, bool done) {
 } // namespace
 
 FirstStepsCard::FirstStepsCard(QWidget* parent)
-    : QFrame(parent), title_(new QLabel(this)), count_(new QLabel(this)) {
+    : QFrame(parent)
+    , title_(newNamed<QLabel>("heading", this))
+    , count_(newNamed<QLabel>("aside", this)) {
     const auto button = [this](const char* name, auto clicked) {
-        auto* made = new QToolButton(this);
-        made->setObjectName(QLatin1String(name));
-        made->setFocusPolicy(Qt::TabFocus);
+        auto* made = newButton(name, this);
         connect(made, &QToolButton::clicked, this, clicked);
         return made;
     };
-    setObjectName(QStringLiteral("firstSteps"));
-    title_->setObjectName(QStringLiteral("heading"));
-    count_->setObjectName(QStringLiteral("aside"));
-    auto* column = new QVBoxLayout(this);
-    column->setContentsMargins(3, 6, 3, 6);
-    column->setSpacing(0);
-    auto* head = new QHBoxLayout;
-    column->addLayout(head);
+    setObjectName("firstSteps");
+    close_ = button("cross", &FirstStepsCard::closeWanted);
+    close_->setText("×");
+    auto* head = newRow(nullptr, {5, 0, 0, 3}, 4, {{title_, 1}, count_, close_});
+    auto* column = newColumn(this, {3, 6, 3, 6}, 0, {head});
     for (int step = 0; step < StepCount; ++step) {
         QToolButton* row = button("step", [this, step] { Q_EMIT chosen(step); });
         row->setToolButtonStyle(Qt::ToolButtonTextBesideIcon);
@@ -62,13 +59,6 @@ FirstStepsCard::FirstStepsCard(QWidget* parent)
     }
     lesson_ = button("underlined", &FirstStepsCard::lessonWanted);
     column->addWidget(lesson_, 0, Qt::AlignHCenter);
-    close_ = button("cross", &FirstStepsCard::closeWanted);
-    close_->setText(QStringLiteral("×"));
-    head->setContentsMargins(5, 0, 0, 3);
-    head->setSpacing(4);
-    head->addWidget(title_, 1);
-    head->addWidget(count_);
-    head->addWidget(close_);
     fill();
 }
 

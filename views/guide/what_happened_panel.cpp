@@ -1,41 +1,29 @@
 #include "views/guide/what_happened_panel.h"
 
+#include "views/chrome/widgets.h"
 #include "views/style/fonts.h"
-
-#include <QBoxLayout>
 
 namespace maqueta::views {
 
 WhatHappenedPanel::WhatHappenedPanel(QWidget* parent)
     : QWidget(parent)
-    , title_(new QLabel(this))
-    , close_(new QToolButton(this))
-    , list_(new QListWidget(this))
-    , conclusion_(new QLabel(this)) {
-    setObjectName(QStringLiteral("side"));
-    setAttribute(Qt::WA_StyledBackground);
+    , title_(newNamed<QLabel>("sideTitle", this))
+    , close_(newButton("", this))
+    , list_(newNamed<QListWidget>("story", this))
+    , conclusion_(newNamed<QLabel>("nextStep", this)) {
+    setPanelName(this, "side");
     setSizePolicy(QSizePolicy::Fixed, QSizePolicy::Ignored);
-    title_->setObjectName(QStringLiteral("sideTitle"));
-    close_->setText(QStringLiteral("×"));
-    close_->setFocusPolicy(Qt::TabFocus);
-    list_->setObjectName(QStringLiteral("story"));
+    close_->setText("×");
     list_->setWordWrap(true);
     list_->setTextElideMode(Qt::ElideNone);
     list_->setResizeMode(QListView::Adjust);
     list_->setFocusPolicy(Qt::TabFocus);
     list_->setVerticalScrollMode(QAbstractItemView::ScrollPerPixel);
     list_->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
-    conclusion_->setObjectName(QStringLiteral("nextStep"));
     conclusion_->setWordWrap(true);
     conclusion_->setTextFormat(Qt::RichText);
-    auto* head = new QHBoxLayout;
-    head->addWidget(title_, 1);
-    head->addWidget(close_);
-    auto* column = new QVBoxLayout(this);
-    column->setContentsMargins(14, 10, 10, 12);
-    column->addLayout(head);
-    column->addWidget(list_, 1);
-    column->addWidget(conclusion_);
+    newColumn(this, {14, 10, 10, 12}, usualSpacing,
+              {newRow({{title_, 1}, close_}), {list_, 1}, conclusion_});
     const auto choose = [this](const QListWidgetItem* row) {
         Q_EMIT stepWanted(steps_[list_->row(row)].seq);
     };
@@ -59,7 +47,7 @@ void WhatHappenedPanel::setStory(const Story& story) {
     steps_ = story.steps;
     list_->clear();
     for (const Story::Step& step : std::as_const(steps_)) {
-        auto* row = new QListWidgetItem(step.delay + QStringLiteral("  ·  ") + step.text, list_);
+        auto* row = new QListWidgetItem(step.delay + "  ·  " + step.text, list_);
         if (step.reached)
             list_->setCurrentItem(row);
         else

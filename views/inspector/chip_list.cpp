@@ -50,7 +50,7 @@ void ChipList::makeWidgets() {
             auto* button = newNamed<QToolButton>("chip", this);
             button->setCheckable(true);
             button->setText(menuAsIs(chipLines(chip.text)));
-            button->setAccessibleName(row.name + QStringLiteral(": ") + chip.text);
+            button->setAccessibleName(row.name + ": " + chip.text);
             button->setToolTip(shownAsIs(tr("A click lights what carries %1.").arg(chip.text)));
             connect(button, &QToolButton::clicked, this, [this, button] { press(button); });
             widgets << button;

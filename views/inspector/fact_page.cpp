@@ -49,7 +49,7 @@ public:
             html += QStringLiteral(R"(<tr><td width="50%" style="padding:3px 12px 3px 0">%1</td>)"
                                    R"(<td width="50%" style="padding:3px 0">%2</td></tr>)")
                         .arg(soft(name), plain(value));
-        html += QLatin1String("</table>");
+        html += "</table>";
     }
 
     void lowerHalf(const Facts& facts) {
@@ -143,8 +143,7 @@ private:
     void container(const ContainerFacts& facts) {
         const cluster::ContainerPicture& c = facts.container;
         QString inner = bold(toQString(c.name)) + "&nbsp; " + soft(containerRole(c.role)) + "<br>" +
-                        soft(facts.image) + "<br>" +
-                        plain(facts.word + QStringLiteral(": ") + facts.plain);
+                        soft(facts.image) + "<br>" + plain(facts.word + ": " + facts.plain);
         if (c.restarts > 0) inner += "<br>" + bold(QStringLiteral("↻ ") + restartsText(c.restarts));
         QString probes = facts.command.name.isEmpty() ? QString() : entryRows({facts.command}, " ");
         probes += entryRows(facts.probes, " ");

@@ -45,7 +45,7 @@ Inspector::Inspector(QWidget* parent)
     title_->setWordWrap(true);
     title_->setTextInteractionFlags(Qt::TextSelectableByMouse);
     subtitle_->setWordWrap(true);
-    close_->setText(QStringLiteral("×"));
+    close_->setText("×");
     connect(close_, &QToolButton::clicked, this, &Inspector::closeWanted);
     for (const FactPage* page : {overview_, lists_})
         connect(page, &FactPage::partWanted, this, &Inspector::partWanted);
@@ -80,7 +80,7 @@ void Inspector::hideEvent(QHideEvent* event) {
 }
 
 QWidget* Inspector::makeOverview() {
-    overview_->setObjectName(QStringLiteral("overview"));
+    overview_->setObjectName("overview");
     auto* page = new QWidget;
     auto* rows = newColumn(page, {0, 4, 0, 8}, 0);
     for (QWidget* box : std::initializer_list<QWidget*>{actions_, chips_})

@@ -71,9 +71,9 @@ void LogsPage::showChosen() {
     const ContainerFacts& chosen = containers_[std::size_t(container_->currentIndex())];
     const bool previous = previous_->isChecked();
     QString command = QStringLiteral("kubectl logs ") + part_.object.name;
-    if (part_.object.ns != QLatin1String("default")) command += " -n " + part_.object.ns;
+    if (part_.object.ns != "default") command += " -n " + part_.object.ns;
     if (containers_.size() > 1) command += " -c " + toQString(chosen.container.name);
-    if (previous) command += QLatin1String(" --previous");
+    if (previous) command += " --previous";
     const QStringList& lines = previous ? chosen.previousLog : chosen.log;
     if (lines.size() == ContainerFacts::mostLogLines)
         command += QStringLiteral(" --tail=%1").arg(lines.size());

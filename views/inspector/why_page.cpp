@@ -144,8 +144,7 @@ void WhyPage::addReasons(const Reasons& reasons) {
     for (const auto& [why, nodes] : groups) {
         const QString meaning = meaningOf(why);
         addHtml(QStringLiteral("<b>%1</b> %2")
-                    .arg(nodes.join(QStringLiteral(", ")),
-                         (meaning.isEmpty() ? why : meaning).toHtmlEscaped()),
+                    .arg(nodes.join(", "), (meaning.isEmpty() ? why : meaning).toHtmlEscaped()),
                 "plain")
             ->setToolTip(shownAsIs(why)); // in the Scheduler's own words
     }
@@ -196,7 +195,7 @@ void WhyPage::addScores(const Reasons& reasons) {
             if (open) opened_.append(called);
             unfold(open);
         });
-        name->setObjectName(QLatin1String(first ? "foldFirst" : "fold"));
+        name->setObjectName(first ? "foldFirst" : "fold");
         total->setObjectName(look);
         total->setAlignment(Qt::AlignRight | Qt::AlignVCenter);
         if (above)
@@ -311,13 +310,13 @@ void WhyPage::addRoom(const std::vector<RoomOnNode>& room) {
     for (const RoomOnNode& each : room) {
         QStringList names;
         for (const Part& victim : each.victims) names << victim.object.name.toHtmlEscaped();
-        QString text = QStringLiteral("<span style=\"color:%1\">✕</span> <b>%2</b> %3")
-                           .arg(panelColour(Tone::Failed).name(), each.node.toHtmlEscaped(),
-                                names.join(QStringLiteral(", ")));
+        QString text =
+            QStringLiteral("<span style=\"color:%1\">✕</span> <b>%2</b> %3")
+                .arg(panelColour(Tone::Failed).name(), each.node.toHtmlEscaped(), names.join(", "));
         if (each.budgetViolations > 0)
-            text += QStringLiteral("<br>") +
-                    tr("%1 of them against a PodDisruptionBudget").arg(each.budgetViolations);
-        if (each.best) text += QStringLiteral("<br>") + tr("The Scheduler would take this node.");
+            text +=
+                "<br>" + tr("%1 of them against a PodDisruptionBudget").arg(each.budgetViolations);
+        if (each.best) text += "<br>" + tr("The Scheduler would take this node.");
         addHtml(text, "plain");
     }
 }

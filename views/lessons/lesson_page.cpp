@@ -12,7 +12,7 @@ LessonPage::LessonPage(QWidget* parent) : QTextBrowser(parent) {
     setOpenLinks(false);
     document()->setDocumentMargin(14);
     connect(this, &QTextBrowser::anchorClicked, this, [this](const QUrl& url) {
-        if (url.scheme() == QLatin1String("beat"))
+        if (url.scheme() == "beat")
             Q_EMIT beatWanted(url.path().toULongLong());
         else
             Q_EMIT courseWanted();

@@ -23,7 +23,7 @@ std::optional<ProcessKind> processNamed(const QString& name) {
 
 QString inLanguage(const lessons::Words& words) {
     //: The code of the language that lessons are told in: en or es.
-    const bool spanish = LessonText::tr("en") == QLatin1String("es");
+    const bool spanish = LessonText::tr("en") == "es";
     return toQString(words.in(spanish ? lessons::Language::Spanish : lessons::Language::English));
 }
 
@@ -38,29 +38,26 @@ QString goalText(const lessons::Goal& goal) {
 Part partNamed(const std::string& text) {
     const QStringList words = toQString(text).split(' ', Qt::SkipEmptyParts);
     const QString kind = words.value(0);
-    if (kind == QLatin1String("machine"))
-        return {.kind = Part::Kind::Machine, .machine = words.value(1)};
-    if (kind == QLatin1String("process"))
+    if (kind == "machine") return {.kind = Part::Kind::Machine, .machine = words.value(1)};
+    if (kind == "process")
         if (const auto process = processNamed(words.value(2)))
             return {.kind = Part::Kind::Process, .machine = words.value(1), .process = *process};
     const auto object = [](const QString& ofKind, const QString& path) {
         if (!path.contains('/')) return objectPart({ofKind, {}, path});
         return objectPart({ofKind, path.section('/', 0, 0), path.section('/', 1)});
     };
-    if (kind == QLatin1String("pod")) return object(QStringLiteral("Pod"), words.value(1));
-    if (kind == QLatin1String("workload") || kind == QLatin1String("object")) {
+    if (kind == "pod") return object(QStringLiteral("Pod"), words.value(1));
+    if (kind == "workload" || kind == "object") {
         // A custom object has its group behind its kind.
         Part part = object(words.value(1).section('.', 0, 0), words.value(2));
         part.object.group = words.value(1).section('.', 1);
         return objectPart(part.object);
     }
-    if (kind == QLatin1String("visitors"))
-        return visitorsPart(words.mid(1).join(' ').toStdString());
-    if (kind == QLatin1String("rail"))
-        return {.kind = Part::Kind::Process, .process = ProcessKind::Etcd};
-    if (kind == QLatin1String("tray")) return {.kind = Part::Kind::Tray};
-    if (kind == QLatin1String("network")) return {.kind = Part::Kind::Network};
-    if (kind == QLatin1String("shelf")) return {.kind = Part::Kind::Shelf};
+    if (kind == "visitors") return visitorsPart(words.mid(1).join(' ').toStdString());
+    if (kind == "rail") return {.kind = Part::Kind::Process, .process = ProcessKind::Etcd};
+    if (kind == "tray") return {.kind = Part::Kind::Tray};
+    if (kind == "network") return {.kind = Part::Kind::Network};
+    if (kind == "shelf") return {.kind = Part::Kind::Shelf};
     return {};
 }
 

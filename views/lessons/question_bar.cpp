@@ -90,7 +90,7 @@ void QuestionBar::fill() {
             connect(button(question.answers[i].text), &QToolButton::clicked, this,
                     [this, i] { Q_EMIT answered(i); });
         QToolButton* skip = button(tr("Skip"));
-        skip->setObjectName(QStringLiteral("skip"));
+        skip->setObjectName("skip");
         connect(skip, &QToolButton::clicked, this, &QuestionBar::skipped);
     } else if (!state_.verdict.isEmpty()) {
         text_->setText((state_.right ? QStringLiteral("✓  ") : QStringLiteral("✗  ")) +

@@ -173,13 +173,13 @@ IconSketch iconSketch(const NewFault& fault) {
 
 IconSketch iconSketch(const Example& example) {
     IconSketch s;
-    if (example.name == QLatin1String("shop"))
+    if (example.name == "shop")
         return s.line({{4.5, 7.5}, {15.5, 7.5}, {16.5, 17}, {3.5, 17}, {4.5, 7.5}})
             .arc({7, 3, 6, 9}, 0, 180);
-    if (example.name == QLatin1String("blog"))
+    if (example.name == "blog")
         return s.line({{3, 17}, {4, 12.5}, {13.5, 3}, {17, 6.5}, {7.5, 16}, {3, 17}})
             .line({{11, 5.5}, {14.5, 9}});
-    if (example.name == QLatin1String("guestbook"))
+    if (example.name == "guestbook")
         return s.line({{10, 6},
                        {2.5, 4},
                        {2.5, 14.5},

@@ -1,6 +1,7 @@
 #include "views/palette/palette_view.h"
 
 #include "views/chrome/chrome.h"
+#include "views/chrome/widgets.h"
 #include "views/palette/fly_back.h"
 #include "views/palette/palette_entries.h"
 #include "views/palette/palette_icons.h"
@@ -9,12 +10,10 @@
 #include "views/style/fonts.h"
 
 #include <QDrag>
-#include <QEvent>
 #include <QMimeData>
 #include <QMouseEvent>
 #include <QPainter>
 #include <QStyledItemDelegate>
-#include <QVBoxLayout>
 
 #include <algorithm>
 
@@ -127,29 +126,20 @@ PaletteView::PaletteView(QWidget* parent)
     : QWidget(parent)
     , filter_(new QLineEdit(this))
     , list_(new PaletteList(this))
-    , more_(new QToolButton(this))
-    , unfold_(new QToolButton(this))
+    , more_(newButton("more", this))
+    , unfold_(newButton("", this))
     , cards_(new QWidget(this)) {
-    auto* layout = new QVBoxLayout(this);
-    layout->setContentsMargins(8, 6, 8, 8);
-    layout->setSpacing(6);
-    layout->addWidget(list_, 1);
-    layout->addWidget(filter_);
-    layout->addWidget(more_);
-    layout->addStretch();
-    layout->addWidget(cards_);
-    layout->addWidget(unfold_);
-    (new QVBoxLayout(cards_))->setContentsMargins(0, 0, 0, 0);
+    newColumn(this, {8, 6, 8, 8}, 6, {{list_, 1}, filter_, more_, Stretch{}, cards_, unfold_});
+    newColumn(cards_, {}, usualSpacing);
     filter_->setClearButtonEnabled(true);
-    more_->setObjectName(QStringLiteral("more"));
     more_->setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Fixed);
     unfold_->setText(QStringLiteral("»"));
-    for (QToolButton* button : {more_, unfold_}) button->setFocusPolicy(Qt::TabFocus);
+    onLanguageChange(this, [this] { fill(); });
     connect(filter_, &QLineEdit::textChanged, this, &PaletteView::arrangeRows);
     connect(more_, &QToolButton::clicked, this, [this] { showAll(!all_); });
     connect(unfold_, &QToolButton::clicked, this, [this] { setOpen(true); });
     list_->setItemDelegate(new PaletteRowDelegate(list_));
-    list_->setObjectName(QStringLiteral("palette"));
+    list_->setObjectName("palette");
     list_->setFocusPolicy(Qt::TabFocus); // a click leaves the focus on the canvas
     list_->setDragEnabled(true);
     list_->setDropIndicatorShown(false);
@@ -248,11 +238,6 @@ void PaletteView::setCramped(bool cramped) {
     if (std::exchange(cramped_, cramped) == cramped) return;
     yields_ = cramped;
     fill();
-}
-
-void PaletteView::changeEvent(QEvent* event) {
-    if (event->type() == QEvent::LanguageChange) fill();
-    QWidget::changeEvent(event);
 }
 
 void PaletteView::resizeEvent(QResizeEvent*) {

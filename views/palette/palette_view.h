@@ -68,7 +68,6 @@ Q_SIGNALS:
     void used(const QString& item);
 
 protected:
-    void changeEvent(QEvent* event) override;
     void resizeEvent(QResizeEvent* event) override;
     void paintEvent(QPaintEvent* event) override;
 

@@ -76,12 +76,12 @@ QString QueueModel::cell(const QueuedPicture& pod, int column) const {
     case RejectedBy: {
         QStringList names;
         for (const std::string& plugin : pod.plugins) names << toQString(plugin);
-        return names.join(QStringLiteral(", "));
+        return names.join(", ");
     }
     default: {
         QStringList helps;
         for (const char* help : pod.helps) helps << QCoreApplication::translate("Queue", help);
-        return helps.join(QStringLiteral(", "));
+        return helps.join(", ");
     }
     }
 }
@@ -159,7 +159,7 @@ void QueuePanel::showCounts() {
                    .arg(unschedulable)
                    .arg(gated);
     if (const std::size_t all = active + backoff + unschedulable + gated; all > queue.pods.size())
-        text += QStringLiteral(" · ") + tr("the first %1 are listed").arg(queue.pods.size());
+        text += " · " + tr("the first %1 are listed").arg(queue.pods.size());
     counts_->setText(text);
 }
 

@@ -97,7 +97,7 @@ RequestPanel::RequestPanel(QWidget* parent)
     , time_(newNamed<QLabel>("aside", this))
     , close_(new QToolButton(this)) {
     setPanelName(this, "requestPanel");
-    close_->setText(QStringLiteral("×"));
+    close_->setText("×");
     close_->setFocusPolicy(Qt::TabFocus);
     auto* rows = newColumn(this, {16, 6, 12, 6}, 2);
     auto* head = new QHBoxLayout;

@@ -43,7 +43,7 @@ ShellView::ShellView(QWidget* parent)
     : QAbstractScrollArea(parent)
     , screen_([this](const QByteArray& bytes) { Q_EMIT answered(bytes); }) {
     ShellAccess::install();
-    setObjectName(QStringLiteral("shell"));
+    setObjectName("shell");
     setFrameShape(QFrame::NoFrame);
     setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
     setFocusPolicy(Qt::StrongFocus);
@@ -306,7 +306,7 @@ void ShellView::drawRow(QPainter& painter, int row, double y) const {
         const QRectF box(shellMargin + column * cell_.width(), y, cell.width * cell_.width(),
                          cell_.height());
         if (ground.isValid()) painter.fillRect(box, ground);
-        if (cell.text.isEmpty() || cell.text == QLatin1String(" ")) continue;
+        if (cell.text.isEmpty() || cell.text == " ") continue;
         QFont font = letters_;
         font.setWeight(cell.bold ? QFont::Bold : QFont::Normal);
         font.setItalic(cell.italic);

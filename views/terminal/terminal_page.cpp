@@ -21,7 +21,7 @@ constexpr qsizetype mostListed = 100;
 
 TerminalPage::TerminalPage(QWidget* parent, bool withoutShell)
     : QPlainTextEdit(parent), withoutShell_(withoutShell) {
-    setObjectName(QStringLiteral("terminal"));
+    setObjectName("terminal");
     setFrameShape(QFrame::NoFrame);
     setMaximumBlockCount(mostLines);
     setLineWrapMode(QPlainTextEdit::NoWrap);
@@ -161,7 +161,7 @@ void TerminalPage::enter() {
     if (!line.isEmpty() && (entered_.isEmpty() || entered_.constLast() != line))
         entered_.append(line);
     at_ = entered_.size();
-    if (line == QLatin1String("clear")) {
+    if (line == "clear") {
         clear();
         return prompt();
     }

@@ -170,10 +170,10 @@ void AnswerSheet::addOutages() {
     QString note = one ? tr("It loses some requests until the nodes are NotReady.")
                        : tr("They lose some requests until the nodes are NotReady.");
     if (answer_->controlPlaneStops) note = tr("Some requests go on being sent to lost pods.");
-    QString named = services.mid(0, mostServicesNamed).join(QLatin1String(", "));
+    QString named = services.mid(0, mostServicesNamed).join(", ");
     if (services.size() > mostServicesNamed)
         named = tr("%1 and %2 more").arg(named, groupedText(services.size() - mostServicesNamed));
-    note = named + QLatin1String(". ") + note;
+    note = named + ". " + note;
     column_->addWidget(
         figure({.name = one ? tr("1 Service") : tr("%1 Services").arg(groupedText(services.size())),
                 .value = toQString(whatif::lengthText(hiccup.length)),

@@ -41,15 +41,14 @@ void drawBoldAndSoft(QPainter& p, QRect room, const QString& bold, const QString
 }
 
 FigureButton::FigureButton(Content content) : content_(std::move(content)) {
-    setObjectName(QStringLiteral("figure"));
+    setObjectName("figure");
     setClickable(this);
     setAttribute(Qt::WA_Hover);
     QSizePolicy policy(QSizePolicy::Ignored, QSizePolicy::Preferred);
     policy.setHeightForWidth(true);
     setSizePolicy(policy);
-    setAccessibleName(content_.shape == Shape::Fate
-                          ? content_.value + ' ' + content_.name
-                          : content_.name + QLatin1String(": ") + content_.value);
+    setAccessibleName(content_.shape == Shape::Fate ? content_.value + ' ' + content_.name
+                                                    : content_.name + ": " + content_.value);
     setAccessibleDescription(content_.note);
 }
 

@@ -25,11 +25,11 @@ NoteBox::NoteBox(const QString& title, QWidget* parent)
 void NoteBox::addList(const QString& heading, const QStringList& lines) {
     if (lines.isEmpty()) return;
     addWords(heading);
-    html_ += QLatin1String("<ul style=\"margin-left:16px; -qt-list-indent:0\">");
+    html_ += "<ul style=\"margin-left:16px; -qt-list-indent:0\">";
     for (const QString& line : lines)
         html_ +=
             QStringLiteral("<li style=\"margin-bottom:3px\">%1</li>").arg(line.toHtmlEscaped());
-    html_ += QLatin1String("</ul>");
+    html_ += "</ul>";
 }
 
 void NoteBox::addWords(const QString& bold, const QString& rest) {
@@ -44,7 +44,7 @@ void NoteBox::addCode(const QString& text) {
 
 QPushButton* NoteBox::addButton(const QString& text) {
     QPushButton* button = buttons_->addButton(text, QDialogButtonBox::ActionRole);
-    button->setObjectName(QStringLiteral("offer"));
+    button->setObjectName("offer");
     return button;
 }
 

@@ -72,11 +72,11 @@ QBoxLayout* WhatIfPanel::makeHead() {
     }
     auto* top =
         newRow({{title_ = wrappingLabel("title"), 1}, sides, close_ = newButton("cross")}, 6);
-    close_->setText(QStringLiteral("×"));
+    close_->setText("×");
     auto* question = newRow({{choose_ = new ChoiceButton(ChoiceButton::Sign::Bolt), 1},
                              also_ = newButton<QPushButton>("also")},
                             8);
-    choose_->setObjectName(QStringLiteral("chooseQuestion"));
+    choose_->setObjectName("chooseQuestion");
     for (QAbstractButton* button : std::initializer_list<QAbstractButton*>{choose_, also_})
         connect(button, &QAbstractButton::clicked, this, [this, button] {
             Q_EMIT choiceWanted(choose_->mapToGlobal(QPoint(0, choose_->height() + 2)),
@@ -99,7 +99,7 @@ QWidget* WhatIfPanel::makeMiddle() {
     auto* fitQuestion = newColumn(nullptr, {whatIfInset, 10, whatIfInset, 4}, 4,
                                   {fitHead_ = wrappingLabel("head"),
                                    chooseFit_ = new ChoiceButton(ChoiceButton::Sign::Workload)});
-    chooseFit_->setObjectName(QStringLiteral("chooseFit"));
+    chooseFit_->setObjectName("chooseFit");
     addItems(column, {fitQuestion, fitting_ = new MessageBar("fitting"), fits_ = new QVBoxLayout,
                       Stretch{1}});
     connect(asking_, &MessageBar::cancelled, this, &WhatIfPanel::cancelWanted);
@@ -221,7 +221,7 @@ void WhatIfPanel::fillQuestion() {
         if (i == leading) continue;
         auto* further = new ChoiceButton(ChoiceButton::Sign::Remove);
         const QString words = sentenceText(whatif::sentenceOf(changes[i]));
-        further->setObjectName(QStringLiteral("furtherChange"));
+        further->setObjectName("furtherChange");
         further->setWords(words);
         further->setAccessibleName(tr("Take out of the question: %1").arg(words));
         changes_->addWidget(further);
@@ -298,8 +298,7 @@ void WhatIfPanel::fillFit() {
 
 void WhatIfPanel::tellWhyItFits(const QString& when, const whatif::Room& room) {
     auto* box = new NoteBox(tr("Why?"), window());
-    box->addWords(when + QLatin1String(": ") + groupedText(room.fits) + '.',
-                  sentenceText(room.says));
+    box->addWords(when + ": " + groupedText(room.fits) + '.', sentenceText(room.says));
     box->addWords({}, tr("Copies of the pod were placed one by one. The next was refused so:"));
     box->addCode(toQString(room.message));
     box->show();

@@ -60,7 +60,7 @@ QStringList differencesText(const std::vector<whatif::Change>& changes) {
             QStringList found;
             listDifferences(edit.before, edit.after, {}, found);
             found.removeDuplicates();
-            lines << kind + QLatin1String(": ") + found.join(QLatin1String(", "));
+            lines << kind + ": " + found.join(", ");
         }
     }
     return lines;
@@ -76,7 +76,7 @@ QString requestsText(const whatif::Load& each) {
     if (const double memory = double(each.memoryBytes) / mebibyte; memory > 0)
         parts << (memory < 1024 ? number(memory) + " MiB" : number(memory / 1024) + " GiB");
     if (parts.isEmpty()) return WhatIfText::tr("without requests");
-    return WhatIfText::tr("%1 each").arg(parts.join(QStringLiteral(" · ")));
+    return WhatIfText::tr("%1 each").arg(parts.join(" · "));
 }
 
 Part partOfEvidence(const whatif::Evidence& evidence) {

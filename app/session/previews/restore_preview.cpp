@@ -73,7 +73,7 @@ QStringList onlyIn(const ObjectsByUid& objects, const ObjectsByUid& others) {
 
 QString shortList(QStringList names) {
     names.sort();
-    const QString some = names.mid(0, mostNamed).join(QStringLiteral(", "));
+    const QString some = names.mid(0, mostNamed).join(", ");
     return names.size() <= mostNamed
                ? some
                : RestoreText::tr("%1, and %2 more").arg(some).arg(names.size() - mostNamed);

@@ -308,7 +308,7 @@ std::optional<views::Caption> WhatIfDesk::captionFor(const views::WhatIfState& s
     const whatif::Milestone* last = nullptr;
     for (const whatif::Milestone& one : answer->milestones)
         if (std::max(one.from, one.why.at) <= now && (!last || one.from >= last->from)) last = &one;
-    if (last) told.rest += QStringLiteral(" · ") + views::sentenceText(last->says);
+    if (last) told.rest += " · " + views::sentenceText(last->says);
     return told;
 }
 

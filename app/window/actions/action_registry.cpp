@@ -18,7 +18,7 @@ QString withoutMenuMarks(const QString& text) {
 }
 
 QString joinMenuPath(const QStringList& titles) {
-    return titles.join(QStringLiteral(" › "));
+    return titles.join(" › ");
 }
 
 // Adds what a provider has put into `menu`. The lines keep `owner`, and so their actions, alive.
@@ -66,7 +66,7 @@ QString Action::keysText() const {
     QStringList names{viewKeys};
     for (const QKeySequence& key : keys) names << key.toString(QKeySequence::NativeText);
     names.removeAll(QString());
-    return names.join(QStringLiteral(", "));
+    return names.join(", ");
 }
 
 ActionRegistry::ActionRegistry(std::vector<Action> table, views::TopBar* bar, QWidget* window)
@@ -198,8 +198,8 @@ std::vector<Findable> ActionRegistry::findables() const {
         } else if (QAction* command = actions_[i]; row.run && command->isEnabled()) {
             QStringList detail{joinMenuPath(pathOf(row.id)), row.keysText()};
             detail.removeAll(QString());
-            out.push_back({row.text, detail.join(QStringLiteral(" · ")),
-                           [command] { command->trigger(); }, keywordsOf(row.id)});
+            out.push_back({row.text, detail.join(" · "), [command] { command->trigger(); },
+                           keywordsOf(row.id)});
         }
     }
     return out;

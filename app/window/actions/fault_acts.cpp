@@ -212,7 +212,7 @@ void FaultActs::askLink(cluster::FaultKind kind, const QString& from, const QStr
     auto* form = new Popover(tr("Trouble between two machines"), tr("Break it"), workspace_.window);
     const auto choice = [&](const char* name) {
         auto* box = new QComboBox(form);
-        box->setObjectName(QString::fromLatin1(name));
+        box->setObjectName(name);
         box->setSizeAdjustPolicy(QComboBox::AdjustToContents); // what it says changes
         box->setMinimumWidth(120); // on a small screen it gives way, not its name
         return box;

@@ -39,7 +39,7 @@ private:
 } // namespace
 
 void addMacMenus(const ActionRegistry& registry, QWidget* window) {
-    if (QGuiApplication::platformName() != QLatin1String("cocoa")) return;
+    if (QGuiApplication::platformName() != "cocoa") return;
     auto* bar = new MacMenuBar(registry, window);
     QObject::connect(&registry, &QObject::destroyed, [bar] { delete bar; });
 }

@@ -59,7 +59,7 @@ QVector<BrowserWish> browserWishes(const cluster::Picture* now, const Part& part
 }
 
 ClientCommands::ClientCommands(Workspace& workspace) : ActFeature(workspace) {
-    button_->setObjectName(QStringLiteral("offer"));
+    button_->setObjectName("offer");
     button_->setPopupMode(QToolButton::InstantPopup);
     button_->setFocusPolicy(Qt::TabFocus);
     button_->setMenu(menu_);

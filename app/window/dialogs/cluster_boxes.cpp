@@ -108,7 +108,7 @@ QString countsOf(const document::Origin& origin) {
         counted(origin.pods, ClusterChooser::tr("1 pod"), ClusterChooser::tr("%L1 pods")),
         counted(origin.workloads, ClusterChooser::tr("1 workload"),
                 ClusterChooser::tr("%L1 workloads"))}
-        .join(QStringLiteral(" · "));
+        .join(" · ");
 }
 
 void showOrigin(const document::Origin& origin, QWidget* parent) {
@@ -116,8 +116,7 @@ void showOrigin(const document::Origin& origin, QWidget* parent) {
     QBoxLayout* all = clusterBoxLayout(box, "origin");
     addClusterWords(all, QString::fromStdString(origin.source), "sideTitle");
     QString found = countsOf(origin);
-    if (!origin.version.empty())
-        found += QStringLiteral(" · Kubernetes ") + QString::fromStdString(origin.version);
+    if (!origin.version.empty()) found += " · Kubernetes " + QString::fromStdString(origin.version);
     addClusterWords(all, found, "soft");
     QString html;
     const auto list = [&](const QString& heading, const std::vector<base::Sentence>& sentences) {

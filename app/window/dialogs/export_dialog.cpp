@@ -66,7 +66,7 @@ ExportDialog::ExportDialog(Preferences& preferences, ExportScene scene, QWidget*
     , previews_(new QStackedWidget(this))
     , preview_(new QLabel(previews_))
     , text_(new QPlainTextEdit(previews_)) {
-    setObjectName(QStringLiteral("export"));
+    setObjectName("export");
     setWindowTitle(tr("Export the picture"));
     auto* all = views::newColumn(this, {20, 18, 20, 16}, 16);
     auto* columns = new QHBoxLayout;
@@ -218,8 +218,8 @@ views::PictureOptions ExportDialog::options() const {
     options.theme = scene_.theme;
     options.subject = subject();
     const QString theme = theme_->currentData().toString();
-    if (theme == QLatin1String("light")) options.theme = views::Theme::Light;
-    if (theme == QLatin1String("dark")) options.theme = views::Theme::Dark;
+    if (theme == "light") options.theme = views::Theme::Light;
+    if (theme == "dark") options.theme = views::Theme::Dark;
     switch (what()) {
     case What::Everything:
     case What::Lesson: break;

@@ -44,8 +44,8 @@ std::vector<Findable> findInCluster(const cluster::Picture& picture, const QStri
         QStringList detail{views::toQString(hit.kind), views::toQString(hit.ns),
                            views::toQString(hit.node)};
         detail.removeAll(QString());
-        lines.push_back({views::toQString(hit.name), detail.join(QStringLiteral(" · ")),
-                         [show, part] { show({part}); }});
+        lines.push_back(
+            {views::toQString(hit.name), detail.join(" · "), [show, part] { show({part}); }});
     }
     if (found.pods > mostOfSort) // A line that does nothing is only read.
         lines.push_back({FindText::tr("%1 more pods")

@@ -135,7 +135,7 @@ QString ImportReview::called() const {
 }
 
 QString ImportReview::shortList(const QStringList& names) {
-    const QString text = names.mid(0, mostListed).join(QStringLiteral(", "));
+    const QString text = names.mid(0, mostListed).join(", ");
     return names.size() > mostListed ? tr("%1 and %2 more").arg(text).arg(names.size() - mostListed)
                                      : text;
 }
@@ -192,7 +192,7 @@ QString ImportReview::page() const {
         if (!below.isEmpty())
             html += QStringLiteral("<br><span style=\"color:%1\">%2</span>")
                         .arg(soft, below.toHtmlEscaped());
-        html += QStringLiteral("</p>");
+        html += "</p>";
     };
     const auto errors = [&](const std::vector<base::Error>& list) {
         for (const base::Error& error : list) {

@@ -33,7 +33,7 @@ KeysSheet::KeysSheet(const ActionRegistry& registry, QWidget* parent) : QDialog(
     // Not a message box: those are never wider than a part of the screen, and cut what is.
     setWindowTitle(tr("Keys"));
     QBoxLayout* layout = setUpDialog(this, "keys", views::usualSpacing, {14, 16, 14, 16});
-    layout->addWidget(new QLabel(text + QStringLiteral("</tr></table>"), this));
+    layout->addWidget(new QLabel(text + "</tr></table>", this));
     layout->addWidget(closeButton(this));
 }
 

@@ -54,8 +54,7 @@ WhoTalksBox::WhoTalksBox(QWidget* parent)
 QString WhoTalksBox::nameOf(const cluster::TalkingWorkload& workload) {
     if (workload.name.empty()) return tr("outside");
     const QString name = views::toQString(workload.name);
-    return workload.ns == "default" ? name
-                                    : name + QStringLiteral(" · ") + views::toQString(workload.ns);
+    return workload.ns == "default" ? name : name + " · " + views::toQString(workload.ns);
 }
 
 void WhoTalksBox::setRules(const cluster::WhoTalks& rules) {

@@ -116,7 +116,7 @@ QProgressDialog* ClusterOpener::showProgress(const ClusterSource& source,
                                              const std::shared_ptr<std::atomic<int>>& steps) {
     auto* box = new QProgressDialog(workspace_.window);
     box->reset(); // It would show itself after four seconds, also when it was cancelled.
-    box->setObjectName(QStringLiteral("importing"));
+    box->setObjectName("importing");
     box->setWindowTitle(tr("Import a real cluster"));
     const QString says =
         source.paths.empty() ? tr("Reading %1 with your kubectl…") : tr("Reading %1…");

@@ -142,7 +142,7 @@ bool DocumentFiles::refusesToReplace(const QString& path) {
 void DocumentFiles::showOpening(const QString& path, double part, const QString& length) {
     if (!opening_) {
         opening_ = new QProgressDialog(window_);
-        opening_->setObjectName(QStringLiteral("opening"));
+        opening_->setObjectName("opening");
         opening_->setWindowTitle(tr("Open"));
         const QString says = length.isEmpty() ? tr("Preparing “%1”…").arg(path)
                                               : tr("Opening %1: its run of %2 is replayed.")

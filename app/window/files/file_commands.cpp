@@ -215,12 +215,12 @@ void FileCommands::showTitle() {
     QStringList names{lessonTitle_, file.fileName()};
     if (origin && names.last().isEmpty()) names << QString::fromStdString(origin->source);
     names.removeAll(QString());
-    QString name = names.isEmpty() ? tr("New cluster") : names.join(QStringLiteral(" · "));
+    QString name = names.isEmpty() ? tr("New cluster") : names.join(" · ");
     workspace_.pictures->setName(file.completeBaseName());
     // Qt takes "[*]" for the place of the mark of changes, unless it is doubled.
     name.replace(QLatin1String("[*]"), QLatin1String("[*][*]"));
     if (changed_) name = tr("%1 (not saved)").arg(name);
-    workspace_.window->setWindowTitle(name + QStringLiteral("[*] – Maqueta"));
+    workspace_.window->setWindowTitle(name + "[*] – Maqueta");
     workspace_.window->setWindowModified(changed_);
     copy_->setVisible(origin != nullptr);
     if (!origin) return;

@@ -40,7 +40,7 @@ class ExportProgress {
 public:
     ExportProgress(const QString& says, Jobs& jobs, QWidget* parent)
         : jobs_(jobs), box_(says, PictureSaver::tr("Cancel"), 0, steps, parent) {
-        box_.setObjectName(QStringLiteral("exporting"));
+        box_.setObjectName("exporting");
         box_.setWindowModality(Qt::WindowModal);
         box_.setMinimumDuration(progressDelayMs);
         box_.setMinimumWidth(leastWidth);

@@ -45,7 +45,7 @@ void RecoveryBar::retranslate() {
                                                   : QFileInfo(work.document).fileName()};
         if (!work.last.isEmpty()) facts << tr("last: %1").arg(work.last);
         if (work.savedLater) facts << tr("the file was saved later");
-        choice_->addItem(facts.join(QStringLiteral(" · ")), work.copy);
+        choice_->addItem(facts.join(" · "), work.copy);
     }
     choice_->setCurrentIndex(std::max(0, choice_->findData(before)));
     choice_->setAccessibleName(accessibleName());

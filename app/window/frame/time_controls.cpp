@@ -262,7 +262,7 @@ void TimeControls::fillRunUntil(QMenu& menu) {
     if (changes)
         add({.kind = Goal::Kind::PartChanges, .part = selected});
     else
-        menu.addAction(tr("What is selected changes") + QStringLiteral("  –  ") +
+        menu.addAction(tr("What is selected changes") + "  –  " +
                        (selected ? tr("nothing is noted of it") : tr("nothing is selected")))
             ->setEnabled(false);
     menu.addSeparator();
@@ -330,9 +330,8 @@ void TimeControls::fillBranch(QMenu& menu, std::uint32_t id) {
                    [this, id] { session().change(&Branches::compareWith, id); });
     menu.addAction(tr("Rename…"), this, [this, id] { askName(id); });
     const QString why = views::menuAsIs(branch.whyKept);
-    QAction* remove =
-        menu.addAction(why.isEmpty() ? tr("Delete…") : tr("Delete") + QStringLiteral("  –  ") + why,
-                       this, [this, id] { askRemoval(id); });
+    QAction* remove = menu.addAction(why.isEmpty() ? tr("Delete…") : tr("Delete") + "  –  " + why,
+                                     this, [this, id] { askRemoval(id); });
     remove->setEnabled(why.isEmpty());
 }
 

@@ -109,7 +109,7 @@ void FirstSteps::outline(Step step, bool hasSnapshot) {
                               None,      None};
     workspace_.buttons->outline(controls.at(step));
     workspace_.palette->outline(step == Step::Deploy ? QStringLiteral("deployment") : QString());
-    auto* button = workspace_.top->findChild<QToolButton*>(QStringLiteral("export"));
+    auto* button = workspace_.top->findChild<QToolButton*>("export");
     views::setStyleFlag(button, "outlined", step == Step::Export);
 }
 

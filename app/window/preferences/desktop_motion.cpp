@@ -34,9 +34,8 @@ bool desktopReducesMotion() {
         configured(QStringLiteral("kdeglobals"), QStringLiteral("KDE/AnimationDurationFactor"));
     if (plasma.isValid() && plasma.toDouble() == 0) return true;
     for (const char* version : {"gtk-4.0", "gtk-3.0"}) {
-        const QVariant gtk =
-            configured(QString::fromLatin1(version) + QStringLiteral("/settings.ini"),
-                       QStringLiteral("Settings/gtk-enable-animations"));
+        const QVariant gtk = configured(QString::fromLatin1(version) + "/settings.ini",
+                                        QStringLiteral("Settings/gtk-enable-animations"));
         if (gtk.isValid() && !gtk.toBool()) return true;
     }
     return gnomeReducesMotion();

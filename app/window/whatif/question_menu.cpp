@@ -16,7 +16,7 @@ constexpr int mostReplicasAsked = 100'000, mostNodesAdded = 1000;
 Findable workloadOffer(const whatif::Choices::Scalable& one, std::function<void()> run) {
     const QString kind = views::toQString(one.workload.kind);
     return {views::toQString(one.workload.ns + '/' + one.workload.name),
-            kind + QStringLiteral(" · ") + views::requestsText(one.each), std::move(run), kind};
+            kind + " · " + views::requestsText(one.each), std::move(run), kind};
 }
 
 void askHowMany(QWidget* window, const QString& title, const QString& label,
@@ -111,9 +111,9 @@ void QuestionMenu::popUp(QPoint at) const {
         const std::vector<Findable> all = offers(kind);
         if (all.empty()) continue;
         if (all.size() > mostInASubmenu) {
-            menu->addAction(
-                title + QStringLiteral("…"), window_,
-                [all, prompt = title, window = window_] { new FindAction(all, prompt, window); });
+            menu->addAction(title + "…", window_, [all, prompt = title, window = window_] {
+                new FindAction(all, prompt, window);
+            });
             continue;
         }
         const bool top = kind == Kind::LoseZone && all.size() <= mostZonesAtTheTop;

@@ -280,7 +280,7 @@ void WhatIfConnections::chooseFit() {
 void WhatIfConnections::loseColumn(const QString& label, const QString& value,
                                    const QStringList& machines) {
     whatif::Question question;
-    const bool zone = label == QLatin1String("topology.kubernetes.io/zone");
+    const bool zone = label == "topology.kubernetes.io/zone";
     if (!value.isEmpty())
         question.changes.emplace_back(
             whatif::Lose{{zone ? "zone" : label.toStdString(), value.toStdString()}});

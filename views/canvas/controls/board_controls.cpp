@@ -52,7 +52,7 @@ BoardControls::BoardControls(QWidget* parent)
     , showLabel_(new QLabel(this))
     , show_(newNamed<QComboBox>("showNamespace", this))
     , tidy_(newNamed<QPushButton>("tidyUp", this)) {
-    setObjectName(QStringLiteral("boardControls"));
+    setObjectName("boardControls");
     setCursor(Qt::ArrowCursor);
     setAttribute(Qt::WA_NoMousePropagation);
     auto* row = newRow(this, {}, 6);

@@ -18,7 +18,7 @@ constexpr double allOfIt = 0.97; // of the picture; then there is nothing to fin
 } // namespace
 
 Minimap::Minimap(const CanvasScene& scene, QWidget* parent) : QWidget(parent), scene_(scene) {
-    setObjectName(QStringLiteral("minimap"));
+    setObjectName("minimap");
     resize(wholeSize);
     setCursor(Qt::PointingHandCursor);
     hide();

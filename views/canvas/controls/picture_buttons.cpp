@@ -118,7 +118,7 @@ void PictureButtons::retranslate() {
 
 QAbstractButton* PictureButtons::newButton(const char* name) {
     auto* button = new InvisibleButton(view());
-    button->setObjectName(QLatin1String(name));
+    button->setObjectName(name);
     button->setCursor(Qt::PointingHandCursor);
     button->setFocusPolicy(Qt::TabFocus);
     button->setAttribute(Qt::WA_Hover);

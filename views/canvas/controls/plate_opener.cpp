@@ -59,7 +59,7 @@ bool PlateOpener::key(const QKeyEvent& event) {
 
 QString PlateOpener::tipAt(QPoint at) const {
     const diagram::WorkloadPlate* plate = handleAt(at);
-    return plate ? offerFor(*plate) + QStringLiteral(" (O)") : QString();
+    return plate ? offerFor(*plate) + " (O)" : QString();
 }
 
 std::optional<Qt::CursorShape> PlateOpener::cursorAt(QPoint at) const {
@@ -73,8 +73,7 @@ QString PlateOpener::hintFor(const Part& part) const {
 
 void PlateOpener::fillMenu(QMenu& menu, const Part& part) {
     if (const diagram::WorkloadPlate* plate = plateOf(part))
-        menu.addAction(offerFor(*plate) + QStringLiteral("\tO"), this,
-                       [this, part] { toggle(part); });
+        menu.addAction(offerFor(*plate) + "\tO", this, [this, part] { toggle(part); });
 }
 
 } // namespace maqueta::views

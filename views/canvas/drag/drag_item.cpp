@@ -85,11 +85,10 @@ DragItem itemNamed(const QString& name) {
     for (const Named& one : itemNames)
         if (name == QLatin1String(one.name)) return one.item;
     const QString what = name.section(':', 0, 0), which = name.section(':', 1);
-    if (what == QLatin1String("example")) return Example{which};
-    if (what == QLatin1String("asks"))
-        return AskingPod{which.section('/', 0, 0), which.section('/', 1)};
-    if (what == QLatin1String("snapshot")) return ShelvedSnapshot{which.toUInt()};
-    if (what != QLatin1String("fault")) return {};
+    if (what == "example") return Example{which};
+    if (what == "asks") return AskingPod{which.section('/', 0, 0), which.section('/', 1)};
+    if (what == "snapshot") return ShelvedSnapshot{which.toUInt()};
+    if (what != "fault") return {};
     for (const cluster::FaultInfo& info : cluster::allFaults())
         if (which == QString::fromUtf8(info.name.data(), qsizetype(info.name.size())))
             return NewFault{info.kind};

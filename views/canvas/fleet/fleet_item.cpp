@@ -180,12 +180,11 @@ QString TileItem::spoken() const {
     const diagram::Fleet& fleet = *canvas().layout().fleet;
     const auto table = cluster::podTableOf(canvas().picture());
     QStringList lines{MachineItem::spoken(),
-                      namesOfZone(fleet, zone_).first() + QStringLiteral(", ") +
-                          nameOfPool(fleet, pool_),
-                      podsText(table->on(index()).size()) + QStringLiteral(" · ") +
+                      namesOfZone(fleet, zone_).first() + ", " + nameOfPool(fleet, pool_),
+                      podsText(table->on(index()).size()) + " · " +
                           loadText(diagram::requestedOf(m, NodeResource::Cpu),
                                    diagram::requestedOf(m, NodeResource::Memory))};
-    if (diagram::isFull(m)) lines.last() += QStringLiteral(" · ") + CanvasText::tr("full");
+    if (diagram::isFull(m)) lines.last() += " · " + CanvasText::tr("full");
     for (const std::string& taint : m.taints)
         lines << CanvasText::tr("taint %1").arg(toQString(taint));
     constexpr qsizetype mostLines = 9;

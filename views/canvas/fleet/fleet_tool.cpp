@@ -16,7 +16,7 @@ namespace maqueta::views {
 
 FleetTool::FleetTool(CanvasView& canvas)
     : CanvasTool(canvas), button_(new QToolButton(canvas.viewport())) {
-    button_->setObjectName(QStringLiteral("fleetLabels"));
+    button_->setObjectName("fleetLabels");
     button_->setCursor(Qt::ArrowCursor);
     button_->setAttribute(Qt::WA_NoMousePropagation);
     button_->setPopupMode(QToolButton::InstantPopup);
@@ -37,7 +37,7 @@ diagram::FleetCensus FleetTool::census() const {
 
 void FleetTool::follow() {
     if (!fleet() || scene().look().presenting) return button_->hide();
-    const QString text = tr("Group by") + QStringLiteral(" ▾");
+    const QString text = tr("Group by") + " ▾";
     if (button_->text() != text) {
         button_->setText(text);
         button_->setAccessibleName(tr("Group by"));

@@ -12,11 +12,11 @@ QString shortLabel(const std::string& key) {
 }
 
 QString joinedFacts(const QString& first, const QString& second) {
-    return first + QStringLiteral(" · ") + second;
+    return first + " · " + second;
 }
 
 QString fromTo(const QString& from, const QString& to) {
-    return from + QStringLiteral(" → ") + to;
+    return from + " → " + to;
 }
 
 } // namespace
@@ -97,11 +97,10 @@ QStringList shortageTexts(const diagram::Shortage& shortage) {
         return shownLocale().toString(double(shortage.amount) / unit, 'g', 6);
     };
     constexpr int mebi = 1 << 20, gibi = 1 << 30;
-    const QString amount =
-        shortage.resource == NodeResource::Cpu    ? in(1000) + QStringLiteral(" CPU")
-        : shortage.resource == NodeResource::Gpus ? in(1) + QStringLiteral(" GPU")
-        : shortage.amount % gibi != 0             ? in(mebi) + QStringLiteral(" MiB")
-                                                  : in(gibi) + QStringLiteral(" GiB");
+    const QString amount = shortage.resource == NodeResource::Cpu    ? in(1000) + " CPU"
+                           : shortage.resource == NodeResource::Gpus ? in(1) + " GPU"
+                           : shortage.amount % gibi != 0             ? in(mebi) + " MiB"
+                                                                     : in(gibi) + " GiB";
     return {CanvasText::tr("No node has %1 left.").arg(amount), full};
 }
 

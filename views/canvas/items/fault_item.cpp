@@ -13,7 +13,7 @@ namespace {
 QString sufferer(const cluster::FaultPicture& fault, const cluster::Picture& picture) {
     for (const cluster::ProcessPicture& process : picture.processes)
         if (fault.process.valid() && process.id == fault.process)
-            return processShort(process.kind) + QStringLiteral(": ");
+            return processShort(process.kind) + ": ";
     return {};
 }
 

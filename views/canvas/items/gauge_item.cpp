@@ -33,7 +33,7 @@ QString GaugeItem::spoken() const {
         return CanvasText::tr("%1: %2 available; empty ReplicaSets of %3 are kept as the way back")
             .arg(toQString(d.name))
             .arg(d.available)
-            .arg(keptTags().join(QStringLiteral(", ")));
+            .arg(keptTags().join(", "));
     QStringList all{CanvasText::tr("Rolling update of %1: %2 old, %3 new, %4 available; at least "
                                    "%5, at most %6 pods")
                         .arg(toQString(d.name))
@@ -44,7 +44,7 @@ QString GaugeItem::spoken() const {
                         .arg(d.most)};
     for (const cluster::ReplicaSetPicture& set : d.replicaSets)
         if (set.wanted > 0) all << spokenSet(set);
-    return all.join(QStringLiteral(". "));
+    return all.join(". ");
 }
 
 QString GaugeItem::versions() const {
@@ -54,7 +54,7 @@ QString GaugeItem::versions() const {
     const auto from =
         std::max_element(sets.begin() + 1, sets.end(),
                          [](const auto& a, const auto& b) { return a.ready < b.ready; });
-    return versionText(from->revision) + QStringLiteral(" → ") + versionText(sets.front().revision);
+    return versionText(from->revision) + " → " + versionText(sets.front().revision);
 }
 
 QStringList GaugeItem::keptTags() const {

@@ -156,7 +156,7 @@ void HighwayItem::count() {
 QString HighwayItem::spoken() const {
     QStringList said{partName(part()), workersReady_, podsRunning_};
     said.removeAll(QString());
-    return said.join(QStringLiteral(", "));
+    return said.join(", ");
 }
 
 namespace {

@@ -53,7 +53,7 @@ QString MachineItem::spoken() const {
         facts << sentenceText(why);
     if (m.unschedulable) facts << CanvasText::tr("cordoned");
     if (m.leaving) facts << CanvasText::tr("its etcd member leaves first");
-    return facts.join(QStringLiteral(", "));
+    return facts.join(", ");
 }
 
 bool MachineItem::isStarting() const {
@@ -347,9 +347,9 @@ QString ChipItem::spoken() const {
         process_ < 0 ? nullptr : &canvas().picture().processes[static_cast<std::size_t>(process_)];
     QString text = CanvasText::tr("%1 on %2").arg(processName(part().process), part().machine);
     const QString state = process ? processState(*process) : QString();
-    text += QStringLiteral(", ") + (state.isEmpty() ? processJob(part().process) : state);
-    if (process && process->leads) text += QStringLiteral(", ") + CanvasText::tr("leads");
-    if (requestWaits()) text += QStringLiteral(", ") + CanvasText::tr("a request waits here");
+    text += ", " + (state.isEmpty() ? processJob(part().process) : state);
+    if (process && process->leads) text += ", " + CanvasText::tr("leads");
+    if (requestWaits()) text += ", " + CanvasText::tr("a request waits here");
     return text;
 }
 

@@ -59,7 +59,7 @@ std::vector<RingPill> ringPills(const Drawing& d, const CanvasScene& canvas) {
         const auto right = taken.try_emplace(ring.machine, card.right() - 10).first;
         constexpr double aroundText = 38;
         QString text = ringText(ring);
-        if (const QString both = CanvasText::tr("silent") + QStringLiteral(" · ") + text;
+        if (const QString both = CanvasText::tr("silent") + " · " + text;
             !all && ring.kind == diagram::Wait::Kind::NodeGrace &&
             d.fits(withWideDigits(both), ringWords(look), card.width() + 12 - aroundText))
             text = both;

@@ -16,9 +16,9 @@ QString TrayItem::spoken() const {
     QStringList said{CanvasText::tr("Waiting for a node: %1 pods").arg(pods)};
     const cluster::Picture& picture = canvas().picture();
     for (const diagram::TroubleNote& note : tray.notes)
-        said << toQString(note.who) + QStringLiteral(": ") +
+        said << toQString(note.who) + ": " +
                     sentenceText(picture.troubleOf(picture.pods[note.pod]).plain);
-    return said.join(QStringLiteral("; "));
+    return said.join("; ");
 }
 
 void TrayItem::draw(Drawing& d) {

@@ -193,7 +193,7 @@ void VisitsItem::drawRoadNote(Drawing& d, const std::vector<diagram::VisitLoss>&
         if (visitLossText(picture, loss) == reason) perSecond += loss.perSecond;
     const Words words = boldWords(d);
     const QString lost = CanvasText::tr("%1 lost").arg(visitRateText(perSecond));
-    const QString text = d.firstThatFits({lost + QStringLiteral(": ") + reason, lost}, words, room);
+    const QString text = d.firstThatFits({lost + ": " + reason, lost}, words, room);
     if (text.isEmpty()) return;
     const double w = d.width(text, words) + h + 0.7 * px;
     const QRectF pill(right - w, y - h / 2, w, h);

@@ -26,30 +26,29 @@ Tone toneOfMessage(cluster::TransitKind kind) {
 } // namespace
 
 void drawMessage(Drawing& d, QPointF at, const MessageSign& sign) {
-    const Look& look = d.look();
     QPainter& p = d.painter();
     const double scale = sign.scale;
     const QPainterPath shape = tokenShape(sign.kind);
-    const QColor ink = look(toneOfMessage(sign.kind));
+    const QColor ink = d(toneOfMessage(sign.kind));
     if (sign.several) {
         const QPointF behind = at + QPointF(3.5, -3.5) * scale;
-        d.fillAt(behind, shape, look(Tone::Canvas), scale);
+        d.fillAt(behind, shape, d(Tone::Canvas), scale);
         d.strokeAt(behind, shape, ink, 1.6, scale);
     }
     if (sign.dashed) {
         constexpr double width = 2.4;
-        d.fillAt(at, shape, look(Tone::Canvas), scale);
+        d.fillAt(at, shape, d(Tone::Canvas), scale);
         p.save();
         p.translate(at);
         p.scale(scale, scale);
         d.stroke(shape, ink, width, {4, 2.6});
         p.restore();
     } else if (tokenIsRing(sign.kind)) {
-        d.fillAt(at, shape, look(Tone::Canvas), scale);
+        d.fillAt(at, shape, d(Tone::Canvas), scale);
         d.strokeAt(at, shape, ink, 3, scale);
     } else {
         // A thin rim keeps it apart from the road.
-        d.strokeAt(at, shape, look(Tone::Canvas), 2.4, scale);
+        d.strokeAt(at, shape, d(Tone::Canvas), 2.4, scale);
         d.fillAt(at, shape, ink, scale);
     }
 }

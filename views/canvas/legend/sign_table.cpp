@@ -4,7 +4,7 @@ namespace maqueta::views {
 
 std::vector<SignGroup> allSigns() {
     std::vector<SignGroup> all;
-    for (const auto part : {signsOfWorkloads, signsOfTraffic, signsOfMachines})
+    for (const auto part : {WorkloadSigns::groups, TrafficSigns::groups, MachineSigns::groups})
         for (SignGroup& group : part()) all.push_back(std::move(group));
     return all;
 }

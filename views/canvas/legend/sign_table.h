@@ -39,10 +39,19 @@ inline constexpr double sheetSignHalf = 17, sheetSignWidth = 164;
 
 // The texts are in the language that is shown.
 std::vector<SignGroup> allSigns();
-// These are its parts.
-std::vector<SignGroup> signsOfWorkloads();
-std::vector<SignGroup> signsOfTraffic();
-std::vector<SignGroup> signsOfMachines();
+// The parts of that table.
+struct WorkloadSigns {
+    static std::vector<SignGroup> groups();
+    Q_DECLARE_TR_FUNCTIONS(SignText)
+};
+struct TrafficSigns {
+    static std::vector<SignGroup> groups();
+    Q_DECLARE_TR_FUNCTIONS(SignText)
+};
+struct MachineSigns {
+    static std::vector<SignGroup> groups();
+    Q_DECLARE_TR_FUNCTIONS(SignText)
+};
 
 inline QRectF boxAround(QPointF middle, double width, double height) {
     return {middle.x() - width / 2, middle.y() - height / 2, width, height};

@@ -10,7 +10,7 @@
 namespace maqueta::views {
 
 NoteField::NoteField(const QString& text, QWidget* viewport) : QPlainTextEdit(text, viewport) {
-    setObjectName(QStringLiteral("noteField"));
+    setObjectName("noteField");
     setAccessibleName(tr("Text of the note"));
     setAccessibleDescription(hint());
     setVerticalScrollBarPolicy(Qt::ScrollBarAlwaysOff);

@@ -196,7 +196,7 @@ QString NoteTool::tipAt(QPoint at) const {
     const auto note = placed(view().partAt(at));
     if (!note) return {};
     const QString words = toQString(note->note.text + '\n' + note->remark).trimmed();
-    return (words + QLatin1String("\n\n") + hintFor(notePart(note->note.id))).trimmed();
+    return (words + "\n\n" + hintFor(notePart(note->note.id))).trimmed();
 }
 
 std::optional<Qt::CursorShape> NoteTool::cursorAt(QPoint at) const {

@@ -44,8 +44,7 @@ QString stateInTip(const CanvasScene& scene, const Part& part) {
     if (part.kind != Part::Kind::Pod) return {};
     const cluster::PodPicture* pod =
         scene.picture().pod(part.object.ns.toStdString(), part.object.name.toStdString());
-    return pod ? part.object.name + QStringLiteral(": ") + podInWords(scene.picture(), *pod)
-               : QString();
+    return pod ? part.object.name + ": " + podInWords(scene.picture(), *pod) : QString();
 }
 
 } // namespace

@@ -18,7 +18,7 @@ namespace maqueta::views {
 
 NameEditor::NameEditor(CanvasView& canvas, BoardEdits& edits)
     : CanvasTool(canvas), edits_(edits), field_(new QLineEdit(&canvas)) {
-    field_->setObjectName(QStringLiteral("nameEditor"));
+    field_->setObjectName("nameEditor");
     field_->setMaxLength(253); // The API takes no longer name.
     field_->hide();
     field_->installEventFilter(this);
@@ -79,8 +79,7 @@ bool NameEditor::key(const QKeyEvent& event) {
 
 void NameEditor::fillMenu(QMenu& menu, const Part& part) {
     if (scene().board() && !objectOfPart(*scene().board(), part).empty())
-        menu.addAction(DropText::tr("Rename") + QStringLiteral("\tF2"), this,
-                       [this, part] { open(part); });
+        menu.addAction(DropText::tr("Rename") + "\tF2", this, [this, part] { open(part); });
 }
 
 bool NameEditor::eventFilter(QObject* watched, QEvent* event) {

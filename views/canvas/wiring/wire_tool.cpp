@@ -292,7 +292,7 @@ void WireTool::fillMenu(QMenu& menu, const Part& part) {
             if (scene().board()) edits_.send(removal(part));
         });
     else if (startsAt(objectOfPart(*scene().board(), part)))
-        menu.addAction(DropText::tr("Connect…") + QStringLiteral("\tW"), this, [this, part] {
+        menu.addAction(DropText::tr("Connect…") + "\tW", this, [this, part] {
             view().setFocus();
             beginAt(part);
         });

@@ -151,7 +151,7 @@ Lens portNumbers() {
             if (!valueAt(port, "/containerPort").is_number_integer()) return nullptr;
             numbers << plainAt(port, "/containerPort");
         }
-        return numbers.join(QLatin1String(", ")).toStdString();
+        return numbers.join(", ").toStdString();
     };
     return textLens(shown, readPorts);
 }

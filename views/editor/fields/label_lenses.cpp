@@ -66,7 +66,7 @@ Lens peerSelector(const QString& nameLabel) {
         for (QString& term : terms)
             if (term.startsWith(named) && isBare(term.mid(named.size())))
                 term.remove(0, named.size());
-        return terms.isEmpty() ? "*" : terms.join(QLatin1String(", ")).toStdString();
+        return terms.isEmpty() ? "*" : terms.join(", ").toStdString();
     };
     return textLens(shown, [named, isBare](const QString& text, const Json&, const Context&) {
         QStringList terms = text == "*" ? QStringList() : termsOf(text);
@@ -164,7 +164,7 @@ Lens joined(Lens list) {
     return {[list](const Json& value, const Context& context) {
                 const Json terms = list.show(value, context);
                 if (terms.is_null()) return terms;
-                return Json(termsIn(terms).join(QLatin1String(", ")).toStdString());
+                return Json(termsIn(terms).join(", ").toStdString());
             },
             [list](const Json& entered, const Json& old, const Context& context) {
                 return list.read(termList(termsOf(textAt(entered))), old, context);

@@ -25,7 +25,7 @@ std::vector<std::string> containersOf(const Context& context) {
 
 ContainerChoice::ContainerChoice(const Context& context, QWidget* parent)
     : QToolButton(parent), context_(context) {
-    setObjectName(QStringLiteral("containers"));
+    setObjectName("containers");
     setProperty("look", "name");
     setFocusPolicy(Qt::StrongFocus); // A click applies what is typed.
     connect(this, &QToolButton::clicked, this, &ContainerChoice::offer);
@@ -36,7 +36,7 @@ void ContainerChoice::present() {
     const std::size_t count = containersOf(context_).size();
     setAccessibleName(count > 1 ? tr("Container %1, one of %2").arg(name, QString::number(count))
                                 : tr("Container %1").arg(name));
-    setText(menuAsIs(accessibleName()) + QStringLiteral(" ▾"));
+    setText(menuAsIs(accessibleName()) + " ▾");
 }
 
 void ContainerChoice::offer() {

@@ -42,7 +42,7 @@ QString briefly(const QString& message) {
     constexpr int longest = 320;
     const QString first = message.section('\n', 0, 0);
     if (first.size() <= longest) return first;
-    return first.left(longest / 2) + QStringLiteral(" … ") + first.right(longest / 2);
+    return first.left(longest / 2) + " … " + first.right(longest / 2);
 }
 
 std::optional<cluster::MachineSpec> machineIn(const Context& context) {
@@ -78,9 +78,9 @@ Form::Form(QWidget* parent)
     , stack_(new QStackedWidget(this))
     , containers_(new ContainerChoice(context_, this))
     , help_(new ElidedLabel({}, this)) {
-    setObjectName(QStringLiteral("form"));
+    setObjectName("form");
     setFocusPolicy(Qt::ClickFocus); // A click beside a field leaves it.
-    help_->setObjectName(QStringLiteral("help"));
+    help_->setObjectName("help");
     help_->setMinimumHeight(scaled(24));
     stack_->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Ignored);
     auto* below = new QFrame(this);

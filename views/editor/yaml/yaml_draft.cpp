@@ -80,8 +80,7 @@ QString sayCauseInText(const EditAnswer::Cause& cause, const base::Json& written
         else
             absent << step;
     }
-    return absent.isEmpty() ? cause.message
-                            : absent.join(u'.') + QStringLiteral(": ") + cause.message;
+    return absent.isEmpty() ? cause.message : absent.join(u'.') + ": " + cause.message;
 }
 
 } // namespace

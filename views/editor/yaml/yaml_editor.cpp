@@ -71,7 +71,7 @@ YamlEditor::YamlEditor(QWidget* parent)
 
     auto* head = newRow(nullptr, {16, 0, 12, 0}, 6, {title, {hint_, 1}, discard_, apply_});
     newColumn(this, {}, 0, {head, line, {edit_, 1}, message_});
-    setObjectName(QStringLiteral("yamlEditor"));
+    setObjectName("yamlEditor");
     setFocusProxy(edit_);
     setTabOrder(edit_, apply_);
     setTabOrder(apply_, discard_);
@@ -251,7 +251,7 @@ void YamlEditor::showRemarks(const QVector<YamlRemark>& remarks, bool reveal) {
     const bool wrong = std::ranges::any_of(remarks, &YamlRemark::wrong);
     const bool news = message_->text() != lines.join('\n');
     message_->setText(lines.join('\n'));
-    message_->setObjectName(QLatin1String(wrong ? "wrong" : "soft"));
+    message_->setObjectName(wrong ? "wrong" : "soft");
     message_->style()->unpolish(message_);
     message_->style()->polish(message_);
     const bool caretInSight = edit_->viewport()->rect().contains(edit_->cursorRect());

@@ -46,7 +46,7 @@ QString quotedOverLines(const QString& value, qsizetype indent) {
         ++column;
         if (c == '"' || c == '\\') out += '\\';
         if (c == '\n')
-            out += QLatin1String("\\n");
+            out += "\\n";
         else if (c == ' ' || c.isSurrogate() || (c.isPrint() && !c.isSpace()))
             out += c;
         else

@@ -21,7 +21,7 @@ YamlTextEdit::YamlTextEdit(QWidget* parent)
     , gutter_(new QWidget(this))
     , highlighter_(new YamlHighlighter(document()))
     , completer_(new YamlCompleter(*this)) {
-    setObjectName(QStringLiteral("yamlText"));
+    setObjectName("yamlText");
     setLineWrapMode(NoWrap);
     onStyleChange(this, [this] {
         const QScopedValueRollback quiet(replacing_, true);

@@ -20,7 +20,7 @@ constexpr qsizetype mostKindsInFoot = 6;
 
 QString dotted(QStringList parts) {
     parts.removeAll(QString());
-    return parts.join(QStringLiteral(" · "));
+    return parts.join(" · ");
 }
 
 // The command line has no translator, and so no plural forms. Nothing is said of a count of 0.
@@ -108,7 +108,7 @@ QString clusterCounts(const Frame& frame) {
 }
 
 QString troubleOf(const std::string& name, const base::Sentence& why) {
-    return toQString(name) + QStringLiteral(": ") + sentenceText(why);
+    return toQString(name) + ": " + sentenceText(why);
 }
 
 // A workload has one line, with the reason of its first pod that does not run. The board has told
@@ -233,7 +233,7 @@ QString notDrawnText(const application::Graph& graph, const FigureOptions& optio
     parts.removeAll(QString());
     if (parts.size() > 1) {
         const QString last = parts.takeLast();
-        parts = {ExportText::tr("%1 and %2").arg(parts.join(QStringLiteral(", ")), last)};
+        parts = {ExportText::tr("%1 and %2").arg(parts.join(", "), last)};
     }
     const auto sentence = [](qsizetype count, const QString& what) {
         if (count == 0) return QString();

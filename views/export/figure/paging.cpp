@@ -189,7 +189,7 @@ private:
         frame.application = graphOfPage(graph, own, {});
         FigureWords words = figureWords(frame, *options_.figure);
         words.title = words_.title;
-        if (!group.empty()) words.title += QStringLiteral(" · ") + toQString(group);
+        if (!group.empty()) words.title += " · " + toQString(group);
         words.foot = words_.foot;
         if (!pages_.empty()) words.remarks.clear(); // The first page has made them.
 

@@ -225,7 +225,7 @@ private:
             if (std::cmp_less(names.size(), mostRows)) names << toQString(name);
         if (std::cmp_less(names.size(), answer.hiccup.services.size()))
             names << QStringLiteral("…");
-        pages_.paragraph(names.join(QStringLiteral(", ")), 13, regular, Tone::InkSoft);
+        pages_.paragraph(names.join(", "), 13, regular, Tone::InkSoft);
     }
 
     void writeFates(const whatif::Answer& answer) {

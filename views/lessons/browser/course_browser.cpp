@@ -33,7 +33,7 @@ QString summaryOfCourse(const CourseState& state) {
     if (exercises > 1) parts << CourseBrowser::tr("%1 exercises").arg(exercises);
     if (!parts.isEmpty())
         parts << CourseBrowser::tr("%1 of %2 finished").arg(finished).arg(lessons + exercises);
-    return parts.join(QStringLiteral(" · "));
+    return parts.join(" · ");
 }
 
 } // namespace

@@ -113,7 +113,7 @@ void ChapterList::draw(Drawing& d, const QRectF& box, int row) const {
                Tone::Ink);
     if (tally.all == 0) return;
     QString facts = tr("%1 of %2 finished").arg(tally.finished).arg(tally.all);
-    if (tally.minutes > 0) facts += QStringLiteral(" · ") + tr("%1 min").arg(tally.minutes);
+    if (tally.minutes > 0) facts += " · " + tr("%1 min").arg(tally.minutes);
     writeInRow(d, line.translated(0, scaled(18)), facts, panelFont(12), Tone::InkSoft);
 }
 
@@ -139,9 +139,9 @@ void LessonList::setChapters(const QVector<CourseChapter>& chapters) {
                              row.finished ? tr("finished") : "", row.next ? tr("comes next") : ""};
             said.removeAll(QString());
             auto* item = new QListWidgetItem(row.title, this);
-            item->setData(Qt::AccessibleTextRole, said.join(QStringLiteral(", ")));
+            item->setData(Qt::AccessibleTextRole, said.join(", "));
             item->setData(Qt::AccessibleDescriptionRole,
-                          row.subtitle + row.fault + QStringLiteral(". ") + chapters[c].title);
+                          row.subtitle + row.fault + ". " + chapters[c].title);
         }
     }
     if (again < 0) return chooseNext();

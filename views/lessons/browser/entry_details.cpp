@@ -74,7 +74,7 @@ void EntryDetails::setEntry(const CourseRow* row) {
         if (row_.hints == 1) how << tr("You can ask for a hint.");
         if (row_.hints > 1) how << tr("You can ask for %1 hints.").arg(row_.hints);
     }
-    say(place_, place.join(QStringLiteral(" · ")));
+    say(place_, place.join(" · "));
     say(title_, row_.title);
     say(subtitle_, row_.subtitle);
     say(about_, opens ? row_.about : row_.fault);

@@ -11,8 +11,8 @@ NowYouBar::NowYouBar(QWidget* parent)
     : MessageBar("nowYou", parent)
     , heading_(newNamed<QLabel>("heading", this))
     , close_(new QToolButton(this)) {
-    button()->setObjectName(QStringLiteral("nextInCourse"));
-    close_->setText(QStringLiteral("×"));
+    button()->setObjectName("nextInCourse");
+    close_->setText("×");
     close_->setFocusPolicy(Qt::TabFocus);
     row()->insertWidget(0, heading_);
     row()->addWidget(close_);

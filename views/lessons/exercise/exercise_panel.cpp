@@ -96,7 +96,7 @@ void ExercisePanel::addRows(QBoxLayout* into, QVector<Row>& rows, std::size_t co
 QWidget* ExercisePanel::makeOutcome() {
     auto* box = newNamed<QFrame>("outcome");
     auto* column = newColumn(box, {8, 8, 8, 8}, usualSpacing, {verdict_ = new GoalRow(box, 1.15)});
-    verdict_->setObjectName(QStringLiteral("verdict"));
+    verdict_->setObjectName("verdict");
     verdict_->setFocusPolicy(Qt::NoFocus);
     verdict_->unsetCursor();
     column->addWidget(next_ = namedButton<QPushButton>("next"));
@@ -334,7 +334,7 @@ void ExercisePanel::fillHints() {
     const ExerciseState::Hint last = state_.hints.value(opened - 1);
     QStringList earlier;
     for (int i = 0; i < opened - 1; ++i)
-        earlier.append(QString::number(i + 1) + QLatin1String(". ") + state_.hints[i].text);
+        earlier.append(QString::number(i + 1) + ". " + state_.hints[i].text);
     const bool yield = givenWay_ >= GivenWay::EarlierHints;
     earlierHints_->setText(earlier.join('\n'));
     earlierHints_->setHidden(earlier.isEmpty() || yield);

@@ -15,7 +15,7 @@ DraftGoalRow::DraftGoalRow(QWidget* parent)
     , note_(plainLabel("aside", this))
     , remove_(namedButton("cross", this)) {
     setFocusPolicy(Qt::ClickFocus);
-    remove_->setText(QStringLiteral("×"));
+    remove_->setText("×");
     note_->setIndent(2);
     note_->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
     auto* texts = newColumn({words_, note_}, 0);

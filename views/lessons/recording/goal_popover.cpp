@@ -61,7 +61,7 @@ GoalPopover::GoalPopover(const QString& thing, QWidget* parent)
     , none_(plainLabel("aside", list_, true))
     , when_(new SegmentSwitch(3, this))
     , seconds_(new QSpinBox(this)) {
-    setObjectName(QStringLiteral("offers"));
+    setObjectName("offers");
     setAttribute(Qt::WA_DeleteOnClose);
     list_->setItemDelegate(new OfferPainter(lines_, list_));
     list_->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);

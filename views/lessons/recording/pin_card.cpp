@@ -22,7 +22,7 @@ PinCard::PinCard(PinSign sign, QWidget* parent)
     , clock_(plainLabel("pinClock", this))
     , trouble_(plainLabel("pinTrouble", this, true))
     , foot_(plainLabel("aside", this)) {
-    setObjectName(QStringLiteral("pinCard"));
+    setObjectName("pinCard");
     setFocusPolicy(Qt::StrongFocus);
     for (QLabel* label : {title_, foot_})
         label->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
@@ -36,7 +36,7 @@ PinCard::PinCard(PinSign sign, QWidget* parent)
     makeBody(*inner);
     link_ = namedButton("underlined", this);
     remove_ = namedButton("cross", this);
-    remove_->setText(QStringLiteral("×"));
+    remove_->setText("×");
     connect(remove_, &QToolButton::clicked, this, &PinCard::removeWanted);
     connect(link_, &QToolButton::clicked, this,
             [this] { Q_EMIT footClicked(link_->mapToGlobal(QPoint())); });

@@ -56,8 +56,8 @@ QPainterPath pinGlyph(PinSign sign) {
 } // namespace
 
 lessons::Language windowLanguage() {
-    return inLanguage({"en", "es"}) == QLatin1String("es") ? lessons::Language::Spanish
-                                                           : lessons::Language::English;
+    return inLanguage({"en", "es"}) == "es" ? lessons::Language::Spanish
+                                            : lessons::Language::English;
 }
 
 QString pinSignName(PinSign sign) {
@@ -144,7 +144,7 @@ void AddPinButton::paintEvent(QPaintEvent*) {
 }
 
 SegmentSwitch::SegmentSwitch(int count, QWidget* parent) : QFrame(parent) {
-    setObjectName(QStringLiteral("segments"));
+    setObjectName("segments");
     setSizePolicy(QSizePolicy::Fixed, QSizePolicy::Fixed);
     auto* row = newRow(this, {}, 0);
     for (int i = 0; i < count; ++i) {
@@ -158,7 +158,7 @@ SegmentSwitch::SegmentSwitch(int count, QWidget* parent) : QFrame(parent) {
 }
 
 RecordingSign::RecordingSign(QWidget* parent) : QToolButton(parent) {
-    setObjectName(QStringLiteral("recordingSign"));
+    setObjectName("recordingSign");
     setFocusPolicy(Qt::TabFocus);
 }
 

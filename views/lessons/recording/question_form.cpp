@@ -69,7 +69,7 @@ QuestionForm::Row QuestionForm::makeRow(std::size_t index) {
     auto* all = new QWidget(this);
     const Row row{all, new RightAnswerButton(all), new WordsEdit("inPlace", all),
                   namedButton("cross", all)};
-    row.remove->setText(QStringLiteral("×"));
+    row.remove->setText("×");
     newRow(all, {}, 3,
            {{row.right, 0, Qt::AlignTop}, {row.text, 1}, {row.remove, 0, Qt::AlignTop}});
     connect(row.right, &QToolButton::clicked, this, [this, index] {

@@ -296,7 +296,7 @@ void RecordingPanel::showGoals() {
         row->setFacts({.number = i < goals ? int(i + 1) : 0,
                        .words = goal.text,
                        .own = own,
-                       .note = note.join(QStringLiteral(" · "))},
+                       .note = note.join(" · ")},
                       language());
     }
     offeredRow_->setVisible(offered_.has_value());

@@ -54,7 +54,7 @@ qsizetype endOfWordAt(const QString& text, qsizetype at) {
 
 WordsEdit::WordsEdit(const char* name, QWidget* parent)
     : QTextEdit(parent), boldHalf_(new BoldHalf(document(), boldEnd_)) {
-    setObjectName(QLatin1String(name));
+    setObjectName(name);
     setAcceptRichText(false);
     setUndoRedoEnabled(false);
     setTabChangesFocus(true);

@@ -102,7 +102,7 @@ DeedList::Line DeedList::lineOf(const lessons::Deed& deed, const lessons::Lesson
     case DeedKind::OpenGoal:
         line.what = goalText(exercise.goals[index]);
         if (const base::Sentence& now = grade.goals[index].now; !now.empty())
-            line.what += QStringLiteral(" · ") + sentenceText(now);
+            line.what += " · " + sentenceText(now);
         line.outcomes.append(
             {Verdict::NotMet, tr("goal %1").arg(index + 1), QString::number(index + 1)});
         break;
@@ -110,10 +110,10 @@ DeedList::Line DeedList::lineOf(const lessons::Deed& deed, const lessons::Lesson
     QStringList goals;
     for (const std::size_t goal : deed.goals) goals << QString::number(goal + 1);
     if (!goals.isEmpty())
-        line.outcomes.append({Verdict::Met,
-                              (goals.size() == 1 ? tr("goal %1") : tr("goals %1"))
-                                  .arg(goals.join(QLatin1String(", "))),
-                              goals.join(',')});
+        line.outcomes.append(
+            {Verdict::Met,
+             (goals.size() == 1 ? tr("goal %1") : tr("goals %1")).arg(goals.join(", ")),
+             goals.join(',')});
     if (deed.broke)
         line.outcomes.append({Verdict::Broken,
                               deed.failures == 0   ? tr("rule broken")
@@ -132,7 +132,7 @@ void DeedList::setGrade(const lessons::Lesson& lesson, const lessons::Grade& gra
         const Line& line = lines_.emplace_back(lineOf(deed, lesson, grade));
         QStringList said{clockLabel(line.at), line.what};
         for (const Outcome& outcome : line.outcomes) said << outcome.text;
-        auto* item = new QListWidgetItem(said.join(QStringLiteral(" · ")), this);
+        auto* item = new QListWidgetItem(said.join(" · "), this);
         item->setToolTip(paragraphAsIs(item->text()));
     }
 }

@@ -98,7 +98,7 @@ QString ResultsModel::reasonOf(int row) const {
         for (const QString& name : {path, QFileInfo(path).fileName()})
             why.replace(name, QStringLiteral("…"));
     const QString lead = ResultsText::tr("not checked");
-    return why.startsWith(lead, Qt::CaseInsensitive) ? why : lead + QStringLiteral(": ") + why;
+    return why.startsWith(lead, Qt::CaseInsensitive) ? why : lead + ": " + why;
 }
 
 QString ResultsModel::twinOf(int row) const {
@@ -172,8 +172,7 @@ QString ResultsModel::spoken(int row, int at) const {
     const lessons::Grade& one = grade(row);
     const auto [kind, index] = column(at);
     if (kind == Kind::Name) {
-        QString text =
-            nameOf(row) + QStringLiteral(": ") + (one.error ? reasonOf(row) : standingOf(one));
+        QString text = nameOf(row) + ": " + (one.error ? reasonOf(row) : standingOf(one));
         if (const QString twin = twinOf(row); !twin.isEmpty())
             text += '\n' + tr("the same actions at the same moments as %1").arg(twin);
         return text;
@@ -184,7 +183,7 @@ QString ResultsModel::spoken(int row, int at) const {
     case Kind::Goal:
         if (verdict == Verdict::Met) return tr("met");
         if (one.goals[index].now.empty()) return tr("not met");
-        return tr("not met") + QStringLiteral(": ") + sentenceText(one.goals[index].now);
+        return tr("not met") + ": " + sentenceText(one.goals[index].now);
     case Kind::Rule: return verdict == Verdict::Met ? tr("kept") : tr("broken");
     case Kind::Questions:
         return tr("%1 of %2 right").arg(lessons::rightAnswers(one)).arg(one.answers.size());

@@ -50,10 +50,10 @@ ResultsPage::ResultsPage(QWidget* replay, QWidget* parent)
 
 void ResultsPage::compose() {
     setPanelName(this, "resultsPage");
-    hide_->setObjectName(QStringLiteral("hideNames"));
+    hide_->setObjectName("hideNames");
     hide_->setCheckable(true);
-    add_->setObjectName(QStringLiteral("addHandIns"));
-    csv_->setObjectName(QStringLiteral("saveCsv"));
+    add_->setObjectName("addHandIns");
+    csv_->setObjectName("saveCsv");
     head_ = resultsRow({});
     titles_ = resultsRow({title_, totals_, nullptr});
     QBoxLayout* left = resultsRow({board_});
@@ -85,12 +85,12 @@ void ResultsPage::compose() {
     rows->setSpacing(8);
     addItems(rows, {head_, notice_, cards, {table_, 1}, legend_});
 
-    foot_->setObjectName(QStringLiteral("resultsFoot"));
+    foot_->setObjectName("resultsFoot");
     for (ElidedLabel** label : {&handIns_, &exercise_, &keys_})
         *label = new ElidedLabel({}, foot_, "small");
     for (QToolButton** button : {&otherClass_, &otherExercise_}) {
         *button = new QToolButton(foot_);
-        (*button)->setObjectName(QStringLiteral("link"));
+        (*button)->setObjectName("link");
     }
     QBoxLayout* foot =
         resultsRow({handIns_, otherClass_, exercise_, otherExercise_, nullptr, keys_}, foot_);
@@ -199,7 +199,7 @@ void ResultsPage::showChosen(bool sameMoment) {
                                                        : QString());
     else if (!grade)
         panel_->showWords(results_->nameOf(row),
-                          results_->reasonOf(row) + QStringLiteral("\n\n") + results_->fileOf(row));
+                          results_->reasonOf(row) + "\n\n" + results_->fileOf(row));
     else if (grade->replay != shownRun_ || shownTitle_ != shownName())
         panel_->showGrade(shownName(), *results_->lesson(), *grade);
     shownTitle_ = grade ? shownName() : QString();
@@ -215,7 +215,7 @@ void ResultsPage::showTotals() {
     QStringList totals{all == 1 ? tr("1 hand-in") : tr("%1 hand-ins").arg(all),
                        tr("%n solved it", nullptr, int(solved))};
     if (unjudged > 0) totals << tr("%1 not checked").arg(unjudged);
-    totals_->setText(all > 0 ? totals.join(QStringLiteral(" · ")) : QString());
+    totals_->setText(all > 0 ? totals.join(" · ") : QString());
     csv_->setEnabled(all > 0);
     legend_->setVisible(all > 0);
 
@@ -238,7 +238,7 @@ void ResultsPage::showTotals() {
                      .arg(fontMetrics().elidedText(results_->titleOf(order.sortedBy()),
                                                    Qt::ElideRight, scaled(220)));
     if (order.filter()) sorted = tr("%1 of %2 are shown.").arg(order.rowCount()).arg(all);
-    order_->setText(menuAsIs(sorted) + QStringLiteral(" ▾"));
+    order_->setText(menuAsIs(sorted) + " ▾");
     place();
 }
 
@@ -264,7 +264,7 @@ void ResultsPage::retranslate() {
     table_->setAccessibleName(tr("Hand-ins"));
     board_->setText(QStringLiteral("‹ ") + tr("Diagram"));
     board_->setAccessibleName(tr("Back to the diagram"));
-    board_->setToolTip(shownAsIs(board_->accessibleName() + QStringLiteral(" (Esc)")));
+    board_->setToolTip(shownAsIs(board_->accessibleName() + " (Esc)"));
     hide_->setText(tr("Hide names"));
     add_->setText(tr("Add hand-ins…"));
     csv_->setText(tr("Save as CSV…"));

@@ -60,7 +60,7 @@ QString headWordsOf(const ResultsModel& results, int column) {
 
 ResultsTable::ResultsTable(ResultsModel* results, QWidget* parent)
     : QTableView(parent), results_(results), order_(new ResultsOrder(results, this)) {
-    setObjectName(QStringLiteral("results"));
+    setObjectName("results");
     setHorizontalHeader(new ResultsHead(this));
     setItemDelegate(new ResultsCells(this));
     setModel(order_);

@@ -13,7 +13,7 @@ QString standingOf(const lessons::Grade& grade) {
     const QString goals = grade.goals.size() == 1 ? ResultsText::tr("%1 of 1 goal").arg(met)
                                                   : ResultsText::tr("%1 of %2 goals").arg(met, all);
     if (grade.brokenRules == 0) return goals;
-    return goals + QStringLiteral(" · ") +
+    return goals + " · " +
            (grade.brokenRules == 1 ? ResultsText::tr("1 rule broken")
                                    : ResultsText::tr("%1 rules broken").arg(grade.brokenRules));
 }
@@ -45,10 +45,10 @@ std::pair<QString, QString> wordingOf(const lessons::Trouble& trouble,
         const QString stopped = ResultsText::tr("stopped at goal %1", nullptr, count).arg(number);
         if (alike == 0 || 2 * alike <= count) return {stopped, goal};
         const QString now = sentenceText(trouble.now);
-        return {stopped + QStringLiteral(": ") + goal,
-                alike == count ? ResultsText::tr("At the end: %1").arg(now)
-                               : ResultsText::tr("For %1 of them at the end: %2")
-                                     .arg(QString::number(alike), now)};
+        return {stopped + ": " + goal, alike == count
+                                           ? ResultsText::tr("At the end: %1").arg(now)
+                                           : ResultsText::tr("For %1 of them at the end: %2")
+                                                 .arg(QString::number(alike), now)};
     }
     const auto questions = lessons::questionsOf(lesson);
     const lessons::Question& question = *questions[trouble.index];

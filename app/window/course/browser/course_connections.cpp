@@ -263,8 +263,7 @@ std::vector<Findable> CourseConnections::findables() {
         QString where = entry->exercise ? tr("Exercise") : tr("Lesson");
         // The English word finds it in every language.
         const QString keywords = where + (entry->exercise ? " exercise" : " lesson");
-        if (!course->folder.empty())
-            where += QStringLiteral(" · ") + views::inLanguage(course->title);
+        if (!course->folder.empty()) where += " · " + views::inLanguage(course->title);
         if (!entry->title.empty())
             lines.push_back({views::inLanguage(entry->title), where,
                              [this, name = QString::fromStdString(entry->name)] { start(name); },

@@ -29,7 +29,7 @@ constexpr sim::Duration afterFailure = sim::seconds(5);
 QVector<views::GoalMark> boardMarksOf(const views::ExerciseState& state, int chosen) {
     QVector<views::GoalMark> marks;
     const auto add = [&](int id, const auto& one, const views::GoalSign& sign) {
-        marks.append({id, one.part, sign, one.text + QLatin1String(": ") + one.now, id == chosen});
+        marks.append({id, one.part, sign, one.text + ": " + one.now, id == chosen});
     };
     int id = 0;
     for (const auto& goal : state.goals) add(id++, goal, goal.sign);

@@ -49,7 +49,7 @@ PinFacts RecordingWords::cardOf(const Pin& pin, Outline::Place::State state) {
         QStringList names;
         for (const std::string& part : pin.eye) names << views::partName(views::partNamed(part));
         card.foot = names.isEmpty() ? tr("click the diagram to point")
-                                    : tr("points at %1").arg(names.join(QStringLiteral(", ")));
+                                    : tr("points at %1").arg(names.join(", "));
     }
     if (state == Outline::Place::State::Lost)
         card.trouble = tr("Its step does not come in this run. Drag its pin to another.");

@@ -48,7 +48,7 @@ QStringList lessonsAround(const QStringList& paths) {
     for (const QString& path : paths) {
         const QFileInfo info(path);
         const QString folder = info.isDir() ? info.absoluteFilePath() : info.absolutePath();
-        beside << QDir::cleanPath(folder + QStringLiteral("/.."));
+        beside << QDir::cleanPath(folder + "/..");
         inside << QDir::cleanPath(folder);
     }
     QStringList folders = beside + inside;

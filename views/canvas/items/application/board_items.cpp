@@ -137,7 +137,7 @@ QString ElementItem::spoken() const {
     for (const diagram::Label& label : shown.labels)
         if (label.text != shown.id.name && label.text != shown.id.kind)
             said << toQString(label.text);
-    return said.join(QStringLiteral(", "));
+    return said.join(", ");
 }
 
 void ElementItem::drawLivingPod(Drawing& d) const {
@@ -209,7 +209,7 @@ QString ConnectorItem::spoken() const {
     const application::Edge& edge = graph.edges[*connector().edge];
     const QString said =
         edgePattern(edge.type).arg(toQString(edge.from.name), toQString(edge.to.name));
-    return edge.found.empty() ? said : said + QStringLiteral(", ") + sentenceText(edge.found);
+    return edge.found.empty() ? said : said + ", " + sentenceText(edge.found);
 }
 
 void ConnectorItem::draw(Drawing& d) {

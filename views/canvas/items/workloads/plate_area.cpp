@@ -34,7 +34,7 @@ const cluster::QuotaPicture* NamespaceItem::quota() const {
 
 QString NamespaceItem::spoken() const {
     const QString name = CanvasText::tr("namespace %1").arg(toQString(area().name));
-    return quota() ? name + QStringLiteral(", ") + quotaWays(*quota()).first() : name;
+    return quota() ? name + ", " + quotaWays(*quota()).first() : name;
 }
 
 void NamespaceItem::draw(Drawing& d) {

@@ -331,10 +331,10 @@ QString PlateItem::spoken() const {
     QStringList all{
         QStringLiteral("%1 %2: %3, %4")
             .arg(says.kinds.last(), toQString(plate().name), says.count, says.details.first())};
-    if (!says.word.isEmpty()) all << says.word + QStringLiteral(": ") + says.plain;
+    if (!says.word.isEmpty()) all << says.word + ": " + says.plain;
     for (const diagram::ReplicaSetRow& row : plate().rows)
         all << spokenSet(plate().deployment(now)->replicaSets[row.set]);
-    return all.join(QStringLiteral(". "));
+    return all.join(". ");
 }
 
 void PlateItem::draw(Drawing& d) {

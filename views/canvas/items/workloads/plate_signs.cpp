@@ -198,7 +198,7 @@ QString shareText(std::int64_t ofThousand) {
     const QString digits = ofThousand % 10 == 0
                                ? QString::number(ofThousand / 10)
                                : QLocale().toString(double(ofThousand) / 10, 'f', 1);
-    return digits + QStringLiteral(" %");
+    return digits + " %";
 }
 
 } // namespace maqueta::views

@@ -17,12 +17,12 @@ QStringList imageWays(const std::string& image) {
 
 void tellOfAutoscaler(const cluster::AutoscalerPicture& scaler, PlateWords& says) {
     const QString use = toQString(scaler.use), aim = toQString(scaler.aim);
-    says.kinds.prepend(says.kinds.first() + QStringLiteral(" · HPA"));
+    says.kinds.prepend(says.kinds.first() + " · HPA");
     if (use.isEmpty())
         says.details = {CanvasText::tr("aim %1").arg(aim), aim};
     else
         says.details = {CanvasText::tr("%1, aim %2").arg(use, aim),
-                        QString(use).remove(QStringLiteral(" %")) + QStringLiteral(" / ") + aim};
+                        QString(use).remove(QStringLiteral(" %")) + " / " + aim};
     if (scaler.wanted != scaler.replicas && scaler.wanted > 0 && says.word.isEmpty())
         says.count = scaler.replicas == 1
                          ? CanvasText::tr("1 pod → %1").arg(scaler.wanted)

@@ -78,7 +78,7 @@ QString PodItem::spoken() const {
     const QString said =
         QStringLiteral("%1, %2").arg(toQString(pod.name), podInWords(canvas().picture(), pod));
     return canvas().marks().victims.contains(part())
-               ? said + QStringLiteral(", ") + DropText::tr("makes room for the selected pod")
+               ? said + ", " + DropText::tr("makes room for the selected pod")
                : said;
 }
 

@@ -15,7 +15,7 @@ namespace maqueta::views {
 namespace {
 
 QString withDot(const QString& first, const QString& second) {
-    return second.isEmpty() ? first : first + QStringLiteral(" · ") + second;
+    return second.isEmpty() ? first : first + " · " + second;
 }
 
 bool isMarked(const Marks& marks, const Part& part) {
@@ -35,14 +35,14 @@ QString portsInWords(const cluster::ServicePicture& service) {
     const QStringList ports = portsOfService(service);
     if (ports.isEmpty()) return {};
     return (ports.size() == 1 ? CanvasText::tr("port %1") : CanvasText::tr("ports %1"))
-        .arg(ports.join(QStringLiteral(", ")));
+        .arg(ports.join(", "));
 }
 
 // Returns " :80 :53/UDP", and behind it " :80 +1".
 QStringList portWays(const cluster::ServicePicture& service) {
     const QStringList ports = portsOfService(service);
     if (ports.isEmpty()) return {QString()};
-    QStringList ways{QStringLiteral(" :") + ports.join(QStringLiteral(" :"))};
+    QStringList ways{QStringLiteral(" :") + ports.join(" :")};
     if (ports.size() > 1) ways << QStringLiteral(" :%1 +%2").arg(ports[0]).arg(ports.size() - 1);
     return ways;
 }
@@ -106,7 +106,7 @@ void tellRouter(SignFace& face, const cluster::RouterPicture& router) {
 void tellTrouble(SignFace& face, const diagram::Sign& sign) {
     const QString kind = toQString(sign.kindName());
     const QString word = sentenceText(sign.trouble.word), plain = sentenceText(sign.trouble.plain);
-    const QString both = word + QStringLiteral(": ") + plain;
+    const QString both = word + ": " + plain;
     face.troubled = true;
     face.passable = sign.trouble.partial;
     const bool router = sign.kind == diagram::Sign::Kind::Router;
@@ -179,7 +179,7 @@ QString SignItem::spoken() const {
     const QString name = toQString(sign().name);
     if (sign().kind == diagram::Sign::Kind::Visitors)
         return QStringLiteral("%1 %2: %3")
-            .arg(CanvasText::tr("Visitors"), name, face.second.join(QStringLiteral(", ")))
+            .arg(CanvasText::tr("Visitors"), name, face.second.join(", "))
             .simplified();
     QStringList says{face.count, face.third.value(0)};
     if (sign().kind == diagram::Sign::Kind::Service) {
@@ -188,8 +188,8 @@ QString SignItem::spoken() const {
         says << portsInWords(service);
     }
     says.removeAll(QString());
-    QString all = QStringLiteral("%1 %2: %3")
-                      .arg(toQString(sign().kindName()), name, says.join(QStringLiteral(", ")));
+    QString all =
+        QStringLiteral("%1 %2: %3").arg(toQString(sign().kindName()), name, says.join(", "));
     if (const diagram::SignTrouble& trouble = sign().trouble; !trouble.empty())
         all +=
             QStringLiteral("; %1: %2").arg(sentenceText(trouble.word), sentenceText(trouble.whole));
