@@ -39,7 +39,7 @@ private:
             stage_.canvas()->boxOf({.kind = Part::Kind::Machine, .machine = worker});
         const std::size_t acts = stage_.now().edits.size();
         QTest::mouseClick(stage_.canvas()->viewport(), Qt::LeftButton, {},
-                          stage_.canvas()->mapFromScene(QPointF(card.x() + 20, card.y() + 20)));
+                          stage_.canvas()->mapFromScene(card.topRight() + QPointF(-24, 20)));
         QTRY_COMPARE_WITH_TIMEOUT(stage_.now().edits.size(), acts + 1, tests::waitMs);
         rests();
     }

@@ -65,8 +65,8 @@ ExerciseConnections::ExerciseConnections(Workspace& workspace, CourseConnections
     workspace.window->addAction(hint_);
     retranslate();
 
-    // The window has chosen its own subject for the document by then.
     connect(this, &ExerciseConnections::solved, &course, &CourseConnections::markFinished);
+    // The window has chosen its own subject for the document by then.
     connect(workspace.files, &DocumentFiles::opened, this, &ExerciseConnections::showOpened,
             Qt::QueuedConnection);
     connect(session, &Session::handedIn, this, &ExerciseConnections::noteHandedIn);
