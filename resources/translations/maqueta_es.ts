@@ -17405,6 +17405,10 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
         <source>First steps</source>
         <translation>Primeros pasos</translation>
     </message>
+    <message>
+        <source>Now lose something: right-click a pod, and delete its Deployment.</source>
+        <translation>Ahora pierde algo: haz clic derecho en un pod y borra su Deployment.</translation>
+    </message>
 </context>
 <context>
     <name>maqueta::app::GlossaryBox</name>

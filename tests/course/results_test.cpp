@@ -130,8 +130,9 @@ private Q_SLOTS:
             return table()->model()->index(row, 0).data(Qt::AccessibleTextRole).toString();
         };
         QVERIFY2(said(2).contains("not checked: the file is damaged"), qPrintable(said(2)));
-        QVERIFY2(said(4).endsWith("same acts at the same moments as Seat 10"), qPrintable(said(4)));
-        QVERIFY(!said(0).contains("same acts"));
+        QVERIFY2(said(4).endsWith("same actions at the same moments as Seat 10"),
+                 qPrintable(said(4)));
+        QVERIFY(!said(0).contains("same actions"));
         QVERIFY(table()
                     ->model()
                     ->headerData(1, Qt::Horizontal, Qt::AccessibleTextRole)

@@ -22,7 +22,7 @@ private Q_SLOTS:
         QVERIFY2(!told.bold.isEmpty() && !told.bold.startsWith(QLatin1String("This cluster")),
                  qPrintable(told.bold));
         QVERIFY(told.beat > 0);
-        QVERIFY(player.moment()->frame.caption.welcomes); // still nobody touched it
+        QVERIFY(!told.welcomes);
     }
 
     void everyFrameRateShowsTheSameRun_data() {

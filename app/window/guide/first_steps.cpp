@@ -81,6 +81,9 @@ void FirstSteps::setMoment(const Moment& moment) {
     if (leader && !leader->on && !moment.edits.empty()) tick(Step::Failover);
     if (now.etcdLeader >= 0)
         leader_ = now.machines[now.processes[std::size_t(now.etcdLeader)].machine].spec.name;
+    if (ownCluster && !done_[Step::Restore] && !now.snapshots.empty() &&
+        !std::exchange(hinted_, true))
+        notify(tr("Now lose something: right-click a pod, and delete its Deployment."));
     if (std::exchange(read_, moment.frame.beats) != moment.frame.beats) readBeats(moment);
 }
 

@@ -97,10 +97,7 @@ PictureButtons::PictureButtons(CanvasView& canvas) : CanvasTool(canvas), lastInT
     }
     legend_ = newButton("legendButton");
     legend_->setCheckable(true);
-    connect(legend_, &QAbstractButton::toggled, this, [this](bool shown) {
-        scene().update();
-        Q_EMIT legendToggled(shown);
-    });
+    connect(legend_, &QAbstractButton::toggled, this, [this] { scene().update(); });
     fit_ = newButton("fitButton");
     connect(fit_, &QAbstractButton::clicked, &canvas, &CanvasView::fit);
     retranslate();

@@ -37,7 +37,6 @@ Q_SIGNALS:
     void addWorkerWanted();
     void snapshotWanted();
     void restoreWanted(quint32 number, QPoint globalPosition);
-    void legendToggled(bool shown);
 
 protected:
     bool eventFilter(QObject* watched, QEvent* event) override;

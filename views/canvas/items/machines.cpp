@@ -58,8 +58,8 @@ QString MachineItem::spoken() const {
 
 bool MachineItem::isStarting() const {
     const cluster::MachinePicture& m = machine();
-    return !m.registered || (!m.ready && canvas().picture().why(m).text().find(
-                                             "NetworkPluginNotReady") != std::string::npos);
+    return !m.registered || (!m.ready && m.on && m.plugged &&
+                             m.readyMessage.find("NetworkPluginNotReady") != std::string::npos);
 }
 
 QString MachineItem::saysReady() const {
