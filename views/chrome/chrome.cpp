@@ -391,7 +391,6 @@ private:
 void applyPanelLook(Theme theme, double textScale, bool presenting) {
     setPanelScale(textScale * (presenting ? presentingScale : 1));
     qApp->setPalette(chromePalette(theme));
-    qApp->setFont(panelFont(13)); // Widgets that exist take it with the sheet.
     qApp->setStyleSheet(chromeStyleSheet(theme));
     // With a style sheet, Qt gives menus and lists the system's fonts again.
     qApp->setFont(panelFont(13));

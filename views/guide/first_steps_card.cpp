@@ -1,6 +1,7 @@
 #include "views/guide/first_steps_card.h"
 
 #include "views/chrome/widgets.h"
+#include "views/style/as_is.h"
 #include "views/style/fonts.h"
 #include "views/style/glyphs.h"
 
@@ -95,7 +96,7 @@ void FirstStepsCard::fill() {
     for (std::size_t i = 0; i < steps_.size(); ++i) {
         QToolButton* row = steps_.at(i);
         row->setText(texts[i].first);
-        row->setToolTip(texts[i].second);
+        row->setToolTip(shownAsIs(texts[i].second));
         row->setAccessibleDescription(done_[i] ? tr("done") : texts[i].second);
         row->setIcon(stepIcon(int(i) + 1, done_[i]));
         row->setIconSize(QSize(scaled(22), scaled(19)));

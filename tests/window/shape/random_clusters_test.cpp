@@ -129,7 +129,10 @@ class RandomClustersTest : public tests::WordChecks {
     std::size_t wordsSeen_ = 0;
 
 private Q_SLOTS:
-    void initTestCase() { QApplication::setStyle("Fusion"); }
+    void initTestCase() {
+        QApplication::setStyle("Fusion");
+        QApplication::setFont(views::textFont(13)); // as the program does at its start
+    }
     void cleanup() {
         stage_.preferences().settings().clear();
         stage_.close();
