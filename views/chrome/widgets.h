@@ -50,9 +50,9 @@ struct Stretch {
 
 // The arguments of QBoxLayout::addWidget(), addLayout() or addStretch().
 struct BoxItem {
-    BoxItem(QWidget* widget, int stretch = 0, Qt::Alignment alignment = {})
-        : widget(widget), stretch(stretch), alignment(alignment) {}
-    BoxItem(QLayout* layout, int stretch = 0) : layout(layout), stretch(stretch) {}
+    BoxItem(QWidget* item, int factor = 0, Qt::Alignment place = {})
+        : widget(item), stretch(factor), alignment(place) {}
+    BoxItem(QLayout* item, int factor = 0) : layout(item), stretch(factor) {}
     BoxItem(Stretch room) : stretch(room.factor) {}
 
     QWidget* widget = nullptr;

@@ -67,7 +67,7 @@ int GoalRow::indent() const {
 std::pair<GoalRow::Lines, GoalRow::Lines> GoalRow::linesIn(int width) const {
     const auto lines = [&](const QFont& font, const QString& text) {
         const QStringList all = wrapText(text.simplified(), font, width - indent() - goalRowAir);
-        return Lines{font, all, int(all.size() * std::ceil(QFontMetricsF(font).height()))};
+        return Lines{font, all, int(all.size()) * int(std::ceil(QFontMetricsF(font).height()))};
     };
     return {lines(panelFont(14 * larger_, content_.chosen || content_.strong ? semiBold : regular),
                   content_.text),
