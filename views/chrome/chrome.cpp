@@ -44,6 +44,7 @@ QToolButton:disabled { color: @ink3; }
 QToolButton::menu-indicator { image: none; }
 QWidget#topBar QToolButton#find, QWidget#topBar QToolButton#export,
 QWidget#topBar QToolButton#present, QToolButton#more { border: 1px solid @line2; color: @ink; }
+QWidget#topBar QToolButton#present:checked { background: @hover; }
 QWidget#topBar QToolButton#export[outlined="true"] { border-color: @lead; background: @road; }
 QMenuBar { background: transparent; border: 0; spacing: 1px; }
 QMenuBar::item { padding: 6px 9px; border-radius: 7px; color: @ink; background: transparent; }
@@ -63,7 +64,8 @@ QToolButton#branch, QLabel#copy { border: 1px solid @line2; border-radius: 7px; 
 QFrame#firstSteps { background: @canvas; border: 1px solid @line; border-radius: 10px; }
 QToolButton#step { padding: 3px 1px; color: @ink; font-size: 12px; }
 QToolButton#step:checked { background: @road; font-weight: 600; }
-QListView#story::item { padding: 5px 3px; border-radius: 6px; }
+/* Qt wraps a row without its padding at the sides, and then cuts the last line. */
+QListView#story::item { padding: 5px 0; border-radius: 6px; }
 QListView#story::item:selected { background: @hover; color: @ink; }
 QDialogButtonBox { dialogbuttonbox-buttons-have-icons: 0; }
 QWidget#dock { background: @panel; border-top: 1px solid @line; }
