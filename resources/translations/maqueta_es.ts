@@ -2075,6 +2075,14 @@
         <source>standby</source>
         <translation>en espera</translation>
     </message>
+    <message>
+        <source>no API</source>
+        <translation>sin API</translation>
+    </message>
+    <message>
+        <source>no API for %1 s</source>
+        <translation>%1 s sin API</translation>
+    </message>
 </context>
 <context>
     <name>Captions</name>
@@ -13882,6 +13890,14 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
     <message>
         <source>Service, port → port of its pods</source>
         <translation>Service, puerto → puerto de sus pods</translation>
+    </message>
+    <message>
+        <source>No answer from the API</source>
+        <translation>Sin respuesta de la API</translation>
+    </message>
+    <message>
+        <source>The node and its pods run, but no API server accepts its heartbeat.</source>
+        <translation>El nodo y sus pods funcionan, pero ningún API server acepta su latido.</translation>
     </message>
 </context>
 <context>

@@ -138,7 +138,7 @@ private Q_SLOTS:
         QCOMPARE(all.filter("10.0.0."), QStringList());
     }
 
-    void aNarrowCardSaysHowLongItsNodeIsSilent() {
+    void aHealthyNodeWithoutAControlPlaneIsNotCalledSilent() {
         tests::Stage stage(cluster::makeTopology(3, 5));
         stage.story().boot();
         for (const char* name : {"control-plane-1", "control-plane-2"})
@@ -147,7 +147,8 @@ private Q_SLOTS:
         views::Frame frame = stage.here();
         frame.beats = nullptr; // no countdowns
         open(frame);
-        QVERIFY(words().filter("silent for ").size() >= 5);
+        QVERIFY(words().filter("no API for ").size() >= 5);
+        QVERIFY(words().filter("silent").size() <= 2); // The two that are off.
     }
 };
 

@@ -34,6 +34,12 @@ const cluster::MachinePicture& MachineItem::machine() const {
     return canvas().picture().machines[machine_];
 }
 
+const cluster::ProcessPicture* MachineItem::findKubelet() const {
+    for (const cluster::ProcessPicture& p : canvas().picture().processes)
+        if (p.machine == machine_ && p.kind == cluster::ProcessKind::Kubelet) return &p;
+    return nullptr;
+}
+
 QString MachineItem::spoken() const {
     const cluster::MachinePicture& m = machine();
     QStringList facts{toQString(m.spec.name)};
@@ -134,8 +140,11 @@ QString MachineItem::badge(Tone& tone, bool brief) const {
     tone = Tone::InkSoft; // what the API still says, and how old that is
     if (m.on && m.plugged && silence.value_or(sim::Duration{}) < newsLate) return {};
     if (waitStandsForBadge(canvas(), index())) return {};
-    if (!silence || brief) return CanvasText::tr("silent");
-    return CanvasText::tr("silent for %1 s").arg(silence->wholeSeconds());
+    const auto* kubelet = findKubelet();
+    const bool unanswered = m.on && m.plugged && kubelet && kubelet->running && !kubelet->paused;
+    if (!silence || brief) return unanswered ? CanvasText::tr("no API") : CanvasText::tr("silent");
+    return (unanswered ? CanvasText::tr("no API for %1 s") : CanvasText::tr("silent for %1 s"))
+        .arg(silence->wholeSeconds());
 }
 
 QString MachineItem::badgeBeside(Drawing& d, double room, Tone& tone) const {

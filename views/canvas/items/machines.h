@@ -25,6 +25,7 @@ public:
 protected:
     const cluster::MachinePicture& machine() const;
     std::uint32_t index() const { return machine_; }
+    const cluster::ProcessPicture* findKubelet() const;
     void drawGround(Drawing& d);
     // The colour of its side, while the network is cut and it is on one.
     std::optional<Tone> sideOfCut() const;

@@ -22,12 +22,6 @@ double share(std::int64_t part, std::int64_t whole) {
     return whole <= 0 ? 0 : static_cast<double>(part) / static_cast<double>(whole);
 }
 
-const cluster::ProcessPicture* kubeletOf(const cluster::Picture& picture, std::uint32_t machine) {
-    for (const cluster::ProcessPicture& p : picture.processes)
-        if (p.machine == machine && p.kind == cluster::ProcessKind::Kubelet) return &p;
-    return nullptr;
-}
-
 // The end of "europe-west1-b" tells the zones of a region apart.
 QString briefZoneText(const QString& zone, const QStringList& all) {
     const QString end = zone.section('-', -1);
@@ -63,7 +57,7 @@ void WorkerItem::drawHeader(Drawing& d, const diagram::WorkerCard& card) {
     const double badge = d.width(says, {.px = 12, .weight = semiBold}) + 28;
     const bool badged =
         !says.isEmpty() && look.px(12) + 10 <= card.head.h && nameX + leastName + badge <= right;
-    const auto* kubelet = kubeletOf(canvas().picture(), index());
+    const auto* kubelet = findKubelet();
     const bool hears = kubelet && kubelet->running;
     // Where the head is too narrow, a silence takes the place of the load, which is old news.
     loadCovered_ = tone == Tone::InkSoft && !says.isEmpty() && look.px(12) + 10 <= card.load.h &&
@@ -122,7 +116,7 @@ void WorkerItem::drawHeaderOnPage(Drawing& d, const diagram::WorkerCard& card) {
     const double line = card.head.centre().y + 5, edge = box().right() - 12;
     double right = edge;
     const double nameEnd = drawPageHead(d, line, right);
-    const auto* kubelet = kubeletOf(canvas().picture(), index());
+    const auto* kubelet = findKubelet();
     if (right == edge && kubelet && canvas().layout().as<diagram::ControlPlaneLayout>()) {
         const double x = card.ear.x + 4;
         d.strokeAt({x, line - 6}, earGlyph(), d(kubelet->running ? Tone::Running : Tone::NotReady),
