@@ -69,7 +69,8 @@ struct Options {
     std::int32_t terminatedPodThreshold = 12500;
     // pkg/controller/volume/attachdetach: ReconcilerMaxWaitForUnmountDuration
     sim::Duration maxWaitForUnmount = sim::minutes(6);
-    // The controller manager stands in for the drivers that make, attach and grow volumes.
+    // The controller manager stands in for the drivers that make, attach and grow volumes. Turn it
+    // off to compare with recordings of a control plane that had none.
     bool storageDrivers = true;
     // The model's own estimates for the disk of a cloud.
     sim::Duration attachTime = sim::seconds(5);

@@ -1,4 +1,4 @@
-// What people built leaves as manifests. The journal knows the texts that their files had.
+// Exports the user's objects as manifests. The journal holds the original text of their files.
 #pragma once
 
 #include "history/history.h"

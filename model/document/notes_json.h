@@ -1,4 +1,4 @@
-// Notes stand in a document as a list of JSON objects.
+// Notes are saved as a list of JSON objects.
 #pragma once
 
 #include "base/json.h"

@@ -1,5 +1,8 @@
-// A document that was imported keeps where it comes from, and what the import had to assume. This
-// is plain data, which never changes and may cross threads.
+// The source of an imported cluster, and what the import had to assume. Plain data, which never
+// changes and may cross threads.
+//
+// Sentences are saved as their English pattern and their fields, so the window can translate them
+// later. A pattern that a later version has reworded stays English.
 #pragma once
 
 #include "base/json.h"
@@ -15,18 +18,18 @@
 namespace maqueta::document {
 
 struct Origin {
-    std::string source = {};  // It names the file or the context: "production.json".
-    std::string date = {};    // The import was made then: "2026-12-27".
-    std::string version = {}; // The cluster had this Kubernetes: "v1.31.2". It may be empty.
-    // The dump had so many. A workload is a controller of pods that no other workload owns.
+    std::string source = {};  // the file or context: "production.json"
+    std::string date = {};    // of the import: "2026-12-27"
+    std::string version = {}; // of Kubernetes: "v1.31.2"; may be empty
+    // Counts in the dump. A workload is a controller of pods that no other workload owns.
     std::int64_t nodes = 0;
     std::int64_t pods = 0;
     std::int64_t workloads = 0;
-    // Each list has the weightiest sentence first.
+    // Each list has the most important sentence first.
     std::vector<base::Sentence> assumed = {};
     std::vector<base::Sentence> notModelled = {};
-    std::vector<base::Sentence> skipped = {}; // The dump had this, and the document lacks it.
-    // It says that the dump was not whole, and stands beside every answer. It is mostly empty.
+    std::vector<base::Sentence> skipped = {}; // in the dump, but not imported
+    // A warning that the dump was incomplete, shown beside every answer. Usually empty.
     base::Sentence gap = {};
     // The sentences of an opened document point into these patterns. So a copy of a sentence must
     // not outlive every copy of its Origin.

@@ -1,5 +1,4 @@
-// Compression of what stands within other files (RFC 1950): documents in pictures, save points in
-// documents.
+// Compression of embedded data (RFC 1950): documents in pictures, save points in documents.
 #pragma once
 
 #include <optional>

@@ -1,5 +1,5 @@
-// Opening a document is running it again. This does so in small steps, so that the caller can show
-// progress and cancel, and it checks that the run leads to what was saved.
+// Opening a document replays its journal. The replay runs in small steps, so that the caller can
+// show progress and cancel, and it checks that the run leads to what was saved.
 #pragma once
 
 #include "document/document.h"
@@ -10,7 +10,7 @@
 
 namespace maqueta::document {
 
-// Hears how much simulated time is done, and how much there is to do. False cancels.
+// Receives how much simulated time is done, and how much there is to do. False cancels.
 using Progress = std::function<bool(sim::Duration done, sim::Duration all)>;
 
 // Calls `runTo` with moments that lead from `from` to `to`. False when it was cancelled.

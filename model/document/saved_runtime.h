@@ -11,11 +11,11 @@ namespace maqueta::document {
 base::Json runtimeToJson(const node::Runtime& runtime, std::string& contents);
 node::Runtime runtimeIn(const base::Json& json, std::string_view& contents);
 
-// The machines of an imported cluster know this of its dump.
+// What the machines of an imported cluster know of its dump.
 base::Json importedToJson(const node::Imported& imported);
 std::shared_ptr<const node::Imported> importedIn(const base::Json& json);
 
-// These are in saved_sandbox.cpp.
+// --- saved_sandbox.cpp
 base::Json volumesToJson(const shell::Volumes& volumes, std::string_view prefix,
                          std::string& contents);
 shell::Volumes volumesIn(const base::Json& json, std::string_view& contents);

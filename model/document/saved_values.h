@@ -1,4 +1,4 @@
-// These functions read the values of a save point, and throw Damaged at one that cannot be right.
+// Readers for the values of a save point. They throw Damaged at an invalid one.
 #pragma once
 
 #include "base/json.h"
@@ -8,7 +8,7 @@
 
 namespace maqueta::document {
 
-// It says no more, because nobody could mend one by hand.
+// Has no details, because nobody could repair a save point by hand.
 struct Damaged {};
 inline void expect(bool holds) {
     if (!holds) throw Damaged();

@@ -1,11 +1,11 @@
-// The window shows this reason, and does not need the saved state for that.
+// A header of its own, so that the window need not include the saved state.
 #pragma once
 
 #include <cstdint>
 
 namespace maqueta::history {
 
-// It says why a run begins at a save point, and not at power-on.
+// Why a run begins at a save point, and not at power-on.
 enum class BeginReason : std::uint8_t {
     OtherModel,
     OtherFingerprint, // the journal was replayed, and did not lead to the save point

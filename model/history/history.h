@@ -4,6 +4,12 @@
 // A run is a pure function of (topology, configuration, seed, journal), so any moment is the
 // nearest checkpoint plus replay. Owns the world. The caller moves the cursor; acting at a cursor
 // in the past starts a branch.
+//
+// In a long run most memory is etcd's, because each checkpoint holds the Raft log and the revisions
+// of its moment. What etcd has dropped since may take half of the budget. Beyond that the oldest
+// checkpoints go, and earlier moments are replayed from power-on. The world's own log (up to
+// 105,000 entries) cannot be dropped. It counts only as far as a quarter of the budget is left for
+// checkpoints, so a run that writes large objects can exceed the budget.
 #pragma once
 
 #include "cluster/world.h"

@@ -1,4 +1,4 @@
-// These options say how much of its past a history keeps.
+// How much of its past a history keeps.
 #pragma once
 
 #include "sim/time.h"
@@ -13,9 +13,10 @@ struct HistoryOptions {
     // For everything that is kept besides the world itself: checkpoints thin out with age, the
     // oldest beats go. Bytes, estimated from what happened, so that the same run keeps the same.
     std::size_t memoryBudget = std::size_t{256} << 20;
-    // The history keeps this many of the newest transits.
+    // The newest ones are kept.
     std::size_t mostTransits = 50'000;
-    // Messages that long before the cursor are known, wherever it was moved to.
+    // A seek starts this long before its target, so that every message in flight is known and the
+    // diagram is the same after playing and after seeking. The player shows no older messages.
     sim::Duration trail = sim::seconds(10);
 };
 

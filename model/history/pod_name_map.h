@@ -1,5 +1,5 @@
-// For acts that another model did and that this one does again: the pods that they name may have
-// other names here.
+// Maps pod names when actions recorded by another model are replayed, since pods may have other
+// names in this one.
 #pragma once
 
 #include "cluster/world.h"
@@ -9,10 +9,10 @@
 
 namespace maqueta::history {
 
-// Remembers which pod stands for which, so that two acts on one pod stay on one pod.
+// Remembers which pod stands for which, so that two actions on one pod stay on one pod.
 class PodNameMap {
 public:
-    // The act for this world: a pod that does not exist here is replaced by one of the same
+    // The action for this world: a pod that does not exist here is replaced by one of the same
     // workload. Unchanged when all pods exist, or when no other pod can take the place.
     cluster::Intervention fitted(const cluster::Intervention& act, const cluster::World& world);
     // How many pods had to be replaced.

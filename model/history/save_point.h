@@ -1,5 +1,5 @@
-// A branch at one moment, saved for programs whose model behaves otherwise. They cannot run again
-// what led there, but they can tell it and go on from it.
+// A branch at one moment, saved for programs whose model behaves otherwise. They cannot replay the
+// journal up to it, but they can show its beats and continue from it.
 #pragma once
 
 #include "cluster/saved_state.h"
@@ -11,10 +11,10 @@
 namespace maqueta::history {
 
 struct SavePoint {
-    std::size_t acts = 0; // how many acts of the branch's path came before it
+    std::size_t acts = 0; // how many actions of the branch's path came before it
     cluster::SavedState state;
     std::vector<cluster::Beat> told;              // what happened until then, in order
-    BeginReason reason = BeginReason::OtherModel; // where a run begins at it
+    BeginReason reason = BeginReason::OtherModel; // if a run begins here
 };
 
 } // namespace maqueta::history

@@ -4,6 +4,9 @@
 // messages sent since the one before. Of fixed size: when it is full, every other sample goes and
 // the step doubles. Of small cost: the more pods there are to count, the fewer samples are taken.
 // Owned by the history, one for each branch.
+//
+// Samples are taken from the API and not added up from beats, so a restore or a lost store needs no
+// special case. A run that begins at a save point has no samples of the time before it.
 #pragma once
 
 #include "cluster/trace/trace.h"

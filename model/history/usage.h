@@ -1,8 +1,13 @@
-// A Usage has CPU and memory over time of the cluster and of each node, workload, Service and pod,
-// and the figures of each autoscaler. Everything is noted, because a person may select it later.
+// CPU and memory over time for the cluster and each node, workload, Service and pod, and the
+// numbers of each autoscaler. Everything is recorded, because a replay for each new selection would
+// take too long in a large cluster.
 //
-// It keeps changes alone, within fixed bounds. Its copies share tracks that nobody alters, so a
-// copy costs nothing and may cross threads. A Series owns it.
+// Only changes are kept, within fixed bounds. Its copies share tracks that nobody alters, so a copy
+// costs nothing and may cross threads. A Series owns it.
+//
+// Requests come from the API and include a workload's pending pods. Use is what really runs. An
+// autoscaler's use is its last measurement, and 0 before the first. At the bounds (5 MB), tracks of
+// deleted objects go first. A full track loses every other point, so old short peaks can vanish.
 #pragma once
 
 #include "sim/time.h"
@@ -22,7 +27,7 @@ namespace maqueta::history {
 
 class Usage {
 public:
-    static constexpr std::size_t mostPods = 500; // In a larger cluster no pod has a track.
+    static constexpr std::size_t mostPods = 500; // above it, charts show a pod's workload
     static constexpr std::size_t mostTracks = 8000;
     static constexpr std::size_t mostPoints = 160'000; // All tracks share them evenly.
 
@@ -53,12 +58,12 @@ private:
         std::string key;
         std::shared_ptr<const Points> points;
     };
-    using Tracks = std::vector<Track>; // They are sorted by key.
+    using Tracks = std::vector<Track>; // sorted by key
 
     void keep(Tracks tracks);
 
     std::shared_ptr<const Tracks> tracks_ = std::make_shared<const Tracks>();
-    std::uint64_t stamp_ = 0; // It stands for all that the last sample was made of.
+    std::uint64_t stamp_ = 0; // digest of the last sample's inputs
     bool hasPods_ = true;
 };
 

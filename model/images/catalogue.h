@@ -18,14 +18,14 @@ struct ImageConfig {
     shell::Words cmd = {};
     shell::Environment environment = {};
     std::string workingDir = "/";
-    std::string user = {}; // It is a name or "UID[:GID]". Without one, root runs it.
+    std::string user = {}; // a name or "UID[:GID]"; empty = root
     shell::Signal stopSignal = shell::Signal::Term;
-    std::uint16_t port = 0; // Its own command listens there, unless it is told otherwise.
+    std::uint16_t port = 0; // where its default command listens
 };
 
 // Takes a reference as a pod has it: "nginx", "docker.io/library/nginx:1.27-alpine".
 ImageConfig configOf(std::string_view reference);
-// Returns what every image has that the catalogue lacks.
+// The configuration of an image that is not in the catalogue.
 ImageConfig unknownImage();
 bool isKnown(std::string_view reference);
 
@@ -36,7 +36,7 @@ bool staysUp(std::string_view reference, const shell::Words& args);
 // Returns the variables of which the image needs one for its first start.
 std::vector<std::string_view> passwordsOf(std::string_view reference);
 
-// Returns why the catalogue holds that no registry has this image, in one sentence for an event.
+// Returns why this image cannot exist in any registry, in one sentence for an event.
 // It is empty for an image that exists or may exist.
 std::string whyNotPublished(std::string_view reference);
 

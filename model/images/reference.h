@@ -7,7 +7,7 @@
 namespace maqueta::images {
 
 struct Reference {
-    std::string_view host; // It is empty where the reference names no registry.
+    std::string_view host; // empty without a registry
     std::string_view path;
     std::string_view tag;
     std::string_view digest;
@@ -21,7 +21,7 @@ Reference splitReference(std::string_view text);
 // "docker.io/library/nginx", and "registry.k8s.io/pause" for "k8s.gcr.io/pause".
 std::string repositoryName(const Reference& reference);
 
-// Tells whether it names a copy of Docker Hub's official images, which may have tags of its own.
+// Whether it names a mirror of Docker Hub's official images, which may have tags of its own.
 bool isInMirror(const Reference& reference);
 
 } // namespace maqueta::images

@@ -1,4 +1,4 @@
-// These functions build the files that a container finds of its image.
+// Builds the root file system of an image.
 #pragma once
 
 #include "images/repository.h"
@@ -6,10 +6,10 @@
 namespace maqueta::images {
 
 shell::RootImage buildRoot(const Repository& repository, Variant variant);
-// It has every applet, and may have any other program.
+// The root of an unknown image, which has every applet and may have any other program.
 shell::RootImage buildUnknownRoot();
 
-// These also make the folders above the path.
+// Both create missing parent folders.
 void addFile(shell::ImageFiles& files, std::string_view path, std::string content);
 void addLink(shell::ImageFiles& files, std::string_view path, std::string_view target);
 

@@ -1,5 +1,5 @@
-// These lists name the programs of each base, in the form of Repository::programs. They are
-// complete, so that a mistyped command is not found. The model runs only some of them.
+// The programs of each base, in the form of Repository::programs. The lists are complete, so that a
+// mistyped command is not found. The model runs only some of them.
 #pragma once
 
 #include <string_view>
@@ -33,7 +33,7 @@ inline constexpr std::string_view applets =
     "uniq unix2dos unlink unlzma unlzop unshare unxz unzip uptime uudecode uuencode vi vlock "
     "volname wc wget which who whoami whois xargs xxd xzcat yes";
 
-// Alpine builds its BusyBox without these.
+// Applets that Alpine's BusyBox lacks.
 inline constexpr std::string_view onlyBusybox =
     "ar ascii base32 bootchartd chat chpst chrt conspy crc32 cttyhack devmem dhcprelay dnsd dpkg "
     "dpkg-deb dumpleases ed envdir envuidgid fakeidentd fdformat fgconsole freeramdisk fsck.minix "
@@ -47,7 +47,7 @@ inline constexpr std::string_view onlyBusybox =
 
 inline constexpr std::string_view onlyAlpine = "getent iconv ldd scanelf /sbin/ apk ldconfig";
 
-// Every distribution with GNU's tools has these.
+// Common to all distributions with GNU's tools.
 inline constexpr std::string_view gnu =
     "[ arch awk b2sum base32 base64 basename basenc bash bashbug cat chage chattr chcon chfn chgrp "
     "chmod choom chown chrt chsh cksum clear cmp comm cp csplit cut date dd df diff diff3 dir "
@@ -81,7 +81,7 @@ inline constexpr std::string_view procps =
 
 inline constexpr std::string_view onlyRedHat = "curl dnf gawk kill microdnf rpm vi yum";
 
-// People look for these, and images that are made to run one program leave them out.
+// Common interactive tools that single-purpose images leave out.
 inline constexpr std::string_view usuallyLeftOut =
     "curl wget ping ps top free nc netcat ncat telnet netstat ifconfig ip ss nslookup dig host "
     "traceroute tcpdump vi vim nano emacs sudo systemctl kubectl docker helm htop stress busybox "

@@ -1,4 +1,4 @@
-// The catalogue writes its lists as words with blanks between them. These functions read them.
+// Helpers for the catalogue's space-separated lists.
 #pragma once
 
 #include <cstdint>
@@ -13,8 +13,8 @@ std::vector<std::string_view> wordsOf(std::string_view text, std::string_view se
 bool isAmong(std::string_view word, std::string_view list);
 // Returns nothing unless the text has 1 to 15 digits and nothing else.
 std::optional<std::int64_t> numberIn(std::string_view text);
-// Returns the word of the list from which one letter sets this one apart: the letter is missing,
-// added, replaced, or swapped with its neighbour. Words of under five letters are too alike.
+// Returns the word of the list that differs from this one by one letter, which is missing, added,
+// replaced, or swapped with its neighbour. Words of under five letters are too alike.
 std::string_view mistypedFrom(std::string_view word, std::string_view list);
 
 } // namespace maqueta::images

@@ -13,7 +13,7 @@ namespace maqueta::manifest {
 // kustomization.yaml, kustomization.yml or Kustomization; Chart.yaml.
 enum class FolderKind { Plain, Kustomization, HelmChart };
 FolderKind folderKind(const std::filesystem::path& folder);
-// The same of a file that such a folder begins with; Plain for every other one.
+// The kind of folder that this file marks; Plain for any other file.
 FolderKind kindBeginningWith(const std::filesystem::path& file);
 
 struct FolderFiles {

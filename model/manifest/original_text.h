@@ -1,5 +1,11 @@
 // An object that nobody changed is written as it stood in its file, with its comments, quotes and
-// anchors. The acts that applied the files hold those texts.
+// anchors. The actions that applied the files hold those texts.
+//
+// Saving compares what the text would become with the stored object, so undo, branches and reverted
+// edits need no bookkeeping. Replicas chosen by an autoscaler are no change. Texts are UTF-8 with
+// their own line breaks and no byte order mark. A chart has the text that `helm template` printed.
+// Items of a List and consecutive JSON values have no text, and are written anew. So is a changed
+// object, because anchors make patching its text ambiguous.
 #pragma once
 
 #include "cluster/acts/edit_summary.h"
@@ -16,11 +22,11 @@ namespace maqueta::manifest {
 // that stand between two separators belong to the next document.
 std::vector<std::string_view> documentTexts(std::string_view text);
 
-// It points into its act.
+// Points into the action that applied the object.
 struct Original {
     const base::Json* object = nullptr;
     std::string_view text = {};
-    std::size_t place = 0; // So many others were applied before it.
+    std::size_t place = 0; // position in the order of applying
 
     // Returns the text if the object, as asManifest() gives it, is still what the text says.
     std::string textOf(const base::Json& manifest) const;
@@ -29,7 +35,8 @@ struct Original {
 
 class Originals {
 public:
-    // Acts are added in their order, and have to outlive this. A renamed object keeps its comment.
+    // Actions are added in their order, and have to outlive this. A renamed object keeps its
+    // comment.
     void add(const cluster::Intervention& act);
     // Returns null for an object that came from no file.
     const Original* find(const base::Json& manifest) const;

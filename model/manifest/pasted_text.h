@@ -16,7 +16,7 @@ inline constexpr std::string_view noBreakSpace = "\xc2\xa0";
 base::Error noBreakSpaceAt(const std::string& file, base::TextPlace place);
 
 // Names the cause of `error` where it is one of those, and else returns `error`. `read` reads a
-// mended text: a no-break space is blamed only when the error goes with it.
+// corrected text: a no-break space is blamed only when the error goes with it.
 base::Error causeInPastedText(std::string_view text, const base::Error& error,
                               const std::function<base::Status(std::string)>& read);
 

@@ -1,6 +1,7 @@
 // Writes Event objects about pods and the node, and counts repeated ones up instead of writing them
 // again (client-go/tools/record: correlation and the spam filter of 25 events an object, then one
-// in five minutes). Owned by the kubelet.
+// in five minutes). Owned by the kubelet. It is smaller than the controllers' recorder, because
+// there are up to 5,000 kubelets and each reports only on its own pods.
 #pragma once
 
 #include "api/client/client.h"

@@ -1,5 +1,5 @@
-// The machines of an imported cluster know this of its dump. It never changes, and all copies of a
-// world share it. model/dump/machines makes it, and its README gives the reasons.
+// What the machines of an imported cluster know of its dump. It never changes, and all copies of a
+// world share it. model/dump/machines makes it, and model/dump/README.md gives the reasons.
 #pragma once
 
 #include "api/kinds/node.h"
@@ -13,14 +13,14 @@
 
 namespace maqueta::node {
 
-// A container did this in the dump, and goes on doing it.
+// A container's state in the dump, which it keeps in the simulation.
 struct Habit {
     enum class Kind : std::uint8_t {
-        Runs,       // It does not end, although its like is assumed to.
-        NotStarted, // It runs, and its startup probe never succeeds.
-        NotReady,   // It runs, and is never ready.
-        Crashes,    // It is never ready, and ends after `runsFor` with `exitCode`.
-        Waits       // It is never created, and its status has `reason` and `message`.
+        Runs,       // never exits, even where such a container is assumed to
+        NotStarted, // runs, but its startup probe never succeeds
+        NotReady,   // runs, but is never ready
+        Crashes,    // never ready; exits after `runsFor` with `exitCode`
+        Waits       // never created; its status has `reason` and `message`
     };
     Kind kind = Kind::Runs;
     Text reason = {};
@@ -30,8 +30,8 @@ struct Habit {
 };
 
 struct Imported {
-    sim::Time at; // The dump shows this moment.
-    // Each Node has here what its kubelet would report again, and what a copy of it gets.
+    sim::Time at; // the time of the dump
+    // For each Node, what its kubelet reports and what a copy of the node gets.
     std::map<Text, base::Ref<const api::Node>, std::less<>> nodes;
     std::set<Text> images;
     std::map<std::string, Habit> habits; // habitKeys() makes the keys.
@@ -44,8 +44,8 @@ struct Imported {
     std::string rangeOfAddedPods() const;
 };
 
-// A habit belongs to one pod, to the pods of one template, or to those of a whole workload. The
-// keys come in that order, and another image has other keys.
+// An imported state belongs to one pod, to the pods of one template, or to those of a whole
+// workload. The keys come in that order, and another image has other keys.
 std::array<std::string, 3> habitKeys(const api::Pod& pod, const api::Container& container);
 // Returns nullptr for a container that is as the model assumes.
 const Habit* habitOf(const api::Pod& pod, const api::Container& container,

@@ -72,6 +72,8 @@ struct KubeletOptions {
     network::Ip clusterDns;
 
     // Without this the model assumes what every container does, as it does for an unknown image.
+    // The kubelet then also leaves a container running whose image has changed, and checks neither
+    // runAsNonRoot nor the keys that a volume names. Documents of earlier models rely on that.
     bool readsCommands = true;
     // Where the image of an assumed container says nothing of its own (ImageTable), a program that
     // is there to end does so by itself, with exit code 0: an init container after the first of

@@ -2,6 +2,9 @@
 // control plane these are its four parts. For each the kubelet keeps a mirror pod in the API, so
 // that people see it there; deleting the mirror ends nothing, and it comes back
 // (pkg/kubelet/pod/mirror_client.go).
+//
+// The control plane's components are processes of the machine, and the cluster tells the kubelet
+// which of them run. In the container runtime, each of them would depend on its kubelet.
 #pragma once
 
 #include "api/kinds/pod.h"

@@ -34,7 +34,7 @@ enum class Errno : std::uint8_t {
 // Returns the words of strerror(): "No such file or directory".
 std::string_view text(Errno error);
 
-// It holds a T, or the error that says why there is none.
+// A T, or the error that says why there is none.
 template <class T>
 struct [[nodiscard]] Expected {
     Expected(T made) : value(std::move(made)) {}

@@ -7,20 +7,20 @@
 
 namespace maqueta::shell::limits {
 
-inline constexpr std::int64_t treeBytes = 16 << 20; // It holds for each volume and container.
+inline constexpr std::int64_t treeBytes = 16 << 20; // per volume and container
 inline constexpr std::size_t treeFiles = 4096;
 inline constexpr std::size_t nameBytes = 255;
 inline constexpr std::size_t pathBytes = 1024;
 inline constexpr int linksInPath = 16;
 
 inline constexpr std::size_t logBytes = 128 << 10;
-inline constexpr std::size_t outputBytes = 20 << 20; // A client may be this far behind an exec.
-inline constexpr std::size_t pipeBytes = 64 << 10;   // Beyond it the writer waits.
-inline constexpr std::size_t textBytes = 20 << 20;   // A program may hold so much of its input.
+inline constexpr std::size_t outputBytes = 20 << 20; // unread output of an exec
+inline constexpr std::size_t pipeBytes = 64 << 10;   // beyond it the writer waits
+inline constexpr std::size_t textBytes = 20 << 20;   // input that a program may hold
 
-inline constexpr std::size_t processes = 128; // It holds for a pod.
-inline constexpr int descriptors = 64;        // It holds for a process.
-inline constexpr std::size_t sessions = 64;   // So many commands may run in a pod at once.
+inline constexpr std::size_t processes = 128; // per pod
+inline constexpr int descriptors = 64;        // per process
+inline constexpr std::size_t sessions = 64;   // concurrent commands per pod
 
 // A pod earns steps with time and saves them up. Without any it counts as busy until it has more.
 inline constexpr std::int64_t savedSteps = 100'000;

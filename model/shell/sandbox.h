@@ -28,7 +28,7 @@ struct ContainerConfig {
     // Without a command the model assumes that something runs. Others can run beside it.
     Words command = {};
     Environment environment = {};
-    std::string workingDir = "/"; // It is made where it is missing.
+    std::string workingDir = "/"; // created if missing
     User user = {};
     std::vector<Mount> mounts = {};
     bool readOnlyRoot = false;
@@ -38,7 +38,7 @@ struct ContainerConfig {
     Signal stopSignal = Signal::Term;
     std::int32_t cpuLimitMilli = 0; // 0 means that there is none.
     std::int64_t memoryLimitBytes = 0;
-    Text joins = {}; // It sees the processes of this container, as `kubectl debug --target` asks.
+    Text joins = {}; // the container whose processes it sees (`kubectl debug --target`)
 };
 
 struct Command {
@@ -55,12 +55,12 @@ struct Session {
     Text container;
     bool tty = false;
     Log output = {};
-    std::optional<int> status = {}; // It is set once the command has ended.
-    std::string startError = {};    // The runtime could not start it, and says this.
-    std::string unknown = {};       // It met this, which the model does not know.
-    bool awaitsInput = false;       // Only a person can make it go on.
-    // It asked the network, the clock or chance, or a volume that others may change. So it may end
-    // otherwise next time although nothing in the pod has changed.
+    std::optional<int> status = {}; // set once the command has ended
+    std::string startError = {};    // the runtime's message if it could not start
+    std::string unknown = {};       // the unsupported feature that it met
+    bool awaitsInput = false;       // blocked until the user types
+    // The command used the network, the clock, random numbers or a volume that others may change.
+    // So it may end otherwise next time although nothing in the pod has changed.
     bool lookedOutside = false;
 };
 
@@ -85,14 +85,14 @@ struct Used {
     std::int64_t memoryBytes = 0;
 };
 struct Dialed {
-    Ticket ticket = 0; // answer() takes it back.
+    Ticket ticket = 0; // to pass to answer()
     Text container;
-    bool byPerson = false; // A person's command asked, so the request is followed on the canvas.
+    bool byPerson = false; // A person's command asked, so the request is followed in the diagram.
     Dial dial;
 };
 struct Replied {
-    Ticket ticket = 0;                // deliver() gave it.
-    std::optional<std::string> bytes; // Without any the connection was reset.
+    Ticket ticket = 0;                // as passed to deliver()
+    std::optional<std::string> bytes; // absent if the connection was reset
 };
 // A file was written, a port opened or closed, or a program with a port has done something by
 // itself. It comes once after each watch().
@@ -101,18 +101,18 @@ struct Changed {};
 using Effect = std::variant<effect::Exited, effect::Assumed, effect::SessionEnded, effect::Used,
                             effect::Dialed, effect::Replied, effect::Changed>;
 
-// A sandbox has this around it at one moment.
+// What the machine provides to a sandbox for one call.
 struct Host {
     sim::Time now;
-    sim::Time date; // The machine's clock shows it.
+    sim::Time date; // the machine's clock
     Volumes& volumes;
 };
 
-// This is what a container has, while it runs and after that.
+// A container's state, which outlasts its run.
 struct ContainerState {
     sim::Cow<ContainerConfig> config;
-    Tree changed; // It lies over the image, and a new run begins without it.
-    Log previous; // The run before this one printed it.
+    Tree changed; // the writable layer over the image; reset for each run
+    Log previous; // the log of the previous run
     bool running = false;
     sim::Duration costOfVisit = {}; // 0 means the usual one.
 };
@@ -133,27 +133,27 @@ public:
     // again. Its work is bounded by the steps that the pod has (limits.h).
     sim::Time run(const Host& host, std::vector<Effect>& effects);
 
-    std::uint64_t digest() const; // It sums up all that its programs have written.
+    std::uint64_t digest() const; // hash of all that its programs have written
 
     // --- The runtime's side
     const SandboxConfig& config() const;
     void setAddress(std::string address);
     const Volumes& volumes() const;
     Volumes& editVolumes(); // A volume that is missing when it is mounted is empty.
-    // Starts a container, anew if it ran before. Returns the runtime's words when it cannot.
+    // Starts a container, anew if it ran before. Returns the runtime's error message on failure.
     // `changed` holds the files that it has from the start, beside those of its image.
     std::optional<std::string> start(ContainerConfig config, const Host& host, Tree changed = {});
-    void terminate(std::string_view container); // It sends the image's stop signal to process 1.
+    void terminate(std::string_view container); // sends the stop signal to process 1
     // Ends all its processes at that moment, with no Exited. An earlier moment replaces a later
     // one.
     void killAt(std::string_view container, sim::Time at);
-    void killAll(); // It acts at once, and nobody is told: the power is gone.
+    void killAll(); // for a power loss: immediate, and reports no effects
     const std::vector<ContainerState>& containers() const;
     const ContainerState* container(std::string_view name) const;
     // Takes over what a saved container had. It does not run. One that was running goes on in the
     // same log when it is started.
     void restore(ContainerState container, Log log);
-    void suspend(); // It leaves every container as restore() does.
+    void suspend(); // leaves every container as restore() does
     // Shows the files as root sees them. It may change them, so look through a copy of the sandbox.
     std::optional<FileSystem> files(std::string_view container, const Host& host);
     // A container that the model assumes may write to this volume. A command that misses a file
@@ -167,7 +167,7 @@ public:
     bool exec(const Text& id, std::string_view container, const Command& command, const Host& host);
     // A session that has ended stays until hangUp(), or until room is needed for others.
     const Session* session(std::string_view id) const;
-    std::string workingDirOf(std::string_view id) const; // Its newest process stands there.
+    std::string workingDirOf(std::string_view id) const; // of its newest foreground process
     void type(std::string_view id, std::string_view bytes, sim::Time now);
     void endInput(std::string_view id); // On a terminal it ends one read, as Ctrl+D does.
     void interrupt(std::string_view id, sim::Time now);
@@ -178,7 +178,7 @@ public:
     // --- The network
     // Returns the container that listens there, or nullptr.
     const ContainerState* listener(std::uint16_t port, bool fromLoopback = false) const;
-    std::vector<std::uint16_t> openPorts() const; // Other pods can reach these.
+    std::vector<std::uint16_t> openPorts() const; // those that other pods can reach
     // Returns false when nobody listens. Otherwise a Replied follows.
     bool deliver(Incoming incoming, bool fromLoopback = false);
     void answer(Ticket ticket, DialResult result);
@@ -187,7 +187,7 @@ private:
     const SandboxState& read() const;
     SandboxState& edit();
 
-    // It is shared between copies until one of them changes.
+    // Shared between copies until one of them changes.
     base::Ref<SandboxState> state_;
 };
 

@@ -13,7 +13,7 @@
 
 namespace maqueta::controllers {
 
-// What the cloud is to do: to give a machine, or to take one back.
+// A request to the cloud provider, to add a machine or to remove one.
 struct CloudRequest {
     Text machine;
     bool takesBack = false;
@@ -27,7 +27,7 @@ struct ClusterAutoscaler {
     sim::Time next = sim::Time::never();
     struct Order {
         CloudRequest request;
-        Text like; // the node that it is to be like
+        Text like; // the node that serves as its template
         sim::Time arrives;
         bool delivered = false;
     };
@@ -41,7 +41,7 @@ void onChangeForClusterAutoscaler(Step& step, api::Kind kind, const api::Version
                                   const api::Versioned& now);
 sim::Time nextClusterAutoscalerTick(const State& state);
 void tickClusterAutoscaler(Step& step);
-// A key is a node of a group that was empty for long enough, or that is no longer.
+// The key is a node of a group that has been empty long enough, or is no longer empty.
 Outcome reconcileSpareNode(Sync& sync);
 
 } // namespace maqueta::controllers

@@ -6,7 +6,7 @@
 
 namespace maqueta::controllers {
 
-// What one look decides about a target that was found.
+// The result of one evaluation of an existing target.
 struct ScaleDecision {
     struct Event {
         std::string_view type;
@@ -15,7 +15,7 @@ struct ScaleDecision {
     };
     std::int64_t replicas = 0;
     bool rescale = false;
-    // It says why the number of replicas changes.
+    // Why the number of replicas changes.
     std::string reason;
     api::Conditions conditions;
     std::vector<api::MetricStatus> metrics;
@@ -32,7 +32,7 @@ struct ScaleLook {
 };
 ScaleDecision decideScale(const ScaleLook& look, const HorizontalOptions& options,
                           ScaleMemory& memory);
-// The target was scaled as decided.
+// Records that the target was scaled as decided.
 void takeScaled(const ScaleLook& look, ScaleDecision& decision, ScaleMemory& memory);
 
 void onChangeForAutoscalers(Step& step, api::Kind kind, const api::Versioned& before,

@@ -1,5 +1,5 @@
-// What a Deployment of the cluster autoscaler says: which groups of machines it may make larger or
-// smaller, and how patient it is (kubernetes/autoscaler, cluster-autoscaler/main.go).
+// The flags of a cluster autoscaler's Deployment: its node groups and delays
+// (kubernetes/autoscaler, cluster-autoscaler/main.go).
 #pragma once
 
 #include "api/kinds/deployment.h"

@@ -1,5 +1,5 @@
-// A node that the cluster autoscaler counts on, and what finds room there: one that has just come,
-// or one like those that are there.
+// The free capacity of a node that the cluster autoscaler plans with: one that has just joined, or
+// a copy of an existing one.
 #pragma once
 
 #include "controllers/loop/seen.h"
@@ -9,7 +9,7 @@
 
 namespace maqueta::controllers {
 
-// The pod is one of a DaemonSet, or its kubelet's own: every node has it, so it keeps none busy.
+// True for DaemonSet pods and mirror pods, which do not prevent a node's removal.
 bool belongsToNode(const api::Pod& pod);
 
 class NodeRoom {

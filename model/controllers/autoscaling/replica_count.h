@@ -15,8 +15,8 @@ struct ScaleTarget {
     std::int64_t replicas = 0;           // as its spec asks
     std::vector<const api::Pod*> pods;   // all that its selector finds
     std::vector<api::PodUsage> measured; // what the metrics API says of them
-    std::string noMetrics;               // why it says nothing
-    // Nothing is measured when the selector is missing or shared. These two then say so.
+    std::string noMetrics;               // why there are no metrics
+    // Set when the selector is missing or shared. Nothing is measured then.
     std::string selectorReason, selectorError;
 };
 

@@ -14,7 +14,7 @@ struct ScaleKind {
     api::Kind kind = api::Kind::Other;
     std::string resource; // "jobs.batch"
     bool hasScale = false;
-    // A custom kind has these, too. `version` points into its definition.
+    // Only for a custom kind. `version` points into its definition.
     Text apiVersion = {}, kindName = {};
     const base::Json* version = nullptr;
 };

@@ -1,4 +1,4 @@
-// The controller remembers this of each HorizontalPodAutoscaler, and forgets it when it restarts.
+// The controller's state for each HorizontalPodAutoscaler. It is lost at a restart.
 #pragma once
 
 #include "api/selectors/selector.h"
@@ -23,8 +23,8 @@ struct ScaleMemory {
     };
     std::vector<Recommendation> recommendations;
     std::vector<Change> added, removed;
-    std::optional<api::LabelSelector> selector; // It last measured the pods of this selector.
-    std::string rivals; // These autoscalers, itself among them, had the same pods then.
+    std::optional<api::LabelSelector> selector; // of the last measurement
+    std::string rivals; // the autoscalers that shared its pods then, itself included
 };
 using ScaleMemories = sim::PersistentMap<Key, ScaleMemory>;
 

@@ -15,7 +15,7 @@ struct ScaleRequest {
     sim::Time now;
 };
 
-// What became of a wish, and the conditions that say why.
+// The replica count after limiting, and the conditions that say why.
 struct ScaleLimits {
     struct Reason {
         const char* reason = "";

@@ -1,4 +1,7 @@
 // The CronJob controller: makes a Job each time that its schedule is due (pkg/controller/cronjob).
+//
+// A changed schedule waits for its next time. Any other change of a CronJob makes up for the latest
+// missed time, as in Kubernetes.
 #pragma once
 
 #include "controllers/loop/registry.h"

@@ -1,6 +1,9 @@
-// What one look of the CronJob controller decides, without doing it
+// What one sync of the CronJob controller decides, without doing it
 // (pkg/controller/cronjob/cronjob_controllerv2.go, syncCronJob). Every request is taken to succeed;
 // the caller carries the steps out in order and keeps the status in step with those that did.
+//
+// MissSchedule is never reported: Kubernetes looks for due times only within the deadline, so its
+// branch for a late start is unreachable.
 #pragma once
 
 #include "api/kinds/workloads/batch.h"
@@ -29,7 +32,7 @@ struct CronStep {
     Text type, reason; // of the event; of the others the one that follows when it has succeeded
     std::string message;
     CronChild job;       // Delete
-    sim::Time scheduled; // Create and Adopt have it.
+    sim::Time scheduled; // Create and Adopt
 };
 
 struct CronLook {

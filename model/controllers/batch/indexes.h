@@ -42,7 +42,7 @@ void addCompletionIndex(api::Pod& pod, const api::Text& job, std::int32_t index)
 // With backoffLimitPerIndex each pod says in annotations how often its index has failed before it.
 struct IndexFailures {
     std::int64_t counted = 0;
-    std::int64_t ignored = 0; // The podFailurePolicy forgave these.
+    std::int64_t ignored = 0; // by the podFailurePolicy
     std::int64_t all() const { return counted + ignored; }
 };
 IndexFailures indexFailuresOf(const api::Pod& pod);

@@ -1,6 +1,5 @@
-// These functions say what a failed pod means for its Job: whether it counts, ends its index or the
-// Job, and how long the next pod waits (pkg/controller/job/pod_failure_policy.go,
-// backoff_utils.go).
+// What a failed pod means for its Job: whether it counts, ends its index or the Job, and how long
+// the next pod waits (pkg/controller/job/pod_failure_policy.go, backoff_utils.go).
 #pragma once
 
 #include "api/kinds/workloads/batch.h"
@@ -14,7 +13,7 @@ namespace maqueta::controllers {
 struct FailureVerdict {
     bool counts = true;
     bool failsIndex = false;
-    std::string failsJob = {}; // It says why, and is empty while the Job goes on.
+    std::string failsJob = {}; // the reason; empty while the Job continues
 };
 FailureVerdict matchPodFailurePolicy(const api::JobSpec& job, const api::Pod& pod);
 

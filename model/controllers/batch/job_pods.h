@@ -1,5 +1,5 @@
-// One reconcile reads this from the pods of a Job before it acts (syncJobCtx in
-// pkg/controller/job/job_controller.go). It points into the reconcile's picture.
+// What one reconcile reads from a Job's pods before it acts (syncJobCtx in
+// pkg/controller/job/job_controller.go). It points into the reconcile's cache snapshot.
 #pragma once
 
 #include "api/kinds/workloads/batch.h"
@@ -35,10 +35,10 @@ struct JobPods {
 
     const api::JobSpec& spec;
     Pods all, active, terminating;
-    Pods tracked;                     // These have the finalizer.
-    Pods newlySucceeded, newlyFailed; // The status does not know these yet.
+    Pods tracked;                     // with the tracking finalizer
+    Pods newlySucceeded, newlyFailed; // not yet in the status
     std::int64_t ready = 0;
-    std::int64_t succeeded = 0, failed = 0; // These include what is not counted yet.
+    std::int64_t succeeded = 0, failed = 0; // including pods not yet in the status
     Indexes succeededIndexes, failedIndexes;
     // With backoffLimitPerIndex the last failed pod of an index keeps its finalizer until its
     // successor exists, because its annotations are the only count of the index's failures.

@@ -1,4 +1,8 @@
 // The finalizer by which a Job's pods stay until they are counted.
+//
+// A sync waits until it sees that the finalizers removed by the previous one are gone. Kubernetes
+// continues and skips those pods. The watch event that ends the wait queues the Job again, so both
+// reach the same status.
 #pragma once
 
 #include "api/kinds/pod.h"

@@ -1,6 +1,8 @@
-// Who answers for a Service: the pods that its selector matches, with their addresses, in
+// The backends of a Service: the pods that its selector matches, with their addresses, in
 // EndpointSlices and in the older Endpoints (pkg/controller/endpointslice, endpoint,
 // endpointslicemirroring).
+//
+// The Service "kubernetes" has only Endpoints, made from the API servers' mirror pods.
 #pragma once
 
 #include "controllers/loop/registry.h"

@@ -1,4 +1,7 @@
 // The pods behind a Service, and the ports by which each answers.
+//
+// Endpoints and EndpointSlices are joined from the rows' trees (base::JsonRef), and become JSON
+// only when read. The slices of a Service with zone hints are rebuilt whole each time.
 #pragma once
 
 #include "api/kinds/network/service.h"
@@ -15,22 +18,22 @@ bool isBehind(const api::Service& service, const api::Pod& pod);
 // A port that is given by name may have another number in each pod, or none.
 base::Json portsOf(const api::Service& service, const api::Pod& pod);
 
-// An Endpoints object has this of a pod.
+// A pod's entry in an Endpoints object.
 struct AddressRow {
     PodRef pod;
     base::JsonRef address;
-    std::uint64_t ports = 0;              // It is the digest of portsOf().
-    std::array<std::uint64_t, 2> ip = {}; // These sort as the first 16 characters of its address.
+    std::uint64_t ports = 0;              // digest of portsOf()
+    std::array<std::uint64_t, 2> ip = {}; // sort key: the address's first 16 characters
     bool ready = false;
-    mutable std::uint32_t place = UINT32_MAX; // The last sorting by address put it there.
+    mutable std::uint32_t place = UINT32_MAX; // its index after the last sort by address
 };
-// An EndpointSlice has this of a pod.
+// A pod's entry in an EndpointSlice.
 struct EndpointRow {
     PodRef pod;
-    base::JsonRef endpoint; // It is empty when the pod's Node is gone.
+    base::JsonRef endpoint; // empty when the pod's Node is gone
     std::uint64_t ports = 0;
-    std::uint64_t identity = 0; // It says whom the endpoint stands for, whatever became of it.
-    std::uint64_t content = 0;  // It is the digest of the endpoint.
+    std::uint64_t identity = 0; // identifies the endpoint, whatever its state
+    std::uint64_t content = 0;  // digest of the endpoint
 };
 
 template <class Row>

@@ -9,7 +9,7 @@
 
 namespace maqueta::controllers {
 
-// Who keeps a slice, as its label says.
+// Values of a slice's managed-by label.
 inline constexpr std::string_view keptByController = "endpointslice-controller.k8s.io";
 inline constexpr std::string_view mirroredBy = "endpointslicemirroring-controller.k8s.io";
 

@@ -1,7 +1,7 @@
 // The finalizer of CustomResourceDefinitions: it deletes the objects of a definition that is being
 // deleted, waits until they have gone, and then lets the definition go
 // (apiextensions-apiserver/pkg/controller/finalizer). In Kubernetes it runs in the API server.
-// It also judges the names of a definition again while another one holds some of them.
+// It also rechecks a definition whose names conflict with another's.
 #pragma once
 
 #include "controllers/loop/registry.h"

@@ -34,7 +34,7 @@ private:
     api::Kind kind_;
     MarkOf markOf_;
     store::Table table_;
-    // A namespace has one from the first question on.
+    // A namespace's list is built on first use.
     sim::PersistentMap<api::Text, sim::Cow<std::vector<Entry>>> lists_;
 };
 

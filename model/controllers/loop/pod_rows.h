@@ -1,6 +1,7 @@
-// A controller keeps what it has read from the pods of a Service or a budget. It is called whenever
-// one of thousands of pods changes, and then reads only that one. This only saves time: the rows
-// are those that the reconcile's own table gives.
+// A cache of what a controller has read from the pods of a Service or a PodDisruptionBudget. When
+// one of thousands of pods changes, only that one is read again. The rows always match the
+// reconcile's own table. An index that follows the informer's events would not, because a restore
+// of etcd can change a table without an event.
 #pragma once
 
 #include "controllers/loop/object_lists.h"
@@ -53,10 +54,10 @@ private:
     struct Kept {
         std::uint64_t basis = 0;
         std::vector<Row> rows = {};
-        std::vector<Passed> passed = {}; // These were read, and have no row.
+        std::vector<Passed> passed = {}; // pods that were read and have no row
     };
 
-    // It goes through a list in order of name and edits it in place, because most of it stays.
+    // Walks a list in order of name and edits it in place, because most of it stays.
     template <class T>
     class Sweep {
     public:
@@ -92,7 +93,7 @@ private:
     private:
         std::vector<T>& list_;
         std::size_t filled_ = 0, next_ = 0;
-        std::vector<std::pair<std::size_t, T>> waiting_; // finish() inserts them there.
+        std::vector<std::pair<std::size_t, T>> waiting_; // for finish() to insert, by position
     };
 
     KeyMap<sim::Cow<Kept>> kept_;

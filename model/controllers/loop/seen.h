@@ -1,6 +1,10 @@
 // What the controllers have seen of the cluster: the informers' pictures, indexes over them, and
 // what is expected to be seen next. A copy costs a few counts; a reconcile works on one, so that
 // it decides from one picture from its beginning to its end.
+//
+// Kubernetes' garbage collector asks every 30 s which kinds exist, and starts an informer for each.
+// Here the first definition starts one informer of Kind::Other, which receives the objects of all
+// definitions. A cluster without definitions sends nothing for it.
 #pragma once
 
 #include "api/client/client.h"

@@ -1,5 +1,7 @@
 // The disruption controller: how many of a PodDisruptionBudget's pods are healthy, and how many may
 // be disturbed (pkg/controller/disruption/disruption.go).
+//
+// As in Kubernetes, a budget does not notice a pod that leaves it by a change of labels.
 #pragma once
 
 #include "controllers/loop/pod_rows.h"

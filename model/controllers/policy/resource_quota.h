@@ -1,5 +1,8 @@
-// The quota controller counts anew what is used when something has gone, and every five minutes.
-// The API server counts what comes (pkg/controller/resourcequota).
+// The quota controller recounts usage after a deletion, and every five minutes. The API server
+// counts new objects (pkg/controller/resourcequota).
+//
+// As in Kubernetes, a custom kind is not counted until 30 s after its definition, and then at the
+// next recount.
 #pragma once
 
 #include "controllers/loop/registry.h"

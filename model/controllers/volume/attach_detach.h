@@ -2,8 +2,8 @@
 // afterwards (pkg/controller/volume/attachdetach). It also does the driver's part, which takes time
 // (kubernetes-csi/external-attacher).
 //
-// A silent node may still write to its disk. It keeps the disk for six minutes, unless a person
-// puts the node out of service.
+// An unreachable node may still write to its disk. It keeps the disk for six minutes, unless a
+// person puts the node out of service.
 #pragma once
 
 #include "controllers/loop/registry.h"
@@ -18,7 +18,7 @@ struct DetachRequest {
 };
 using DetachRequests = sim::PersistentMap<api::Text, DetachRequest>; // by the attachment's name
 
-// It gives a digest of the name of the attached volume.
+// A digest of the name of the attached volume.
 std::uint64_t volumeDigestOfAttachment(const api::Object& attachment);
 
 void onChangeForAttachments(Step& step, api::Kind kind, const api::Versioned& before,

@@ -1,5 +1,7 @@
 // Claims that a pod uses, and volumes that a claim uses, stay until they are not used any more
 // (pkg/controller/volume/pvcprotection, pvprotection).
+//
+// As in Kubernetes, a pod that has ended holds its claim until it is deleted.
 #pragma once
 
 #include "controllers/loop/registry.h"

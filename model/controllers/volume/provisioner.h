@@ -1,6 +1,9 @@
 // Provisioners make a volume for a claim, and delete it with the claim. In a real cluster each is a
 // pod of its own; here the controller manager stands in for those that api::knownDriver() lists,
 // and for each that has a CSIDriver object.
+//
+// A folder volume lies on one node, and its pods go there. Folders cannot be expanded, because
+// their real provisioners cannot expand them.
 #pragma once
 
 #include "api/kinds/volumes.h"

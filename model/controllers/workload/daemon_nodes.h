@@ -15,7 +15,7 @@ struct Wish {
 
 class DaemonNodes {
 public:
-    // Every pod tolerates what its node may come to: a DaemonSet has no other place for it.
+    // Adds tolerations for node conditions, because a DaemonSet's pod cannot move elsewhere.
     explicit DaemonNodes(const api::PodTemplate& podTemplate);
 
     Wish wishFor(const api::Node& node) const;

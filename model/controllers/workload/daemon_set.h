@@ -8,15 +8,15 @@
 
 namespace maqueta::controllers {
 
-// Nodes where a DaemonSet's pods fail again and again get new ones later and later.
+// Back-off for nodes on which a DaemonSet's pods keep failing.
 struct DaemonBackoff {
     struct Entry {
-        api::Text pod;               // The pod of this uid was deleted last.
+        api::Text pod;               // UID of the pod that was deleted last
         std::int64_t generation = 0; // A changed set begins without failures.
         sim::Time since;
         sim::Duration delay;
     };
-    sim::PersistentMap<Key, sim::PersistentMap<api::Text, Entry>> sets; // Each has its nodes.
+    sim::PersistentMap<Key, sim::PersistentMap<api::Text, Entry>> sets; // by set, then by node
 };
 
 void onChangeForDaemonSets(Step& step, api::Kind kind, const api::Versioned& before,

@@ -1,4 +1,4 @@
-// Which workload looks again when a pod changes: its controller; or, for a pod that has none, every
+// Which workload is queued when a pod changes: its controller; or, for a pod that has none, every
 // workload of the kind whose selector it matches. All controllers of pods have this in common.
 #pragma once
 
@@ -13,7 +13,7 @@ struct PodOwners {
     sim::Duration delay{};
 };
 
-// For a workload's own changes and those of pods; the others are none of its business.
+// Handles changes of the workload and of pods, and ignores other kinds.
 void onChangeForOwners(const PodOwners& owners, Step& step, api::Kind kind,
                        const api::Versioned& before, const api::Versioned& now);
 

@@ -12,12 +12,12 @@
 
 namespace maqueta::controllers {
 
-// This is a pod of the set, with what was seen of its claims.
+// A pod of the set, with what was seen of its claims.
 struct Replica {
     const Owned* pod = nullptr;
     std::int64_t ordinal = 0;
     bool condemned = false; // The set does not want its ordinal.
-    // So many of its claims exist, are not being deleted, and have no foreign controller.
+    // Number of its claims that exist, are not being deleted, and have no foreign controller.
     std::size_t soundClaims = 0;
     bool wrongOwners = false; // A claim has other owners than the retention policy says.
 };
@@ -26,7 +26,7 @@ class StatefulClaims {
 public:
     StatefulClaims(Sync& sync, const api::Object& set, const api::StatefulSetSpec& spec);
 
-    // Each template has one, such as "data-db-". With an ordinal it is the name of a claim.
+    // One for each claim template, such as "data-db-". Adding an ordinal gives a claim's name.
     const std::vector<Text>& prefixes() const { return prefixes_; }
     // The replicas must be in order of ordinal.
     void lookAt(std::vector<Replica>& replicas) const;

@@ -1,5 +1,5 @@
-// A pod of a StatefulSet is this one and no other by its ordinal, its name, its labels and its
-// volumes (pkg/controller/statefulset/stateful_set_utils.go).
+// The identity of a StatefulSet's pod: its ordinal, its name, its labels and its volumes
+// (pkg/controller/statefulset/stateful_set_utils.go).
 #pragma once
 
 #include "api/kinds/workloads/apps.h"
@@ -15,7 +15,7 @@ std::optional<std::int64_t> ordinalIn(std::string_view name);
 bool isNamedAfter(const api::Object& set, const api::Object& pod);
 api::Text podName(const api::Object& set, std::int64_t ordinal);
 
-// The pod of that place, from this revision's template.
+// The pod with that ordinal, from this revision's template.
 base::Ref<api::Pod> statefulPod(const api::Object& set, const api::StatefulSetSpec& spec,
                                 const api::PodTemplate& podTemplate, std::int64_t ordinal,
                                 std::string_view revision);

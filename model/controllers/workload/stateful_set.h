@@ -1,4 +1,4 @@
-// The StatefulSet controller: pods that keep their name, their place and their volumes
+// The StatefulSet controller: pods that keep their name, their ordinal and their volumes
 // (pkg/controller/statefulset).
 #pragma once
 

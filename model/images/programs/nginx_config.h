@@ -1,4 +1,4 @@
-// This reads the configuration of nginx, as far as the model can follow it.
+// Parses the part of nginx's configuration that the model supports.
 #pragma once
 
 #include "images/programs/server.h"
@@ -17,8 +17,8 @@ struct Directive {
 };
 
 struct NginxConfig {
-    Directive main; // It lacks the directives that change nothing in the model.
-    // At most one of these is set: the words with which nginx refuses it, or what the model lacks.
+    Directive main; // without the directives that have no effect in the model
+    // At most one of these is set: nginx's error message, or what the model lacks.
     std::string error = {};
     std::string unknown = {};
 };
@@ -36,7 +36,7 @@ struct Address {
     std::uint16_t port = 0;
     std::optional<std::string> path = {};
 };
-// It reads "80", "127.0.0.1:80", "web" and "web:8080/api/". Without a port it is 80.
+// Parses "80", "127.0.0.1:80", "web" and "web:8080/api/". The default port is 80.
 std::optional<Address> addressIn(std::string_view text);
 
 } // namespace maqueta::images

@@ -1,4 +1,4 @@
-// A NginxRequest is one request, seen through the configuration. It lives for one step.
+// Handles one request according to nginx's configuration. It lives for one step.
 #pragma once
 
 #include "images/programs/nginx_config.h"
@@ -17,7 +17,7 @@ class NginxRequest {
 public:
     NginxRequest(System& system, const Directive& main, const Incoming& incoming);
 
-    // It answers, or returns the connection that must be made first. Servers take turns.
+    // Answers, or returns the connection that must be made first. `turn` picks the upstream server.
     std::optional<shell::Dial> handle(std::size_t turn);
     void passOn(const shell::DialResult& result);
 

@@ -1,11 +1,11 @@
-// The images of the catalogue bring these programs and files with them.
+// The programs and files of the catalogue's images.
 #pragma once
 
 #include "shell/process/system.h"
 
 namespace maqueta::images {
 
-// Returns all rows. The files of this folder hold the parts.
+// All rows of the tables below.
 std::span<const shell::Applet> imagePrograms();
 std::span<const shell::Applet> nginxPrograms();
 std::span<const shell::Applet> apachePrograms();
@@ -17,12 +17,12 @@ std::span<const shell::Applet> languagePrograms();
 std::span<const shell::Applet> jobPrograms();
 std::span<const shell::Applet> packagePrograms();
 
-// It does nothing until it is asked to stop.
+// A program that idles until it is stopped.
 std::unique_ptr<shell::Program> pauseStarted();
 
 // Returns the command that an entrypoint was given. Options alone are meant for `program`.
 shell::Words commandFor(const shell::System& system, std::string_view program);
-// An image's entrypoint ends with this, as a script ends with `exec "$@"`.
+// The last step of an entrypoint, like `exec "$@"` in a script.
 int becomeCommand(shell::System& system, const shell::Words& command);
 
 void addNginxFiles(shell::ImageFiles& files);

@@ -1,5 +1,7 @@
-// Every server of the catalogue has this life: it prepares, listens, answers, and stops on a
-// signal.
+// The base of the catalogue's servers. A server prepares, listens, answers, and stops on a signal.
+//
+// A server claims about the least memory that the real one uses when idle. So a limit that is too
+// low for the real one may pass, but a sufficient one never fails.
 #pragma once
 
 #include "shell/applets/options.h"
@@ -24,7 +26,7 @@ std::string filledIn(System& system, std::string_view pattern);
 shell::Options goFlags(System& system, std::string_view known, Words args);
 // Returns whether the call has ended.
 bool hasEnded(System& system, shell::Call& call);
-std::string numbered(shell::Errno error); // It is "13: Permission denied".
+std::string numbered(shell::Errno error); // "13: Permission denied"
 // Tells whether the image's version is this one or a later one.
 bool isAtLeast(const System& system, int major, int minor = 0);
 
@@ -39,17 +41,17 @@ protected:
         bool loopbackOnly = false;
     };
 
-    // It names the ports, and is called at every step until it returns nothing.
+    // Fills ports_. Called at every step until it returns nothing.
     virtual std::optional<Next> prepare(System& system) = 0;
-    virtual void announce(System& /*system*/) {} // It listens from this moment on.
-    // Another process has this port. Returns the exit status.
+    virtual void announce(System& /*system*/) {} // called once the ports are open
+    // Called when the port is in use. Returns the exit status.
     virtual int giveUp(System& system, std::uint16_t port) = 0;
     virtual void serve(System& system, const Incoming& incoming) = 0;
-    // It does what else there is to do, and returns when it wants its next step.
+    // Does background work, and returns when it wants its next step.
     virtual sim::Time tend(System& /*system*/) { return sim::Time::never(); }
     virtual int stop(System& /*system*/, Signal /*signal*/) { return 0; }
 
-    // When one is taken it returns false, and the server ends.
+    // Returns false when a port is in use. The server then ends.
     bool openPorts(System& system);
 
     std::vector<Port> ports_;
@@ -69,8 +71,7 @@ public:
     }
 };
 
-// A server that speaks HTTP answers through this. It adds the date, and leaves out the body for
-// HEAD.
+// Sends an HTTP response with a Date header, and without the body for HEAD.
 void respond(System& system, shell::Ticket ticket, const http::Request& request,
              http::Response response);
 
@@ -98,7 +99,7 @@ private:
     std::unique_ptr<shell::Program> chosen_;
 };
 
-// A worker of a server only stands in the list of processes.
+// A server's worker process, which exists only to appear in `ps`.
 class IdleWorker final : public shell::Copyable<IdleWorker> {
 public:
     IdleWorker(std::string title, std::uint32_t uid) : title_(std::move(title)), uid_(uid) {}

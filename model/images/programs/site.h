@@ -1,4 +1,4 @@
-// A web server finds the file for an address in this way.
+// How a web server maps a URL path to a file.
 #pragma once
 
 #include "images/programs/server.h"
@@ -10,7 +10,7 @@ struct Page {
         File,
         Missing,
         Forbidden,
-        WithoutSlash, // It is a folder, and the client is sent to the address with the slash.
+        WithoutSlash, // a folder: redirect to the path with a slash
         WithoutIndex
     } kind = Kind::File;
     std::string path;
@@ -19,14 +19,14 @@ struct Page {
 
 // Removes "." and "..", so that no address leads out of the site, and keeps a slash at the end.
 std::string plainAddress(const http::Request& request);
-// A server of root reads as `reader`, who may read what anybody may, and its own files.
+// A server that runs as root reads as the user `reader`: its own and world-readable files.
 Page pageAt(System& system, std::string path, const Words& indexes, std::uint32_t reader);
 // Returns the answer for a page that is no file. A folder is listed under the heading.
 http::Response pageInstead(System& system, const Page& page, const std::string& address,
                            std::string_view heading);
 http::Response pageOfStatus(int status);
-std::string requestLine(const Incoming& incoming); // A log shows it.
-// It is empty for a name whose ending says nothing.
+std::string requestLine(const Incoming& incoming); // for the access log
+// Empty for an unknown extension.
 std::string_view mediaTypeOf(std::string_view path);
 
 } // namespace maqueta::images

@@ -7,7 +7,7 @@
 
 namespace maqueta::node {
 
-// An action is aimed at this. It holds until the runtime changes.
+// The container that an action runs against. Valid until the runtime changes.
 struct ActionTarget {
     shell::Sandbox& sandbox;
     shell::Host host;
@@ -21,10 +21,10 @@ struct ActionResult {
         BadStatus, // The server has answered with an error, which is enough for a hook.
         Failure,
         TimedOut,
-        Error // It could not be tried.
+        Error // could not be attempted
     } kind = Kind::Success;
     std::string text = {};
-    bool mayChange = false; // It may end otherwise next time although the pod stays as it is.
+    bool mayChange = false; // the next result may differ even if the pod is unchanged
 
     bool failsHook() const { return kind != Kind::Success && kind != Kind::BadStatus; }
 };
@@ -57,7 +57,7 @@ private:
     sim::Time beganAt_;
     sim::Time deadline_;
     std::optional<std::string> reply_;
-    std::optional<ActionResult> early_; // It was clear at the beginning.
+    std::optional<ActionResult> early_; // a result that begin() already knew
 };
 
 } // namespace maqueta::node

@@ -1,4 +1,4 @@
-// These functions turn a container of a pod into what its sandbox starts
+// Turns a container's spec into the configuration that its sandbox starts
 // (pkg/kubelet/kuberuntime/kuberuntime_container.go, generateContainerConfig).
 #pragma once
 

@@ -1,6 +1,14 @@
 // A Prober runs the probes of one run of a container whose command is read
 // (pkg/kubelet/prober/worker.go). It leaves out every tick whose result is known: that of a probe
 // that has reached its threshold, in a pod where nothing has changed since.
+//
+// A probe that depends on the clock, the network or a volume that outlives the pod runs on every
+// tick. Probing all containers on every tick would make 1,000 idle pods cost more than the rest of
+// the cluster.
+//
+// Requests go straight to the sandbox. What the model cannot judge passes: gRPC, another `host`, a
+// command that meets something unknown, and a port that nobody opens in a pod with an assumed
+// container.
 #pragma once
 
 #include "node/inside/action.h"
@@ -18,8 +26,8 @@ const base::JsonRef& probeOf(const api::Container& container, ProbeKind kind);
 struct ProbeFinding {
     ProbeKind kind = ProbeKind::Startup;
     bool success = false;
-    bool decides = false; // It has reached its threshold with this result.
-    std::string event;    // A success has none.
+    bool decides = false; // this result reaches the threshold
+    std::string event;    // empty for a success
 };
 
 class Prober {

@@ -1,4 +1,4 @@
-// A pod's variables and files are made of these sources. They hold for one step.
+// The sources of a pod's variables and files. Valid for one step.
 #pragma once
 
 #include "api/kinds/pod_rest.h"
@@ -23,9 +23,9 @@ struct Sources {
     store::Table objects;
     const Needs& needs;
     sim::Time now;
-    network::Ip clusterDns = {}; // It is invalid where the DNS has its usual address.
+    network::Ip clusterDns = {}; // invalid = the default address
 
-    // It looks in the pod's namespace, where the kind has namespaces.
+    // Looks in the pod's namespace, where the kind has namespaces.
     const api::Object* find(api::Kind kind, const Text& name, Age age = Age::Present) const;
     // Returns the decoded keys of a ConfigMap or a Secret, or nothing when it is missing.
     std::optional<Data> dataOf(api::Kind kind, const Text& name, Age age) const;

@@ -1,5 +1,5 @@
-// The kubelet gives a container these variables (pkg/kubelet/kubelet_pods.go,
-// makeEnvironmentVariables; pkg/kubelet/envvars).
+// A container's environment variables (pkg/kubelet/kubelet_pods.go, makeEnvironmentVariables;
+// pkg/kubelet/envvars).
 #pragma once
 
 #include "node/inside/sources.h"
@@ -9,14 +9,15 @@ namespace maqueta::node {
 
 class Variables {
 public:
-    // Only the Services that were there at `startedAt` give variables.
+    // Only the Services that were there at `startedAt` give variables, and only the first 100 of
+    // the namespace.
     Variables(const Sources& sources, const api::Container& container, Sources::Age age,
               sim::Time startedAt);
 
     // Replaces each $(NAME) that has a value. "$$" stands for one dollar sign.
     std::string expand(std::string_view text);
     void addTo(shell::Environment& environment) const;
-    std::vector<Text> secretNames() const; // The values of these come from a Secret.
+    std::vector<Text> secretNames() const; // variables whose values come from a Secret
 
 private:
     struct Value {

@@ -1,5 +1,10 @@
 // PodVolumes sets up a pod's volumes, and says how a container mounts them (pkg/volume;
 // pkg/kubelet/kubelet_pods.go, makeMounts). It lives for one step.
+//
+// An emptyDir lasts as long as the pod, and so do nfs, csi and all other sorts that the model
+// lacks. A claim's files last as long as its PersistentVolume. A hostPath is a folder of the
+// simulated machine, and so is a PersistentVolume whose hostPath or local path the user has named.
+// All begin empty.
 #pragma once
 
 #include "node/inside/variables.h"

@@ -1,4 +1,4 @@
-// A kubelet remembers this of a pod that has an inside. It is lost when the process ends.
+// The kubelet's state for a pod that has a sandbox. It is lost when the process ends.
 #pragma once
 
 #include "node/inside/prober.h"
@@ -9,7 +9,7 @@ namespace maqueta::node {
 // its signal.
 struct Stopping {
     sim::Time beginAt = sim::Time::never();
-    sim::Time deadline = sim::Time::never(); // Its grace period ends then.
+    sim::Time deadline = sim::Time::never(); // end of its grace period
     sim::Time signalledAt = sim::Time::never();
     Action hook;
 
@@ -19,11 +19,11 @@ struct Stopping {
     }
 };
 
-// This belongs to one run of a container whose command is read.
+// The state of one run of a container whose command is read.
 struct RunWork {
     Text container;
     std::uint64_t runId = 0;
-    Silence silence; // The probes know of this one.
+    Silence silence; // the last one that the prober was told of
     Prober prober;
     Action postStart;
     Stopping stopping;
@@ -31,10 +31,10 @@ struct RunWork {
 
 struct InsideWork {
     std::vector<RunWork> runs;
-    sim::Time stopBy = sim::Time::never();    // The pod's grace period ends then.
-    sim::Time refreshAt = sim::Time::never(); // Files follow their sources then.
-    sim::Time measureAt = sim::Time::never(); // Volumes are held against their limits then.
-    sim::Time dueAt = sim::Time::never();     // This is the first moment with something to do.
+    sim::Time stopBy = sim::Time::never();    // end of the pod's grace period
+    sim::Time refreshAt = sim::Time::never(); // next update of projected files
+    sim::Time measureAt = sim::Time::never(); // next check of the volumes' size limits
+    sim::Time dueAt = sim::Time::never();     // earliest pending work
 };
 
 } // namespace maqueta::node

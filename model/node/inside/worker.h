@@ -15,7 +15,8 @@ public:
     // --- worker_start.cpp
     // Returns why the container cannot be created, or nothing.
     std::string configError(std::size_t index) const;
-    // Starts a run of the container. Returns the runtime's words when its program cannot start.
+    // Starts a run of the container. Returns the runtime's error message when its program cannot
+    // start.
     std::optional<std::string> start(std::size_t index, ContainerRecord made);
     // The pass waits for the hook.
     void beginPostStart(const api::Container& container);
@@ -25,7 +26,7 @@ public:
     void adopt();
 
     // --- worker_stop.cpp
-    // Returns what is left of the pod's grace period, which begins with the first question.
+    // Returns what is left of the pod's grace period, which begins at the first call.
     sim::Duration graceLeft();
     // Stops a running container after `wait`, and returns when it has ended at the latest. A pod
     // without an object has no `spec`.
@@ -43,7 +44,7 @@ public:
     // The pod's files follow their sources at that moment, or at its next periodic sync.
     void planRefresh(sim::Time at);
     void planSync();
-    void tend(); // It does all that is due.
+    void tend(); // does all work that is due
 
 private:
     static constexpr std::string_view hookAgent = "kube-lifecycle/1.32";

@@ -28,7 +28,7 @@ struct Needs {
     };
     std::vector<Need> all;
     std::vector<Text> claims; // whose volumes it mounts
-    std::vector<Found> found; // each object once, in order of the questions
+    std::vector<Found> found; // each object once, in the order requested
     std::size_t unanswered = 0;
     bool answered = false; // by now; they are asked for again after each failure
     bool met = false;      // nothing is missing: it is not asked for again

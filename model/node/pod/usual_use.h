@@ -1,4 +1,4 @@
-// The model makes up what a container uses until its programs or a person say otherwise.
+// A container's default resource use, until its programs or the user set another.
 #pragma once
 
 #include "api/kinds/pod.h"

@@ -5,6 +5,9 @@
 // the label keys of topologies and node selectors, and, for selectors that are asked for again and
 // again, how many matching pods each node has. Both are only a faster way to the same answer: what
 // is not tracked is counted when asked.
+//
+// Counts are also summed by topology value, so a spread constraint or an affinity term reads one
+// number for each value. Remembering verdicts for each pod template would need more invalidation.
 #pragma once
 
 #include "scheduler/framework/node_info.h"

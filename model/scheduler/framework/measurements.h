@@ -2,6 +2,11 @@
 // requests. The scheduler asks the API for it; a dump of a cluster may hold it as NodeMetrics.
 //
 // A value, cheap to copy.
+//
+// The scheduler asks only when a pod with the schedulerName target-load-packing needs it, and uses
+// the answer for 30 s, as the real plugin does. The API server asks every kubelet, without a
+// metrics-server pod. The first such pod waits for the answer. A scrape every 15 s would add a
+// third to the events of a full cluster, and nobody would read the result.
 #pragma once
 
 #include "api/metrics/node_metrics.h"

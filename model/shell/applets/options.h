@@ -15,7 +15,7 @@ public:
     Options(System& system, std::string_view known) : Options(system, known, system.args()) {}
     Options(System& system, std::string_view known, const Words& args);
 
-    // When it is false, the reason has been said, and the program ends with `status`.
+    // False after an error was printed. The program must then exit with `status`.
     explicit operator bool() const { return status == 0; }
     bool has(std::string_view name) const;
     // Returns the last value that the option got.
@@ -24,14 +24,14 @@ public:
     // Returns the one of these letters that came last, or 0.
     char lastOf(std::string_view letters) const;
 
-    std::vector<std::pair<std::string, std::string>> given; // It has first names and values.
+    std::vector<std::pair<std::string, std::string>> given; // each option's first name and value
     Words operands;
     int status = 0;
 };
 
 // The whole text must be the number, which may have a sign.
 std::optional<std::int64_t> wholeNumber(std::string_view text, int radix = 10);
-// It reads "5", "0.25", "2m", "1h", "1d" and "infinity", as sleep and timeout do.
+// Parses "5", "0.25", "2m", "1h", "1d" and "infinity", as sleep and timeout do.
 std::optional<sim::Duration> lengthOfTime(std::string_view text);
 
 } // namespace maqueta::shell

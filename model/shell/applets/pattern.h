@@ -17,11 +17,11 @@ std::string translated(std::string_view expression, Syntax syntax);
 class Pattern {
 public:
     Pattern() = default;
-    // It takes what translated() returns. Perl prefers the first alternative to the longest.
+    // `spelled` comes from translated(). Perl prefers the first alternative to the longest.
     Pattern(System& system, const std::string& spelled, bool ignoresCase = false,
             bool longest = true);
 
-    // It is false when the expression is wrong or beyond RE2, as references back are.
+    // False when the expression is invalid or unsupported by RE2, as backreferences are.
     explicit operator bool() const { return compiled_ != nullptr; }
     // A search that would take too long is System::unknown(), and finds nothing more.
     bool matches(System& system, std::string_view text) const;
@@ -31,8 +31,8 @@ public:
 private:
     bool affords(System& system, std::size_t bytes, std::int64_t& spent) const;
 
-    std::int64_t weight_ = 0;                  // The work for each byte grows with it.
-    std::shared_ptr<const re2::RE2> compiled_; // It never changes, so copies share it.
+    std::int64_t weight_ = 0;                  // scales the cost of each byte
+    std::shared_ptr<const re2::RE2> compiled_; // immutable, so copies share it
 };
 
 } // namespace maqueta::shell::tools

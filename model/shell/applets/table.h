@@ -10,7 +10,7 @@ const Applet* findApplet(std::string_view name);
 // Returns all rows in the order of their names.
 const std::vector<Applet>& allApplets();
 
-// The folders hold these parts of the table.
+// The table's parts, by folder.
 std::span<const Applet> shellApplets();   // sh/
 std::span<const Applet> toolApplets();    // applets/
 std::span<const Applet> networkApplets(); // net/

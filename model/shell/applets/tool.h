@@ -1,4 +1,4 @@
-// Most tools have one of these shapes. Each does a bounded piece of work in a step.
+// Base classes and adapters for tools. Each does a bounded piece of work in a step.
 #pragma once
 
 #include "shell/applets/words.h"
@@ -6,7 +6,7 @@
 namespace maqueta::shell::tools {
 
 using Started = std::unique_ptr<Program>;
-// It holds the status with which a tool ends at once, or nothing when it goes on.
+// The status of a tool that exits at once, or nothing if it continues.
 using Early = std::optional<int>;
 
 // A tool reads its options in its first step.
@@ -21,7 +21,7 @@ protected:
     virtual Next work(System& system) = 0;
 
     Options options_;
-    std::string out_; // It is written when the step ends.
+    std::string out_; // written when the step ends
     int status_ = 0;
 
 private:
@@ -32,7 +32,7 @@ private:
 // A filter streams through the files that its operands name, or its input.
 class Filter : public Tool {
 public:
-    // `cannotOpen` words the complaint about a file, and `failure` is the status after it.
+    // `cannotOpen` is the error message for a file, and `failure` is the status after it.
     explicit Filter(std::string_view known, Wording cannotOpen = {}, int failure = 1)
         : Tool(known), cannotOpen_(cannotOpen), failure_(failure) {}
 
@@ -41,7 +41,7 @@ protected:
     // Returns whether the file is to be read.
     virtual bool wants(System& /*system*/) { return true; }
     virtual void opened(System& /*system*/) {}
-    // Unless it is overridden, it cuts the bytes into lines.
+    // By default, cuts the bytes into lines.
     virtual void take(System& system, std::string_view bytes);
     virtual void line(System& /*system*/, std::string_view /*text*/) {}
     virtual void closed(System& /*system*/) {}
@@ -51,11 +51,11 @@ protected:
     void print(std::string_view text) { out_.append(text) += '\n'; }
     void skipFile() { skips_ = true; }
     void quit(int status);
-    // It quits when the tool would hold more than a program may.
+    // Quits when the tool would hold more than a program may.
     void holds(System& system, std::size_t bytes);
 
-    std::string name_;       // The file that is being read has it. The input is "-".
-    std::size_t next_ = 0;   // This operand is opened next.
+    std::string name_;       // of the current file; "-" for standard input
+    std::size_t next_ = 0;   // the operand to open next
     bool lacksFeed_ = false; // The line is the last of its file and has no line feed.
 
 private:
@@ -97,24 +97,24 @@ Started forEachOperand(std::string_view known,
                        int (*treat)(System&, const Options&, const std::string&),
                        Besides besides = Besides::None, std::string_view otherwise = {});
 
-// A tool runs one other program at a time through this.
+// Runs one child program at a time for a tool.
 class Child {
 public:
-    // When the program cannot be started, it says why, and that is the status.
+    // If the program cannot start, prints why and sets `status`.
     void start(System& system, const Words& args);
     bool runs(System& system);
 
     Pid pid = 0;
     int status = 0;
 };
-// It says why a program could not be started, and returns 126 or 127.
+// Prints why a program could not be started, and returns 126 or 127.
 int cannotRun(System& system, std::string_view program, Errno why);
 
 struct Found {
     std::string path;
     Stat stat;
     int depth = 0;
-    Errno unreadable = Errno::None; // It tells why a folder's content is missing.
+    Errno unreadable = Errno::None; // why a folder's content is missing
 };
 // Returns the file and all below it, with each folder before its content. It follows no link
 // below the top.

@@ -1,4 +1,4 @@
-// Tools share these ways to read and to write words, numbers, dates and complaints.
+// Helpers with which tools parse and format text, numbers, dates and error messages.
 #pragma once
 
 #include "shell/applets/options.h"
@@ -26,54 +26,54 @@ constexpr bool isAmong(char c, std::string_view these) {
 
 std::string concat(std::initializer_list<std::string_view> parts);
 std::string joined(std::span<const std::string> words, std::string_view between = " ");
-// It stops replacing when the result has grown large.
+// Stops replacing when the result has grown large.
 std::string withReplaced(std::string_view text, std::string_view mark, std::string_view by);
 Pieces split(std::string_view text, char separator);
-Pieces linesOf(std::string_view text); // They come without their line feeds.
+Pieces linesOf(std::string_view text); // without line feeds
 Pieces wordsOf(std::string_view text);
 std::string padLeft(std::string_view text, std::size_t width, char fill = ' ');
 std::string padLeft(std::int64_t number, std::size_t width, char fill = ' ');
 std::string padRight(std::string_view text, std::size_t width);
 std::string inRadix(std::uint64_t number, int radix, std::size_t width = 0);
-// It takes the escape that follows a backslash, such as "n" or "101", from the front of the text.
+// Takes the escape that follows a backslash, such as "n" or "101", from the front of the text.
 char takeEscape(std::string_view& text);
 std::string unescaped(std::string_view text);
 
-// It reads the decimal number at the front, as sort and awk do, and takes it off the text.
+// Reads the decimal number at the front, as sort and awk do, and takes it off the text.
 double takeDecimal(std::string_view& text);
-// It reads "512", "4k", "10M" and "1GB". A size is never negative.
+// Parses "512", "4k", "10M" and "1GB". A size is never negative.
 std::optional<std::int64_t> sizeInBytes(std::string_view text);
 std::string humanSize(const System& system, std::int64_t bytes);
 // The format is that of strftime(), and the zone is UTC.
 std::string formatDate(std::int64_t unixSeconds, std::string_view format, std::int64_t nanos = 0);
-// It reads what `date -d` takes, and returns seconds since 1970.
+// Parses what `date -d` takes, and returns seconds since 1970.
 std::optional<std::int64_t> readDate(std::string_view text, std::int64_t now);
 
 inline bool isGnu(const System& system) {
     return system.userland() == Userland::Gnu;
 }
 
-// The two userlands say the same thing in these words. A "%" stands for the subject.
+// One message as BusyBox and GNU word it. A "%" stands for the subject.
 struct Wording {
     std::string_view busybox = "%";
     std::string_view gnu = "%";
 
     std::string about(const System& system, std::string_view subject = {}) const;
 };
-// These print a line of errors and return 1. With Errno::None they print nothing and return 0.
+// Each prints an error and returns 1, or with Errno::None prints nothing and returns 0.
 int complain(System& system, Wording wording, std::string_view subject, Errno why);
-// It says "can't remove 'x': ..." or "cannot remove 'x': ...".
+// Prints "can't remove 'x': ..." or "cannot remove 'x': ...".
 int cannot(System& system, std::string_view verb, std::string_view path, Errno why);
 int missingOperand(System& system);
 int invalidNumber(System& system, std::string_view number);
 
-// This is what /etc/passwd or /etc/group holds.
+// The entries of /etc/passwd or /etc/group.
 class Accounts {
 public:
     struct Entry {
         std::string name;
         std::uint32_t id = 0;
-        std::uint32_t group = 0; // Only a user has it.
+        std::uint32_t group = 0; // users only
     };
     static Accounts users(System& system) { return {system, "/etc/passwd"}; }
     static Accounts groups(System& system) { return {system, "/etc/group"}; }

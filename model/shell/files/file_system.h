@@ -1,5 +1,8 @@
 // A FileSystem shows one process its files: the image, what the container has changed, and the
 // mounts. It follows links and checks rights. It owns nothing and lives for one step.
+//
+// An open file is remembered by its path. So every write appends, and what is written to a removed
+// or renamed file is lost. There are no hard links.
 #pragma once
 
 #include "shell/errno.h"
@@ -15,7 +18,7 @@ namespace maqueta::shell {
 struct User {
     std::uint32_t uid = 0;
     std::uint32_t gid = 0;
-    std::vector<std::uint32_t> groups = {}; // These come besides gid, as fsGroup does.
+    std::vector<std::uint32_t> groups = {}; // supplementary, such as fsGroup
 
     bool isIn(std::uint32_t group) const {
         return group == gid || std::ranges::count(groups, group) > 0;
@@ -31,9 +34,9 @@ struct ImageFile : Attributes {
 using ImageFiles = std::map<std::string, ImageFile, std::less<>>; // Every folder has an entry.
 
 struct Mount {
-    std::string path; // It is absolute.
+    std::string path; // absolute
     Text volume;
-    std::string subPath = {}; // It is a path in the volume, such as "/conf/app.ini", or empty.
+    std::string subPath = {}; // within the volume, such as "/conf/app.ini"; may be empty
     bool readOnly = false;
     bool outside = false; // The volume outlives the pod, as that of a claim does.
 };
@@ -65,7 +68,7 @@ public:
     struct Marks {
         std::uint64_t writes = 0;
         bool sawOutside = false;
-        Text missedIn = {}; // Somebody has looked for a file that this volume lacks.
+        Text missedIn = {}; // the volume in which a lookup failed
     };
     struct Parts {
         const ImageFiles& image;
@@ -98,20 +101,20 @@ public:
     }
     // The last name need not exist.
     Expected<std::string> realPath(std::string_view path) const;
-    std::string plainPath(std::string_view path) const; // It follows links as far as they lead.
+    std::string plainPath(std::string_view path) const; // follows links as far as they lead
     std::vector<DiskUse> disks() const;
 
-    // These make the file where it is missing. One that does not fit fills the disk.
+    // Both create a missing file. Content that does not fit fills the disk.
     Errno write(std::string_view path, std::string_view content) {
         return change(path, content, true);
     }
     Errno append(std::string_view path, std::string_view more) { return change(path, more, false); }
     Errno touch(std::string_view path);
     Errno makeDirectory(std::string_view path, std::uint16_t mode = 0777);
-    Errno makeDirectories(std::string_view path); // It works as `mkdir -p` does.
+    Errno makeDirectories(std::string_view path); // like `mkdir -p`
     Errno makeLink(std::string_view target, std::string_view path);
-    Errno remove(std::string_view path); // It takes a file, a link or an empty folder.
-    Errno rename(std::string_view from, std::string_view to); // It also crosses mounts.
+    Errno remove(std::string_view path);                      // a file, a link or an empty folder
+    Errno rename(std::string_view from, std::string_view to); // also across mounts
     Errno setMode(std::string_view path, std::uint16_t mode);
     Errno setModified(std::string_view path, sim::Time when);
     Errno setOwner(std::string_view path, std::optional<std::uint32_t> uid,
@@ -119,7 +122,7 @@ public:
 
 private:
     struct Node;
-    // These are in paths.cpp.
+    // Defined in paths.cpp.
     const Mount* mountOver(std::string_view path) const;
     const Tree& treeOf(const Mount* mount) const;
     Node nodeAt(std::string path) const;

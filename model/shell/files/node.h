@@ -1,4 +1,4 @@
-// A node is what a FileSystem has found at a path. It holds until the next change.
+// A node is what a FileSystem has found at a path. Valid until the next change.
 #pragma once
 
 #include "shell/files/file_system.h"
@@ -6,12 +6,12 @@
 namespace maqueta::shell {
 
 struct FileSystem::Node {
-    std::string path; // It is absolute, and leads through no link.
+    std::string path; // absolute, with links resolved
     const Mount* mount = nullptr;
-    std::string inTree = {}; // The mount's volume has it under this path.
+    std::string inTree = {}; // the path within the mount's volume
     const File* file = nullptr;
-    const ImageFile* ofImage = nullptr;        // `file` hides it.
-    std::optional<Attributes> attributes = {}; // Without these there is nothing at the path.
+    const ImageFile* ofImage = nullptr;        // hidden by `file`
+    std::optional<Attributes> attributes = {}; // absent if the path does not exist
 
     const std::string& key() const { return mount ? inTree : path; }
     bool is(FileType type) const { return attributes && attributes->type == type; }

@@ -64,10 +64,10 @@ public:
     const Files& files() const { return files_; }
     std::int64_t bytes() const { return bytes_; }
     std::int64_t capacity() const { return capacity_; }
-    // It never exceeds limits::treeBytes.
+    // Capped at limits::treeBytes.
     void setCapacity(std::int64_t bytes);
 
-    // These return false when the tree is full.
+    // Each returns false when the tree is full.
     bool put(std::string_view path, File file);
     bool putWithFolders(std::string_view path, File file); // The path must not be "/".
     bool append(std::string_view path, std::string_view more, sim::Time now); // The file exists.

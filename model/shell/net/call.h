@@ -1,5 +1,7 @@
 // A client program reaches a server with a Call. It looks the name up as the C library does, first
-// in /etc/hosts and then in DNS, dials, and keeps the time.
+// in /etc/hosts and then in DNS, connects, and enforces timeouts. Because the lookup comes first,
+// wget can print the address before it hangs, and a policy that blocks DNS gives "bad address"
+// instead of a timeout.
 #pragma once
 
 #include "shell/process/system.h"
@@ -7,8 +9,8 @@
 namespace maqueta::shell {
 
 struct CallLimits {
-    sim::Duration answer = {};               // It counts from the dial on, and 0 means for ever.
-    sim::Time deadline = sim::Time::never(); // It also covers DNS.
+    sim::Duration answer = {};               // from the dial on; 0 = no limit
+    sim::Time deadline = sim::Time::never(); // includes DNS
 };
 
 class Call {
@@ -25,7 +27,7 @@ public:
     bool answered() const { return result.fate == DialResult::Fate::Answered; }
 
     DialResult result;
-    bool gaveUp = false; // It is TimedOut because one of the program's own limits was reached.
+    bool gaveUp = false; // TimedOut by one of the program's own limits
 
 private:
     Progress connect(System& system);
@@ -42,7 +44,7 @@ Words lineInHosts(System& system, std::string_view host);
 std::optional<std::uint16_t> portNumber(std::string_view text);
 // Returns nothing for a text that is no length of time, and for 0, which means "no limit".
 std::optional<sim::Duration> timeLimit(std::string_view text);
-// Returns the words of strerror() for a connection that has failed.
+// Returns the strerror() text for a connection that has failed.
 std::string_view errorText(DialResult::Fate fate);
 
 } // namespace maqueta::shell

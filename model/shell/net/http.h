@@ -10,20 +10,20 @@
 namespace maqueta::shell::http {
 
 using Headers = std::vector<std::pair<std::string, std::string>>;
-// Returns its value, whatever the case of its name. It is empty when there is none.
+// Returns a header's value, or an empty text. Case in the name is ignored.
 std::string_view header(const Headers& headers, std::string_view name);
 void setHeader(Headers& headers, std::string_view name, std::string value);
 
-// The page that stands in for the internet names this as its Server.
+// The Server header of the page that stands in for the internet.
 inline constexpr std::string_view internetServer = "model of the internet";
 
 struct Request {
     std::string method = "GET";
-    std::string target = "/"; // It has the path and the query.
+    std::string target = "/"; // path and query
     Headers headers = {};
     std::string body = {};
 
-    std::string path() const; // It is decoded, and has no query.
+    std::string path() const; // decoded, without the query
 };
 
 struct Response {
@@ -32,12 +32,12 @@ struct Response {
     std::string body = {};
 };
 
-std::string_view reasonOf(int status); // It is "Not Found" for 404.
+std::string_view reasonOf(int status); // "Not Found" for 404
 
-// These add Content-Length where it is missing. A response also says "Connection: close".
+// Both add Content-Length where it is missing. A response also says "Connection: close".
 std::string spell(const Request& request);
 std::string spell(const Response& response, bool withBody = true);
-// These return nothing for what is not HTTP.
+// Both return nothing for what is not HTTP.
 std::optional<Request> readRequest(std::string_view bytes);
 std::optional<Response> readResponse(std::string_view bytes);
 

@@ -1,4 +1,4 @@
-// The files of this folder make these programs, and rows.cpp gives them their names.
+// The network programs. rows.cpp gives them their names.
 #pragma once
 
 #include "shell/process/program.h"
@@ -7,11 +7,11 @@ namespace maqueta::shell::net {
 
 std::unique_ptr<Program> wget();
 std::unique_ptr<Program> curl();
-std::unique_ptr<Program> netcat();   // It is also telnet.
-std::unique_ptr<Program> nameTool(); // It is nslookup, dig, host or getent.
+std::unique_ptr<Program> netcat();   // also telnet
+std::unique_ptr<Program> nameTool(); // nslookup, dig, host and getent
 std::unique_ptr<Program> ping();
 std::unique_ptr<Program> httpd();
-int netstat(System& system); // It is also ss.
+int netstat(System& system); // also ss
 int ip(System& system);
 int ifconfig(System& system);
 

@@ -1,4 +1,4 @@
-// A process has these variables. Its children share them until one of them changes something.
+// A process's environment variables. Its children share them until one of them changes something.
 #pragma once
 
 #include "sim/cow.h"
@@ -17,10 +17,10 @@ public:
     using Variables = std::vector<std::pair<std::string, std::string>>;
 
     const std::string* find(std::string_view name) const;
-    std::string_view value(std::string_view name) const; // It is empty when there is none.
+    std::string_view value(std::string_view name) const; // empty if unset
     void set(std::string_view name, std::string value);
     void erase(std::string_view name);
-    const Variables& all() const { return *variables_; } // They keep the order in which they came.
+    const Variables& all() const { return *variables_; } // in order of insertion
 
 private:
     sim::Cow<Variables> variables_;

@@ -9,7 +9,7 @@ class Kernel {
 public:
     Kernel(SandboxState& of, const Host& around) : state(of), host(around) {}
 
-    // These are in kernel.cpp.
+    // --- kernel.cpp
     sim::Time run();
     FileSystem filesOf(std::size_t container, const User& user, std::string_view workingDir = "/",
                        std::uint16_t umask = 022) const;
@@ -18,14 +18,14 @@ public:
     }
     void lookedOutside(const Process& process);
 
-    // These are in exec.cpp.
+    // --- exec.cpp
     Expected<std::string> which(const Inherited& asker, std::string_view name,
                                 std::string_view path) const;
     // Makes the process the program that `args` name. When that fails, nothing has changed.
     Errno load(Process& process, Words args, Environment environment, bool byRuntime = false);
     // Returns a process without a program, or nullptr when the pod has too many.
     Process* addProcess(const Inherited& from, Pid parent);
-    // Starts the first process of a session. Returns the runtime's words when it cannot.
+    // Starts the first process of a session. Returns the runtime's error message on failure.
     std::optional<std::string> startSession(SessionState& session, std::size_t container,
                                             const Words& args);
     // The process stands for a program that the model assumes to run.
@@ -34,7 +34,7 @@ public:
     SandboxState& state;
     const Host& host;
     OwnedProgram replacedProgram; // A program that calls exec() must outlive its step.
-    bool metUnknown = false;      // The command that has the step is assumed after it.
+    bool metUnknown = false;      // the current command is assumed after this step
 
 private:
     bool missedInDoubtedVolume() const;

@@ -21,19 +21,19 @@ enum class Channel : std::uint8_t {
 struct Printed {
     sim::Time at;
     Channel channel = Channel::Out;
-    std::string bytes; // One write gave them. They need not be a line.
+    std::string bytes; // of one write; not always a line
 };
 
 class Log {
 public:
-    // It only grows, so a reader can remember where it was.
+    // Offsets only grow, so a reader can remember where it was.
     using Offset = std::uint64_t;
 
     void add(sim::Time at, Channel channel, std::string_view bytes, std::size_t limit);
-    Offset begin() const { return dropped_; } // It is above 0 once the log was rotated.
+    Offset begin() const { return dropped_; } // above 0 after a rotation
     Offset end() const { return dropped_ + sealedBytes_ + open_.size(); }
     std::vector<Printed> since(Offset from = 0) const;
-    std::string text() const; // It joins all channels.
+    std::string text() const; // all channels joined
 
 private:
     sim::Cow<std::vector<base::Text>> sealed_;

@@ -41,8 +41,8 @@ struct Next {
     sim::Time until = sim::Time::never();
 
     static Next go() { return {}; }
-    // It gets its next step when anything has happened in the pod, or at that moment. So a program
-    // that wakes must look whether what it waits for has come.
+    // The next step comes after any change in the pod, or at `until`. So a program that wakes must
+    // check its own condition. Pods have few processes, so this is cheap.
     static Next wait(sim::Time until = sim::Time::never()) { return {Kind::Wait, 0, until}; }
     static Next exit(int status) { return {Kind::Exit, status}; }
 };
@@ -62,7 +62,7 @@ public:
     virtual bool catches(Signal /*signal*/) { return false; }
 };
 
-// A program derives from this, and has only members that are values.
+// The base of a program whose members are all values.
 template <class Self>
 class Copyable : public Program {
 public:
@@ -74,7 +74,7 @@ public:
 // An applet is one row of a table of programs. It has one of the two functions.
 struct Applet {
     std::string_view name;
-    // It does all its work in one step, reads no input and returns its exit status.
+    // Does all its work in one step, reads no input and returns its exit status.
     int (*run)(System& system) = nullptr;
     std::unique_ptr<Program> (*start)() = nullptr;
 };
@@ -84,14 +84,14 @@ std::unique_ptr<Program> started() {
     return std::make_unique<P>();
 }
 
-// Tools and shells word their messages in one of these ways.
+// Whose messages and formats the tools and shells imitate.
 enum class Userland : std::uint8_t { Busybox, Gnu };
 
-// This is what a container finds of its image. It is static, and all threads share it.
+// An image's files and programs. Static, and shared by all threads.
 struct RootImage {
     ImageFiles files;
     Userland userland = Userland::Busybox;
-    std::span<const Applet> programs = {}; // They are looked at before findApplet().
+    std::span<const Applet> programs = {}; // searched before findApplet()
     // Tells whether the real image surely has no such program. Where it may have one that the files
     // lack, the model assumes instead of saying "not found". Without a function the files are all.
     bool (*lacks)(std::string_view program) = nullptr;

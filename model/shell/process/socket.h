@@ -1,5 +1,8 @@
 // A connection of the model is one exchange: the client connects and says all that it has, and the
 // server answers and closes. The cluster carries both over its network.
+//
+// That is enough for HTTP, DNS and single redis commands. Byte streams would need half-open
+// connections in every program and in the network, only for database clients that the model lacks.
 #pragma once
 
 #include "sim/time.h"
@@ -15,18 +18,18 @@ using Ticket = std::uint64_t;
 struct Dial {
     enum class Kind : std::uint8_t {
         Exchange,
-        Connect, // It only looks whether somebody listens.
-        // It only asks DNS. With a type of record in `bytes`, such as "SRV", it wants the records.
+        Connect, // only tests that the port is open
+        // A DNS query. With a type of record in `bytes`, such as "SRV", it wants the records.
         // With a port it announces a connection to the address that it gets.
         LookUp,
         Ping
     } kind = Kind::Exchange;
-    std::string host; // It is a name or an address, as the program has it.
+    std::string host; // a name or an address
     std::uint16_t port = 0;
     std::string bytes = {};
     bool tls = false;
-    sim::Duration patience = sim::seconds(127); // It waits so long for the connection to open.
-    std::string nameServer = {};                // A LookUp asks this one instead of the pod's.
+    sim::Duration patience = sim::seconds(127); // connect timeout
+    std::string nameServer = {};                // for a LookUp, instead of the pod's
 };
 
 struct DialResult {
@@ -38,17 +41,17 @@ struct DialResult {
         NoSuchName,
         NoNameServer
     } fate = Fate::Answered;
-    std::string address = {}; // The host stands for it.
+    std::string address = {}; // what the host resolved to
     std::string bytes = {};
     std::string nameServer = {};
-    std::string name = {};                 // DNS knew this name, which may end in a search domain.
-    std::vector<std::string> records = {}; // Each is "NAME TYPE VALUE".
+    std::string name = {};                 // the name found; may end in a search domain
+    std::vector<std::string> records = {}; // "NAME TYPE VALUE"
 };
 
-// A program that listens gets this.
+// A connection, as the listening program receives it.
 struct Incoming {
     Ticket ticket = 0;
-    std::string from; // It is the client's address.
+    std::string from; // the client's address
     std::uint16_t port = 0;
     std::string bytes = {};
 };

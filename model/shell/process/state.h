@@ -1,4 +1,4 @@
-// These structs hold all that a sandbox consists of. Only the kernel's own files read them.
+// The complete state of a sandbox, private to the kernel's files.
 #pragma once
 
 #include "shell/limits.h"
@@ -13,7 +13,7 @@
 
 namespace maqueta::shell {
 
-// It owns a program, and copies it with itself.
+// An owning pointer that clones its program when copied.
 class OwnedProgram {
 public:
     OwnedProgram() = default;
@@ -31,7 +31,6 @@ private:
     std::unique_ptr<Program> program_;
 };
 
-// Bytes wait here for their reader.
 struct ByteQueue {
     std::string bytes = {};
     std::size_t taken = 0;
@@ -58,10 +57,10 @@ struct OpenFile {
         SessionOut,
         SessionErr
     } kind = Kind::Null;
-    std::int32_t users = 0; // Without any its place is free.
+    std::int32_t users = 0; // 0 = the slot is free
     OpenNumber otherEnd = notOpen;
     SessionNumber session = 0;
-    std::size_t container = 0; // The path leads through its files.
+    std::size_t container = 0; // in whose file system `path` lies
     std::string path = {};
     std::size_t offset = 0;
     ByteQueue pipe = {};
@@ -89,7 +88,7 @@ struct Sockets {
     std::map<Ticket, std::optional<DialResult>> dialed;
 };
 
-// A child starts with its parent's.
+// What a child inherits from its parent.
 struct Inherited {
     std::size_t container = 0;
     SessionNumber session = 0;
@@ -108,9 +107,9 @@ struct Process : Inherited {
     Pid parent = 0; // A session's first process has none.
     enum class State : std::uint8_t { Ready, Waiting, Zombie, Gone } state = State::Ready;
     bool orphan = false;
-    bool readsInput = false;        // Its last step found its session's input empty.
-    bool replaced = false;          // It has called exec() in this step.
-    std::optional<int> status = {}; // It ends with this before its next step.
+    bool readsInput = false;        // its last step found the session's input empty
+    bool replaced = false;          // has called exec() in this step
+    std::optional<int> status = {}; // exit status, applied before its next step
     OpenNumber fullPipe = notOpen;
     sim::Time until = sim::Time::never();
     std::uint64_t seenChanges = 0;
@@ -118,7 +117,7 @@ struct Process : Inherited {
     OwnedProgram program = {};
     Words args = {};
     std::array<OpenNumber, limits::descriptors> descriptors = {};
-    int descriptorsEnd = 0; // None from here on was ever open.
+    int descriptorsEnd = 0; // above the highest descriptor ever opened
     sim::Time startedAt = {};
     std::int32_t cpuMilli = 0;
     std::int64_t memoryBytes = 0;
@@ -127,9 +126,9 @@ struct Process : Inherited {
     bool lives() const { return state == State::Ready || state == State::Waiting; }
 };
 
-// The kernel keeps this beside each ContainerState.
+// The kernel's accounting for one container.
 struct ControlGroup {
-    std::size_t pidSpace = 0; // The container of this index hands its process ids out.
+    std::size_t pidSpace = 0; // index of the container that allocates its PIDs
     Pid lastPid = 0;
     sim::Time killAt = sim::Time::never();
     // compute() has asked for `computed` since `measuredFrom`.
@@ -161,11 +160,11 @@ struct SandboxState : base::RefCounted {
     std::vector<SessionState> sessions;
     std::list<Process> processes;
     std::vector<OpenFile> open;
-    std::vector<Effect> effects; // The next run() hands them out.
+    std::vector<Effect> effects; // for the next run() to return
     sim::Rng rng = sim::Rng();
     FileSystem::Marks marks;
-    std::uint64_t wakeUps = 0; // It counts all else for which a process may wait.
-    std::uint64_t written = 0; // It is a hash of all that went to descriptors.
+    std::uint64_t wakeUps = 0; // counts wake-up causes other than file writes
+    std::uint64_t written = 0; // hash of all output to descriptors
     SessionNumber lastSession = 0;
     Ticket lastTicket = 0;
     std::int64_t steps = limits::savedSteps;
@@ -180,13 +179,13 @@ struct SandboxState : base::RefCounted {
     std::vector<std::uint16_t> openPorts(bool withLoopback) const;
     void tellChange();
 
-    // These are in descriptors.cpp.
+    // --- descriptors.cpp
     OpenNumber addOpenFile(OpenFile file);
     void setDescriptor(Process& process, int descriptor, OpenNumber file);
 
-    // These are in signals.cpp.
+    // --- signals.cpp
     void signal(Process& process, Signal signal);
-    void dismantle(Process& process); // It gives up all that it holds.
+    void dismantle(Process& process); // releases all that the process holds
     void exit(Process& process, int status);
     void endSession(SessionState& session, int status);
     void stopContainer(std::size_t container, int status);

@@ -28,10 +28,10 @@ struct Pipe {
     int writeEnd = -1;
 };
 
-// A child has its parent's descriptors, and then these.
+// A change to the descriptors that a child inherits.
 struct Redirect {
     int descriptor = 0;
-    int becomes = -1; // It is one of the parent's, or -1 to close the descriptor.
+    int becomes = -1; // a descriptor of the parent; -1 = close
 };
 
 struct ProcessInfo {
@@ -53,7 +53,7 @@ public:
 
     // --- The process itself
     const Words& args() const; // The first is the name by which it was called.
-    void setTitle(Words args); // ps shows them.
+    void setTitle(Words args); // as ps shows it
     const Environment& environment() const;
     Pid pid() const;
     Pid parent() const;
@@ -61,14 +61,14 @@ public:
     void becomeUser(User user); // Only root can.
     Userland userland() const;
     std::string_view hostname() const;
-    std::string_view address() const; // It is the pod's.
-    std::string_view image() const;   // It is spelled as in the pod.
+    std::string_view address() const; // the pod's IP address
+    std::string_view image() const;   // as the pod's spec spells it
     std::string_view workingDir() const;
     Errno changeDir(std::string_view path);
     std::uint16_t umask() const;
     void setUmask(std::uint16_t mask);
     sim::Time now() const;
-    sim::Time date() const; // The machine's clock shows it; see sim::unixSeconds().
+    sim::Time date() const; // the machine's clock; see sim::unixSeconds()
     std::uint64_t random();
 
     // --- Files and descriptors
@@ -97,7 +97,8 @@ public:
     // --- Other processes
     // Returns where the program is, by PATH unless the name has a slash.
     Expected<std::string> which(std::string_view name, std::string_view path) const;
-    // These find the program by the PATH of `environment`. Scripts run by their first line, or sh.
+    // spawn() and exec() find the program by the PATH of `environment`. Scripts run by their first
+    // line, or sh.
     Expected<Pid> spawn(Words args, Environment environment,
                         std::span<const Redirect> changes = {});
     // On success the process is that program from its next step on, so return Next::go().
@@ -108,31 +109,32 @@ public:
     void sendToBackground(Pid child);
     // Returns the child's status once, when it has ended. A signal gives statusOf() it.
     std::optional<int> reap(Pid child);
-    Errno kill(Pid pid, Signal signal); // The signal 0 only looks.
+    Errno kill(Pid pid, Signal signal); // Signal 0 only tests that the process exists.
     std::vector<ProcessInfo> processes() const;
 
     // --- The network
     Ticket dial(Dial dial);
-    std::optional<DialResult> result(Ticket ticket); // It returns it once.
+    std::optional<DialResult> result(Ticket ticket); // returned only once
     Errno listen(std::uint16_t port, bool loopbackOnly = false);
-    std::vector<std::uint16_t> openPorts() const; // They are those of the whole pod.
+    std::vector<std::uint16_t> openPorts() const; // of the whole pod
     void stopListening(std::uint16_t port);
-    std::optional<Incoming> accept(); // It looks at all ports of this process.
+    std::optional<Incoming> accept(); // on any port of this process
     // A process that ends without a reply resets the connection.
     void reply(Ticket ticket, std::string bytes);
 
     // --- What it costs, and what the model does not know
-    // The process takes this much from now on. Beyond the container's memory the kernel kills it.
+    // Sets the process's resource use from now on. Beyond the container's memory the kernel kills
+    // it.
     void use(std::int32_t cpuMilli, std::int64_t memoryBytes);
-    // It has work for this much processor time. Returns when that is done, given the container's
+    // Queues work of this much processor time. Returns when that is done, given the container's
     // limit and the work that came before.
     sim::Time compute(sim::Duration cpu);
-    // Each visit costs the container this much processor time; see cluster/load/visits.h.
+    // The processor time that each visit costs the container; see cluster/load/visits.h.
     void setCostOfVisit(sim::Duration cpu);
     void charge(std::int64_t steps);
-    // The model does not know this: "awk", "ls --sort", "arrays". The command of a container, a
-    // probe or a hook is assumed to work from here on, and its processes stop. A person's command
-    // is told, and goes on. So return the status that this returns.
+    // Reports something that the model lacks: "awk", "ls --sort", "arrays". The command of a
+    // container, a probe or a hook is assumed to work from here on, and its processes stop. A
+    // person's command is told, and goes on. So return the status that this returns.
     int unknown(std::string_view what);
 
 private:

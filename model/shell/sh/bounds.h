@@ -1,5 +1,8 @@
-// The shell stays within these bounds, and leaves a command through one of these exceptions. None
-// of them gets beyond a step.
+// The shell's limits, and the exceptions that abort a command. No exception leaves a step.
+//
+// A step advances up to 256 frames, and pays one of the pod's steps for every eight, and for every
+// 256 bytes of work. A pod's saved steps last for about 100,000 rounds of a short loop. After that
+// it runs about 600 in a simulated second.
 #pragma once
 
 #include <cstddef>
@@ -8,26 +11,27 @@
 
 namespace maqueta::shell::sh {
 
-// A real shell reports this error. It ends a script, and an interactive shell drops the line.
+// An error that a real shell reports, too. It ends a script, and an interactive shell drops the
+// line.
 struct Failure {
-    std::string message = {}; // It is empty when the error is reported already.
+    std::string message = {}; // empty if already reported
     int status = 2;
     bool endsBash = false; // Bash outlives other errors of status 1, and drops the line.
 };
 
-// A real shell can do this, and ours cannot.
+// A feature of real shells that this one lacks. It becomes System::unknown().
 struct Unknown {
     std::string what;
 };
 
 namespace bounds {
-inline constexpr int nesting = 100;                   // It holds for syntax and for arithmetic.
+inline constexpr int nesting = 100;                   // of syntax and of arithmetic
 inline constexpr std::size_t frames = 4000;           // A call of a function takes about three.
-inline constexpr std::size_t scriptBytes = 256 << 10; // It holds for all functions together, too.
+inline constexpr std::size_t scriptBytes = 256 << 10; // also for all functions together
 inline constexpr std::size_t wordBytes = 2 << 20;
-inline constexpr std::size_t heldBytes = 8 << 20; // Variables get so much, and so do arguments.
-inline constexpr std::size_t bytesPerItem = 32;   // A word or a variable takes them when empty.
-inline constexpr std::size_t names = 4096;        // A shell has so many variables.
+inline constexpr std::size_t heldBytes = 8 << 20; // for all variables; again for all arguments
+inline constexpr std::size_t bytesPerItem = 32;   // overhead of a word or a variable
+inline constexpr std::size_t names = 4096;        // variables per shell
 inline constexpr std::size_t endedJobs = 256;
 inline constexpr std::size_t workAtOnce = 32 << 20;
 } // namespace bounds
@@ -36,7 +40,7 @@ inline void keepWithin(std::size_t amount, std::size_t bound) {
     if (amount > bound) throw Failure{"out of memory"};
 }
 
-// It counts the work of one step, in bytes that were handled.
+// Counts the work of one step, in bytes that were handled.
 struct Meter {
     std::size_t spent = 0;
 

@@ -1,12 +1,18 @@
 // The interpreter moves a shell's state on. It lives for one step, and keeps nothing on the C++
-// stack that a later step needs: where it has to wait it calls block(), and comes by again.
+// stack that a later step needs: where it has to wait it calls block(), and resumes there in a
+// later step.
+//
+// A subshell is a process with a copy of the Context. It execs its last command, and so does `sh
+// -c`, so $! and process 1 are the same programs as on Linux. A script from standard input is read
+// line by line, so its commands get the rest of the input. The parser restarts a command only when
+// it had to wait for a line.
 #pragma once
 
 #include "shell/sh/state.h"
 
 namespace maqueta::shell::sh {
 
-// Without a dialect it is the image's `sh`.
+// Without a dialect, starts the image's `sh`: ash with BusyBox's userland, dash with GNU's.
 std::unique_ptr<Program> startShell(std::optional<Dialect> dialect);
 
 struct Builtin;
@@ -150,7 +156,6 @@ private:
     std::string computed_; // lookUp() may return a view of it.
 };
 
-// A subshell starts with this state.
 std::unique_ptr<Program> startSubshell(State state);
 
 } // namespace maqueta::shell::sh

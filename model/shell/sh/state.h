@@ -1,5 +1,4 @@
-// This is all that a shell remembers between two steps. Whatever can be large is shared between
-// copies.
+// All that a shell remembers between two steps. Whatever can be large is shared between copies.
 #pragma once
 
 #include "shell/process/system.h"
@@ -27,11 +26,11 @@ struct Settings {
     bool fromArgument = false;
 };
 
-// Traps have the numbers of their signals, and these.
+// Trap numbers besides those of signals.
 inline constexpr int exitTrap = 0;
 inline constexpr int errorTrap = 65;
 
-// A subshell inherits this.
+// What a subshell inherits.
 struct Context {
     Dialect dialect = Dialect::Ash;
     Settings settings;
@@ -41,15 +40,15 @@ struct Context {
     sim::Cow<std::map<int, std::string>> traps;
     sim::Cow<Words> positional;
     Text name;     // $0
-    Text file;     // The commands come from this script.
-    Text function; // It is empty outside of functions.
+    Text file;     // the script being run
+    Text function; // empty outside functions
     Text folder;   // The working folder is spelled as `cd` reached it, through links.
     std::string lastArgument;
     std::vector<Redirect> passed; // Children get these descriptors of <(...).
     int status = 0;
     int line = 0;
-    int loops = 0;      // So many loops are around the command.
-    int returnable = 0; // So many functions and sourced files are around it.
+    int loops = 0;      // enclosing loops
+    int returnable = 0; // enclosing functions and sourced files
     int substitutions = 0;
     Pid pid = 0;
     Pid lastJob = 0;
@@ -90,14 +89,14 @@ struct Frame {
     };
 
     NodeRef node = {};
-    bool tested = false; // Somebody looks at its status, so `set -e` does not.
+    bool tested = false; // Its status is tested, so `set -e` ignores it.
     bool last = false;   // The process has nothing to do after it.
     bool scoped = false;
     bool loops = false;
     Phase phase = Phase::Start;
     int status = 0;
     std::size_t index = 0;
-    std::size_t held = 0; // This frame and those below it hold so many bytes.
+    std::size_t held = 0; // bytes held by this frame and those below it
     sim::Time began = {};
     sim::Cow<Words> words = {};
     sim::Cow<Script> source = {};
@@ -112,7 +111,7 @@ struct Expansion {
     struct Open {
         std::size_t part = 0;
         std::size_t from = 0;
-        std::size_t second = std::string::npos; // The second operand begins there.
+        std::size_t second = std::string::npos; // start of the second operand
         std::int64_t subscript = 0;
     };
 
@@ -122,7 +121,7 @@ struct Expansion {
     std::vector<Open> open;
     std::int64_t subscript = 0;
     sim::Cow<Word> braced;
-    // A command substitution runs.
+    // The running command substitution.
     Pid child = 0;
     int descriptor = -1;
     sim::Cow<std::string> captured;
@@ -138,17 +137,17 @@ struct Work {
     Words values;
     std::string trace;
     Expansion expansion;
-    std::optional<int> substituted; // The last command substitution ended so.
+    std::optional<int> substituted; // status of the last command substitution
     std::vector<Pid> children;
 
-    // These belong to a builtin that waits.
+    // The state of a waiting builtin.
     std::string partial;
     sim::MaybeTime deadline;
 };
 
 struct Job {
     std::vector<Pid> pids;
-    int number = 0; // It is 0 for children that the shell only has to reap.
+    int number = 0; // 0 for children that the shell only has to reap
     Text command = {};
     std::size_t reaped = 0;
     int status = 0;

@@ -1,5 +1,5 @@
-// These are a shell's variables. Copies share them, and the exported ones are always ready as an
-// Environment, so neither a subshell nor a program that starts copies any.
+// A shell's variables. Copies share them, and the exported ones are always ready as an Environment,
+// so neither a subshell nor a program that starts copies any.
 #pragma once
 
 #include "base/text.h"
@@ -13,8 +13,8 @@ namespace maqueta::shell::sh {
 
 struct Variable {
     base::Text name;
-    std::optional<base::Text> value = {};                     // It is element 0 of an array.
-    sim::Cow<std::map<std::int64_t, base::Text>> others = {}; // These are the other elements.
+    std::optional<base::Text> value = {};                     // element 0 of an array
+    sim::Cow<std::map<std::int64_t, base::Text>> others = {}; // the other elements
     bool exported = false;
     bool readOnly = false;
     bool integer = false;
@@ -28,16 +28,16 @@ public:
 
     std::optional<std::string_view> value(std::string_view name, std::int64_t index = 0) const;
     std::vector<std::int64_t> indices(std::string_view name) const;
-    std::int64_t endIndex(std::string_view name) const; // It follows the last element.
+    std::int64_t endIndex(std::string_view name) const; // the last index plus one
     bool has(std::string_view name, bool Variable::*mark) const;
-    std::vector<Variable> all() const; // They come in the order of their names.
+    std::vector<Variable> all() const; // sorted by name
     const Environment& exported() const { return exported_; }
     std::size_t count() const { return own_->size() + exported_.all().size(); }
 
-    // These pay no heed to readOnly. Without a value the element goes.
+    // The setters ignore readOnly. set() without a value removes the element.
     void set(std::string_view name, std::optional<std::string_view> value, std::int64_t index = 0);
     void setMark(std::string_view name, bool Variable::*mark, bool on = true);
-    void clear(std::string_view name); // It keeps the marks.
+    void clear(std::string_view name); // keeps the marks
     void unset(std::string_view name);
 
     void openScope() { scopes_.write().emplace_back(); }

@@ -1,4 +1,5 @@
-// This is a script of the small awk. It has no functions of its own, no getline and no redirection.
+// A parsed script of the small awk, which has no user-defined functions, no getline and no
+// redirection.
 #pragma once
 
 #include "shell/applets/pattern.h"
@@ -6,8 +7,8 @@
 namespace maqueta::shell::tools {
 
 struct AwkNode {
-    // It is an operator, a keyword or a function as the script spells it. "0" is a number, "\"" a
-    // text, "//" an expression, "name" a variable or an element, and " " a concatenation.
+    // An operator, a keyword or a function as the script spells it. "0" is a number, "\"" a text,
+    // "//" an expression, "name" a variable or an element, and " " a concatenation.
     std::string kind;
     std::vector<AwkNode> parts = {};
     std::string text = {};

@@ -1,4 +1,6 @@
-// The shell runs these commands itself. A builtin throws a Failure for what it reports as an error.
+// The shell's builtins. A builtin throws a Failure for what it reports as an error.
+//
+// echo, printf, test, [, true, false, pwd and kill are also programs, with the same implementation.
 #pragma once
 
 #include "shell/sh/interpreter.h"
@@ -7,20 +9,20 @@ namespace maqueta::shell::sh {
 
 struct Invocation {
     System& system;
-    const Words& args; // They are gone once the builtin has pushed a frame.
+    const Words& args; // invalid once the builtin has pushed a frame
     Dialect dialect;
-    Interpreter* shell = nullptr; // Some builtins are programs, too, and have none then.
+    Interpreter* shell = nullptr; // null when it runs as a program
 
     bool bash() const { return dialect == Dialect::Bash; }
     // Returns the status, which is 1 when the bytes could not be written.
     int print(std::string_view bytes);
     // Reports an error after which the builtin goes on, and returns 1.
     int warn(std::string_view message);
-    // It is the same, for the builtins that ash takes from BusyBox's programs.
+    // The same, for the builtins that ash takes from BusyBox's programs.
     int warnAsProgram(std::string_view message);
 };
 
-// It holds the options of a builtin. In `accepted` a colon follows each letter that has a value.
+// The options of a builtin. In `accepted` a colon follows each letter that has a value.
 class Flags {
 public:
     Flags(const Invocation& call, std::string_view accepted);
@@ -36,16 +38,16 @@ private:
 
 struct Builtin {
     std::string_view name;
-    int (*run)(Invocation& call) = nullptr; // Without one the model does not know it.
+    int (*run)(Invocation& call) = nullptr; // null = not supported
     Dialect since = Dialect::Dash;          // Ash has all that dash has, and bash all that ash has.
     bool special = false;
 };
 
 const Builtin* findBuiltin(std::string_view name, Dialect dialect);
 
-// It takes blanks around the number, and a sign.
+// Accepts blanks around the number, and a sign.
 std::optional<std::int64_t> integerIn(std::string_view digits);
-// It throws the shell's error for anything else than a number from 0 on.
+// Throws the shell's error for anything but a non-negative number.
 int countIn(const Invocation& call, const std::string& digits);
 
 // --- control.cpp
@@ -87,13 +89,13 @@ int runTrap(Invocation& call);
 int runKill(Invocation& call);
 int runWait(Invocation& call);
 int runJobs(Invocation& call);
-// It reads "9", "HUP" and "SIGHUP".
+// Parses "9", "HUP" and "SIGHUP".
 std::optional<int> signalIn(std::string name, bool takesPrefix = true);
 struct Account {
     std::string name;
     std::string home = {};
 };
-// Without a name it is the process's own.
+// An empty name gives the process's own account.
 Account accountOf(System& system, std::string_view name);
 
 // --- printing.cpp

@@ -19,7 +19,7 @@ bool isBinaryTest(std::string_view word);
 
 class Parser {
 public:
-    // It returns the whole text with one more line, or as it was at the end of the input.
+    // Returns the whole text with one more line, or as it was at the end of the input.
     using More = std::function<std::string_view()>;
 
     Parser(std::string_view script, int line, Dialect dialect, const Aliases& aliases,
@@ -36,7 +36,7 @@ public:
     Word document();
 
     std::size_t consumed() const { return at_; }
-    std::size_t bytesRead() const { return at_ + *insertedInAll_; } // It includes aliases.
+    std::size_t bytesRead() const { return at_ + *insertedInAll_; } // including aliases
     int line() const { return line_; }
     bool metEnd() const { return token_ && token_->kind == Token::Kind::End; }
 
@@ -58,7 +58,7 @@ private:
     };
     struct ActiveAlias {
         std::string_view name;
-        std::size_t behind = 0; // So much of inserted_ follows its text.
+        std::size_t behind = 0; // bytes of inserted_ that follow its text
     };
     enum class Within : std::uint8_t { Nothing, Quotes, QuotedOperand, Document };
     class Deeper {
@@ -80,7 +80,7 @@ private:
 
     // --- tokens.cpp
     int rawChar(std::size_t ahead = 0);
-    int peekChar(); // It passes over escaped line feeds.
+    int peekChar(); // skips escaped line feeds
     char takeChar();
     bool skipChar(char wanted);
     Token& peek();
@@ -144,9 +144,9 @@ private:
     More more_;
     std::optional<Token> token_;
     std::vector<AwaitedDocument> awaited_;
-    std::string inserted_; // It holds the unread text of aliases, backwards.
+    std::string inserted_; // the unread text of aliases, reversed
     std::vector<ActiveAlias> active_;
-    // The parsers of backquotes and here-documents count with this one.
+    // Shared with the inner parsers of backquotes and here-documents.
     std::shared_ptr<std::size_t> insertedInAll_ = std::make_shared<std::size_t>();
     int depth_ = 0;
     bool readsDelimiter_ = false;

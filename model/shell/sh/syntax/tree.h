@@ -1,4 +1,4 @@
-// The parser makes this tree. It never changes afterwards, so all copies of a shell share it.
+// The syntax tree. It is immutable, so all copies of a shell share it.
 #pragma once
 
 #include "base/ref.h"
@@ -20,6 +20,7 @@ struct Node;
 using NodeRef = base::Ref<const Node>;
 
 // A word is a flat row of parts, so that its expansion can stop at any of them and go on later.
+// Expanding the word again would repeat `$((i += 1))`.
 // What has operands is followed by their parts, and then by a Close.
 struct Part {
     enum class Kind : std::uint8_t {
@@ -27,13 +28,13 @@ struct Part {
         Tilde,
         Parameter,
         Arithmetic,
-        Subscript, // It gives the index to the parameter that follows its Close.
-        Separator, // It stands between two operands.
+        Subscript, // the index for the parameter that follows its Close
+        Separator, // between two operands
         Close,
         Command,
         ReadFrom, // <(...)
         WriteTo,  // >(...)
-        Break,    // It stands between the words that braces have made.
+        Break,    // between the words of a brace expansion
         Bad,
         Unknown
     };
@@ -62,7 +63,7 @@ struct Part {
     bool colon = false;   // ${a:-b}
     bool doubled = false; // ${a##b}, ${a//b}
     bool indirect = false;
-    std::size_t span = 0; // So many of the following parts belong to this one.
+    std::size_t span = 0; // number of following parts that belong to this one
     NodeRef body = {};
 
     bool isBare() const { return kind == Kind::Literal && !quoted; }
@@ -73,8 +74,8 @@ using Op = Part::Op;
 struct Word {
     std::vector<Part> parts = {};
     bool plain = false;   // The text of its only part is all that it expands to.
-    bool braces = false;  // It may hold {a,b} or {1..5}.
-    bool assigns = false; // It is NAME=value after `export` or the like, so it is never split.
+    bool braces = false;  // may hold {a,b} or {1..5}
+    bool assigns = false; // NAME=value after `export` or the like; never split
 
     // Returns its text if it has neither quotes nor expansions.
     std::string_view bare() const {
@@ -89,7 +90,7 @@ struct Assignment {
     std::vector<Word> words = {}; // An element has its index and then its value.
 };
 
-// The parser fills it in when it gets to the end of the line.
+// Filled in when the parser reaches the end of the line.
 struct HereDocument : base::RefCounted {
     Word body;
 };
@@ -115,11 +116,11 @@ struct Node : base::RefCounted {
         Subshell,
         Redirected,
         If,    // Conditions and bodies alternate, and an `else` comes last.
-        While, // It has a condition and a body. `for ((;;))` adds its start and its step.
+        While, // A condition and a body. `for ((;;))` adds its start and its step.
         Until,
         For,
         Case,
-        Item,     // It is one branch of a case, and `text` is the operator that ends it.
+        Item,     // One branch of a case. `text` is the operator that ends it.
         Function, // `text` is its name.
         Arithmetic,
         Brackets, // [[ ]] holds a tree of AndOr, Not and Condition.
@@ -128,7 +129,7 @@ struct Node : base::RefCounted {
 
     Kind kind = Kind::Simple;
     int line = 0;
-    std::size_t bytes = 0; // The source of a function is so long.
+    std::size_t bytes = 0; // length of a function's source
     std::string text;
     std::vector<Word> words;
     std::vector<Assignment> assignments;
