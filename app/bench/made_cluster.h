@@ -1,4 +1,4 @@
-// The dump of a managed cluster that never was, in any size: rows and tests import it.
+// Generates the dump of a fictitious managed cluster of any size, for benchmarks and tests.
 //
 // It has the zones a, b and c; the pools general, large, batch and system; three DaemonSets;
 // Deployments with their ReplicaSets, Services and budgets; and StatefulSets with zonal disks. From
@@ -16,7 +16,7 @@
 
 namespace maqueta::app {
 
-// The cluster has exactly so many pods, unless its DaemonSets alone have more.
+// The cluster has exactly `pods` pods, unless its DaemonSets alone have more.
 void makeCluster(int nodes, int pods, const std::function<void(base::Json)>& take);
 std::vector<base::Json> madeCluster(int nodes, int pods);
 // Writes it as `kubectl get -o json` prints it.

@@ -6,7 +6,7 @@
 
 namespace maqueta::app {
 
-// It has a row for each image and reason. It is empty where no commands are read at all.
+// One row for each image and reason. Empty when no commands are read at all.
 base::Json assumedOf(const cluster::World& world, const cluster::Picture& picture);
 void printAssumed(const base::Json& assumed);
 

@@ -1,5 +1,5 @@
-// Everything that the command line prints goes through here. Names, images and messages come from
-// people's files, and a terminal would obey an escape sequence in them.
+// All output of the command line goes through here. Names, images and messages come from people's
+// files, and a terminal would obey an escape sequence in them.
 #pragma once
 
 #include "base/json.h"
@@ -17,12 +17,12 @@
 
 namespace maqueta::app {
 
-// As fprintf, but control characters other than line break and tab are shown as signs.
+// Like fprintf, but control characters other than line break and tab are made visible.
 [[gnu::format(MAQUETA_PRINTF, 2, 3)]] void print(std::FILE* to, const char* format, ...);
 // On standard output, with a line break. An indent of -1 makes one line.
 void printJson(const base::Json& json, int indent = 2);
 
-// For a text that must stay within its line: line breaks and tabs become signs, too.
+// For a text that must stay on one line: line breaks and tabs are made visible too.
 std::string oneLine(std::string_view text);
 
 } // namespace maqueta::app

@@ -9,7 +9,7 @@ namespace maqueta::app {
 
 class ProgressLine {
 public:
-    // "opening shop.maqueta"
+    // `doing` is a phrase such as "opening shop.maqueta".
     explicit ProgressLine(const std::string& doing);
     ~ProgressLine(); // a terminal's line is cleared
     ProgressLine(const ProgressLine&) = delete;
@@ -21,7 +21,7 @@ public:
     void count(std::size_t done, std::size_t all);
 
 private:
-    bool beginsLine(); // It returns false while no line is due.
+    bool beginsLine(); // Returns false while no line is due.
 
     std::string doing_;
     bool terminal_;

@@ -11,18 +11,18 @@ namespace maqueta::app {
 inline constexpr std::size_t mostCourseEntries = 1000;
 
 struct CourseEntry {
-    std::string name; // loadLesson() takes it: it is the id of a built-in lesson, or a path.
+    std::string name; // For loadLesson(): the id of a built-in lesson, or a path.
     bool exercise = false;
     std::string id = {};
-    // describe() fills in the rest, and all of a file but its name.
+    // describe() fills in the fields below, and for a file everything but its name.
     lessons::Words title = {};
     lessons::Words subtitle = {};
-    lessons::Words about = {}; // It is a lesson's first sentence, or an exercise's task.
+    lessons::Words about = {}; // A lesson's first sentence, or an exercise's task.
     int minutes = 0;
     int questions = 0;
     int goals = 0;
     int hints = 0;
-    std::optional<base::Error> fault = {}; // It says why the file does not open.
+    std::optional<base::Error> fault = {}; // Why the file does not open.
 };
 
 struct Chapter {
@@ -31,12 +31,12 @@ struct Chapter {
 };
 
 struct Course {
-    std::string folder; // It is empty for the built-in course.
+    std::string folder; // Empty for the built-in course.
     lessons::Words title;
     std::vector<Chapter> chapters;
 };
 
-// It reads no lesson, so it is quick.
+// Quick, because it reads no lesson.
 Course builtInCourse();
 // Returns the ids of the lessons on the cards under the menus.
 std::vector<std::string> welcomeLessons();
@@ -47,7 +47,7 @@ base::Result<Course> courseInFolder(const std::string& folder,
 // Reads the lesson of each entry.
 void describe(Course& course, const std::atomic<bool>* stop = nullptr);
 
-// It is the 3 and the 20 of "Exercise 3 of 20". Lessons and exercises are counted apart.
+// The 3 and the 20 of "Exercise 3 of 20". Lessons and exercises are counted separately.
 struct PlaceInCourse {
     int number = 0;
     int of = 0;

@@ -1,4 +1,4 @@
-// These functions grade files on a disk, on all processors.
+// Grades submission files on disk, using all processors.
 #pragma once
 
 #include "lessons/exercise/grade.h"
@@ -18,7 +18,7 @@ gradeFiles(const lessons::Lesson& lesson, const std::vector<std::string>& files,
            const std::function<void(const lessons::Grade&)>& graded = {},
            lessons::Stop stop = nullptr);
 
-// It is UTF-8 with a byte order mark, and no cell becomes a formula in a spreadsheet.
+// UTF-8 with a byte order mark. No cell can become a formula in a spreadsheet.
 std::string gradesAsCsv(const lessons::Lesson& lesson, const std::vector<lessons::Grade>& grades);
 
 } // namespace maqueta::app

@@ -5,7 +5,7 @@
 
 namespace maqueta::app {
 
-// It returns the exit status. Only a build with the window can draw a page.
+// Returns the exit status. Only a build with the window can draw a page.
 using WriteLessonPage = int (*)(const lessons::Lesson& lesson, const std::string& path,
                                 const std::string& language);
 

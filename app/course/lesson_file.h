@@ -1,4 +1,4 @@
-// These functions find a lesson by its id or its path, and write one.
+// Loads a lesson by id or path, and saves one.
 #pragma once
 
 #include "lessons/lesson.h"

@@ -1,4 +1,4 @@
-// The command and the window take this one way from a dump or a context to a document. It may take
+// Turns a dump or a kubectl context into a document, for both the command and the window. May take
 // long, and is safe on any thread.
 #pragma once
 
@@ -11,12 +11,12 @@
 
 namespace maqueta::app {
 
-// It has either paths or a context.
+// Either paths or a context.
 struct ClusterSource {
     std::vector<std::string> paths = {};
     std::string context = {};
 
-    std::string name() const; // It has no folders: "production.json".
+    std::string name() const; // Without folders: "production.json".
 };
 
 // Each of the two steps tells `progress` from 0 to 1.

@@ -1,5 +1,12 @@
-// The person's own kubectl reads a living cluster. It is only ever asked to `get`, and never for
-// Secrets. These functions block until it has ended, and are safe on any thread.
+// Reads a live cluster with the user's own kubectl, which already knows their sign-in plugins,
+// proxies and certificates. Maqueta never reads a kubeconfig. The functions block until kubectl has
+// ended, and are safe on any thread.
+//
+// One `get` asks for all kinds, so the help can print exactly what runs. A kind that the cluster
+// lacks is dropped, and the command runs again. Above 256 MiB of output each kind is fetched
+// separately, and a single larger kind is refused. Secrets are never requested, because kubectl
+// cannot list their keys without fetching their values. kubectl's messages stay out of the
+// document, because they name the user's account.
 #pragma once
 
 #include "dump/read/dump_reader.h"

@@ -1,4 +1,4 @@
-// These functions feed files to the reader of dumps. They are safe on any thread.
+// Feeds files to the dump reader. Safe on any thread.
 #pragma once
 
 #include "dump/read/dump_reader.h"
@@ -13,7 +13,8 @@ base::Result<dump::Reading> readDumpFiles(const std::vector<std::string>& paths,
                                           const dump::DumpReader::Progress& progress = {});
 
 bool isNode(const base::Json& object);
-// Only a dump has a Node with a status: no manifest does.
+// Only a dump has a Node with a status: no manifest does. Names and first lines do not tell, so the
+// window reads manifests twice, and treats a pipe as manifests.
 bool holdsCluster(const dump::Dump& dump);
 
 // Returns whether writing to the path would replace a file that was read.

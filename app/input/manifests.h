@@ -12,7 +12,7 @@
 
 namespace maqueta::app {
 
-// Longer takes only a program that waits for something, such as for a network that is not there.
+// Only a program that waits for something, such as an unreachable network, takes longer.
 constexpr std::chrono::seconds longestBuild{60};
 
 // manifest::readManifests(), and a folder with a kustomization is built by `kubectl kustomize`, one

@@ -1,4 +1,4 @@
-// It puts into words why another program gave no text.
+// Explains why another program produced no output.
 #pragma once
 
 #include "app/platform/child.h"

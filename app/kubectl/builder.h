@@ -9,7 +9,7 @@ namespace maqueta::app::kubectl {
 struct Resource {
     QString group, version, kind, plural;
     bool namespaced = true;
-    QStringList names; // A line may call it by each of these.
+    QStringList names; // All names that a command line may use for it.
     bool inAll = false;
 
     QString qualified(const QString& name) const {
@@ -22,8 +22,8 @@ struct Resource {
 struct Object {
     Resource resource;
     QString ns, name;
-    Json json = {};                       // It is null unless the object was fetched.
-    QStringList columns = {}, cells = {}; // They are its row of the server's Table.
+    Json json = {};                       // Null unless the object was fetched.
+    QStringList columns = {}, cells = {}; // The object's row in the server's Table.
 
     QString path() const { return resource.path(ns) + '/' + escaped(name); }
     QString type() const { return resource.qualified(resource.kind.toLower()); }
@@ -57,7 +57,7 @@ private:
     void add(const Object& wanted, Fetch fetch, std::vector<Object>& found);
 
     Client& client_;
-    std::vector<Resource> resources_; // They are empty when no server has answered.
+    std::vector<Resource> resources_; // Empty when no server has answered.
     bool inNamespace_ = false;        // The last request was about one namespace.
 };
 

@@ -25,7 +25,7 @@ public:
     Client(ServedCluster& served, const QString& typed);
 
     void print(const QString& text);
-    void printPart(std::string_view bytes); // A container has printed them, perhaps half a line.
+    void printPart(std::string_view bytes); // Container output, possibly half a line.
     void fail(const QString& why) { errors_ << "error: " + why; }
     bool failed() const { return !errors_.isEmpty(); }
     // Errors come last, as kubectl prints them.
@@ -52,20 +52,21 @@ public:
 
     // The cluster has run on, so answers may have come.
     void movedOn();
-    bool takeStep(); // Returns whether there was one, and it is done.
+    bool takeStep(); // Returns whether a step existed and is done.
     bool waits() const { return handler_.waiting() > 0; }
     bool follows() const { return !streams_.empty() || step_; }
 
-    // These are about a command in a container.
+    // For a command that runs in a container.
     bool converses() const { return streams_.contains(conversation_); }
     bool hasTerminal() const { return converses() && terminal_; }
     bool awaitsLine() const { return hasTerminal() && !waits(); }
     bool needsClock() const { return converses() ? waits() : step_ != nullptr; }
     QString takeSign() { return QString::fromStdString(std::exchange(unfinished_, {})); }
-    void type(const QString& typed); // It may be Ctrl+C or Ctrl+D instead.
+    void type(const QString& typed); // A line, Ctrl+C or Ctrl+D.
     void hangUp() { handler_.forget(conversation_); }
 
-    // This is for what the model says beyond the API. Objects are read by requests.
+    // Only for what the model knows beyond the API: the warnings of `apply` and the "Why:" of
+    // `describe`. Objects are read by requests.
     const cluster::World& world() const { return cluster_.world(); }
 
     CommandLine line;
@@ -84,17 +85,17 @@ private:
 
     ServedCluster& cluster_;
     ApiHandler handler_;
-    std::string session_; // It makes the writes of one command one step of undo.
+    std::string session_; // Groups the writes of one command into one undo step.
     RequestNumber last_ = 0;
     std::map<RequestNumber, HttpResponse> responses_;
-    std::map<RequestNumber, QString> writes_; // Each has the line that tells its success.
+    std::map<RequestNumber, QString> writes_; // The success message of each pending write.
     std::map<RequestNumber, Stream> streams_;
     std::function<bool()> step_;
     RequestNumber conversation_ = 0;
     bool terminal_ = false;
     bool awaitsEcho_ = false; // The person sees the typed line already.
     QStringList output_, errors_;
-    std::string unfinished_; // This line has no line break yet.
+    std::string unfinished_; // Output that has no line break yet.
 };
 
 } // namespace maqueta::app::kubectl

@@ -1,4 +1,8 @@
 // The commands of the built-in prompt, and what it says of those that only the real kubectl has.
+//
+// `apply`, `drain` and `rollout undo` take kubectl many requests, so the prompt asks for the
+// model's single action instead. Every other write is a cluster::ClientRequest. When no API server
+// answers, only `apply` leaves an action.
 #pragma once
 
 #include <QCoreApplication>
@@ -20,8 +24,8 @@ inline constexpr char anyKind[] = "KIND";
 struct Command {
     const char* name;
     void (*run)(Client&);
-    const char* flags;      // It carries out these and --namespace. Any other flag is refused.
-    const char* names = ""; // Tab completes names of this kind behind it, or a kind and its names.
+    const char* flags;      // Supported flags, besides --namespace. Any other is refused.
+    const char* names = ""; // The kind whose names Tab completes, or a kind and then its names.
 };
 std::span<const Command> allCommands();
 
@@ -38,7 +42,7 @@ void top(Client& client);
 void logs(Client& client);
 void exec(Client& client);
 void attach(Client& client);
-// It is the part of `run -i` that follows the creation of the pod with this path.
+// The part of `run -i` that follows the creation of the pod at `path`.
 void attachWhenStarted(Client& client, const QString& path);
 void create(Client& client);
 void run(Client& client);

@@ -4,6 +4,10 @@
 // A write is an act at the shown moment. A copy of the world then runs on until the answer, so the
 // answer is printed at once, also while the film is paused. Later commands are answered from that
 // copy until the film has come as far.
+//
+// The copy runs for at most two simulated minutes. Before the next write, playback skips to the
+// earlier answer if that is at most two seconds away, so that writes keep their order. Waiting for
+// playback, as real clients do, would take a second or more for each line.
 #pragma once
 
 #include "app/kubectl/client.h"
@@ -18,7 +22,7 @@ public:
         std::function<base::Status(cluster::Intervention, sim::Time)> act;
         std::function<void(const QString&)> print;
         std::function<void()> commandEnded;
-        // A shell in a container gets the next line, which is typed behind this sign.
+        // The next line goes to a shell in a container, whose prompt is given.
         std::function<void(const QString&)> lineWanted;
     };
     // The history must outlive the prompt.
@@ -52,16 +56,16 @@ private:
     // An act of the model stands for many requests, and beats tell their answers.
     struct Awaited {
         std::size_t answers = 1;
-        QString drainedNode; // It is empty unless the act is a drain.
+        QString drainedNode; // Empty unless the act is a drain.
     };
 
     const history::History& history_;
     Host host_;
-    std::optional<Client> client_; // It exists while a command runs.
+    std::optional<Client> client_; // Set while a command runs.
     bool wantsLine_ = false;
     bool interrupted_ = false;
     std::optional<JumpDetector> followed_;
-    std::optional<cluster::World> ahead_; // This copy has run on to the last answer.
+    std::optional<cluster::World> ahead_; // A copy that has run on to the last answer.
     std::uint64_t lastAct_ = 0;
     std::map<std::uint64_t, api::ResponseRef> answers_;
     std::map<std::uint64_t, Awaited> awaited_;

@@ -1,6 +1,6 @@
-// A design is a set of manifests that is drawn for its own sake. It may be one file of a larger
-// whole, and it was not written for the model's small cluster. Neither of the two shall show in its
-// picture as a fault.
+// A design is a set of manifests that is only to be drawn. It may be one file of a larger
+// application, and was not written for the model's small cluster. Neither should look like a fault
+// in the picture. A document, a script or --at asks for a particular run, which is not adjusted.
 #pragma once
 
 #include "app/cli/headless.h"
@@ -17,7 +17,7 @@ public:
     // the order of the files changes nothing.
     static base::Result<Design> of(HeadlessPlan& plan, const store::Root& cluster);
 
-    // They say what the manifests lack.
+    // What the manifests lack.
     const QStringList& remarks() const { return remarks_; }
     const std::shared_ptr<const application::Graph>& written() const { return written_; }
     // The graph has the state of the cluster, and also what has gone from it, such as a Job that

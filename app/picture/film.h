@@ -1,6 +1,6 @@
-// A stretch of a cluster's film as a file that plays: from the document's moment on, paced and told
-// by the general rules at 1x; a lesson's own script is no part of a document. The same bytes under
-// every load: no clock takes part.
+// Exports a stretch of playback as an animation. It starts at the document's cursor, and is paced
+// and captioned by the general rules at 1x, never by a lesson's script. The same bytes under every
+// load: no clock takes part.
 #pragma once
 
 #include "document/document.h"

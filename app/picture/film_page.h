@@ -1,4 +1,4 @@
-// These functions tell a stretch of a cluster's film as a web page, with a step for each sentence.
+// Turns a stretch of playback into a web page, with a step for each caption.
 #pragma once
 
 #include "app/picture/film.h"

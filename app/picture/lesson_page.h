@@ -1,5 +1,5 @@
-// These functions tell a lesson as a web page. An exercise's page ends at the student's turn: it
-// has no solution, no hint, and nothing of how the stage was prepared.
+// Turns a lesson into a web page. An exercise's page ends at the student's turn: it has no
+// solution, no hint, and nothing of how the stage was prepared.
 #pragma once
 
 #include "lessons/performance.h"
@@ -14,7 +14,7 @@ namespace maqueta::app {
 base::Result<views::WebPage> lessonPage(const lessons::Lesson& lesson,
                                         lessons::Stop stop = nullptr);
 
-// It serves the command line, and returns the exit status. `language` is "en" or "es".
+// For the command line. Returns the exit status. `language` is "en" or "es".
 int writeLessonPage(const lessons::Lesson& lesson, const std::string& path,
                     const std::string& language);
 

@@ -1,4 +1,4 @@
-// It draws the report of `maqueta whatif`, without a window.
+// Draws the report of `maqueta whatif` without a window.
 #pragma once
 
 #include "app/whatif/report_wish.h"

@@ -1,4 +1,4 @@
-// Another program, started to make a text for this one: its output, or why there is none.
+// Runs another program and collects its output, or the reason why there is none.
 //
 // No shell stands between: each word arrives as it is. Blocks until the program has ended, so a
 // window calls it on a thread of its own; nothing here is shared between calls.
@@ -22,7 +22,7 @@ struct ChildOutput {
     int status = 0;     // of a program that ended; 128 and more: a signal ended it
     std::string out;    // standard output
     std::string errors; // the beginning of standard error
-    double seconds = 0; // It counts processor time, in the program and in the kernel.
+    double seconds = 0; // Processor time, user and system.
     double peakMiB = 0;
 };
 

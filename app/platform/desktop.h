@@ -1,4 +1,4 @@
-// The window asks these things of the system's desktop.
+// What the window needs from the system's desktop.
 #pragma once
 
 #include <string>

@@ -1,5 +1,5 @@
-// These functions read and replace whole files. Everything that leaves the program as a file goes
-// through replaceFile(): documents, pictures, films, manifests, snapshots, copies for a crash.
+// Reads and replaces whole files. Everything that leaves the program as a file goes through
+// replaceFile(): documents, pictures, films, manifests, snapshots, copies for a crash.
 #pragma once
 
 #include "base/result.h"
@@ -24,9 +24,12 @@ struct Replacing {
 // the file sees the old content or the new one, whatever happens meanwhile, and a failure leaves
 // the old one as it was. A link stays a link: the file that it leads to is replaced. Permissions
 // stay, and the owner where the system allows it. What is no file on a disk, such as a pipe, is
-// written to directly.
+// written to directly. On Windows the new file keeps the access list, attributes and creation date.
+// The rename is retried for a second, because virus scanners hold files open. ReplaceFileW() is
+// avoided: it can fail with the old file gone. On macOS, which has no O_TMPFILE, a killed program
+// leaves a hidden .maqueta-N.part.
 base::Status replaceFile(const std::string& path, std::string_view content, const Replacing& how);
-// This is an overload, not a default argument, so that it can be handed over as a function.
+// An overload instead of a default argument, so that it can be passed as a function.
 inline base::Status replaceFile(const std::string& path, std::string_view content) {
     return replaceFile(path, content, {});
 }

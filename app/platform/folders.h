@@ -1,4 +1,4 @@
-// These are the folders in which the system lets a program keep a person's files.
+// The folders in which the program may keep a user's files.
 #pragma once
 
 #include "base/result.h"

@@ -1,6 +1,6 @@
-// These functions work on paths as texts. On Windows, MinGW's std::filesystem takes the two signs
-// before a server's name (\\server\share) for one in absolute(), lexically_normal(),
-// generic_string(), is_absolute() and on the right of `/`. Schools keep home folders there.
+// Paths as strings. On Windows, MinGW's std::filesystem collapses the two backslashes of
+// \\server\share in absolute(), lexically_normal(), generic_string(), is_absolute() and on the
+// right of `/`. Schools keep home folders on such shares.
 #pragma once
 
 #include <string>

@@ -1,4 +1,4 @@
-// These functions tell what the system knows about the running program.
+// What the system knows about the running program.
 #pragma once
 
 #include <cstdint>
@@ -8,8 +8,10 @@
 
 namespace maqueta::platform {
 
-// main() calls this first, before any thread starts. It makes up for the way in which the system
-// started the program.
+// main() calls this first, before any thread starts. After a start from the macOS Finder it changes
+// to the home folder, sets UTF-8, and adds the folders of Homebrew, MacPorts, Docker Desktop and
+// Rancher Desktop to PATH. The login shell is not asked for its PATH, because its start-up files
+// may take seconds.
 void prepareProcess();
 // The window calls this, so that on Windows it outlives the console that started it.
 void leaveConsole();
@@ -17,7 +19,7 @@ void leaveConsole();
 std::int64_t processId();
 // Returns 0 where the system does not tell.
 double residentMiB();
-// These two count processor time, so other programs on the computer do not change them.
+// Processor time, which other programs on the computer do not affect.
 double processSeconds();
 double threadSeconds();
 bool stderrIsTerminal();
@@ -32,6 +34,7 @@ void addOwnFolderToPath();
 
 // Does the work and returns, or throws what it threw. A thread that reads a document or runs the
 // model does so inside this call: the deepest document needs more stack than macOS gives a thread.
+// A macOS thread has 512 KiB. A thread class of our own would not cover Qt's threads.
 void onLargeStack(const std::function<void()>& work);
 
 // While the result lives, the system does not slow the program down because its window is covered.

@@ -1,4 +1,4 @@
-// These functions know the person's shell.
+// The user's shell.
 #pragma once
 
 #include <string>
@@ -10,7 +10,7 @@ namespace maqueta::platform {
 std::string userShell();
 
 struct ShellLine {
-    std::string shell; // It is empty where the usual shells all read the same line.
+    std::string shell; // Empty where the usual shells all read the same line.
     std::string line;
 };
 // Returns the lines that set a variable, such as "export KUBECONFIG='/my files/a'". The line for

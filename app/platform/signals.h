@@ -1,4 +1,4 @@
-// These are the signals of the system that the program does not leave to their defaults.
+// The operating system's signals that the program handles itself.
 #pragma once
 
 #include "app/platform/wakeup.h"

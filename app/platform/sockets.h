@@ -1,5 +1,5 @@
-// These functions set the options of a socket whose meaning differs by system. A failure is not
-// reported, because the socket still works.
+// Socket options whose meaning differs by system. A failure is not reported, because the socket
+// still works.
 #pragma once
 
 #include <cstdint>

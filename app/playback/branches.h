@@ -1,5 +1,8 @@
 // The branches of a player's history. The film of each is kept, so that coming back shows the same
 // picture at the same place of the timeline.
+//
+// A hidden branch also keeps up to six checkpoints, so that a what-if can switch between Today and
+// Afterwards without a new run.
 #pragma once
 
 #include "app/playback/compared_branch.h"
@@ -26,7 +29,7 @@ public:
     // Shows that moment of the branch. What was never shown is run as "Run until…" runs it.
     void visit(std::uint32_t branch, sim::Time at);
     void show(std::uint32_t branch, sim::Time at);
-    // Goes back to `at` on a new branch, on which so many acts of the path stay.
+    // Goes back to `at` on a new branch, which keeps the first `acts` actions of the path.
     Reply tryAgain(std::size_t acts, sim::Time at);
     // An act at `at` has left the branch `kept`. Returns what the person is told of that.
     QString forked(std::uint32_t kept, std::optional<Lookahead::BranchFilm> film, sim::Time at);

@@ -1,4 +1,4 @@
-// These functions turn the figures of a moment into the rows that the charts draw.
+// Turns the measurements of a moment into the series that the charts draw.
 #pragma once
 
 #include "app/playback/moment.h"

@@ -1,5 +1,6 @@
 // The other branch of a comparison. It has a history of its own, which is moved to the same
-// simulated time as the shown branch for every picture. Both use the shown branch's movie clock.
+// simulated time as the shown branch for every picture. Both use the shown branch's movie clock. A
+// second movie clock would drift from the first.
 #pragma once
 
 #include "app/playback/moment.h"

@@ -18,7 +18,7 @@ public:
     bool sees(const cluster::Beat& beat) const { return predicate_->holds({.beat = &beat}); }
 
     enum class State { Runs, Arrived, Missed };
-    // A tick's work.
+    // Does one tick's work.
     State work(Lookahead& lookahead, history::History& history);
     // Whether the moment was found, and the film is being wound on to it.
     bool winds() const { return found_.has_value(); }

@@ -28,7 +28,8 @@ public:
     void setSpeed(diagram::Pacing pacing, double rate);
     std::pair<diagram::Pacing, double> speed() const { return {pacing_, rate_}; }
     void changeSpeed(bool faster);
-    // While somebody builds, the film goes by the clock. A speed that they choose meanwhile stays.
+    // While the user builds an application, playback runs at clock speed: the Story speed would
+    // need minutes for the pods of ten edits. A speed that they choose meanwhile stays.
     void setBuilding(bool building);
     void stepForward();
     void stepBack();
@@ -74,7 +75,7 @@ protected:
     double movie_ = 0;
 
 private:
-    // Whoever changes the run must also move the film. Nobody else may do that.
+    // Whoever changes the run must also move playback, so only these classes may.
     friend class Actions;
     friend class Branches;
     friend class LessonRun;
@@ -92,22 +93,22 @@ private:
     std::optional<double> nextStop() const; // of a step by beats, as far as the film is known
     bool rests() const { return !playing_ && !pauseAt_ && !run_ && !hurried_; }
     void workOnRun();
-    std::optional<double> movieOfTurn() const; // It is known while an exercise's film nears it.
+    std::optional<double> movieOfTurn() const; // Known once an exercise's playback nears the turn.
 
     bool playing_ = false;
     bool awaited_ = false; // by a client
     bool waitsForEdit_ = false;
-    bool filmLags_ = false;           // The lookahead has work left.
-    std::optional<double> hurried_;   // For so many more milliseconds it may lag behind the clock.
-    bool pausedByUndo_ = false;       // Then the next edit plays on.
-    std::optional<double> storyRate_; // It comes back when the building ends.
+    bool filmLags_ = false;         // The lookahead has work left.
+    std::optional<double> hurried_; // How many more milliseconds playback may lag behind the clock.
+    bool pausedByUndo_ = false;     // If so, the next edit resumes playback.
+    std::optional<double> storyRate_; // Restored when building ends.
     std::optional<double> pauseAt_;   // a step that runs
     std::optional<GoalRun> run_;
     std::optional<Reply> news_;
     diagram::Pacing pacing_ = diagram::Pacing::Story;
     double rate_ = 1;
-    bool explored_ = false; // somebody moved through the time of the first cluster, so its beats
-                            // get sentences, too
+    // The user has moved through time, so the beats of the default cluster get captions too.
+    bool explored_ = false;
     std::uint64_t reshoots_ = 0;
     std::optional<LessonShow> lesson_;
     std::optional<sim::Time> turn_; // The film of an exercise holds there until the student begins.

@@ -1,4 +1,4 @@
-// When the last sentence of a story has grown old, the strip says how the cluster is instead.
+// The caption that describes the cluster's state once the last caption of a story is out of date.
 #pragma once
 
 #include "cluster/picture/picture.h"
@@ -10,7 +10,7 @@ namespace maqueta::app {
 
 // Tells the first thing that is wrong, or that all is well.
 views::Caption presentCaption(const cluster::Picture& picture);
-// An exercise says this instead. It names no cause and no remedy.
+// The variant for an exercise, which names no cause and no fix.
 views::Caption symptomCaption(const cluster::Picture& picture);
 // Returns whether the beat counts available pods, and the picture has another number by now. A film
 // that goes by the clock has no time to tell the later beat.

@@ -21,14 +21,14 @@ public:
     explicit ClusterThread(Session& session);
     ~ClusterThread();
 
-    // Any thread may call these.
+    // Callable from any thread.
     void post(Command command);
     // Runs the work if a cluster is open, and shows what it did.
     void change(std::function<void(Player&)> work);
     void scrub(double movie);
     std::shared_ptr<const Moment> latest() const;
 
-    // These are for the window's thread.
+    // For the window's thread.
     void whenIdle(std::function<void()> then, std::optional<std::uint64_t> lastRound = {});
     FramePacer& pacer() { return pacer_; }
     template <class Service>
@@ -47,7 +47,7 @@ public:
     void markDirty() { dirty_ = true; } // The next tick publishes a moment.
     std::shared_ptr<Moment> moment();
     void publish();
-    void showAtOnce(); // It publishes and refreshes the services without waiting for a tick.
+    void showAtOnce(); // Publishes and refreshes the services without waiting for a tick.
     void tell(const Reply& reply);
     void refuse(const base::Error& error);
     void tellEditAnswers(bool giveUp = false);
@@ -82,11 +82,11 @@ private:
     std::vector<SessionService*> services_;
     Clock::time_point refreshed_;
     bool dirty_ = false;
-    // The person was told of this many of History::refusedActs().
+    // How many of History::refusedActs() were reported to the user.
     std::size_t toldRefused_ = 0;
     std::size_t toldReplaced_ = 0; // how many replaced pods the person was told of
 
-    std::vector<std::unique_ptr<SessionService>> owned_; // They go before the player.
+    std::vector<std::unique_ptr<SessionService>> owned_; // Destroyed before the player.
     std::thread thread_;
 };
 

@@ -1,5 +1,10 @@
 // Decides how often the cluster's thread ticks, so that a window at rest is quiet. As an event
 // filter of the window, it learns whether that is hidden and whether somebody uses it.
+//
+// The rate is 60 ticks a second during work, a lesson, recent input or recent events. It is two for
+// a hidden window, and none for a paused one without an open port. At rest it is what fits into 7 %
+// of a core, from 4 to 20. A fixed rate would not do, because a frame's cost depends on screen,
+// cluster and computer. Playback keeps its speed at every rate.
 #pragma once
 
 #include "app/playback/activity.h"

@@ -1,4 +1,7 @@
 // The window's one way to work in the background, with progress, cancelling and a reported failure.
+//
+// QFuture is not used: the model stops at a std::atomic<bool> and a child process at a
+// std::stop_token, and QPromise offers neither.
 #pragma once
 
 #include "app/platform/process.h"
@@ -42,7 +45,7 @@ private:
     std::stop_callback<std::function<void()>> withAll_;
 };
 
-// It cancels its jobs and waits for them when it goes, so declare it after what they use.
+// The destructor cancels the jobs and waits for them, so declare this after what they use.
 class Jobs {
 public:
     // With one thread the jobs run in their order. With several a slow disk holds up no other job.

@@ -1,4 +1,4 @@
-// This part of an inspection says which labels and selectors an object has, and what they match.
+// Inspector facts: an object's labels and selectors, and what they match.
 #pragma once
 
 #include "views/inspector/facts.h"

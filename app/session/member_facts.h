@@ -1,5 +1,5 @@
-// This part of an inspection lists what belongs to an object: the ReplicaSets and pods of a
-// workload, the taints and pods of a node, the endpoints of a Service, and Kubernetes' warnings.
+// Inspector facts about what belongs to an object: the ReplicaSets and pods of a workload, the
+// taints and pods of a node, the endpoints of a Service, and Kubernetes' warnings.
 #pragma once
 
 #include "api/object.h"

@@ -1,5 +1,6 @@
-// This part of an inspection opens a pod: its containers with their probes, mounts and logs, whom
-// it belongs to, and what it tolerates. It never reads what a Secret holds.
+// Inspector facts about a pod: its containers with their probes, mounts and logs, its owner and its
+// tolerations. Secret values are never read. For that reason a command is quoted from the manifest,
+// not from the running process.
 #pragma once
 
 #include "api/kinds/pod.h"

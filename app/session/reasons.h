@@ -1,5 +1,10 @@
 // Why a pod is where it is, or why it waits, in words for the inspector: the scheduler's own
 // plugins asked about the cluster as the decision saw it, or as it is while the pod waits.
+//
+// The store does not show what a decision saw: the scheduler also counts pods whose bindings are
+// under way, and samples the nodes of a large cluster. So the run is replayed up to the decision
+// (cluster::explainDecision). Above 500 machines that happens only after the pod has stayed
+// selected for half a second.
 #pragma once
 
 #include "views/inspector/facts.h"

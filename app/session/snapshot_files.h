@@ -1,4 +1,4 @@
-// A snapshot of the shelf becomes a file, and a file comes to the shelf at the displayed moment.
+// Saves a snapshot to a file, and loads one into the list of snapshots at the displayed moment.
 #pragma once
 
 #include "app/session/session.h"

@@ -1,4 +1,4 @@
-// These functions read and write a document (document/document.h) as a file on a disk.
+// Reads and writes a document (document/document.h) as a file.
 #pragma once
 
 #include "document/document.h"

@@ -1,4 +1,4 @@
-// These functions give the answer of `maqueta whatif` as text and as JSON.
+// The answer of `maqueta whatif`, as text and as JSON.
 #pragma once
 
 #include "base/json.h"
@@ -10,7 +10,7 @@ struct Origin;
 
 namespace maqueta::app {
 
-// It lists what a run has assumed, and then what an import has. The origin may be null.
+// Lists the assumptions of the run, and then those of the import. The origin may be null.
 std::vector<std::string> assumptionsOf(const std::vector<base::Sentence>& ofRun,
                                        const document::Origin* origin);
 void printAssumptions(const std::vector<std::string>& assumed);

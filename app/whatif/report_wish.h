@@ -1,4 +1,4 @@
-// `maqueta whatif --report` hands this over. Only a build with the window can draw a report.
+// The input of `maqueta whatif --report`. Only a build with the window can draw a report.
 #pragma once
 
 #include "whatif/weak_spots/weak_spots.h"
@@ -24,7 +24,7 @@ struct ReportWish {
     const whatif::WeakSpots* weakSpots = nullptr;
 };
 
-// It returns the exit status.
+// Returns the exit status.
 using WriteReport = int (*)(const ReportWish& wish);
 
 } // namespace maqueta::app

@@ -1,4 +1,4 @@
-// These functions are the part of `maqueta whatif` that --weak-spots asks for.
+// The --weak-spots part of `maqueta whatif`.
 #pragma once
 
 #include "base/json.h"
@@ -8,10 +8,10 @@ namespace maqueta::app {
 
 struct WeakSpotsResult {
     whatif::WeakSpots spots;
-    std::vector<whatif::TriedRemedy> tried = {}; // It has one for each spot, or none.
+    std::vector<whatif::TriedRemedy> tried = {}; // One for each spot, or empty.
 };
 
-// It shows its progress on standard error.
+// Shows its progress on standard error.
 WeakSpotsResult searchWeakSpots(const cluster::World& world, bool tryRemedies);
 
 void printWeakSpots(const WeakSpotsResult& result);

@@ -48,7 +48,7 @@ public:
     // Further lines of the search.
     virtual std::vector<Findable> findables() { return {}; }
     virtual void fillPartMenu(QMenu&, const views::Part&, QPoint /*at*/) {}
-    // These return true when the feature has dealt with it.
+    // Return true when the feature has handled the request.
     virtual bool use(const Drop&) { return false; }
     virtual bool remove(const views::Part&, QPoint /*at*/) { return false; }
     // For a feature with edits of its own. The texts are empty when the session's edits are next.

@@ -1,5 +1,5 @@
-// These rows measure the window with 5,000 nodes and 150,000 pods. The first one that is asked for
-// opens that cluster, and measures all three.
+// Benchmarks of the window with 5,000 nodes and 150,000 pods. The first one that is asked for opens
+// that cluster, and measures all three.
 #pragma once
 
 #include "app/bench/bench.h"

@@ -1,4 +1,4 @@
-// The rows of the window measure the real one, on this stage.
+// The fixture on which the benchmarks measure the real window.
 #pragma once
 
 #include "app/window/main_window.h"
@@ -22,7 +22,7 @@ inline constexpr int timeoutMs = 30'000;
 inline constexpr int openTimeoutMs = 300'000; // A large cluster fills first.
 
 double msSince(WallClock::time_point begin);
-double busyMs(); // This thread has used so much of the processor.
+double busyMs(); // Processor time of this thread.
 double quantile(std::vector<double> values, double q);
 // No display is needed: the raster engine is the same with one.
 void useSoftwareRendering();

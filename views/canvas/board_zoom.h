@@ -1,5 +1,5 @@
-// The words of an application's board keep their size on screen, so a scene that zooms lays its
-// board out with larger words. This class finds their size, and the width of the units.
+// Labels in the Application view keep their size on screen, so zooming lays the board out with
+// larger text. This class finds their size, and the width of the units.
 #pragma once
 
 #include <QRectF>
@@ -18,10 +18,10 @@ public:
     QRectF fit(QSizeF room, double largest);
     void resetWidth() { wider_ = 1; }
 
-    // Words are so much larger than the zoom would make them, and units so much wider than usual.
+    // The factor by which text is enlarged beyond the zoom, and the one by which units are widened.
     double larger() const { return larger_; }
     double wider() const { return wider_; }
-    double leastWords() const; // They never have less than this multiple of their usual size.
+    double leastWords() const; // The smallest text size, as a multiple of the usual one.
 
 private:
     double wantedWords() const;

@@ -1,8 +1,8 @@
-// The picture of the cluster, in a window. It observes and asks, decides nothing: what a person
-// does with it comes out as signals. Every item on it is a projection of the frame.
+// The diagram of the cluster in a window. It decides nothing: what the user does comes out as
+// signals. Every item is a projection of the frame.
 //
 // Tab and Shift+Tab walk through the parts, and Menu opens the context menu. Every other key and
-// every gesture belongs to a CanvasTool (tools/README.md).
+// every gesture belongs to a CanvasTool (wiring/canvas_tool.h).
 #pragma once
 
 #include "cluster/acts/edit_objects.h"

@@ -8,8 +8,8 @@
 namespace maqueta::views {
 
 struct ObjectReference {
-    QString kind = {}; // It is spelled as in a manifest: "ConfigMap".
-    QString ns = {};   // It is empty for an object that belongs to no namespace.
+    QString kind = {}; // Spelled as in a manifest: "ConfigMap".
+    QString ns = {};   // Empty for an object that belongs to no namespace.
     QString name = {};
     QString group = {}; // Only a custom object has one: "example.com".
 

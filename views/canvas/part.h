@@ -1,4 +1,7 @@
 // A part is what a person can point at on the canvas. It goes by name, as scripts and documents do.
+//
+// Its kind of object is a string, because custom kinds have no api::Kind. A kind of part for each
+// kind of object would make every switch over parts grow with the API.
 #pragma once
 
 #include "application/object_id.h"

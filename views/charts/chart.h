@@ -1,6 +1,8 @@
 // One chart: lines over the cluster's time, with the displayed moment as a stroke across. A click
 // goes to that moment; the pointer reads the values. Qt Charts draws it, in the colours of the one
 // table; each line has a dash of its own, so that everyone can tell it from the others.
+//
+// Qt's legend cuts names in a low dock, so the class draws the legend and the title itself.
 #pragma once
 
 #include "views/charts/chart_face.h"

@@ -1,5 +1,8 @@
 // The look of everything around the canvas: one style sheet and one palette made of the colour
 // table.
+//
+// Qt's own dialogs are styled here, and in ChromeStyle where a sheet cannot reach. The only other
+// sheet is that of a note's field, which follows the zoom. No text in a panel is below 12 pixels.
 #pragma once
 
 #include "views/style/theme.h"

@@ -22,7 +22,7 @@ public:
     enum class Head { Tabs, Own };
     // In the order of their tabs. The button opens and closes the page, wherever it is put.
     QToolButton* addPage(QWidget* page, Head head = Head::Tabs);
-    // Its tab has an x, and it has no button. It is added only once.
+    // Adds a closable page without a button. A page is added only once.
     void addPassingPage(QWidget* page);
     void removePage(QWidget* page); // The page stays a child of the dock.
     void setName(const QWidget* page, const QString& name);
@@ -32,7 +32,7 @@ public:
     void setBeside(bool beside);
     // Shows or hides the button that moves the dock.
     void offerOtherPlace(bool offered) { move_->setHidden(!offered); }
-    // This is its width beside the canvas, and its height below it.
+    // The width when beside the canvas, or the height when below it.
     void setLength(int length);
     QSize sizeHint() const override;
     // Its owner says how high it is, whatever wraps on a page.

@@ -8,7 +8,7 @@ namespace maqueta::views {
 
 class ElidedLabel final : public QLabel {
 public:
-    // The style sheet knows it by `name`.
+    // `name` is the object name for the style sheet.
     ElidedLabel(const QString& text, QWidget* parent, const char* name = "");
     QSize minimumSizeHint() const override { return {0, QLabel::minimumSizeHint().height()}; }
 

@@ -30,7 +30,7 @@ Q_SIGNALS:
 
 protected:
     void keyPressEvent(QKeyEvent* event) override;
-    QBoxLayout* row() const { return row_; } // It holds the text and then the button.
+    QBoxLayout* row() const { return row_; } // Holds the text and then the button.
     QPushButton* button() const { return button_; }
 
 private:

@@ -9,9 +9,9 @@
 
 namespace maqueta::views {
 
-// The style sheet also paints the ground of this plain widget.
+// Also makes the style sheet paint the background of a plain widget.
 void setPanelName(QWidget* widget, const char* name);
-// It shows a hand, and a click leaves the focus on the canvas.
+// Sets the hand cursor. A click leaves the focus on the canvas.
 void setClickable(QWidget* widget);
 // What the area holds is as wide as the area.
 void scrollVertically(QScrollArea* area);
@@ -31,7 +31,7 @@ Button* newButton(const char* name, auto... arguments) {
     return button;
 }
 
-// Like newButton(), and it shows a hand.
+// Like newButton(), with the hand cursor.
 template <class Button = QToolButton>
 Button* namedButton(const char* name, QWidget* parent = nullptr) {
     auto* button = newNamed<Button>(name, parent);
@@ -39,7 +39,7 @@ Button* namedButton(const char* name, QWidget* parent = nullptr) {
     return button;
 }
 
-// Takes its text for plain text.
+// Never interprets its text as HTML.
 QLabel* plainLabel(const char* name, QWidget* parent, bool wraps = false);
 // Plain text that wraps. A long word does not widen the panel.
 QLabel* wrappingLabel(const char* name, const QString& text = {}, QWidget* parent = nullptr);
@@ -68,7 +68,7 @@ void addItems(QBoxLayout* box, BoxItems items);
 // Without an owner, the layout is for another layout.
 QHBoxLayout* newRow(QWidget* owner, QMargins margins, int spacing, BoxItems items = {});
 QVBoxLayout* newColumn(QWidget* owner, QMargins margins, int spacing, BoxItems items = {});
-// These are for another layout, and have no margins.
+// For use inside another layout, without margins.
 QHBoxLayout* newRow(BoxItems items, int spacing = usualSpacing);
 QVBoxLayout* newColumn(BoxItems items, int spacing = usualSpacing);
 

@@ -1,4 +1,4 @@
-// This is what the API said to an edit.
+// The API's answer to an edit.
 #pragma once
 
 #include "views/canvas/object_reference.h"
@@ -11,11 +11,11 @@ namespace maqueta::views {
 
 struct EditAnswer {
     struct Cause {
-        QString pointer; // This JSON pointer names the field. It is empty for the whole object.
-        QString message; // These are the API's own words.
+        QString pointer; // JSON pointer of the field. Empty for the whole object.
+        QString message; // The API's own message.
     };
 
-    ObjectReference object = {}; // It was refused, or else it was the act's first.
+    ObjectReference object = {}; // The refused object, or else the action's first.
     bool ok = false;
     bool created = false;
     QString message = {};

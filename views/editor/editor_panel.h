@@ -57,7 +57,8 @@ public:
 
 Q_SIGNALS:
     void editWanted(const maqueta::cluster::EditObjects& act);
-    void actWanted(const maqueta::cluster::Intervention& act); // It is no request to the API.
+    // An action that is not an API request.
+    void actWanted(const maqueta::cluster::Intervention& act);
     void partWanted(const maqueta::views::Part& part);
     void beatWanted(quint64 seq);
     void closeWanted();
@@ -67,7 +68,7 @@ protected:
     bool focusNextPrevChild(bool next) override;
 
 private:
-    // These tabs follow the pages of the form.
+    // The tabs after the form's pages.
     enum class Extra : int { Why = -1, Events = -2, Yaml = -3 };
     struct Asked {
         cluster::EditObjects act;
@@ -86,9 +87,9 @@ private:
     void tryFocus();
 
     Facts facts_;
-    std::optional<Facts> unshown_; // These came while the panel was closed.
-    std::optional<Extra> extra_;   // It is empty while a page of the form is open.
-    std::deque<Asked> asked_;      // These acts have had no answer yet.
+    std::optional<Facts> unshown_; // Facts that arrived while the panel was closed.
+    std::optional<Extra> extra_;   // Empty while a page of the form is open.
+    std::deque<Asked> asked_;      // Edits that await an answer.
     std::optional<WantedField> wanted_;
 
     QWidget* left_;

@@ -1,4 +1,4 @@
-// This page lists the events of one part, newest first. Each time is a link that moves the cursor.
+// Lists the events of one part, newest first. Each time is a link that moves the cursor.
 #pragma once
 
 #include "views/inspector/facts.h"

@@ -2,6 +2,10 @@
 // PNG, or one of the text formats (diagram/export/write_text.h). Drawn from a fresh scene without
 // caches; needs a QGuiApplication ("offscreen" will do), no window. Nothing is left behind of what
 // could not be completed.
+//
+// CanvasScene::paintInto() draws item by item, so that an export can report progress, be cancelled,
+// and draw only a selection. The same input gives the same bytes: a PDF has no date, and its fonts
+// have a fixed order.
 #pragma once
 
 #include "base/result.h"

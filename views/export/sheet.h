@@ -12,7 +12,7 @@ class QPainter;
 
 namespace maqueta::views {
 
-// A part of the cluster is on a sheet, and a screen reader says these words of it.
+// A part of the cluster on a sheet, with its text for screen readers.
 struct SpokenPart {
     QString words;
     QRectF box;
@@ -22,7 +22,7 @@ struct SpokenPart {
 class Sheet {
 public:
     virtual ~Sheet() = default;
-    // It is empty when nothing of what was asked for is there.
+    // Empty when nothing of what was asked for is there.
     virtual QSizeF size() const = 0;
     // Draws from the origin on. Returns false when `progress` cancelled it.
     virtual bool draw(QPainter& painter, const Progress& progress) = 0;

@@ -1,5 +1,6 @@
 // Sheets are all pages of one export, and the files that can be made of them. A PDF has a page for
-// each sheet. An SVG and a PNG are one picture, so their sheets stand one below the other.
+// each sheet. An SVG and a PNG are one picture, so their sheets stand one below the other. Numbered
+// files would overwrite files that nobody named.
 #pragma once
 
 #include "views/canvas/frame.h"
@@ -18,7 +19,7 @@ class Sheets {
 public:
     // Only the first sheets are there when `progress` cancelled the work.
     Sheets(const Frame& frame, const PictureOptions& options, const Progress& progress = {});
-    // These pages are measured in the units of a figure.
+    // `pages` are measured in the units of a figure.
     Sheets(QString title, std::vector<std::unique_ptr<Sheet>> pages);
 
     std::size_t count() const { return pages_.size(); }
@@ -33,7 +34,7 @@ public:
     QSize pixels(double pixelRatio) const;
     static bool fitsImage(QSize pixels);
 
-    // These return nothing when there is nothing to draw, or `progress` cancelled the work.
+    // Each returns nothing when there is nothing to draw, or `progress` cancelled the work.
     QImage image(double pixelRatio, const Progress& progress = {});
     QByteArray svg(const Progress& progress);
     QByteArray pdf(const Progress& progress);

@@ -1,4 +1,4 @@
-// These plain structs hold what somebody wants to see of a container's files, and what is there.
+// Plain data: which of a container's files the user wants to see, and what is there.
 #pragma once
 
 #include "views/canvas/object_reference.h"
@@ -11,8 +11,8 @@
 namespace maqueta::views {
 
 struct FilesWish {
-    ObjectReference pod = {}; // Without a name nobody looks.
-    QString container = {};   // Without a name it is the one that kubectl would take.
+    ObjectReference pod = {}; // An empty name means no request.
+    QString container = {};   // Empty means kubectl's default container.
     QStringList openFolders = {};
     QString chosen = {};
     bool revealed = false; // The person has asked to see the chosen file's secret.
@@ -28,8 +28,8 @@ struct FileRow {
     QString owner = {};
     QString mode = {};
     QString linksTo = {};
-    QString source = {}; // Something is mounted here: "ConfigMap settings".
-    QString lasts = {};  // It says in a few words how long a mount or a change lives.
+    QString source = {}; // What is mounted here: "ConfigMap settings".
+    QString lasts = {};  // How long a mount or a change lives.
     Change change = Change::None;
     friend bool operator==(const FileRow&, const FileRow&) = default;
 };
@@ -37,15 +37,15 @@ struct FileRow {
 struct FileFacts {
     QStringList containers = {};
     QString container = {};
-    QString notice = {};             // It says why there are no files.
+    QString notice = {};             // Why there are no files.
     std::vector<FileRow> roots = {}; // The mounts come first, and then "/".
     QMap<QString, std::vector<FileRow>> folders = {};
 
-    // These are about the chosen file.
+    // Facts about the chosen file.
     QString chosen = {};
-    QString lifetime = {}; // It says where the file comes from, and how long it lives.
+    QString lifetime = {}; // Where the file comes from, and how long it lives.
     QString text = {};
-    QString remark = {}; // It says why there is no text, or that it was cut.
+    QString remark = {}; // Why there is no text, or that it was cut.
     bool hidden = false;
     friend bool operator==(const FileFacts&, const FileFacts&) = default;
 };

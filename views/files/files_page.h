@@ -25,7 +25,7 @@ public:
     void setFacts(const FileFacts& facts);
 
 Q_SIGNALS:
-    // A page that is out of sight wishes for nothing.
+    // A hidden page requests nothing.
     void wished(const maqueta::views::FilesWish& wish);
 
 protected:

@@ -11,7 +11,7 @@
 namespace maqueta::views {
 
 struct Term {
-    QString word; // This is Kubernetes' word. The others are in the language that is shown.
+    QString word; // Kubernetes' term. The other texts are translated.
     QString plain;
     QString says;
     QString inEnglish; // The plain word is found in English, too.
@@ -22,7 +22,7 @@ QVector<Term> glossary();
 // Returns the parts of the picture that a Term::word names. There may be none.
 QVector<Part> partsCalled(const QString& word, const cluster::Picture& picture);
 
-// It is empty for what explains itself, such as a fault.
+// Empty for what explains itself, such as a fault.
 QString explained(const Part& part, const cluster::Picture& picture);
 
 } // namespace maqueta::views

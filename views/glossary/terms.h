@@ -1,4 +1,4 @@
-// This table has the words of a first course in Kubernetes, in the order of the alphabet.
+// The terms of a first course in Kubernetes, in alphabetical order.
 #pragma once
 
 #include <span>
@@ -6,8 +6,8 @@
 namespace maqueta::views {
 
 struct TermSource {
-    // Kubernetes calls it so in every language. A kind, a process or a pod's reason finds its entry
-    // by this word.
+    // Kubernetes' term, which is never translated. A kind, a process or a pod's reason finds its
+    // entry by this word.
     const char* word;
     const char* plain; // This and the next are translated.
     const char* says;

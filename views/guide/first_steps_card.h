@@ -1,4 +1,7 @@
 // The card below the palette that lists five things to try, and ticks those that are done.
+//
+// A click on a step performs it. A step is ticked by what happens in the cluster, whatever caused
+// it.
 #pragma once
 
 #include <QFrame>

@@ -13,7 +13,7 @@ struct Story {
         quint64 seq = 0; // of its beat
         QString delay;   // since the action
         QString text;
-        bool reached = true; // It is not later than the moment that is shown.
+        bool reached = true; // Not later than the moment that is shown.
         friend bool operator==(const Step&, const Step&) = default;
     };
     QVector<Step> steps;
@@ -29,7 +29,7 @@ public:
 
     void setStory(const Story& story);
     QSize sizeHint() const override;
-    bool hasHeightForWidth() const override { return false; } // The list gives way.
+    bool hasHeightForWidth() const override { return false; } // The list shrinks instead.
 
 Q_SIGNALS:
     void stepWanted(quint64 seq);

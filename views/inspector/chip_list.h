@@ -22,7 +22,7 @@ public:
     }
 
 Q_SIGNALS:
-    // These parts belong to the pressed chip. There are none when no chip is pressed.
+    // The parts that match the pressed chip. Empty when none is pressed.
     void lit(const QVector<maqueta::views::Part>& parts);
 
 private:
@@ -34,7 +34,7 @@ private:
     std::shared_ptr<const cluster::Picture> picture_;
     Part part_;
     std::vector<ChipRow> rows_;
-    QVector<QToolButton*> chips_; // They are in the order of rows_.
+    QVector<QToolButton*> chips_; // In the order of rows_.
     QVector<Part> lit_;
 };
 

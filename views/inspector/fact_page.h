@@ -1,6 +1,7 @@
-// The page sets the facts of the Overview as one text, so that all of it can be copied and read
-// aloud. Signs are pictures in that text, and the boxes of containers are painted behind it. It is
-// as high as what it holds, and scrolls together with the chips.
+// Shows the facts of the Overview as one text, so that it can be copied and read aloud. Widgets
+// would lose the focus, because facts change several times a second. Signs are pictures in that
+// text, and the boxes of containers are painted behind it. It is as high as what it holds, and
+// scrolls together with the chips.
 #pragma once
 
 #include "views/inspector/facts.h"
@@ -9,7 +10,7 @@
 
 namespace maqueta::views {
 
-// Qt breaks no line inside a word. This gives long names invisible places where it may.
+// Inserts invisible break points into long names, because Qt never breaks inside a word.
 QString breakable(const QString& text);
 
 class FactPage : public QTextBrowser {
@@ -38,7 +39,7 @@ private:
     Half half_ = Half::Upper;
     QString html_;
     QVector<Part> links_;
-    QVector<bool> alarms_; // Each box has one, which says whether it is about something wrong.
+    QVector<bool> alarms_; // For each box, whether it shows a problem.
 };
 
 } // namespace maqueta::views

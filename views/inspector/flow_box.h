@@ -1,4 +1,4 @@
-// The box sets small widgets in lines, as words are set. A label takes a line of its own.
+// Lays out small widgets in lines, like words. A label takes a line of its own.
 #pragma once
 
 #include <QWidget>
@@ -13,7 +13,7 @@ public:
     int heightForWidth(int width) const override { return flow(width, false); }
 
 protected:
-    // They are children of the box, and replace those that it had.
+    // The widgets become children of the box, and replace the old ones.
     void setWidgets(const QVector<QWidget*>& widgets);
     bool event(QEvent* event) override;
 

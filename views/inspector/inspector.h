@@ -1,5 +1,6 @@
 // The inspector shows what is known about the selected part: what can be done with it, an overview,
 // why it is so (the chain of causes, each a link that moves time), its events, and a pod's logs.
+// Why? and Events are filled only while one of them is open, which keeps selecting quick.
 #pragma once
 
 #include "views/events/events_page.h"

@@ -10,15 +10,15 @@ namespace maqueta::views {
 
 struct GoalSign {
     enum class Shape : quint8 {
-        Open,   // It is a ring around its number, and `part` of the ring is dark.
+        Open,   // A ring around the number, of which `part` is dark.
         Later,  // Its ring is dashed, because it waits for another goal.
-        Met,    // It is a tick.
-        Broken, // It is a cross.
-        Solid   // It is a disc with its number: a teacher has chosen this goal.
+        Met,    // A tick.
+        Broken, // A cross.
+        Solid   // A disc with the number: a teacher has chosen this goal.
     };
     Shape shape = Shape::Open;
     int number = 0;  // 0 leaves it out.
-    double part = 0; // It goes from 0 to 1.
+    double part = 0; // From 0 to 1.
     friend bool operator==(const GoalSign&, const GoalSign&) = default;
 };
 
@@ -29,7 +29,7 @@ void drawGoalSign(Drawing& d, QPointF centre, double radius, const GoalSign& sig
 void drawChosenRing(Drawing& d, QPointF centre, double radius);
 
 struct GoalMark {
-    int id = 0; // clicked() tells it.
+    int id = 0; // Passed to clicked().
     Part part = {};
     GoalSign sign = {};
     QString says = {}; // The tooltip and a screen reader say this plain text.
@@ -37,7 +37,7 @@ struct GoalMark {
     friend bool operator==(const GoalMark&, const GoalMark&) = default;
 };
 
-// It puts signs on the edges of parts, clear of words. A part that is not shown has none.
+// Puts signs on the edges of parts, clear of words. A part that is not shown has none.
 class GoalMarks final : public CanvasTool {
     Q_OBJECT
 

@@ -1,4 +1,4 @@
-// This is what the palette offers, in its order: what makes comes before what breaks.
+// The entries of the palette, in order: things to create, then faults.
 #pragma once
 
 #include "lessons/lesson.h"
@@ -10,16 +10,16 @@
 namespace maqueta::views {
 
 struct PaletteEntry {
-    QString item; // This is its name for itemNamed().
+    QString item; // The name for itemNamed().
     QString name;
     QString tip;
-    QString keywords; // The search also finds it by these: its English and its Kubernetes names.
+    QString keywords;      // Further search terms: the English and the Kubernetes names.
     QString subtitle = {}; // The short list shows it below the name.
 };
 
 struct PaletteGroup {
     QString name;
-    bool folds = false; // It begins folded.
+    bool folds = false; // Collapsed at first.
     std::vector<PaletteEntry> entries = {};
 };
 

@@ -64,7 +64,7 @@ private:
     QToolButton* close_;
     std::array<QuestionStep*, cluster::questionCount> steps_;
     QVector<QToolButton*> tabs_;
-    std::array<sim::Time, cluster::questionCount> answered_; // when
+    std::array<sim::Time, cluster::questionCount> answered_; // when each was answered
 };
 
 } // namespace maqueta::views

@@ -3,6 +3,9 @@
 // Text is never under `smallestText` pixels as drawn: where the picture is scaled down, words grow
 // in scene units, and where they no longer fit the detail changes instead. The scale is told, not
 // asked of the painter, so that an export draws as a window does.
+//
+// The text size of the preferences applies only as far as cards keep their names
+// (diagram::Lettering).
 #pragma once
 
 #include "diagram/layout/word_width.h"

@@ -1,4 +1,4 @@
-// The program proposes names for files, and shows paths.
+// Proposes file names, and shows paths.
 #pragma once
 
 #include <QDir>

@@ -7,7 +7,7 @@
 
 namespace maqueta::views {
 
-// A glyph fills a square of this side around its origin, and is stroked with a pen this wide.
+// The side of the square that a glyph fills around its origin, and the width of its pen.
 inline constexpr double kindGlyphSide = 20;
 inline constexpr double kindGlyphPen = 1.6;
 

@@ -4,6 +4,9 @@
 // Owned by whoever draws into a window over many frames, and lent to its Look. It never alters a
 // picture beyond an eighth of a pixel; without one everything is drawn anew, as vectors. Bounded:
 // what was not needed for long is forgotten with the rest when it is full.
+//
+// Without it Qt hands every larger shape to its thread pool and waits. Caching whole items would
+// not help, because most of them change all the time.
 #pragma once
 
 #include <QFont>

@@ -1,5 +1,8 @@
 // A Mac's keyboard differs. Qt reports Command as Control, which suits shortcuts, and the key that
 // is marked Control as Meta. Option writes letters there: with a digit it may be @, # or |.
+//
+// Command replaces Ctrl, except in a terminal, for Alt+1 to Alt+4, and where macOS takes the key
+// (Ctrl+Space, Ctrl+`, Ctrl+Shift+Q): those use Control.
 #pragma once
 
 #include <QKeyEvent>
@@ -10,7 +13,7 @@ namespace maqueta::views {
 inline constexpr bool onMac =
     QOperatingSystemVersion::currentType() == QOperatingSystemVersion::MacOS;
 
-// This is the key that is marked Control, which a terminal needs.
+// The key that is marked Control, which a terminal needs.
 inline constexpr Qt::KeyboardModifier controlKey = onMac ? Qt::MetaModifier : Qt::ControlModifier;
 // With this key, a digit shows a subject even while a terminal has the focus.
 inline constexpr Qt::KeyboardModifier subjectKey = onMac ? Qt::MetaModifier : Qt::AltModifier;
@@ -20,7 +23,7 @@ inline int commandKeyOf(const QKeyEvent& event) {
     return onMac && event.key() == Qt::Key_Backspace ? Qt::Key_Delete : event.key();
 }
 
-// The two keys do the same everywhere.
+// Return and Enter do the same everywhere.
 inline bool isEnterKey(int key) {
     return key == Qt::Key_Return || key == Qt::Key_Enter;
 }

@@ -1,4 +1,4 @@
-// Tables that grow with their letters: a class sees larger ones.
+// Tables that scale with the text size, as when presenting.
 #pragma once
 
 #include <initializer_list>

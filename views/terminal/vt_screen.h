@@ -1,5 +1,6 @@
 // What a program on a terminal has drawn: rows of cells, and those that have scrolled out above.
-// libvterm understands the program's bytes, and makes bytes of keys.
+// libvterm understands the program's bytes, and makes bytes of keys. Lines are not rewrapped: those
+// on the screen are cut when it narrows, and stay cut.
 #pragma once
 
 #include <QByteArray>
@@ -67,7 +68,7 @@ private:
     VTerm* term_; // of that size at first
     VTermScreen* screen_;
     std::deque<Row> above_;
-    // So many of them come back when the screen grows: those that left since it was last wiped.
+    // How many rows return when the screen grows: those that left since it was last cleared.
     std::size_t mayReturn_ = 0;
     bool taking_ = false;
     bool showsCursor_ = true;

@@ -1,5 +1,5 @@
-// These buttons of the panel "What if…" draw themselves, so that long names elide, sentences wrap
-// and people's text stays text.
+// The buttons of the panel "What if…". They draw themselves, so that long names elide, sentences
+// wrap and users' text is never read as markup.
 #pragma once
 
 #include "views/style/colours.h"
@@ -10,7 +10,7 @@
 
 namespace maqueta::views {
 
-// It shows one figure of an answer, and a click opens its Why?.
+// Shows one number of an answer. A click goes to its evidence and opens the inspector's Why?.
 class FigureButton final : public QToolButton {
 public:
     enum class Shape : quint8 {
@@ -24,9 +24,9 @@ public:
         QString value = {};
         QString note = {};
         Tone tone = Tone::Failed;
-        double share = -1;    // The bar is so long, from 0 to 1. A negative one has no bar.
+        double share = -1;    // The bar's length, from 0 to 1. Negative for no bar.
         bool endless = false; // The bar ends in an arrow.
-        int column = 0;       // Rows line up after so many pixels of names, or of a Fate's values.
+        int column = 0; // Pixels reserved for names, or a Fate's values, so that rows line up.
     };
     explicit FigureButton(Content content);
 
@@ -50,7 +50,7 @@ private:
     Content content_;
 };
 
-// Its parts lie side by side, and the smallest one can still be seen.
+// A bar of shares side by side, in which the smallest is still visible.
 class ShareBar final : public QWidget {
 public:
     explicit ShareBar(std::vector<std::pair<Tone, std::size_t>> parts);
@@ -62,7 +62,7 @@ private:
     std::vector<std::pair<Tone, std::size_t>> parts_;
 };
 
-// It looks like a combo box, and its owner offers the choices.
+// Looks like a combo box, and its owner offers the choices.
 class ChoiceButton final : public QToolButton {
 public:
     enum class Sign : quint8 { Bolt, Workload, Remove };
@@ -79,7 +79,7 @@ private:
     QString bold_, soft_;
 };
 
-// It writes the bold words and then the soft ones, which give way first.
+// Writes the bold words and then the soft ones, which give way first.
 void drawBoldAndSoft(QPainter& p, QRect room, const QString& bold, const QString& soft,
                      const QFont& font);
 

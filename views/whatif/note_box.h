@@ -1,5 +1,5 @@
-// This box shows what has no room in the panel: all assumptions, a refusal of the scheduler, or the
-// YAML of a remedy. It deletes itself when it closes.
+// A dialog for what does not fit in the panel: all assumptions, a refusal of the scheduler, or the
+// YAML of a fix. It deletes itself when it closes.
 #pragma once
 
 #include <QDialog>

@@ -1,5 +1,5 @@
-// This page of the dock ranks the weak spots. Two cells of each row are links: one asks the
-// question that shows the spot, and the other tries its remedy.
+// The dock page that ranks the weak spots. Two cells of each row are links: one asks the question
+// that shows the spot, and the other tries its remedy.
 #pragma once
 
 #include "views/canvas/part.h"
@@ -25,7 +25,7 @@ public:
     explicit WeakSpotsPage(QWidget* parent);
 
     void setState(const WhatIfState& state);
-    QString title() const; // It gives "Weak spots · 23", for the tab.
+    QString title() const; // "Weak spots · 23", for the tab.
 
 Q_SIGNALS:
     void titleChanged();

@@ -1,5 +1,5 @@
-// This is all that the window knows of what-ifs at one moment. It is plain data, which the session
-// makes. What stands behind a pointer never changes, so a view compares pointers.
+// Everything that the window knows about what-ifs at one moment. Plain data from the session. Data
+// behind a pointer never changes, so a view compares pointers.
 #pragma once
 
 #include "base/result.h"
@@ -16,12 +16,12 @@ namespace maqueta::views {
 
 struct RemedyState {
     whatif::WeakSpot spot;
-    std::optional<whatif::TriedRemedy> tried = {}; // It is missing until the trial is over.
+    std::optional<whatif::TriedRemedy> tried = {}; // Missing until the trial is over.
 };
 
-// Each progress counts hundredths, and is missing while that work does not run.
+// Each progress is a percentage, and is unset while that work is not running.
 struct WhatIfState {
-    whatif::Question question = {}; // It has changes only, because the fit is asked apart.
+    whatif::Question question = {};                 // Only changes; the fit is asked separately.
     std::shared_ptr<const RemedyState> remedy = {}; // The question shows this remedy.
     std::optional<int> asking = {};
     std::shared_ptr<const base::Error> refusal = {};
@@ -40,7 +40,7 @@ struct WhatIfState {
 
     std::optional<int> searching = {};
     std::shared_ptr<const whatif::WeakSpots> spots = {};
-    bool spotsOutdated = false; // They are then null.
+    bool spotsOutdated = false; // If so, the spots are null.
 
     bool asked() const { return remedy || !question.changes.empty(); }
     friend bool operator==(const WhatIfState&, const WhatIfState&) = default;

@@ -12,13 +12,13 @@ struct WhatIfText {
     Q_DECLARE_TR_FUNCTIONS(WhatIfText)
 };
 
-// It gives "500m CPU · 1 GiB each".
+// Returns "500m CPU · 1 GiB each".
 QString requestsText(const whatif::Load& each);
-// It gives the pod, the node or the other object that the evidence names.
+// Returns the pod, the node or the other object that the evidence names.
 Part partOfEvidence(const whatif::Evidence& evidence);
-// It gives a line for each object that changes: "Deployment: spec.replicas: 1 → 2".
+// Returns a line for each object that changes: "Deployment: spec.replicas: 1 → 2".
 QStringList differencesText(const std::vector<whatif::Change>& changes);
-// It gives HTML, in which the words are text.
+// Returns HTML, with both texts escaped.
 QString boldAndRest(const QString& bold, const QString& rest);
 
 } // namespace maqueta::views

@@ -1,5 +1,5 @@
-// These functions call Objective-C objects through its runtime, so the project needs no second
-// language. A class whose framework is not loaded is nil, and nil answers every message with zero.
+// Calls Objective-C objects through the runtime, so that everything is C++ and compiles without a
+// Mac. A class whose framework is not loaded is nil, and nil answers every message with zero.
 #pragma once
 
 #include <objc/message.h>

@@ -1,5 +1,5 @@
-// Linux and macOS do these things differently. Each defines them in its own folder, for the sources
-// of this one. A function that fails leaves the reason in errno.
+// What differs between Linux and macOS. Each defines these functions in its own folder. A function
+// that fails leaves the reason in errno.
 #pragma once
 
 #include <array>
@@ -19,7 +19,7 @@ int openUnnamed(const char* folder);
 bool giveName(int unnamed, const char* name);
 // Gives an open file the access control list of the file at that path.
 bool copyAccessList(const char* path, int file);
-// Sees to it that a list which the file inherited gives nobody more than its mode does.
+// Ensures that an inherited access list grants no more than the file's mode.
 bool dropAccessList(int file);
 // Returns when the file would outlive a power cut.
 bool syncToDisk(int file);
@@ -31,7 +31,7 @@ std::string runtimeParent();
 // Makes up for what the system leaves out when it starts a program.
 void prepare();
 
-// Both share this one, which process.cpp defines. A folder that PATH has already stays where it is.
+// Shared by both systems, in process.cpp. A folder that is already in PATH keeps its position.
 void appendToPath(const std::string& folder);
 
 } // namespace maqueta::platform::native

@@ -1,4 +1,8 @@
-// maqueta.com and maqueta.exe agree on this name: see ../launcher/main.cpp.
+// The name that maqueta.com and maqueta.exe share: see ../launcher/main.cpp.
+//
+// maqueta.exe has no console of its own, because one would flash at every double click. A command
+// joins its parent's console. A console does not wait for such a program, so maqueta.com starts it
+// and waits.
 #pragma once
 
 #include <string>

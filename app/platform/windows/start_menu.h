@@ -1,5 +1,5 @@
-// These functions keep the program's shortcut in one person's Start menu, and its file types in
-// that person's part of the registry. They need no administrator. Only Windows has them.
+// The program's shortcut in one user's Start menu, and its file types in that user's part of the
+// registry. No administrator is needed.
 #pragma once
 
 #include "base/result.h"
@@ -10,7 +10,7 @@
 namespace maqueta::platform {
 
 struct FileType {
-    std::string ending; // It begins with a dot.
+    std::string ending; // With the leading dot.
     std::string name;
     bool opens = false; // A double click starts the program with such a file.
 };

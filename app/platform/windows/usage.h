@@ -1,4 +1,4 @@
-// These functions tell how much processor time and memory a process has used.
+// The processor time and memory that a process has used.
 #pragma once
 
 #include "app/platform/windows/win32.h"

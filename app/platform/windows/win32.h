@@ -1,4 +1,6 @@
-// The sources of this folder share these helpers for Win32's texts, handles, errors and rights.
+// Helpers for Win32's strings, handles, errors and access rights.
+//
+// Every narrow string is UTF-8, also for fopen() and argv, because the program's manifest says so.
 #pragma once
 
 #include "base/result.h"
@@ -12,7 +14,7 @@
 
 namespace maqueta::platform {
 
-// These convert between the program's UTF-8 and the system's UTF-16.
+// Conversion between the program's UTF-8 and the system's UTF-16.
 std::wstring wide(std::string_view text);
 std::string narrow(std::wstring_view text);
 
@@ -47,10 +49,10 @@ constexpr DWORD shareAll = FILE_SHARE_READ | FILE_SHARE_WRITE | FILE_SHARE_DELET
 // `code` is a value of GetLastError().
 base::Error systemRefusal(const char* doing, DWORD code, const std::string& path);
 
-// This says who may use a file or a folder that is about to be made.
+// The access rights of a file or folder that is about to be created.
 class Rights {
 public:
-    // The folder around it decides.
+    // Inherits the rights of the parent folder.
     Rights() = default;
     // Only this user and the system may use it, whatever the folder around it allows.
     static Rights ofUserAlone();

@@ -21,7 +21,7 @@ public:
         , moments_(moments) {}
 
     Reply act(cluster::Intervention what, const Displayed& seen);
-    // They are done at one moment, as far as they can be, and are undone in one step.
+    // Performs as many of the actions as it can at one moment. They are undone in one step.
     Reply actTogether(std::vector<cluster::Intervention> acts, const Displayed& seen);
     // A request of a real client, at the displayed moment. A picture that stands still does not go
     // on to tell of it.
@@ -45,7 +45,7 @@ private:
     base::Status renewLease(cluster::Intervention what);
     Reply undoAct(std::uint64_t number);
     Reply redoAct(std::uint64_t number);
-    bool goToAnswer(std::uint64_t number); // It returns false when none comes within a moment.
+    bool goToAnswer(std::uint64_t number); // Returns false when none comes within a moment.
 
     Playhead& playhead_;
     DocumentEditor& editor_;

@@ -16,7 +16,10 @@ std::optional<sim::Time> answeredSoon(cluster::World world, std::uint64_t number
 class AwaitedEdits {
 public:
     // Tries the act on a copy of the world. Returns false, and has its answer, when the act is not
-    // worth doing: it changes nothing, or one of its objects is refused for what it says.
+    // worth doing: it changes nothing, or one of its objects is refused for what it says. The copy
+    // runs for at most two simulated seconds. So a typing mistake leaves no undo step and no
+    // branch, and a renaming is never half done. cluster::DryRun would not do: it knows neither
+    // deletions nor taken addresses, and answers while the API is down.
     bool tryOut(const history::History& history, const cluster::EditObjects& act);
     void refuse(const cluster::EditObjects& act, const base::Error& why);
     // The act was done at the cursor, as the last one of the journal.

@@ -21,9 +21,9 @@ public:
     // The layout chose these places. They are saved, but are no edit and leave changed() as it is.
     void keepPlaces(const std::map<std::string, diagram::Point>& places);
     Reply setNotes(std::vector<diagram::Note> notes, const QString& what);
-    void setGroupBy(std::string label); // The units lose their places with it.
+    void setGroupBy(std::string label); // Also resets the units' positions.
     void setFleetLabels(diagram::FleetLabels labels);
-    Edit changeCanvas(const CanvasChange& change); // It returns what has really changed.
+    Edit changeCanvas(const CanvasChange& change); // Returns what really changed.
 
     void setRecording(base::Json recording); // Null removes it.
     const std::shared_ptr<const base::Json>& recording() const { return recording_; }
@@ -36,7 +36,7 @@ public:
     bool changed() const { return changed_; }
     // Grows with everything that a document would keep.
     std::uint64_t changes() const { return changes_; }
-    // Whether the cluster is no longer the one that greets a newcomer.
+    // Whether the cluster differs from the default one of a first start.
     bool touched() const { return touched_; }
     void touch() { touched_ = true; }
 

@@ -21,7 +21,7 @@ inline bool isUnitKey(const std::string& key) {
     return key.find('/') != std::string::npos;
 }
 
-// This much changes of what people arranged on the canvas.
+// A change to what the user has arranged on the canvas.
 struct CanvasChange {
     std::vector<CardPlace> places = {};
     std::optional<std::vector<diagram::Note>> notes = {};
@@ -31,12 +31,12 @@ struct CanvasChange {
     bool empty() const { return places.empty() && !notes && !groupBy && !fleet; }
 };
 
-// One thing that was done.
+// One undo step.
 struct Edit {
-    std::uint64_t act = 0; // This is its number in the journal. With 0 only the canvas changed.
+    std::uint64_t act = 0; // Number in the journal. 0 if only the canvas changed.
     CanvasChange before = {};
     CanvasChange after = {};
-    QString what = {}; // It names a change of the notes.
+    QString what = {}; // The name of a change to the notes.
     // Further acts that belong to it, in their order: one command of a real client asks the API
     // many times, and the switch of a zone has many machines.
     std::vector<std::uint64_t> more = {};
@@ -58,7 +58,7 @@ public:
     void add(Edit edit);
     // An act of the journal; it joins the last edit when both are requests of one command.
     void addAct(std::uint64_t number, const history::Journal& journal);
-    void joinAct(std::uint64_t number); // It belongs to the last edit, and is undone with it.
+    void joinAct(std::uint64_t number); // Adds the action to the last edit, to be undone with it.
     // The change of the canvas belongs to the last act, and is undone with it.
     void attach(Edit change);
     void undid(); // the last edit was taken back

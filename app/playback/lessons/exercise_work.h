@@ -1,5 +1,8 @@
-// This is a student's work on an exercise: what the hand-in keeps, what may be done, and how the
-// goals stand at the cursor. The acts lie in the player's history.
+// A student's work on an exercise: what the submission keeps, what is allowed, and the state of the
+// goals at the cursor. The actions are in the player's history.
+//
+// Grading ends at the cursor of the shown branch. A submitted file is sealed and never becomes the
+// open document, so that a worse attempt cannot silently replace it.
 #pragma once
 
 #include "app/playback/lessons/goal_trial.h"
@@ -19,7 +22,7 @@ struct FailedCopy {
 class ExerciseWork {
 public:
     explicit ExerciseWork(lessons::HandIn handIn);
-    // Its referees point into it.
+    // Not copyable, because its referees point into it.
     ExerciseWork(const ExerciseWork&) = delete;
     ExerciseWork& operator=(const ExerciseWork&) = delete;
 
@@ -30,11 +33,11 @@ public:
     base::Status permits(const cluster::Intervention& act) const;
 
     void noteAnswer(const std::string& beat, std::size_t answer);
-    bool openHint(sim::Time now); // It returns false when none is left.
+    bool openHint(sim::Time now); // Returns false when none is left.
     void setName(std::string name) { handIn_.name = std::move(name); }
     base::Json handIn(const history::History& history);
 
-    // The other functions need begun(). This one returns whether there is something else to show.
+    // Returns whether there is something new to show. This and the functions below need begun().
     bool work(const history::History& history, bool rests);
     bool working() const;
     // While the film plays, several frames share one state.
@@ -50,8 +53,8 @@ private:
 
     lessons::HandIn handIn_;
     std::optional<RefereeTrack> track_;
-    std::map<std::size_t, GoalTrial> trials_;  // Each stands under the index of its goal.
-    std::vector<lessons::Standing> standings_; // The last state was made of them.
+    std::map<std::size_t, GoalTrial> trials_;  // By the index of the goal.
+    std::vector<lessons::Standing> standings_; // The input of the last state.
     std::shared_ptr<const views::ExerciseState> state_;
     int framesOfState_ = 0;
 };

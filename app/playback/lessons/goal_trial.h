@@ -1,5 +1,8 @@
-// It tries one goal on copies while a student works: in small steps, again when the cluster has
-// changed and settled, and at the very moment of the cursor when the film rests there.
+// Tests one goal on copies of the cluster, in small steps, while a student works.
+//
+// During playback the goal is tested again when the cluster has changed and then been calm for 3 s,
+// or after 20 s. While paused it is tested exactly at the cursor, as grading does. Submitting
+// pauses for that reason.
 #pragma once
 
 #include "app/playback/lessons/referee_track.h"
@@ -24,7 +27,7 @@ public:
     bool work(const history::History& history, bool rests);
     void forget();
 
-    // It stays while the next trial runs, so that a tick does not flicker.
+    // The last verdict, kept while the next trial runs so that the check mark does not flicker.
     const std::optional<Verdict>& verdict() const { return verdict_; }
     const std::optional<expectations::Trial>& running() const { return running_; }
 

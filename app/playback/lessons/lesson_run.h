@@ -1,4 +1,8 @@
-// Shows a lesson in a player, and gives the student of an exercise the turn.
+// Plays a lesson, and hands an exercise over to the student. That moment is called the turn.
+//
+// Playback begins anew at the turn, so the timeline, undo, events, Why? and charts need no rule of
+// their own to hide what came before. Times stay those of the cluster, as kubectl shows them. The
+// student starts at Clock 1x, because the Story speed may spend half a minute on 30 ms.
 #pragma once
 
 #include "app/playback/branches.h"
@@ -22,13 +26,13 @@ public:
     void skipToTurn();
     // The player must begin at the hand-in's turn. Returns false when `progress` cancels.
     bool resumeExercise(lessons::HandIn handIn, const document::Progress& progress = {});
-    ExerciseWork* exercise() const { return exercise_.get(); } // It may be null.
+    ExerciseWork* exercise() const { return exercise_.get(); } // May be null.
     bool hidesCauses() const { return veil_ && veil_->hidesCauses(); }
-    // Every act is asked this first. Only an exercise refuses.
+    // Checks every action beforehand. Only an exercise refuses any.
     base::Status permits(const cluster::Intervention& what) const;
     void openHint();
     void setStudent(std::string name);
-    // Each starts a branch, and keeps the old try.
+    // Both start a branch, and keep the old attempt.
     Reply startAgain();
     Reply goBackBefore(std::size_t rule);
 
@@ -44,7 +48,7 @@ private:
     history::History& history_ = playhead_.history_;
     std::optional<LessonShow>& lesson_ = playhead_.lesson_;
     std::unique_ptr<ExerciseWork> exercise_;
-    // An exercise has them, and so has a student's work that is only played.
+    // Set for an exercise, and for a student's work that is only replayed.
     std::optional<Veil> veil_, comparedVeil_;
 };
 

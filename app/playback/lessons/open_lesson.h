@@ -1,4 +1,4 @@
-// These functions make the player of a lesson, and of a student's saved work. Both may take long.
+// Creates the player of a lesson, or of a student's saved work. Both may take long.
 #pragma once
 
 #include "app/playback/player.h"
@@ -7,7 +7,7 @@ namespace maqueta::app {
 
 struct Opening {
     document::Progress progress;
-    lessons::Stop stop = nullptr; // It is set when `progress` has cancelled.
+    lessons::Stop stop = nullptr; // Set when `progress` has cancelled.
 };
 
 // The player is null when the work was cancelled.
@@ -17,8 +17,9 @@ base::Result<std::unique_ptr<Player>>
 lessonPlayer(const lessons::Lesson& lesson, lessons::Performance performance, const Opening& how);
 
 struct Resumed {
-    std::unique_ptr<Player> player; // It is null when the work was cancelled.
-    // Another model did the work, so the acts of the branch in front were done again.
+    std::unique_ptr<Player> player; // Null when the work was cancelled.
+    // Another version of the model saved the work, so the actions of its shown branch were
+    // repeated. Other branches are lost, so the work opens without its file's name.
     bool redone = false;
     std::optional<base::Error> whyPlain = {}; // The document is open without its exercise.
     bool sealed = false;                      // The file was handed in.

@@ -1,4 +1,7 @@
-// A track keeps a referee at the cursor of a history, through seeking, undo and branches.
+// Keeps a referee at the cursor of a history, through seeking, undo and branches.
+//
+// The referee has a world of its own and looks at fixed moments, so that the panel agrees with
+// lessons::grade(). That costs a third run of the cluster, beside the history and the lookahead.
 #pragma once
 
 #include "history/history.h"
@@ -6,8 +9,8 @@
 
 namespace maqueta::app {
 
-// It names a moment of one path. The numbers of acts are unique in a journal, so the last act
-// stands for all before it.
+// A moment on one path. The numbers of acts are unique in a journal, so the last act stands for all
+// before it.
 struct PathMoment {
     sim::Time at;
     std::size_t acts = 0;
@@ -16,7 +19,8 @@ struct PathMoment {
     static PathMoment cursorOf(const history::History& history);
     // Returns whether the history's branch passes through it.
     bool liesOn(const history::History& history) const;
-    bool leadsTo(const history::History& history) const; // It also lies at or before the cursor.
+    // Like liesOn(), but also at or before the cursor.
+    bool leadsTo(const history::History& history) const;
     friend bool operator==(const PathMoment&, const PathMoment&) = default;
 };
 
@@ -41,7 +45,7 @@ private:
     void runTo(sim::Time to);
 
     Point now_;
-    std::vector<Point> kept_; // They lie on one path, in its order. The first is the turn.
+    std::vector<Point> kept_; // Checkpoints along one path, in order. The first is at the turn.
     sim::Duration keepEvery_ = sim::seconds(5);
 };
 

@@ -1,5 +1,6 @@
-// A veil takes out of frames what would solve an exercise for its student: always the remedies, and
-// without the tool "diagnoses" also the causes of troubles. What Kubernetes itself says stays.
+// Filters out of frames what would solve an exercise: always the fixes, and without the tool
+// "diagnoses" also the causes of problems. What Kubernetes itself says stays: events, logs, fields
+// and the scheduler's verdict.
 #pragma once
 
 #include "lessons/lesson.h"
@@ -7,7 +8,7 @@
 
 namespace maqueta::app {
 
-// Leaves each trouble its word of Kubernetes and its symptom.
+// Reduces each problem to its Kubernetes reason and its symptom.
 void keepSymptoms(cluster::Picture& picture);
 
 class Veil {

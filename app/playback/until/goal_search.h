@@ -21,7 +21,7 @@ public:
 private:
     expectations::Expectation expected_;
     cluster::World start_, world_;
-    std::size_t done_; // The copy has done so many acts of the path.
+    std::size_t done_; // How many actions of the path the copy has done.
     expectations::Watch watch_;
     expectations::Watch::State state_ = expectations::Watch::State::Waiting;
     std::optional<expectations::Trial> trial_;

@@ -1,5 +1,10 @@
 // BrowserPages makes what a person's browser gets: a pod's answer, made harmless, or a page that
 // says why there is none.
+//
+// A document may come from anybody, and no Content-Security-Policy stops a script from sending the
+// browser to another local port. So pages run no scripts, load nothing from elsewhere, and redirect
+// only within their port. Cookies pass in neither direction, because a browser shares them among
+// all ports of 127.0.0.1. Nothing is cached.
 #pragma once
 
 #include "app/server/transport/http.h"
@@ -11,12 +16,12 @@
 
 namespace maqueta::app {
 
-// It returns a sentence's pattern in the person's language.
+// Returns a sentence's pattern in the person's language.
 using Wording = std::function<std::string(const char*)>;
 
-// The followed request tells this.
+// What happened to the followed request.
 struct RequestStory {
-    std::string pod = {}, node = {}; // The Service has chosen this pod.
+    std::string pod = {}, node = {}; // The pod that the Service chose.
     base::Sentence trouble = {};
 };
 
@@ -26,7 +31,7 @@ public:
     BrowserPages(std::string name, Wording wording)
         : name_(std::move(name)), wording_(std::move(wording)) {}
 
-    // With `signs` a page of HTML gets a strip that names the pod.
+    // With `signs`, an HTML page gets a footer that names the pod.
     HttpResponse answer(std::string_view bytes, const RequestStory& story, bool signs) const;
     HttpResponse failure(int status, const base::Sentence& why,
                          const RequestStory& story = {}) const;

@@ -1,5 +1,13 @@
 // A BrowserPort leads from a port of 127.0.0.1 to one Service or Ingress of the model. Each request
 // becomes an act. It lives on the cluster's thread.
+//
+// Only the user opens a port, never a document. It has no token, so every local program can use it,
+// but it does not reach the API.
+//
+// A real browser keeps its connection and so its pod. Here each page goes to the next pod, unless
+// the Service has session affinity, and the page's resources go to the same pod. A request gives up
+// after six simulated seconds, or 20 real ones. A body has at most 1 MiB and a port carries at most
+// 8 MiB, because all requests stay in the document.
 #pragma once
 
 #include "app/server/browser/browser_pages.h"
@@ -14,21 +22,21 @@ namespace maqueta::app {
 
 class BrowserPort {
 public:
-    // `way` names the aim, its port and a session that no other act has. `wake` is called on
-    // another thread when attend() has work.
+    // `way` names the destination, its port and a session that no other action has. `wake` is
+    // called on another thread when attend() has work.
     static base::Result<std::unique_ptr<BrowserPort>>
     open(cluster::ConnectToPod way, Wording wording, std::function<void()> wake);
 
     std::uint16_t port() const { return listener_->port(); }
-    // It answers what has ended, and sends what has come. Returns whether it has sent something.
+    // Answers finished requests and sends new ones. Returns whether it sent any.
     bool attend(ServedCluster& cluster);
-    bool waits() const { return !waiting_.empty(); } // Time has to pass then.
+    bool waits() const { return !waiting_.empty(); } // If so, simulated time has to pass.
 
 private:
     struct Waiting {
         sim::Time began;
         std::chrono::steady_clock::time_point asked;
-        std::uint16_t followed = 0; // It is 0 for a part of a page.
+        std::uint16_t followed = 0; // 0 for a page's resources.
         bool shownAsPage = false;
     };
     struct Inbox;

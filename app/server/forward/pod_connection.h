@@ -7,7 +7,7 @@ namespace maqueta::app {
 
 class PodConnection {
 public:
-    // It gives the act its ticket. A refused act has its result at once.
+    // Gives the action its ticket. A refused action has its result at once.
     PodConnection(ServedCluster& cluster, cluster::ConnectToPod act);
 
     // Returns nothing while it is under way.

@@ -28,7 +28,7 @@ public:
 private:
     struct Forwarded {
         std::uint16_t port = 0;
-        std::optional<std::uint32_t> data = {}, errors = {}; // They are streams or channels.
+        std::optional<std::uint32_t> data = {}, errors = {}; // Streams or channels.
         std::string request = {};
         std::optional<PodConnection> sent = {};
         bool over = false;
@@ -38,7 +38,7 @@ private:
         base::Ref<const api::Pod> pod;
         std::string session;
         std::optional<Spdy> spdy = {};
-        std::map<std::string, Forwarded> connections = {}; // They go by the client's ids.
+        std::map<std::string, Forwarded> connections = {}; // By the client's ids.
         bool acted = false;
     };
     bool takeFrame(Tunnel& tunnel, const Spdy::Frame& frame);

@@ -23,12 +23,12 @@ public:
 private:
     struct Proxied {
         PodConnection connection;
-        std::string prefix; // The client's path has it before the pod's.
+        std::string prefix; // The part of the client's path that precedes the pod's.
         int port = 0;
     };
 
     std::map<RequestNumber, Proxied> open_;
-    // Requests for one aim are one entry of Undo, as long as nothing else is done between them.
+    // Consecutive requests for one destination are one undo step.
     std::string lastPrefix_, session_;
     std::uint64_t nextAct_ = 0;
 };

@@ -17,7 +17,7 @@ public:
         enum class Kind : std::uint8_t { Open, Data, Reset, Ping } kind = Kind::Data;
         std::uint32_t stream = 0;
         Headers headers = {};
-        std::string bytes = {}; // A ping has its whole frame here, which is also its answer.
+        std::string bytes = {}; // For a ping, the whole frame, which is also its answer.
         bool last = false;
     };
 
@@ -31,7 +31,7 @@ public:
 private:
     std::optional<Headers> readHeaders(std::string_view packed);
 
-    std::unique_ptr<z_stream_s, void (*)(z_stream_s*)> unpacker_; // All headers share it.
+    std::unique_ptr<z_stream_s, void (*)(z_stream_s*)> unpacker_; // Shared by all headers.
     std::string unread_;
     bool wroteHeaders_ = false;
 };

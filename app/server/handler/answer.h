@@ -1,4 +1,4 @@
-// These functions make HTTP of what the model's API answers.
+// Turns the answers of the model's API into HTTP responses.
 #pragma once
 
 #include "api/http/answer.h"

@@ -4,6 +4,9 @@
 // Lives on the cluster's thread. Reads and watches are answered from the shown moment and send no
 // messages. A write is an act like any other: it goes through the load balancer and is answered
 // when the cluster has run on far enough.
+//
+// A cluster::ClientRequest holds method, URL and body, so a document replays without the client. It
+// is sent once, because real clients retry by themselves. A dry run is answered like a read.
 #pragma once
 
 #include "app/server/transport/http.h"
@@ -29,8 +32,10 @@ public:
     virtual base::Status act(cluster::Intervention what) = 0;
     // An exercise forbids some acts, and a client gets a 403 for them.
     virtual base::Status permits(const cluster::Intervention&) const { return {}; }
-    // What the clients' clocks show, in seconds since 1970: the shown moment is their now. The
-    // system's clock, unless a test says otherwise.
+    // The clients' clock in seconds since 1970, which corresponds to the shown moment. This is the
+    // system's clock, except in tests. A date that clients read is their own time at which the
+    // thing happened, so it stays the same at every speed (api/http/dates.h). One offset for all
+    // dates would put a fast cluster's dates in the future, or change unchanged objects.
     virtual std::int64_t clientsNow() const;
     // How time passes at the shown moment. It decides which writes of a Lease are stored.
     enum class Time : std::uint8_t {
@@ -50,17 +55,17 @@ public:
     ApiHandler& operator=(const ApiHandler&) = delete;
 
     void ask(RequestNumber number, HttpRequest request);
-    void hear(RequestNumber number, std::string_view message); // It came over a WebSocket.
+    void hear(RequestNumber number, std::string_view message); // A message from a WebSocket.
     void forget(RequestNumber number);
 
     // The shown moment has run on: writes that were answered meanwhile get their answer, and
     // watches what has changed. To be called after every step of the clock.
     void movedOn();
-    // It has jumped: a seek, an undo, another branch. Watches end, versions of before are gone, and
-    // writes that nobody will answer any more fail.
+    // The shown moment has jumped: a seek, an undo or another branch. Watches end, versions of
+    // before are gone, and writes that nobody will answer any more fail.
     void jumped();
 
-    // So many writes and commands wait for the cluster. While there are any, the film has to run.
+    // The number of writes and commands that wait for the cluster. Playback must run while any do.
     std::size_t waiting() const;
 
 private:

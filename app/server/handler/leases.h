@@ -1,6 +1,11 @@
 // Writes that a client repeats every few seconds to keep a Lease. They follow the client's clock,
 // which runs on while the cluster's stands or goes through its past, so the handler answers some of
 // them without storing them.
+//
+// During playback in the present, a renewal is an action without a beat or an undo step. While
+// paused it is answered as a dry run. In the past, in a lesson and in "Run until…", so is creating,
+// taking or giving up the Lease. Renewals cannot all be dropped: a node's Lease would expire and
+// make it NotReady.
 #pragma once
 
 #include "cluster/acts/intervention.h"
@@ -16,7 +21,7 @@ enum class LeaseWrite : std::uint8_t {
     Claim,   // a leader election creates the Lease, takes it or gives it up
     Renewal, // its holder says that it is still there
 };
-// It goes by the request alone, so that the acts of a document are told apart the same way.
+// Looks at the request alone, so that the actions of a document are classified the same way.
 LeaseWrite leaseWriteOf(const cluster::ClientRequest& request);
 bool renewsLease(const cluster::Intervention& act);
 

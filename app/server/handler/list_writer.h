@@ -1,5 +1,8 @@
 // Writes lists as JSON, and keeps the text of each object for the next list: clients ask for the
 // same list again and again, and few of its objects change in between.
+//
+// The cache holds up to 32 MiB. A text is written again when its version, its definition or one of
+// its dates would look different.
 #pragma once
 
 #include "api/http/answer.h"
@@ -19,7 +22,7 @@ public:
 
 private:
     struct Written {
-        api::ObjectRef object; // It is held so that no other object gets its address.
+        api::ObjectRef object; // Held so that no other object gets its address.
         std::int64_t version = 0;
         base::JsonRef definition;
         api::http::ShownDates dates;
@@ -30,7 +33,7 @@ private:
     const std::string& textOf(const api::Versioned& item, const api::http::Resource& resource,
                               api::http::AnswerStyle& style, Shelf& shelf);
 
-    // Each apiVersion, form and `includeObject` has a shelf of its own.
+    // One cache for each apiVersion, form and `includeObject`.
     std::map<std::tuple<std::string, api::http::Accepted::Form, std::string>, Shelf> shelves_;
     std::size_t bytes_ = 0;
     Written unkept_;

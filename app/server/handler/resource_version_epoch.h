@@ -28,7 +28,7 @@ public:
     void take(base::Json& body) const;
 
 private:
-    static constexpr std::int64_t step = 1'000'000'000'000; // more revisions than an etcd lives
+    static constexpr std::int64_t step = 1'000'000'000'000; // more revisions than any etcd reaches
     void take(base::Json& tree, const char* part) const;
 
     std::int64_t base_ = 0;

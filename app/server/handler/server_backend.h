@@ -1,5 +1,6 @@
 // An API server that is asked at one moment, without any message: a copy of it answers, and what it
-// would ask of etcd and of the kubelets is looked up at once.
+// would ask of etcd and of the kubelets is looked up at once. So a read changes nothing, costs
+// little, and runs the server's own code.
 #pragma once
 
 #include "api/serving/server.h"

@@ -1,4 +1,4 @@
-// This finds one run of a container on its machine, for the streams that follow it.
+// Finds one run of a container on its machine, for the streams that follow it.
 #pragma once
 
 #include "app/server/kubelet/pod_container.h"
@@ -10,12 +10,12 @@ namespace maqueta::app {
 struct ContainerRun {
     cluster::PodPlace pod;
     const node::ContainerRecord* container = nullptr;
-    const node::Run* run = nullptr;      // It is missing when the machine has forgotten the run.
-    const shell::Log* printed = nullptr; // A run without an inside has printed nothing.
+    const node::Run* run = nullptr;      // Null when the machine has forgotten the run.
+    const shell::Log* printed = nullptr; // Null for a run without a sandbox.
     bool over = true;
 };
 
-// It finds nothing while the pod's kubelet does not answer. Without a number it takes the newest.
+// Finds nothing while the pod's kubelet does not answer. Without a number, takes the newest run.
 ContainerRun findRun(const cluster::World& world, const PodContainer& of, std::uint64_t number = 0);
 
 } // namespace maqueta::app

@@ -13,7 +13,7 @@ class Logs final : public Streams {
 public:
     struct Line {
         sim::Time at;
-        std::string text; // It has no line break, and need not be UTF-8.
+        std::string text; // Without the line break. Need not be UTF-8.
         bool ends = true; // A line break follows.
     };
 
@@ -35,12 +35,12 @@ private:
     struct Reader {
         PodContainer of;
         std::uint64_t run = 0;
-        sim::Time from = {}; // It has all earlier lines of the model.
+        sim::Time from = {}; // The client has all earlier lines of the model.
         shell::Log::Offset offset = 0;
         bool toldStart = false;
         bool over = false;
         bool timestamps = false;
-        bool inLine = false; // What it got last has no line break yet.
+        bool inLine = false; // The last output had no line break.
         std::size_t bytesLeft = SIZE_MAX;
     };
     static std::vector<Line> read(Reader& reader, const cluster::World& world);

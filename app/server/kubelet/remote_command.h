@@ -2,6 +2,12 @@
 // client sends becomes acts, and what the session prints is read from the shown moment.
 //
 // Each message begins with its channel (k8s.io/apimachinery/pkg/util/remotecommand).
+//
+// On a terminal base::LineEditor edits outside the model, and only whole lines, Ctrl+C and Ctrl+D
+// become actions: an action for each key would fill the journal. Other input is gathered up to 4
+// MiB an action. One command takes at most 20 MiB or 10,000 actions, because all of it stays in the
+// document. While a command waits, the clock runs even when playback is paused, for up to three
+// simulated minutes after the last input.
 #pragma once
 
 #include "app/server/kubelet/container_run.h"
@@ -51,10 +57,10 @@ private:
     PodContainer of_;
     std::string session_;
     bool stdin_, stdout_, stderr_, tty_;
-    std::uint64_t run_ = 0; // It numbers the container's run to which the client is attached.
+    std::uint64_t run_ = 0; // The number of the container's run to which the client is attached.
     shell::Log::Offset offset_ = 0;
     base::LineEditor editor_;
-    std::string gathered_; // This input waits for more, so that a large file takes few acts.
+    std::string gathered_; // Buffered input, so that a large file takes few actions.
     bool gatheredMore_ = false;
     std::size_t bytesWritten_ = 0, actsWritten_ = 0;
     sim::Time lastActAt_;

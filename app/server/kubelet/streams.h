@@ -17,13 +17,13 @@ public:
     // The request has passed RBAC. Where it names a container, its kubelet answers.
     virtual void begin(RequestNumber number, const HttpRequest& http, const RequestInfo& asked,
                        const ShownMoment& shown) = 0;
-    // These two also get the numbers of other requests.
+    // Both are also called with the numbers of other requests.
     virtual void hear(RequestNumber /*number*/, std::string_view /*message*/) {}
     virtual void forget(RequestNumber number) = 0;
     virtual void tell(const ShownMoment& shown) = 0; // The cluster has run on.
-    // It must not act, because the shown moment may lie in the past.
+    // Must not perform an action, because the shown moment may be in the past.
     virtual void endAll(const std::string& why) = 0;
-    virtual std::size_t waiting() const { return 0; } // So many need the clock to run.
+    virtual std::size_t waiting() const { return 0; } // How many streams need the clock to run.
 
 protected:
     // Opens a WebSocket with the first of these subprotocols that the client speaks. Otherwise it

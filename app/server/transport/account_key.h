@@ -7,7 +7,7 @@
 
 namespace maqueta::app {
 
-// Returns the letters that are written behind the token.
+// Returns the signature that is appended to the token.
 std::string signatureOf(std::string_view key, std::string_view token);
 bool isSigned(std::string_view key, std::string_view signedToken);
 

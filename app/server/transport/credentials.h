@@ -14,10 +14,10 @@ struct Credentials {
     std::string certificate;     // PEM: of the server, signed by that authority
     std::string key;             // PEM: of the server
     std::string token;           // what a client sends as "Authorization: Bearer ..."
-    std::string accountKey = {}; // It signs the tokens of accounts, and is written nowhere.
+    std::string accountKey = {}; // Signs the tokens of service accounts. Never written to disk.
 };
 
-// An error when the system has no chance to give.
+// Fails when the system provides no random numbers.
 base::Result<Credentials> makeCredentials();
 
 } // namespace maqueta::app

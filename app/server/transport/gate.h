@@ -1,5 +1,5 @@
-// The gate judges a request by its head, so nobody's body is read before. It reads Boost.Beast, so
-// only listener.cpp includes it.
+// Checks a request by its headers, before any body is read. Uses Boost.Beast, so only listener.cpp
+// includes it.
 #pragma once
 
 #include "app/server/transport/account_key.h"
@@ -53,7 +53,7 @@ struct Gate {
     }
 
     bool isAdministrators(const std::string& given) const {
-        // The time that it takes tells nothing about the token.
+        // Constant time, so that timing reveals nothing about the token.
         return given.size() == token.size() &&
                CRYPTO_memcmp(given.data(), token.data(), token.size()) == 0;
     }

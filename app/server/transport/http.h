@@ -21,15 +21,15 @@ struct HttpRequest {
     Headers headers;
     std::string body;
     bool asksForWebSocket = false;
-    // The listener has checked its signature. It is empty when the administrator asks.
+    // The listener has checked its signature. Empty for the administrator.
     std::string accountToken = {};
-    std::string accountKey = {}; // The listener knows the tokens again that are signed with it.
+    std::string accountKey = {}; // The key that signs the tokens which the listener will accept.
 };
 
 // The value of a request's header; empty when it is not there.
 std::string headerText(const HttpRequest& request, std::string_view name);
 
-// Such an answer accepts a WebSocket. Each piece that follows is one message.
+// The status that accepts a WebSocket. Each piece that follows is one message.
 inline constexpr int switchingProtocols = 101;
 
 struct HttpResponse {

@@ -3,6 +3,10 @@
 // It owns the sockets on a thread of its own and knows nothing of Kubernetes but the form of a
 // refusal. These requests end here and never reach the handler: those with another Host, an Origin
 // (a web page), no token, more bytes than allowed, or bytes that come too slowly.
+//
+// Only listener.cpp includes Boost.Beast, which is slow to compile. Qt's sockets are missing in a
+// build without the window. There is no HTTP/2: clients fall back to HTTP/1.1, with a connection
+// for each watch.
 #pragma once
 
 #include "app/server/transport/credentials.h"
@@ -18,7 +22,7 @@ namespace maqueta::app {
 
 struct ListenerOptions {
     std::uint16_t port = 6443; // 0: any that is free
-    // It speaks plain HTTP and needs no credentials. Only the requests of other sites are refused.
+    // Plain HTTP without credentials. Only requests from other sites are refused.
     bool forBrowser = false;
     std::size_t mostConnections = 512;
     std::size_t mostHeadBytes = std::size_t{64} << 10; // request line and headers
@@ -32,7 +36,7 @@ struct ListenerOptions {
     std::chrono::milliseconds idleTime{90'000}; // between two requests, as kube-apiserver
 };
 
-// It holds the sockets, so that only listener.cpp includes Boost.Asio.
+// Holds the sockets, so that only listener.cpp includes Boost.Asio.
 class ListenerSockets;
 
 class Listener final : public ResponseWriter {

@@ -20,7 +20,7 @@ public:
     using Stream = boost::asio::ssl::stream<boost::asio::ip::tcp::socket>;
     using Request = boost::beast::http::request<boost::beast::http::empty_body>;
 
-    // It owns the stream, and closes its socket.
+    // Owns the stream and closes its socket.
     class Owner {
     public:
         virtual ~Owner() = default;
@@ -60,7 +60,7 @@ public:
         if (idle_) flush();
     }
 
-    // It closes when all messages are sent.
+    // Closes once all messages are sent.
     void end() {
         if (!std::exchange(ends_, true) && idle_) flush();
     }
@@ -100,12 +100,12 @@ private:
 
     std::shared_ptr<Owner> owner_;
     const ListenerOptions& options_;
-    boost::beast::websocket::stream<Stream&, false> socket_; // It does not compress.
+    boost::beast::websocket::stream<Stream&, false> socket_; // Without compression.
     boost::asio::steady_timer settling_;
     boost::beast::flat_buffer input_;
     std::deque<std::string> waiting_;
     std::size_t waitingBytes_ = 0;
-    bool idle_ = false; // It is open, and writes nothing.
+    bool idle_ = false; // Open, and not writing.
     bool ends_ = false;
 };
 

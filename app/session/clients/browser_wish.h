@@ -1,4 +1,4 @@
-// A person wants to see this Service or Ingress in their browser.
+// A request to open a Service or Ingress in the user's browser.
 #pragma once
 
 #include <QString>
@@ -6,8 +6,8 @@
 namespace maqueta::app {
 
 struct BrowserWish {
-    QString name;      // The window calls it so.
-    QString to;        // It is written as cluster::readAim() takes it.
+    QString name;      // The name shown in the window.
+    QString to;        // The destination, as cluster::readAim() takes it.
     int port = 0;      // 0 means a Service's first port.
     QString path = {}; // The browser opens this page first.
 

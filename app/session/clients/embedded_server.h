@@ -2,6 +2,9 @@
 // bytes come from the listener's.
 //
 // The shown moment is the clients' now. When it jumps, their watches end.
+//
+// A single command waits up to 1.2 s while playback shows its way. After that, and for the many
+// requests of a `helm install`, the cluster runs at clock speed until the answer.
 #pragma once
 
 #include "app/playback/player.h"
@@ -49,7 +52,7 @@ private:
     RequestQueue requests_;
     std::optional<JumpDetector> seen_;
     Clock::time_point paced_ = Clock::now();
-    Clock::duration story_; // that clients wait yet for the film to tell of their requests
+    Clock::duration story_; // how much longer clients wait for playback to show their requests
     std::unique_ptr<Listener> listener_;
     std::unique_ptr<ApiHandler> handler_;
     std::optional<Kubeconfig> kubeconfig_;

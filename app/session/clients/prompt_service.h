@@ -18,7 +18,7 @@ public:
 
     // printed() answers, and then commandEnded().
     void command(const QString& line);
-    void interrupt(); // It ends a command that follows the film.
+    void interrupt(); // Ends a command that follows the film.
 
 Q_SIGNALS:
     void printed(const QString& text);
@@ -32,7 +32,7 @@ private:
     void clusterGoes() override;
     void abort() override;
 
-    std::unique_ptr<kubectl::Prompt> prompt_; // It reads the history of the player.
+    std::unique_ptr<kubectl::Prompt> prompt_; // Reads the history of the player.
 };
 
 } // namespace maqueta::app

@@ -1,5 +1,6 @@
 // A look into one container at the shown moment. It works on copies, so it is no act and changes
-// nothing. It lives for one question, on the session's thread.
+// nothing. It lives for one question, on the session's thread. Secrets' files and the token leave
+// this thread only when the user asks for them.
 #pragma once
 
 #include "api/kinds/pod.h"
@@ -20,7 +21,7 @@ public:
     ContainerLook(const ContainerLook&) = delete;
     ContainerLook& operator=(const ContainerLook&) = delete;
 
-    const api::Pod* pod() const { return pod_; } // It is null when the API has none.
+    const api::Pod* pod() const { return pod_; } // Null when the API has none.
     const api::Container* spec() const { return spec_; }
     const std::string& name() const { return name_; }
     const node::Run& run() const { return run_; }
@@ -45,7 +46,7 @@ private:
     QString refusal_;
     shell::Sandbox sandbox_;
     shell::Volumes volumes_;
-    std::optional<shell::FileSystem> files_; // It points into the two above.
+    std::optional<shell::FileSystem> files_; // Points into the two members above.
 };
 
 } // namespace maqueta::app

@@ -35,7 +35,7 @@ private:
 
     std::map<QString, ContainerShell> shells_;
     views::FilesWish filesWish_;
-    std::optional<views::FileFacts> files_; // The window was told these.
+    std::optional<views::FileFacts> files_; // The last facts sent to the window.
     // The world had this many events and acts when the files were read.
     std::pair<std::uint64_t, std::size_t> filesAt_;
 };

@@ -1,5 +1,9 @@
 // One of the window's shells. It lives in the world: this turns keys into acts, and reads the
 // screen from the shown moment. Only a whole line, Ctrl+C and Ctrl+D are acts.
+//
+// So the screen rewinds, and one Undo takes a shell back. After a jump in time the last 64 KiB are
+// redrawn. The line editor runs on this thread, because Tab needs the container's files. Closing
+// the tab hangs up, but not in the past, where that would start a branch.
 #pragma once
 
 #include "app/playback/player.h"
@@ -38,9 +42,9 @@ private:
     void read(const history::History& history, bool withEcho);
 
     ShellWish wish_;
-    std::string command_;   // kubectl would open the same shell with this line.
-    std::uint64_t act_ = 0; // This act opened it. With 0 it never opened.
-    std::uint64_t run_ = 0; // The container had this run then.
+    std::string command_;   // The equivalent kubectl command.
+    std::uint64_t act_ = 0; // The action that opened the shell, or 0.
+    std::uint64_t run_ = 0; // The container's run at that time.
     base::LineEditor editor_;
     std::optional<JumpDetector> seen_;
     shell::Log::Offset read_ = 0;

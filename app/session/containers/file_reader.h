@@ -1,4 +1,4 @@
-// It reads those folders of a container that somebody has opened, and the file that they chose.
+// Reads the open folders of a container, and the first 64 KiB of the chosen file.
 #pragma once
 
 #include "cluster/world.h"

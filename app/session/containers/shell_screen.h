@@ -1,4 +1,4 @@
-// These plain structs cross between a shell's tab and the session's thread.
+// Plain data that passes between a shell's tab and the session's thread.
 #pragma once
 
 #include "views/canvas/object_reference.h"
@@ -10,15 +10,15 @@ namespace maqueta::app {
 struct ShellWish {
     QString id = {}; // The window chooses it, and no other shell of any document has it.
     views::ObjectReference pod = {};
-    QString container = {}; // Without a name it is the one that kubectl would take.
+    QString container = {}; // Empty means kubectl's default container.
 };
 
-// It brings a terminal from what it showed to what there is at the shown moment.
+// The update that brings a terminal to the state at the shown moment.
 struct ShellScreen {
     QString id = {};
     bool clears = false;
     QByteArray bytes = {};
-    QString notice = {}; // It says why the shell takes no keys, and is empty while it does.
+    QString notice = {}; // Why the shell takes no keys. Empty while it does.
 };
 
 } // namespace maqueta::app

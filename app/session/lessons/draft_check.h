@@ -1,4 +1,4 @@
-// It checks a teacher's lesson on a thread of its own while they work. The newest lesson wins.
+// Checks a teacher's lesson on a separate thread while they work. The newest lesson wins.
 #pragma once
 
 #include "app/session/jobs.h"
@@ -8,13 +8,14 @@
 
 namespace maqueta::app {
 
-// It says how far the check of the lesson has come.
+// The progress and findings of the check.
 struct LessonCheck {
     std::vector<lessons::Finding> findings; // An unfinished draft has one that says what it lacks.
     bool running = false;
     int done = 0;
     int all = 0;
-    // The window cannot show an opened lesson's mistakes, so these, which do not hold, are dropped.
+    // Wrong solutions of an opened lesson that no longer hold. The window cannot edit them, so they
+    // are dropped.
     std::vector<std::size_t> badMistakes = {};
 
     // Only such a lesson may be saved for a class.
@@ -25,7 +26,7 @@ class DraftCheck {
 public:
     explicit DraftCheck(std::function<void()> changed);
 
-    // `remarks` tell of the draft, and stand first. Without a lesson they are all that is found.
+    // `remarks` are about the draft, and come first. Without a lesson they are the only findings.
     void ask(std::optional<lessons::Lesson> lesson, std::vector<lessons::Finding> remarks);
     const LessonCheck& result() const { return result_; }
 

@@ -77,12 +77,12 @@ private:
     // Only the session's thread uses it. Its commands may outlive the recorder, so they share it.
     struct Desk {
         std::shared_ptr<const lessons::Footage> footage;
-        std::tuple<std::uint64_t, std::uint32_t, std::size_t> footageOf; // It tells of changes.
-        // These wait while the teacher tries the lesson as a student.
+        std::tuple<std::uint64_t, std::uint32_t, std::size_t> footageOf; // Detects changes.
+        // Set aside while the teacher tries the lesson as a student.
         std::unique_ptr<Player> player;
         Session::Files files;
     };
-    // This pin was put where the take had not come yet, and gets its beat when it has.
+    // A pin that was placed ahead of the take. It gets its beat when the take arrives there.
     struct Early {
         std::string id;
         double movie = 0;
@@ -105,13 +105,12 @@ private:
     std::shared_ptr<Desk> desk_ = std::make_shared<Desk>();
     bool active_ = false;
     bool trying_ = false;
-    int generation_ =
-        0; // It grows with every run that is opened, so that late answers are dropped.
+    int generation_ = 0; // Incremented for each opened run, so that late answers are dropped.
     lessons::Draft draft_;
     lessons::Outline outline_;
     std::shared_ptr<const lessons::Footage> footage_;
     std::shared_ptr<const lessons::Take> take_ = std::make_shared<lessons::Take>();
-    std::shared_ptr<const lessons::Footage> takeOf_; // It is null until the first take has come.
+    std::shared_ptr<const lessons::Footage> takeOf_; // Null until the first take has come.
     std::vector<Early> early_;
     bool seeksBegin_ =
         false; // A draft that was just started finds its beginning in the first take.

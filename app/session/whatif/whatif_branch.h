@@ -1,5 +1,9 @@
-// This is the branch of the history in which an answer can be watched. It is known by the number of
-// its first act, because branches move up when one is deleted.
+// The branch of the history in which a what-if's answer can be watched. It is identified by the
+// number of its first action, because branch numbers shift when one is deleted.
+//
+// A run decides its actions as it goes, so the branch is made after the answer. The player then
+// winds to its end, while the window shows the world with which the run ended. There is one such
+// branch at a time, and its actions are one undo step.
 #pragma once
 
 #include "diagram/motion/film.h"
@@ -16,11 +20,11 @@ class WhatIfBranch {
 public:
     explicit WhatIfBranch(Player& player) : player_(player) {}
 
-    // It names the acts that made today's cluster. What was found out holds while they stay.
+    // The actions that made today's cluster. Results are valid while these stay the same.
     using Acts = std::vector<std::uint64_t>;
     Acts actsOfToday() const;
 
-    // It grows out of today at the moment that the answer was asked.
+    // Forks from today at the moment of the question.
     void make(const whatif::Answer& answer, std::string name);
     // Shows today again. The branch goes, unless the person has renamed it or acted in it.
     void drop();
@@ -29,7 +33,7 @@ public:
 
     bool isShown() const;
     bool leadsThroughIt() const; // The shown branch is this one, or has grown out of it.
-    // It is true when the person has acted in it, undone it or deleted it.
+    // True when the user has acted in the branch, undone it or deleted it.
     bool isSpoiled() const;
     void showToday();
     // Today gets its speed back, however the person has returned to it.
@@ -42,7 +46,7 @@ private:
     void remove(std::uint32_t branch);
 
     Player& player_;
-    std::uint64_t firstAct_ = 0; // It is 0 while there is no branch.
+    std::uint64_t firstAct_ = 0; // 0 while there is no branch.
     std::size_t acts_ = 0;
     std::string name_;
     double rate_ = 1;

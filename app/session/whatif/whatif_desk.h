@@ -1,5 +1,9 @@
-// The desk answers questions, counts what fits and searches weak spots. It works on copies of the
-// world, a slice in each tick of the session's thread, and that thread alone may call it.
+// Runs what-if questions, counts how many more pods fit, and searches weak spots, in that order of
+// priority. It works on copies of the world for a slice of each tick: 40 ms while paused, 12 ms
+// while playing. Only the session's thread may call it.
+//
+// A fit runs separately, on today's world and on the world afterwards, so choosing another workload
+// does not repeat the question. An answer is not saved; a document keeps only its branch.
 #pragma once
 
 #include "app/playback/moment.h"
@@ -27,7 +31,7 @@ public:
     void cancelFit();
     void cancelSearch() { search_.reset(); }
     void cancelAll() { cancelQuestion(), cancelFit(), cancelSearch(); }
-    void close(); // It forgets the question and shows today.
+    void close(); // Forgets the question and shows today.
 
     void showToday() { branch_.showToday(); }
     void showAfterwards();
@@ -36,7 +40,7 @@ public:
     void watch();
 
     whatif::Choices choices() const;
-    // It has the cluster afterwards, whatever is shown. Without an answer it has today's.
+    // The cluster afterwards, whatever is shown. Without an answer, today's cluster.
     views::Frame frameForReport();
 
     // Returns true when the next moment would tell something else.
@@ -48,11 +52,11 @@ public:
 
 private:
     using Deadline = std::chrono::steady_clock::time_point;
-    // Somebody's act may outdate what is found out, and Undo brings it back.
+    // Computed from the branch's actions, so Undo brings results back. Time outdates nothing.
     bool outdated() const;
     bool answered() const { return known_.answer && !outdated(); }
     const cluster::World& worldOfToday() const;
-    bool forget(); // It returns false in an exercise, where nothing may be asked.
+    bool forget(); // Returns false in an exercise, where nothing may be asked.
     void takeToday();
     void start(whatif::Question question);
     void startFit(const cluster::World& world);
@@ -67,7 +71,7 @@ private:
 
     Player& player_;
     WhatIfBranch branch_;
-    views::WhatIfState known_; // It also holds what is outdated.
+    views::WhatIfState known_; // Includes outdated results.
     std::shared_ptr<const views::WhatIfState> told_;
     std::optional<cluster::World> today_, afterwards_;
     WhatIfBranch::Acts askedAfter_, searchedAfter_;
@@ -75,7 +79,7 @@ private:
     std::optional<whatif::Run> run_, fitRun_;
     std::optional<whatif::Answer> fitToday_; // The second run counts afterwards.
     std::optional<whatif::WeakSpotSearch> search_;
-    // The canvas lays out anew for other marks, so these stay for as long as they are true.
+    // Kept while they are valid, because new marks make the canvas lay out again.
     std::shared_ptr<const diagram::WhatIfMarks> marksOfToday_, marksAfterwards_;
     Deadline nextPicture_;
     bool windsToEnd_ = false;

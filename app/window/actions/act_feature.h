@@ -14,14 +14,15 @@ public:
     static void sign(QMenu& menu);
 
 protected:
-    // The two kinds of act have two icons: hands always work, requests can fail. An entry is
-    // disabled where an exercise refuses acts `like` its own. One without only looks.
+    // The two kinds of action have different icons: hardware actions always work, and API requests
+    // can fail. An entry is disabled when an exercise refuses actions `like` its own. An entry
+    // without `like` changes nothing.
     using Like = std::optional<cluster::Intervention>;
     QString hands(const QString& text, const Like& like = cluster::InjectFault{}) const;
     QString kubectl(const QString& text, const Like& like = cluster::DeleteObject{}) const;
     Action::Test allowed(const cluster::Intervention& like) const; // for Action::enabled
     static QString withKey(const QString& text, QKeyCombination key);
-    static bool hasPods(const views::Part& part); // It is a pod, or may own some.
+    static bool hasPods(const views::Part& part); // True for a pod, or an object that may own pods.
 
     void act(cluster::Intervention what) const;
     QAction* addAct(QMenu& menu, const QString& text, const cluster::Intervention& what) const;

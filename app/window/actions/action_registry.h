@@ -1,5 +1,8 @@
 // The registry turns the features' actions and the table of menus into the window's menus and
 // shortcuts, and tells the sheet of keys and the search what there is.
+//
+// Each window owns its registry, because the windows of one test program would share a global one.
+// A menu reads its check marks when it opens, so a changed preference needs no signal.
 #pragma once
 
 #include "views/chrome/top_bar.h"
@@ -35,6 +38,7 @@ struct Action {
     // The choices of one menu exclude each other.
     static Action choice(std::string_view id, const QString& text, Run run, Test checked);
     // A provider adds the entries that change. It is called whenever the menu or the search opens.
+    // The search passes a QMenu that is never shown, so there is only one way to describe a menu.
     static Action provider(std::string_view id, Fill fill);
     // The row appears only on the sheet of keys, under the menu that lists `group`.
     static Action handledByView(const QString& keys, const QString& text,

@@ -1,5 +1,8 @@
 // The window's menus stand in its top bar on every system. macOS also has a bar at the top of the
 // screen, where people look for a few things.
+//
+// The menus stay in the window because many of their keys are plain letters and arrows, and
+// providers refill them as they open.
 #pragma once
 
 #include "app/window/actions/action_registry.h"

@@ -23,7 +23,7 @@ private:
     void power(const QStringList& machines, bool on); // Undone in one step.
     void switchOffLeader();
     void add(cluster::Role role);
-    void askToAdd(cluster::Role role); // It asks only when there is something to warn of.
+    void askToAdd(cluster::Role role); // Asks only when there is something to warn of.
     void askWorker(QPoint at);
     void askAutoscaler(QPoint at);
     void takeAway(const QString& machine, QPoint at);

@@ -1,4 +1,7 @@
 // Makes new objects, from the palette, from examples and from files.
+//
+// A drop creates the object at once, and Undo removes it. The Edit panel then opens only in the
+// Application view, so that the other views keep their size while the scheduling plays.
 #pragma once
 
 #include "app/window/actions/act_feature.h"

@@ -19,7 +19,7 @@ public:
 
 private:
     void fillRestores(QMenu& menu, QPoint at);
-    // That of this number, or else the newest. Without any it refuses.
+    // The snapshot with this number, or else the newest. Shows a refusal when there is none.
     std::optional<cluster::SnapshotPicture> snapshotOf(std::uint32_t number) const;
     void saveSnapshotAs(std::uint32_t number);
     void askSnapshotFile();

@@ -1,4 +1,4 @@
-// Scales, updates, troubles and deletes pods and what makes them.
+// Scales, updates, breaks and deletes pods and workloads.
 #pragma once
 
 #include "app/window/actions/act_feature.h"
@@ -18,7 +18,7 @@ public:
 private:
     void fillPodMenu(QMenu& menu, const views::Part& part, QPoint at);
     void fillRollouts(QMenu& menu, const views::Part& part, QPoint at);
-    // Offers "It exists" for each image of the part's pods that the catalogue holds to be none.
+    // Offers "It exists" for each image of the part's pods that the catalogue considers missing.
     void fillImages(QMenu& menu, const views::Part& part);
     void fillTroubles(QMenu& menu, const views::Part& part, QPoint at);
     void misbehave(const views::Part& part, cluster::Misbehave::How how);

@@ -1,4 +1,8 @@
-// Leads to the insides of containers, and has the switch for running their commands.
+// Opens the shells, files and logs of containers, and has the switch for running their commands.
+//
+// Shells and files are tabs of the dock, because a file tree needs more width than the inspector
+// has. A run is a function of its settings, so the switch saves the state and starts a new run from
+// it.
 #pragma once
 
 #include "app/session/containers/container_service.h"
@@ -23,7 +27,7 @@ private:
     bool readsCommands() const;
     void askAboutCommands();
 
-    // These take a pod or what has pods, and refuse any other part.
+    // Accept a pod or something that has pods, and refuse any other part.
     void openShell(const views::Part& part, QPoint at);
     void openFiles(const views::Part& part);
     void openLog(const views::Part& part);

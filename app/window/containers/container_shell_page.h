@@ -1,5 +1,5 @@
-// The page is a terminal into one container. Its keys go to the session, which tells what the
-// screen shows. A bar below it says when the shell is over.
+// A terminal for one container. Keys go to the session, which returns the screen's contents. A bar
+// below says when the shell has ended.
 #pragma once
 
 #include "app/session/containers/container_service.h"
@@ -17,7 +17,7 @@ class ContainerShellPage : public QWidget {
 public:
     ContainerShellPage(Session& session, QWidget* parent);
 
-    // It ends the shell that it had, and opens one in that container.
+    // Ends the current shell, and opens one in that container.
     void open(const views::ObjectReference& pod, const QString& container);
     const ShellWish& wish() const { return wish_; }
 

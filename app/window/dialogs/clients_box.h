@@ -30,12 +30,12 @@ private:
     State state_ = State::Opening;
     QString kubeconfig_;
     QLabel* words_;
-    QComboBox* shell_; // It is shown where shells need different lines.
+    QComboBox* shell_; // Shown where shells need different lines.
     QLineEdit* line_;
     QLabel* note_;
     QPushButton* copy_;
     QPushButton* terminal_;
-    QPushButton* stop_; // or opens again
+    QPushButton* stop_; // also reopens the server
     QPushButton* close_;
 };
 

@@ -1,4 +1,4 @@
-// These boxes stand before and after the import of a real cluster.
+// The dialogs before and after the import of a real cluster.
 #pragma once
 
 #include "base/result.h"
@@ -17,7 +17,7 @@ struct Origin;
 
 namespace maqueta::app {
 
-// It asks where the cluster comes from, and deletes itself.
+// Asks where the cluster comes from, and deletes itself.
 class ClusterChooser final : public QDialog {
     Q_OBJECT
 

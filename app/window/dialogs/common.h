@@ -20,7 +20,7 @@ bool confirmLoss(QWidget* parent, const QString& title, const QString& question,
 struct SaveRequest {
     QString title;
     QString filter;
-    QString suffix; // It is added to a name that has none.
+    QString suffix; // Added to a name that has none.
     QString name;
     QString folder = {};
 };

@@ -1,5 +1,5 @@
-// The search of the window finds nodes, workloads and pods with this, by name or by label. They may
-// be too many to be listed beforehand.
+// Finds nodes, workloads and pods for the window's search, by name or label. They may be too many
+// to list beforehand.
 #pragma once
 
 #include "app/window/actions/action_registry.h"

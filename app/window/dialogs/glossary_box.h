@@ -1,5 +1,4 @@
-// This box lets a person search the glossary. The word that is chosen lights its parts in the
-// picture beside it.
+// A dialog that searches the glossary. The chosen term highlights its parts in the diagram.
 #pragma once
 
 #include "app/window/actions/action_registry.h"

@@ -1,5 +1,5 @@
-// This form lets a person put an expectation together from the names of the cluster. It says below
-// its fields what "Run until…" will wait for.
+// A form that builds an expectation from the cluster's names. Below its fields it says what "Run
+// until…" will wait for.
 #pragma once
 
 #include "app/playback/goal.h"

@@ -1,4 +1,4 @@
-// This sheet shows every sign of the canvas with its meaning, in groups, and can be searched.
+// A searchable sheet of every symbol on the canvas, with its meaning.
 #pragma once
 
 #include "views/canvas/legend/sign_table.h"

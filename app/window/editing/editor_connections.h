@@ -1,5 +1,8 @@
 // Carries edits from the canvas and the Edit panel to the session, and its answers back. It also
 // lights what the selected object selects.
+//
+// The panel opens only while no button is held, and after the double-click time, because the
+// diagram must not move under the pointer.
 #pragma once
 
 #include "app/window/actions/act_feature.h"
@@ -46,7 +49,7 @@ private:
     ObjectActs& objects_;
     views::BoardControls* controls_;
     views::NoteTool* notes_;
-    QTimer openSoon_; // It runs until the Edit panel opens.
+    QTimer openSoon_; // Runs until the Edit panel opens.
     views::Part part_;
     QVector<views::Part> selects_;
     QVector<views::Part> ofChip_;

@@ -39,7 +39,7 @@ public:
     QString nameAside() const;
     void keptAside(const QString& copy);
     void throwAway(const QString& copy);
-    // This run has it as its own copy now.
+    // Notes that this run has adopted the copy as its own.
     void takenOver(const QString& copy);
 
 private:

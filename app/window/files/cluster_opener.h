@@ -1,4 +1,4 @@
-// It opens a real cluster in the window. The import runs on a thread of its own, with progress and
+// Opens a real cluster in the window. The import runs on a thread of its own, with progress and
 // Cancel, and the cluster that is shown stays until the copy is ready.
 #pragma once
 
@@ -21,7 +21,7 @@ class ClusterOpener final : public Feature {
 public:
     explicit ClusterOpener(Workspace& workspace);
 
-    // It asks for a file, a folder or a context.
+    // Asks for a file, a folder or a context.
     void choose();
     // Opens the paths if they are a dump, and calls `otherwise` if they are not.
     void openIfDump(const QStringList& paths, const std::function<void()>& otherwise);

@@ -31,7 +31,7 @@ public:
     void setLoss(const QString& loss) { loss_ = loss; }
 
     void chooseAndOpen();
-    // It says why. At the program's start the default cluster opens instead.
+    // Shows the reason. At start-up the default cluster opens instead.
     void refuseOpening(const QString& why);
     void tellCancelled();
     // The cluster that is open was read from these files, so nothing may replace them.
@@ -51,7 +51,7 @@ public:
 Q_SIGNALS:
     void opened();         // another cluster is shown
     void pathChanged();    // also when the list of recent files has changed
-    void documentNeeded(); // It is about to be saved or left.
+    void documentNeeded(); // The document is about to be saved or closed.
 
 private:
     QString folder() const;

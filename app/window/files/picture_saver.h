@@ -16,8 +16,8 @@ namespace maqueta::app {
 class ExportDialog;
 
 struct LessonToExport {
-    QString name; // The page's file is called so, unless the person says otherwise.
-    std::function<base::Result<lessons::Lesson>()> load; // It runs on another thread.
+    QString name;                                        // The default name of the page's file.
+    std::function<base::Result<lessons::Lesson>()> load; // Runs on another thread.
 
     // `name` is the id of a built-in lesson, or a path.
     static LessonToExport named(const QString& name);
@@ -52,7 +52,7 @@ private:
     Preferences& preferences_ = *workspace_.preferences;
     views::CanvasView* canvas_ = workspace_.canvas;
     QString name_;
-    QString title_; // The person gave it to the last figure of this document.
+    QString title_; // The title of this document's last print layout.
     Jobs jobs_;
 };
 

@@ -16,7 +16,7 @@ class RecoveryBar : public views::MessageBar {
 public:
     explicit RecoveryBar(QWidget* parent = nullptr);
 
-    // It hides when there is none.
+    // Hides when there is none.
     void setWork(const std::vector<KeptWork>& work);
 
 Q_SIGNALS:

@@ -1,4 +1,7 @@
 // The part that is selected, and the panel Details that tells of it.
+//
+// The current view need not draw the selected object, so a Service keeps its pods highlighted
+// in every view.
 #pragma once
 
 #include "app/window/feature.h"

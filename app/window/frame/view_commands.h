@@ -13,7 +13,7 @@ public:
     explicit ViewCommands(Workspace& workspace);
 
     void setSubject(cluster::Subject subject);
-    void show(cluster::Subject subject); // It also gives the canvas the focus.
+    void show(cluster::Subject subject); // Also gives the canvas the focus.
     bool draws(const std::string& kind) const;
     void setNamespace(const QString& ns); // An empty one stands for all.
 

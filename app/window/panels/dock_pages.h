@@ -46,7 +46,7 @@ private:
     views::LessonPage* lesson_;
     views::ChartsPage* charts_;
     views::TerminalPage* terminal_;
-    QWidget* shell_; // It takes the terminal's place, unless it is null.
+    QWidget* shell_; // Replaces the built-in terminal, unless null.
     QVector<QToolButton*> openers_;
     views::Part selected_;
 };

@@ -2,6 +2,10 @@
 // caption and the timeline stay at the bottom, and panels open above them. The canvas keeps a least
 // size. In height the dock gives way first, and then the timeline. In width the palette's names
 // give way, and then a dock at the side.
+//
+// The minimum is 560 x 280 pixels, or 760 x 420 while presenting. A QSplitter would need a hard
+// minimum, which a small screen could not provide. No panel makes the window higher. The Edit panel
+// is always below, because its form and YAML need the width.
 #pragma once
 
 #include "views/chrome/dock.h"
@@ -16,7 +20,7 @@ class WindowLayout final : public QObject {
     Q_OBJECT
 
 public:
-    // All of them come to lie in the centre. The layout shows and hides the palette and the
+    // All of these are placed in the central widget. The layout shows and hides the palette and the
     // timeline, and leaves that to their owners for the others.
     struct Views {
         QWidget *recovery, *canvas, *request, *compare, *caption, *timeline;
@@ -30,12 +34,12 @@ public:
     // For one that stays long, the palette gives up its names on a small screen.
     enum class Stay : quint8 { Briefly, Long };
     void addSidePanel(QWidget* panel, Stay stay = Stay::Long);
-    void addBottomPanel(QWidget* panel); // It stands below all, in the place of the timeline.
-    void addBar(QWidget* bar);           // It stands above the caption.
-    // It stands in the place of everything else, and keeps plain keys from the window's actions.
-    // The layout hides it when another page is shown, and in showBoard().
+    void addBottomPanel(QWidget* panel); // Below everything, in place of the timeline.
+    void addBar(QWidget* bar);           // Above the caption.
+    // A page replaces everything else, and keeps plain keys from the window's actions. The layout
+    // hides it when another page is shown, and in showBoard().
     void addPage(QWidget* page);
-    void keepDockLowFor(const QWidget* page) { lowPage_ = page; } // It holds in a low window.
+    void keepDockLowFor(const QWidget* page) { lowPage_ = page; } // Applies in a low window.
     void showSidePanel(QWidget* panel); // Also when another one covers it.
     void showBoard();
     // Returns a function that first brings the picture back from behind a page.
@@ -52,7 +56,7 @@ public:
     void reset();
 
 Q_SIGNALS:
-    void lookChanged(); // It tells of the theme, the size of texts and presenting.
+    void lookChanged(); // The theme, the text size or presenting has changed.
 
 protected:
     bool eventFilter(QObject* watched, QEvent* event) override;
@@ -71,7 +75,7 @@ private:
     void dragDock(int length);
 
     QWidget* centre_;
-    QWidget* board_; // It holds all but the pages.
+    QWidget* board_; // Holds everything but the pages.
     Views views_;
     QSettings& settings_;
     QBoxLayout* canvasRow_ = new QHBoxLayout; // The dock stands at the end of this or the next.

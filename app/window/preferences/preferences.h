@@ -1,5 +1,9 @@
 // What a person prefers, kept between runs: theme, language, recent files, docks. Plain access to
 // the settings; main makes it and hands it down.
+//
+// The settings are the file maqueta.conf on every system, beside the recovery copies. The Windows
+// registry has no folder for those, and a benchmark could not keep out of it. No key is made from a
+// user's text or a path.
 #pragma once
 
 #include "app/platform/folders.h"

@@ -28,7 +28,7 @@ private:
     void start(const QString& kubeconfig);
 
     ServerService& server_;
-    std::optional<QTemporaryDir> startFiles_; // It is made when the first shell starts.
+    std::optional<QTemporaryDir> startFiles_; // Made when the first shell starts.
     Pty pty_;
     bool wanted_ = false; // as soon as the server is open
 };

@@ -1,5 +1,5 @@
-// This class offers the questions that a cluster allows. A short list is a menu, and a long one
-// is searched.
+// Offers the what-if questions that a cluster allows: a short list as a menu, a long one as a
+// search.
 #pragma once
 
 #include "app/window/actions/action_registry.h"

@@ -1,4 +1,8 @@
-// These connections join the panel "What if…" and the table of weak spots to the session's desk.
+// Connects the panel "What if…" and the table of weak spots to the session's what-if service.
+//
+// An imported cluster opens the panel, and with at most 300 nodes also starts the search for weak
+// spots. A zone's switch asks a what-if in an imported cluster, or while the panel is open.
+// Otherwise it cuts the power, which a class wants to watch.
 #pragma once
 
 #include "app/session/whatif/whatif_service.h"
@@ -41,7 +45,7 @@ private:
     void connectPanel();
     void connectPage();
     void showOpened();
-    bool open(); // In an exercise it refuses, and says so.
+    bool open(); // Refuses in an exercise, whose causes a what-if would give away.
     void close();
     bool needsAnswer();
     void ask(const whatif::Question& question);

@@ -1,5 +1,5 @@
-// These controls stand at the lower right of the application's board: Group by, Show and Tidy up.
-// They only ask; the next frame tells them what holds.
+// The controls at the lower right of the Application view: Group by, Show and Tidy up. They only
+// emit requests; the next frame sets their state.
 #pragma once
 
 #include "views/canvas/frame.h"
@@ -16,13 +16,13 @@ class BoardControls final : public QWidget {
     Q_OBJECT
 
 public:
-    // It keeps itself in the lower right corner of its parent.
+    // Keeps itself in the lower right corner of its parent.
     explicit BoardControls(QWidget* parent);
     void setState(const Frame& frame);
 
 Q_SIGNALS:
-    void groupByChosen(const QString& label); // It is empty for namespaces.
-    void namespaceChosen(const QString& ns);  // It is empty for all.
+    void groupByChosen(const QString& label); // Empty for namespaces.
+    void namespaceChosen(const QString& ns);  // Empty for all.
     void tidyWanted();
 
 protected:
@@ -39,7 +39,7 @@ private:
     QComboBox* show_;
     QPushButton* tidy_;
     std::shared_ptr<const application::Graph> graph_;
-    QStringList labels_; // The workloads of that graph have these labels.
+    QStringList labels_; // The labels of that graph's workloads.
 };
 
 } // namespace maqueta::views

@@ -1,6 +1,9 @@
 // The buttons on the picture of a window: "Add a worker", "Take a snapshot", "Restore…", "Legend"
 // and "Fit". The tool draws them with the picture. An invisible widget lies over each, so that Qt
 // handles the pointer, the focus and screen readers.
+//
+// Styled widgets would not zoom, and would cover the label of a drag. Only the main window has this
+// tool, so no export has buttons.
 #pragma once
 
 #include "diagram/layout/subjects/control_plane_layout.h"

@@ -30,7 +30,7 @@ public:
     void fillMenu(QMenu& menu, const Part& part) override;
 
 private:
-    // These return null unless there is a plate with a handle.
+    // Each returns null unless there is a plate with a handle.
     const diagram::WorkloadPlate* plateOf(const Part& part) const;
     const diagram::WorkloadPlate* handleAt(QPoint at) const;
     QString offerFor(const diagram::WorkloadPlate& plate) const;

@@ -14,7 +14,7 @@ class SubjectTabs final : public QTabBar {
     Q_OBJECT
 
 public:
-    // How a view is.
+    // The status line of a view.
     struct Line {
         QString says;
         bool news = false;

@@ -25,12 +25,12 @@ struct NewFault {
     cluster::FaultKind kind;
     friend bool operator==(const NewFault&, const NewFault&) = default;
 };
-// This is an object that does not exist yet, of any kind that the palette offers.
+// An object that does not exist yet, of any kind that the palette offers.
 struct NewObject {
-    std::string_view kind; // It is spelled as in a manifest, and stands in the table of items.
+    std::string_view kind; // Spelled as in a manifest. Points into the table of items.
     friend bool operator==(const NewObject&, const NewObject&) = default;
 };
-// This is a note, an arrow or a frame that a person is about to draw.
+// A note, arrow or frame that the user is about to draw.
 struct NewNote {
     diagram::Note::Kind kind;
     friend bool operator==(const NewNote&, const NewNote&) = default;

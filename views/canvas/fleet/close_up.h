@@ -31,10 +31,10 @@ private:
 
     const CanvasScene& outer_;
     CanvasScene inner_;
-    double magnified_ = 1; // A unit of the outer scene has so many of the inner one.
+    double magnified_ = 1; // Inner units per outer unit.
 };
 
-// It stands for a pod or a badge of the close-up, so that pointer and keyboard find it.
+// Stands in for a pod or badge of the close-up, so that pointer and keyboard find it.
 class StandInItem final : public PartItem {
 public:
     StandInItem(const CanvasScene& scene, Part part, const CloseUp* closeUp);

@@ -18,7 +18,7 @@ const diagram::WorkerCard* tileOf(const CanvasScene& scene, const Part& part);
 // Returns the tile of a machine, or that of a pod's node, or null.
 const diagram::WorkerCard* tileBelow(const CanvasScene& scene, const Part& part);
 
-// It gives cards the ranks of the weak spots that a what-if hits there.
+// Draws on cards the ranks of the weak spots that a what-if hits.
 class RanksItem final : public PartItem {
 public:
     explicit RanksItem(const CanvasScene& scene) : PartItem(scene, {}, Level::Glyph) {}
@@ -30,7 +30,7 @@ protected:
 class FleetItem final : public PartItem {
 public:
     explicit FleetItem(const CanvasScene& scene);
-    bool shown() const override { return true; } // It leaves single machines out by itself.
+    bool shown() const override { return true; } // Skips hidden machines itself.
     bool inFocus() const override { return true; }
 
     // Call it when the places have changed, or what is in sight.
@@ -49,7 +49,7 @@ private:
     CloseUp closeUp_;
     TileSheet sheet_;
     diagram::FleetCensus census_;
-    std::shared_ptr<const cluster::Picture> counted_; // The census is that of this picture.
+    std::shared_ptr<const cluster::Picture> counted_; // The picture that the census was taken of.
 };
 
 class TileItem final : public MachineItem {
@@ -59,7 +59,7 @@ public:
 
     // Both are indices into the fleet's lists.
     void setCell(std::size_t zone, std::size_t pool) { zone_ = zone, pool_ = pool; }
-    // It has a switch while it is seen as a card.
+    // Only a tile that is shown as a card has a power switch.
     void setPower(const QRectF& power) { power_ = power; }
     const QRectF& power() const { return power_; }
     QString spoken() const override;

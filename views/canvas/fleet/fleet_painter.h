@@ -10,7 +10,7 @@ namespace maqueta::views {
 // Returns whether the pool is drawn as bars, because its tiles would be too small at that scale.
 bool showsBars(const diagram::FleetPool& pool, double scale);
 
-// While it lives, the painter stands in units in which small words are 12 large.
+// For its lifetime, the drawing is scaled so that small text is 12 units high.
 class FleetPainter {
 public:
     FleetPainter(Drawing& outer, const diagram::Layout& layout, const diagram::FleetCensus& census,
@@ -30,7 +30,7 @@ private:
     void drawZone(std::size_t zone);
     void drawHead(std::size_t zone);
     void drawCell(std::size_t zone, std::size_t pool);
-    // Writes it behind the last tile, and returns whether it found room there.
+    // Writes the shortage after the last tile. Returns whether it fitted.
     bool drawShortage(std::size_t zone, std::size_t pool);
     void drawBar(std::size_t zone, std::size_t pool);
     void drawPool(std::size_t pool);

@@ -1,6 +1,5 @@
-// This tool gives the fleet its controls: the switches of zones, the tips of tiles and bars, and
-// the button that chooses the labels of columns and rows. It only asks; the next frame says what
-// holds.
+// The controls of the fleet: the zones' switches, the tooltips of tiles and bars, and the button
+// that chooses the labels of columns and rows. It only emits requests.
 #pragma once
 
 #include "diagram/layout/fleet/census.h"

@@ -1,4 +1,4 @@
-// These functions name zones and pools, and say what they count.
+// The names of zones and pools, and the texts of their counts.
 #pragma once
 
 #include "diagram/layout/fleet/census.h"
@@ -7,12 +7,12 @@
 
 namespace maqueta::views {
 
-// These return the ways to say it, from the longest on.
+// Each returns alternative wordings, longest first.
 QStringList namesOfZone(const diagram::Fleet& fleet, std::size_t zone);
 // `today` is null outside a what-if.
 QStringList countsOfZone(const diagram::FleetCount& count,
                          const diagram::FleetCount* today = nullptr);
-// It is empty when there is none.
+// Empty when there is none.
 QStringList troubleOfZone(const diagram::FleetCount& count, const diagram::FleetCount* today);
 QStringList namesOfResource(diagram::NodeResource resource);
 // Returns "58 % → 87 %" and "87 %".

@@ -1,4 +1,4 @@
-// A tile is a node. These functions draw one, in units in which small words are 12 large.
+// Draws a node as a tile, in units in which small text is 12 high.
 #pragma once
 
 #include "diagram/layout/fleet/census.h"
@@ -19,8 +19,8 @@ void drawTilePods(Drawing& d, const QRectF& box, const diagram::TileState& state
 void drawRank(Drawing& d, QPointF at, int rank);
 
 struct TileSign {
-    bool diagram::TileState::*shows = nullptr;         // It is null for the plain tile.
-    std::size_t diagram::FleetCount::*count = nullptr; // It is null when nobody counts them.
+    bool diagram::TileState::*shows = nullptr;         // Null for the plain tile.
+    std::size_t diagram::FleetCount::*count = nullptr; // Null when nobody counts them.
     QString name;
 
     // Returns a tile that has this sign alone.

@@ -9,7 +9,7 @@
 
 namespace maqueta::views {
 
-// It has all on which the look of a tile depends.
+// Everything that the look of a tile depends on.
 struct PlacedTile {
     std::uint32_t machine = 0;
     QRectF box;

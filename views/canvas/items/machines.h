@@ -1,5 +1,8 @@
 // Machines: cards of control planes with their four chips, cards of workers, and the pills of the
 // client and the load balancer. Switch and cable show what is; the badge shows what the API says.
+//
+// Where a chip has room only for its name, the crown or key moves to its corner, so names stay
+// whole.
 #pragma once
 
 #include "cluster/picture/picture.h"

@@ -1,6 +1,6 @@
 // Everything that moves, in two items above the rest: tokens below, flying pods, crowns and keys
 // above, and between them the bridges under which roads pass. They draw the scene's pose and know
-// nothing themselves.
+// nothing themselves. Other text keeps clear of every link (tests/views/roads_test.cpp).
 #pragma once
 
 #include "diagram/motion/pose.h"

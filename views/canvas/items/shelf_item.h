@@ -1,4 +1,4 @@
-// The shelf of etcd snapshots, with a photo of each that can be dragged onto the control plane.
+// The list of etcd snapshots. Each can be dragged onto the control plane.
 #pragma once
 
 #include "views/canvas/items/part_item.h"

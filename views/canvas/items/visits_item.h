@@ -1,4 +1,4 @@
-// This item draws what visitors do: their dots, the figure at each pod that gets visits, and a sign
+// Draws visitors' traffic: moving dots, a number at each pod that gets visits, and a symbol
 // wherever visits are lost. It lies above the cards, and keeps its dots clear of their words.
 #pragma once
 
@@ -7,7 +7,7 @@
 
 namespace maqueta::views {
 
-// These draw visits on their way, in the colour of the workload that gets them, and a lost one.
+// Draw visits on their way, in the colour of the workload that gets them, and a lost one.
 void drawVisitDot(Drawing& d, QPointF at, const QColor& hue);
 void drawLostVisit(Drawing& d, QPointF at);
 

@@ -1,4 +1,4 @@
-// This item is the card of a worker. Its pods are items of their own.
+// The card of a worker. Its pods are separate items.
 #pragma once
 
 #include "views/canvas/items/machines.h"

@@ -1,5 +1,5 @@
-// These functions paint the signs of cards and of their roads. They need no scene, so the canvas
-// and its legend draw the same signs.
+// Paints the symbols of machines and their links. Needs no scene, so the canvas and its legend
+// share it.
 #pragma once
 
 #include "views/style/drawing.h"
@@ -9,7 +9,7 @@
 namespace maqueta::views {
 
 // The badge tells what the API says of a node. It ends at `right`.
-inline constexpr double nodeBadgeRoom = 24; // It has so much around its words.
+inline constexpr double nodeBadgeRoom = 24; // Padding around the text.
 void drawNodeBadge(Drawing& d, QPointF right, const QString& text, Tone tone);
 void drawEar(Drawing& d, QPointF at, bool hears);
 // The solid bar is what pods request, and the needle is what they use. Both are shares.
@@ -22,7 +22,7 @@ void drawMemberLamp(Drawing& d, QPointF at, MemberLamp lamp);
 
 // A broken road has a jagged gap.
 void drawRamp(Drawing& d, const diagram::Road& road, double width, bool broken);
-// Messages suffer on this way, in the directions of its heads.
+// A link with a fault, in the directions of the arrowheads.
 void drawFaultyWay(Drawing& d, const diagram::Road& road, bool oneWay);
 
 } // namespace maqueta::views

@@ -1,5 +1,5 @@
-// These functions paint what moves on the roads and what waits on the cards. They need no scene, so
-// the canvas and its legend draw the same signs.
+// Paints messages on links, and timers on cards. Needs no scene, so the canvas and its legend share
+// it.
 #pragma once
 
 #include "cluster/trace/trace.h"
@@ -18,11 +18,11 @@ void drawMessage(Drawing& d, QPointF at, const MessageSign& sign);
 void drawLostMessage(Drawing& d, QPointF at, double burst);
 // The outline is empty, because nothing is on its way.
 void drawMissedHeartbeat(Drawing& d, QPointF at, double scale);
-// So much is left of the ring, and of the sand.
+// `left` is the share of the ring or hourglass that remains.
 void drawEmptyingRing(Drawing& d, QPointF at, double radius, double left, const QColor& ink);
 void drawHourglass(Drawing& d, QPointF at, double left, double scale);
 void drawCrownOrKey(Drawing& d, QPointF at, bool crown, const QColor& ink, double scale);
-// This pennant is kube-proxy, whose rules point the way. It is stroked.
+// The pennant that stands for kube-proxy. To be stroked.
 QPainterPath proxyGlyph();
 // A followed request has this number where one of its four questions is decided.
 void drawQuestionMark(Drawing& d, QPointF at, int number, bool answered, bool good);

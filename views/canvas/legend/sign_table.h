@@ -1,5 +1,6 @@
-// This one table has every sign that the canvas draws, with the painter that the canvas uses. The
-// sheet "All signs" shows all of it, and the legend those that are on the picture.
+// The table of all symbols on the canvas, each with the canvas's own painter. Help > All symbols
+// shows the whole table, and a legend those that are in the diagram. Shapes that carry their own
+// name, such as cards and zones, have no row.
 #pragma once
 
 #include "views/style/drawing.h"
@@ -16,17 +17,17 @@ struct SignText {
     Q_DECLARE_TR_FUNCTIONS(SignText)
 };
 
-// It paints around `middle`, and reaches at most `half` up and down.
+// Paints around `middle`, and reaches at most `half` up and down.
 using SignPainter = std::function<void(Drawing&, QPointF middle, double half)>;
 
 struct CanvasSign {
-    QString name; // It has Kubernetes' word where there is one.
+    QString name; // Kubernetes' term, where there is one.
     QString meaning;
     SignPainter paint;
     // Only a sign that the legend can show has the rest. signsSeen() finds it by its key.
     std::string_view key = {};
     QString brief = {};
-    double wide = 1; // It is so many times as wide as high.
+    double wide = 1; // Width divided by height.
 };
 
 struct SignGroup {
@@ -34,7 +35,7 @@ struct SignGroup {
     std::vector<CanvasSign> signs;
 };
 
-// The sheet gives each sign so much room.
+// The room for each symbol on the sheet.
 inline constexpr double sheetSignHalf = 17, sheetSignWidth = 164;
 
 // The texts are in the language that is shown.

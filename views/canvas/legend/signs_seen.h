@@ -1,4 +1,4 @@
-// This tells which signs of the table (sign_table.h) are on a picture.
+// Finds which symbols of the table (sign_table.h) are in a diagram.
 #pragma once
 
 #include "diagram/layout/fleet/census.h"

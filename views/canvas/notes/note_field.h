@@ -1,6 +1,6 @@
-// The text of a note is typed into this field, which lies over the note's sheet. It takes plain
-// text of at most diagram::longestNote characters. Enter begins a line. Ctrl+Enter, Escape, Tab and
-// a click elsewhere end the typing, and all of them keep the text.
+// The field in which a note is typed. It lies over the note. It takes plain text of at most
+// diagram::longestNote characters. Enter begins a line. Ctrl+Enter, Escape, Tab and a click
+// elsewhere end the typing, and all of them keep the text.
 #pragma once
 
 #include "views/style/drawing.h"

@@ -1,5 +1,5 @@
-// This item is a text, an arrow or a frame that a person has put on the picture. Notes are violet
-// or on yellow paper, and in grey their dashes and open heads tell them from the cluster's lines.
+// A text, arrow or frame that the user has put on the diagram. Notes are violet or on yellow paper,
+// and in grey their dashes and open heads tell them from the cluster's lines.
 #pragma once
 
 #include "diagram/notes/placed_note.h"

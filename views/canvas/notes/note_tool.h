@@ -1,5 +1,5 @@
-// With this tool a person makes, moves, resizes, writes and deletes notes, on every subject. Each
-// gesture ends in one notesWanted(), and so is one step of undo.
+// Creates, moves, resizes, edits and deletes notes, in every view. Each gesture ends in one
+// notesWanted(), and so is one step of undo.
 //
 // Keys on a note: Enter or F2 types, Delete deletes, Ctrl+arrows move it, Ctrl+Shift+arrows move
 // its end (the head, the lower right corner, a text's width), Alt+Shift+arrows its beginning.
@@ -38,13 +38,13 @@ public:
     void drawView(Drawing& d) const override;
 
 Q_SIGNALS:
-    // These are all the notes of the document. `what` names the step for undo.
+    // `notes` are all notes of the document. `what` names the undo step.
     void notesWanted(const std::vector<maqueta::diagram::Note>& notes, const QString& what);
 
 private:
     // A note is being dragged, drawn or typed.
     struct Gesture {
-        diagram::Note note;                          // It is what the note would be now.
+        diagram::Note note;                          // The note as it would be now.
         std::optional<diagram::PlacedNote> was = {}; // A new note has none.
         diagram::Grip grip = {};
         bool moved = false;

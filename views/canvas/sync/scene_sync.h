@@ -65,12 +65,12 @@ private:
 // Makes all items of the scene, which was laid out with these options.
 void syncScene(SceneSync& sync, const diagram::LayoutOptions& options);
 
-// Each of these has a file in this folder.
+// Each is defined in a file of this folder.
 void syncControlPlane(SceneSync& sync, const diagram::ControlPlaneLayout& plane);
 void syncWorkloads(SceneSync& sync, const diagram::WorkloadsLayout& workloads);
 void syncSigns(SceneSync& sync, const diagram::SignBand& band);
 void syncBoard(SceneSync& sync, const diagram::Board& board);
-void syncWorkers(SceneSync& sync); // It makes their cards, their pods and the tray.
+void syncWorkers(SceneSync& sync); // Cards, pods and the tray of pending pods.
 void syncFleet(SceneSync& sync, const diagram::Fleet& fleet);
 void syncVisitors(SceneSync& sync);
 void syncFaults(SceneSync& sync);

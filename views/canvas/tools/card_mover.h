@@ -1,5 +1,8 @@
 // Moves the cards of machines: with the pointer along guides, with Ctrl and an arrow key, and by
 // commands. The picture shows where they would go; one edit comes out at the end.
+//
+// Cards are laid out again at each move. UnitMover moves an image instead, so the two share no
+// code.
 #pragma once
 
 #include "views/canvas/arrange.h"
@@ -35,7 +38,7 @@ private:
     CardMoves shifted(const Cards& cards, QPointF by) const;
 
     const SelectTool& selector_;
-    Cards moving_; // They stood there before the drag.
+    Cards moving_; // Positions before the drag.
     QPointF shift_;
     QVector<QLineF> guides_;
 };

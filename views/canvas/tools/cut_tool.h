@@ -43,7 +43,7 @@ private:
     void moveLine(double x); // snaps; all machines take the side that they are on
     void stepLine(int by);
     void toggle(const QString& machine);
-    void turn(); // both ways, one, the other
+    void turn(); // cycles through both directions, one and the other
     QStringList side(bool a) const;
     bool complete() const { return !side(true).isEmpty() && !side(false).isEmpty(); }
 

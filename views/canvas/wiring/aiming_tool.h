@@ -37,7 +37,7 @@ protected:
     application::Wire finishAiming();
     void drawLabel(Drawing& d, const WireLabel& label, const QRectF& spared = {}) const;
 
-    // Returns so many pixels as units of the scene.
+    // Converts pixels to scene units.
     double pixels(double count) const;
 
     std::vector<Target> glowing_;
@@ -49,7 +49,7 @@ private:
     application::Use use_ = application::Use::Environment;
     bool judged_ = false;
     QPointF near_;
-    std::shared_ptr<const diagram::Arrangement> aimedOn_; // It is null while nothing glows.
+    std::shared_ptr<const diagram::Arrangement> aimedOn_; // Null while nothing glows.
 };
 
 } // namespace maqueta::views

@@ -1,5 +1,10 @@
 // Every change that a person makes on the board leaves through this tool. It has the places of the
 // units kept first, so that the change moves nothing, and it shows what came of the change.
+//
+// Positions are kept once the structure has been unchanged for two simulated seconds, or before the
+// user's next edit. Keeping them at once would freeze the order in which a file's objects arrive,
+// and a wall-clock timer would fire in the middle of a paused file. While the user builds, the view
+// shifts only to keep everything in sight, and zooms only when shifting is not enough.
 #pragma once
 
 #include "application/wiring/wire.h"
@@ -44,8 +49,8 @@ private:
     sim::Time changedAt_;
     bool atRest_ = false;
     bool building_ = false;
-    application::Wire sent_;  // The API has not answered it yet.
-    application::Wire taken_; // The board does not show it yet.
+    application::Wire sent_;  // Sent, but not yet answered by the API.
+    application::Wire taken_; // Accepted, but not yet on the board.
     std::function<void()> ifRefused_;
 };
 

@@ -1,5 +1,4 @@
-// These functions say what lies where on a board, and where a unit may stand. All measures are
-// units of the scene.
+// Hit tests on a board, and where a unit may stand. All measures are in scene units.
 #pragma once
 
 #include "diagram/board/board.h"
@@ -28,7 +27,7 @@ application::ObjectId namespaceNear(const diagram::Board& board, QPointF at);
 std::vector<QRectF> roomsOfUnits(const diagram::Board& board, double wider);
 
 enum class Obstacle : quint8 { None, Unit, Frame };
-// These are the things that keep a unit of one group from standing somewhere.
+// What prevents a unit of one group from standing somewhere.
 class Obstacles {
 public:
     // The units that `leave` are in nobody's way.
@@ -41,7 +40,7 @@ private:
     QMarginsF frame_;
     QRectF own_; // The other units of the group stand here.
     std::vector<QRectF> units_;
-    std::vector<QRectF> strangers_; // These are other frames, and units without one.
+    std::vector<QRectF> strangers_; // Other frames, and units without a frame.
 };
 
 QPointF onGrid(QPointF point);

@@ -35,7 +35,7 @@ public:
     virtual bool move(const QMouseEvent&) { return false; }
     virtual bool release(const QMouseEvent&) { return false; }
     virtual bool doubleClick(const QMouseEvent&) { return false; }
-    // It gets presses, and the release of Shift.
+    // Gets key presses, and the release of Shift.
     virtual bool key(const QKeyEvent&) { return false; }
     virtual QString tipAt(QPoint) const { return {}; }
     virtual std::optional<Qt::CursorShape> cursorAt(QPoint) const { return {}; }

@@ -1,6 +1,9 @@
-// Takes what is dragged onto the canvas, and places the armed item of the palette with a click.
-// On a board a new object goes on free ground where the pointer is, or is wired to the object under
+// Takes what is dragged onto the canvas, and places the armed item of the palette with a click. On
+// a board a new object goes on free ground where the pointer is, or is wired to the object under
 // it. Everything else is judged by judgeDrop(), and leaves as CanvasView::dropped().
+//
+// While a machine is dragged, the scene is laid out with it, so that the ghost is where the card
+// will be and nothing moves when it arrives.
 #pragma once
 
 #include "views/canvas/drag/drop.h"
@@ -48,11 +51,11 @@ private:
     BoardEdits& edits_;
     CutTool& cuts_;
     DragItem armed_;
-    QTimer awaited_;           // It runs from a machine's drop until it is there: its room is kept.
-    std::size_t machines_ = 0; // The picture had so many at that drop.
-    std::string kind_;         // It is empty unless a new object is dragged over a board.
-    QSizeF size_;              // Its unit will be so large.
-    QRectF ghost_;             // It is null while the pointer is over an object.
+    QTimer awaited_;           // Reserves a dropped machine's room until the machine exists.
+    std::size_t machines_ = 0; // The number of machines at that drop.
+    std::string kind_;         // Empty unless a new object is dragged over a board.
+    QSizeF size_;              // The size of the new unit.
+    QRectF ghost_;             // Null while the pointer is over an object.
 };
 
 } // namespace maqueta::views

@@ -30,7 +30,7 @@ private:
 
     BoardEdits& edits_;
     QLineEdit* field_;
-    application::ObjectId named_; // It is empty while the editor is closed.
+    application::ObjectId named_; // Empty while the editor is closed.
 };
 
 } // namespace maqueta::views

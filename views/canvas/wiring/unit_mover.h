@@ -40,7 +40,7 @@ private:
     BoardEdits& edits_;
     std::set<std::string> moving_;
     QPointF grabbed_;
-    QPixmap image_; // The viewport looked so when the drag began.
+    QPixmap image_; // The viewport when the drag began.
     QTransform toImage_;
     QPointF shift_;
     Obstacle obstacle_ = Obstacle::None;

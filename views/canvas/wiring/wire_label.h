@@ -22,7 +22,7 @@ struct WireLabel {
 };
 
 WireLabel labelOfWire(const application::Wire& wire);
-// It stands beside a box of the viewport, and covers as little of it and of `spared` as it can.
+// Placed beside a box of the viewport, covering as little of it and of `spared` as possible.
 void drawWireLabel(Drawing& d, const WireLabel& label, const QRectF& beside, const QRectF& view,
                    const QRectF& spared = {});
 

@@ -38,7 +38,7 @@ private:
     struct Handle {
         application::ObjectId id;
         QPointF at;
-        bool asks = false; // It stands at the right. The other one stands below.
+        bool asks = false; // True for the handle at the right, false for the one below.
     };
 
     application::Wire judge(const application::ObjectId& id, application::Use use) const override;

@@ -17,19 +17,19 @@ struct FormText {
     Q_DECLARE_TR_FUNCTIONS(FormText)
 };
 
-// This is all that a field may know beside its own value.
+// What a field may know besides its own value.
 struct Context {
     application::ObjectId id;
     Json manifest;
-    std::string container; // This path leads to the container that the person has chosen.
+    std::string container; // Path of the chosen container.
     std::shared_ptr<const application::Graph> graph = std::make_shared<application::Graph>();
-    std::shared_ptr<const cluster::Picture> picture; // It may be null.
+    std::shared_ptr<const cluster::Picture> picture; // May be null.
     cluster::EditObjects preview;
     std::vector<std::pair<QString, QString>> facts;
     QStringList schedulers;
 };
 
-// This is what an entry comes to: a value, a complaint, or an act on something else.
+// The result of reading an entry: a value, a complaint, or an action on something else.
 struct Reading {
     Json value = nullptr; // Null removes the field.
     QString complaint = {};
@@ -37,7 +37,9 @@ struct Reading {
 };
 
 // A lens turns a value of the manifest into what an editor shows, and back. An editor shows a text,
-// a truth value, a list of texts (chips), or a list of maps (rows).
+// a truth value, a list of texts (chips), or a list of maps (rows). A value that an editor could
+// not return unchanged is shown as "in the YAML", and is never written. Showing a part of it would
+// lose the rest at the next Enter.
 struct Lens {
     // Returns null when only the YAML can express the value.
     std::function<Json(const Json& value, const Context&)> show;
@@ -46,7 +48,7 @@ struct Lens {
 
 struct Option {
     QString value = {};
-    QString words = {}; // They stand for the value in a choice, and beside it in a suggestion.
+    QString words = {}; // Shown instead of the value in a choice, and beside it in a suggestion.
 };
 using Options = std::vector<Option>;
 using Offer = std::function<Options(const Context&)>;
@@ -57,13 +59,13 @@ using Condition = std::function<bool(const Json& scope)>;
 enum class Editor : std::uint8_t {
     Line,
     Number,
-    Text, // It takes several lines.
+    Text, // Takes several lines.
     HiddenText,
     Choice,
     Switch,
     Chips,
     Rows,
-    Links, // It shows edges of the graph.
+    Links, // Shows edges of the graph.
     Facts
 };
 
@@ -85,14 +87,15 @@ struct Field {
     std::function<Json(const Context&)> newRow = {};
     application::EdgeType edges = application::EdgeType::Uses;
 
-    // These return the field with one more property, so that a table has one row for it.
-    Field hint(QString text) &&; // It stands in an empty editor.
+    // Builders: each returns the field with one more property.
+    Field hint(QString text) &&; // Placeholder of an empty editor.
     Field offering(Offer options) &&;
     Field offering(Options options) &&;
     Field when(Condition shown) &&;
-    Field then(std::function<void(Json& scope)> adjust) &&; // It runs after each change.
-    Field excluding(std::string other) &&;                  // A value here removes that one.
-    Field needed() &&;                                      // Its row waits for it.
+    // Adjusts dependent fields after a change.
+    Field then(std::function<void(Json& scope)> adjust) &&;
+    Field excluding(std::string other) &&; // Setting this field removes `other`.
+    Field needed() &&;                     // Required: its row is a draft without it.
     Field besidePrevious() &&;
     Field wide(int share) &&; // The usual share of a line is 2.
     Field startingWith(std::function<Json(const Context&)> row) &&;

@@ -1,4 +1,5 @@
-// These tables say which pages and fields each kind has.
+// The pages and fields of each kind. They are not generated from the schema, which knows neither
+// which fields a beginner needs nor what to call them.
 #pragma once
 
 #include "views/editor/fields/field.h"
@@ -13,10 +14,10 @@ bool hasPods(const application::ObjectId& id);
 // Returns the path of the template of its pods. That of a pod is empty.
 std::string podPath(const application::ObjectId& id);
 
-// Returns the act that makes one manifest of the other.
+// Returns the action that turns `before` into `after`.
 cluster::EditObjects actFor(const Json& before, const Json& after);
 
-// The tables share these.
+// Shared by the tables.
 std::vector<Page> workloadPages(const application::ObjectId& id, const std::string& container);
 Page placementPage(const std::string& pod);
 std::vector<Page> servicePages();
@@ -24,7 +25,7 @@ std::vector<Page> ingressPages();
 std::vector<Page> gatewayPages();
 std::vector<Page> routePages();
 std::vector<Page> policyPages();
-// It has the labels, then these fields, the annotations and what is known about the object.
+// A page with the labels, `more`, the annotations and the object's facts.
 Page detailsPage(std::vector<Field> more = {});
 Field nodeTerms(std::string path, QString label, QString help);
 Options protocols();

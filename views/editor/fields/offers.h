@@ -5,17 +5,17 @@
 
 namespace maqueta::views::form {
 
-// These values need no words.
+// Options without a description.
 Options spelled(std::initializer_list<const char*> values);
 
-// These look at the object's namespace.
+// Offers from the object's namespace.
 Offer namesOf(std::string kind);
 Options keysOfData(const Context& context);
 Options podLabels(const Context& context);
 Options servicePorts(const Context& context);
 Options containerPorts(const Context& context);
 
-// These look at the cluster.
+// Offers from the cluster.
 Options namespaces(const Context& context);
 Options nodeNames(const Context& context);
 Options nodeLabels(const Context& context);
@@ -23,7 +23,7 @@ Options zones(const Context& context);
 Options taintKeys(const Context& context);
 Options schedulers(const Context& context);
 
-// These look at the workload itself.
+// Offers from the workload itself.
 Options usualProbes(const Context& context);
 Options volumeNames(const Context& context);
 Options usualBudgets(const Context& context);

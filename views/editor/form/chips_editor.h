@@ -1,5 +1,5 @@
-// This editor shows labels or the terms of a selector as chips, with a line that adds more. A click
-// takes a chip into the line, and its × or the key Delete removes it.
+// Shows labels or selector terms as chips, with a line that adds more. A click takes a chip into
+// the line, and its × or the key Delete removes it.
 #pragma once
 
 #include "views/editor/form/typed_editor.h"
@@ -29,7 +29,7 @@ private:
     QToolButton* add_;
     QStringList terms_;
     QList<QWidget*> chips_;
-    QString changed_; // This chip is in the line.
+    QString changed_; // The chip that is being edited.
 };
 
 } // namespace maqueta::views::form

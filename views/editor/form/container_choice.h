@@ -1,4 +1,4 @@
-// This button names the container whose fields the form shows. Its menu chooses another one, adds
+// A button that names the container whose fields the form shows. Its menu chooses another one, adds
 // one, and removes the chosen one.
 #pragma once
 

@@ -28,7 +28,7 @@ public:
     static FieldEditor* make(const Setting& setting);
 
     const Field& field() const { return field_; }
-    // It is the JSON pointer of the value, and also the object name of the input.
+    // The value's JSON pointer, which is also the input's object name.
     const std::string& pointer() const { return pointer_; }
     QWidget* input() const { return input_; }
     // `at` is the pointer of the scope.
@@ -87,7 +87,7 @@ private:
     QVBoxLayout* list_ = nullptr;
     QLabel* remark_ = nullptr;
     QWidget* body_ = nullptr;
-    QWidget* input_ = nullptr; // It is no focus proxy, because Tab would stop at it twice.
+    QWidget* input_ = nullptr; // Not a focus proxy, because Tab would stop at it twice.
     QToolButton* toYaml_ = nullptr;
     QLabel* message_ = nullptr;
 };

@@ -1,5 +1,9 @@
 // The form shows the pages of one object, and turns each change of a field into one act. Until the
 // API has answered it shows the object as it will be, so that the next change builds on that.
+//
+// When the API refuses to change an immutable field, a link offers to recreate the object. Doing
+// that at once would cost the user pods without explanation. Only Headless recreates its Service at
+// once, because the API would silently keep the old address.
 #pragma once
 
 #include "views/chrome/message_bar.h"
@@ -43,7 +47,7 @@ public:
     bool hasField(const std::string& pointer) const { return pageOf(pointer) >= 0; }
     void focusField(const std::string& pointer);
 
-    // The editors use these.
+    // For the editors.
     const Context& context() const { return context_; }
     bool isPresenting() const { return presenting_; }
     // Returns whether the preview changes the value at this path.
@@ -55,7 +59,8 @@ public:
 
 Q_SIGNALS:
     void editWanted(const maqueta::cluster::EditObjects& act);
-    void actWanted(const maqueta::cluster::Intervention& act); // It is no request to the API.
+    // An action that is not an API request.
+    void actWanted(const maqueta::cluster::Intervention& act);
     void partWanted(const maqueta::views::Part& part);
     void yamlWanted();
     void pagesChanged(); // There are other titles, or another page is shown.
@@ -85,17 +90,17 @@ private:
     void showHelp(const QWidget* focused);
 
     Context context_;
-    Json stored_; // The cluster has this manifest.
+    Json stored_; // The manifest in the cluster.
     bool presenting_ = false;
     std::vector<Page> pages_;
     int page_ = 0;
-    std::vector<FieldEditor*> editors_; // They are the outermost ones of the pages that are built.
+    std::vector<FieldEditor*> editors_; // The outermost editors of the built pages.
     std::deque<Sent> sent_;
 
     MessageBar* owner_;
     MessageBar* refusal_;
     Part ownerPart_;
-    std::function<void()> replaceObject_; // The refusal offers it.
+    std::function<void()> replaceObject_; // Offered by a refusal.
     QStackedWidget* stack_;
     ContainerChoice* containers_;
     QLabel* help_;

@@ -1,5 +1,5 @@
-// This editor lists the edges of one type that leave the object, and what leads nowhere with its
-// remedy. It adds and removes an edge as an arrow on the board does.
+// Lists the object's outgoing edges of one type, and broken references with their fixes. It adds
+// and removes an edge as an arrow on the board does.
 #pragma once
 
 #include "views/editor/form/field_editor.h"

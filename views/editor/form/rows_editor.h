@@ -1,5 +1,5 @@
-// This editor shows a list as rows of cells. A row that is not complete, or that was refused, is a
-// draft: it stays on the screen, and is not in the manifest.
+// Shows a list as rows of cells. A row that is not complete, or that was refused, is a draft: it
+// stays on the screen, and is not in the manifest.
 #pragma once
 
 #include "views/editor/form/field_editor.h"

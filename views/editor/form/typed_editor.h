@@ -1,5 +1,5 @@
-// These editors take typed text. It applies on Enter and on leaving, Escape takes it back, and no
-// update from the cluster touches it before that.
+// Editors for typed text. The text applies on Enter and on leaving, and Escape reverts it. No
+// update from the cluster overwrites it before that.
 #pragma once
 
 #include "views/editor/form/field_editor.h"
@@ -24,7 +24,7 @@ protected:
     virtual void setText(const QString& words) = 0;
     // Returns what the lens gets for this text.
     virtual Json entryOf(const QString& words) const { return words.toStdString(); }
-    virtual bool appliesOn(const QKeyEvent&) const { return true; } // The key is Enter.
+    virtual bool appliesOn(const QKeyEvent&) const { return true; } // Called for Enter.
 
     const QString& replaced() const { return replaced_; }
     QFrame* box() const { return box_; }
@@ -43,13 +43,13 @@ private:
 
     QFrame* box_;
     QToolButton* more_ = nullptr;
-    QString shown_;                // It is the text of the manifest's value.
-    std::optional<QString> typed_; // This text was applied last.
-    QString replaced_;             // It took the place of this one.
+    QString shown_;                // The text of the manifest's value.
+    std::optional<QString> typed_; // The text that was applied last.
+    QString replaced_;             // The text that it replaced.
     bool refused_ = false;
 };
 
-// It edits one line. A number also has − and +, which the keys Down and Up press.
+// Edits one line. A number also has − and +, which the keys Down and Up press.
 class LineEditor final : public TypedEditor {
 public:
     explicit LineEditor(const Setting& setting);
@@ -63,7 +63,7 @@ private:
     QLineEdit* input_;
 };
 
-// It edits several lines, and grows with them. A hidden text waits behind a button.
+// Edits several lines, and grows with them. A hidden text waits behind a button.
 class TextEditor final : public TypedEditor {
 public:
     explicit TextEditor(const Setting& setting);
@@ -80,7 +80,7 @@ private:
     QToolButton* eye_ = nullptr;
     QLabel* dots_ = nullptr;
     bool covered_ = false;
-    bool asked_ = false; // The person has uncovered it, or typed it.
+    bool asked_ = false; // The user has revealed or typed the text.
 };
 
 } // namespace maqueta::views::form

@@ -10,8 +10,8 @@ namespace maqueta::views {
 
 struct YamlCompletion {
     QString word;
-    QString type = {};    // It is written as in `kubectl explain`: "[]Container".
-    QString inserts = {}; // It replaces the caret's word: "ports:\n  - ".
+    QString type = {};    // As in `kubectl explain`: "[]Container".
+    QString inserts = {}; // Replaces the caret's word: "ports:\n  - ".
 };
 
 // Words that begin with what is typed come first, then those that have it inside.

@@ -18,11 +18,11 @@ namespace maqueta::views {
 struct YamlRemark {
     int line = -1; // Lines count from 0, and -1 means the text as a whole.
     QString says = {};
-    bool wrong = true; // Otherwise it is a hint, and the text can be applied.
+    bool wrong = true; // If false, a hint that does not prevent applying.
 };
 
 struct YamlVerdict {
-    cluster::EditObjects act = {}; // It has no edits when the text is wrong, or changes nothing.
+    cluster::EditObjects act = {}; // Has no edits when the text is wrong or unchanged.
     std::vector<application::ObjectId> ids = {}; // Each edit has an id, and a table of its lines.
     std::vector<base::Places> lines = {};
     QVector<YamlRemark> remarks = {};
@@ -36,9 +36,9 @@ public:
     QString began = {}; // The person began with this text, so only what differs from it is sent.
     QString text = {};
     int caret = 0;
-    // The API took these objects while the person typed on. The next edit builds on them.
+    // Objects that the API accepted while the user kept typing. The next edit builds on them.
     std::map<application::ObjectId, base::Json> taken = {};
-    QVector<YamlRemark> refusal = {}; // It stands until the text changes.
+    QVector<YamlRemark> refusal = {}; // Shown until the text changes.
 
     // Every document of another kind, namespace or name makes a new object, as `kubectl create`
     // does. So does the draft's own when its object has gone.

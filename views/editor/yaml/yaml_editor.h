@@ -1,6 +1,7 @@
 // The YAML editor shows one object as text, and follows it for as long as nothing is typed. What a
 // person types is a draft of that object: it stays until it is applied or discarded, whatever the
-// object does and whatever is selected meanwhile.
+// object does and whatever is selected meanwhile. Drafts are not saved. A field that the schema
+// lacks gets a remark, and is still sent.
 #pragma once
 
 #include "application/object_id.h"
@@ -66,13 +67,13 @@ private:
     std::shared_ptr<const base::Json> manifest_;
     std::shared_ptr<const base::Json> preview_;
     QString source_;
-    QString written_;    // It is the manifest as the program writes it.
-    QString shown_;      // The editor showed this text when nothing was typed.
+    QString written_;    // The manifest as the program writes it.
+    QString shown_;      // The editor's text before any typing.
     QVector<int> added_; // The last change added these lines of `written_`.
     int topBeforePreview_ = 0;
     std::map<application::ObjectId, YamlDraft> drafts_;
     std::deque<Sent> sent_;
-    QTimer pause_; // It runs from a key to the check of the text.
+    QTimer pause_; // Delays the check after a key.
 
     QLabel* hint_;
     QToolButton* discard_;

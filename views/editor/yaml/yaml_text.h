@@ -1,4 +1,4 @@
-// These functions make the text that the editor shows of an object, and compare two such texts.
+// Produces the editor's text of an object, and compares two such texts.
 #pragma once
 
 #include "base/json.h"

@@ -1,7 +1,10 @@
-// This is the field in which YAML is typed. It has line numbers, colours, marks at lines,
-// indentation and completion, and it knows nothing of objects or of the API.
+// The text field for YAML, with line numbers, colours, line marks, indentation and completion. It
+// knows nothing of objects or the API.
 //
 // Tab indents. It moves the focus instead after Escape, and when Tab itself brought the focus here.
+//
+// QScintilla would save about 200 lines, but add a library to every package, and its GPL-3.0-only
+// licence would cost the built program its "or later".
 #pragma once
 
 #include "views/editor/yaml/yaml_draft.h"
@@ -53,7 +56,7 @@ protected:
 private:
     struct Line {
         QTextBlock block;
-        QRectF box; // It is as wide as the viewport.
+        QRectF box; // As wide as the viewport.
         const YamlRemark* remark;
         bool added;
     };

@@ -11,10 +11,10 @@ struct YamlToken {
     enum class Kind : quint8 {
         Separator, // "---"
         Dash,
-        Key, // It ends before its colon.
+        Key, // Without its colon.
         Value,
-        Text, // This line goes on with a value that began above.
-        Mark, // This is an anchor, a tag, or the "|" or ">" that opens a text.
+        Text, // Continues a value that began above.
+        Mark, // An anchor, a tag, or the "|" or ">" that opens a text.
         Open,
         Close,
         Comma,
@@ -25,10 +25,10 @@ struct YamlToken {
     int length = 0;
 };
 
-// One line hands this on to the next.
+// The state that carries over from one line to the next.
 struct YamlScanState {
     int textBeyond = -1; // Lines that are indented further go on with a value. -1 means none does.
-    int flow = 0;        // So many braces and brackets are open.
+    int flow = 0;        // Open braces and brackets.
 };
 
 QVector<YamlToken> scanYamlLine(QStringView line, YamlScanState& state);

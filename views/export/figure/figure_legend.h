@@ -12,19 +12,19 @@ public:
     FigureLegend(const Look& look, std::vector<CanvasSign> signs, const FigureWords& words);
 
     double leastWidth() const;
-    // Returns 0 when it has nothing to say.
+    // Returns 0 for an empty legend.
     double heightIn(double width) const { return flow(nullptr, {}, width); }
     void draw(Drawing& d, QPointF topLeft, double width) const { flow(&d, topLeft, width); }
 
 private:
-    // These return the height that they take. They only measure when there is no drawing.
+    // Each returns the height that it takes, and only measures when `d` is null.
     double flow(Drawing* d, QPointF at, double width) const;
     double flowSigns(Drawing* d, QPointF at, double width) const;
     std::vector<double> columnWidths(std::size_t rows) const;
 
     Look look_;
     std::vector<CanvasSign> signs_;
-    std::vector<double> widths_; // Each sign needs this much together with its words.
+    std::vector<double> widths_; // The width of each symbol with its text.
     QStringList troubles_;
     QStringList remarks_;
 };

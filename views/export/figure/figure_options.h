@@ -1,5 +1,5 @@
-// A figure is a picture for a document: it has a page, a title, a legend and a foot. These options
-// say what is on it.
+// A figure is a print layout: a page with a title, a legend and a footer. These options say what is
+// on it.
 #pragma once
 
 #include <QStringList>
@@ -14,15 +14,15 @@ namespace maqueta::views {
 // All pages have this scale, at which the smallest text of 13 units is 8.2 pt.
 inline constexpr double unitsAMillimetre = 760.0 / 170;
 inline constexpr int printDotsAnInch = 300;
-inline constexpr double figureMargin = 14; // It stays free at both sides of a page.
+inline constexpr double figureMargin = 14; // Left and right of a page.
 
 enum class Page : quint8 { A4, A4Landscape, Slide };
 
 struct PageInfo {
     Page page;
     const char* name; // The command line and the settings use it.
-    const char* says; // It is translated in the context ExportText.
-    double width;     // Both sides are in units.
+    const char* says; // Translated in the context ExportText.
+    double width;     // Width and height are in units.
     double height;
     bool filled; // The figure always has this height. Otherwise it ends with its content.
 };
@@ -43,10 +43,10 @@ struct FigureOptions {
     Page page = Page::A4;
     QString title = {};       // The figure finds one when this is empty.
     QString source = {};      // The foot names these files.
-    QStringList remarks = {}; // They stand below the legend.
-    // The rest concerns the application alone.
+    QStringList remarks = {}; // Shown below the legend.
+    // The options below apply only to the Application view.
     std::vector<std::string> namespaces = {}; // All are drawn when this is empty.
-    std::optional<std::string> groupBy = {};  // It overrides LayoutOptions::groupBy of the frame.
+    std::optional<std::string> groupBy = {};  // Overrides LayoutOptions::groupBy of the frame.
     bool state = true;
 };
 

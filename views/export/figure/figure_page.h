@@ -39,7 +39,7 @@ private:
     Paragraph foot_;
     QString mark_ = QStringLiteral("Maqueta");
     FigureLegend legend_;
-    QRectF legendBox_; // It is measured as the drawing is.
+    QRectF legendBox_; // In the drawing's coordinates.
     QPointF origin_;   // The drawing's origin lies here on the page.
 };
 

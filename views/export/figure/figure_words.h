@@ -1,4 +1,4 @@
-// These are the words around a figure's drawing: its head, what is wrong in it, and its foot. All
+// The texts around a print layout's drawing: its heading, its problems and its footer. All
 // functions take a frame that figureFrame() made.
 #pragma once
 
@@ -20,8 +20,8 @@ FigureWords figureWords(const Frame& frame, const FigureOptions& options);
 QString figureTitle(const Frame& frame, const FigureOptions& options);
 // Returns "8 roles and bindings are not drawn", or nothing when every object is drawn.
 QString notDrawnText(const application::Graph& graph, const FigureOptions& options);
-// Counts the calls that join a chosen namespace with another one. It alone takes the whole graph,
-// because that of the figure has lost them. It returns nothing when there is no such call.
+// Counts the calls between a chosen namespace and another one, or returns nothing. Takes the whole
+// graph, because the figure's graph no longer has these calls.
 QString crossingCallsText(const application::Graph& whole, const FigureOptions& options);
 
 } // namespace maqueta::views

@@ -12,7 +12,7 @@ namespace maqueta::views {
 
 class ReportPages {
 public:
-    // It draws into a box of a page.
+    // Draws into a box of a page.
     using Paint = std::function<void(Drawing&, const QRectF&)>;
     struct Column {
         QString title;
@@ -20,9 +20,9 @@ public:
     };
     struct Cell {
         QString text = {};
-        QString note = {}; // It stands below the text, in softer ink.
+        QString note = {}; // Below the text, in a softer colour.
         bool bold = false;
-        Paint sign = {}; // It is drawn in the cell's first line, in the place of a text.
+        Paint sign = {}; // Drawn in the cell's first line instead of a text.
     };
     using Row = std::vector<Cell>;
 
@@ -31,7 +31,7 @@ public:
 
     void space(double height) { y_ += height; }
     void paragraph(const QString& text, double px, int weight = regular, Tone tone = Tone::Ink);
-    // It never stands alone at the foot of a page.
+    // A heading is never left alone at the foot of a page.
     void heading(const QString& text);
     void block(double height, Paint paint);
     // Its head is repeated on every page. A table without titles has no head.
@@ -54,7 +54,7 @@ private:
     };
     static Piece written(const QString& text, const Words& words, const QRectF& room);
     static Line lineOf(const std::vector<Column>& columns, const Row& row, bool isHead);
-    // It returns true when it had to begin a page.
+    // Returns true when it had to start a page.
     bool makeRoom(double height);
     void place(const Line& line);
 

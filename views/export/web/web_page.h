@@ -1,5 +1,12 @@
-// A web page tells a lesson or a stretch of time step by step, in one HTML file that needs nothing
-// else. These structs are plain data in the reader's language, and may be made on any thread.
+// A lesson or a stretch of time as one self-contained HTML file, step by step. The structs are
+// plain data in the reader's language, and may be built on any thread.
+//
+// Each step has an SVG from the canvas's renderer, packed with zlib. The script only unpacks it
+// (with DecompressionStream), shows it and asks questions. All text is escaped in the HTML, which
+// reads as a list of steps without the script. The Content-Security-Policy allows that script and
+// style by their hashes, and no request. The right answers are in the file. An exercise has no
+// hints here, because a submission counts them. A worksheet starts a new page after each question,
+// because the next step tells the answer.
 #pragma once
 
 #include "views/export/picture_export.h"
@@ -24,8 +31,8 @@ struct WebStep {
     // A step whose frame has no picture keeps the picture of the step before it.
     Frame frame;
     cluster::Subject subject = cluster::Subject::ControlPlane;
-    QString heading = {}; // It follows the step's number.
-    QString bold = {};    // It is the text of the question, when there is one.
+    QString heading = {}; // Follows the step's number.
+    QString bold = {};    // The text of the question, when there is one.
     QString rest = {};
     std::optional<Question> question = {};
     std::vector<List> lists = {};
@@ -38,10 +45,11 @@ struct WebPage {
     QString language = {}; // The steps are in this language, when it is not the page's own.
     std::vector<WebStep> steps = {};
     std::optional<Theme> theme = {}; // Without one the page follows the reader's system.
-    std::string document = {};       // The page can be opened again when it has one.
+    std::string document = {};       // If set, the page can be opened as a simulation.
 };
 
-// Pictures are left out evenly until a page, without its document, has at most so many bytes.
+// The most bytes of a page without its document. Pictures are dropped evenly to fit, but never
+// text.
 inline constexpr qsizetype largestWebPage = 3'000'000;
 // A picture has this size when the options name none.
 inline constexpr QSize webPictureSize{1120, 640};

@@ -1,4 +1,4 @@
-// This page shows a course: its chapters, their lessons and exercises, and what comes next.
+// The page that shows a course: its chapters, their lessons and exercises, and what comes next.
 #pragma once
 
 #include "views/lessons/browser/course_lists.h"
@@ -15,11 +15,11 @@ class CourseBrowser final : public QWidget {
 public:
     explicit CourseBrowser(QWidget* parent = nullptr);
 
-    // It has to be set again in another language.
+    // Call it again after a change of language.
     void setState(const CourseState& state);
-    // It chooses what comes next, and gives the entries the focus.
+    // Chooses what comes next, and gives the entries the focus.
     void begin();
-    // The page covers the strip of captions, so it has a line for what that would say.
+    // The page covers the caption, so it has its own line for notices.
     void notify(const QString& text, bool refusal);
     EntryDetails* details() const { return details_; }
 

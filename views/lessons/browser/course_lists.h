@@ -44,10 +44,10 @@ public:
     explicit LessonList(QWidget* parent) : DrawnList(parent) {}
     // The chosen entry stays so while it is there. Otherwise the next one is chosen.
     void setChapters(const QVector<CourseChapter>& chapters);
-    // It goes to the chapter's first entry that is not finished.
+    // Goes to the chapter's first entry that is not finished.
     void chooseChapter(int chapter);
     void chooseNext();
-    const CourseRow* chosen() const; // It is null in an empty list.
+    const CourseRow* chosen() const; // Null in an empty list.
     int chosenChapter() const;
 
 Q_SIGNALS:

@@ -7,11 +7,11 @@
 namespace maqueta::views {
 
 struct CourseRow {
-    QString name; // The browser's signals tell it.
+    QString name; // Passed in the browser's signals.
     QString title;
     QString subtitle;
-    QString about; // It is a lesson's first sentence, or an exercise's task.
-    QString fault; // It says why the file does not open.
+    QString about; // A lesson's first sentence, or an exercise's task.
+    QString fault; // Why the file does not open.
     bool exercise = false;
     bool finished = false;
     bool next = false;
@@ -29,11 +29,11 @@ struct CourseChapter {
 };
 
 struct CourseState {
-    QStringList courses; // These are the titles of all that one can choose.
+    QStringList courses; // The titles of all available courses.
     int shown = 0;
-    QString folder; // It is empty for the built-in course.
+    QString folder; // Empty for the built-in course.
     bool reading = false;
-    QString fault; // It says why the folder gives no course.
+    QString fault; // Why the folder gives no course.
     QVector<CourseChapter> chapters;
 };
 

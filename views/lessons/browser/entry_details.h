@@ -1,4 +1,4 @@
-// This panel tells of the chosen lesson or exercise, and offers what can be done with it.
+// Describes the chosen lesson or exercise, and offers its actions.
 #pragma once
 
 #include "views/lessons/browser/course_state.h"

@@ -1,5 +1,5 @@
-// This bar comes at a lesson's end. It says what to try and offers what comes next, and it stays
-// while the person tries, because the captions go on above it.
+// The bar at a lesson's end, which says what to try and offers the next lesson. It is separate from
+// the caption, which goes on while the user tries.
 #pragma once
 
 #include "views/chrome/message_bar.h"

@@ -27,14 +27,14 @@ class ExercisePanel final : public QWidget {
     Q_OBJECT
 
 public:
-    // These give way in this order when room is short. What still does not fit scrolls.
+    // What is dropped when room is short, in this order. What still does not fit scrolls.
     enum class GivenWay : quint8 { Nothing, SecondLines, EarlierHints, MetGoals, Task };
 
     explicit ExercisePanel(QWidget* parent = nullptr);
 
     void setState(const ExerciseState& state);
-    void setPlace(int number, int of);  // They make "Exercise 3 of 6", and 0 leaves them out.
-    void setNext(const QString& title); // It is offered once the exercise is solved.
+    void setPlace(int number, int of);  // "Exercise 3 of 6". 0 hides it.
+    void setNext(const QString& title); // Offered once the exercise is solved.
     void setHandedIn(const std::optional<HandedIn>& handedIn);
     // The goals count from 0, and the rules follow them. With -1 the first open goal stands out.
     void setChosen(int index);
@@ -55,7 +55,7 @@ protected:
 private:
     struct Row {
         GoalRow* row;
-        QPushButton* link; // It stands below the row.
+        QPushButton* link; // Below the row.
     };
     void addRows(QBoxLayout* into, QVector<Row>& rows, std::size_t count, bool rules);
     QWidget* makeOutcome();

@@ -1,4 +1,4 @@
-// The window shows this of a student's work. It is plain data, in the person's language.
+// What the window shows of a student's work. Plain data, already translated.
 #pragma once
 
 #include "lessons/lesson.h"
@@ -11,7 +11,7 @@ namespace maqueta::views {
 struct ExerciseState {
     struct Goal {
         QString text = {};
-        QString now = {}; // It says what is true at the cursor.
+        QString now = {}; // What is true at the cursor.
         GoalSign sign = {};
         Part part = {};
         std::optional<sim::Time> metAt = {};
@@ -28,7 +28,7 @@ struct ExerciseState {
     };
     struct Hint {
         QString text = {};
-        int goal = 0; // It counts from 1, and 0 means none.
+        int goal = 0; // Counts from 1. 0 means none.
         friend bool operator==(const Hint&, const Hint&) = default;
     };
 
@@ -41,7 +41,7 @@ struct ExerciseState {
     lessons::Tools tools = {};
     QVector<Goal> goals = {};
     QVector<Rule> rules = {};
-    QVector<Hint> hints = {}; // These were opened.
+    QVector<Hint> hints = {}; // The hints that were opened.
     int allHints = 0;
     bool trying = false;    // A trial is under way, so a tick may still come or go.
     bool actsAhead = false; // The branch has acts after the cursor, which do not count.

@@ -17,7 +17,7 @@ public:
         QString text = {};
         QString now = {};
         GoalSign sign = {};
-        std::optional<PanelGlyph> glyph = {}; // It stands in the place of the sign.
+        std::optional<PanelGlyph> glyph = {}; // Drawn instead of the goal's symbol.
         bool chosen = false;
         bool tight = false;  // The second line has given way.
         bool strong = false; // The sentence is bold, although the row is not chosen.
@@ -44,7 +44,7 @@ private:
     // Returns the sentence and the second line.
     std::pair<Lines, Lines> linesIn(int width) const;
     double unit() const;
-    int indent() const; // The words begin so far from the left edge.
+    int indent() const; // The text's distance from the left edge.
 
     Content content_;
     double larger_;

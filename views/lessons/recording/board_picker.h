@@ -12,7 +12,7 @@ public:
     enum class Mode : quint8 {
         Off,
         Pointing, // The click also does what it always does.
-        Choosing  // It does nothing else, so it switches no machine off.
+        Choosing  // The click does nothing else, so it switches no machine off.
     };
 
     explicit BoardPicker(CanvasView& canvas) : CanvasTool(canvas) {}

@@ -1,4 +1,4 @@
-// A goal or a rule has this row in the teacher's panel. Its words are typed over in place.
+// The row of a goal or rule in the teacher's panel. Its text is edited in place.
 #pragma once
 
 #include "views/lessons/goal_marks.h"
@@ -14,9 +14,9 @@ public:
     struct Facts {
         int number = 0; // A rule has none.
         lessons::Words words = {};
-        QString own = {};     // The goal says this until somebody gives it words.
+        QString own = {};     // The default text.
         QString note = {};    // "at the end · 2 hints"
-        bool offered = false; // It is being chosen, and is not in the draft.
+        bool offered = false; // Being chosen, and not yet in the draft.
     };
 
     explicit DraftGoalRow(QWidget* parent);

@@ -23,15 +23,15 @@ class GoalPopover final : public QFrame {
 public:
     enum class When : quint8 { AtEnd, ForSeconds, Always };
 
-    // It deletes itself when it closes.
+    // Deletes itself when it closes.
     GoalPopover(const QString& thing, QWidget* parent);
     // More lines may come while it is open. The chosen one stays chosen.
     void setLines(const QVector<OfferLine>& lines);
-    // It opens below the head of a box on the screen, and stays inside `room`.
+    // Opens below the head of a box on the screen, and stays inside `room`.
     void openAt(const QRect& thing, const QRect& room);
     When when() const { return When(when_->current()); }
     int seconds() const { return seconds_->value(); }
-    int line() const; // It is -1 when no line can hold at the chosen time.
+    int line() const; // -1 when no line can hold at the chosen time.
 
 Q_SIGNALS:
     void changed();

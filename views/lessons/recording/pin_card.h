@@ -24,9 +24,9 @@ struct PinFacts {
     QString title = {};
     QString clock = {};
     QString foot = {};
-    QString trouble = {}; // It never gives way.
+    QString trouble = {}; // Always shown, however short room is.
     bool removable = true;
-    lessons::Words bold = {}; // A hint has only a rest.
+    lessons::Words bold = {}; // Empty for a hint.
     lessons::Words rest = {};
     lessons::Question question = {};
     QVector<Act> acts = {};

@@ -1,4 +1,4 @@
-// These are the signs of a recording, and the small controls that wear them.
+// The symbols of a recording, and the small controls that show them.
 #pragma once
 
 #include "lessons/lesson.h"
@@ -17,7 +17,7 @@ enum class PinSign : quint8 { Begin, Sentence, Question, Turn, Acts, Goals, Hint
 lessons::Language windowLanguage();
 
 QString pinSignName(PinSign sign);
-Qt::Key pinSignKey(PinSign sign); // It adds such a pin.
+Qt::Key pinSignKey(PinSign sign); // The key that adds such a pin.
 void paintPinSign(QPainter& p, PinSign sign, QPointF centre, double size, const QColor& ink);
 
 // A small picture stands in a layout, and grows with the letters.
@@ -35,12 +35,12 @@ private:
     Paint paint_;
 };
 
-// This button adds a pin, and shows its sign and its key.
+// A button that adds a pin, and shows its symbol and key.
 class AddPinButton final : public QToolButton {
 public:
     AddPinButton(PinSign sign, QWidget* parent);
     PinSign sign() const { return sign_; }
-    void setShort(bool brief); // It then shows no name.
+    void setShort(bool brief); // Hides the name.
     QSize sizeHint() const override;
     QSize minimumSizeHint() const override { return {sizeHint().width(), 16}; }
 

@@ -1,4 +1,4 @@
-// The card of a question holds this form. Enter goes from one field to the next.
+// The form on a question's card. Enter goes from one field to the next.
 #pragma once
 
 #include "views/lessons/recording/words_edit.h"
@@ -19,7 +19,7 @@ public:
     // An open form also has what follows the answer, and the buttons that add and remove one.
     void setQuestion(const lessons::Question& question, lessons::Language language, bool open);
     const lessons::Question& question() const { return question_; }
-    WordsEdit* sentence() const { return sentence_; } // It is told when the cluster answers.
+    WordsEdit* sentence() const { return sentence_; } // The caption for when the cluster answers.
     void typeOver() { text_->typeOver(); }
 
 Q_SIGNALS:

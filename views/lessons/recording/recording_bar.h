@@ -21,7 +21,7 @@ public:
 
     Transport* transport() const { return transport_; }
     PinLane* lane() const { return lane_; }
-    PinCard* card(const QString& id) const; // It returns null when there is none.
+    PinCard* card(const QString& id) const; // Returns null when there is none.
 
     void setTime(const TimelineState& time);
     // The cards stand in this order.

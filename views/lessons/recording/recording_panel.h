@@ -63,7 +63,7 @@ private:
     SegmentSwitch* languages_;
     QScrollArea* scroll_;
     Field title_{}, task_{}, subtitle_{}, nowYou_{}, note_{};
-    QWidget* exercise_; // It holds what only an exercise has.
+    QWidget* exercise_; // Holds what only an exercise has.
     QLabel *goalsTitle_ = nullptr, *toolsTitle_ = nullptr, *checkTitle_, *next_ = nullptr;
     QToolButton *addGoal_ = nullptr, *outcome_ = nullptr, *saveWork_ = nullptr;
     QVector<DraftGoalRow*> goals_;

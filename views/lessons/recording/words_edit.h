@@ -17,17 +17,18 @@ class WordsEdit final : public QTextEdit {
     Q_OBJECT
 
 public:
-    // The style sheet knows it by `name`.
+    // `name` is the object name for the style sheet.
     WordsEdit(const char* name, QWidget* parent);
 
     void setWords(const lessons::Words& words, lessons::Language language);
     void setSentence(const lessons::Words& bold, const lessons::Words& rest,
                      lessons::Language language);
-    // It stands in the empty field, unless the other language has a text to be translated.
+    // The placeholder, unless the other language has a text to translate.
     void setInvitation(const QString& text);
-    const lessons::Words& words() const { return words_; } // A sentence has its rest here.
+    // For a sentence, the part after the bold half.
+    const lessons::Words& words() const { return words_; }
     const lessons::Words& bold() const { return bold_; }
-    void typeOver(); // It takes the focus, and the next letter replaces all.
+    void typeOver(); // Takes the focus and selects all.
 
     bool hasHeightForWidth() const override { return true; }
     int heightForWidth(int width) const override;
@@ -36,7 +37,7 @@ public:
 
 Q_SIGNALS:
     void typed();
-    void entered(); // It has got the focus.
+    void entered(); // The field got the focus.
     void finished(bool accepted);
 
 protected:
@@ -56,7 +57,7 @@ private:
     lessons::Words bold_, words_;
     lessons::Language language_ = lessons::Language::English;
     QString invitation_;
-    QString text_; // The field held this after its last change.
+    QString text_; // The text after the last change.
     bool sentence_ = false;
     bool boldChosen_ = false;
     qsizetype boldEnd_ = 0;

@@ -1,4 +1,4 @@
-// The list says what one student did, and marks the deed that the replay has reached.
+// Lists one student's actions, and marks the one that the replay has reached.
 #pragma once
 
 #include "lessons/results/deeds.h"
@@ -29,7 +29,7 @@ private:
     struct Outcome {
         Verdict verdict;
         QString text;
-        QString brief = {}; // It stands there when the deed's own words need the room.
+        QString brief = {}; // A shorter text for when room is short.
     };
     struct Line {
         lessons::Deed::Kind kind;
@@ -42,7 +42,7 @@ private:
 
     std::vector<Line> lines_;
     sim::Time begin_;
-    bool following_ = false; // The replay moves the mark, and nobody has asked for that deed.
+    bool following_ = false; // True while the replay, not the user, moves the mark.
 };
 
 } // namespace maqueta::views

@@ -18,7 +18,7 @@ public:
     HandInPanel(QWidget* replay, QWidget* parent);
 
     void showGrade(const QString& name, const lessons::Lesson& lesson, const lessons::Grade& grade);
-    // These words stand in the place of a replay.
+    // Shows a text instead of a replay.
     void showWords(const QString& title, const QString& words);
     void setNow(sim::Time now);
     void setClosable(bool closable);

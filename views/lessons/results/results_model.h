@@ -1,5 +1,8 @@
 // The model has a row for each grade, in the order in which they came. ResultsOrder sorts and
 // filters them.
+//
+// The default order is: fewer goals, more broken rules, unchecked files, then those who solved it.
+// Names break ties.
 #pragma once
 
 #include "views/lessons/results/results_look.h"
@@ -14,7 +17,7 @@ struct ResultsColumn {
     // With an underlying type here, lupdate 6.8 loses the namespace of the class below.
     enum class Kind { Name, Goal, Rule, Questions, Hints, Minutes, Run, Play };
     Kind kind = Kind::Name;
-    std::size_t index = 0; // It counts the goals or the rules.
+    std::size_t index = 0; // Index into the goals or the rules.
 
     bool hasVerdicts() const {
         return kind == Kind::Goal || kind == Kind::Rule || kind == Kind::Questions;
@@ -27,11 +30,12 @@ class ResultsModel final : public QAbstractTableModel {
 public:
     using QAbstractTableModel::QAbstractTableModel;
 
-    // It forgets all grades. The lesson is an exercise, or null.
+    // Forgets all grades. The lesson is an exercise, or null.
     void reset(std::shared_ptr<const lessons::Lesson> lesson);
     // The grade of a file that has a row takes that row.
     void add(std::vector<lessons::Grade> grades);
-    // Gives each file the number that stands for it while names are hidden.
+    // Gives each file the number that stands for it while names are hidden. The order is that of a
+    // hash, because the alphabet would give the names away. The CSV always has the names.
     void numberFiles(QStringList files);
     void hideNames(bool hidden);
     void retell(); // Every text may have changed.
@@ -42,13 +46,13 @@ public:
     const ResultsColumn& column(int index) const { return columns_[std::size_t(index)]; }
     bool namesHidden() const { return hidden_; }
     QString nameOf(int row) const;
-    QString fileOf(int row) const; // It is empty while names are hidden.
+    QString fileOf(int row) const; // Empty while names are hidden.
     QString reasonOf(int row) const;
-    QString twinOf(int row) const; // It names who did the same at the same moments, or is empty.
+    QString twinOf(int row) const; // The student with the same actions at the same moments, if any.
     Verdict verdictOf(int row, int column) const;
     // The rows of a column are sorted by this number.
     qint64 valueOf(int row, int column) const;
-    QString titleOf(int column) const; // It is the head without its number and its count.
+    QString titleOf(int column) const; // The heading without its number and count.
     int ticksIn(int column) const { return ticks_[std::size_t(column)]; }
     int judged() const { return judged_; }
     sim::Duration longest() const { return longest_; }

@@ -15,7 +15,7 @@ class ResultsPage final : public QWidget {
     Q_OBJECT
 
 public:
-    // It stands above the table, and tells of work, of a failure, or of what is needed.
+    // A message above the table: progress, a failure, or what is missing.
     struct Notice {
         QString text = {};
         QString button = {};
@@ -26,7 +26,7 @@ public:
 
     ResultsModel& results() const { return *results_; }
     HandInPanel& panel() const { return *panel_; }
-    void setPresenting(bool presenting); // It hides the names.
+    void setPresenting(bool presenting); // Presenting hides the names.
     void setNotice(const Notice& notice);
     // The foot says where the hand-ins and the exercise came from.
     void setSources(const QString& handIns, const QString& exercise);
@@ -78,7 +78,7 @@ private:
     ElidedLabel *handIns_ = nullptr, *exercise_ = nullptr, *keys_ = nullptr;
     QToolButton *otherClass_ = nullptr, *otherExercise_ = nullptr;
 
-    std::vector<lessons::Trouble> troubles_; // Each card has one.
+    std::vector<lessons::Trouble> troubles_; // One for each card.
     std::optional<lessons::Grade> solution_;
     std::shared_ptr<const document::Document> shownRun_;
     QString shownTitle_;

@@ -17,12 +17,12 @@ public:
     ResultsOrder& order() const { return *order_; }
     // Returns the row of the model that is chosen, or -1.
     int chosen() const;
-    // The table has this width when all has given way that can.
+    // The width when everything optional is hidden.
     int leastWidth() const;
     // Adds an entry for each order, for those who do not click on a head.
     void fillOrders(QMenu& menu);
     void sortBy(int column, bool descending = false);
-    // The head and the cells are drawn by these.
+    // Paint the header and the cells.
     void paintHead(QPainter& painter, const QRect& box, int column) const;
     void paintCell(QPainter& painter, const QRect& box, const QModelIndex& cell) const;
 
@@ -43,7 +43,7 @@ private:
 
     ResultsModel* results_;
     ResultsOrder* order_;
-    int headLines_ = 2; // The words in a head take so many lines. None leaves only the numbers.
+    int headLines_ = 2; // Lines of text in a header. 0 leaves only the numbers.
 };
 
 } // namespace maqueta::views

@@ -1,4 +1,4 @@
-// These functions say in the person's language what a grade holds.
+// The translated texts that describe a grade.
 #pragma once
 
 #include "lessons/results/class_results.h"

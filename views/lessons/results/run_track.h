@@ -21,7 +21,7 @@ struct RunMarks {
 // The width of `box` stands for `span`, and its height sets the size of the signs.
 void paintRun(QPainter& painter, const QRectF& box, const RunMarks& run, sim::Duration span);
 
-// It adds times and a cursor to the line, and is a slider for keys and assistive tools.
+// Adds times and a cursor to the line, and is a slider for keys and assistive tools.
 class RunTrack final : public QAbstractSlider {
     Q_OBJECT
 
@@ -46,7 +46,7 @@ private:
     double xOf(sim::Time at) const;
 
     RunMarks run_;
-    bool following_ = false; // The film moves the value, and nobody has asked for that moment.
+    bool following_ = false; // True while playback, not the user, moves the value.
 };
 
 } // namespace maqueta::views

@@ -1,4 +1,4 @@
-// It shows the course, starts its lessons and those of files, and offers what comes next.
+// Shows the course, starts built-in lessons and lesson files, and offers the next one.
 #pragma once
 
 #include "app/session/jobs.h"
@@ -25,9 +25,9 @@ public:
     void browse();
     // `name` is the id of a built-in lesson, or a path.
     void start(const QString& name);
-    // It starts a lesson that the running one names, which may be another file of its course.
+    // Starts a lesson that the running one names, which may be another file of its course.
     void startVariant(const QString& id);
-    // These two mean the entry that follows the running one in its course, if there is one.
+    // Both refer to the entry after the running one in its course, if there is one.
     QString titleAfter(const QString& id) const;
     void startAfter(const QString& id);
     void markFinished(const QString& id);
@@ -36,7 +36,7 @@ public:
 
     // Returns the name of the lesson that is being told, as start() takes it, or an empty one.
     QString shownLesson() const;
-    // It counts in the course that has this lesson. A lesson of no course has no place.
+    // The position in the course that has this lesson, if any does.
     std::optional<PlaceInCourse> placeOf(const QString& id) const;
     // Returns the paths of the lessons that were opened lately, and of those in course folders.
     QStringList lessonFiles() const;
@@ -61,14 +61,15 @@ private:
     const CourseEntry* entryAfter(const QString& id) const;
 
     CourseShelf shelf_;
-    views::CourseBrowser* browser_ = nullptr; // It is made when it is first shown.
+    views::CourseBrowser* browser_ = nullptr; // Made when it is first shown.
     views::NowYouBar* nowYou_;
-    QString startedName_; // These two tell a file from a built-in lesson with the same id.
+    // With the next member, tells a file from a built-in lesson with the same id.
+    QString startedName_;
     QString startedId_;
-    QString endedId_;      // The lesson on the table has told its last beat.
-    QString task_;         // It is that lesson's "now you".
+    QString endedId_;      // The open lesson, once it has reached its last beat.
+    QString task_;         // That lesson's "Now you" task.
     bool resumes_ = false; // The film played when the browser opened.
-    int starts_ = 0;       // Only the last of several wishes counts.
+    int starts_ = 0;       // Only the last of several requests counts.
     Jobs jobs_;
 };
 

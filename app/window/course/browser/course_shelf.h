@@ -1,5 +1,9 @@
-// The shelf holds the built-in course and the folders that a person has opened, and remembers
-// what was finished in them.
+// Holds the built-in course and up to 12 opened folders, and remembers what was finished in them.
+// Courses are read once the first cluster runs, and folders again whenever the browser opens. No
+// menu reads a file.
+//
+// The preferences keep the id of a finished built-in lesson, and the id and file name of any other.
+// So a folder may move, and a teacher's copy does not tick its original.
 #pragma once
 
 #include "app/course/course.h"
@@ -14,7 +18,7 @@ class CourseShelf final : public QObject {
     Q_OBJECT
 
 public:
-    // It points into the shelf, and holds until the shelf changes.
+    // Valid until the shelf changes.
     struct Found {
         const Course* course = nullptr;
         const CourseEntry* entry = nullptr;
@@ -34,7 +38,7 @@ public:
     void show(const Course& course);
     const Course& shown() const { return courses_[shown_].course; }
 
-    std::vector<Found> all() const; // It leaves out the files that do not open.
+    std::vector<Found> all() const; // Leaves out the files that do not open.
     Found named(const QString& name) const;
     // The shown course is asked first, because a teacher's copy of a lesson has the same id.
     Found withId(const QString& id) const;

@@ -1,4 +1,13 @@
-// It finds out what the files and folders are that a person opens or drops on the window.
+// Classifies the files and folders that the user opens or drops on the window. The first match
+// wins:
+//
+// A .maqueta-lesson, or JSON with `stage` and without `kind`, is a lesson. Any other single file is
+// a document, a snapshot or manifests. Several paths with a submission among them are results.
+// Several lesson files are the course of their folder.
+//
+// A folder with Chart.yaml or a kustomization is manifests. One with several lesson files, and
+// fewer documents than that at its top, is a course. One with two submissions, or with one and no
+// manifest, is results. One with a lesson file is a course. Any other is manifests.
 #pragma once
 
 #include "app/session/jobs.h"
@@ -10,18 +19,18 @@ class QWidget;
 
 namespace maqueta::app {
 
-// It looks at the ending, and into a file that has another.
+// Checks the extension, and the contents of a file with another extension.
 bool isLessonFile(const QString& path);
 
-// Hand-ins are among these paths, or in a folder that is.
+// Whether the paths, or folders among them, contain submissions.
 bool holdHandIns(const QStringList& paths);
 
 class PathSorter final : public QObject {
     Q_OBJECT
 
 public:
-    // It takes files that are dropped on the window, unless a view has its own use for them, and
-    // those that macOS hands over after a double click or a drop on the Dock.
+    // Takes files that are dropped on the window, unless a view has its own use for them, and those
+    // that macOS hands over after a double click or a drop on the Dock.
     explicit PathSorter(QWidget* window);
 
     // One of the signals follows: at once for one file, and later for several or for a folder.
@@ -31,7 +40,7 @@ Q_SIGNALS:
     void lesson(const QString& path);
     void course(const QString& folder);
     void handIns(const QStringList& paths);
-    void others(const QStringList& paths); // They are documents, snapshots or manifests.
+    void others(const QStringList& paths); // Documents, snapshots or manifests.
     void failed(const maqueta::base::Error& error);
 
 protected:

@@ -1,4 +1,4 @@
-// It joins a student's panel, the board and the timeline to the session.
+// Connects the student's panel, the canvas and the timeline to the session.
 #pragma once
 
 #include "app/window/feature.h"
@@ -52,8 +52,8 @@ private:
     views::GoalMarks* marks_;
     QToolButton* skip_;
     QAction* hint_;
-    std::shared_ptr<const views::ExerciseState> state_; // It is null outside a student's turn.
-    std::optional<cluster::Subject> subject_;           // The lesson has asked for it last.
+    std::shared_ptr<const views::ExerciseState> state_; // Null outside a student's turn.
+    std::optional<cluster::Subject> subject_;           // The view that the lesson asked for last.
     std::optional<sim::Time> awaitedAt_; // The goals were still being tried when it was saved.
     int chosen_ = -1;
     bool toldSolved_ = false;

@@ -28,7 +28,7 @@ Q_SIGNALS:
 
 private:
     struct Step {
-        lessons::Draft other; // The draft becomes this when the step is taken.
+        lessons::Draft other; // The draft that this step restores.
         QString what;
         QString field;
         std::ptrdiff_t actsBefore = 0;

@@ -1,4 +1,4 @@
-// This lets a teacher choose goals in the popover, and shows them on the board.
+// Lets a teacher choose goals in the popover, and shows them on the canvas.
 #pragma once
 
 #include "app/window/course/recording/draft_edits.h"
@@ -23,7 +23,7 @@ public:
 
 private:
     void offer(const views::Part& part, const lessons::Offers& offers);
-    const lessons::Offer* offered() const; // It is null while the popover has no line chosen.
+    const lessons::Offer* offered() const; // Null while the popover has no line chosen.
     lessons::Holding holding() const;
     void take();
 
@@ -32,7 +32,7 @@ private:
     views::RecordingPanel& panel_;
     views::GoalMarks* marks_;
     QPointer<views::GoalPopover> popover_;
-    std::optional<views::Part> asked_; // It lasts until the popover closes.
+    std::optional<views::Part> asked_; // Set until the popover closes.
     lessons::Offers offers_;
     bool shown_ = false;
 };

@@ -1,5 +1,5 @@
-// This joins the pins and cards of a recording to its draft, to the cursor, to the caption strip
-// and to the board.
+// Connects the pins (markers) and cards of a recording to its draft, the cursor, the caption and
+// the canvas.
 //
 // One card at most is chosen. It stays so while the cursor rests at its pin. The card of the goals
 // also stays while time runs, because a solution may need some more.
@@ -37,7 +37,7 @@ private:
     std::optional<double> movieOf(const QString& id) const;
     std::vector<double> stops() const;
     void choose(const QString& id);
-    void focus(const QString& id); // It chooses the card, and gives it the keyboard.
+    void focus(const QString& id); // Chooses the card, and gives it the keyboard.
     void leave();
     void goTo(double movie);
     void addHint(double movie);
@@ -53,7 +53,7 @@ private:
     DraftEdits& edits_;
     views::RecordingBar& bar_;
     views::BoardPicker* picker_;
-    views::WordsEdit* field_; // It stands in the caption strip.
+    views::WordsEdit* field_; // Shown in the caption.
     QList<QAction*> keys_;
     RecordingWords::Row row_;
     QTimer placesSoon_;
@@ -62,7 +62,7 @@ private:
     QString chosen_;
     QVector<views::Part> lit_;
     double target_ = 0;    // The cursor was sent here for the chosen card.
-    bool arrived_ = false; // It has been there since.
+    bool arrived_ = false; // The cursor has reached target_.
     std::size_t acts_ = 0;
 };
 

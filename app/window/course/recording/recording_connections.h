@@ -1,5 +1,11 @@
-// It lets a teacher turn the run on the timeline into a lesson or an exercise. It shows the panels
-// while a draft is open, and tries and saves what they make. README.md tells how the parts fit.
+// Lets a teacher turn the run on the timeline into a lesson or an exercise. Shows the panels while
+// a draft is open, and tries and saves the result. Recorder (app/session/lessons) holds the draft.
+//
+// Every key changes the draft and so the document: there is nothing to apply. The document holds
+// the draft in any state, but the file for the class needs a check that has passed. Saving or
+// leaving during "Try as a student" first returns to the recording. Recording is refused in an
+// exercise, whose run holds the planted fault. Presenting hides the panels, which show the
+// solution.
 #pragma once
 
 #include "app/window/feature.h"

@@ -1,4 +1,5 @@
-// These functions say what the window shows of a recording: its cards, its pins, and the next step.
+// The texts of a recording in the window: its cards, its pins and the next step. The next step is
+// the first thing that the draft lacks, or else the first failed finding.
 #pragma once
 
 #include "app/session/lessons/recorder.h"
@@ -14,7 +15,7 @@ struct CardId {
     static constexpr QLatin1String begin{"begin"}, acts{"acts"}, goals{"goals"};
     static QString ofPin(const std::string& pin) { return "pin " + QString::fromStdString(pin); }
     static QString ofHint(std::size_t index) { return QStringLiteral("hint %1").arg(index); }
-    static std::string pinOf(const QString& id); // It is empty for any other card.
+    static std::string pinOf(const QString& id); // Empty for any other card.
     static std::optional<std::size_t> hintOf(const QString& id);
 };
 
@@ -29,7 +30,7 @@ public:
     // Two cards may be there only while they are chosen: the beginning and the goals.
     static Row row(const Recorder& recorder, const QString& chosen);
     static QString nextStep(const Recorder& recorder);
-    // It returns what the first finding that has failed says, or nothing.
+    // Returns what the first finding that has failed says, or nothing.
     static QString failure(const LessonCheck& check);
     // A hint that nobody has placed stands at the end. None stands before an earlier one.
     static std::vector<sim::Time> hintTimes(const Recorder& recorder);

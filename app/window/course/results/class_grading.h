@@ -1,5 +1,5 @@
-// It lists the hand-ins of a class, finds their exercise and grades them, all on a worker thread.
-// Its members and signals belong to the window's thread.
+// Lists the submissions of a class, finds their exercise and grades them, on a worker thread. Its
+// members and signals belong to the window's thread.
 #pragma once
 
 #include "app/session/jobs.h"
@@ -24,7 +24,7 @@ public:
     void add(const QStringList& paths, const QStringList& knownLessons);
     void useExercise(const QString& path);
     void cancel();
-    void goOn(); // It does what was cancelled.
+    void goOn(); // Resumes cancelled work.
 
     bool working() const { return working_; }
     bool cancelled() const { return cancelled_; }
@@ -49,9 +49,9 @@ private:
     void tellGrades();
 
     QStringList paths_;
-    QStringList unlisted_; // These paths have not been looked into yet.
+    QStringList unlisted_; // Paths that have not been examined yet.
     QStringList knownLessons_;
-    QString given_; // The teacher has named this exercise, and it is not read yet.
+    QString given_; // The exercise that the teacher named, until it is read.
     QStringList files_;
     QStringList waiting_;
     FoundExercise exercise_;

@@ -1,5 +1,6 @@
 // The search finds the teacher's own exercise for some hand-ins. The copy inside a hand-in only
-// says what to look for, and is never graded against. It reads files, so it runs on a worker.
+// says what to look for, and is never graded against. It reads files, so it runs on a worker. Among
+// files with the right id and version, one with a solution wins.
 #pragma once
 
 #include "lessons/performance.h"
@@ -9,9 +10,9 @@
 namespace maqueta::app {
 
 struct FoundExercise {
-    std::shared_ptr<const lessons::Lesson> lesson; // It is null when none was found.
-    QString name = {}; // It is the lesson's path, or the id of a built-in one.
-    // Most hand-ins claim this. It is empty when no file is a hand-in.
+    std::shared_ptr<const lessons::Lesson> lesson; // Null when none was found.
+    QString name = {}; // The lesson's path, or the id of a built-in one.
+    // The title in most submissions. Empty when no file is a submission.
     lessons::Words claimedTitle = {};
 };
 

@@ -28,7 +28,7 @@ class ReplayPane final : public QWidget {
 public:
     explicit ReplayPane(QWidget* parent = nullptr);
 
-    // It shows the run paused at `at`. The film stays between the beginning and the end of `marks`.
+    // Shows the run paused at `at`. The film stays between the beginning and the end of `marks`.
     void open(std::shared_ptr<const document::Document> run, views::RunMarks marks, sim::Time at);
     void seek(sim::Time to);
     void togglePlay();
@@ -39,7 +39,7 @@ public:
 
     void setSubject(cluster::Subject subject);
     void setReducedMotion(bool reduced) { reducedMotion_ = reduced; }
-    void addButton(QWidget* button); // It stands at the right of the transport.
+    void addButton(QWidget* button); // Adds it to the right of the playback buttons.
 
 Q_SIGNALS:
     void moved(maqueta::sim::Time now);

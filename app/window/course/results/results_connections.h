@@ -1,4 +1,6 @@
-// It grades hand-ins, and shows the results in the place of the board.
+// Grades submissions, and shows the results in place of the canvas. A graded run opens without a
+// file name, so saving cannot change a submission. A dropped folder is another class, and single
+// files join the current one.
 #pragma once
 
 #include "app/window/feature.h"
@@ -47,11 +49,11 @@ private:
     QString nearFolder() const; // Dialogs begin there.
 
     CourseConnections& course_;
-    // These are made when they are first needed.
+    // Created on first use.
     ClassGrading* grading_ = nullptr;
     views::ResultsPage* page_ = nullptr;
     ReplayPane* replay_ = nullptr;
-    QString said_; // It tells how saving went, until the person has read it.
+    QString said_; // The outcome of saving, until the user has read it.
 };
 
 } // namespace maqueta::app

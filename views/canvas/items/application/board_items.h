@@ -1,4 +1,4 @@
-// These items show the elements and lines of the scene's board. Each keeps an index into the board,
+// The items for the elements and lines of the scene's board. Each keeps an index into the board,
 // which the scene renews with every board.
 #pragma once
 

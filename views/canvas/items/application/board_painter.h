@@ -1,5 +1,5 @@
-// These functions paint the elements and lines of a board, for the window and for paper. They
-// decide nothing: every place and word comes from the board.
+// Paints the elements and lines of a board, on screen and on paper. They decide nothing: every
+// place and word comes from the board.
 #pragma once
 
 #include "diagram/board/board.h"

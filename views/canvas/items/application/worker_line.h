@@ -14,8 +14,7 @@ struct WorkerLine {
             {}; // Those of the selection come first when room is short.
     };
 
-    // The line takes so many pixels of the view's height, and leaves so many of its width to the
-    // controls at its right.
+    // In pixels: the line's height, and the width that it leaves to the controls at its right.
     static constexpr double height = 46;
     static constexpr double controlsWidth = 440;
     // Returns the pixels that the controls get in a view of that width. A narrow one gives fewer.
@@ -23,9 +22,9 @@ struct WorkerLine {
 
     diagram::Box road = {};
     std::vector<Pill> pills = {};
-    std::size_t unseen = 0; // So many workers found no room.
+    std::size_t unseen = 0; // Workers that did not fit.
     bool named = false;     // The road has room for its name.
-    double larger = 1;      // A pixel of it is so many units of the scene.
+    double larger = 1;      // Scene units per pixel.
 };
 
 // `larger` is the size of a pixel of the line, in units of the scene.
@@ -36,7 +35,7 @@ public:
     explicit WorkerRoadItem(const CanvasScene& scene)
         : PartItem(scene, {.kind = Part::Kind::Network}, Level::Bridge) {}
     QString spoken() const override;
-    QRectF boundingRect() const override; // It is the whole foot of the view.
+    QRectF boundingRect() const override; // The whole foot of the view.
 
 protected:
     void draw(Drawing& d) override;

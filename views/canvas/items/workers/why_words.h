@@ -7,8 +7,8 @@
 
 namespace maqueta::views {
 
-// It wraps the words into the lines of the box. Where they are too long, it shortens `who` first
-// and the plain words last. Any of the three may be empty.
+// Wraps the text into the box. Where they are too long, it shortens `who` first and the plain words
+// last. Any of the three may be empty.
 void drawWhy(Drawing& d, const QRectF& box, const QString& who, const cluster::Trouble& trouble);
 
 } // namespace maqueta::views

@@ -10,7 +10,7 @@ class NamespaceItem final : public PartItem {
 public:
     // Its part is the quota, or none.
     NamespaceItem(const CanvasScene& scene, Part part) : PartItem(scene, part, Level::Ground) {}
-    void setIndex(std::size_t index) { area_ = index; } // It counts WorkloadsLayout::namespaces.
+    void setIndex(std::size_t index) { area_ = index; } // Index into WorkloadsLayout::namespaces.
     QString spoken() const override;
     bool inFocus() const override { return true; }
     bool hits(QPointF at) const override { return toQt(area().heading).contains(at); }

@@ -10,7 +10,7 @@ namespace maqueta::views {
 class PlateItem final : public PartItem {
 public:
     PlateItem(const CanvasScene& scene, Part part) : PartItem(scene, part, Level::Card) {}
-    void setIndex(std::size_t index) { plate_ = index; } // It counts WorkloadsLayout::plates.
+    void setIndex(std::size_t index) { plate_ = index; } // Index into WorkloadsLayout::plates.
     QString spoken() const override;
 
 protected:

@@ -15,13 +15,13 @@ public:
     // Returns how much of the line a text takes, with the space behind it.
     double takes(const QString& text, const Words& words) const;
 
-    // These write the first way that fits, and return false when none does.
+    // Both write the first wording that fits, and return false when none does.
     bool put(const QStringList& ways, const Words& words);
     bool putRight(const QStringList& ways, const Words& words);
-    // It cuts the text, and leaves `spared` free. A text of which too little would remain is left
+    // Elides the text, and leaves `spared` free. A text of which too little would remain is left
     // out.
     void putCut(const QString& text, const Words& words, double spared = 0);
-    // It writes the words that fit, and returns the others.
+    // Writes the words that fit, and returns the others.
     QString putWords(const QString& sentence, const Words& words);
 
     double left, right, middle;

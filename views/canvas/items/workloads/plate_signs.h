@@ -1,4 +1,4 @@
-// The figure on a workload's plate: what its kind does, drawn. Each is drawn from the left end of
+// The symbol on a workload's box that shows what its kind does. Each is drawn from the left end of
 // its room, at its middle, in a size that follows the height of the room, and returns the width
 // that it took.
 #pragma once
@@ -12,7 +12,7 @@ namespace maqueta::views {
 // number.
 double drawCells(Drawing& d, const QRectF& room, QSizeF pitch, int count,
                  const std::function<void(int, const QRectF&)>& draw);
-int cellsIn(const QRectF& room, QSizeF pitch); // So many find room.
+int cellsIn(const QRectF& room, QSizeF pitch); // How many cells fit.
 // What a HorizontalPodAutoscaler measures, with a mark at its target.
 double drawDial(Drawing& d, const QRectF& room, const cluster::AutoscalerPicture& scaler);
 // A floor for each node that a DaemonSet is to have a pod on; filled where it is ready.

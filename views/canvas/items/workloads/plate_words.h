@@ -1,4 +1,4 @@
-// A plate says these things, in the person's language.
+// The translated texts of a workload's box.
 #pragma once
 
 #include "diagram/layout/subjects/plate.h"
@@ -9,9 +9,9 @@ namespace maqueta::views {
 
 struct PlateWords {
     QString count;       // "2 of 3"
-    QStringList details; // They say the same, from the longest way on.
-    QStringList kinds;   // They do, too: "Deployment · HPA", "Deployment".
-    QString word;        // This is Kubernetes' word for what is wrong. It is empty when nothing is.
+    QStringList details; // Alternative wordings, longest first.
+    QStringList kinds;   // Likewise: "Deployment · HPA", "Deployment".
+    QString word;        // Kubernetes' reason for the problem. Empty when there is none.
     QString plain;
     bool mild = false; // The trouble is a wait or a choice, and nothing has failed.
 };

@@ -1,6 +1,6 @@
-// This draws the containers of a pod. A container is a box, a sidecar a lower box, and an init
-// container a dot. Each is full when it is ready, hollow while it runs, dotted while it waits, grey
-// when it is done, and red with a cross when it fails.
+// Draws the containers of a pod. A container is a box, a sidecar a lower box, and an init container
+// a dot. Each is full when it is ready, hollow while it runs, dotted while it waits, grey when it
+// is done, and red with a cross when it fails.
 #pragma once
 
 #include "cluster/picture/pod_picture.h"
@@ -11,12 +11,12 @@ namespace maqueta::views {
 // The sign takes the middle of its room.
 void drawContainer(Drawing& d, const QRectF& room, const cluster::ContainerPicture& container,
                    const QColor& hue);
-// They stand side by side, in the order in which they start.
+// Side by side, in the order in which they start.
 void drawContainers(Drawing& d, const cluster::PodPicture& pod, QPointF at, double radius, int hue);
 
 // Returns whether a person has zoomed in so far that the hexagon has room for names.
 bool showsNames(const Look& look, const cluster::PodPicture& pod, double radius);
-// It lists the containers below a heading, which may be empty.
+// Lists the containers below a heading, which may be empty.
 void drawNamedContainers(Drawing& d, const cluster::PodPicture& pod, QPointF at, double radius,
                          int hue, const QString& heading);
 

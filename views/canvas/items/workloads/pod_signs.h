@@ -1,5 +1,6 @@
-// These signs tell pods apart without colour: a pattern for the workload, a version, a number for
-// a StatefulSet, a flag for a Job, a disk for a claim, a plus for one that an autoscaler adds.
+// Symbols that tell pods apart without colour: a pattern for the workload, a version, a number for
+// a StatefulSet, a flag for a Job, a disk for a claim, and a plus for a pod that an autoscaler
+// adds.
 #pragma once
 
 #include "cluster/picture/picture.h"
@@ -7,11 +8,11 @@
 
 namespace maqueta::views {
 
-// It stands for a workload, or for one of its versions, wherever no single pod is meant.
+// A pod symbol for a whole workload, or one of its versions.
 struct PlainPod {
     int hue = 0; // CanvasScene::hueOf gives it.
     bool hollow = false;
-    std::int64_t version = 0; // It is written inside where it fits.
+    std::int64_t version = 0; // Written inside if it fits.
     bool old = false;
 };
 void paintPlainPod(Drawing& d, QPointF middle, double radius, const PlainPod& pod);
@@ -25,23 +26,23 @@ QString versionThatFits(const Look& look, std::int64_t version, double radius);
 void fillVersioned(Drawing& d, QPointF at, double radius, const QColor& hue, bool old);
 void drawVersion(Drawing& d, QPointF at, double radius, const QString& version, const QColor& ink);
 
-// NetworkPolicies judge what passes its gate. It stays within the square around that radius.
+// The fence around a pod that NetworkPolicies select. It stays within the square of that radius.
 void drawPodFence(Drawing& d, QPointF at, double radius);
 
 enum class PodSign : quint8 { None, Ordinal, Flag };
 PodSign signOf(const cluster::PodPicture& pod);
-// 2 of "db-2"; -1 = it has none.
+// Returns the 2 of "db-2", or -1.
 int ordinalOf(const cluster::PodPicture& pod);
 
 // A short text that grows with its hexagon: a shape, not words to read.
 void drawMark(Drawing& d, QPointF at, double radius, const QString& sign, const QColor& ink);
 void drawFlag(Drawing& d, QPointF at, double radius, const QColor& ink);
 void drawPlus(Drawing& d, QPointF at, double radius, const QColor& ink);
-// Below the middle of a hexagon: what it keeps stays.
+// The symbol of persistent storage, below the middle of a hexagon.
 void drawDisk(Drawing& d, QPointF at, double radius);
 // A number that would be too small to read is left off, since the name has it.
 bool showsSign(const Look& look, const cluster::PodPicture& pod, double radius);
-// It draws the number or the flag.
+// Draws the number or the flag.
 void drawSign(Drawing& d, const cluster::PodPicture& pod, QPointF at, double radius,
               const QColor& ink);
 

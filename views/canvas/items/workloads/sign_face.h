@@ -1,4 +1,4 @@
-// These functions paint what stands beside the road. They need no scene, so a legend can use them.
+// Paints the boxes of Services, routers and policies. Needs no scene, so a legend can use it.
 #pragma once
 
 #include "diagram/layout/signs.h"
@@ -8,7 +8,7 @@
 
 namespace maqueta::views {
 
-// Each text comes in several ways, from the longest on. The first one that fits is drawn.
+// Each text has alternative wordings, longest first. The first that fits is drawn.
 struct SignFace {
     diagram::Sign::Kind kind = diagram::Sign::Kind::Service;
     QString title = {};
@@ -19,9 +19,9 @@ struct SignFace {
     int lines = 2;
     bool troubled = false;
     bool passable = false;  // Some requests get through in spite of its trouble.
-    QColor border = {};     // It has the usual one when this is not valid.
+    QColor border = {};     // Invalid means the usual colour.
     bool bold = false;      // Its border is thick.
-    std::string glyph = {}; // A router has that of its kind.
+    std::string glyph = {}; // For a router, the glyph of its kind.
 };
 
 // `unit` is the height of the small words for which the box was made.

@@ -1,5 +1,5 @@
-// These items stand beside the road: the sign of a Service or a router, the visitors who come
-// from outside, and policies. They are rules and people, so they have no lamp and no switch.
+// The items beside the network: Services, routers, outside visitors and policies. None is a
+// machine, so none has a power light or switch.
 #pragma once
 
 #include "diagram/layout/layout.h"
@@ -12,7 +12,7 @@ Part partOfSign(const diagram::Sign& sign);
 class SignItem final : public PartItem {
 public:
     SignItem(const CanvasScene& scene, Part part) : PartItem(scene, part, Level::Card) {}
-    void setIndex(std::size_t index) { sign_ = index; } // It counts SignBand::signs.
+    void setIndex(std::size_t index) { sign_ = index; } // Index into SignBand::signs.
     QString spoken() const override;
     bool inFocus() const override;
 
@@ -31,7 +31,7 @@ private:
 class PolicyItem final : public PartItem {
 public:
     PolicyItem(const CanvasScene& scene, Part part) : PartItem(scene, part, Level::Card) {}
-    void setIndex(std::size_t index) { policy_ = index; } // It counts SignBand::policies.
+    void setIndex(std::size_t index) { policy_ = index; } // Index into SignBand::policies.
     QString spoken() const override;
 
 protected:
@@ -44,8 +44,8 @@ private:
     std::size_t policy_ = 0;
 };
 
-// It draws what stands between the signs: arrows, posts, the headings of namespaces, and the note
-// "23 more" behind the last plate or sign.
+// Draws what stands between the signs: arrows, posts, the headings of namespaces, and the note "23
+// more" behind the last plate or sign.
 class AsksItem final : public DecorationItem {
 public:
     explicit AsksItem(const CanvasScene& scene) : DecorationItem(scene, Level::Ground) {}
