@@ -1,4 +1,4 @@
-// A dump of a real cluster becomes a document that begins from that state (README.md).
+// Turns a dump of a real cluster into a document that starts from that state (README.md).
 #pragma once
 
 #include "base/result.h"
@@ -11,10 +11,10 @@
 namespace maqueta::dump {
 
 struct ImportOptions {
-    // The document's Origin gets these two. The model reads no clock, so the caller gives the date.
+    // Copied into the document's Origin. The model reads no clock, so the caller gives the date.
     std::string source = {};
     std::string date = {};
-    // It hears how much is done, from 0 to 1. False cancels.
+    // Called with the share done, from 0 to 1. Returning false cancels.
     std::function<bool(double done)> progress = {};
 };
 

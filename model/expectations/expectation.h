@@ -1,5 +1,6 @@
-// An expectation says what must be true of a cluster. Scripts, the goals of exercises and
-// "Run until…" use the same ones. It is immutable, so threads may share it.
+// An expectation says what must be true of a cluster. Scripts, the goals of exercises and "Run
+// until…" use the same ones. It only reads, so it never changes a run. It is immutable, so threads
+// may share it.
 #pragma once
 
 #include "base/fields.h"
@@ -12,23 +13,23 @@
 namespace maqueta::expectations {
 
 struct Mismatch {
-    base::Sentence was = {}; // It says what is so instead.
-    base::Sentence why = {}; // It explains the first case that differs; it may be empty.
+    base::Sentence was = {}; // What was found instead.
+    base::Sentence why = {}; // The cause of the first mismatch. May be empty.
 };
 
-// A student reads this below a goal, so it tells what is so, and never why.
+// The current state, shown to a student below a goal. It never gives the cause.
 struct Reading {
     base::Sentence now = {}; // "1 is still there: cart"
-    double part = 0;         // So much of the way is done, from 0 to 1.
+    double part = 0;         // Progress, from 0 to 1.
 };
 
 class Condition : public cluster::Predicate {
 public:
     virtual base::Sentence sentence() const = 0;
     virtual Reading read(const cluster::Observation& seen) const = 0;
-    // It is asked only while the condition does not hold.
+    // Called only while the condition is false.
     virtual Mismatch explain(const cluster::Observation& seen) const { return {read(seen).now}; }
-    // A condition about failures never becomes true again. This number grows while they go on.
+    // Failures so far, if the condition counts them. Such a condition never becomes true again.
     virtual std::optional<std::int64_t> failures(const cluster::Observation&) const { return {}; }
     // Returns true when waiting cannot help any more.
     virtual bool lostForGood(const cluster::Observation&) const { return false; }
@@ -38,8 +39,8 @@ enum class Loss : std::uint8_t { AnyWorker, AnyControlPlane, AnyZone };
 
 struct Expectation {
     std::shared_ptr<const Condition> what;
-    sim::Duration within = {};  // It may become true so much later.
-    sim::Duration lasting = {}; // It must then stay true for so long.
+    sim::Duration within = {};  // How much later it may become true.
+    sim::Duration lasting = {}; // How long it must then stay true.
     // An expectation with a loss is a trial (trial.h), and asking `what` runs all of it.
     std::optional<Loss> lose = {};
     std::shared_ptr<const Expectation> then = {};

@@ -1,4 +1,4 @@
-// These functions find the objects and the pods that a condition names.
+// Finds the objects and pods that a condition names.
 #pragma once
 
 #include "api/kinds/node.h"
@@ -26,7 +26,7 @@ bool isOn(const cluster::World& world, std::string_view machine);
 std::string_view phaseOf(const cluster::World& world, const store::Root& root, const api::Pod& pod);
 // A pod that is ending, or whose phase is Unknown, is not ready, whatever the API believes.
 bool isReady(const cluster::World& world, const store::Root& root, const api::Pod& pod);
-// Its record is missing when the pod's machine is off or does not have it.
+// The place has no record if the pod's machine is off or does not have the pod.
 cluster::PodPlace placeOf(const cluster::World& world, const api::Pod& pod);
 
 // A resource is a kind as the API serves it.
@@ -35,7 +35,7 @@ struct Resource {
     std::string name, group, plural;
     bool namespaced = true;
 
-    // Without a name it is the beginning of all keys of that namespace.
+    // With an empty name, the prefix of all keys in that namespace.
     base::Text key(std::string_view ns, std::string_view object) const;
 };
 
@@ -51,7 +51,7 @@ struct KindName {
 };
 
 struct ObjectName {
-    KindName kind; // A workload of any kind has an empty word.
+    KindName kind; // An empty word means a workload of any kind.
     std::string ns = "default";
     std::string name;
 
@@ -61,10 +61,10 @@ struct ObjectName {
     static ObjectName readWorkload(base::Fields& f, const char* field, std::string ns = "default");
 
     api::Versioned find(const store::Table& table) const;
-    // Returns true when it is that pod, or controls it directly or through another object.
+    // Whether this object is the pod, or controls it directly or through another object.
     bool owns(const store::Table& table, const api::Pod& pod) const;
     std::vector<const api::Pod*> pods(const store::Root& root) const;
-    std::string shortName() const; // It leaves out the namespace "default".
+    std::string shortName() const; // Without the namespace "default".
     std::string shown() const;     // "Deployment shop/web"
 };
 

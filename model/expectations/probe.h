@@ -1,15 +1,16 @@
-// A probe says where a connection would end, without making one. It asks the rules, the DNS and the
-// policies that visits ask (traffic/route.h), and tries every pod where a visit draws one.
+// Works out where a connection would end, without making one. It uses the same rules, DNS and
+// policies as visits (traffic/route.h), but tries every pod where a visit picks one at random. It
+// does not run the answering program, follow maqueta.dev/calls, or apply packet loss.
 #pragma once
 
 #include "cluster/load/world_dataplane.h"
 
 namespace maqueta::expectations {
 
-// It sums up all ways that a connection may take.
+// The outcome over all paths that a connection may take.
 struct Ways {
     bool anyArrives = false;
-    base::Sentence firstFailure = {}; // It is empty when all arrive.
+    base::Sentence firstFailure = {}; // Empty if all arrive.
 
     void add(const Ways& other);
 };
@@ -28,7 +29,7 @@ public:
     explicit Probe(const cluster::World& world);
 
     Ways from(const api::Pod& pod, const Address& to) const;
-    // Unless it is to try `every` node, it stops at the first by which a connection arrives.
+    // Without `every`, stops at the first node through which a connection arrives.
     Ways fromOutside(const Address& to, bool every) const;
 
 private:
@@ -43,7 +44,7 @@ private:
         return live_.listens(pod, port);
     }
 
-    using Onward = std::function<Ways(const api::Pod&)>; // The pod that was reached passes it on.
+    using Onward = std::function<Ways(const api::Pod&)>; // The next hop from the pod reached.
     bool linked(network::MachineId a, network::MachineId b) const;
     Ways connect(const traffic::Client& client, network::MachineId machine, network::Ip to,
                  const traffic::Port& port, const Onward& onward = {}) const;

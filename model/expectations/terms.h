@@ -1,5 +1,5 @@
-// Conditions are made of these terms. Each reads itself from JSON and says itself in words. None
-// holds a base::Text, because threads share conditions.
+// The building blocks of conditions. Each reads itself from JSON and describes itself in words.
+// None holds a base::Text, because threads share conditions.
 #pragma once
 
 #include "api/selectors/selector.h"
@@ -48,7 +48,7 @@ struct Bounds {
 
     explicit Bounds(base::Fields& f);
     bool contain(std::int64_t found) const { return least <= found && found <= most; }
-    // Returns how much of the way is done. `atStart` is what there was when the asking began.
+    // Progress, from 0 to 1. `atStart` is the count when watching began.
     double part(std::int64_t found, std::int64_t atStart = 0) const;
     Sentence amount() const;             // "at least 3"
     base::SentenceFields number() const; // A noun takes its plural from this field {n}.

@@ -1,5 +1,16 @@
 // A trial tries each loss of a "survives" expectation on a copy of the world. It works in steps,
 // so that its caller can show progress and give up.
+//
+// Right after a loss the API still looks healthy, so `then` is met no earlier than 5 s after the
+// lost Nodes stop being Ready. If nothing can notice the loss, the trial waits for the node's grace
+// period, the controller manager's Lease and one more minute. `within` counts from the loss. `for`
+// is watched from the loss, and at least until the cluster has noticed. With a `visitors`
+// condition, a copy runs until none has failed for 10 s, at most 10 minutes longer. A copy is
+// checked four times a second, and stops as soon as its verdict is known.
+//
+// Machines that are already off are skipped, and having none to lose is a failure. Limits: 100
+// losses, an hour each for `within` and `for` of `then`, and no "survives" inside another
+// expectation. With its own `within` or `for`, the whole trial is repeated every 30 s.
 #pragma once
 
 #include "cluster/world.h"
@@ -9,17 +20,17 @@ namespace maqueta::expectations {
 
 class Trial {
 public:
-    // It says what a copy went through, so that a player can show that copy.
+    // What the failing copy went through, so that a player can show it.
     struct Failure {
-        std::vector<cluster::Intervention> loss; // They were done at the moment of the world.
+        std::vector<cluster::Intervention> loss; // Applied at the world's current time.
         sim::Time at;                            // The copy had failed by then.
         base::Sentence says;     // "without worker-2, 0 of 1 pods of cart are available"
-        base::Sentence why = {}; // It may name the cause, so a student does not see it.
+        base::Sentence why = {}; // May name the cause, so students do not see it.
     };
 
     Trial(const Expectation& expectation, cluster::World world);
 
-    // Runs a copy on by at most so much of its time. Returns true when the verdict is known.
+    // Advances a copy by at most `most` of simulated time. Returns true when the verdict is known.
     bool work(sim::Duration most);
     std::size_t losses() const { return losses_.size(); }
     std::size_t survived() const { return survived_; }
@@ -47,7 +58,7 @@ private:
     cluster::World world_;
     std::vector<Outage> losses_;
     std::size_t survived_ = 0;
-    std::optional<Copy> copy_; // It suffers the first loss that is not survived yet.
+    std::optional<Copy> copy_; // Runs the first loss not yet survived.
     std::optional<Failure> failure_;
 };
 

@@ -10,17 +10,17 @@ class Watch {
 public:
     enum class State : std::uint8_t {
         Waiting,
-        Counting, // It is true, but not yet for as long as it must be.
+        Counting, // True, but not yet for long enough.
         Met,
         Failed
     };
 
     Watch(Expectation expected, sim::Time begin);
 
-    // It may be called after every event, because it asks the condition only when the store has
+    // Cheap enough to call after every event: it evaluates the condition only when the store has
     // changed or a look is due.
     State look(const cluster::Observation& seen);
-    // It takes the place of look() for a caller who has run a trial step by step.
+    // Replaces look() for a caller that has run a trial step by step.
     State take(const cluster::Observation& seen, bool truth);
     // The caller must not run past this moment without a look.
     sim::Time due() const { return due_; }
@@ -33,9 +33,9 @@ private:
     sim::Time deadline_;
     sim::Time due_;
     State state_ = State::Waiting;
-    sim::MaybeTime since_;       // The condition has been true since then.
-    sim::Duration lasted_;       // It was true for so long before it failed.
-    std::int64_t revision_ = -1; // The store had it at the last look.
+    sim::MaybeTime since_;       // When the condition became true.
+    sim::Duration lasted_;       // How long it was true before it failed.
+    std::int64_t revision_ = -1; // Store revision at the last look.
 };
 
 } // namespace maqueta::expectations

@@ -1,4 +1,4 @@
-// These functions word an act for hints, for a recording's cards and for the steps of a grade.
+// Describes an action in words, for hints, the cards of a recording and the steps of a grade.
 #pragma once
 
 #include "cluster/acts/intervention.h"

@@ -1,7 +1,7 @@
 // A lesson is a stage that is prepared, acts that a script plays, and the beats of the trace that
 // are told on the way. With a student's turn it is an exercise.
 //
-// It is plain data, read from one .maqueta-lesson file (FORMAT.md), and threads may share it.
+// It is plain data, read from one .maqueta-lesson file (README.md), and threads may share it.
 #pragma once
 
 #include "base/json.h"

@@ -19,7 +19,7 @@ class PodReferences {
 public:
     // Replaces the names of generated pods in a text by references.
     std::string portable(const std::string& text, const cluster::Picture& now);
-    // It maps each name that was replaced to its reference, such as "default/web@worker-2#1".
+    // Each replaced name with its reference, such as "default/web@worker-2#1".
     const std::map<std::string, std::string>& known() const { return references_; }
 
     // Returns the name of the pod that a reference means now, or nothing.
@@ -27,7 +27,7 @@ public:
 
 private:
     std::map<std::string, std::string> references_;
-    std::map<std::string, std::string, std::less<>> names_; // It has the numbered references.
+    std::map<std::string, std::string, std::less<>> names_; // By numbered reference.
 };
 
 // A client's write may insist on the resourceVersion or the uid that it has read. Another run has

@@ -7,7 +7,7 @@
 
 namespace maqueta::lessons {
 
-// A stage has these fields of a document.
+// The document fields that a lesson's `stage` may have.
 inline constexpr std::array clusterFields{"topology", "settings", "seed",        "layout",
                                           "notes",    "groupBy",  "nodeColumns", "nodeRows"};
 
@@ -28,7 +28,7 @@ public:
     static sim::Duration milliseconds(base::Fields& f, const char* name);
     static Timing timing(base::Fields& f);
     std::vector<ScriptAct> acts(base::Fields& f, const char* name);
-    // These count from one moment and not from beats. They are returned in order of time.
+    // Actions timed from one moment instead of from beats. Returned in time order.
     std::vector<ScriptAct> timedActs(base::Fields& f, const char* name);
 
 private:

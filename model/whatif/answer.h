@@ -1,5 +1,5 @@
-// An answer holds all that a question's run has shown. It is plain data, and it crosses threads.
-// Moments are those of the world's clock. Pods are named "namespace/name".
+// The result of a what-if. Plain data that may cross threads. Times are on the world's clock, and
+// pods are named "namespace/name".
 #pragma once
 
 #include "cluster/acts/intervention.h"
@@ -15,14 +15,16 @@ struct TimedAct {
     cluster::Intervention act;
 };
 
-// It says what *Why?* opens for a figure: this object at this moment of the run. The object is
-// named as in a beat, "Pod shop/cart-1" or "Node worker-2".
+// The object and time that *Why?* opens for a result. The object is named as in a Beat: "Pod
+// shop/cart-1" or "Node worker-2".
 struct Evidence {
     std::string object = {};
     sim::Time at = {};
 };
 
-// The workload had a pod that served, and then it had none.
+// A workload that had a serving pod was left without any. A pod serves if it is ready, is not
+// terminating, and its machine is on. Mirror pods and CronJobs never count as down, and a DaemonSet
+// only if a Service selects its pods and all of them are lost.
 struct Outage {
     enum class Cause : std::uint8_t {
         OnlyPod,     // Its only pod is replaced.
@@ -37,16 +39,16 @@ struct Outage {
     };
     Workload workload;
     sim::Time from = {};
-    // It is the sum of all the times without a pod. Without a value the workload stays down.
+    // Total downtime. No value if the workload stays down.
     std::optional<sim::Duration> length = {};
     Cause cause = Cause::OnlyPod;
-    base::Sentence reason = {}; // "Its disk is in zone b."
-    base::Sentence until = {};  // "until the zone is back"; it is empty for what comes back.
-    std::vector<std::string> nodes = {}; // Its pods ran on these.
+    base::Sentence reason = {};          // "Its disk is in zone b."
+    base::Sentence until = {};           // "until the zone is back"; empty if it recovers.
+    std::vector<std::string> nodes = {}; // Where its pods ran.
     Evidence why = {};
 };
 
-// These Services keep a pod that serves, and send some requests to dead ones for a while.
+// Services that keep a serving pod, but send some requests to dead ones for a while.
 struct Hiccup {
     std::vector<std::string> services = {};
     sim::Duration length = {};
@@ -64,42 +66,42 @@ enum class Fate : std::uint8_t {
 struct FateCount {
     Fate fate = Fate::RunsAgain;
     std::size_t pods = 0;
-    base::Sentence says = {}; // It follows the number: "run again in zones a and c".
+    base::Sentence says = {}; // Follows the count: "run again in zones a and c".
     Evidence why = {};
-    std::vector<std::string> names = {}; // These are the pods.
+    std::vector<std::string> names = {}; // Pod names.
 };
 
 struct Move {
     std::string pod;
     std::string from;
     std::string to;
-    std::string successor = {}; // This pod has taken its place.
+    std::string successor = {}; // The replacement pod.
     Workload workload = {};
 };
 
 struct Unplaced {
     std::string pod;
-    std::string reason; // It is the scheduler's own message.
+    std::string reason; // The scheduler's own message.
     Workload workload = {};
     bool tiedByDisk = false;
 };
 
-// Nothing makes a pod in the place of this one, or the one that is made does not get ready.
+// A pod that is not replaced, or whose replacement does not become ready.
 struct Stranded {
     std::string pod;
     base::Sentence reason;
 };
 
-// It sums up the unplaced pods of one workload that no disk ties.
+// The unplaced pods of one workload, except those tied to a disk.
 struct Shortage {
     Workload workload;
     std::size_t pods = 0;
     base::Sentence headline = {}; // "The 41 are pods of search-index."
     base::Sentence rest = {}; // "Each asks for 8 GiB in the pool “large”. 3 more nodes would…"
-    std::string message = {}; // The scheduler says this of the first.
+    std::string message = {}; // The scheduler's message for the first pod.
     std::string pool = {};
     base::Sentence poolSays = {};        // "No node has 8 GiB left."
-    std::optional<AddNodes> remedy = {}; // It is missing where more nodes would not help.
+    std::optional<AddNodes> remedy = {}; // No value if more nodes would not help.
     Evidence why = {};
 };
 
@@ -108,11 +110,10 @@ struct Blocked {
     base::Sentence reason;
     std::string node = {};
     Workload workload = {};
-    std::string budget = {}; // It is empty where no single budget is the cause.
+    std::string budget = {}; // Empty unless a single budget is the cause.
     Evidence why = {};
 };
 
-// Processors count in thousandths, and memory in bytes.
 struct Load {
     std::int64_t cpuMilli = 0;
     std::int64_t memoryBytes = 0;
@@ -140,21 +141,21 @@ struct Milestone {
 
 struct Room {
     std::int64_t fits = 0;
-    // It is a resource ("cpu", "memory", "pods", "nvidia.com/gpu"), or "quota", "ports", "taint",
-    // "node-affinity", "pod-affinity", "anti-affinity", "spread", "volume", "unschedulable" or
-    // "admission".
+    // What runs out: a resource ("cpu", "memory", "pods", "nvidia.com/gpu"), or "quota", "ports",
+    // "taint", "node-affinity", "pod-affinity", "anti-affinity", "spread", "volume",
+    // "unschedulable" or "admission".
     std::string limit = {};
     base::Sentence says = {}; // "CPU in the pool “general” runs out first."
-    std::string message = {}; // The scheduler or the API server refused the next copy with it.
+    std::string message = {}; // Why the scheduler or the API server refused the next pod.
 };
 struct Fit {
     Workload workload;
     Load each = {};
     Room today = {};
-    std::optional<Room> afterwards = {}; // It is missing when the question changes nothing.
-    std::int64_t replicas = 0;           // The workload wants so many pods today.
+    std::optional<Room> afterwards = {}; // No value if the question changes nothing.
+    std::int64_t replicas = 0;           // Desired replicas today.
 
-    // This question scales the workload by the pods that fit today, and by one more.
+    // The question that scales the workload up by the pods that fit today, plus one.
     Question trial() const {
         const auto wanted = std::min<std::int64_t>(replicas + today.fits + 1, INT32_MAX);
         return {{Scale{workload, static_cast<std::int32_t>(wanted)}}};
@@ -163,37 +164,37 @@ struct Fit {
 
 struct Answer {
     Question question;
-    // It is true when nothing goes down, is blocked or finds no room, and one more pod fits.
+    // True if nothing goes down, is blocked or lacks room, and one more pod fits.
     bool ok = true;
-    base::Sentence headline = {}; // It is the bold half, and a whole sentence.
+    base::Sentence headline = {}; // A whole sentence, shown in bold.
     base::Sentence rest = {};
     base::Sentence condition = {}; // "Without zone b"
 
     std::vector<TimedAct> acts = {};
-    sim::Time began = {};  // The world was asked at this moment.
-    sim::Time struck = {}; // The losses, drains and upgrades began at this moment.
+    sim::Time began = {};  // When the question was asked.
+    sim::Time struck = {}; // When the losses, drains and upgrades began.
     sim::Time ended = {};
-    bool settled = true; // It is false when the run was given up while things still moved.
+    bool settled = true; // False if the run gave up while the cluster was still changing.
     bool controlPlaneStops = false;
-    std::string refused = {}; // The cluster refused a change with these words, and the run ended.
+    std::string refused = {}; // The error of a refused change, which ended the run.
 
     std::vector<Outage> down = {}; // The longest comes first.
     Hiccup hiccup = {};
     std::size_t lostPods = 0;
-    std::vector<FateCount> fates = {}; // They add up to lostPods, and none is zero.
+    std::vector<FateCount> fates = {}; // Sums to lostPods; no count is zero.
     std::vector<Move> moves = {};
     std::vector<Unplaced> unplaced = {};
     std::vector<Stranded> stranded = {};
     std::vector<Shortage> shortages = {}; // The largest comes first.
     std::vector<Blocked> blocked = {};
-    std::vector<NodeLoad> nodes = {}; // They are sorted by name.
+    std::vector<NodeLoad> nodes = {}; // Sorted by name.
     std::vector<Milestone> milestones = {};
     std::optional<Fit> fit = {};
-    // The run assumed these. What an import assumed stands in the document's Origin.
+    // Assumptions of the run. Those of an import are in the document's Origin.
     std::vector<base::Sentence> assumed = {};
 };
 
-// It gives "9 min 40 s", which is the same in both languages.
+// "9 min 40 s", the same in both languages.
 std::string lengthText(sim::Duration length);
 
 } // namespace maqueta::whatif

@@ -1,4 +1,4 @@
-// The findings of a run that has ended are read from its witness and its world.
+// Derives the results of a finished run from its pod tracker and its final world.
 #pragma once
 
 #include "whatif/plan.h"
@@ -7,19 +7,22 @@
 namespace maqueta::whatif {
 
 struct Aftermath {
-    const cluster::World& before; // The question was asked of this world.
+    const cluster::World& before; // The world in which the question was asked.
     const cluster::World& after;
     const Plan& plan;
     const Witness& witness;
-    // A drain of each of these nodes was begun. The text is kubectl's error, or it is empty.
+    // Nodes whose drain was started, with kubectl's error or an empty text.
     const std::map<std::string, std::string>& drains;
 };
 
-// It fills in `down`, `hiccup`, the fates, `moves`, `unplaced`, `blocked` and `milestones`.
+// Fills in `down`, `hiccup`, the fates, `moves`, `unplaced`, `blocked` and `milestones`.
 void findOutcomes(const Aftermath& run, Answer& answer);
-// It fills in `nodes`, and `shortages` by the pods that are unplaced.
+// Fills in `nodes` and `shortages`. To size a fix, it adds copies of a pool's nodes, with their
+// DaemonSet pods, until all unplaced pods fit. Workloads that grow the same pool give the same
+// number. Nodes added before the loss also attract pods that had room anyway, so that run may need
+// one more.
 void findShortages(const Aftermath& run, Answer& answer);
-// findOutcomes() calls it. It adds each DaemonSet whose Service has lost all its pods.
+// Adds each DaemonSet whose Service has lost all its pods. Called by findOutcomes().
 void findDownDaemonSets(const Aftermath& run, const base::Sentence& until, Answer& answer);
 
 } // namespace maqueta::whatif

@@ -1,5 +1,7 @@
-// A fitting makes one more pod of a workload after the other. Each passes admission, pays its
-// quotas and gets a node from the scheduler, until one is refused.
+// Counts how many more pods of a workload fit. Each new pod goes through admission, quotas and the
+// scheduler's plugins, until one is refused. A StatefulSet's pods get claims. Scaling the workload
+// in the world would be too slow: at the controller's 20 requests a second, 40,000 pods take half
+// an hour of simulated time.
 #pragma once
 
 #include "api/admission/options.h"
@@ -11,14 +13,14 @@ class Fitting {
 public:
     Fitting(const cluster::World& world, const Workload& workload);
 
-    // It tries one more pod. It returns false when that is refused, and then room() is complete.
+    // Tries one more pod. Returns false if it is refused; room() is then final.
     bool placeOne();
     const Room& room() const { return room_; }
     const Load& each() const { return each_; }
     std::int64_t replicas() const;
 
 private:
-    // These two return null or false when the API server refuses, and note why.
+    // admit() and payQuotas() return null or false on a refusal, and record the reason.
     api::ObjectRef admit(const api::ObjectRef& pod, const base::Json& claim = nullptr);
     bool payQuotas(const api::ObjectRef& object);
     bool makeClaim(const api::Pod& pod, const std::string& name, base::Json claim);
@@ -29,7 +31,7 @@ private:
     api::admission::Options admission_;
     Placer placer_;
     api::ObjectRef owner_;
-    api::ObjectRef model_; // It is a pod that has passed admission.
+    api::ObjectRef model_; // A pod that has passed admission.
     std::int64_t firstOrdinal_ = 0;
     Load each_;
     Room room_;

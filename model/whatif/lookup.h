@@ -1,4 +1,4 @@
-// These functions find in the store what a question names, and what a pod belongs to.
+// Store lookups: what a question names, and which workload a pod belongs to.
 #pragma once
 
 #include "api/kinds/node.h"
@@ -11,31 +11,31 @@ namespace maqueta::whatif {
 
 // The workload of a node's own pod has the kind "Node".
 Workload workloadOf(const store::Table& table, const api::Pod& pod);
-// It returns nullptr when the store lacks the workload, or when its kind is foreign.
+// Returns nullptr if the store lacks the workload, or its kind is foreign.
 const api::Object* objectOf(const store::Table& table, const Workload& workload);
 // The kind may be spelled as kubectl takes it, and is returned as the API spells it.
 base::Result<Workload> findWorkload(const store::Table& table, Workload named);
 bool isScalable(const Workload& workload);
 // Pods of a DaemonSet and mirror pods have no use on another node.
 bool belongsToItsNode(const api::Pod& pod);
-std::string nameOf(const api::Pod& pod); // It gives "namespace/name".
+std::string nameOf(const api::Pod& pod); // "namespace/name"
 const api::Pod* podNamed(const store::Table& table, std::string_view ns, std::string_view name);
 // The object must be of a kind that makes pods.
 sim::Cow<api::PodTemplate> templateOf(const api::Object& object);
-// It is the next pod that the workload would make, before admission. It is null when there is
-// nothing to make one from.
+// The next pod that the workload would create, before admission. Null if there is nothing to make
+// one from.
 base::Ref<api::Pod> nextPodOf(const store::Table& table, const Workload& workload);
 Load loadOf(const api::ResourceList& amounts);
 
 std::string zoneOf(const api::Node& node);
 const api::Node* nodeNamed(const store::Table& table, std::string_view name);
 std::vector<const api::Node*> allNodes(const store::Table& table);
-// They are sorted by name. A choice of no node is refused.
+// Sorted by name. Fails if no node matches.
 base::Result<std::vector<const api::Node*>> findNodes(const store::Table& table,
                                                       const Nodes& nodes);
-// It is true for "zone" and for the labels that name one.
+// True for the key "zone" and for zone labels.
 bool namesZone(const Nodes& nodes);
-// It is another node of the same sort, which is well and takes pods.
+// A healthy, schedulable copy of the node.
 base::Ref<api::Node> copyOf(const api::Node& node, const std::string& name);
 // Returns those of the nodes that reach all the volumes to which the pod's claims are bound.
 std::vector<const api::Node*> reachingDisks(const store::Table& table, const api::Pod& pod,

@@ -1,5 +1,5 @@
-// A placer lets the scheduler's own plugins put pods on the nodes of a world, one after the other.
-// Nothing is preempted, and the world stays as it is. A copy of a placer is cheap.
+// Places pods one by one on a world's nodes, using the scheduler's own plugins. It preempts nothing
+// and leaves the world unchanged. Cheap to copy.
 #pragma once
 
 #include "scheduler/framework/decide.h"
@@ -20,14 +20,16 @@ public:
 
     struct Refusal {
         std::string message;
-        std::string limit = {}; // Room::limit lists the words.
-        bool resource = false;  // The limit is one.
-        std::string pool = {};  // An empty node of it would hold the pod. There may be none.
-        std::vector<std::string> full = {}; // These nodes lack only the resources.
+        std::string limit = {};             // As Room::limit.
+        bool resource = false;              // Whether `limit` is a resource.
+        std::string pool = {};              // A pool whose empty node would hold the pod, if any.
+        std::vector<std::string> full = {}; // Nodes that lack only resources.
     };
+    // The limit is the most common reason among the nodes that would hold the pod if they ran only
+    // their DaemonSets. Only such a node counts as full, and no other pool is named.
     Refusal whyNot(const api::Pod& pod) const;
 
-    // The node runs the pods that belong to its model in that table.
+    // The copy also gets the node-bound pods that `model` has in `table`.
     void addCopyOf(const api::Node& model, const store::Table& table);
     // A claim that would be bound at once waits for its pod, because nothing makes volumes here.
     void addClaim(const api::ObjectRef& claim);

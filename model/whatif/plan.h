@@ -1,4 +1,4 @@
-// A plan is a question with its names looked up in one cluster.
+// A question with its names resolved in one cluster.
 #pragma once
 
 #include "whatif/lookup.h"
@@ -14,17 +14,17 @@ namespace maqueta::whatif {
 struct Plan {
     struct Addition {
         cluster::MachineSpec machine;
-        base::Ref<const api::Node> node; // The machine's Node is to look like this.
+        base::Ref<const api::Node> node; // What the machine's Node should look like.
     };
-    Question question; // Its kinds are spelled as the API spells them.
+    Question question; // With kinds spelled as in the API.
     std::vector<Addition> added = {};
     std::vector<cluster::Intervention> edits = {};
     std::vector<Workload> edited = {};
     std::vector<cluster::Intervention> fills = {};
-    // These machines are on, and lose their power. Some may be no nodes.
+    // Running machines to power off. Not all of them are nodes.
     std::set<std::string> lost = {};
     std::set<std::string> drained = {};
-    std::set<std::string> zonesLeft = {}; // They are lost or drained as a whole.
+    std::set<std::string> zonesLeft = {}; // Zones that are lost or drained as a whole.
     std::vector<std::string> upgraded = {};
 
     bool strikes() const;
@@ -32,11 +32,12 @@ struct Plan {
 
 base::Result<Plan> planOf(const cluster::World& world, Question question);
 
-// Added nodes are copies of the returned ones, in turn. Each of those stands in another zone.
+// The nodes that added nodes copy, in turn: one for each zone.
 std::vector<const api::Node*> modelsAmong(const cluster::World& world,
                                           const std::set<std::string>& zonesLeft,
                                           const std::vector<const api::Node*>& nodes);
-// A machine that is not imported lacks the labels and taints that somebody gave to its model.
+// The edit that gives an added node the labels and taints of the node that it copies. A machine
+// that was not imported does not get them by itself.
 std::optional<cluster::Intervention> editToMatch(const api::Node& node, const api::Node& wanted);
 
 } // namespace maqueta::whatif

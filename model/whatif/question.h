@@ -1,4 +1,4 @@
-// A question says what is done to a copy of a cluster. It is plain data, and it crosses threads.
+// A what-if: changes to apply to a copy of a cluster. Plain data that may cross threads.
 #pragma once
 
 #include "base/sentence.h"
@@ -25,8 +25,7 @@ struct Workload {
     friend auto operator<=>(const Workload&, const Workload&) = default;
 };
 
-// It chooses nodes. The key is "node", "zone", "pool" or that of any label. An empty key chooses
-// all nodes.
+// Selects nodes. The key is "node", "zone", "pool" or a label key. An empty key selects all.
 struct Nodes {
     std::string key = {};
     std::string value = {};
@@ -38,12 +37,15 @@ struct Lose {
     Nodes nodes;
     friend bool operator==(const Lose&, const Lose&) = default;
 };
-// It does what `kubectl drain --ignore-daemonsets --delete-emptydir-data` does, to all at once.
+// Like `kubectl drain --ignore-daemonsets --delete-emptydir-data`, on all the nodes at once. Like
+// kubectl, it evicts nothing from a node that has a pod without a controller. A second run with
+// --force then finds the pods that would block next, and only these are added to the answer.
 struct Drain {
     Nodes nodes;
     friend bool operator==(const Drain&, const Drain&) = default;
 };
-// One node after the other is drained, rebooted and uncordoned. A blocked drain ends the upgrade.
+// Drains, reboots and uncordons one node after another. It adds no spare node, changes no version,
+// and stops at the first blocked drain.
 struct Upgrade {
     Nodes nodes = {};
     friend bool operator==(const Upgrade&, const Upgrade&) = default;
@@ -61,12 +63,12 @@ struct AddNodes {
     bool everyZone = false; // A lost zone gets nodes, too, and they are lost with it.
     friend bool operator==(const AddNodes&, const AddNodes&) = default;
 };
-// A remedy is tried with it.
+// Edits objects, to try a fix.
 struct Edit {
     cluster::EditObjects edit;
     friend bool operator==(const Edit&, const Edit&) = default;
 };
-// The acts make the pods of a node use up its memory.
+// Actions that make the pods of a node use up its memory.
 struct Fill {
     std::string node;
     std::vector<cluster::Intervention> acts = {};
@@ -79,14 +81,14 @@ using Change = std::variant<Lose, Drain, Upgrade, Scale, AddNodes, Edit, Fill>;
 // all losses and drains begin at one moment. Upgrades follow them.
 struct Question {
     std::vector<Change> changes = {};
-    // It asks how many more pods of this workload fit, today and after the changes.
+    // Asks how many more pods of this workload fit, today and after the changes.
     std::optional<Workload> fit = {};
     friend bool operator==(const Question&, const Question&) = default;
 };
 
-// It gives "zone b", "worker-2" or "the nodes with gpu=true".
+// "zone b", "worker-2" or "the nodes with gpu=true"
 base::Sentence sentenceOf(const Nodes& nodes);
-// It gives "Lose zone b", for a menu and for the name of a branch.
+// "Lose zone b", for a menu or the name of a branch.
 base::Sentence sentenceOf(const Change& change);
 base::Sentence sentenceOf(const Question& question);
 

@@ -1,5 +1,8 @@
-// A run answers a question by doing it to a copy of a world. It works in steps, so that its caller
-// can show progress, and cancel by dropping it. It lives on the thread of that world.
+// Answers a question by applying it to a copy of a world. It works in steps, so the caller can show
+// progress, and cancel by destroying it. It must stay on that world's thread.
+//
+// A wait for the cluster to settle is given up after 6 h, and tolerations more than 2 h away are
+// not awaited. Answer::settled is false in both cases.
 #pragma once
 
 #include "base/result.h"
@@ -15,16 +18,16 @@ namespace maqueta::whatif {
 
 class Run {
 public:
-    // It refuses a question that names what the cluster lacks, and gives the nearest name.
+    // Fails if the question names something that the cluster lacks, and suggests the nearest name.
     static base::Result<Run> start(const cluster::World& world, Question question);
     Run(Run&&) noexcept;
     Run& operator=(Run&&) noexcept;
     ~Run();
 
-    // It handles about so many events of the copy; 2,000 take some milliseconds. It returns true
-    // when the answer is known. The answer does not depend on the size of the steps.
+    // Runs about `events` events; 2,000 take a few milliseconds. Returns true when the answer is
+    // known. The answer does not depend on the step size.
     bool work(std::size_t events);
-    // It estimates the share that is done, from 0 to 1, and never goes back.
+    // Estimated share done, from 0 to 1. Never decreases.
     double progress() const;
     // Both are complete when work() has returned true.
     const Answer& answer() const;
@@ -36,10 +39,10 @@ private:
     std::unique_ptr<State> state_;
 };
 
-// It does the whole run at once.
+// Does the whole run in one call.
 base::Result<Answer> ask(const cluster::World& world, Question question);
 
-// A person can choose among these in a question. All lists are sorted.
+// What a question can name. All lists are sorted.
 struct Choices {
     std::vector<std::string> zones = {};
     std::vector<std::string> pools = {};

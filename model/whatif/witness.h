@@ -1,5 +1,6 @@
-// A witness follows the pods that a question disturbs. It reads only what has changed in the store
-// since its last look, and never alters the run.
+// Tracks the pods that a question disturbs, and their replacements. It reads only what has changed
+// in the store since the last look(), and never alters the run. A workload's outage is blamed on
+// the question only if it had a serving pod, and a disturbed pod is not yet running again.
 #pragma once
 
 #include "whatif/lookup.h"
@@ -17,12 +18,12 @@ using PodRef = base::Ref<const api::Pod>;
 
 class Witness {
 public:
-    // A track counts the pods of one workload that serve, and the time without any.
+    // The serving pods and the downtime of one workload.
     struct Track {
         std::size_t serving = 0;
-        bool served = false;  // It had a pod that served when the question touched it.
+        bool served = false;  // Had a serving pod when the question first affected it.
         bool edited = false;  // The question scales or edits it, so all its pods are followed.
-        std::size_t owed = 0; // So many of its pods were disturbed and do not run again yet.
+        std::size_t owed = 0; // Disturbed pods that are not yet running again.
         std::vector<std::size_t> seats = {};
         std::vector<std::size_t> vacant = {};
         std::optional<sim::Time> firstDown = {};
@@ -31,21 +32,21 @@ public:
     };
     using Tracks = std::map<Workload, Track>;
 
-    // A seat is the place of one pod in its workload. The pods that replace it inherit the seat.
+    // A replica slot: the place of one pod in its workload, which its replacements inherit.
     struct Seat {
         enum class State : std::uint8_t {
-            Doomed,  // Its pod is to go.
+            Doomed,  // The pod is about to be lost or evicted, and still exists.
             Vacant,  // Its pod has gone, or is ending.
             Filling, // Its pod waits for a node, or starts.
             Settled,
             Dropped // Nobody needs it any more.
         };
         Tracks::value_type* track = nullptr;
-        PodRef first;  // This pod was disturbed. It is null for a pod that was added.
-        PodRef pod;    // This one sits here, or did so last.
-        PodRef placed; // This one had a node last.
+        PodRef first;  // The disturbed pod. Null for a pod that was added.
+        PodRef pod;    // The current pod, or the last one.
+        PodRef placed; // The last pod that had a node.
         State state = State::Filling;
-        sim::Time since = {};     // The seat has not moved on since then.
+        sim::Time since = {};     // When the slot last made progress.
         bool lost = false;        // Its pod was on a lost or drained node.
         bool served = false;      // Its pod served when it was disturbed.
         bool heldByQuota = false; // A quota has kept it vacant for a while.
@@ -54,7 +55,7 @@ public:
         bool open() const { return state != State::Settled && state != State::Dropped; }
     };
 
-    // Something happened to several nodes, and `about` names the first object that it happened to.
+    // An event that affected several nodes. `about` names the first object affected.
     struct Span {
         sim::Time from = {};
         sim::Time to = {};
@@ -67,11 +68,11 @@ public:
     Witness& operator=(const Witness&) = delete;
 
     void follow(const Workload& workload);
-    // The pods on these nodes are to go. Those of machines without power serve no longer.
+    // Marks the pods on these nodes as disturbed. Those on powered-off machines stop serving.
     void strike(const std::set<std::string>& nodes);
     // The scheduler or a kubelet has ended this pod since the last look.
     void displace(std::string_view name);
-    // The run has done something, whose effects are still to come.
+    // Notes an action whose effects are still to come.
     void expectNews();
     void look();
 
@@ -79,11 +80,19 @@ public:
         sim::Time until;     // Nothing more will happen, if nothing has by then.
         bool beyond = false; // Something is due after the horizon.
     };
-    // It stops at the first reason to wait. So while `until` lies ahead, the true end may be later.
+    // How long the run must still wait:
+    // - for a pod on a dead node with a NoExecute taint, until its toleration ends;
+    // - for a dead node without that taint, until the next node's turn, at the slow rate of 100 s;
+    // - for a replacement that is starting or not yet created, 11 min, because a disk is detached
+    //   from a dead node only after 6 min;
+    // - for a terminating pod, until its grace period ends;
+    // - for a refused pod or a blocked drain, 30 s without any change.
+    //
+    // Stops at the first reason to wait, so while `until` lies ahead the true end may be later.
     Patience patience(sim::Duration leastCalm, sim::Time horizon) const;
-    // It is false when the workload has all the pods that it wants without this one.
+    // False if the workload has all its desired pods without this one.
     bool wanted(const Seat& seat) const;
-    // The node's taints evict the pod after so long, or never.
+    // Time until the node's taints evict the pod. No value if they never do.
     std::optional<sim::Duration> toleranceOf(const api::Pod& pod) const;
     bool onDeadMachine(const api::Pod& pod) const;
 
@@ -123,8 +132,8 @@ private:
     std::map<api::Text, Known> pods_; // The key is "namespace/name".
     std::vector<Seat> seats_;
     std::vector<Track*> changed_;
-    std::map<api::Text, sim::Time> ending_; // These pods hold room on a machine that is on.
-    std::set<std::string> unnoticed_;       // These nodes are dead, and still Ready.
+    std::map<api::Text, sim::Time> ending_; // Terminating pods on running machines.
+    std::set<std::string> unnoticed_;       // Dead nodes that are still Ready.
     std::map<std::string, sim::Time> tainted_;
     std::vector<Move> moves_;
     std::vector<PodRef> leftWithNodes_;

@@ -1,4 +1,8 @@
-// The book knows the addresses of a dump, and gives out ranges that collide with none of them.
+// Records the addresses in a dump, and allocates ranges that collide with none of them.
+//
+// A Node keeps its podCIDR if that is IPv4, is large enough, and holds nobody else's address. Other
+// Nodes, and machines added later, get ranges from unused blocks; 2,048 nodes fit. The model has
+// only IPv4, so redacted and IPv6-only addresses are replaced.
 #pragma once
 
 #include "network/ip_range.h"
@@ -15,7 +19,7 @@ class AddressBook {
 public:
     static constexpr std::size_t noNode = SIZE_MAX;
 
-    // A pod of that node has the address, or something else does. Everything is noted first.
+    // Records an address in use, with the node whose pod has it. Note all before allocating any.
     void note(network::Ip address, std::size_t node = noNode);
     void note(const network::IpRange& range);
 
@@ -27,9 +31,9 @@ public:
 
 private:
     std::map<std::uint32_t, std::size_t> users_;
-    std::map<std::uint32_t, std::uint32_t> claimed_; // It maps first addresses to last ones.
+    std::map<std::uint32_t, std::uint32_t> claimed_; // First address to last address.
     std::set<std::uint32_t> usedBlocks_;
-    std::uint32_t next_ = 0; // takeRange() goes on here, until `end_`.
+    std::uint32_t next_ = 0; // What takeRange() has left of its block, up to `end_`.
     std::uint32_t end_ = 0;
 };
 

@@ -1,4 +1,15 @@
-// The status of a pod tells what its machine's runtime holds, and how its containers go on.
+// Derives from a pod's status what the container runtime holds, and how each container behaves
+// after the import (node::Habit):
+// - Crash back-off, or an exit followed by a restart: never ready, and exits with the same code
+//   after as long as it last ran, at most a minute.
+// - Another waiting reason, or a creation that began over 5 minutes ago: keeps waiting for that
+//   reason. The action `publish-image` fixes a failed pull.
+// - Running but not ready, although its probe has had time to run: never ready. A dump cannot tell
+//   a slow start from a failure.
+// - A running init container, or a running pod whose restartPolicy is not Always: never exits.
+//
+// The behaviour is tied to the pod's name, and also to its template and workload if all their pods
+// on ready nodes agree. A new image ends it.
 #pragma once
 
 #include "node/imported.h"
@@ -16,7 +27,7 @@ public:
     // has no address. `nextId` numbers the runs of the machine.
     std::optional<node::PodRecord> read(const api::Pod& pod, const api::Node& itsNode,
                                         std::uint64_t& nextId);
-    // Pods that were read have these, and so do the templates and workloads whose pods all agree.
+    // Behaviour of the pods read so far, and of templates and workloads whose pods all agree.
     std::map<std::string, node::Habit> habits() const;
     std::int64_t illPods() const { return illPods_; }
     std::int64_t endlessPods() const { return endlessPods_; }

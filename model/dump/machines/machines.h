@@ -1,4 +1,16 @@
-// The machines of an imported cluster are made of the Nodes and Pods of its dump.
+// Builds the machines of an imported cluster from the Nodes and Pods of its dump.
+//
+// MachineSpec::like names the Node whose labels, taints, resources, versions and conditions the
+// kubelet reports, also after a restart. They are not stored in MachineSpec, because every Picture
+// would copy them for each node. A machine with another name is a healthy, uncordoned copy without
+// the controllers' temporary taints. A node whose Ready is Unknown starts powered off, and is
+// healthy once powered on.
+//
+// A role label, a role taint or a kube-apiserver mirror pod marks a control-plane node. At most
+// seven become one, each with an etcd member. If there is none, or the live ones are no majority,
+// one machine without kubelet or zone stands in: three would give the same answers for three times
+// the messages. A mirror pod runs like any other pod, independently of the model's process of that
+// name, and comes back when deleted.
 #pragma once
 
 #include "api/object.h"

@@ -1,4 +1,4 @@
-// These functions read the Nodes of a dump, and put right what a machine cannot do without.
+// Reads the Nodes of a dump, and fills in what a machine needs.
 #pragma once
 
 #include "api/kinds/node.h"
@@ -8,7 +8,7 @@
 
 namespace maqueta::dump {
 
-// Nobody has heard of a dead node's kubelet for a while.
+// Whether Ready is Unknown: the node's kubelet has stopped reporting.
 bool isDead(const api::Node& node);
 bool isControlPlane(const api::Node& node, const std::vector<const api::Pod*>& itsPods);
 

@@ -1,5 +1,5 @@
-// The objects of a cluster while it is imported. Nobody else has them yet, so the steps of the
-// import (steps.h) edit them in place.
+// The objects of a cluster during import. They are not shared yet, so the steps (steps.h) edit them
+// in place.
 #pragma once
 
 #include "api/kinds/pod.h"
@@ -13,7 +13,7 @@ namespace maqueta::dump {
 
 class Objects {
 public:
-    // It replaces an object of the same key.
+    // Replaces an object with the same key.
     api::Object& put(const api::Object& object);
     void erase(const api::Object& object) { byKey_.erase(object.key()); }
     // Makes up an object that the dump lacks. `content` is its JSON without kind and names.
@@ -23,7 +23,7 @@ public:
     // Returns nullptr when there is none.
     api::Object* find(api::Kind kind, std::string_view ns, std::string_view name) const;
     bool hasAny(api::Kind kind, std::string_view ns = {}) const;
-    // These two go by the order of the keys.
+    // Both overloads return the objects in key order.
     std::vector<api::Object*> all(api::Kind kind) const;
     template <class T>
     std::vector<T*> all() const {
@@ -39,7 +39,7 @@ private:
 
 // The same key and attempt always give the same uid.
 base::Text uidFor(const base::Text& key, std::uint64_t attempt = 0);
-// These two are for kinds that are kept as JSON. An edit ends what was read of the object before.
+// For kinds that are stored as JSON. An edit invalidates earlier references into the object.
 const base::Json& contentAt(const api::Object& object, std::string_view path);
 void editContent(api::Object& object, const std::function<void(base::Json&)>& edit);
 // Returns the template of a workload's pods, also of a CronJob's, or nothing for another kind.
@@ -54,8 +54,8 @@ inline constexpr api::Kind workloadKinds[] = {api::Kind::Deployment,
 
 // "shop/web"
 std::string qualifiedName(const api::Object& object);
-// These two add a sentence when there is something to say. It gets the fields {count} and {names}.
-// The first names a few things, and the second says how many there are of each kind.
+// Adds a sentence with the fields {count} and {names}, unless there is nothing to report. The first
+// overload lists a few names, the second a count for each kind.
 void tellOf(std::vector<base::Sentence>& list, const char* pattern,
             const std::set<std::string>& names);
 void tellOf(std::vector<base::Sentence>& list, const char* pattern,

@@ -1,4 +1,4 @@
-// These functions tell who owns what among the objects of a dump.
+// Ownership among the objects of a dump.
 #pragma once
 
 #include "dump/objects/objects.h"
@@ -7,7 +7,7 @@
 
 namespace maqueta::dump {
 
-// Old clusters name workloads by the group "extensions", and this knows them, too.
+// Also accepts the group "extensions" of old clusters.
 api::Kind kindOfOwner(const api::OwnerReference& owner);
 
 // A controller is known by its name, because a dump may lack it or its uid.

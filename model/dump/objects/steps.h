@@ -1,34 +1,49 @@
-// An import takes these steps, in this order. Each says in the Origin what it has assumed.
+// The steps of an import, in order. Each records its assumptions in the Origin.
 #pragma once
 
 #include "dump/objects/objects.h"
 
 namespace maqueta::dump {
 
-// Moves all times together, so that the moment of the dump is the model's time 0 (times.cpp).
+// Shifts all times so that the latest one reported by a Node, pod or Lease is time 0, which keeps
+// ages. A CronJob has missed no start, and is next due by the model's clock, which starts at
+// midnight (times.cpp).
 void moveTimes(std::vector<base::Json>& dumped);
-// Decodes the objects, and gives each a uid of its own. Returns nothing when `progress`, which
-// hears how many are done, has cancelled it (decoding.cpp).
+// Decodes the objects, and gives each a unique uid. Consecutive pods with equal specs share one,
+// because decoding the spec is most of a pod's cost. `progress` gets the number done; if it
+// cancels, nothing is returned (decoding.cpp).
 std::optional<std::vector<api::ObjectRef>>
 decodeObjects(std::vector<base::Json> dumped, document::Origin& origin,
               const std::function<bool(std::size_t)>& progress);
-// Returns the settings for the range of Services and for DNS (services.cpp).
+// Returns the settings for a common Service range that holds all Services, and for the dump's DNS
+// Service. A Service without an IPv4 address gets one (services.cpp).
 std::map<std::string, double> placeServices(Objects& objects, document::Origin& origin);
-// Makes up what a pod needs to be admitted and to start, but for storage (stand_ins.cpp).
+// Creates empty placeholders for what a pod needs to be admitted and to start, except storage.
+// ConfigMaps and Secrets get the keys that pods ask for (stand_ins.cpp).
 void addStandIns(Objects& objects, document::Origin& origin);
-// Rebuilds the workloads that only their pods or their ReplicaSets name (rebuilding.cpp).
+// Rebuilds the workloads that only their pods or ReplicaSets name, from the youngest pod and the
+// labels that all pods share; without a shared label, nothing is rebuilt. Replicas are the live
+// pods, the strategy is the default, and the template includes what webhooks injected. A rollout in
+// progress is frozen: a Deployment is paused, and a set gets OnDelete. A DaemonSet stays off nodes
+// that have none of its pods. A Job without a live pod is finished (rebuilding.cpp).
 void rebuildWorkloads(Objects& objects, document::Origin& origin);
-// Makes every reference lead to its owner, or marks that owner as outside (owners.cpp).
+// Resolves each owner reference, or marks a missing or foreign owner as outside. The dependent is
+// then not garbage-collected, and a disruption budget keeps its expected pod count (owners.cpp).
 void linkOwners(Objects& objects, document::Origin& origin);
-// Sees to it that the controllers find the pods up to date that were so (settling.cpp).
+// Keeps controllers from replacing pods that were up to date. The ReplicaSet with the Deployment's
+// revision gets the Deployment's template, and a missing ControllerRevision is created with the
+// name or hash that the pods have (settling.cpp).
 void settleWorkloads(Objects& objects, document::Origin& origin);
-// Gives pods their claims, claims their volumes, and volumes their attachments (storage.cpp).
+// Creates missing claims, volumes and attachments. A created disk of a known driver is in its pod's
+// zone, a folder is on its pod's node, and anything else is reachable everywhere. A foreign
+// provisioner that has bound a claim gets a CSIDriver, so the model stands in for it (storage.cpp).
 void completeStorage(Objects& objects, document::Origin& origin);
-// Gives each Service without an EndpointSlice those that the controller would (services.cpp).
+// Creates missing EndpointSlices as the controller would. Missing Endpoints are left to the
+// controller, which writes them in the first seconds (services.cpp).
 void addSlices(Objects& objects);
-// Makes up the missing Namespaces, and what every cluster has (stand_ins.cpp).
+// Creates missing Namespaces, and the objects that every cluster has (stand_ins.cpp).
 void addUsualObjects(Objects& objects);
-// Holds the autoscalers, and lists what else nothing in the model acts on (not_modelled.cpp).
+// Freezes the autoscalers, and lists other objects that the model ignores (not_modelled.cpp).
 void listNotModelled(Objects& objects, document::Origin& origin);
 
 } // namespace maqueta::dump

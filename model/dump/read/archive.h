@@ -1,4 +1,5 @@
-// These classes read gzip and tar piece by piece, so that the logs of an archive take no memory.
+// Streaming readers of gzip and tar (ustar, GNU long names, pax), so that the logs in an archive
+// take no memory. An archive may unpack to 8 GiB with its logs. Nested archives are skipped.
 #pragma once
 
 #include <cstdint>
@@ -11,7 +12,7 @@ struct z_stream_s;
 
 namespace maqueta::dump::reading {
 
-// It gives the content of a file, and unpacks it when it is compressed by gzip.
+// The content of a file, decompressed if it is gzip.
 class Content {
 public:
     explicit Content(std::string_view bytes);
@@ -19,11 +20,11 @@ public:
     Content(const Content&) = delete;
     Content& operator=(const Content&) = delete;
 
-    // Appends so many bytes. It returns false when there were fewer.
+    // Appends `size` bytes. Returns false if fewer were left.
     bool read(std::string& to, std::size_t size);
     bool isPacked() const { return stream_ != nullptr; }
     bool isDamaged() const { return isDamaged_; }
-    // It tells how much of the file was read, from 0 to 1.
+    // Share of the file read, from 0 to 1.
     double done() const;
 
 private:

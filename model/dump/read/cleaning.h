@@ -1,4 +1,4 @@
-// These functions take out of an object what must not or cannot go into a document.
+// Removes from an object what must not or cannot go into a document.
 #pragma once
 
 #include "api/kind.h"
@@ -10,17 +10,18 @@
 
 namespace maqueta::dump::reading {
 
-// It counts things by their names.
+// Counts by name.
 using Tally = std::map<std::string, std::size_t>;
 
-// Empties the values of a Secret, and of each Secret that lies inside an object of another kind.
-// It returns how many it found.
+// Empties the values of a Secret, also of one nested in an object of another kind, and returns how
+// many Secrets it found. Several tools copy the values into annotations, so only those that name
+// the ServiceAccount are kept. ConfigMaps and environment variables are not touched.
 std::size_t dropSecretValues(base::Json& tree);
 
-// Tools put words such as ***HIDDEN*** in the place of addresses. It returns whether it found one.
+// Removes placeholders such as ***HIDDEN*** that tools write for addresses. True if there was one.
 bool dropHiddenAddresses(api::Kind kind, base::Json& object);
 
-// It counts each field under a name such as "Pod.status.observedGeneration".
+// Counts each dropped field under a name such as "Pod.status.observedGeneration".
 void dropUnknownFields(api::Kind kind, base::Json& object, Tally& dropped);
 
 } // namespace maqueta::dump::reading

@@ -1,4 +1,7 @@
-// It takes the values that the files of a dump hold, and makes of them what dump.h promises.
+// Turns the values parsed from a dump's files into the Dump that dump.h describes.
+//
+// Of two copies of an object, the higher resourceVersion wins. The duplicate is a flaw if both are
+// in one file, or if they differ and share no uid.
 #pragma once
 
 #include "dump/read/cleaning.h"
@@ -6,7 +9,7 @@
 
 namespace maqueta::dump::reading {
 
-// A value that does not say what it is has this type.
+// The type assumed for an item without a kind: that of its list, or else of its file or folder.
 struct ItemType {
     std::string apiVersion = {};
     std::string kind = {};
@@ -37,8 +40,8 @@ private:
     void addRemarks();
 
     Reading out_;
-    std::map<std::string, std::size_t> indexes_; // It finds objects by their identity.
-    std::vector<bool> isUseful_;                 // It has an entry for each file.
+    std::map<std::string, std::size_t> indexes_; // By object identity.
+    std::vector<bool> isUseful_;                 // One for each file.
     Tally damaged_, leftOut_, converted_, unknownFields_;
     std::size_t secrets_ = 0;
     std::size_t hidden_ = 0;

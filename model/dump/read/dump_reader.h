@@ -1,6 +1,9 @@
-// This is the one reader of dumps (README.md). Its caller feeds it the files, and it tells their
-// forms by their content. What it cannot read becomes a remark; it refuses only what is above its
-// limits.
+// The reader of dumps (../README.md). It detects the format of each file by content. Unreadable
+// input becomes a remark; only input above the limits is refused. One object, or a YAML list that
+// uses anchors, may have 64 MiB. Zip, xz, bzip2 and zstd are recognised but not read.
+//
+// A single file without any object gets one flaw that says what it looks like (empty, a kubectl
+// table, or no dump), because a parser's message about prose would not help.
 #pragma once
 
 #include "base/json_stream.h"
@@ -15,9 +18,9 @@ namespace reading {
 class Files;
 }
 
-// The files of one dump may hold so much together, unpacked and without the logs of archives.
+// Total size of a dump's files, unpacked and without the logs in archives.
 inline constexpr std::size_t mostDumpBytes = std::size_t{1} << 30;
-// Events count, too.
+// Includes Events.
 inline constexpr std::size_t mostDumpObjects = 500'000;
 
 struct Reading {
@@ -27,27 +30,29 @@ struct Reading {
     };
     Dump dump = {};
     std::vector<std::string> files = {};
-    std::vector<Source> sources = {}; // Each object of the dump has one.
-    // These say exactly what is damaged and what stands twice. They may quote the dump, so they
-    // belong in no document.
+    std::vector<Source> sources = {}; // One for each object of the dump.
+    // Details of damage and duplicates. They may quote a Secret, so they never go into a document.
+    // `import` prints them as warnings. `explain` refuses the dump, because one missing pod may
+    // change its answer.
     std::vector<base::Error> flaws = {};
     base::Warnings warnings = {};
 };
 
-// Returns whether a file of a folder may hold objects. Logs do not, whatever stands in them.
+// Whether a file in a folder may hold objects, by its extension. Logs are excluded, because they
+// may contain lines that look like objects.
 bool mayHoldObjects(std::string_view name);
 base::Error dumpTooLarge(std::string file);
 base::Error readingCancelled();
 
 class DumpReader {
 public:
-    // It hears how much of the present file is read, from 0 to 1. False cancels.
+    // Called with the share of the current file read, from 0 to 1. Returning false cancels.
     using Progress = std::function<bool(double done)>;
 
     explicit DumpReader(Progress progress = {});
     ~DumpReader();
 
-    // After an error, the reader is of no more use.
+    // After an error, the reader cannot be used again.
     base::Status add(const std::string& name, std::string_view bytes);
     Reading finish() &&;
 

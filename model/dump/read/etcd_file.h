@@ -1,5 +1,8 @@
-// `etcdctl snapshot save` writes a database of bbolt. These functions find the keys that live in
-// it.
+// Finds the live keys in the bbolt database that `etcdctl snapshot save` writes.
+//
+// The newest valid meta page is used. Each page is visited once, and the walk stops after twice the
+// file's size. The caller counts and reports encrypted values and protobuf of unknown kinds. It
+// decodes with the field numbers of 1.32, so an Ingress stored as v1beta1 loses its backends.
 #pragma once
 
 #include <cstdint>
@@ -16,17 +19,16 @@ struct EtcdKey {
 };
 
 struct EtcdFile {
-    std::vector<EtcdKey> keys = {}; // They are sorted, and point into the file's bytes.
+    std::vector<EtcdKey> keys = {}; // Sorted; they point into the file's bytes.
     bool isDamaged = false;
 };
 
-// bbolt's mark stands behind the header of the first page.
+// bbolt's magic number follows the header of the first page.
 inline bool isEtcdFile(std::string_view bytes) {
     return bytes.size() > 20 && bytes.substr(16, 4) == "\xed\xda\x0c\xed";
 }
 
-// Returns nothing when the bytes are no such database. Whatever they are, the work is in proportion
-// to their number.
+// Returns nothing if the bytes are no such database. Takes linear time on any input.
 std::optional<EtcdFile> readEtcdFile(std::string_view bytes);
 
 } // namespace maqueta::dump::reading

@@ -1,4 +1,4 @@
-// Nothing has checked the JSON of a dump, so these functions take a value of any type.
+// JSON accessors that accept a value of any type, because a dump is not validated.
 #pragma once
 
 #include "base/json.h"
@@ -11,7 +11,7 @@ namespace maqueta::dump::reading {
 using base::Json;
 using MemberPath = std::initializer_list<const char*>;
 
-// Returns nullptr when nothing stands there.
+// Returns nullptr if the member is missing or null.
 template <class Tree>
 Tree* memberAt(Tree& tree, MemberPath path) {
     Tree* at = &tree;
@@ -34,7 +34,7 @@ inline std::string_view stringAt(const Json& tree, MemberPath path) {
     return found->get_ref<const std::string&>();
 }
 
-// Calls f(map) for each map of the list that stands there.
+// Calls f(map) for each map in the list at `path`.
 template <class F>
 void forEachMapAt(Json& tree, MemberPath path, const F& f) {
     Json* list = memberAt(tree, path);

@@ -1,5 +1,4 @@
-// An object of a version that Kubernetes 1.32 does not store becomes one of the version that it
-// does.
+// Converts objects of old API versions to the version that Kubernetes 1.32 stores.
 #pragma once
 
 #include "api/kind.h"
@@ -9,10 +8,10 @@
 
 namespace maqueta::dump::reading {
 
-// It is api::findKind(), and also knows the group "extensions".
+// Like api::findKind(), but also accepts the group "extensions".
 api::Kind builtInKind(std::string_view apiVersion, std::string_view kind);
 
-// Old fields are told by their names where that is possible, since some dumps name no version.
+// Old fields are recognised by name where possible, since some dumps give no version.
 void makeServed(api::Kind kind, base::Json& object);
 
 } // namespace maqueta::dump::reading

@@ -1,6 +1,6 @@
-// A text is cut into its documents, and a list into its items, before anything is parsed. So a list
-// that breaks off keeps its whole items, one damaged item costs no other, and reading can be
-// cancelled between two of them.
+// Splits a text into documents, and a list into items, before parsing. So a truncated list keeps
+// its complete items, a damaged item affects no other, reading can be cancelled between items, and
+// Events and managedFields need not stay in memory until the end.
 #pragma once
 
 #include <cstddef>
@@ -14,21 +14,20 @@ struct TextPart {
     std::string_view whole = {};
     bool isYaml = false;
     bool isList = false;
-    std::string head = {}; // It is the list without its items, and is empty for a bare array.
+    std::string head = {}; // The list without its items; empty for a bare array.
     // An item of YAML begins with its dash.
     std::vector<std::string_view> items = {};
     bool breaksOff = false;
-    std::string_view rest = {}; // The text breaks off in this item.
+    std::string_view rest = {}; // The truncated last item.
 };
 
 struct TextParts {
     std::vector<TextPart> parts = {};
-    std::size_t values = 0; // It counts documents and items.
+    std::size_t values = 0; // Number of documents and items.
     bool endsInLog = false;
 };
 
-// The logs of `kubectl cluster-info dump` are left out. It gives up when it has more than `most`
-// values.
+// Skips the logs of `kubectl cluster-info dump`. Stops after more than `most` values.
 TextParts cutIntoParts(std::string_view text, std::size_t most);
 
 } // namespace maqueta::dump::reading

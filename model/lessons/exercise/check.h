@@ -1,5 +1,11 @@
-// A check runs a lesson without a window. Every moment must come. In an exercise the solution must
-// meet every goal, also with other seeds, and neither doing nothing nor a mistake may do so.
+// Validates a lesson by running it without a window. Every step must occur. In an exercise the
+// solution must meet every goal, also with other seeds, while doing nothing and each listed mistake
+// must fail. The solution gets five extra minutes, as a student would wait.
+//
+// Each other seed is first tried from power-on, which places pods differently, as a later model
+// may. A recorded solution often fails there, because it evicts the very pods that the teacher saw.
+// All students of one version share one start, so the seed is then changed only from the start of
+// the exercise. Failing the first way is a note; failing both fails the check.
 #pragma once
 
 #include "lessons/performance.h"
@@ -15,15 +21,15 @@ struct Finding {
 
 struct Checking {
     Stop stop = nullptr;
-    std::function<void(const Finding&)> found = {}; // It hears each finding as soon as it is known.
+    std::function<void(const Finding&)> found = {}; // Called as soon as a finding is known.
     std::function<void(int done, int all)> progress = {};
-    // With it no finding speaks of a mistake. It hears of each that would have failed the check.
+    // If set, gets each mistake that would fail the check, and no finding mentions mistakes.
     std::function<void(std::size_t index)> badMistake = {};
 };
 
 // A lesson passes when no finding has failed. A check that was stopped has failed.
 std::vector<Finding> check(const Lesson& lesson, const Checking& how = {});
-// It runs nothing. check() ends with these findings.
+// Checks only the texts, without a run. check() ends with these findings.
 std::vector<Finding> checkWords(const Lesson& lesson);
 bool passed(const std::vector<Finding>& findings);
 

@@ -1,5 +1,9 @@
-// Grading runs a hand-in's acts again from the exercise's own start. Nothing else in the file
-// decides a goal or a rule.
+// Grades a submission by replaying its actions from the start of the teacher's exercise. Nothing
+// else in the file affects a goal or a rule.
+//
+// An action that the exercise forbids makes the grade an error. One that the current model refuses
+// makes it "not checked". In a submission from another model, pods are replaced by pods of the same
+// workloads, and writes lose their resourceVersion.
 #pragma once
 
 #include "lessons/exercise/hand_in.h"
@@ -9,19 +13,19 @@ namespace maqueta::lessons {
 
 struct Start;
 
-// It is plain data, and may cross threads. All its moments are those of `replay`.
+// Plain data that may cross threads. All times refer to `replay`.
 struct Grade {
     struct Goal {
         bool met = false;
-        sim::Time since = {};    // A met goal has been so since then.
-        base::Sentence now = {}; // It says what was so at the end, or how a trial failed.
+        sim::Time since = {};    // When the goal became met.
+        base::Sentence now = {}; // The final state, or how a trial failed.
     };
     // The acts of one command or one shell are one step.
     struct Step {
         sim::Time at;
-        std::uint64_t number = 0; // Its first act has this number.
+        std::uint64_t number = 0; // Number of its first action.
         base::Sentence what;
-        // It is the same with workloads in the place of generated pods, so it groups a class.
+        // `what` with workloads in place of generated pods, to group a class's submissions.
         base::Sentence alike;
     };
     struct Answer {
@@ -32,18 +36,18 @@ struct Grade {
 
     std::string file;
     std::string name;
-    // A file that could not be judged has only this, and as many open goals as the exercise.
+    // Set if the file could not be graded. All the exercise's goals are then listed as open.
     std::optional<base::Error> error;
     bool solved = false; // Every goal is met and no rule is broken.
     std::vector<Goal> goals;
     std::vector<Breach> breaches;
     std::size_t brokenRules = 0;
-    std::vector<Answer> answers; // The lesson has one question for each.
+    std::vector<Answer> answers; // One for each question of the lesson.
     std::vector<sim::Time> hints;
     std::vector<Step> steps;
     sim::Time turn;
     sim::Time end;
-    std::shared_ptr<const document::Document> replay; // It is the run that was judged.
+    std::shared_ptr<const document::Document> replay; // The run that was graded.
 };
 
 // `start` must be the lesson's start.
@@ -52,7 +56,7 @@ Grade grade(const Lesson& lesson, const Start& start, const document::Document& 
 base::Error noExercise(const Lesson& lesson);
 Grade ungraded(const Lesson& lesson, base::Error why);
 
-// An attempt plays a student without a window. Acts that are refused are passed over.
+// Simulates a student without a window. Refused actions are skipped.
 struct Attempt {
     document::Document handIn;
     std::vector<base::Error> refusals;

@@ -12,11 +12,11 @@ struct Standing {
     enum class State : std::uint8_t {
         Waiting, // The goal that it needs is not met.
         Open,
-        Counting, // It is true, but not yet for as long as it must be.
+        Counting, // True, but not yet for long enough.
         Met,
-        Trial // It is due for an expectations::Trial, which is the caller's work.
+        Trial // Needs an expectations::Trial, which the caller runs.
     } state = State::Open;
-    sim::Time since = {}; // It has been in this state since then.
+    sim::Time since = {}; // When it entered this state.
 };
 
 // A rule was broken during this stretch of time.
@@ -24,14 +24,14 @@ struct Breach {
     std::size_t rule = 0;
     sim::Time from;
     sim::Time to;
-    std::int64_t failures = 0; // So many visitors failed in it, where the rule counts them.
-    std::uint64_t act = 0;     // It is the number of the last act before it, or 0.
+    std::int64_t failures = 0; // Failed visitors, if the rule counts them.
+    std::uint64_t act = 0;     // Number of the last action before it, or 0.
     friend bool operator==(const Breach&, const Breach&) = default;
 };
 
 struct Standings {
     std::vector<Standing> goals;
-    std::vector<Breach> breaches; // They stand in the order in which they began.
+    std::vector<Breach> breaches; // In the order in which they began.
 
     const Breach* firstBreachOf(std::size_t rule) const;
 };

@@ -1,4 +1,4 @@
-// A start is a performed lesson at the student's turn. It holds a world, so it lives on one thread.
+// A performed lesson at the start of its exercise. It holds a world, so it must stay on one thread.
 #pragma once
 
 #include "cluster/world.h"
@@ -10,7 +10,7 @@ namespace maqueta::lessons {
 struct Start {
     Performance performance;
     cluster::World world;
-    Values values; // The acts of a solution are filled from them.
+    Values values; // For the {fields} in a solution's actions.
 };
 
 base::Result<Start> startOf(const Lesson& lesson, Stop stop = nullptr);

@@ -1,4 +1,4 @@
-// A StudentRun does acts from an exercise's start and comes to a grade. Hand-ins, scripts and
+// Runs actions from the start of an exercise, and grades the result. Submissions, scripts and
 // solutions all go through it.
 #pragma once
 
@@ -18,12 +18,12 @@ public:
 
     const Referee& referee() const { return referee_; }
     sim::Duration length() const { return referee_.world().now() - turn_; }
-    document::Document document() const; // Its cursor stands where the run does.
+    document::Document document() const; // With its cursor at the run's current time.
 
-    // It fails when it is stopped, and for a run that is too long or too large.
+    // Fails if stopped, or if the run is too long or too large.
     base::Status runTo(sim::Duration afterTurn);
     base::Status act(cluster::Intervention what);
-    // Runs to the last of the acts, and passes over those that are refused.
+    // Runs up to the last action, skipping refused ones.
     base::Status play(const std::vector<ScriptAct>& acts, std::vector<base::Error>& refusals);
 
     // Returns false when the verdict is certain to be "not solved". It runs no trial.
@@ -41,8 +41,8 @@ private:
     Values values_;
     document::Document document_;
     std::vector<Grade::Step> steps_;
-    std::set<std::string> sessions_;                   // Each has its step already.
-    std::optional<cluster::Intervention> firstOfStep_; // It is the last act, if that began a step.
+    std::set<std::string> sessions_;                   // Sessions that already have a step.
+    std::optional<cluster::Intervention> firstOfStep_; // The last action, if it began a step.
 };
 
 } // namespace maqueta::lessons

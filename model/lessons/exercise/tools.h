@@ -1,5 +1,5 @@
-// This decides whether a student may do an act. The window, the command line and the grading all
-// ask here.
+// Decides whether a student may perform an action, for the window, the command line and the grading
+// alike.
 #pragma once
 
 #include "lessons/lesson.h"

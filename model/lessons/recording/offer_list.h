@@ -1,4 +1,5 @@
-// An offer list is told what might be true. It keeps what is, and asks whether it was at the turn.
+// Collects candidate goals. It keeps one only if its expectation holds now, so the list cannot
+// disagree with the grading, and notes whether it held at the start of the exercise.
 #pragma once
 
 #include "cluster/world.h"
@@ -9,12 +10,13 @@ namespace maqueta::lessons {
 struct OfferList {
     const cluster::World& atTurn;
     const cluster::World& now;
-    std::string name = {}; // The next offers speak of this thing, and stand at its part.
+    std::string name = {}; // The thing that the next offers are about; `part` is where it is shown.
     std::string part = {};
     std::vector<Offer> offers = {};
-    std::vector<Offer> trials = {}; // Nobody has tried them yet.
+    std::vector<Offer> trials = {}; // Not run yet.
 
-    // `says` follows the name. `was` is the value at the turn, where a figure says more than "no".
+    // `says` follows the name. `was` is the value at the start of the exercise, if there is one to
+    // show.
     void add(base::Json expect, base::Sentence says, const std::string& was = {});
     // The sentence has its own subject.
     void addWhole(base::Json expect, base::Sentence whole, const std::string& was = {});

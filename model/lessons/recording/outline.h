@@ -1,4 +1,9 @@
-// An outline says where the pins of a draft and the teacher's acts stand in a run.
+// Where a draft's markers (Pin) and the teacher's actions lie in a run.
+//
+// If the beat of a sentence does not occur, no lesson can be made; a start or end marker then stays
+// at its time. Without a sentence before the exercise starts, everything before it is hidden. Goals
+// are judged 10 s after the end marker, plus the longest `for`. Without an end marker after the
+// last action, the end is two minutes after that action.
 #pragma once
 
 #include "lessons/recording/draft.h"
@@ -12,35 +17,35 @@ struct Outline {
         enum class State : std::uint8_t {
             Held,
             Lost,     // Its beat does not come in this run. The spot is where it was.
-            AfterTurn // It stands in the solution, so the lesson leaves it out.
+            AfterTurn // In the solution, so the lesson leaves it out.
         };
-        std::string pin; // It is the pin's id.
+        std::string pin; // The marker's id.
         Spot spot;
         State state = State::Held;
-        std::shared_ptr<const cluster::Beat> beat = {}; // The pin holds on to it, if there is one.
+        std::shared_ptr<const cluster::Beat> beat = {}; // The marker's beat, if any.
     };
     // The acts of one command or one shell are one step.
     struct Step {
         using Role = ActRole;
         Spot spot;
         Role role = Role::Watched;
-        base::Sentence what; // It names workloads in the place of generated pods.
+        base::Sentence what; // With workloads in place of generated pods.
     };
 
-    sim::Time begin;           // It equals the turn when the class watches nothing.
-    std::optional<Spot> turn;  // Only an exercise has these two.
-    std::optional<Spot> end;   // It is never before the last act.
-    std::vector<Place> places; // Each pin has one. They stand in the order of time.
+    sim::Time begin;           // Equals `turn` if the class watches nothing.
+    std::optional<Spot> turn;  // Only an exercise has `turn` and `end`.
+    std::optional<Spot> end;   // Never before the last action.
+    std::vector<Place> places; // One for each marker, in time order.
     std::vector<Step> steps;
-    std::vector<ActRole> roles; // Each act of the take has one.
-    Tools needed;               // The solution needs these.
-    Tools tools;                // Students may use these.
+    std::vector<ActRole> roles; // One for each action of the take.
+    Tools needed;               // What the solution needs.
+    Tools tools;                // What students may use.
 
     const Place* placeOf(std::string_view pin) const;
 };
 
-// Returns where a recording that is started at `now` begins: shortly before the teacher's first
-// act. Manifests that were opened first, and what was done while the cluster came up, are stage.
+// Returns where a recording started at `now` begins: shortly before the teacher's first action.
+// Manifests opened first, and actions during the cluster's start-up, belong to the starting state.
 sim::Time usualBegin(const Take& take, sim::Time now);
 
 Outline outlineOf(const Draft& draft, const Take& take);

@@ -10,37 +10,38 @@
 
 namespace maqueta::lessons {
 
-// A run is a function of this. It is plain data.
+// Everything that determines a run. Plain data.
 struct Footage {
-    document::Document cluster; // It has no acts.
+    document::Document cluster; // Without actions.
     std::vector<history::Act> acts;
-    // These acts are done, so that the run stays the same, but no lesson keeps them.
+    // Identifies actions that are replayed, so that the run stays the same, but that no lesson
+    // keeps.
     bool (*isRoutine)(const cluster::Intervention&) = nullptr;
 };
-// Takes the branch that is in front.
+// Uses the current branch.
 Footage footageOf(document::Document document);
 
-// It is plain data, and may cross threads.
+// Plain data that may cross threads.
 struct Take {
     struct Act {
         Spot spot; // Every record that follows from the act has this number or a higher one.
         cluster::Intervention done;
-        base::Json portable; // A lesson's file has this.
+        base::Json portable; // The action as a lesson file has it.
     };
     struct GeneratedPod {
         std::string ns;
         std::string workload;
         std::string node = {};
         cluster::RecordSeq created = 0;
-        cluster::RecordSeq deleted = 0; // It is 0 while the pod stays.
+        cluster::RecordSeq deleted = 0; // 0 while the pod exists.
         std::size_t number = 0;         // Pods are numbered as they come.
-        std::string reference = {};     // Acts call it so, if any does.
+        std::string reference = {};     // How actions refer to it, if any does.
     };
 
     document::Document cluster;
     std::vector<std::shared_ptr<const Act>> acts;
     std::vector<std::shared_ptr<const cluster::Beat>> beats;
-    std::vector<Spot> stops; // A pin snaps to these beats.
+    std::vector<Spot> stops; // The beats that a marker snaps to.
     std::vector<Spot> messages;
     std::map<std::string, GeneratedPod, std::less<>> pods;
     sim::Time end;
@@ -53,8 +54,8 @@ struct Take {
     std::string nameless(std::string text) const;
 };
 
-// A follower makes a take, and goes on with it as the run grows. It holds a world, so it lives on
-// one thread. A copy goes its own way.
+// Builds a take, and extends it as the run grows. It holds a world, so it must stay on one thread.
+// Copies are independent.
 class Follower : private cluster::Observer {
 public:
     // Brings the follower to that moment of the footage. It begins anew when it is past the moment

@@ -1,4 +1,5 @@
-// A text that came in both languages must not keep one of them when the teacher rewrites the other.
+// Keeps a bilingual text from holding a stale translation after the teacher rewrites one language.
+// A translation that the teacher has typed is not watched until the lesson is opened again.
 #pragma once
 
 #include "lessons/exercise/check.h"
@@ -7,7 +8,7 @@
 namespace maqueta::lessons {
 
 // Notes the texts that come in both languages at once. When one language of such a text is
-// rewritten, it drops the other. A small change drops nothing, because it may only mend a letter.
+// rewritten, drops the other. A small change drops nothing, because it may only fix a typo.
 void followTranslations(const Draft& before, Draft& after);
 
 // Returns a note for each such text that was changed in one language only.

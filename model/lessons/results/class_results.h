@@ -1,4 +1,4 @@
-// These functions say what the grades of a class have in common, and who needs help.
+// What the grades of a class have in common, and who needs help.
 #pragma once
 
 #include "lessons/exercise/grade.h"
@@ -7,7 +7,7 @@ namespace maqueta::lessons {
 
 inline constexpr std::size_t mostTroubles = 3;
 
-// They stand in the order of a grade's answers.
+// In the order of a grade's answers.
 std::vector<const Question*> questionsOf(const Lesson& lesson);
 std::size_t goalsMet(const Grade& grade);
 std::size_t rightAnswers(const Grade& grade);
@@ -18,11 +18,11 @@ const Grade::Step* stepOf(const Grade& grade, std::uint64_t act);
 // Returns for each grade another one that has another name, and the same acts at the same moments.
 std::vector<std::optional<std::size_t>> twinsOf(const std::vector<Grade>& grades);
 
-// The lower place comes first: fewer goals, then more broken rules, then the files that could not
-// be judged, and last those who solved it.
+// Sort key, lowest first: fewer goals, then more broken rules, then files that could not be graded,
+// and last those who solved the exercise.
 int placeForHelp(const Grade& grade);
 
-// Several hand-ins went wrong in this way.
+// A problem that several submissions share.
 struct Trouble {
     enum class Kind : std::uint8_t {
         Error,   // The first error broke the rule `index`, and came after `act`.
@@ -30,9 +30,9 @@ struct Trouble {
         Question // The question `index` has no right answer.
     } kind = Kind::Goal;
     std::size_t index = 0;
-    base::Sentence act = {}; // It is empty when no act came before the error.
+    base::Sentence act = {}; // Empty if no action came before the error.
     std::size_t count = 0;
-    // So many of them ended with `now` below their goal, or gave `answer`.
+    // How many of them ended with `now` below their goal, or gave `answer`.
     std::size_t alike = 0;
     base::Sentence now = {};
     std::size_t answer = 0;

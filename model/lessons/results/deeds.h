@@ -1,4 +1,4 @@
-// The deeds of a hand-in are what its student did, in the order of time, and what came of each.
+// What the student of a submission did, in time order, and the effect of each action.
 #pragma once
 
 #include "lessons/exercise/grade.h"
@@ -6,12 +6,12 @@
 namespace maqueta::lessons {
 
 struct Deed {
-    // `index` counts the grade's answers, steps or hints, or the exercise's goals or rules. A goal
-    // or a rule is a deed of its own when no step explains it. An open goal stands at the end.
+    // `index` refers to the grade's answers, steps or hints, or the exercise's goals or rules. A
+    // goal or rule gets its own entry when no step explains it. Open goals come last.
     enum class Kind : std::uint8_t { Answer, Step, Hint, Goal, Rule, OpenGoal } kind = Kind::Step;
     std::size_t index = 0;
     sim::Time at = {};
-    std::vector<std::size_t> goals = {}; // They were met after it.
+    std::vector<std::size_t> goals = {}; // Goals met after it.
     bool broke = false;                  // A rule was broken after it.
     std::int64_t failures = 0;
 };

@@ -1,5 +1,5 @@
-// A node is filled by letting the pods that request no memory grow. Which pods go is left to the
-// kubelet.
+// Fills a node's memory by letting the pods without a memory request grow. The kubelet decides
+// which pods to evict.
 #pragma once
 
 #include "whatif/question.h"
@@ -13,7 +13,7 @@ class World;
 
 namespace maqueta::whatif {
 
-// It is false for a pod that the kubelet never evicts, whatever that pod requests.
+// False for a pod that the kubelet never evicts, whatever it requests.
 bool growsUnasked(const api::Pod& pod);
 
 // Where all pods request memory, one without a limit grows, and that is none of `spared`.

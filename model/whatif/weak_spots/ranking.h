@@ -1,5 +1,10 @@
-// Findings are what the answers of trials say of each workload. Only the costliest of each concern
-// is kept, so that one weakness has one row.
+// Turns the answers of trials into weak spots. Only the costliest finding for each workload and
+// concern is kept, so that one weakness has one row.
+//
+// Jobs, DaemonSets, mirror pods and pods that an operator keeps on every node get no Placement row.
+// Nor does a workload without a ready pod, which the headline counts instead. Disks that hold half
+// of the pods or fewer give no row: every well-spread database would have one, with no possible
+// fix.
 #pragma once
 
 #include "whatif/weak_spots/trials.h"
@@ -13,21 +18,21 @@ struct Finding {
     WeakSpot spot = {};
     bool ofZone = false;
     bool preempted = false;
-    std::optional<AddNodes> moreNodes = {}; // They would hold the pods that found no room.
+    std::optional<AddNodes> moreNodes = {}; // Enough for the pods that found no room.
 };
 
 class Findings {
 public:
     void read(const Survey& survey, const Trial& trial, const Answer& answer,
               const store::Table& afterwards);
-    // They come in the order of their ranks.
+    // Sorted by harm, then by most callers, then by longest downtime.
     std::vector<Finding> ranked(const Survey& survey) const;
 
 private:
     std::map<std::pair<Workload, Concern>, Finding> costliest_;
 };
 
-// It gives "9 single pods · 5 in one zone · 9 others".
+// "9 single pods · 5 in one zone · 9 others"
 base::Sentence countsOf(const std::vector<WeakSpot>& spots);
 
 } // namespace maqueta::whatif

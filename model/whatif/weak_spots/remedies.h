@@ -1,12 +1,16 @@
-// A remedy is the least edit of a workload's own manifest that should end a weakness. Whether it
-// does is known only when it has been tried (search.h).
+// A Remedy is the smallest edit of a workload's own manifest that should fix a weak spot. Only
+// trying it shows whether it does (search.h).
+//
+// The YAML is the whole manifest, because `kubectl apply` removes what a partial one omits. A
+// removed field is null, so that it is also removed from objects made by Helm or `kubectl create`.
+// A fix deletes nothing: a bare pod, or a Deployment with its own disk, gets a successor beside it.
 #pragma once
 
 #include "whatif/weak_spots/ranking.h"
 
 namespace maqueta::whatif {
 
-// It has no value when nothing that the model runs could be changed to that end.
+// No value if changing the objects that the model runs cannot help.
 std::optional<Remedy> remedyFor(const Survey& survey, const Finding& finding);
 
 } // namespace maqueta::whatif

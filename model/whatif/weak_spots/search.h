@@ -1,5 +1,5 @@
-// These two find weak spots and try remedies, on copies of a world. They work in steps as a Run
-// does, are cancelled by dropping them, and live on the thread of that world.
+// Finds weak spots and tries fixes, on copies of a world. Like Run, both classes work in steps, are
+// cancelled by destroying them, and must stay on that world's thread.
 #pragma once
 
 #include "whatif/weak_spots/weak_spots.h"
@@ -19,10 +19,10 @@ public:
     WeakSpotSearch& operator=(WeakSpotSearch&&) noexcept;
     ~WeakSpotSearch();
 
-    // It handles about so many events, and returns true when all trials are over.
+    // Runs about `events` events. Returns true when all trials are over.
     bool work(std::size_t events);
     double progress() const;
-    // It is complete when work() has returned true.
+    // Complete once work() has returned true.
     const WeakSpots& found() const;
 
 private:
@@ -30,8 +30,9 @@ private:
     std::unique_ptr<State> state_;
 };
 
-// It applies the remedy, lets the cluster settle, and searches that workload's weak spots again.
-// The spot's own question would prove nothing, because a remedy may move the pods out of its way.
+// Applies the fix, lets the cluster settle, and searches that workload's weak spots again.
+// Repeating the original question would prove nothing, because the fix may move the pods to other
+// nodes.
 class RemedyTrial {
 public:
     RemedyTrial(const cluster::World& world, WeakSpot spot);
@@ -41,7 +42,7 @@ public:
 
     bool work(std::size_t events);
     double progress() const;
-    // It is complete when work() has returned true.
+    // Complete once work() has returned true.
     const TriedRemedy& tried() const;
 
 private:

@@ -1,5 +1,5 @@
-// A survey says where the pods of each workload run today, and what holds them there. It only
-// raises suspicions, and trials decide. It points into the store's root, which it keeps.
+// Where the pods of each workload run, and which disks and budgets hold them there. A survey only
+// finds candidates; trials decide. Its pointers lead into `root`, which it keeps alive.
 #pragma once
 
 #include "api/kinds/node.h"
@@ -22,8 +22,8 @@ struct Site {
     std::string zone = {};
     std::string pool = {};
     bool controlPlane = false;
-    Load movable = {}; // The pods that would need another node request this in all.
-    Load largest = {}; // No single one of them requests more.
+    Load movable = {}; // Total requests of the pods that would need another node.
+    Load largest = {}; // Upper bound of the requests of any one of them.
 };
 
 struct Guard {
@@ -35,36 +35,36 @@ struct Guard {
     bool blocks() const { return ready <= keeps; }
 };
 
-// It counts pods by the name of their node or zone.
+// Pod counts by node or zone name.
 using Tally = std::map<std::string, std::size_t>;
 
 struct Suspect {
     Workload workload = {};
-    const api::Object* object = nullptr;    // It is null for an owner of a foreign kind.
-    std::vector<const api::Pod*> pods = {}; // They are ready, and there is at least one.
+    const api::Object* object = nullptr;    // Null for an owner of a foreign kind.
+    std::vector<const api::Pod*> pods = {}; // The ready pods; never empty.
     std::int32_t wanted = 1;
-    bool serves = false; // It is neither a DaemonSet nor work that ends.
+    bool serves = false; // Neither a DaemonSet nor a batch workload.
     Tally nodes = {};
     Tally zones = {};
     Tally tiedToNode = {};
     Tally tiedToZone = {};
-    Tally unrequested = {};           // These pods request no memory.
-    Tally guarded = {};               // Budgets may refuse to evict these.
-    std::vector<Guard> guards = {};   // They cover `sample`, the narrowest first.
-    const api::Pod* sample = nullptr; // It is the first guarded pod.
+    Tally unrequested = {};           // Pods without a memory request.
+    Tally guarded = {};               // Pods whose eviction may be refused.
+    std::vector<Guard> guards = {};   // Budgets of `sample`, narrowest first.
+    const api::Pod* sample = nullptr; // The first pod counted in `guarded`.
 };
 
 struct Survey {
     explicit Survey(const cluster::World& world);
 
-    // It gives the sites whose labels and taints let such a pod in.
+    // The sites whose labels and taints admit such a pod.
     std::vector<const Site*> sitesFor(const api::PodSpec& spec) const;
 
     store::Root root;
     std::map<std::string, Site> sites;
-    std::set<std::string> zones; // It is empty unless there are several.
+    std::set<std::string> zones; // Empty unless there are several.
     std::map<Workload, Suspect> suspects;
-    std::set<Workload> alreadyDown; // They should serve, and none of their pods is ready.
+    std::set<Workload> alreadyDown; // Workloads that should serve but have no ready pod.
 };
 
 } // namespace maqueta::whatif

@@ -1,4 +1,13 @@
-// These functions choose a few trials that put every suspicion of a survey to the test.
+// Chooses a bounded number of what-ifs that test every candidate of a survey:
+// - Lose each of the 12 largest zones, if there are several.
+// - Lose each node, up to 16 nodes. Above that, lose the nodes that hold all pods of a workload
+//   and, in each of the 6 largest pools, the fullest node and the one with the largest pod.
+// - Drain a node of each workload whose budget allows no eviction, or whose pod has two budgets or
+//   no controller.
+// - Fill a node of each workload that requests no memory.
+//
+// When there are too many nodes, several share a trial. Kubernetes evicts one node every 10 s, so
+// the cost can then exceed that of losing one node; a remark says so.
 #pragma once
 
 #include "whatif/weak_spots/survey.h"
@@ -11,16 +20,16 @@ struct Trial {
     Does does = Does::LoseNodes;
     std::vector<std::string> nodes = {};
     std::string zone = {};
-    Workload spared = {}; // It has got requests, and others fill the node.
+    Workload spared = {}; // Was given requests, so other pods fill the node.
 };
 
 struct Trials {
     std::vector<Trial> list = {};
-    std::vector<base::Sentence> remarks = {}; // They say what the choice leaves out.
+    std::vector<base::Sentence> remarks = {}; // What was not tried.
 };
 
 Trials trialsFor(const Survey& survey);
-// These could show the spot again, wherever the pods of `suspect` run by now.
+// Trials that could show the spot again, wherever the workload's pods run by now.
 std::vector<Trial> trialsAgainst(const Survey& survey, const Suspect& suspect,
                                  const WeakSpot& spot);
 

@@ -1,5 +1,5 @@
-// A weak spot is what one workload suffers in a what-if that has really run. It is plain data, and
-// it crosses threads. search.h finds weak spots and tries their remedies.
+// A weak spot is the harm that one workload suffered in a what-if that was actually run. Plain data
+// that may cross threads. search.h finds weak spots and tries their fixes.
 #pragma once
 
 #include "whatif/answer.h"
@@ -8,11 +8,10 @@ namespace maqueta::whatif {
 
 struct Remedy {
     base::Sentence title = {};  // "Spread by zone"
-    base::Sentence caveat = {}; // A person must know this before applying it. It may be empty.
+    base::Sentence caveat = {}; // What to know before applying it. May be empty.
     std::vector<Change> changes = {};
-    Workload workload = {}; // It does the work afterwards, and may be one that the remedy makes.
-    // `kubectl apply` takes it on the real cluster. It is empty for more nodes, which no manifest
-    // can order.
+    Workload workload = {}; // The workload after the fix, which may be a new one.
+    // For `kubectl apply` on the real cluster. Empty for more nodes, which no manifest can add.
     std::string yaml = {};
 };
 
@@ -35,13 +34,13 @@ struct WeakSpot {
     Kind kind = Kind::SinglePod;
     base::Sentence weakness = {}; // "All 3 pods are in zone b"
     Harm harm = Harm::DownForATime;
-    base::Sentence cost = {};   // "down for 7 min 10 s"
-    base::Sentence reason = {}; // The run gives this reason for the cost. It may be empty.
-    sim::Duration length = {};  // It was down for so long, when it came back.
-    std::size_t callers = 0;    // So many workloads and routers lead to it, also through others.
-    Question question = {};     // The run of this question has shown the cost.
-    base::Sentence see = {};    // It names that question in a few words: "Lose its node".
-    std::vector<std::string> nodes = {}; // They have the pods that suffered.
+    base::Sentence cost = {};            // "down for 7 min 10 s"
+    base::Sentence reason = {};          // The run's reason for the cost. May be empty.
+    sim::Duration length = {};           // Downtime, if the workload came back.
+    std::size_t callers = 0;             // Direct and indirect callers: workloads and routers.
+    Question question = {};              // Asking it again gives the same cost.
+    base::Sentence see = {};             // Short name of `question`: "Lose its node".
+    std::vector<std::string> nodes = {}; // Nodes of the affected pods.
     std::optional<Remedy> remedy = {};
 };
 
@@ -49,25 +48,24 @@ struct WeakSpots {
     std::vector<WeakSpot> ranked = {};        // The first has rank 1.
     base::Sentence headline = {};             // "23 weak spots were found in 61 trials."
     base::Sentence counts = {};               // "9 single pods · 5 in one zone · 9 others"
-    std::vector<base::Sentence> assumed = {}; // They also say what was not tried.
+    std::vector<base::Sentence> assumed = {}; // Includes what was not tried.
 };
 
 struct TriedRemedy {
     bool helps = false;
     base::Sentence says = {}; // "It does not help: its new pod finds no room."
-    // It has the remedy's changes and then the loss, which is aimed at where the pods run by then.
-    // A branch shows the remedy with it.
+    // The fix, and then the loss, aimed at where the pods run by then. Shown as a branch.
     Question question = {};
 };
 
-// It gives "single-pod", which scripts read.
+// "single-pod". Scripts rely on these names.
 std::string_view text(WeakSpot::Kind kind);
 
-// It gives the nodes that wear the spot's rank. They are none unless this what-if hits the spot.
+// The nodes to label with the spot's rank. Empty unless this what-if hits the spot.
 std::vector<std::string> nodesHit(const WeakSpot& spot, const Answer& answer);
 
-// It gives the YAML of these remedies as one file, with a comment above each. An object that
-// several of them change stands there once, with all their changes.
+// The fixes as one YAML file, with a comment above each. An object that several fixes change occurs
+// once, with all their changes.
 std::string remediesAsYaml(const std::vector<WeakSpot>& spots);
 
 } // namespace maqueta::whatif
