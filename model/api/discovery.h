@@ -35,12 +35,12 @@ std::optional<CustomKind> definedBy(const Object& definition);
 // By the definitions in a store or in a server's picture of it.
 std::optional<CustomKind> findCustomKind(const store::Table& table, std::string_view apiVersion,
                                          std::string_view kind);
-// Finds it by its group alone, whether or not that version is served.
+// Matches by group alone, whether or not that version is served.
 std::optional<CustomKind> findDefinition(const store::Table& table, std::string_view apiVersion,
                                          std::string_view kind);
 
-// Returns the spec of the definition that serves the kind in that version, or nullptr. It lives as
-// long as the table.
+// The spec of the definition that serves the kind in that version, or nullptr. Valid as long as the
+// table lives.
 const base::Json* findCustomSpec(const store::Table& table, std::string_view apiVersion,
                                  std::string_view kind);
 

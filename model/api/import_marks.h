@@ -1,17 +1,17 @@
-// An import marks objects with these annotations (dump/README.md). Kubernetes has none of them.
+// The annotations that an import adds (model/dump/README.md). Kubernetes has none of them.
 #pragma once
 
 #include "api/meta.h"
 
 namespace maqueta::api {
 
-// The dump did not have the object, and the import has made it up.
+// The object was missing from the dump, and the import created it.
 inline constexpr std::string_view assumedMark = "maqueta.dev/assumed";
-// The model lacks what the object's controller goes by, so that controller leaves it as it is.
+// The object's controller leaves it unchanged, because the model lacks that controller's inputs.
 inline constexpr std::string_view heldMark = "maqueta.dev/held";
 // A quota may have refused the workload's missing pods for long, so its retries have slowed down.
 inline constexpr std::string_view backedOffMark = "maqueta.dev/backed-off";
-// It lists the uids of owners that exist in the real cluster, and that the model cannot look up.
+// Uids of owners that exist in the real cluster but that the model cannot look up.
 inline constexpr std::string_view outsideOwnersMark = "maqueta.dev/outside-owners";
 
 inline bool isOutside(const ObjectMeta& dependent, const OwnerReference& owner) {

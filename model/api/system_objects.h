@@ -11,7 +11,7 @@
 
 namespace maqueta::api {
 
-// Every cluster has these namespaces and these classes.
+// The namespaces and PriorityClasses of every cluster.
 inline constexpr std::array<std::string_view, 4> systemNamespaces = {"kube-system", "kube-public",
                                                                      "kube-node-lease", "default"};
 struct SystemPriority {

@@ -17,7 +17,7 @@ void forEachKey(const store::Table& table, const Text& prefix, F&& f) {
     for (const auto last = table.lowerBound(end); it != last; ++it) f(it.key(), it.value());
 }
 
-// Calls f(entry) a few entries behind the walk, so that the objects are on their way meanwhile.
+// Calls f(entry) a few entries behind the walk, so that the objects can be prefetched.
 template <class F>
 void forEachFetched(const store::Table& table, const Text& prefix, F&& f) {
     std::array<const store::KeyValue*, 8> waiting{};

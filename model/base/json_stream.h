@@ -1,4 +1,4 @@
-// JSON as people bring it: one value behind the other, keys that stand twice.
+// Lenient reading of users' JSON: several values in a row, and duplicate keys.
 #pragma once
 
 #include "base/json.h"
@@ -11,7 +11,7 @@
 
 namespace maqueta::base {
 
-// What a reader noticed and took all the same, each with its place.
+// Problems that a reader tolerated, each with its position.
 using Warnings = std::vector<Error>;
 // Adds one, unless there are so many already that nobody reads them; the last one then says so.
 void warn(Warnings& warnings, Error what);

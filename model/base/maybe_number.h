@@ -1,5 +1,5 @@
-// A whole number or none, no larger than a number: objects have many of these, and most are empty.
-// It is used like std::optional, and converts to one.
+// An optional integer in eight bytes, because objects have many of them and most are empty. Used
+// like std::optional, and converts to one.
 #pragma once
 
 #include <cstdint>

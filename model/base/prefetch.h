@@ -1,5 +1,4 @@
-// Asks for memory that is about to be read. Several requests are under way at once, where reading
-// would wait for each in turn.
+// Prefetches memory that is about to be read, so that several cache misses overlap.
 #pragma once
 
 #include <algorithm>

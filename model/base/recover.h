@@ -1,8 +1,8 @@
-// The last net: an exception that nobody expected becomes a value, so that the program and the
-// person's work go on. Every such exception is a bug. Expected failures are Results.
+// The last resort: an unexpected exception becomes a value, so that the program goes on and the
+// user's work survives. Every such exception is a bug. Expected failures are Results.
 //
-// The net holds only in a program that has set a handler. Tests set none, so an exception ends
-// them, with the stack of the place that threw it.
+// Exceptions are caught only in a program that has set a handler. Tests set none, so an exception
+// ends them with the stack of the place that threw it.
 #pragma once
 
 #include "base/utf8.h"
@@ -14,7 +14,7 @@
 
 namespace maqueta::base {
 
-// It hears of each exception that was caught, on the thread that caught it.
+// Called for each caught exception, on the thread that caught it.
 using ExceptionHandler = void (*)(const char* what);
 inline std::atomic<ExceptionHandler> exceptionHandler = nullptr;
 

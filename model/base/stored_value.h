@@ -1,5 +1,5 @@
-// What etcd keeps under a key. It stands below the store, so that an API object needs no header
-// of etcd.
+// What etcd keeps under a key. Declared below the store's layer, so that an API object needs no
+// header of etcd.
 #pragma once
 
 #include "base/ref.h"

@@ -2,7 +2,7 @@
 // behaves otherwise can go on from here.
 //
 // It has etcd's data and what each machine keeps: power, cable, clock, containers, images. Also
-// faults, cuts and the snapshot shelf. What processes knew is not in it: all of them are started
+// faults, cuts and the list of snapshots. What processes knew is not in it: all of them are started
 // again. Containers go on with their files and logs, and their commands begin again.
 #pragma once
 
@@ -38,8 +38,8 @@ struct SavedState {
     std::vector<ShelfSnapshot> shelf;
     shell::Volumes volumes = {};
     std::vector<std::string> publishedImages = {};
-    std::string fingerprint = {}; // The run that led here had it. Empty means unknown.
-    std::shared_ptr<const node::Imported> imported = {}; // It is null unless a dump began the run.
+    std::string fingerprint = {}; // Of the run that led here; empty if unknown.
+    std::shared_ptr<const node::Imported> imported = {}; // Null unless the run began with a dump.
 };
 
 } // namespace maqueta::cluster

@@ -1,4 +1,4 @@
-// These functions read and write a length of time as people do: "90s", "1h30m", "500ms", "2.5s".
+// Reads and writes durations such as "90s", "1h30m", "500ms" and "2.5s".
 #pragma once
 
 #include "base/fields.h"
@@ -7,7 +7,7 @@
 namespace maqueta::sim {
 
 base::Result<Duration> parseDuration(std::string_view text);
-// `f` remembers what is wrong.
+// Errors are recorded in `f`.
 Duration readDuration(base::Fields& f, const char* name);
 std::string durationText(Duration length);
 

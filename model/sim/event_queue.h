@@ -50,7 +50,8 @@ private:
     // within the horizon waits unsorted in buckets of equal width; what comes later waits unsorted
     // in one pile, until the buckets are used up and the earlier half of it is spread over
     // new ones (after the calendar queue of Brown 1988 and the ladder queue of Tang 2005). A small
-    // queue is all heap. Where an event waits never decides when it comes.
+    // queue is all heap. Where an event waits never decides when it comes. A single heap is about
+    // half as fast at 100,000 pending events (`kernel_*` of `maqueta bench`).
     std::vector<Event> near_; // before nearEnd_; four children a node; empty only when all is
     std::vector<std::vector<Event>> buckets_; // from nextBucket_ on: before farStart_
     std::vector<Event> far_;                  // the rest

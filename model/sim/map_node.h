@@ -18,13 +18,13 @@
 
 namespace maqueta::sim {
 
-// A copy of such a value's bytes reads like the value. A struct says `relocatable = true` when all
-// its members are plain numbers or counted pointers. No std::string or std::map is one, because
-// they point into themselves.
+// A type that can be copied bytewise. A struct says `relocatable = true` when all its members are
+// plain numbers or counted pointers. Never say it of a struct with a std::string or a std::map,
+// which point into themselves, or with a `mutable` member that owns something.
 template <class T>
 concept Relocatable = std::is_trivially_copyable_v<T> || T::relocatable;
 
-// This is what leaves and inner nodes have in common.
+// The common part of leaves and inner nodes.
 template <class K>
 class MapNode : public base::RefCounted {
 public:
@@ -35,13 +35,13 @@ public:
     MapNode& operator=(const MapNode&) = delete;
     virtual ~MapNode() {} // NOLINT(modernize-use-equals-default): the union would delete it
 
-    std::uint32_t total = 0; // So many entries of the map lie below it.
-    std::uint8_t count = 0;  // So many keys exist.
+    std::uint32_t total = 0; // Entries of the map below this node.
+    std::uint8_t count = 0;  // Keys in use.
     const bool leaf;
 
 protected:
-    // It has a bit for each entry. Shared entries keep their order, so the nth bit that is set
-    // here and the nth that is set in the neighbour mean the same entry.
+    // One bit for each entry. Shared entries keep their order, so the nth set bit here and the nth
+    // set bit in the neighbour mean the same entry.
     using Entries = std::uint16_t;
 
     // Returns those of a neighbour's entries `theirs` whose partners among `ours` are in `kept`.
@@ -60,7 +60,7 @@ protected:
         withOlder_ = static_cast<Entries>(withOlder_ & ~bit);
         return true;
     }
-    // The neighbours become each other's. It returns the entries whose counts they keep.
+    // Removes this version from the chain. Returns the entries whose counts its neighbours keep.
     unsigned unlink() {
         if (older_) {
             older_->withNewer_ = partners(older_->withNewer_, withOlder_, withNewer_);

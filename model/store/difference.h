@@ -1,4 +1,4 @@
-// What differs between two tables, for those who keep something that is made from one.
+// The difference between two tables, for updating data that is derived from one.
 #pragma once
 
 #include "store/value.h"

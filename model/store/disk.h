@@ -1,4 +1,8 @@
-// What an etcd member keeps on its machine's disk, and what is left of it after a misfortune.
+// What an etcd member keeps on its machine's disk, and what a crash or a power cut leaves of it.
+//
+// A member that lost its disk does not start again: it would forget its votes, and voting twice in
+// one term breaks Raft. Repairing the fault removes it and adds an empty learner under a new id.
+// When no other member holds the data, only restoring a snapshot helps.
 #pragma once
 
 #include "store/mvcc.h"

@@ -25,9 +25,9 @@ struct MemberOptions {
     sim::Duration requestTimeout() const { return sim::seconds(5) + election * 2; }
     sim::Duration readIndexRetry = sim::milliseconds(500);
     sim::Duration snapshotResponseTimeout = sim::seconds(5);
-    sim::Duration leaseRetry = sim::seconds(3); // and revoked again after this long
+    sim::Duration leaseRetry = sim::seconds(3); // before a failed revoke is repeated
     sim::Duration alarmRetry = sim::seconds(1);
-    // When it starts.
+    // The state at start.
     bool diskFull = false;
     bool storeFull = false;
 };

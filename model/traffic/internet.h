@@ -1,5 +1,5 @@
-// The model has no internet, but a program must not fail because of that. These functions say which
-// names and addresses lie out there.
+// Which names and addresses count as being on the internet. The model has none, but a program must
+// not fail because of that. Only programs in pods resolve such names.
 #pragma once
 
 #include "sim/time.h"

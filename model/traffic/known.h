@@ -9,7 +9,7 @@
 namespace maqueta::traffic {
 
 struct Known : base::RefCounted {
-    store::Table from; // The rest was read from this table.
+    store::Table from; // The source of the other members.
     Rules rules;
     Policies policies{from};
     std::shared_ptr<const Proxies> proxies;

@@ -1,6 +1,5 @@
-// These functions are the cluster's DNS: they say what its server knows under a name
-// (kubernetes/dns, docs/specification.md; the kubernetes plugin of CoreDNS), and what a program in
-// a pod is told, with its search list.
+// The cluster's DNS: what its server answers for a name (kubernetes/dns, docs/specification.md; the
+// kubernetes plugin of CoreDNS), and what a program in a pod gets with its search list.
 #pragma once
 
 #include "api/kinds/network/pod_dns.h"
@@ -22,19 +21,19 @@ struct DnsAnswer {
     } outcome = Outcome::NoName;
     // The records are sorted. Each is an address, "PORT TARGET" for SRV, or another name.
     std::vector<std::string> records;
-    std::string name; // They were found under this name.
+    std::string name; // The name under which they were found.
 };
 
 // Returns the server's answer. Outside the cluster's own names nothing exists. `name` has no dot at
 // its end.
 DnsAnswer lookUp(const Rules& rules, std::string_view name, RecordType type);
 
-// This is a pod's /etc/resolv.conf.
+// A pod's /etc/resolv.conf.
 struct Resolver {
     bool asksCluster = true; // Another server does not know the cluster's names.
     Ip server = api::dnsAddress;
     std::vector<std::string> searches;
-    int dots = 5; // a name with as many is tried as it stands first
+    int dots = 5; // ndots: a name with this many dots is tried as it is first.
 };
 Resolver resolverOf(const api::Pod& pod);
 // The pod says nothing about DNS: it asks the cluster's, with the search list of its namespace.

@@ -18,7 +18,7 @@ struct Party {
     Ip address;
 };
 
-// The receiving pod sees this port, after the Service's address was replaced.
+// The port that the receiving pod sees, after the Service's address was replaced.
 struct Port {
     std::int32_t number = 0;
     Text protocol;
@@ -34,7 +34,7 @@ public:
     // judging() names the policies that judge what comes to a pod, or what it sends.
     enum class Way : std::uint8_t { In, Out };
     std::vector<Text> judging(const api::Pod& pod, Way way) const;
-    // Returns the one that people are told of, or an empty name when there is none or no pod.
+    // The policy to name to the user; empty when there is no policy or no pod.
     Text firstJudging(const api::Pod* pod, Way way) const;
 
 private:
@@ -43,7 +43,7 @@ private:
     bool allows(const Party& caller, const Party& called, const Port& port, Way way) const;
 
     std::map<Text, std::vector<api::ObjectRef>> byNamespace_;
-    std::map<Text, api::StringMap> namespaces_; // It holds their labels.
+    std::map<Text, api::StringMap> namespaces_; // Labels by namespace.
 };
 
 } // namespace maqueta::traffic

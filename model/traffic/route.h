@@ -36,7 +36,7 @@ public:
 
 struct Client {
     const api::Pod* pod = nullptr; // Without one, the client is on the node or outside.
-    Text node;                     // It is empty outside the cluster.
+    Text node;                     // Empty outside the cluster.
     Ip address;
 
     // No policy keeps out a program on the pod's own node, such as the kubelet with its probes.
@@ -62,16 +62,16 @@ struct End {
     const api::Pod* pod = nullptr; // An address outside the cluster has none.
     Ip address;
     std::int32_t port = 0;
-    Fate fate = Fate::Served; // A packet that is sent there meets this fate.
+    Fate fate = Fate::Served; // What happens to a packet sent there.
 };
 
 struct Route {
     Fate fate = Fate::NobodyListens;
     std::vector<End> ends;            // Without a draw, all of these may get it.
-    std::optional<End> drawn;         // kube-proxy drew this one, whatever policies say.
-    std::size_t among = 0;            // It drew from this many.
-    const api::Pod* judged = nullptr; // This pod's NetworkPolicy forbids it.
-    const Service* service = nullptr; // This Service's address was replaced.
+    std::optional<End> drawn;         // kube-proxy's choice, regardless of policies.
+    std::size_t among = 0;            // Number of candidates in the draw.
+    const api::Pod* judged = nullptr; // The pod whose NetworkPolicy forbids it.
+    const Service* service = nullptr; // The Service whose address was replaced.
     bool sticky = false;              // the client stays with its pod
 };
 

@@ -19,17 +19,17 @@ using network::Ip;
 
 struct Endpoint {
     Ip address;
-    Text node;     // It is empty when the slice names none.
-    Text target;   // It names the pod, as "shop/db-1", or is empty.
-    Text hostname; // DNS knows it by this name, if any.
+    Text node;     // Empty when the slice names none.
+    Text target;   // The pod, as "shop/db-1", or empty.
+    Text hostname; // Its name in DNS, if any.
     bool ready = true;
     bool serving = true;
     bool terminating = false;
-    std::vector<Text> forZones = {}; // These are its hints.
+    std::vector<Text> forZones = {}; // Topology hints.
 };
 
 struct Backend {
-    std::uint32_t endpoint = 0; // It is an index into Service::endpoints.
+    std::uint32_t endpoint = 0; // Index into Service::endpoints.
     std::int32_t port = 0;
 };
 
@@ -48,7 +48,7 @@ struct Service {
     Ip address; // A headless Service and an ExternalName have none.
     std::vector<Ip> balancerAddresses;
     std::vector<Ip> externalIps;
-    Text externalName;         // DNS answers with this name.
+    Text externalName;         // The name that DNS answers with.
     bool localInside = false;  // internalTrafficPolicy: Local
     bool localOutside = false; // externalTrafficPolicy: Local
     bool sticky = false;       // a client stays with its pod

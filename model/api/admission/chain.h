@@ -9,15 +9,15 @@
 
 namespace maqueta::api::admission {
 
-// The server asks this before the body is read. `cache` is its watch cache.
+// Runs before the body is read. `cache` is the server's watch cache.
 std::optional<Failure> checkRequest(const Request& request, const store::Table& cache);
-// The registry asks this after defaulting. `disabled` is --disable-admission-plugins.
+// Runs after defaulting. `disabled` is --disable-admission-plugins.
 std::optional<Failure> mutate(const MutableAttributes& attributes,
                               std::initializer_list<std::string_view> disabled = {});
-// The registry asks this after validation, about the object as it would be stored.
+// Runs after validation, on the object as it would be stored.
 std::optional<Failure> validate(const Attributes& attributes);
-// The server asks this last, about the object to write. The plan is to store it, to refuse it, or
-// to write another object first and ask again.
+// Runs last. The plan is to store the object, to refuse it, or to write another object first and
+// run this pass again.
 WritePlan charge(const Operation& op, const ObjectRef& object, const store::Table& cache);
 
 } // namespace maqueta::api::admission

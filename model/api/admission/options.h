@@ -1,4 +1,4 @@
-// An API server keeps two things for admission: the options of the plugins, and a cache.
+// An API server's state for admission: the options of the plugins, and a cache.
 #pragma once
 
 #include "api/kinds/pod.h"
@@ -11,7 +11,7 @@ struct Options {
 };
 
 // The cache holds the last spec that came in and what it became, so that the pods of one template
-// share one spec. It is copied with its server.
+// share one spec. It is copied with its server, and knows a PriorityClass by its value and policy.
 struct PodSpecCache {
     sim::Cow<PodSpec> before;
     sim::Cow<PodSpec> after;

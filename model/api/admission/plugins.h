@@ -1,5 +1,5 @@
-// This table lists the admission plugins in the order in which they are asked. Each has a file of
-// its own and the name that it has in Kubernetes (pkg/kubeapiserver/options/plugins.go).
+// The admission plugins, in the order in which they run. Each has its own file and its name in
+// Kubernetes (pkg/kubeapiserver/options/plugins.go).
 #pragma once
 
 #include "api/admission/chain.h"

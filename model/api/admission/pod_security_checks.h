@@ -16,7 +16,7 @@ enum class SecurityLevel : std::uint8_t { Privileged, Baseline, Restricted };
 struct LevelVersion {
     static constexpr std::int64_t latest = std::numeric_limits<std::int64_t>::max();
     SecurityLevel level = SecurityLevel::Privileged;
-    std::int64_t minor = latest; // It is 25 for "v1.25".
+    std::int64_t minor = latest; // 25 for "v1.25"
     friend bool operator==(const LevelVersion&, const LevelVersion&) = default;
 };
 

@@ -1,5 +1,7 @@
 // Controllers put two objects into every namespace: the account `default`, and the certificate by
-// which pods know the API.
+// which pods know the API. Their uids come from their keys, so they do not change the names of
+// pods. Admission lets a pod use `default` before it exists. When `kubectl apply` creates it just
+// after the controller has, the manifest replaces it; a real server answers AlreadyExists.
 #pragma once
 
 #include "api/object.h"
@@ -9,7 +11,7 @@ namespace maqueta::api::authentication {
 inline constexpr std::string_view defaultAccount = "default";
 inline constexpr std::string_view rootCertificateMap = "kube-root-ca.crt";
 
-// All clusters have this one. Its key was thrown away, so it vouches for nobody.
+// The same in every cluster. Its private key was discarded, so it cannot sign anything.
 std::string_view rootCertificate();
 base::Json defaultAccountManifest();
 base::Json rootCertificateManifest();
@@ -18,8 +20,8 @@ inline bool isInEveryNamespace(Kind kind, std::string_view name) {
     return (kind == Kind::ServiceAccount && name == defaultAccount) ||
            (kind == Kind::ConfigMap && name == rootCertificateMap);
 }
-// Tells whether it is one of the two, or one of the usual roles and bindings, and holds nothing of
-// a person's. People's lists leave it out.
+// Whether the object is one of these two or a default role or binding, and no user has changed it.
+// Lists, beats, graphs and exports leave such objects out.
 bool isUntouched(const Object& object);
 
 } // namespace maqueta::api::authentication

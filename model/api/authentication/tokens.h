@@ -1,6 +1,9 @@
 // A service account proves who it is with a token (pkg/serviceaccount). The model's tokens are JWTs
 // with the real claims. A checksum stands where the signature would, so anybody can make one, and
-// nothing outside the model may trust one.
+// nothing outside the model may trust one. In return, runs are repeatable and simulation files hold
+// no key. The server for real clients appends its own signature and accepts no token without it. A
+// pod's token is never renewed: it does not expire, and stays invalid when its account is
+// recreated.
 #pragma once
 
 #include "api/authorization/rbac.h"
@@ -22,7 +25,7 @@ Text accountNameOf(const Object& pod);
 // volume may ask for an audience other than the API.
 AccountFiles accountFiles(const Object& pod, const Object* account, std::string_view audience = {});
 
-// A Secret of the type kubernetes.io/service-account-token holds this one.
+// The token for a Secret of the type kubernetes.io/service-account-token.
 std::string secretToken(const Object& secret, const Object& account);
 
 struct TokenTerms {
@@ -43,7 +46,7 @@ std::optional<Bearer> bearerOf(std::string_view token, const store::Table& objec
                                std::int64_t unixNow, const std::vector<Text>& audiences = {});
 // Returns the token up to the end of its checksum.
 std::string_view withoutSignature(std::string_view token);
-// Tokens spell bytes in this base64 (RFC 7515).
+// The URL-safe base64 of tokens (RFC 7515).
 std::string tokenText(std::string_view bytes);
 
 } // namespace maqueta::api::authentication

@@ -1,5 +1,8 @@
 // The bootstrap policy has the roles and bindings of every cluster, from bootstrap_policy.txt
-// (plugin/pkg/auth/authorizer/rbac/bootstrappolicy). An API server stores them when it starts.
+// (plugin/pkg/auth/authorizer/rbac/bootstrappolicy). An API server stores the missing ones when it
+// starts, so old files get them too and a deleted one returns. It uses one transaction, where
+// Kubernetes sends a request for each. Their uids come from their keys, and the aggregated roles
+// begin complete.
 #pragma once
 
 #include "api/object.h"
@@ -16,7 +19,7 @@ inline constexpr std::string_view bootstrapLabel = "kubernetes.io/bootstrapping"
 // (component-helpers/auth/rbac/reconciliation).
 std::vector<ObjectRef> reconcileBootstrapPolicy(const store::Table& objects, sim::Time now);
 
-// Tells whether it is one of these objects and holds nothing of a person's.
+// Whether the object belongs to the policy and no user has changed it.
 bool isBootstrapPolicy(const Object& object);
 
 } // namespace maqueta::api::authorization

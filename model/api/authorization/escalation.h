@@ -6,7 +6,9 @@
 
 namespace maqueta::api::authorization {
 
-// The registry asks this before validation. `before` is null for a new object.
+// Called by the registry before validation, because it needs the object that a patch results in.
+// Applies only to a Request with a `user`; the administrator and the cluster's components have
+// none. `before` is null for a new object.
 std::optional<Failure> confirmNoEscalation(const RequestContext& context, const Object& object,
                                            const Object* before);
 

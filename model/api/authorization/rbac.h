@@ -17,7 +17,7 @@ struct UserInfo {
     std::string name;
     std::string uid;
     std::vector<std::string> groups;
-    std::vector<std::pair<std::string, std::string>> extra = {}; // A token tells these.
+    std::vector<std::pair<std::string, std::string>> extra = {}; // From the token.
 
     // Adds the groups that follow from the name: a service account has groups of its own.
     static UserInfo named(std::string name, std::vector<std::string> groups);
@@ -27,7 +27,7 @@ UserInfo administrator();
 // Returns the namespace and the name of the account that has this user name, if one can have it.
 std::optional<std::pair<std::string, std::string>> splitUsername(std::string_view name);
 
-// The Attributes say what somebody wants to do: a verb on a resource, or on another path.
+// What a user wants to do: a verb on a resource, or on a non-resource path.
 struct Attributes {
     std::string verb; // "get", "list", "create", ...
     std::string group;
@@ -35,7 +35,7 @@ struct Attributes {
     std::string subresource;
     std::string ns;
     std::string name;
-    std::string path; // It is empty when the request is about a resource.
+    std::string path; // Empty for a request about a resource.
 };
 
 // Returns the role that a binding of that namespace names, or nullptr.
@@ -44,11 +44,11 @@ const Object* findRole(const store::Table& objects, const RoleBinding& binding,
 
 struct HeldRules {
     std::vector<PolicyRule> rules;
-    std::string error; // It names the roles that are bound to the user and do not exist.
+    std::string error; // Names the bound roles that do not exist.
 };
 // Returns the rules that hold for the user in a namespace, or everywhere when `ns` is empty.
 HeldRules rulesFor(const store::Table& objects, const UserInfo& user, std::string_view ns);
-// It leaves out what an untouched cluster gives by itself, such as the right to ask who one is.
+// As rulesFor(), without the rights that every cluster grants, such as asking who one is.
 std::vector<PolicyRule> grantedRules(const store::Table& objects, const UserInfo& user,
                                      std::string_view ns);
 // Returns the narrowest rule that allows this.
@@ -56,7 +56,7 @@ PolicyRule ruleOf(const Attributes& asked);
 
 struct Decision {
     bool allowed = false;
-    std::string reason; // It names the binding that allows it, or the roles that are missing.
+    std::string reason; // Names the allowing binding, or the missing roles.
     explicit operator bool() const { return allowed; }
 };
 Decision authorize(const store::Table& objects, const UserInfo& user, const Attributes& asked);

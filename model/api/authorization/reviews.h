@@ -1,5 +1,5 @@
-// These functions answer the reviews of authorization.k8s.io, which `kubectl auth can-i` sends
-// (pkg/registry/authorization). Each returns the status for a review, or its refusal.
+// Answers to the reviews of authorization.k8s.io, which `kubectl auth can-i` sends
+// (pkg/registry/authorization). Each function returns the status for a review, or its refusal.
 #pragma once
 
 #include "api/authorization/rbac.h"

@@ -1,4 +1,4 @@
-// These functions compare the rules of roles with each other
+// Comparisons between the rules of roles
 // (component-helpers/auth/rbac/validation/policy_comparator.go).
 #pragma once
 
@@ -16,7 +16,7 @@ std::vector<PolicyRule> uncovered(const std::vector<PolicyRule>& held,
 // The lists of a rule multiply, so a short rule can stand for more rights than fit into memory.
 inline constexpr std::size_t mostUncovered = 10'000;
 
-// It leaves out the lists that are empty.
+// Omits empty lists.
 base::Json toJson(const PolicyRule& rule);
 // Appends the elements of `more` that the list lacks. Either may be null.
 void addMissing(base::Json& list, const base::Json& more);

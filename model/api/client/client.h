@@ -4,6 +4,14 @@
 //
 // Step functions: whatever happens comes in through on...(), whatever the client wants goes out
 // through the Outbox, and what the owner must hear about goes to the Sink during the call.
+//
+// Retries follow rest/with_retry.go. A 429 or 5xx answer that names a time is repeated after that
+// time, and a GET whose connection was reset after one second; both at most ten times and within
+// the request's deadline. A write whose connection broke is not repeated. The server names a time
+// for too many requests in flight, a cache being filled and a version that is ahead (1 s each), and
+// for a budget that its controller has not seen yet (10 s). Errors of etcd get code 500 and no
+// time. The trace reports the first of several waiting requests, and for components only the first
+// retry.
 #pragma once
 
 #include "api/protocol.h"

@@ -43,9 +43,9 @@ void readMore(const Json& tree, Deployment& deployment);
 void readMore(const Json& tree, Event& event);
 void readMore(const Json& tree, Namespace& ns);
 
-// What a struct does not know of a tree is kept in its `rest`: everything but `known`, which is
-// what the struct itself would write. These functions correct `known`: they take out what the
-// fields could not hold, and add what another struct holds.
+// A struct's `rest` keeps everything in the tree except `known`, which is what the struct itself
+// would write. adjustKnown() corrects `known`: it removes what the fields could not hold, and adds
+// what another struct holds.
 template <class T>
 void adjustKnown(const T&, const Json&, Json&) {}
 void adjustKnown(const PodSpec& spec, const Json& tree, Json& known);

@@ -1,5 +1,5 @@
-// The schema of a definition stays JSON, and these functions read it. Definitions that older
-// versions stored were never checked, so a keyword of a wrong type counts as absent.
+// Readers of a definition's schema, which stays JSON. Definitions that older versions stored were
+// never checked, so a keyword of a wrong type counts as absent.
 #pragma once
 
 #include "api/codec/parts.h"
@@ -38,7 +38,7 @@ bool usesKeyword(const Json& schema, const char* keyword);
 
 std::string pathBelow(const std::string& path, const std::string& name);
 std::string pathAt(const std::string& path, std::size_t index);
-// The member of a map stands in brackets, and a property behind a point.
+// A map's key is written in brackets, a property after a dot.
 std::string pathOfMember(const std::string& path, const Json& schema, const std::string& name);
 void append(FieldErrors& errors, FieldErrors more);
 // Prints a value as Kubernetes' refusals do.

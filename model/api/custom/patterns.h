@@ -15,7 +15,7 @@ namespace maqueta::api::custom {
 // Compiles each pattern once for as long as it lives.
 class Patterns {
 public:
-    // Says in Go's words why a text is no regular expression. It is empty when the text is one.
+    // Go's error message for an invalid regular expression; empty for a valid one.
     std::string whyInvalid(const std::string& pattern);
     bool isFoundIn(const std::string& pattern, const std::string& text);
     // A format that Kubernetes does not know allows every text.

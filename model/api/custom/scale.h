@@ -9,7 +9,7 @@
 
 namespace maqueta::api::custom {
 
-// `version` is an entry of `spec.versions` in all of these.
+// In the functions below, `version` is an entry of `spec.versions`.
 struct ScaleFields {
     std::optional<std::int32_t> wanted;
     std::int32_t have = 0;

@@ -11,7 +11,7 @@ namespace maqueta::api::custom {
 // `path` ends with "openAPIV3Schema".
 FieldErrors checkSchema(const validation::Path& path, const Json& schema, bool hasStatus);
 
-// These are two parts of it.
+// Two parts of checkSchema().
 FieldErrors checkStructural(const validation::Path& path, const Json& schema);
 FieldErrors checkDefaults(const validation::Path& path, const Json& schema);
 

@@ -11,7 +11,7 @@ namespace maqueta::api::custom {
 // What has not changed since `before` may stay as wrong as it is: Kubernetes calls that ratcheting.
 FieldErrors checkValue(const Json& value, const Json& schema, const std::string& path,
                        const Json* before = nullptr);
-// Finds the elements that stand twice in a list of type set or map.
+// Finds duplicates in lists of type set or map.
 FieldErrors checkListTypes(const Json& object, const Json& schema);
 // Checks the apiVersion, kind and metadata of each embedded resource.
 FieldErrors checkEmbedded(const Json& value, const Json& schema, const std::string& path);

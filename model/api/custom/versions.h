@@ -1,6 +1,7 @@
 // A custom object is stored in one version of its definition, and served in any. Only its
 // apiVersion changes on the way (the conversion None), and each version drops the fields that it
-// does not declare.
+// does not declare. The server converts it to the request's version before it plans a write, and
+// http/answer.cpp converts what clients read. The cluster's components see the stored version.
 #pragma once
 
 #include "api/custom/keywords.h"

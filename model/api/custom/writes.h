@@ -1,4 +1,4 @@
-// The registry calls these for each write of a definition or of a custom object
+// The registry's entry points for each write of a definition or of a custom object
 // (apiextensions-apiserver/pkg/apiserver/customresource_handler.go and pkg/registry).
 #pragma once
 
@@ -13,13 +13,15 @@ namespace maqueta::api::custom {
 void describeKind(RequestContext& context, const store::Table& table, std::string_view apiVersion,
                   std::string_view kind);
 
-// Prunes a body and fills in its defaults. The paths of what it loses are added to `unknown`.
+// Prunes a body and fills in its defaults; the pruned paths are added to `unknown`. Only what a
+// real client writes is pruned: files and scripts keep undeclared fields, because saved simulations
+// rely on that.
 std::optional<Failure> decode(const RequestContext& context, codec::Body& body,
                               std::vector<std::string>& unknown);
 // Resets and carries over, after the registry has done so as for every kind. `before` is null for a
 // new object.
 void prepare(const RequestContext& context, Object& now, const Object* before, Subresource sub);
-// Returns nothing when the object is none of ours, and is judged as its kind always is.
+// Returns nothing for an object of another kind, which gets the usual validation.
 std::optional<FieldErrors> validate(const RequestContext& context, const Object& now,
                                     const Object* before, Subresource sub);
 

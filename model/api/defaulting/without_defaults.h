@@ -1,4 +1,4 @@
-// This is the inverse of defaulting: an object without the fields that the API would fill in.
+// The inverse of defaulting: an object without the fields that the API would fill in.
 #pragma once
 
 #include "api/kind.h"
@@ -6,8 +6,8 @@
 
 namespace maqueta::api {
 
-// `object` is a stored one, as it is printed. A field goes only if applyDefaults() gives it the
-// same value again. Fields that `written` has stay: a person wrote those down. It may be null.
+// `object` is a stored object, as printed. A field is removed only if applyDefaults() restores the
+// same value. Fields in `written`, the user's own manifest or null, are kept.
 base::Json withoutDefaults(Kind kind, const base::Json& object, const base::Json& written);
 
 } // namespace maqueta::api

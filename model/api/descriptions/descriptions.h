@@ -10,8 +10,8 @@
 namespace maqueta::api {
 
 struct Description {
-    // Spaces part the kinds ("Pod") or fields ("PodSpec.nodeName") that the sentence is about. The
-    // fields of "Object" are those of every kind.
+    // The kinds ("Pod") or fields ("PodSpec.nodeName") that the sentence describes, separated by
+    // spaces. The fields of "Object" are those of every kind.
     std::string_view subjects;
     const char* says = nullptr;
 };

@@ -13,9 +13,9 @@ namespace maqueta::api::http {
 
 // The moment that is shown, and how it looks to clients.
 struct ShownMoment {
-    sim::Time now;                       // that ages are counted to
+    sim::Time now;                       // Ages are counted up to this time.
     const ClientsClock* clock = nullptr; // Without one, dates are the cluster's own.
-    std::int64_t versions = 0;           // is added to every resourceVersion
+    std::int64_t versions = 0;           // Added to every resourceVersion.
 
     sim::Duration ahead() const { return clock ? clock->ahead() : sim::Duration{}; }
 };
@@ -25,7 +25,7 @@ struct AnswerStyle {
     Accepted accepted;
     std::string includeObject; // of a Table's rows: "None", "Metadata", "Object"; empty = Metadata
     ShownMoment shown;
-    ShownDates* dates = nullptr; // Each date that is translated is noted here.
+    ShownDates* dates = nullptr; // Collects each translated date.
 };
 
 // One object as the client wants it.

@@ -18,7 +18,7 @@ public:
     // shows another cluster, and forgets all distances.
     void follow(sim::Time now, std::int64_t clientsNow);
 
-    // Says how far the clients' clock is ahead at present, in whole seconds.
+    // How far the clients' clock is ahead now, in whole seconds.
     sim::Duration ahead() const { return spans_.back().ahead; }
     // The order of dates is kept, and none that has passed lies in the clients' future.
     sim::Time toClients(sim::Time time) const;
@@ -30,12 +30,12 @@ public:
 
 private:
     struct Span {
-        sim::Time after;    // It begins behind this time of the cluster,
-        sim::Time earliest; // which is this time of the clients.
+        sim::Time after;    // Start of the span (exclusive), in cluster time.
+        sim::Time earliest; // The same moment in client time.
         sim::Duration ahead;
     };
 
-    std::vector<Span> spans_ = {Span{}}; // The first one also has all earlier times.
+    std::vector<Span> spans_ = {Span{}}; // The first span also covers all earlier times.
     sim::MaybeTime seen_;
 };
 

@@ -31,7 +31,7 @@ struct Resource {
     std::string kindName;
     std::string plural;
     bool namespaced = true;
-    base::JsonRef definition = {}; // A custom resource has the content of its definition here.
+    base::JsonRef definition = {}; // The content of a custom resource's definition.
 
     // Both are null for a resource without a definition.
     const base::Json& customSpec() const;

@@ -21,7 +21,7 @@ namespace maqueta::api {
 template <class T>
 constexpr bool storedByField = !storedAsJson(T::kindOf);
 template <>
-inline constexpr bool storedByField<Kept> = true; // it has only a few fields
+inline constexpr bool storedByField<Kept> = true; // Kept has only a few fields.
 
 // Calls f(std::type_identity<T>()) with the struct of that kind, or with Kept when it has none.
 template <class F>

@@ -1,7 +1,6 @@
-// These structs hold the fields of VolumeAttachments, CSIDrivers and CSINodes that something acts
-// on. The controllers, the kubelet and the picture all decide here which storage drivers run, which
-// volumes must be attached to a node before a pod there can mount them, and whether they are
-// (pkg/volume/csi/csi_attacher.go).
+// The simulated fields of VolumeAttachments, CSIDrivers and CSINodes. The controllers, the kubelet
+// and Picture share the functions here, which say which storage drivers run, which volumes must be
+// attached before a pod can mount them, and whether they are (pkg/volume/csi/csi_attacher.go).
 #pragma once
 
 #include "api/object.h"
@@ -13,15 +12,14 @@ namespace maqueta::api {
 // Finds an object wherever the caller keeps them; nullptr when there is none.
 using ObjectLookup = std::function<const Object*(Kind kind, const Text& ns, const Text& name)>;
 
-// The model stands in for this provisioner without a CSIDriver object, because a cluster for
-// learning or a cloud brings it along.
+// A provisioner that works without a CSIDriver object, because local clusters or clouds ship it.
 struct KnownDriver {
     enum class Makes : std::uint8_t { Folder, Disk, Share };
     std::string_view name;
     Makes makes = Makes::Disk;
-    std::string_view folder = {}; // The folders lie below this one, on a node.
+    std::string_view folder = {}; // Parent of the volumes' folders on a node.
 };
-// It returns nullptr for any other name. A plugin of Kubernetes is known by its CSI driver.
+// Returns nullptr for an unknown name. An in-tree plugin is known by its CSI driver.
 const KnownDriver* knownDriver(std::string_view provisioner);
 // Returns the CSI driver that has taken over a plugin such as kubernetes.io/aws-ebs, or an empty
 // text (csi-translation-lib).
@@ -64,7 +62,7 @@ const CsiNode& readCsiNode(const Object& csiNode);
 
 struct VolumeAttachment {
     Text persistentVolumeName, nodeName;
-    bool attached = false; // The reader makes it false while the volume is being detached.
+    bool attached = false; // False while the volume is being detached.
 };
 template <class A>
 void fields(A& a, VolumeAttachment& v) {

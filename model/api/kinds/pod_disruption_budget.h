@@ -25,7 +25,7 @@ struct BudgetStatus {
     std::int32_t currentHealthy = 0;
     std::int32_t desiredHealthy = 0;
     std::int32_t expectedPods = 0;
-    std::map<Text, sim::Time> disruptedPods; // whose eviction was granted, with when
+    std::map<Text, sim::Time> disruptedPods; // Pods whose eviction was granted, and when.
     base::JsonRef rest;                      // the conditions
 
     BudgetCondition disruptionAllowed() const;

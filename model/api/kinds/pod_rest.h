@@ -1,6 +1,6 @@
-// These structs hold the fields that something acts on among those that PodSpec and Container keep
-// as JSON: volumes, terms over other pods, DNS, variables, hooks and probes
-// (staging/src/k8s.io/api/core/v1/types.go). The pods of one template share what was read.
+// The simulated fields among those that PodSpec and Container keep as JSON: volumes, pod affinity,
+// DNS, variables, hooks and probes (staging/src/k8s.io/api/core/v1/types.go). The pods of one
+// template share the parsed result.
 #pragma once
 
 #include "api/kinds/pod.h"
@@ -50,7 +50,7 @@ void fields(A& a, TcpSocketAction& t) {
     a("host", t.host);
 }
 
-// A probe or a hook does one of these things.
+// The action of a probe or a hook; only one is set.
 struct Handler {
     std::vector<Text> command;
     std::optional<HttpGetAction> httpGet;
@@ -123,7 +123,7 @@ struct ConfigReference {
     Text name;
     Text key; // Only a variable of `env` names a key.
     bool optional = false;
-    std::vector<KeyToPath> items; // Only a volume has them. Without any it shows every key.
+    std::vector<KeyToPath> items; // Volumes only. Empty means every key.
 };
 template <class A>
 void fields(A& a, ConfigReference& r) {
@@ -174,7 +174,7 @@ void fields(A& a, VolumeMount& m) {
 // A container's own values go before those of its pod.
 struct RunAs {
     std::optional<std::int64_t> user, group;
-    base::JsonRef nonRoot; // It is true, false or absent.
+    base::JsonRef nonRoot; // true, false or absent
 };
 template <class A>
 void fields(A& a, RunAs& r) {
@@ -229,11 +229,11 @@ void fields(A& a, EphemeralContainer& c) {
 
 // --- volumes
 
-// A pod's volume and a PersistentVolume can name a disk in these ways. The scheduler looks at them,
-// because a node attaches only so many disks, or because a disk takes one writer.
+// The disks that a pod's volume or a PersistentVolume can name. The scheduler needs them, because a
+// node attaches a limited number of disks and some disks allow only one writer.
 struct DiskSource {
     struct Disk {
-        Text id; // It tells one disk of a sort from another, and is empty for the other sorts.
+        Text id; // Unique within its disk type; empty if the type is unused.
         bool readOnly = false;
     };
     Disk gcePersistentDisk, awsElasticBlockStore, azureDisk, cinder, portworxVolume, iscsi, rbd;
@@ -281,7 +281,7 @@ void fields(A& a, DownwardFile& f) {
     a("mode", f.mode);
 }
 
-// The kubelet makes files of these.
+// Sources that the kubelet turns into files.
 struct VolumeProjection {
     ConfigReference configMap, secret;
     std::vector<DownwardFile> downward;

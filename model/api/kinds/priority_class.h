@@ -1,5 +1,5 @@
 // A PriorityClass gives a name to a priority of pods
-// (staging/src/k8s.io/api/scheduling/v1/types.go). It is stored as JSON; this is its typed reader.
+// (staging/src/k8s.io/api/scheduling/v1/types.go). Typed reader of the stored JSON.
 #pragma once
 
 #include "api/object.h"

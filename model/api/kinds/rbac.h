@@ -1,5 +1,5 @@
 // Roles say what may be done, and bindings say by whom (staging/src/k8s.io/api/rbac/v1/types.go).
-// They are stored as JSON; these are their typed readers, for the cluster-wide kinds too.
+// Typed readers of the stored JSON, also for the cluster-wide kinds.
 #pragma once
 
 #include "api/object.h"

@@ -1,5 +1,5 @@
 // A ResourceQuota limits what the objects of a namespace may use together
-// (staging/src/k8s.io/api/core/v1/types.go). It is stored as JSON; this is its typed reader.
+// (staging/src/k8s.io/api/core/v1/types.go). Typed reader of the stored JSON.
 #pragma once
 
 #include "api/condition.h"

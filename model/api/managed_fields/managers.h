@@ -17,8 +17,8 @@ namespace maqueta::api::ownership {
 struct Writer {
     std::string manager;
     Kind kind = Kind::Other;
-    std::string apiVersion; // Its fields are named as this version names them.
-    // For a custom object, this is that version's entry in the definition.
+    std::string apiVersion; // The version whose field names the write uses.
+    // For a custom object: that version's entry in the definition.
     const base::Json* customVersion = nullptr;
     Subresource sub = Subresource::None;
     sim::Time now;

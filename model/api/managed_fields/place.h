@@ -20,7 +20,7 @@ public:
 
     Place() = default;
     static Place ofStruct(const schema::Struct& type);
-    // `schema` is an openAPIV3Schema, or null. It must outlive the place.
+    // `schema` is an openAPIV3Schema or null, and must outlive the place.
     static Place ofCustomObject(const base::Json& schema);
 
     Place member(const std::string& name) const;
@@ -34,7 +34,7 @@ public:
 
     // A list without keys that is not atomic is a set of values.
     std::vector<std::string> keys() const;
-    // Gives the value of an element's key, or its default. It is null if there is neither.
+    // The value of an element's key, else its default, else null.
     base::Json keyOf(const base::Json& element, const std::string& key) const;
     // Gives `k:{"name":"c"}`, or `v:"a"` in a set of values.
     std::string nameOf(const base::Json& element) const;
@@ -44,12 +44,12 @@ private:
     bool isContainer() const { return field_ && !leaf_; }
     std::string_view listKeys() const;
 
-    const schema::Struct* record_ = nullptr; // The value is such a struct,
-    const schema::Field* field_ = nullptr;   // or it belongs to this field
-    const schema::Struct* owner_ = nullptr;  // of this struct.
-    bool leaf_ = false;                      // It is not the field's list or map.
+    const schema::Struct* record_ = nullptr; // Set when the value is a struct.
+    const schema::Field* field_ = nullptr;   // Otherwise the field that holds the value.
+    const schema::Struct* owner_ = nullptr;  // The struct that has `field_`.
+    bool leaf_ = false;                      // An element, not the field's list or map.
     const base::Json* custom_ = nullptr;
-    bool resource_ = false; // It has apiVersion, kind and metadata beside what `custom_` says.
+    bool resource_ = false; // Also has apiVersion, kind and metadata.
 };
 
 } // namespace maqueta::api::ownership

@@ -1,4 +1,4 @@
-// These functions compare, merge and prune objects as server-side apply does
+// Comparing, merging and pruning objects as server-side apply does
 // (structured-merge-diff/typed).
 #pragma once
 
@@ -10,9 +10,9 @@ namespace maqueta::api::ownership {
 // Gives what a manager owns when it applies `tree`.
 FieldSet fieldsOf(const base::Json& tree, const Place& place);
 
-// This is what has changed between two states of an object.
+// The difference between two states of an object.
 struct Changes {
-    FieldSet changed; // These are new or different.
+    FieldSet changed; // New or modified.
     FieldSet removed;
 };
 Changes changesBetween(const base::Json& before, const base::Json& after, const Place& place);
@@ -25,8 +25,7 @@ base::Json merged(const base::Json& tree, const base::Json& wanted, const Place&
 base::Json pruned(const base::Json& tree, const FieldSet& last, const FieldSet& kept,
                   const Place& place);
 
-// Says what keeps `tree` from being applied: wrong types, unknown fields, and keys that stand
-// twice.
+// Why `tree` cannot be applied: wrong types, unknown fields and duplicate keys.
 std::vector<std::string> typeErrors(const base::Json& tree, const Place& place);
 
 } // namespace maqueta::api::ownership

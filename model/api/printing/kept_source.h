@@ -1,4 +1,5 @@
-// What the rows of kept kinds have in common.
+// Helpers for the table rows of kinds that are stored as JSON. Rows read the JSON as the API prints
+// it, not a typed reader, because they also show fields that are not simulated.
 #pragma once
 
 #include "api/codec/parts.h"
@@ -66,7 +67,7 @@ inline const Json& podSpecIn(const Json& spec) {
 }
 
 bool hasCondition(const Json& status, std::string_view type);
-// Of everything that runs pods or limits them.
+// Rows of the kinds that run pods or limit them.
 std::span<const Row> workloadRows();
 
 } // namespace maqueta::api::printing

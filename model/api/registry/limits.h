@@ -1,5 +1,6 @@
-// What the model holds at most. The limits are for the object that is stored, whoever wrote it and
-// however it came about: by a body, by patches, or by defaults.
+// Size limits of a stored object. They are checked after patches and defaults, for every way of
+// writing. A JSON patch and the defaults of a definition are measured at each step, because both
+// can double an object.
 #pragma once
 
 #include "api/protocol.h"
@@ -8,9 +9,9 @@
 
 namespace maqueta::api {
 
-// Kubernetes would begin to make more pods than this for one object. No model holds them.
+// Kubernetes accepts more replicas, but the model could not hold their pods.
 inline constexpr std::int64_t mostReplicas = 1'000'000;
-// apiserver/pkg/server/config.go: MaxRequestBodyBytes. It is the limit of an object, too.
+// MaxRequestBodyBytes (apiserver/pkg/server/config.go); also the limit of an object.
 inline constexpr std::size_t mostObjectBytes = 3 * 1024 * 1024;
 
 Failure tooLarge();

@@ -1,5 +1,8 @@
 // Node ports of Services: which ones a Service keeps, loses and gets
 // (pkg/registry/core/service/storage/alloc.go).
+//
+// The ports in use are read from the Services, because Kubernetes' bitmap would need a repair loop.
+// A dry run accepts a port outside the range, as Kubernetes' allocator does.
 #pragma once
 
 #include "api/registry/registry.h"
@@ -12,7 +15,7 @@ namespace maqueta::api {
 inline constexpr std::int64_t firstNodePort = 30000;
 inline constexpr std::int64_t lastNodePort = 32767;
 
-// These three read the spec of a Service.
+// `spec` is the spec of a Service.
 bool isReachableFromOutside(const base::Json& spec);
 bool needsNodePorts(const base::Json& spec);
 bool needsHealthCheckPort(const base::Json& spec);

@@ -17,7 +17,7 @@ public:
     // Walks the objects of a kind, in all namespaces when `ns` is empty.
     virtual void forEach(Kind, std::string_view /*ns*/,
                          const std::function<void(const Versioned&)>&) const {}
-    // Returns what the Services have. A source that does not keep it reads all of them.
+    // The addresses and node ports in use. The default implementation reads all Services.
     virtual TakenAddresses takenAddresses() const;
 };
 

@@ -1,4 +1,4 @@
-// The registry does this to pods and templates before they are checked
+// What the registry does to pods and templates before validation
 // (pkg/registry/core/pod/strategy.go, pkg/api/pod/util.go).
 #pragma once
 

@@ -13,7 +13,7 @@ class TakenAddresses {
 public:
     void add(const Object& service) { count(service, 1); }
     void remove(const Object& service) { count(service, -1); }
-    // Takes over what has changed since the table that it followed last.
+    // Applies the changes since the previous table.
     void follow(const store::Table& objects);
 
     bool contains(const Text& address) const { return addresses_.contains(address); }

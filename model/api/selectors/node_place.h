@@ -1,5 +1,5 @@
-// The labels of a Node say in which zone and in which pool it stands. The canvas and the what-ifs
-// both ask here, so that the pool that one draws is the pool that the other loses.
+// The zone and the pool of a Node, read from its labels. The diagram and the what-ifs share this
+// code, so that both mean the same nodes by a pool.
 #pragma once
 
 #include <cstdint>
@@ -14,12 +14,12 @@ struct Node;
 struct PlaceLabel {
     std::string_view key = {};
     std::string_view value = {};
-    std::string_view name = {}; // It is the value, or the role that the key names.
+    std::string_view name = {}; // The value, or the role that the key names.
 };
 
 struct NodePlace {
     PlaceLabel zone = {};
-    PlaceLabel pool = {}; // A provider's label names it, or else a role such as "infra".
+    PlaceLabel pool = {}; // From a provider's label, or else a role such as "infra".
     PlaceLabel instanceType = {};
 
     // Takes one label of the Node into account. Their order does not matter.

@@ -1,5 +1,9 @@
 // What PodDisruptionBudgets say to the eviction of a pod
 // (pkg/registry/core/pod/storage/eviction.go).
+//
+// The server first takes a disruption from the budget's status, in a transaction that is retried
+// when somebody else wrote the budget. Only then is the pod marked and deleted, so two servers
+// never grant the same disruption. An eviction that fails its preconditions has still used one up.
 #pragma once
 
 #include "api/kinds/pod.h"

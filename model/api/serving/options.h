@@ -7,11 +7,11 @@
 
 namespace maqueta::api {
 
-// kubeadm gives --service-cluster-ip-range this value.
+// kubeadm's default for --service-cluster-ip-range.
 inline constexpr network::IpRange usualServiceRange{network::ip(10, 96, 0, 0), 12};
 
-// kube-apiserver's flags (apiserver/pkg/server/config.go, storagebackend/config.go), and the time
-// that the model lets it think.
+// kube-apiserver's flags (apiserver/pkg/server/config.go, storagebackend/config.go), and its
+// simulated processing times.
 struct ServerOptions {
     // With priority and fairness their sum is the limit of both kinds together; here nobody waits
     // in a queue for a place.
@@ -32,7 +32,7 @@ struct ServerOptions {
     bool metricsServer = true; // Without it the API metrics.k8s.io is not served.
     // Makes the StorageClass "standard" with a new cluster, as kind does.
     bool defaultStorageClass = true;
-    // And what kubeadm puts into kube-system: CoreDNS and kube-proxy (system_objects.h).
+    // Installs CoreDNS and kube-proxy, as kubeadm does (system_objects.h).
     bool addOns = true;
     admission::Options admissionOptions = {};
     network::IpRange serviceRange = usualServiceRange;

@@ -1,6 +1,6 @@
 // The time zones that a CronJob may name. They come from zones.txt, which is compiled into the
 // program, so a run is the same on every computer. The table begins with the year 2000: an earlier
-// moment gets the offset that the zone had then.
+// moment gets the offset that the zone had then. packaging/time_zones.py renews the table.
 #pragma once
 
 #include <cstdint>
@@ -18,7 +18,7 @@ public:
 
     struct Period {
         std::int64_t offset = 0;      // seconds east of UTC
-        std::int64_t end = INT64_MAX; // the Unix time at which the clock is set next
+        std::int64_t end = INT64_MAX; // Unix time of the next change of offset
     };
     Period periodAt(std::int64_t unixTime) const;
 
@@ -27,7 +27,7 @@ private:
         std::int64_t at = 0;
         std::int64_t offset = 0;
     };
-    // The clock is set in this way every year. The head of zones.txt explains the numbers.
+    // A yearly change of the clock. The head of zones.txt explains the numbers.
     struct Switch {
         unsigned month = 0, week = 0, weekday = 0;
         std::int64_t time = 0, offset = 0;

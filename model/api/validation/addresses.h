@@ -1,5 +1,5 @@
-// These read IPv4 and IPv6 addresses and ranges as validation does: a number may have zeros before
-// it (k8s.io/utils/net/parse.go). The model's own network has only IPv4.
+// Parses IPv4 and IPv6 addresses and ranges as validation does, with leading zeros allowed
+// (k8s.io/utils/net/parse.go). The model's own network has only IPv4.
 #pragma once
 
 #include "api/validation/name_rules.h"
@@ -11,14 +11,14 @@
 namespace maqueta::api {
 
 struct IpAddress {
-    std::array<std::uint8_t, 16> bytes = {}; // An IPv4 address stands here as ::ffff:a.b.c.d.
+    std::array<std::uint8_t, 16> bytes = {}; // IPv4 is stored as ::ffff:a.b.c.d.
     bool isV4() const;
     friend bool operator==(const IpAddress&, const IpAddress&) = default;
 };
 
 struct IpBlock {
     IpAddress address;
-    int bits = 0; // It counts from the first of the 128 bits, also for IPv4.
+    int bits = 0; // Prefix length out of 128 bits, also for IPv4.
     bool contains(const IpAddress& other) const;
 };
 
@@ -30,7 +30,7 @@ std::string_view familyOf(std::string_view text);
 
 Complaints ipErrors(std::string_view text);
 Complaints cidrErrors(std::string_view text);
-// This also refuses the addresses that mean something only on one machine or link.
+// Also refuses addresses that are valid only on one machine or link.
 Complaints routableIpErrors(std::string_view text);
 
 } // namespace maqueta::api

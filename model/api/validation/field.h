@@ -18,9 +18,9 @@ public:
         : checks_(&checks), json_(&json), path_(std::move(path)) {}
 
     Field operator[](const char* name) const;
-    Field key(const std::string& name) const; // Its path is "data[name]".
+    Field key(const std::string& name) const; // Path: "data[name]".
     std::vector<Field> items() const;
-    // These return the same value for an error that Kubernetes reports at another path.
+    // The same value under another path, for errors that Kubernetes reports elsewhere.
     Field under(Path path) const { return {*checks_, *json_, std::move(path)}; }
     Field under(const Field& other) const { return under(other.path_); }
     std::vector<std::string> keys() const;
@@ -44,7 +44,7 @@ public:
     // Returns a list of texts as Go prints it: []string{"a", "b"}.
     std::string shownList(std::string_view type = "string") const;
 
-    // These report an error.
+    // Unconditional errors.
     void required(std::string_view detail = {}) const { checks_->required(path_, detail); }
     void forbidden(std::string_view detail) const { checks_->forbidden(path_, detail); }
     void invalid(std::string_view detail) const { invalidAs(shown(), detail); }
@@ -54,8 +54,8 @@ public:
     void duplicate() const { checks_->duplicate(path_, shown()); }
     void unsupported(Names supported) const { checks_->notSupported(path_, shown(), supported); }
 
-    // These report an error only when their rule is broken. need() returns whether the field is
-    // filled.
+    // Checks, which report an error only when their rule is broken. need() returns whether the
+    // field is set.
     bool need(std::string_view detail = {}) const;
     void oneOf(Names supported) const;
     void notNegative() const { checks_->notNegative(path_, number()); }
@@ -69,9 +69,9 @@ private:
     Path path_;
 };
 
-// The name has at least that many labels, two or three: "example.com".
+// Requires at least `labels` labels, two or three: "example.com".
 void checkDomainName(const Field& name, int labels);
-// A controller is named like this: "example.com/controller".
+// Requires the form of a controller's name: "example.com/controller".
 void checkDomainPrefixedPath(const Field& name);
 
 } // namespace maqueta::api::validation

@@ -1,5 +1,5 @@
-// These read as much of PEM (RFC 7468) and of a request for a certificate (RFC 2986) as the API's
-// rules need. The model has no cryptography, so it checks no key and no signature.
+// Reads as much of PEM (RFC 7468) and of certificate requests (RFC 2986) as validation needs. The
+// model has no cryptography, so it checks no key and no signature.
 #pragma once
 
 #include <optional>

@@ -1,4 +1,4 @@
-// These functions check roles and their bindings, of a namespace or of the cluster
+// Validation of roles and their bindings, namespaced or cluster-wide
 // (pkg/apis/rbac/validation/validation.go).
 #pragma once
 

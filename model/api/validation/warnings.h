@@ -1,4 +1,4 @@
-// Pods, volumes and claims share these warnings.
+// Warnings shared by pods, volumes and claims.
 #pragma once
 
 #include "api/validation/field.h"

@@ -1,4 +1,4 @@
-// Kubernetes and common tools name things by this digest (FIPS 180-4).
+// SHA-256 (FIPS 180-4), which Kubernetes and common tools use to derive names.
 #pragma once
 
 #include <string>
@@ -6,6 +6,6 @@
 
 namespace maqueta::base {
 
-std::string sha256(std::string_view bytes); // It returns 32 bytes.
+std::string sha256(std::string_view bytes); // Returns 32 raw bytes.
 
 } // namespace maqueta::base

@@ -1,8 +1,8 @@
-// A line editor stands between a person's keys and a command on a terminal. It echoes, edits and
-// remembers lines, so that only whole lines, Ctrl+C and Ctrl+D reach the command.
+// Line editing between the user's keys and a command on a terminal: echo, editing and history. Only
+// whole lines, Ctrl+C and Ctrl+D reach the command.
 //
-// It is no part of a world. Keys and echo are the bytes of an xterm. Whoever draws the line by
-// other means leaves the echo aside, and reads line() and cursor().
+// Not part of a World. Keys and echo are xterm bytes. A caller that draws the line itself ignores
+// the echo and reads line() and cursor().
 #pragma once
 
 #include <cstddef>
@@ -19,10 +19,10 @@ public:
     struct Typed {
         enum class Sends : std::uint8_t { Nothing, Line, Interrupt, EndInput };
         Sends sends = Sends::Nothing;
-        std::string line = {}; // It ends with its line break.
+        std::string line = {}; // Includes the line break.
         std::string echo = {};
     };
-    // It returns the whole words that begin so. A folder's name ends with a slash.
+    // Returns the completions of `word`, as whole words. A folder's name ends with a slash.
     using Complete = std::function<std::vector<std::string>(std::string_view word, bool isCommand)>;
 
     // Takes keys from the front of `keys`, up to the first one that sends something.
@@ -32,7 +32,7 @@ public:
     void setColumns(std::size_t columns);
 
     const std::string& line() const { return line_; }
-    std::size_t cursor() const { return cursor_; } // It counts bytes.
+    std::size_t cursor() const { return cursor_; } // in bytes
 
 private:
     void press(char key, Typed& typed, const Complete& complete);
@@ -49,14 +49,14 @@ private:
     std::size_t wordBefore() const;
     std::size_t wordAfter() const;
 
-    std::string prompt_; // The command has printed this since its last line break.
+    std::string prompt_; // The command's output since its last line break.
     std::string line_;
     std::size_t cursor_ = 0;
     std::size_t columns_ = 80;
-    std::string unfinished_; // It holds the first bytes of an escape sequence or of a character.
+    std::string unfinished_; // An incomplete escape sequence or character.
     bool afterReturn_ = false;
     std::vector<std::string> history_;
-    std::size_t recalled_ = 0; // It is the size of the history while a fresh line is typed.
+    std::size_t recalled_ = 0; // Equals history_.size() while a new line is typed.
     std::string fresh_;
 };
 

@@ -9,7 +9,7 @@ namespace maqueta::base {
 
 struct ShellWords {
     std::vector<std::string> words;
-    char needsShell = 0; // This is the first sign that only a real shell can carry out, such as |.
+    char needsShell = 0; // The first character that needs a real shell, such as |; 0 if none.
     bool openQuote = false;
 };
 ShellWords splitShellLine(std::string_view line);

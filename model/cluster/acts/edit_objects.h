@@ -1,4 +1,8 @@
-// This act is what the window's editor asks of the API: a form, the YAML editor, an arrow, a drop.
+// The action behind the window's editing: a form, the YAML editor, an arrow or a drop.
+//
+// The difference is applied to the live object (api::withChanges()) and sent as a patch. Applying
+// the new manifest instead could not remove a field of an object that was never applied. Edits wait
+// for each other in one terminal.
 #pragma once
 
 #include "base/json.h"

@@ -1,5 +1,4 @@
-// These functions say what an edit of objects comes to. Its manifests may have any type at any
-// place.
+// Summaries of an EditObjects action. Its manifests are unchecked, so any value may have any type.
 #pragma once
 
 #include "base/sentence.h"
@@ -12,7 +11,7 @@ namespace maqueta::cluster {
 
 struct EditedObject {
     std::string kind = {};
-    std::string ns = {}; // It is "default" where a manifest that needs one names none.
+    std::string ns = {}; // "default" if a namespaced manifest names none.
     std::string name = {};
     std::string group = {}; // Only a custom object has one.
     friend auto operator<=>(const EditedObject&, const EditedObject&) = default;
@@ -24,8 +23,8 @@ EditedObject objectOf(const ObjectEdit& edit);
 // for a later one. The act has edits.
 const ObjectEdit& mainEditOf(const EditObjects& act);
 
-// Returns the JSON pointer of a field that says which object it is, and that the edit changes. It
-// is empty when both sides are the same object.
+// The JSON pointer of an identifying field that the edit changes. Empty when both sides are the
+// same object.
 std::string changedIdentity(const ObjectEdit& edit);
 
 // The act deletes `from`, and creates one of its kind in its namespace under the name `to`.
@@ -35,8 +34,8 @@ struct Renamed {
 };
 std::vector<Renamed> renamedIn(const EditObjects& act);
 
-// Returns "create Service default/web" or "change the image of Deployment default/web". It names
-// fields and never their values, because those may be secret.
+// Returns "create Service default/web" or "change the image of Deployment default/web". Never
+// includes values, which may be secret.
 base::Sentence editSentence(const EditObjects& act);
 
 } // namespace maqueta::cluster

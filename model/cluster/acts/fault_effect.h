@@ -92,9 +92,9 @@ private:
     store::Disk& restingDisk() { return w_.memberDisks_.write(w_.process(process_).index); }
 
     network::MachineId machine_;
-    network::ProcessId process_; // It is invalid when the fault needs no process.
+    network::ProcessId process_; // Invalid when the fault needs no process.
     std::int64_t amount_;
-    bool active_; // It is false when the fault is healed.
+    bool active_; // False when the fault is being repaired.
 };
 
 } // namespace maqueta::cluster

@@ -1,4 +1,4 @@
-// What a person's hands do to the hardware: machines, cables, faults that last, and the keyboard.
+// Hardware actions: machines, cables, lasting faults and the user's terminals.
 #pragma once
 
 #include "cluster/step.h"
@@ -11,7 +11,7 @@ class Hands final : public StepPart {
 public:
     using StepPart::StepPart;
 
-    // `who` did it when no person did.
+    // `who` names the component that did it; empty for the user.
     network::MachineId addMachine(const MachineSpec& spec, std::string_view who = {});
     void removeMachine(network::MachineId machine, std::string_view who = {});
     void changeMachine(network::MachineId id, const ChangeMachine& act);
@@ -19,7 +19,7 @@ public:
     bool plugged(network::MachineId machine) const { return w_.fabric_.plugged(machine); }
     void plug(network::MachineId machine, bool plugged);
     void cut(const CutNetwork& cut);
-    bool networkBroken() const; // a cut, a pulled cable, a link with trouble
+    bool networkBroken() const; // a cut, a pulled cable or a faulty link
     void healNetwork();
     // hands_applications.cpp
     struct RunningPod {
@@ -42,7 +42,7 @@ public:
     void applyFaultsAtStart(network::ProcessId id);
     base::Status healCut(const CutNetwork& cut);
     base::Status healEverything();
-    void troubleWays(); // tells the fabric of all cuts and troubles anew
+    void troubleWays(); // Passes all cuts and link faults to the fabric again.
 
 private:
     bool changeContainer(

@@ -1,4 +1,6 @@
-// A pod that dials the Service `kubernetes` is answered by an API server of the model.
+// A pod that dials the Service `kubernetes` is answered by an API server of the model. Its request
+// is one exchange: the body is JSON, a watch ends after the existing objects, and logs, `exec` and
+// OpenAPI are not served.
 #pragma once
 
 #include "api/serving/server.h"

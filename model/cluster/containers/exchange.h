@@ -1,4 +1,4 @@
-// These plain structs hold the connections that are under way, and how people's own have ended.
+// Plain data for the open connections of programs, and for the results of the user's own.
 #pragma once
 
 #include "cluster/containers/places.h"
@@ -8,7 +8,7 @@
 
 namespace maqueta::cluster {
 
-// A place is given to another pod later, so the uid says whose it was.
+// Places are reused by later pods, so the uid identifies the pod.
 struct ExchangeEnd : SandboxPlace {
     base::Text uid = {};
 
@@ -16,31 +16,32 @@ struct ExchangeEnd : SandboxPlace {
 };
 
 struct Exchange {
-    ExchangeEnd client = {};        // A person's has no uid.
-    shell::Ticket clientTicket = 0; // The client's sandbox knows it by this.
+    ExchangeEnd client = {};        // No uid when the client is the user.
+    shell::Ticket clientTicket = 0; // Its id in the client's sandbox.
     std::string personTicket = {};
     shell::Dial dial = {};
-    std::string from = {}; // The server sees this address.
+    std::string from = {}; // The source address that the server sees.
     sim::Time began = {};
-    ExchangeEnd server = {};           // Its program has the bytes, and has not replied yet.
-    std::optional<Visit> waiting = {}; // It goes on with the reply. The loopback needs none.
-    bool toIngress = false;            // It has passed the rules of the Ingresses.
-    bool asksOthers = false;           // A failure from here on is that of a gateway.
+    ExchangeEnd server = {};           // Set while the server's program owes a reply.
+    std::optional<Visit> waiting = {}; // Resumes with the reply. None on the loopback.
+    bool toIngress = false;            // Has passed a proxy's rules.
+    bool asksOthers = false;           // From here on, a failure is a gateway error.
     bool over = false;                 // The result is on its way to the client.
     shell::DialResult result = {};
-    std::optional<std::size_t> turn = {}; // A browser's request takes its turn, and is not drawn.
+    // A browser's round-robin turn, used instead of a random draw.
+    std::optional<std::size_t> turn = {};
 };
 
 struct ExchangeState {
     sim::PersistentMap<shell::Ticket, sim::Cow<Exchange>> open;
     shell::Ticket lastTicket = 0;
-    bool sweeps = false;                      // An event will look for servers that have vanished.
-    std::deque<sim::Cow<Exchange>> ofPeople;  // These have ended, and the newest comes last.
-    std::map<std::string, std::size_t> turns; // A browser has loaded so many pages of each aim.
-    // A loop would keep the canvas busy for ever, so only its first requests are followed.
+    bool sweeps = false;                      // A sweep for vanished servers is scheduled.
+    std::deque<sim::Cow<Exchange>> ofPeople;  // The user's ended connections, newest last.
+    std::map<std::string, std::size_t> turns; // Pages loaded by a browser, by destination.
+    // Only the first requests of a loop are followed, or it would fill the timeline.
     int followedInRow = 0;
     sim::Time lastByPerson;
-    // A person's program has looked a name up. Its connection goes on with that request.
+    // The last DNS lookup by a user's program. The connection continues that followed request.
     struct LookedUp {
         base::Text uid;
         std::string address;

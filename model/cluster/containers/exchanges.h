@@ -1,5 +1,17 @@
 // Exchanges carries the connections of programs and people over the model's network. Each travels
-// as a visit (cluster/load/visits.h), so both meet the same rules.
+// as a visit (cluster/load/visits.h), so both meet the same rules. Only the end differs:
+//
+// * A program that listens in the pod's sandbox replies itself. Visitors do not run it.
+// * An assumed container serves images::standInPage() on its declared ports, or on any port when it
+//   declares none and commands are read.
+// * An Ingress controller or a Gateway passes on the backend's answer, or sends nginx's 404, 502,
+//   503 or 504.
+// * The Service `kubernetes` leads to the API (api_calls.h).
+// * A public address serves a page saying that the model has no internet. Egress policies apply.
+//
+// A pod with maqueta.dev/calls calls the others after its own reply, and answers 502 or 504 when
+// one fails. A dropped packet is not sent again, even if the policy is deleted meanwhile, so the
+// client times out. The loopback needs no visit.
 #pragma once
 
 #include "cluster/containers/exchange.h"
@@ -17,10 +29,10 @@ public:
     void replied(SandboxPlace at, const shell::effect::Replied& replied);
     base::Status connect(const ConnectToPod& act);
     void goOn(shell::Ticket ticket);
-    // A person has typed something, so the next requests are followed on the canvas.
+    // The user has typed something, so the next requests are followed in the diagram.
     void expectPerson();
 
-    // Visits calls these for a visit that carries an exchange.
+    // Called by Visits for a visit that carries an exchange.
     void atServer(Visit&& visit, const node::PodRecord& record,
                   const node::ContainerRecord& server);
     // Under the policy Local the server sees the visitor's own address.
@@ -28,13 +40,13 @@ public:
     void beyondPods(Visit&& visit);
     void lost(const Visit& visit);
     void ended(const Visit& visit, VisitEnd how, sim::Time at);
-    void apiAnswered(const api::ReplyMessage& reply); // This is in api_calls.cpp.
+    void apiAnswered(const api::ReplyMessage& reply); // api_calls.cpp
 
 private:
     using Fate = shell::DialResult::Fate;
 
     ExchangeState& state() const { return w_.exchanges_.write(); }
-    Exchange* find(shell::Ticket ticket) const; // It is nullptr once the exchange is over.
+    Exchange* find(shell::Ticket ticket) const; // nullptr once the exchange is over
     Visit open(Exchange exchange);
     void plan(shell::Ticket ticket, sim::Time at);
     void finish(shell::Ticket ticket, Fate fate, sim::Time at);
@@ -42,20 +54,20 @@ private:
     void sweep();
     bool isThere(const ExchangeEnd& end) const;
 
-    // These are in exchanges_clients.cpp.
+    // exchanges_clients.cpp
     void follow(Visit& visit, const ServingPod& pod);
     bool lookUp(Visit& visit, const ServingPod& pod, sim::Time& at);
     void ping(shell::Ticket ticket, const ServingPod& pod, network::Ip to, sim::Time at);
     void fromApiServer(Visit&& visit, network::Ip to, std::int32_t port);
     void fromOutside(Visit&& visit, const ConnectToPod& act);
 
-    // These are in exchanges_servers.cpp.
+    // exchanges_servers.cpp
     bool overLoopback(shell::Ticket ticket, network::MachineId machine,
                       const node::PodRecord& record);
     bool deliver(shell::Ticket ticket, network::MachineId machine, const node::PodRecord& record,
                  std::uint16_t port, bool fromLoopback);
 
-    // These are in exchanges_proxies.cpp.
+    // exchanges_proxies.cpp
     void enterByHost(Visit&& visit, const std::string& host);
     void enterByGateway(Visit&& visit, const traffic::Client& client, network::Ip address);
     void enterBy(Visit&& visit, const traffic::Proxy* proxy, const std::string& host);
@@ -63,11 +75,11 @@ private:
     // proxy's own answer.
     traffic::HttpWay passProxy(Exchange& exchange, const traffic::Proxy* proxy);
 
-    // This is in api_calls.cpp. It answers with replied(), at once or later.
+    // Answers through replied(), at once or later (api_calls.cpp).
     void askApi(shell::Ticket ticket, const Exchange& exchange);
 };
 
-// Returns the page with which nginx tells of an error or a redirect.
+// nginx's page for an error or a redirect.
 std::string gatewayError(int status, const std::string& location = {});
 std::string_view hostOf(const shell::http::Request& request);
 

@@ -1,4 +1,4 @@
-// These functions find the inside of a pod in a world, for whoever reads it.
+// Finds a pod's sandbox in a world, for reading.
 #pragma once
 
 #include "cluster/world.h"
@@ -12,8 +12,8 @@ struct SandboxPlace {
 
 struct PodPlace {
     network::MachineId machine;
-    const node::PodRecord* record = nullptr; // No machine has the pod when this is missing.
-    const shell::Sandbox* sandbox = nullptr; // A pod may have no inside yet.
+    const node::PodRecord* record = nullptr; // Null when no machine has the pod.
+    const shell::Sandbox* sandbox = nullptr; // Null until the pod has a sandbox.
 
     SandboxPlace place() const { return {machine, record->inside}; }
 };

@@ -1,5 +1,5 @@
-// Sandboxes runs the insides of pods, and hands on what comes of it. They belong to their machine,
-// so they go on while its kubelet is down.
+// Runs the programs in pods and passes on their effects. Sandboxes belong to their machine, so they
+// keep running while its kubelet is down.
 #pragma once
 
 #include "cluster/containers/places.h"
@@ -14,14 +14,14 @@ public:
     shell::Host hostOn(network::MachineId machine);
     // The reference holds until the next run. Whoever changes the sandbox calls wake() or run().
     shell::Sandbox& edit(SandboxPlace place);
-    void wake(SandboxPlace place); // It runs in an event of its own, at this moment.
+    void wake(SandboxPlace place); // Schedules a run in its own event, at the current time.
     void run(SandboxPlace place);
     void onWake(SandboxPlace place);
     // Files follow their ConfigMaps and Secrets, and go with their PersistentVolume.
     void onWritten(const api::ObjectWritten& written);
     base::Status publish(const PublishImage& act);
 
-    // These acts are in sandboxes_acts.cpp.
+    // sandboxes_acts.cpp
     base::Status exec(const ExecInContainer& act, std::uint64_t number);
     base::Status write(const WriteToContainer& act);
 

@@ -1,4 +1,4 @@
-// These functions read what came of the commands that people run in containers.
+// Reads the sessions of commands that users run in containers.
 #pragma once
 
 #include "cluster/containers/places.h"

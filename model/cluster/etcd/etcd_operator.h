@@ -1,5 +1,14 @@
 // Who looks after etcd: its membership follows the machines, snapshots are saved, loaded and
 // restored.
+//
+// As with `kubeadm reset`, a machine is removed only after the leader has applied its member's
+// removal. The rule in quorum.h is checked before the action and again when the change is proposed.
+// Removal by force is a separate action. Replacing a member that still answers also leaves first:
+// of two members, one that just ended would leave the other without a majority for ever.
+//
+// A snapshot whose cluster id this cluster never had is refused unless `anyCluster` is set. etcd
+// would accept it, but in a classroom it is the wrong file. The first id is made of the first
+// members and the seed; each restore gives a new one.
 #pragma once
 
 #include "cluster/step.h"

@@ -1,4 +1,4 @@
-// A saved picture of the store, on the shelf.
+// An entry in the cluster's list of etcd snapshots.
 #pragma once
 
 #include "sim/time.h"
@@ -12,7 +12,7 @@ struct ShelfSnapshot {
     std::uint32_t number = 0; // from 1
     std::string machine;
     sim::Time taken;
-    std::string file = {}; // that it was loaded from; empty = it was saved here
+    std::string file = {}; // The source file; empty if it was saved in this run.
     store::Snapshot content;
 };
 

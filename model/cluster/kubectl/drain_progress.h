@@ -26,10 +26,10 @@ struct DrainProgress {
         base::Text ns;
         base::Text name;
         base::Text uid;
-        bool evicted = false; // the API took the eviction; now it is waited for
+        bool evicted = false; // Eviction accepted; waiting for the pod to end.
         bool gone = false;    // or given up
         int attempts = 0;     // in a row without an answer
-        base::Text message{}; // of the budget that forbids its eviction; empty = nothing does
+        base::Text message{}; // The blocking budget's message; empty if none blocks.
     };
     sim::CowVector<Pod> pods; // as they were listed when the drain began
     std::size_t left = 0;

@@ -1,4 +1,4 @@
-// What a person's request comes to, object by object: errands that cluster::Person runs one by one.
+// A user's action split into one request for each object. cluster::Person sends them in order.
 #pragma once
 
 #include "api/protocol.h"
@@ -9,7 +9,7 @@
 
 namespace maqueta::cluster {
 
-// One object's worth of a command.
+// The request for one object.
 struct Errand {
     std::uint64_t act = 0; // the journal number of the intervention that it belongs to
     // Drain: the pods of a node that is cordoned already.
@@ -45,8 +45,8 @@ struct Errand {
     bool definedBeside = false;
     base::Text remark{};
     api::RequestRef request{}; // Client
-    base::JsonRef before{};    // Edit: the person changed this manifest into `json`.
-    bool ofEdit = false;       // It belongs to EditObjects, so a refusal ends its whole act.
+    base::JsonRef before{};    // Edit: the manifest that the user changed into `json`.
+    bool ofEdit = false;       // Part of EditObjects, so a refusal ends the whole action.
 };
 
 // An errand for an object that is named as kubectl takes it: "deploy", "pods", "Deployment".

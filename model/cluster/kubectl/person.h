@@ -32,7 +32,7 @@ struct ErrandEnd {
     // A real client's request has its whole answer here, and so has the last errand of an edit.
     // There `remainingItems` counts the edits that were not sent.
     api::ResponseRef answer{};
-    std::vector<base::Text> warnings{}; // The API server gave these with its answer.
+    std::vector<base::Text> warnings{}; // From the API server.
 };
 
 class PersonOutbox : public api::Outbox {

@@ -1,5 +1,5 @@
-// Pods ask api::dnsAddress for names. In an imported cluster that stands for the dump's own
-// Service.
+// The address of the cluster's DNS. Pods ask api::dnsAddress, which in an imported cluster stands
+// for the dump's own Service.
 #pragma once
 
 #include "api/kinds/network/pod_dns.h"

@@ -16,16 +16,16 @@
 
 namespace maqueta::cluster {
 
-// This says what became of one step of a visit. A visit that fails has exactly one step that is not
-// Served, and that one names the place where it was decided.
+// The outcome of one step of a visit. A failed visit has exactly one step that is not Served, which
+// names the place of the failure.
 enum class FlowEnd : std::uint8_t {
-    Served,      // The pod took it. What the pod asks of others is a step of its own.
+    Served,      // The pod accepted it. The pod's own calls are further steps.
     Lost,        // The pod is dead, out of reach, too slow, or does not listen.
     AnswerLost,  // The pod had taken it, but its answer never came back, or came too late.
     NotLetIn,    // A NetworkPolicy of the pod dropped it.
     NotLetOut,   // A NetworkPolicy of the caller dropped it.
     NoEndpoints, // The Service had no pod for it.
-    NoName,      // The name or the port leads nowhere. `to` is what was asked for.
+    NoName,      // Unknown name or port. `to` is what was asked for.
     NoDns,       // The cluster's DNS did not answer.
     NodeLost     // The balancer sent it to a node that does not answer. `to` is that node.
 };
@@ -33,7 +33,7 @@ enum class FlowEnd : std::uint8_t {
 // Pods and Services are written "namespace/name". What a step lacks is empty.
 template <class Name>
 struct FlowStep {
-    Name from = {}; // This pod calls. The first step of a visit has none.
+    Name from = {}; // The calling pod; empty in the first step of a visit.
     Name service = {};
     Name to = {};
     FlowEnd end = FlowEnd::Served;
@@ -42,7 +42,7 @@ struct FlowStep {
 
 struct FlowSecond {
     struct Flow {
-        FlowStep<std::uint16_t> step; // Its numbers are indices into `names`.
+        FlowStep<std::uint16_t> step; // Indices into `names`.
         std::int64_t visits = 0;
     };
     sim::Time ended;
@@ -54,11 +54,11 @@ struct FlowSecond {
 };
 
 struct FlowLog {
-    std::vector<std::shared_ptr<const FlowSecond>> seconds; // The oldest comes first.
+    std::vector<std::shared_ptr<const FlowSecond>> seconds; // Oldest first.
 
     void add(FlowSecond second);
-    // Returns the last second before that moment, of those that stay in the log for `staying` after
-    // it. So the answer is the same for that long. It is null when nobody visited then.
+    // The last second before `moment` among those that stay in the log for `staying` after it, so
+    // that the result is stable for that long. Null when there were no visits then.
     const FlowSecond* before(sim::Time moment, sim::Duration staying) const;
 };
 

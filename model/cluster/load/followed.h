@@ -1,7 +1,7 @@
-// These plain structs record a request that somebody follows. It meets four questions, each at the
-// place where it is decided: where is it, which pod gets it, is that allowed, and what comes back.
-// A pod that needs others for its answer asks them in the same way, so one request can have several
-// legs.
+// The record of a followed request. It meets four questions, each where it is decided: where is it,
+// which pod gets it, is that allowed, and what comes back. Each call that a pod makes for its
+// answer adds a leg. The code that routes every visit writes the record, so it shows what really
+// happened.
 #pragma once
 
 #include "base/sentence.h"
@@ -31,23 +31,23 @@ struct RequestLeg {
         std::string kind, ns, name;
     };
 
-    std::vector<Router> routers;   // It passes this Gateway and this route first.
-    std::string ns, pod, workload; // They say who asks. A visitor has no pod.
-    std::string asks;              // It asks for this name: "db".
-    std::string node;              // This node's rules decide.
-    std::string address;           // The name stands for this address.
-    std::string dns, dnsNode;      // This pod answered for the cluster's DNS.
+    std::vector<Router> routers;   // The Gateway and route passed first.
+    std::string ns, pod, workload; // The caller. A visitor has no pod.
+    std::string asks;              // The requested name: "db".
+    std::string node;              // The node whose rules decide.
+    std::string address;           // What the name resolved to.
+    std::string dns, dnsNode;      // The DNS pod that answered.
     std::string serviceNs, service;
-    std::string toNs, toPod, toWorkload, toNode, toAddress; // They say who gets it.
+    std::string toNs, toPod, toWorkload, toNode, toAddress; // The receiver.
     sim::Time began;
-    sim::Time givesUp = sim::Time::never(); // It times out then if nobody answers.
+    sim::Time givesUp = sim::Time::never(); // When it times out.
     std::array<RequestAnswer, questionCount> answers = {};
 
     RequestAnswer& operator[](Question q) { return answers[static_cast<std::size_t>(q)]; }
     const RequestAnswer& operator[](Question q) const {
         return answers[static_cast<std::size_t>(q)];
     }
-    // Tells whether it has been on its way for longer than an answer takes.
+    // Whether the answer is overdue.
     bool waits(sim::Time now) const {
         constexpr sim::Duration usual = sim::seconds(1);
         const RequestAnswer& allowed = (*this)[Question::Allowed];
@@ -58,7 +58,7 @@ struct RequestLeg {
     std::int64_t secondsLeft(sim::Time now) const {
         return std::max<std::int64_t>(1, (givesUp - now + sim::milliseconds(999)).wholeSeconds());
     }
-    // Returns the question that was answered last; nothing is answered at first.
+    // The index of the last answered question, or -1.
     int answered(sim::Time now) const {
         int last = -1;
         for (std::size_t i = 0; i < answers.size(); ++i)

@@ -9,7 +9,7 @@
 
 namespace maqueta::cluster {
 
-inline constexpr sim::Duration visitTimeout = sim::seconds(5); // It covers the whole answer.
+inline constexpr sim::Duration visitTimeout = sim::seconds(5); // For the whole answer.
 inline constexpr sim::Duration cpuPerAnswer = sim::milliseconds(5);
 
 traffic::Port tcpPort(std::int32_t number);
@@ -29,11 +29,11 @@ public:
 
     base::Status set(const SetVisitors& wish);
     base::Status follow(const SendRequest& wish);
-    // The world calls these for its events.
+    // Event handlers, called by the world.
     void arrive(std::uint32_t group, std::uint16_t life);
     void goOn(std::uint32_t slot);
-    void tell(std::uint64_t answer, std::uint16_t life); // It tells of the followed request.
-    void look(); // Once a second it reads the rules, silent nodes and what pods used.
+    void tell(std::uint64_t answer, std::uint16_t life); // Reports a step of the followed request.
+    void look(); // Once a second: reads the rules, silent nodes and the pods' usage.
 
 private:
     friend class Exchanges; // The connections of programs travel as visits.
@@ -41,20 +41,20 @@ private:
     struct Destination {
         network::Ip address;
         std::int32_t port = 0;
-        bool fromOutside = false; // It comes by a node port, as from a load balancer.
+        bool fromOutside = false; // Arrives by a node port, as from a load balancer.
         const traffic::Service* service = nullptr;
     };
-    // A visit from outside heads for this Service, or else for this address.
+    // Where a visit from outside heads: a Service, or else an address.
     struct Entrance {
-        std::string name = {}; // The visitor asks for it.
+        std::string name = {}; // The name that the visitor asks for.
         const traffic::Service* service = nullptr;
         std::int32_t port = 0; // 0 means the Service's first one.
         network::Ip address = {};
-        const traffic::Proxy* proxy = nullptr; // It has chosen this way.
+        const traffic::Proxy* proxy = nullptr; // The proxy that chose `way`.
         traffic::HttpWay way = {};
-        base::Text passesTo = {}; // An Ingress controller passes it on to this address.
+        base::Text passesTo = {}; // The backend that an Ingress controller forwards to.
     };
-    // A program learns this when it looks a name up.
+    // The result of a DNS lookup.
     struct NameAnswer {
         std::vector<network::Ip> addresses = {};
         sim::Time at;
@@ -66,13 +66,13 @@ private:
         } trouble = Trouble::None;
         bool asked = true;                // it was a name, not an address
         bool forbidden = false;           // a policy dropped the question
-        const api::Pod* server = nullptr; // This pod of the cluster's DNS was asked.
+        const api::Pod* server = nullptr; // The DNS pod that was asked.
     };
     void begin();
     void followAnew(Visit& visit);
     void planArrival(std::uint32_t group);
     std::int64_t standsFor() const;
-    // These are in visits_entrance.cpp.
+    // visits_entrance.cpp
     Entrance entranceOf(std::string_view to, std::int32_t port);
     traffic::HttpWay drawWay(const traffic::Proxy& proxy, const traffic::HttpRequest& request,
                              std::optional<std::size_t> turn = {});
@@ -85,7 +85,7 @@ private:
     // Routes one connection of this client. A turn takes the place of kube-proxy's draw.
     traffic::Route routeOf(const traffic::Client& client, network::Ip to, const traffic::Port& port,
                            std::optional<std::size_t> turn = {});
-    // Sends it from a machine to a pod at the destination. The moment may lie ahead.
+    // Sends the visit from a machine to a pod at the destination. `at` may be in the future.
     void send(Visit&& visit, const traffic::Client& client, network::MachineId from,
               const Destination& destination, sim::Time at);
     void leave(Visit&& visit, const traffic::Client& client, network::MachineId from,
@@ -98,7 +98,7 @@ private:
     std::vector<network::Ip> addressesOf(const ServingPod& pod, std::string_view host);
     void answer(Visit&& visit);
     void wait(Visit&& visit, Visit::Stage stage, sim::Time at);
-    void giveUp(Visit&& visit); // nobody answers: it waits as long as visitors do
+    void giveUp(Visit&& visit); // Nobody answers, so the visit times out.
     void end(const Visit& visit, VisitEnd how, sim::Time at);
     void tellFailure(VisitorGroup& group, VisitEnd how);
     bool reaches(network::MachineId from, network::MachineId to) const;
@@ -111,12 +111,12 @@ private:
     bool proxyRuns(network::MachineId machine) const;
     void charge();
     void writeLogs();
-    ServingPodRef servingPod(const traffic::End& end) const; // It is empty for what is no pod.
+    ServingPodRef servingPod(const traffic::End& end) const; // Null when the end is no pod.
     // Takes the newest version of the pod. False when the pod is gone.
     bool refresh(VisitedPod& visited) const;
     // Notes a step of the visit in the flow log. Its first `callers` pods have led to the step.
     void noteFlow(Visit& visit, std::size_t callers, std::string_view to, FlowEnd end);
-    // These are in visits_follow.cpp, and do nothing unless somebody follows the request.
+    // visits_follow.cpp. These do nothing unless the request is followed.
     void beginLeg(Visit& visit, const api::Pod* pod, network::MachineId from,
                   std::string_view asks);
     void tellDoor(const Visit& visit, const Entrance& entrance, const traffic::Service* service);

@@ -1,4 +1,4 @@
-// An imported machine has the name, the zone and the size that its Node says.
+// The spec of an imported machine: name, zone and size come from its Node.
 #pragma once
 
 #include "api/kinds/node.h"
@@ -7,7 +7,7 @@
 
 namespace maqueta::cluster {
 
-// The Node has CPU and memory. The role is that of a worker.
+// The Node must state its CPU and memory. The role is always worker.
 inline MachineSpec specOf(const api::Node& node) {
     const api::Text* zone = node.meta.labels.find(api::names::labelZone);
     MachineSpec spec{.name = node.meta.name.str(),

@@ -1,5 +1,8 @@
 // Power and the lives of processes: machines that are switched on and off, processes that start,
 // end, crash, stand still and are started again, and their timers.
+//
+// As with static pods, a crashed process starts again after 1 s, then after 10 s, and the pause
+// doubles up to 300 s.
 #pragma once
 
 #include "cluster/step.h"

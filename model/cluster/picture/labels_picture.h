@@ -27,7 +27,7 @@ public:
         return LabelsPicture(std::move(labels));
     }
 
-    // Two that share their labels begin at the same address.
+    // Objects that share their labels have the same begin().
     const Label* begin() const { return labels_ ? labels_->data() : nullptr; }
     const Label* end() const { return labels_ ? labels_->data() + labels_->size() : nullptr; }
     // Returns nothing for a label that is not there.

@@ -1,4 +1,4 @@
-// A picture has this of each machine and its Node.
+// A machine and its Node in a Picture.
 #pragma once
 
 #include "cluster/picture/labels_picture.h"
@@ -37,16 +37,16 @@ struct MachinePicture {
     std::int64_t usedMemory = 0;
     std::int64_t allocatableCpuMilli = 0;
     std::int64_t allocatableMemory = 0;
-    std::int32_t services = 0; // that its kube-proxy knows
+    std::int32_t services = 0; // Services that its kube-proxy knows.
     bool dns = false;          // a pod of the cluster's DNS answers there
     sim::Time lastRenewal;     // of its node Lease, as the store has it
-    std::int32_t pods = 0;     // So many are bound to it and have not ended, in any namespace.
+    std::int32_t pods = 0;     // Bound pods that have not ended, in all namespaces.
     std::int32_t allocatablePods = 0;
-    std::string device; // This is its first extended resource, such as "nvidia.com/gpu".
+    std::string device; // Its first extended resource, such as "nvidia.com/gpu".
     std::int64_t requestedDevices = 0;
     std::int64_t allocatableDevices = 0;
     LabelsPicture labels;
-    std::string nodeGroup; // The cluster autoscaler counts it to this group.
+    std::string nodeGroup; // Its group for the cluster autoscaler.
 
     std::string status() const; // as kubectl lists it: "Ready,SchedulingDisabled"
 };

@@ -14,7 +14,7 @@ class PictureMaker {
 public:
     void setScope(PictureScope scope) { scope_ = std::move(scope); }
     Picture make(const World& world) { return make(world, scope_); }
-    // It has all that there is, whatever the scope shows, and shares its pods with the others.
+    // A picture of everything, regardless of the scope. Shares its pods with the other pictures.
     Picture makeWhole(const World& world) { return make(world, {.system = true}); }
 
 private:
@@ -23,8 +23,8 @@ private:
     PictureScope scope_;
     MachinePictures machines_;
     PodPictures pods_;
-    base::Ref<const traffic::Known> traffic_; // of the last one
-    Signs signs_;                             // made of it
+    base::Ref<const traffic::Known> traffic_; // Of the last picture.
+    Signs signs_;                             // Derived from `traffic_`.
 };
 
 } // namespace maqueta::cluster

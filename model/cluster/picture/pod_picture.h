@@ -1,4 +1,4 @@
-// A picture has this of each pod.
+// A pod in a Picture.
 #pragma once
 
 #include "base/sentence.h"
@@ -37,10 +37,10 @@ struct ContainerPicture {
     friend bool operator==(const ContainerPicture&, const ContainerPicture&) = default;
 };
 
-// A card has room for this much of what is wrong. Both are empty when nothing is.
+// A problem, short enough for a box in the diagram. Both fields are empty when there is none.
 struct Trouble {
-    std::string word = {};     // This is Kubernetes' word: "Pending", "CrashLoopBackOff".
-    base::Sentence plain = {}; // These are a few plain words: "no node has 8 CPUs free".
+    std::string word = {};     // Kubernetes' word: "Pending", "CrashLoopBackOff".
+    base::Sentence plain = {}; // In plain words: "no node has 8 CPUs free".
 
     bool empty() const { return word.empty(); }
     friend bool operator==(const Trouble& a, const Trouble& b) {
@@ -56,7 +56,7 @@ struct TolerationPicture {
     std::optional<std::int64_t> seconds;
 
     bool tolerates(std::string_view taint) const; // The taint reads "key=value:Effect".
-    std::string text() const;                     // It spells it as `kubectl describe` does.
+    std::string text() const;                     // As `kubectl describe` prints it.
 };
 
 struct PodPicture {
@@ -75,21 +75,21 @@ struct PodPicture {
     bool onlyRunning = false; // its containers run, but the API has no such pod any more
     std::string reason;       // ImagePullBackOff, Unschedulable, ...
     std::string message;
-    // This keeps a pod without a node waiting, such as a claim without a volume.
+    // What keeps the pod waiting, such as a claim without a volume.
     base::Sentence obstacle;
     std::int32_t restarts = 0;
     std::int64_t cpuMilli = 0; // requested
     std::int64_t memory = 0;
-    std::int64_t devices = 0; // It asks for so many of its extended resources, such as GPUs.
+    std::int64_t devices = 0; // Requested extended resources, such as GPUs.
     sim::Time created;
     std::string calls;                        // whom it asks for an answer: "db:5432, cart"
     std::vector<std::string> policies;        // NetworkPolicies that judge what it gets or sends
-    std::vector<ContainerPicture> containers; // They stand in the order in which they start.
+    std::vector<ContainerPicture> containers; // In starting order.
     std::vector<std::string> claims;
     LabelsPicture labels;
-    // Neighbours with the same tolerations share one list. It is null when there are none.
+    // Shared by neighbours with the same tolerations; null when there are none.
     std::shared_ptr<const std::vector<TolerationPicture>> tolerations;
-    // This is what the pod's own status tells, or null. Picture::troubleOf adds what others do.
+    // The problem in the pod's own status, or null. Picture::troubleOf adds other causes.
     std::shared_ptr<const Trouble> trouble;
 
     bool tolerates(std::string_view taint) const; // The taint reads "key=value:Effect".

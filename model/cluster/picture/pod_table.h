@@ -1,6 +1,6 @@
-// The table has what a frame asks of all pods at once. Each PodPicture lies elsewhere in memory, so
-// a walk over 150,000 of them takes longer than a frame may. The maker of a picture fills the table
-// on its own thread.
+// A compact table of what a frame needs from all pods. PodPictures are scattered in memory, so
+// walking 150,000 of them takes longer than a frame. PictureMaker fills the table on its own
+// thread.
 #pragma once
 
 #include "cluster/picture/picture.h"
@@ -10,24 +10,24 @@
 namespace maqueta::cluster {
 
 struct PodRow {
-    std::size_t kin = 0; // It is a hash of namespace, workload, revision and image.
+    std::size_t kin = 0; // Hash of namespace, workload, revision and image.
     sim::Time created = {};
     const void* labels = nullptr; // Pods that share their labels have the same address here.
     std::int32_t machine = -1;
     PodLook look = PodLook::Waiting;
     bool running = false;
     bool onlyRunning = false;
-    bool well = false; // It is Ready, and has no trouble.
+    bool well = false; // Ready, and without a problem.
 
     static PodRow of(const PodPicture& pod);
 };
 
-// These neighbours in Picture::pods are of one kin, so the first one speaks for all.
+// A range of Picture::pods with the same `kin`; its first pod represents all.
 struct PodRun {
     std::uint32_t first = 0, end = 0;
 };
 
-// All its numbers of pods are indices into Picture::pods, in ascending order.
+// Pods are given as indices into Picture::pods, in ascending order.
 class PodTable {
 public:
     PodTable(const SharedList<PodPicture>& pods, std::vector<PodRow> rows, std::size_t machines);
@@ -44,10 +44,10 @@ private:
     std::vector<PodRun> runs_;
     std::vector<std::uint32_t> unwell_;
     std::vector<std::uint32_t> byMachine_;
-    std::vector<std::uint32_t> starts_; // The pods of each machine begin here in `byMachine_`.
+    std::vector<std::uint32_t> starts_; // Where each machine's pods begin in `byMachine_`.
 };
 
-// Returns the pods of a workload. That of the kind "Pod" is the pod that nobody owns.
+// The pods of a workload. The kind "Pod" means a pod without an owner.
 std::vector<std::uint32_t> podsOfWorkload(const Picture& picture, std::string_view kind,
                                           std::string_view ns, std::string_view name);
 

@@ -1,6 +1,5 @@
-// This tells what is wrong with a pod by its own status, in kubectl's word and a few plain ones.
-// It reads the messages of the scheduler and the kubelet as a person would, since the API has no
-// more than these.
+// What is wrong with a pod according to its own status, in kubectl's word and in plain words.
+// Parses the messages of the scheduler and the kubelet, because the API holds nothing more.
 #pragma once
 
 #include "api/kinds/pod.h"
@@ -9,7 +8,7 @@
 
 namespace maqueta::cluster {
 
-// A wait that every pod has counts as a trouble only once it has lasted.
+// A problem with the span in which it applies: a normal wait becomes one only after a while.
 struct TimedTrouble {
     Trouble trouble = {};
     sim::Time from = {};
@@ -19,8 +18,8 @@ struct TimedTrouble {
 // `known` is the pod's picture without its trouble.
 TimedTrouble ownTroubleOf(const store::Root& root, const api::Pod& pod, const PodPicture& known);
 
-// It turns the scheduler's message into a few words. They hold for every node but the control
-// planes, which ordinary pods never go to.
+// Shortens the scheduler's message to a few words. Ignores the control-plane nodes, which ordinary
+// pods never use.
 base::Sentence plainRefusal(std::string_view message, const PodPicture& pod);
 
 // Returns whether a container waits for another reason than that its turn has not come.
@@ -35,10 +34,10 @@ bool probeFailedSince(const store::Root& root, const api::Pod& pod,
 std::string_view fatalProbeOf(const store::Root& root, const api::Pod& pod,
                               const api::ContainerStatus& status);
 
-// Returns the image when the trouble is that the catalogue holds it to be none, or else nothing.
+// The image, when the problem is that the catalogue says it does not exist; otherwise empty.
 std::string unpublishedImageOf(const Trouble& trouble);
 
-// These plain words tell why a container that waits in vain, or has ended, does not run.
+// In plain words, why a stuck or ended container does not run.
 base::Sentence plainFailure(const store::Root& root, const api::Pod& pod,
                             const api::Container& container, const api::ContainerStatus& status);
 

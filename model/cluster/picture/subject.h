@@ -1,5 +1,4 @@
-// A subject is what a picture of the cluster is about. A lesson names one, and the diagram has a
-// layout for each.
+// Subject is what users call a view. A lesson names one, and the diagram has a layout for each.
 #pragma once
 
 #include <array>
@@ -11,7 +10,7 @@ namespace maqueta::cluster {
 
 enum class Subject : std::uint8_t { ControlPlane, Workloads, Traffic, Application };
 
-// Lessons and the command line use these names. They stand in the order of the enum.
+// The names in lessons and on the command line, in the order of the enum.
 inline constexpr std::array<std::string_view, 4> subjectNames{"control-plane", "workloads",
                                                               "traffic", "application"};
 

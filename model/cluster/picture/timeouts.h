@@ -1,5 +1,5 @@
-// How long this cluster is patient before it believes that somebody is gone, as it is configured:
-// its rings and captions say these lengths.
+// The configured timeouts after which a node or a leader counts as gone. The diagram's rings and
+// captions show them.
 #pragma once
 
 #include "sim/time.h"

@@ -24,13 +24,13 @@ struct ServicePicture {
     std::int32_t ready = 0;         // of its endpoints
     std::int32_t all = 0;
     std::vector<std::string> workloads = {};  // whose pods these are
-    std::vector<std::int32_t> nodePorts = {}; // Each of `ports` has one, and 0 means none.
+    std::vector<std::int32_t> nodePorts = {}; // One for each of `ports`; 0 means none.
 
     bool leadsTo(std::string_view podNs, std::string_view workload) const;
     friend bool operator==(const ServicePicture&, const ServicePicture&) = default;
 };
 
-// This is an Ingress, a Gateway or an HTTPRoute.
+// An Ingress, a Gateway or an HTTPRoute.
 using RouterPicture = traffic::RouterOutline;
 using RouterLine = traffic::RouterLine;
 
@@ -38,23 +38,23 @@ struct VisitorsPicture {
     std::string name;
     std::string to; // as the act has it
     std::int64_t perSecond = 0;
-    // Since they came.
+    // Totals since the group began.
     std::int64_t sent = 0;
     std::int64_t answered = 0;
     std::int64_t timedOut = 0;
     std::int64_t refused = 0;
     std::optional<sim::Duration> median;
-    std::optional<sim::Duration> p99; // but for one in a hundred
-    // Of a thousand that ended in the last ten seconds; nothing when none did.
+    std::optional<sim::Duration> p99;
+    // Answered visits per thousand that ended in the last ten seconds; nothing when none ended.
     std::optional<std::int64_t> answeredOfThousand;
-    FlowLog flows = {}; // It says where their visits went.
+    FlowLog flows = {}; // Where the visits went.
 };
 
-// Several of them together.
+// All groups of visitors together.
 struct VisitsPicture {
     std::int64_t perSecond = 0;
-    std::int64_t answeredOfThousand = 1000; // of those who are served worst
-    sim::Duration median, p99;              // the same
+    std::int64_t answeredOfThousand = 1000; // Of the worst-served group.
+    sim::Duration median, p99;              // Likewise.
 };
 
 } // namespace maqueta::cluster

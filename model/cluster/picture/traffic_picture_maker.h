@@ -6,7 +6,7 @@
 
 namespace maqueta::cluster {
 
-// What stands beside the road, all of it. It changes only with what `rules` are made of.
+// All Services and routers. Changes only when the objects behind `rules` change.
 struct Signs {
     std::vector<ServicePicture> services;
     std::vector<RouterPicture> routers;

@@ -1,4 +1,4 @@
-// What keeps pods running, as a picture has it.
+// Workloads in a Picture.
 #pragma once
 
 #include "sim/time.h"
@@ -11,22 +11,22 @@
 
 namespace maqueta::cluster {
 
-// A controller has written this down, in a condition or an event, about what keeps it from its
-// work. workload_trouble.h puts it into plain words.
+// What blocks a controller, as it reported in a condition or an event. workload_trouble.h puts it
+// into plain words.
 struct Complaint {
-    std::string reason = {}; // It is empty when the controller has none.
+    std::string reason = {}; // Empty when nothing blocks it.
     std::string message = {};
     friend bool operator==(const Complaint&, const Complaint&) = default;
 };
 
 struct ReplicaSetPicture {
     std::string name;
-    std::string hash; // Its pods have this as their PodPicture::revision.
+    std::string hash; // The PodPicture::revision of its pods.
     std::int64_t revision = 0;
     std::string image;
     std::int32_t wanted = 0;
     std::int32_t ready = 0;
-    std::int64_t formerly = 0; // It had this revision until a rollback gave it a higher one.
+    std::int64_t formerly = 0; // Its revision before a rollback raised it.
     friend bool operator==(const ReplicaSetPicture&, const ReplicaSetPicture&) = default;
 };
 
@@ -47,14 +47,14 @@ struct DeploymentPicture {
     friend bool operator==(const DeploymentPicture&, const DeploymentPicture&) = default;
 };
 
-// A picture has only that resource of a ResourceQuota of which least is left.
+// A ResourceQuota, reduced to its most used resource.
 struct QuotaPicture {
     std::string ns;
     std::string name;
-    std::string resource = {}; // Kubernetes calls it so: "pods", "requests.cpu".
+    std::string resource = {}; // "pods", "requests.cpu"
     std::string used = {};
     std::string hard = {};
-    double share = 0; // It is 1 or more when the quota is full.
+    double share = 0; // 1 or more when the quota is full.
     friend bool operator==(const QuotaPicture&, const QuotaPicture&) = default;
 };
 
@@ -106,7 +106,7 @@ struct RolloutPicture {
     std::string kind;
     std::string name;
     std::string revision; // of the newest pods: the value of their label
-    std::map<std::string, std::int64_t> numbers = {}; // Each value of that label has a number.
+    std::map<std::string, std::int64_t> numbers = {}; // The revision number for each label value.
     friend bool operator==(const RolloutPicture&, const RolloutPicture&) = default;
 };
 

@@ -1,5 +1,5 @@
-// These functions say what is wrong with a workload, in Kubernetes' word and in plain ones. What
-// its controller complains of comes first, then the trouble of a pod, a pause, and its autoscaler.
+// What is wrong with a workload, in Kubernetes' word and in plain words. In order of priority: its
+// controller's complaint, a pod's problem, a pause, its autoscaler.
 #pragma once
 
 #include "cluster/picture/picture.h"
@@ -8,9 +8,9 @@
 
 namespace maqueta::cluster {
 
-using PodIndices = std::span<const std::uint32_t>; // They count Picture::pods.
+using PodIndices = std::span<const std::uint32_t>; // Into Picture::pods.
 
-// It looks through all pods. Whoever knows those of the workload calls one of the others.
+// Scans all pods. Use another overload when the workload's pods are known.
 Trouble troubleOfWorkload(const Picture& picture, std::string_view kind, std::string_view ns,
                           std::string_view name);
 Trouble troubleOfWorkload(const Picture& picture, const DeploymentPicture& of, PodIndices pods);

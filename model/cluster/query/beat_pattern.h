@@ -12,7 +12,7 @@ struct BeatPattern final : Predicate {
         std::string glob; // A * stands for any text.
         bool negated = false;
     };
-    std::vector<BeatKind> kinds; // The beat has one of them.
+    std::vector<BeatKind> kinds; // Any of these matches.
     std::vector<FieldMatch> fields;
     network::MachineId machine;
     network::ProcessId process;

@@ -1,8 +1,9 @@
 // A predicate is a question about a world or its trace whose answer is yes or no. Scripts,
 // "Run until…" and lessons all ask through it.
 //
-// A predicate is no act. It reads and changes nothing, so a run has the same fingerprint with and
-// without it. It is immutable once it is shared, so threads may share it.
+// A predicate only reads, so a run has the same fingerprint with and without it. It is immutable
+// once shared, so threads may share it. The base class is virtual because a std::variant would
+// recompile every user for each new predicate.
 #pragma once
 
 #include <algorithm>
@@ -18,13 +19,13 @@ struct Beat;
 struct Observation {
     const World* world = nullptr;
     const Beat* beat = nullptr;
-    const World* start = nullptr; // It is the same world when the asking began.
+    const World* start = nullptr; // The world when the asking began.
 };
 
 class Predicate {
 public:
     virtual ~Predicate() = default;
-    // It must be cheap enough to be asked after every beat and every change of the store.
+    // Must be cheap: it runs after every beat and every change of the store.
     virtual bool holds(const Observation& seen) const = 0;
     // Returns true when the answer can change without a beat or a change of the store.
     virtual bool changesSilently() const { return false; }

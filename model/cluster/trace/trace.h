@@ -56,99 +56,134 @@ struct Transit {
     const char* label = ""; // a constant: "vote", "write", "bind", "pod for you"
 };
 
-// What a beat tells. The enum and the names both come from this list. One kind a line, under the
-// heading of its group. New kinds go to the end: their numbers are part of a run's fingerprint.
+// The kinds of beats, each with the fields that sentences and lesson files can use. The enum and
+// the names both come from this list. New kinds go to the end: their numbers are part of a run's
+// fingerprint.
+//
+// Fields are texts. Every beat has `part`, `text` and, when it is about an object, `object`
+// ("Pod default/web-1"). A beat of a process also has `machine`. A beat about a written object also
+// has `name`, `owner` and `writer` (the machine of the component that asked for the change).
+//
+// A real controller's writes to Leases and Events, and kubectl's changes of a Lease, make neither
+// Acted nor RequestAnswered, because a leader writes every few seconds. Only a refusal other than a
+// conflict is reported.
 // clang-format off
 #define MAQUETA_BEAT_KINDS(X)                                                                      \
     /* Acts. RequestAnswered ends a request and has the reason of the answer. */                   \
-    X(Acted)                                                                                       \
-    X(RequestAnswered)                                                                             \
-    X(RequestRepeated)                                                                             \
+    X(Acted)             /* act (number in the journal), request (yes, no), the fields of the      \
+                            action's sentence */                                                   \
+    X(RequestAnswered)   /* act, ok, verb, code, reason, message. If unserved: why (no-quorum,     \
+                            no-leader, no-server, no-space, balancer, cable), answering, voters,   \
+                            needed. If accepted: members, quorum, warnings (one a line), stored    \
+                            (nothing acts on the object), lacks (what is not simulated) */         \
+    X(RequestRepeated)   /* request ("get leases kube-system/kube-scheduler"), seconds (until the  \
+                            retry), number, most, why (reset, or the code), message */             \
     /* Machines, the network and processes. */                                                     \
-    X(MachineAdded)                                                                                \
-    X(MachineLeaving)                                                                              \
-    X(MachineRemoved)                                                                              \
-    X(PowerLost)                                                                                   \
-    X(PowerBack)                                                                                   \
-    X(CablePulled)                                                                                 \
-    X(CablePlugged)                                                                                \
-    X(NetworkCut)                                                                                  \
-    X(NetworkHealed)                                                                               \
-    X(FaultInjected)                                                                               \
-    X(FaultHealed)                                                                                 \
-    X(ProcessCrashed)                                                                              \
+    X(MachineAdded)      /* machine, role, member (whether it hosts etcd), writer                  \
+                            (cluster-autoscaler; absent for the user) */                           \
+    X(MachineLeaving)    /* machine, role */                                                       \
+    X(MachineRemoved)    /* machine, role, writer */                                               \
+    X(PowerLost)         /* machine, role, leases (that it holds), sinceRenewal (ms since its      \
+                            kubelet renewed its Lease), ready (its Node's status) */               \
+    X(PowerBack)         /* machine, role */                                                       \
+    X(CablePulled)       /* machine, role, sinceRenewal */                                         \
+    X(CablePlugged)      /* machine, role */                                                       \
+    X(NetworkCut)        /* sideA, sideB, oneWay, silent (nodes whose heartbeats cannot arrive),   \
+                            sinceRenewal (of each), leases (that they hold) */                     \
+    X(NetworkHealed)     /* cuts (remaining, when one cut was repaired) */                         \
+    X(FaultInjected)     /* fault (its name in scripts), the fields of its sentence */             \
+    X(FaultHealed)       /* fault (its name in scripts), the fields of its sentence */             \
+    X(ProcessCrashed)    /* process, again (in a crash loop), reason (etcd found its log           \
+                            damaged) */                                                            \
     X(ProcessStarted)                                                                              \
-    X(ProcessExited)                                                                               \
-    X(BackendDown)                                                                                 \
-    X(BackendUp)                                                                                   \
+    X(ProcessExited)     /* why ("data" when etcd's data is gone) */                               \
+    X(BackendDown)       /* machine, again (it was taken out before), reason */                    \
+    X(BackendUp)         /* machine, again (it was taken out before), reason */                    \
     /* etcd and the API servers. */                                                                \
-    X(ElectionStarted)                                                                             \
-    X(VoteGranted)                                                                                 \
-    X(LeaderElected)                                                                               \
-    X(LeaderStoodDown)                                                                             \
-    X(MemberRejoined)                                                                              \
-    X(SnapshotInstalled)                                                                           \
-    X(MembershipChanged)                                                                           \
-    X(ServerReady)                                                                                 \
-    X(ServerNotReady)                                                                              \
-    X(SnapshotSaved)                                                                               \
-    X(SnapshotLoaded)                                                                              \
-    X(RestoreStarted)                                                                              \
-    X(RestoreStep)                                                                                 \
-    X(RestoreDone)                                                                                 \
+    X(ElectionStarted)   /* term */                                                                \
+    X(VoteGranted)       /* candidate, term */                                                     \
+    X(LeaderElected)     /* term, votes */                                                         \
+    X(LeaderStoodDown)   /* term, to (the next leader, in a handover) */                           \
+    X(MemberRejoined)    /* leader, term, behind (entries missed), uncommitted (own unconfirmed    \
+                            entries) */                                                            \
+    X(SnapshotInstalled) /* revision */                                                            \
+    X(MembershipChanged) /* change (learner, voter, removed), member (its machine), voters,        \
+                            quorum, learners */                                                    \
+    X(ServerReady)       /* reason */                                                              \
+    X(ServerNotReady)    /* reason */                                                              \
+    X(SnapshotSaved)     /* number, revision, keys, bytes */                                       \
+    X(SnapshotLoaded)    /* number, revision, keys, bytes, file */                                 \
+    X(RestoreStarted)    /* number, revision, keys, and the expected cost: returning and lost      \
+                            (objects), orphaned (pods without a record), leases (out of date),     \
+                            watches (that restart) */                                              \
+    X(RestoreStep)       /* number, stage: stop-servers, stop-store, rebuild (with bump,           \
+                            revision), start-store, start-servers (with revision, keys, equal;     \
+                            compared before any write) */                                          \
+    X(RestoreDone)       /* number, stage (restart-others), restarted, the measured cost */        \
     /* Leadership by Lease. */                                                                     \
-    X(LeaseTaken)                                                                                  \
-    X(LeaseLost)                                                                                   \
+    X(LeaseTaken)        /* lease, before (the last holder's machine); for kube-controller-manager \
+                            also silent, patience */                                               \
+    X(LeaseLost)         /* lease, reason */                                                       \
     /* Nodes. */                                                                                   \
-    X(NodeRegistered)                                                                              \
-    X(NodeReady)                                                                                   \
-    X(NodeNotReady)                                                                                \
-    X(NodeTainted)                                                                                 \
-    X(NodeChanged)                                                                                 \
+    X(NodeRegistered)    /* existed */                                                             \
+    X(NodeReady)         /* reason, message */                                                     \
+    X(NodeNotReady)      /* reason, message, silence (seconds since the last renewal), patience    \
+                            (the grace period in seconds) */                                       \
+    X(NodeTainted)       /* taints, added, removed */                                              \
+    X(NodeChanged)       /* cordoned */                                                            \
     /* Objects and rollouts. */                                                                    \
-    X(ObjectCreated)                                                                               \
-    X(ObjectChanged)                                                                               \
+    X(ObjectCreated)     /* Deployment: image, replicas, least, most (pods during a rollout) */    \
+    X(ObjectChanged)     /* Deployment: the same, before (the old image), changed, generation */   \
     X(ObjectDeleted)                                                                               \
-    X(ReplicasChanged)                                                                             \
-    X(RolloutProgress)                                                                             \
-    X(RolloutComplete)                                                                             \
-    X(RolloutFailed)                                                                               \
+    X(ReplicasChanged)   /* from, to. Deployment: as ObjectCreated. ReplicaSet: owner, created,    \
+                            image */                                                               \
+    X(RolloutProgress)   /* as ObjectCreated, and available, updated, old */                       \
+    X(RolloutComplete)   /* replicaSet, image */                                                   \
+    X(RolloutFailed)     /* replicaSet, image, reason, seconds */                                  \
     /* Pods. */                                                                                    \
-    X(PodCreated)                                                                                  \
-    X(NodesFiltered)                                                                               \
-    X(NodesScored)                                                                                 \
-    X(PodDecided)                                                                                  \
-    X(PodScheduled)                                                                                \
-    X(PodUnschedulable)                                                                            \
-    X(PodHeard)                                                                                    \
-    X(PodRejected)                                                                                 \
-    X(SandboxStarted)                                                                              \
-    X(ImagePulling)                                                                                \
-    X(ImagePulled)                                                                                 \
-    X(ImagePullFailed)                                                                             \
-    X(ContainerStarted)                                                                            \
-    X(ContainerEnded)                                                                              \
-    X(BackOff)                                                                                     \
-    X(ProbeFailed)                                                                                 \
-    X(PodReady)                                                                                    \
-    X(PodNotReady)                                                                                 \
-    X(PodStopping)                                                                                 \
-    X(EvictionPlanned)                                                                             \
-    X(PodEvicted)                                                                                  \
-    X(PodPreempted)                                                                                \
-    X(PodDeleted)                                                                                  \
-    X(PodEnded)                                                                                    \
-    X(OrphanEnded)                                                                                 \
+    X(PodCreated)        /* workload, node, image */                                               \
+    X(NodesFiltered)     /* nodes, count, reason, plugin; one beat for each reason */              \
+    X(NodesScored)       /* scores (best first), node, points, others, feasible */                 \
+    X(PodDecided)        /* node, points, feasible, nodes */                                       \
+    X(PodScheduled)      /* node, image */                                                         \
+    X(PodUnschedulable)  /* message, nominated, bound ("no" when the binding failed) */            \
+    X(PodHeard)          /* node */                                                                \
+    X(PodRejected)       /* node, reason, message */                                               \
+    X(SandboxStarted)    /* node, ip */                                                            \
+    X(ImagePulling)      /* node, image, size */                                                   \
+    X(ImagePulled)       /* node, image, seconds */                                                \
+    X(ImagePullFailed)   /* node, image, reason, message, deadline */                              \
+    X(ContainerStarted)  /* node, container, restarts */                                           \
+    X(ContainerEnded)    /* node, container, code, reason, init, assumed (the model decided that   \
+                            it ends), how (the last two as words) */                               \
+    X(BackOff)           /* node, container, image, reason, until, seconds */                      \
+    X(ProbeFailed)       /* node, container, probe (Readiness, Liveness, Startup) */               \
+    X(PodReady)          /* node, image, ip */                                                     \
+    X(PodNotReady)       /* node, image */                                                         \
+    X(PodStopping)       /* node, seconds (of grace) */                                            \
+    X(EvictionPlanned)   /* node, seconds, cancelled */                                            \
+    X(PodEvicted)        /* node, message (when the kubelet evicts it) */                          \
+    X(PodPreempted)      /* node, preemptor, preemptorNamespace */                                 \
+    X(PodDeleted)        /* node, image, grace */                                                  \
+    X(PodEnded)          /* node */                                                                \
+    X(OrphanEnded)       /* node */                                                                \
     /* Drains. */                                                                                  \
-    X(EvictionBlocked)                                                                             \
+    X(EvictionBlocked)   /* act (the drain), node, budget, message, cause */                       \
     /* Whether the cluster takes changes. */                                                       \
-    X(WritesStopped)                                                                               \
-    X(WritesResumed)                                                                               \
+    X(WritesStopped)     /* answering (etcd members that hear each other), voters, needed, pods    \
+                            (running) */                                                           \
+    X(WritesResumed)     /* answering (etcd members that hear each other), voters, needed, pods    \
+                            (running) */                                                           \
     /* Jobs and visitors. */                                                                       \
-    X(JobEnded)                                                                                    \
-    X(VisitsFail)                                                                                  \
-    X(VisitsAnswered)                                                                              \
-    X(RequestStep)
+    X(JobEnded)          /* ok, reason, message */                                                 \
+    X(VisitsFail)        /* name, reason (late, refused) */                                        \
+    X(VisitsAnswered)    /* name, reason, count (of failed visits) */                              \
+    X(RequestStep)       /* question (1 where is it, 2 which pod gets it, 3 is that allowed, 4     \
+                            what comes back), ok, and as they apply: name (asked for), from,       \
+                            service, address, node (whose rules decide), workload (the receiver),  \
+                            count (candidate pods), policy, seconds, why (unknown, no-dns,         \
+                            dns-forbidden, dns-lost, dropped, lost, no-host, late, refused,        \
+                            inner) */
 // clang-format on
 
 enum class BeatKind : std::uint8_t {

@@ -1,5 +1,15 @@
 // The virtual network's work for the processes: carries messages between them, keeps their
 // connections, sends again what could not be delivered, and tells both ends when one breaks.
+//
+// A process that ends on a running machine resets its peers. A machine without power falls silent,
+// and its peers notice after 15 to 45 s: HTTP/2 pings after 30 s without a frame and waits 15 s.
+// Only that moment is an event; successful keep-alives are not simulated.
+//
+// A stream keeps its order, and repeats what was lost after pauses that double, until it arrives or
+// an end gives up. A process that ends with unread messages breaks their connection (leftUnread()),
+// because its machine had acknowledged them. When a server never answers, the load balancer sends
+// all that it had sent there to another one. A kubelet closes its connection when its second
+// heartbeat in a row fails.
 #pragma once
 
 #include "cluster/step.h"

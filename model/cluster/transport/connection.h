@@ -1,6 +1,6 @@
-// Who has called whom. All connections stand in one table of the world; what goes to and fro names
-// the one that it belongs to. A process has one of its own: to an API server, or, of an API server,
-// to its member of etcd. An end may also be a pod.
+// Connections. The world keeps them in one table, and each message names its connection. A process
+// has one of its own: to an API server or, for an API server, to its etcd member. An end may also
+// be a pod.
 #pragma once
 
 #include "base/id.h"

@@ -1,5 +1,5 @@
-// Ingresses and HTTPRoutes both become a list of these rules, of which the first that matches takes
-// the request.
+// The common form of Ingresses and HTTPRoutes: a list of rules, of which the first that matches
+// takes the request. A canary becomes more rules and a second backend.
 #pragma once
 
 #include "api/kinds/network/gateway.h"
@@ -9,8 +9,8 @@
 namespace maqueta::traffic {
 
 struct HttpRequest {
-    std::string host = {};    // It has no port.
-    std::string target = "/"; // It has the path and the query.
+    std::string host = {};    // Without the port.
+    std::string target = "/"; // Path and query.
     std::string method = "GET";
     std::vector<std::pair<std::string, std::string>> headers = {};
 
@@ -19,7 +19,7 @@ struct HttpRequest {
 
 // The wildcard of an Ingress stands for one label, and that of the Gateway API for several.
 enum class Wildcard : std::uint8_t { OneLabel, ManyLabels };
-// Returns -1 when the rule is for another host, and else the more the better it names this one.
+// Returns -1 when the rule is for another host; otherwise higher for a more specific match.
 int hostFits(std::string_view rule, std::string_view host, Wildcard wildcard);
 
 struct ValueMatch {
@@ -29,11 +29,11 @@ struct ValueMatch {
 
 struct HttpBackend {
     Text ns;
-    Text service = {}; // It is empty when the rule may not use what it names.
+    Text service = {}; // Empty when the reference is not permitted.
     std::int32_t port = 0;
     Text portName = {};
     std::int64_t weight = 1;
-    bool canary = false; // It has its share only while it and the first backend have endpoints.
+    bool canary = false; // Gets its share only while both it and the first backend have endpoints.
     std::vector<api::gateway::Filter> filters = {};
 };
 
@@ -45,7 +45,7 @@ struct HttpRule {
         Pattern
     };
 
-    api::ObjectRef source; // It is an Ingress or an HTTPRoute.
+    api::ObjectRef source; // An Ingress or an HTTPRoute.
     Text host = {};
     PathMatch pathMatch = PathMatch::Beginning;
     Text path = {};
@@ -56,7 +56,7 @@ struct HttpRule {
 
     std::vector<HttpBackend> backends = {};
     std::vector<api::gateway::Filter> filters = {};
-    Text rewriteTarget = {}; // It takes the groups of `pattern`.
+    Text rewriteTarget = {}; // May refer to the groups of `pattern`.
     int status = 0;          // The proxy answers by itself with this status,
     Text location = {};      // and with this address unless a filter makes one.
 
@@ -65,13 +65,13 @@ struct HttpRule {
     bool matches(const HttpRequest& request) const;
 };
 
-// A share of a rule's requests goes this way.
+// Where one share of a rule's requests goes.
 struct HttpWay {
-    const HttpRule* rule = nullptr; // It is null when none matches.
+    const HttpRule* rule = nullptr; // Null when no rule matches.
     const HttpBackend* backend = nullptr;
     const Service* service = nullptr; // Without one, the proxy answers by itself.
     std::int32_t port = 0;
-    int status = 404; // This is that answer.
+    int status = 404; // The status of the proxy's own answer.
     std::int64_t weight = 1;
     std::int64_t allWeights = 1;
 
@@ -81,11 +81,11 @@ struct HttpWay {
 
 // There is at least one way. The rule and the Services must outlive them.
 std::vector<HttpWay> waysOf(const HttpRule* rule, const Rules& rules);
-// The number lies below `allWeights`.
+// `number` must be below `allWeights`.
 const HttpWay& wayOfNumber(const std::vector<HttpWay>& ways, std::int64_t number);
 // Returns the request as the backend gets it.
 HttpRequest forwarded(HttpRequest request, const HttpWay& way);
-// Returns where a redirect leads. The request has come to this port.
+// The target of a redirect, for a request that arrived at `port`.
 std::string locationOf(const HttpRequest& request, const HttpRule& rule, bool tls,
                        std::int32_t port);
 

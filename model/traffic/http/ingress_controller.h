@@ -1,5 +1,12 @@
-// The model does not run an Ingress controller's program. It knows one by its image, and reads from
-// its arguments which Ingresses it takes.
+// The model does not run an Ingress controller's program. It recognises one by the last part of its
+// image's name, needs a Service that selects its pods, and reads from its arguments which Ingresses
+// it takes:
+//
+// * ingress-nginx takes those of its class. It takes one without a class only with
+//   --watch-ingress-without-class, or where no IngressClass exists.
+// * Traefik takes those of its class or without one.
+// * Any other image that ends in "ingress" or "ingress-controller" takes all whose class belongs to
+//   neither of these.
 #pragma once
 
 #include "api/object.h"
@@ -13,9 +20,9 @@ struct IngressController {
     enum class Program : std::uint8_t { Nginx, Traefik, Other };
 
     api::Text ns;
-    api::Text service; // Requests reach its pods by this Service.
+    api::Text service; // The Service in front of its pods.
     Program program = Program::Other;
-    std::string controller = {}; // An IngressClass names it so. It is empty when that is unknown.
+    std::string controller = {}; // Its name in an IngressClass; empty if unknown.
     std::string className = {};
     bool takesClassless = true;
     std::string onlyNamespace = {};

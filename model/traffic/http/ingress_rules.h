@@ -1,5 +1,6 @@
-// These functions turn Ingresses into rules, as the API describes them or as ingress-nginx reads
-// them with its annotations.
+// Turns Ingresses into rules, as the API describes them or as ingress-nginx reads them with its
+// annotations: use-regex, rewrite-target, the redirects, app-root, and canaries by weight, header
+// and cookie.
 #pragma once
 
 #include "traffic/http/http_rule.h"

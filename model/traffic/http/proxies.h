@@ -29,8 +29,7 @@ public:
     // to none when no rule matches.
     const Proxy* forVisitor(const HttpRequest& request) const;
     bool isGatewayAddress(Ip address) const;
-    // Returns the listener of the Gateway at this address that takes the host. It is null when the
-    // port is closed.
+    // The listener for the host on the Gateway at this address; null when the port is closed.
     const Proxy* at(Ip address, std::int32_t port, std::string_view host) const;
     // Returns the controller whose pod this is, when the request has come by its Service's port.
     const Proxy* inPod(std::string_view target, std::int32_t port, const Rules& services) const;
@@ -40,7 +39,7 @@ private:
     std::vector<Proxy> proxies_;
 };
 
-// Visitors come to this port of a controller's Service.
+// The port of a controller's Service that visitors use.
 std::int32_t httpPortOf(const Service& service);
 
 } // namespace maqueta::traffic

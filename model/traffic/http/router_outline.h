@@ -1,5 +1,5 @@
-// An outline is what an Ingress, a Gateway or an HTTPRoute says by itself, in the one form that
-// pictures draw. It is plain data, so it may cross threads.
+// An Ingress, a Gateway or an HTTPRoute in the common form that diagrams draw. Plain data, so it
+// may cross threads.
 #pragma once
 
 #include <cstdint>
@@ -16,14 +16,14 @@ namespace maqueta::traffic {
 
 // A rule with several backends has a line for each, and a Gateway has one for each listener.
 struct RouterLine {
-    std::string host = {}; // It is empty for every host.
-    std::string path = {}; // It is empty for a default backend and for a listener.
-    std::string when = {}; // It names the other matches: "POST", "env=canary".
-    std::string ns = {};   // The Service stands there.
+    std::string host = {}; // Empty means every host.
+    std::string path = {}; // Empty for a default backend and for a listener.
+    std::string when = {}; // The other matches: "POST", "env=canary".
+    std::string ns = {};   // The Service's namespace.
     std::string service = {};
     std::int32_t port = 0;
     std::string portName = {};
-    std::optional<int> percent = {}; // It is empty when the backend gets all.
+    std::optional<int> percent = {}; // Empty when the backend gets all requests.
 
     std::string portText() const { return portName.empty() ? std::to_string(port) : portName; }
     friend bool operator==(const RouterLine&, const RouterLine&) = default;
@@ -39,8 +39,8 @@ struct RouterOutline {
     std::string name = {};
     std::vector<RouterLine> lines = {};
     std::string kind = "Ingress";
-    std::vector<std::string> hosts = {}; // It is empty for every host.
-    std::vector<Parent> gateways = {};   // A route asks these to take it.
+    std::vector<std::string> hosts = {}; // Empty means every host.
+    std::vector<Parent> gateways = {};   // A route's parents.
     bool canary = false;
 
     // Returns "shop.example.com, *.example.org", or "*" for every host, as kubectl does.
@@ -54,7 +54,7 @@ struct RouterOutline {
     friend bool operator==(const RouterOutline&, const RouterOutline&) = default;
 };
 
-// A share that is small is never shown as none, nor a large one as all.
+// Never rounds a partial share to 0 or 100.
 int percentOf(std::int64_t weight, std::int64_t all);
 bool isRouter(const api::Object& object);
 bool isRouterKind(std::string_view kind);

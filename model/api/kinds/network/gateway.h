@@ -1,5 +1,5 @@
-// These structs hold the fields of the Gateway API that something acts on (gateway-api/apis/v1).
-// Its kinds are custom resources, and a definition may lack the defaults. So the structs have them.
+// The simulated fields of the Gateway API (gateway-api/apis/v1). Its kinds are custom resources
+// whose definitions may lack the defaults, so the structs carry them.
 #pragma once
 
 #include "api/kinds/pod_rest.h"
@@ -32,7 +32,7 @@ void fields(A& a, RouteKind& k) {
 
 struct Listener {
     Text name;
-    Text hostname; // An empty one takes every host.
+    Text hostname; // Empty matches every host.
     std::int32_t port = 0;
     Text protocol;
     Text routesFrom = "Same";
@@ -77,7 +77,7 @@ const Gateway& readGateway(const Object& object);
 
 struct ParentReference {
     Text kind = "Gateway";
-    Text ns; // It is empty for the route's own namespace.
+    Text ns; // Empty for the route's own namespace.
     Text name;
     Text sectionName;
     std::int32_t port = 0;
@@ -91,7 +91,7 @@ void fields(A& a, ParentReference& p) {
     a("port", p.port);
 }
 
-// This is a header, or a parameter of the query.
+// A header or a query parameter.
 struct NamedValue {
     Text name;
     Text value;
@@ -158,7 +158,7 @@ void fields(A& a, Filter& f) {
 struct BackendReference {
     Text group;
     Text kind = "Service";
-    Text ns; // It is empty for the route's own namespace.
+    Text ns; // Empty for the route's own namespace.
     Text name;
     std::int32_t port = 0;
     std::int32_t weight = 1;

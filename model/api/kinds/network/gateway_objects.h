@@ -1,5 +1,5 @@
-// This class says how the objects of the Gateway API fit together. The controller writes the
-// answers into their status, and requests follow the same answers.
+// How the objects of the Gateway API fit together. The controller writes the results into their
+// status, and requests are routed by the same results.
 #pragma once
 
 #include "api/kinds/network/gateway.h"
@@ -7,34 +7,33 @@
 
 namespace maqueta::api::gateway {
 
-// The keys of all these objects begin so.
 inline constexpr std::string_view keyPrefix = "/registry/gateway.networking.k8s.io/";
 
 // Says whether a name such as "*.example.com" covers the host, which may be such a name itself. An
 // empty name covers every host.
 bool covers(std::string_view name, std::string_view host);
 
-// A listener has taken a route for these hosts. An empty name stands for all.
+// The hosts for which a listener has accepted a route. An empty name means all.
 struct Attachment {
     const Listener* listener = nullptr;
     std::vector<Text> hostnames;
 };
 
-// This is what a Gateway makes of a route that names it.
+// A Gateway's decision about a route that names it.
 struct Verdict {
-    const Object* gateway = nullptr; // It is null when there is none, or nobody serves it.
+    const Object* gateway = nullptr; // Null if it is missing or no controller serves it.
     std::vector<Attachment> attachments = {};
-    std::string_view reason = {}; // The condition Accepted has this reason.
+    std::string_view reason = {}; // Reason of the condition Accepted.
 };
 
 class Objects {
 public:
-    // A store is all three tables at once, and they must outlive this.
+    // The tables must outlive this object. A store's table serves as all three.
     Objects(const store::Table& custom, const store::Table& namespaces,
             const store::Table& definitions);
     explicit Objects(const store::Table& all) : Objects(all, all, all) {}
 
-    // They come by namespace and name.
+    // Sorted by namespace and name.
     const std::vector<Versioned>& all(Kind kind) const {
         return objects_[static_cast<std::size_t>(kind)];
     }
@@ -50,7 +49,7 @@ private:
 
     const store::Table& namespaces_;
     bool definesClasses_;
-    std::array<std::vector<Versioned>, 5> objects_; // The index is a Kind.
+    std::array<std::vector<Versioned>, 5> objects_; // Indexed by Kind.
 };
 
 } // namespace maqueta::api::gateway

@@ -1,4 +1,4 @@
-// These structs hold the fields of Ingresses and NetworkPolicies that something acts on
+// The simulated fields of Ingresses and NetworkPolicies
 // (staging/src/k8s.io/api/networking/v1/types.go). The objects are stored as JSON.
 #pragma once
 
@@ -63,12 +63,12 @@ void fields(A& a, IngressClass& c) {
 }
 const IngressClass& readIngressClass(const Object& ingressClass);
 
-// The annotations of ingress-nginx begin so.
+// Prefix of the annotations of ingress-nginx.
 inline constexpr std::string_view nginxAnnotations = "nginx.ingress.kubernetes.io/";
 
 struct NetworkPolicyPort {
     Text protocol = "TCP";
-    IntOrString port; // Without a number and a name it stands for all ports.
+    IntOrString port; // No number and no name: all ports.
     std::optional<std::int32_t> endPort;
 };
 template <class A>

@@ -1,4 +1,4 @@
-// These structs hold the fields of Services, Endpoints and EndpointSlices that something acts on
+// The simulated fields of Services, Endpoints and EndpointSlices
 // (staging/src/k8s.io/api/{core,discovery}/v1/types.go). The objects are stored as JSON.
 #pragma once
 
@@ -8,7 +8,7 @@
 namespace maqueta::api {
 
 namespace names {
-// This label of an EndpointSlice names its Service.
+// The label by which an EndpointSlice names its Service.
 inline constexpr std::string_view labelServiceName = "kubernetes.io/service-name";
 } // namespace names
 
@@ -164,8 +164,8 @@ void fields(A& a, EndpointSlice& s) {
     a("ports", s.ports);
 }
 
-// These two kinds are large and change with every pod, and the history keeps each version. So what
-// is read of them is not cached.
+// Not cached: these two kinds are large and change with every pod, and the history keeps each
+// version.
 Endpoints readEndpoints(const Object& endpoints);
 EndpointSlice readEndpointSlice(const Object& slice);
 

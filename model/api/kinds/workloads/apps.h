@@ -1,4 +1,4 @@
-// These structs hold what the model reads of StatefulSets, DaemonSets and ControllerRevisions
+// The simulated fields of StatefulSets, DaemonSets and ControllerRevisions
 // (staging/src/k8s.io/api/apps/v1/types.go), and of ReplicationControllers (core/v1).
 #pragma once
 
@@ -144,7 +144,7 @@ DaemonSet readDaemonSet(const Object& object);
 ControllerRevision readControllerRevision(const Object& object);
 ReplicationController readReplicationController(const Object& object);
 
-// Every kind that owns pods can be read as this. A field that the kind lacks keeps its default.
+// The fields common to all kinds that own pods. A field that the kind lacks keeps its default.
 struct Workload {
     LabelSelector selector;
     std::int64_t replicas = 1;

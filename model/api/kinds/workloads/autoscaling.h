@@ -1,4 +1,4 @@
-// These structs hold what the model reads of a HorizontalPodAutoscaler
+// The simulated fields of a HorizontalPodAutoscaler
 // (staging/src/k8s.io/api/autoscaling/v2/types.go).
 #pragma once
 
@@ -6,7 +6,7 @@
 
 namespace maqueta::api {
 
-// A metric's target and its current value have this form.
+// A metric's target or its current value.
 struct MetricValue {
     Text averageValue;
     std::optional<std::int64_t> averageUtilization;
@@ -21,7 +21,7 @@ void fields(A& a, MetricValue& v) {
 struct MetricSpec {
     Text type, name, container;
     MetricValue target;
-    // Only the messages about metrics that no API serves name these.
+    // Used only in messages about metrics that no API serves.
     Text objectKind, objectName;
     std::optional<LabelSelector> selector;
 };

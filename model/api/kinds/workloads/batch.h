@@ -1,5 +1,4 @@
-// These structs hold what the model reads of Jobs and CronJobs
-// (staging/src/k8s.io/api/batch/v1/types.go).
+// The simulated fields of Jobs and CronJobs (staging/src/k8s.io/api/batch/v1/types.go).
 #pragma once
 
 #include "api/kinds/workloads/reader.h"
@@ -100,7 +99,7 @@ void fields(A& a, JobCondition& c) {
     a("lastTransitionTime", c.lastTransitionTime);
 }
 
-// An ended pod stands here with its uid, and in no number, until its finalizer is gone.
+// Uids of ended pods. Each moves into the status counters once its finalizer is removed.
 struct UncountedTerminatedPods {
     std::set<Text> succeeded, failed;
 };
@@ -111,7 +110,7 @@ struct JobStatus {
     std::int64_t active = 0, ready = 0, terminating = 0, succeeded = 0, failed = 0;
     UncountedTerminatedPods uncountedTerminatedPods;
     Text completedIndexes;
-    std::optional<Text> failedIndexes; // A Job has it, even empty, with backoffLimitPerIndex.
+    std::optional<Text> failedIndexes; // Present, even if empty, with backoffLimitPerIndex.
     sim::MaybeTime startTime, completionTime;
     std::vector<JobCondition> conditions;
 

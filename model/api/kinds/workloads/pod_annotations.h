@@ -1,5 +1,5 @@
-// These annotations have a meaning on a pod (staging/src/k8s.io/api/core/v1/
-// annotation_key_constants.go). The name of a container follows a prefix.
+// Well-known annotations of pods (staging/src/k8s.io/api/core/v1/annotation_key_constants.go). A
+// prefix is followed by the name of a container.
 #pragma once
 
 #include "base/json.h"
@@ -15,10 +15,10 @@ constexpr std::string_view seccompAnnotationPrefix =
     "container.seccomp.security.alpha.kubernetes.io/";
 constexpr std::string_view appArmorAnnotationPrefix =
     "container.apparmor.security.beta.kubernetes.io/";
-// The value of a profile's annotation begins with this when a file on the node holds the profile.
+// Prefix of an annotation's value when the profile is a file on the node.
 constexpr std::string_view localhostProfile = "localhost/";
 
-// These turn a field into its annotation and back. The result is empty when there is no such.
+// Conversion between the field and its annotation. Empty when there is no equivalent.
 std::string appArmorAnnotationFor(const base::Json& profile);
 base::Json appArmorProfileFor(std::string_view annotation);
 

@@ -1,5 +1,5 @@
-// The readers of workloads share these parts. A workload is stored as JSON, and its reader gives a
-// struct that is valid as long as the object that was read.
+// Shared parts of the readers of workloads. A workload is stored as JSON, and its reader returns a
+// struct that is valid as long as the object lives. Call a reader once for each sync.
 #pragma once
 
 #include "api/codec/typed.h"
@@ -27,7 +27,7 @@ T readKept(const Object& object) {
 // A reader only points to a large part, such as a pod template. Whoever needs the part parses it.
 template <class T>
 struct Unparsed {
-    const base::Json* json = nullptr; // It is null when the object lacks the part.
+    const base::Json* json = nullptr; // Null when the object lacks the part.
 
     T parse() const {
         T value;
@@ -42,7 +42,7 @@ struct Unparsed {
 };
 
 struct UnparsedTemplate : Unparsed<sim::Cow<PodTemplate>> {
-    // These two are cheap, because they leave the rest of the template unparsed.
+    // Cheap accessors that leave the rest of the template unparsed.
     Text restartPolicy() const {
         return json ? codec::textAt(codec::at(*json, "spec"), "restartPolicy") : Text();
     }

@@ -1,4 +1,8 @@
-// These check the built-in kinds that hold no pod template, except roles and definitions.
+// Validation of the built-in kinds without a pod template, except roles and definitions.
+//
+// Causes come in Kubernetes' order and as often: several strategies check an update twice, and a
+// refusal then lists a cause twice. Of a typed object from the cluster's own components, only the
+// metadata are checked.
 #pragma once
 
 #include "api/object.h"
@@ -20,17 +24,17 @@ struct ObjectUpdate {
 };
 void checkObjectUpdate(Checks& checks, const ObjectUpdate& update);
 
-// The template of an ephemeral volume has such a spec, too.
+// Also used for the template of an ephemeral volume.
 void checkClaimSpec(const Field& spec);
-// The registry asks this before it gives addresses to a Service.
+// Called by the registry before it allocates a Service's addresses.
 void checkClusterIps(const Field& spec);
 // An Event that comes through this group has more rules.
 inline constexpr std::string_view strictEventVersion = "events.k8s.io/v1";
 void checkStrictEventUpdate(Checks& checks, const ObjectUpdate& update);
-// A definition's conversion webhook is reached in the same way.
+// Also used for a definition's conversion webhook.
 void checkWebhookClient(const Field& config);
 
-// Returns what a client is told beside the answer to a write that is taken.
+// The warnings that accompany an accepted write.
 Complaints objectWarnings(Kind kind, const Json& tree, bool isNew);
 
 } // namespace maqueta::api::validation

@@ -1,4 +1,4 @@
-// The table in objects.cpp joins these rules. Each takes the root of a tree.
+// The rules that the table in objects.cpp assigns to kinds. Each takes the root of a tree.
 #pragma once
 
 #include "api/validation/objects/objects.h"
@@ -16,7 +16,7 @@ Rule configMap, secret, priorityClass, runtimeClass, lease, limitRange, quota;
 Rule volume, claim, storageClass, attachment, csiDriver, csiNode, storageCapacity;
 Rule node, nameSpace, event, autoscaler, budget, signingRequest;
 Rule webhooks, admissionPolicy, policyBinding, flowSchema, priorityLevel, apiService;
-// These hold only for a new object.
+// For new objects only.
 Rule newIngress, newAttachment, newStrictEvent;
 
 ChangeRule serviceChange, sliceChange, ingressClassChange, configMapChange, secretChange;
@@ -28,7 +28,7 @@ ChangeRule serviceStatus, ingressStatus, quotaStatus, claimStatus, attachmentSta
 ChangeRule namespaceStatus, autoscalerStatus, budgetStatus, signingStatus, signingApproval;
 ChangeRule admissionPolicyStatus, flowStatus, apiServiceStatus;
 
-// Several kinds share these parts.
+// Shared by several kinds.
 void checkPort(const Field& port);
 void checkProtocol(const Field& protocol);
 void checkConditions(const Field& conditions);

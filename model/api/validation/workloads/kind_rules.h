@@ -1,4 +1,8 @@
-// These are the checks of one kind each, behind workloads.h.
+// The checks of each workload kind, called through workloads.h.
+//
+// A Job's status is checked for the Job controller, too. A resumed Job may get another startTime
+// (Kubernetes 1.32.3 refuses that, 1.32.13 accepts it), and a suspended one without completions may
+// end without one.
 #pragma once
 
 #include "api/kinds/all.h"
@@ -29,11 +33,11 @@ void checkSelectorStays(const Field& old, const Field& selector);
 std::string shownSelector(const Field& selector);
 // Returns a pod's spec without its node selector and its affinity to nodes.
 Json withoutChoiceOfNodes(Json spec);
-// This is how Go prints a pointer to nothing.
+// How Go prints a nil pointer.
 constexpr const char* shownNull = "\"null\"";
 
-// A Job names some of its indexes as "1,3-5". This returns how many the field names, or 0 after an
-// error. `name` is that of the field.
+// Checks a list of a Job's indexes, such as "1,3-5". Returns how many it names, or 0 after an
+// error. `name` is the field's name.
 std::int64_t checkIndexes(const Field& indexes, const char* name, std::int64_t completions);
 
 } // namespace maqueta::api::validation

@@ -1,5 +1,5 @@
-// These check the parts of a pod's spec (pkg/apis/core/validation/validation.go). Each reports its
-// errors in Kubernetes' order, and passes a part that is absent.
+// Checks of the parts of a pod's spec (pkg/apis/core/validation/validation.go). Each reports its
+// errors in Kubernetes' order, and accepts an absent part.
 #pragma once
 
 #include "api/validation/field.h"
@@ -11,7 +11,7 @@ namespace maqueta::api::validation {
 
 using NameSet = std::set<std::string, std::less<>>;
 
-// A volume is here by its name, unless it has an error. The value says whether a claim gives it.
+// The valid volumes by name. The value is true when a claim provides the volume.
 using SoundVolumes = std::map<std::string, bool, std::less<>>;
 
 // `pod` is the metadata of a pod, and null for a template.
@@ -22,13 +22,13 @@ void checkTemplateMetadata(const Field& podTemplate);
 // Returns the init containers, the regular ones and the ephemeral ones, in this order.
 std::vector<Field> allContainers(const Field& spec);
 
-// Some annotations have a meaning on pods.
+// Checks the well-known annotations of pods.
 void checkPodAnnotations(const Field& annotations, const Field& spec);
 void checkProfilesAgree(const Field& annotations, const Field& spec);
 
 SoundVolumes checkVolumes(const Field& volumes, std::string_view podName);
-// This has the rules of hostPath, nfs and the plugins of old clouds and stores, which a
-// PersistentVolume may have, too. `type` is the name of the field.
+// The rules of hostPath, nfs and the in-tree plugins, which a PersistentVolume may have too. `type`
+// is the name of the field.
 void checkVolumeSource(const Field& source, std::string_view type, bool persistent);
 void checkCsiDriverName(const Field& name);
 bool stepsBack(std::string_view path);
@@ -64,7 +64,7 @@ void checkTopologySpread(const Field& constraints);
 // Returns nothing for a label that nodes still have.
 std::string oldNodeLabelWarning(std::string_view key);
 
-// These small rules stand in many places.
+// Small shared rules.
 void checkLabelMap(const Field& labels);
 void checkRequiredChoice(const Field& choice, Field::Names supported);
 void checkWithin(const Field& number, std::int64_t low, std::int64_t high);

@@ -1,4 +1,8 @@
-// These check pods and the kinds that hold a pod template, and find what Kubernetes warns of.
+// Validation and warnings for pods and the kinds that hold a pod template. After
+// pkg/apis/{core,apps,batch}/validation and pkg/api/pod/warnings.go, with default feature gates.
+//
+// A pod that a controller makes from a template is not checked again. Kubernetes does not check the
+// pod spec of a StatefulSet, so there the model makes pods that a real server would refuse.
 #pragma once
 
 #include "api/kinds/all.h"
@@ -6,7 +10,7 @@
 
 namespace maqueta::api::validation {
 
-// These three are about the kinds that the API keeps as JSON. An object of another kind passes.
+// For the workload kinds that are stored as JSON. An object of another kind passes.
 bool isWorkload(Kind kind);
 void checkWorkload(Checks& checks, const Kept& object);
 void checkWorkloadUpdate(Checks& checks, const Kept& before, const Kept& now,

@@ -1,6 +1,6 @@
-// This class paints the machines of one picture after another. It reads only the Nodes and Leases
-// that differ from those of the last picture, which may be of any moment or branch. It reads all of
-// them anew when a machine or a Node has come or gone.
+// Fills in the machines of successive pictures. Reads only the Nodes and Leases that differ from
+// the last picture's, which may be of any moment or branch, and all of them when a machine or a
+// Node was added or removed.
 #pragma once
 
 #include "api/kinds/node.h"
@@ -29,7 +29,7 @@ public:
     // Gives the picture its machines and their order. Their pods are not counted yet.
     void paint(const World& world, const store::Table& table, Picture& picture);
 
-    // These two tell of the last picture. A machine that was taken away has the index -1.
+    // Both refer to the last picture. A removed machine has the index -1.
     const NamesOfMachines& names() const { return names_; }
     std::int32_t indexOf(network::MachineId id) const { return built_[id.value].index; }
 
@@ -45,11 +45,11 @@ private:
     MachinePicture& add(MachineSpec spec);
     MachinePicture* named(std::string_view name);
 
-    std::vector<Built> built_; // It is indexed by the ids of the world's machines.
+    std::vector<Built> built_; // Indexed by MachineId.
     std::vector<MachinePicture> machines_;
     NamesOfMachines names_;
     std::shared_ptr<const std::vector<std::uint32_t>> order_;
-    store::Table table_; // The Nodes and Leases were read from it.
+    store::Table table_; // The source of the Nodes and Leases.
 };
 
 } // namespace maqueta::cluster

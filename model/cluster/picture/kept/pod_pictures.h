@@ -2,8 +2,8 @@
 // is painted from: its object, the readiness of its node, or what runs of it there. All others are
 // shared with the last picture, also when that was of another moment or of another branch.
 //
-// It holds on to what it saw last, so that whatever changes stands at another address afterwards:
-// comparing two addresses is the whole test.
+// The class keeps a reference to what it saw last, so anything that changes gets another address,
+// and comparing addresses is enough.
 #pragma once
 
 #include "api/kinds/pod.h"
@@ -37,10 +37,10 @@ private:
         sim::Time until;
         std::int64_t usedCpuMilli = 0;
         std::int64_t usedMemory = 0;
-        std::int64_t cpuMilli = 0, memory = 0, devices = 0; // Its pods request so much.
+        std::int64_t cpuMilli = 0, memory = 0, devices = 0; // Requested by its pods.
         std::int32_t pods = 0;
-        bool changed = true;      // what runs there, since the last picture
-        bool turned = true;       // the node's readiness
+        bool changed = true;      // Its containers changed since the last picture.
+        bool turned = true;       // The node's readiness changed.
         std::size_t recorded = 0; // pods of the API that it has a record of
     };
     struct Pod {
@@ -50,8 +50,8 @@ private:
         bool finished = false;
         bool recorded = false;
         bool running = false;
-        bool waitsForOthers = false; // its picture tells of other objects, too
-        // Its picture holds in this span, because a wait that lasts becomes a trouble.
+        bool waitsForOthers = false; // Its picture also depends on other objects.
+        // The span in which its picture is valid: a long wait becomes a problem.
         sim::Time since = {};
         sim::Time until = sim::Time::never();
         std::int64_t cpuMilli = 0;
@@ -75,22 +75,22 @@ private:
     void findStrangers(const World& world);
     void shareTolerations(const api::PodSpec& spec, PodPicture& out);
 
-    base::Ref<const traffic::Known> known_; // whose policies the pods were painted with
-    bool judged_ = false;                   // policies are others now
+    base::Ref<const traffic::Known> known_; // The policies that the pictures reflect.
+    bool judged_ = false;                   // The policies have changed.
     std::vector<Host> hosts_;               // by index of their machines
-    bool renumbered_ = true; // machines stand at other places than in the last picture
+    bool renumbered_ = true;                // Machine indices changed since the last picture.
     std::vector<Pod> pods_;
     std::vector<SharedList<PodPicture>::Element> strangers_;
-    store::Table table_; // The pods were read from it.
-    // All pictures of pods hold in this span.
+    store::Table table_; // The source of the pods.
+    // The span in which all pictures of pods are valid.
     sim::Time since_ = {};
     sim::Time until_ = {};
-    bool waitsForOthers_ = false; // Some pod does.
+    bool waitsForOthers_ = false; // True if set for any pod.
     PictureScope scope_;
     Listing scoped_, whole_;
-    api::StringMap labelled_; // The next pod that is painted may share these.
+    api::StringMap labelled_; // The last pod's labels, which the next may share.
     LabelsPicture labels_;
-    std::vector<api::Toleration> tolerated_; // The pod that was painted last has these.
+    std::vector<api::Toleration> tolerated_; // The same for its tolerations.
     std::shared_ptr<const std::vector<TolerationPicture>> tolerations_;
 };
 
