@@ -104,6 +104,32 @@ private Q_SLOTS:
         QVERIFY2(wrong.isEmpty(), qPrintable(wrong.join(QStringLiteral("\n"))));
     }
 
+    // People read the usual words of the field, and one Spanish term for each.
+    void textsUseOrdinaryWords() {
+        const auto anyOf = [](const QStringList& words) {
+            return QRegularExpression("\\b(" + words.join('|') + ")(s|es)?\\b",
+                                      QRegularExpression::CaseInsensitiveOption |
+                                          QRegularExpression::UseUnicodePropertiesOption);
+        };
+        const QRegularExpression english =
+            anyOf({"badge", "beat",    "board",   "canvas",    "card",    "figure",
+                   "film",  "hand-in", "hand in", "handed in", "highway", "intervention",
+                   "lamp",  "mend",    "photo",   "plate",     "remedy",  "remedies",
+                   "road",  "shelf",   "subject", "tile",      "trouble"});
+        const QRegularExpression spanish = anyOf({"correr hasta", "despliegue", "letrero", "lienzo",
+                                                  "película", "plano de control", "reclamación",
+                                                  "reclamaciones", "remedio", "signo", "tablero"});
+        static const QRegularExpression field(QStringLiteral(R"(\{\w+\})"));
+        QStringList wrong;
+        for (const Text& text : texts_) {
+            if (text.context == u"Search") continue; // Keywords keep the former names.
+            if (QString(text.source).remove(field).contains(english) ||
+                text.translations.join(' ').contains(spanish))
+                wrong.append(nameOf(text));
+        }
+        QVERIFY2(wrong.isEmpty(), qPrintable(wrong.join(QStringLiteral("\n"))));
+    }
+
     // What the window may show is made of a sentence that has other languages, wherever in the
     // model it is refused. The exceptions speak as Kubernetes does.
     void whatIsRefusedHasASentence() {

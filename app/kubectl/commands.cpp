@@ -21,7 +21,7 @@ void help(Client& client) {
         "rollout status KIND/NAME [--timeout=2m], rollout undo deployment/NAME [--to-revision=N]\n"
         "cordon NODE, uncordon NODE, drain NODE [--timeout=2m] [--force]\n"
         "exec POD | KIND/NAME [-c CONTAINER] [-it] -- COMMAND..., attach POD [-it]\n"
-        "help, clear. Tab completes a command; Ctrl+C ends one that follows the film."));
+        "help, clear. Tab completes a command; Ctrl+C ends one that follows playback."));
 }
 
 constexpr Command commands[] = {

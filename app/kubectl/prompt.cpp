@@ -50,14 +50,14 @@ void Prompt::enter(const QString& line) {
     }
     goOn(before);
     if (client_->follows() && !client_->awaitsLine() && !needsClock())
-        client_->print(Kubectl::tr("(It goes on only while the film plays. Ctrl+C ends it.)"));
+        client_->print(Kubectl::tr("(It goes on only during playback. Ctrl+C ends it.)"));
     flush();
 }
 
 void Prompt::movedOn() {
     if (!followed_) return;
     if (followed_->jumped(history_)) {
-        host_.print(Kubectl::tr("The film has gone to another moment."));
+        host_.print(Kubectl::tr("Playback has moved to another moment."));
         return interrupt();
     }
     goOn(lastAct_);

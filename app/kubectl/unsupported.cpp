@@ -19,7 +19,7 @@ constexpr Unsupported unsupportedCommands[] = {
     {"taint", QT_TRANSLATE_NOOP("Kubectl", "\"cordon NODE\" keeps new pods away from it")},
     {"autoscale",
      QT_TRANSLATE_NOOP("Kubectl", "scale by hand: scale deployment/NAME --replicas=N")},
-    {"wait", QT_TRANSLATE_NOOP("Kubectl", "\"Run until…\" under the picture goes to that moment")},
+    {"wait", QT_TRANSLATE_NOOP("Kubectl", "\"Run until…\" under the diagram goes to that moment")},
     {"explain", QT_TRANSLATE_NOOP("Kubectl", "\"get KIND NAME -o yaml\" shows an object's fields")},
     {"events", QT_TRANSLATE_NOOP("Kubectl", "\"get events\" lists them")},
     {"rollout history",

@@ -157,8 +157,8 @@ Reply Branches::compareWith(std::uint32_t branch) {
     if (const sim::Time begin = compared_->history().begin(); begin > history_.now()) {
         compared_.reset();
         return {.ok = false,
-                .text = tr("%1 was recorded by another version up to %2: there is no "
-                           "picture of it before that.")
+                .text = tr("%1 was recorded by another version up to %2: the diagram cannot show "
+                           "what came before.")
                             .arg(nameOf(branch), views::clockLabel(begin))};
     }
     setMemoryBudget(memoryBudget_);

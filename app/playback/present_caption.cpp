@@ -31,7 +31,7 @@ views::Caption complaintCaption(const cluster::Picture& picture,
     const cluster::Trouble trouble = troubleOfWorkload(picture, "Deployment", of.ns, of.name);
     if (trouble.word == "ProgressDeadlineExceeded" && of.replicaSets.size() > 1)
         return {PresentText::tr("The update of %1 is stuck.").arg(name),
-                PresentText::tr("Mend the cause, or go back with kubectl rollout undo.")};
+                PresentText::tr("Fix the cause, or go back with kubectl rollout undo.")};
     return troubleCaption(of.name, trouble);
 }
 

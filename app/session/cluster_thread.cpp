@@ -231,8 +231,8 @@ void ClusterThread::tellRefusedActs() {
 void ClusterThread::tellReplacedPods() {
     toldReplaced_ = player_->history().replacedPods();
     Q_EMIT session_.told(
-        Session::tr("Pods that actions of this document name are called otherwise in this run: %1. "
-                    "Another one of the same workload was taken each time.")
+        Session::tr("Pods that this file's actions name have other names in this run: %1. Another "
+                    "pod of the same workload was used each time.")
             .arg(toldReplaced_));
 }
 

@@ -448,7 +448,7 @@ private:
         if (out_.part.fault >= picture_.faults.size()) return;
         const cluster::FaultPicture& fault = picture_.faults[out_.part.fault];
         out_.title = views::sentenceText(fault.says);
-        out_.about = tr("The x on its badge repairs it, and so does Delete.");
+        out_.about = tr("Its × repairs it, and so does Delete.");
         row(views::faultName(fault), views::faultMeaning(fault));
     }
 

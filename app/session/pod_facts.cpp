@@ -95,7 +95,7 @@ private:
         const QString works = tr("It assumes that the program works.");
         if (!world_.configuration().kubelet.readsCommands)
             return {tr("The model does not run its command."),
-                    works + ' ' + tr("The Cluster menu turns commands on for this document.")};
+                    works + ' ' + tr("The Cluster menu turns commands on for this simulation.")};
         if (!images::isKnown(c.image))
             return {tr("The model does not know this image."),
                     tr("It assumes that the program works, and answers requests with a page "

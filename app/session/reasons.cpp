@@ -134,10 +134,9 @@ views::Reasons inWords(const Verdict& verdict, const std::string& node) {
     reasons.heading = !node.empty() ? ReasonsText::tr("Why %1").arg(QString::fromStdString(node))
                                     : ReasonsText::tr("Why it waits");
     if (!verdict.unknownScheduler.empty()) {
-        reasons.sentence =
-            ReasonsText::tr("It asks for the scheduler %1, and none here is called so: nobody "
-                            "looks for a node.")
-                .arg(QString::fromStdString(verdict.unknownScheduler));
+        reasons.sentence = ReasonsText::tr("It asks for the scheduler %1, but no scheduler has "
+                                           "that name: nobody looks for a node.")
+                               .arg(QString::fromStdString(verdict.unknownScheduler));
         return reasons;
     }
     const std::vector<std::string> decisive = verdict.decisive();
@@ -197,8 +196,8 @@ views::Reasons asRecorded(const BeatBack& decided, const BeatBack& end) {
     const QString chosen = views::toQString(decided->get(field::node));
     views::Reasons reasons;
     reasons.heading = ReasonsText::tr("Why %1").arg(chosen);
-    reasons.sentence = ReasonsText::tr("Another version of Maqueta made this decision. The "
-                                       "document has its totals, but not their parts.");
+    reasons.sentence = ReasonsText::tr("Another version of Maqueta made this decision. The file "
+                                       "has its totals, but not their parts.");
     for (auto beat = std::next(decided);
          beat != end && beat->at == decided->at && beat->object == decided->object; ++beat) {
         for (const cluster::NodePoints& one : beat->get(field::scores))

@@ -172,7 +172,7 @@ Resumed Session::read(const QString& path) {
 
 void Session::tellResumed(const Resumed& resumed) {
     if (resumed.whyPlain)
-        Q_EMIT refused(tr("The document is open without its exercise: %1")
+        Q_EMIT refused(tr("The file is open without its exercise: %1")
                            .arg(views::errorText(*resumed.whyPlain)));
     if (resumed.redone)
         Q_EMIT told(tr("Another version of Maqueta saved this work, so the actions of its last "

@@ -71,7 +71,7 @@ history::Branch branchFromJson(const Json& json, const std::vector<history::Bran
     sim::Time last{};
     if (!f.error()) {
         for (std::size_t i = 0; i < acts->size(); ++i) {
-            Fields af((*acts)[i], within(f.place(), MAQUETA_TEXT("Refusals", "act {value}"),
+            Fields af((*acts)[i], within(f.place(), MAQUETA_TEXT("Refusals", "action {value}"),
                                          std::to_string(i + 1)));
             history::Act act;
             act.number = static_cast<std::uint64_t>(af.number("number", 0, 1, INT64_MAX));
@@ -79,7 +79,7 @@ history::Branch branchFromJson(const Json& json, const std::vector<history::Bran
             if (!af.error() && (act.number == 0 || act.at.ns < 0))
                 af.fail({MAQUETA_TEXT("Refusals", "number or atNs is missing")});
             if (!af.error() && act.at < last)
-                af.fail({MAQUETA_TEXT("Refusals", "comes before the act in front of it")});
+                af.fail({MAQUETA_TEXT("Refusals", "comes before the previous action")});
             act.ofOtherModel = af.flag("otherModel", false);
             Json bare = (*acts)[i];
             for (const char* ours : {"number", "atNs", "otherModel"})
@@ -163,9 +163,9 @@ std::optional<Error> readJournal(const Json* json, bool ofThisModel, history::Jo
         if (error) return error;
         for (const history::Act& act : branches.back().acts) {
             if (!numbers.insert(act.number).second)
-                return refusal({MAQUETA_TEXT("Refusals",
-                                             "journal: the act number {number} stands there twice"),
-                                {{"number", std::to_string(act.number)}}});
+                return refusal(
+                    {MAQUETA_TEXT("Refusals", "journal: action number {number} appears twice"),
+                     {{"number", std::to_string(act.number)}}});
             next = std::max(next, act.number + 1);
         }
     }
@@ -226,9 +226,9 @@ base::Result<Document> fromJson(const Json& json, const std::string& file) {
         error.file = file;
         return error;
     };
-    Fields f(json, {MAQUETA_TEXT("Refusals", "document")});
+    Fields f(json, {MAQUETA_TEXT("Refusals", "simulation file")});
     if (f.text("format") != "maqueta")
-        f.fail({MAQUETA_TEXT("Refusals", "this is not a Maqueta document")});
+        f.fail({MAQUETA_TEXT("Refusals", "this is not a Maqueta simulation file")});
     const std::int64_t version = f.number("version", 0, 1, INT32_MAX);
     if (!f.error() && version > formatVersion)
         f.fail({MAQUETA_TEXT("Refusals", "it is of format {version}, and this program reads up to "
@@ -301,14 +301,14 @@ base::Result<Document> fromJson(const Json& json, const std::string& file) {
 
 base::Result<Document> fromFileContent(const std::string& content, const std::string& path) {
     if (cluster::looksLikeSnapshot(content))
-        return refusal(
-            {MAQUETA_TEXT("Refusals", "this is a snapshot of etcd, not a Maqueta document: load it "
-                                      "into a cluster")},
-            path);
+        return refusal({MAQUETA_TEXT("Refusals", "this is a snapshot of etcd, not a Maqueta "
+                                                 "simulation file: load it into a cluster")},
+                       path);
     if (manifest::endsIn(path, {".yaml", ".yml"}) && !looksLikeDocument(content))
         return refusal(
-            {MAQUETA_TEXT("Refusals", "this is a manifest, not a Maqueta document: apply it "
-                                      "to a cluster")},
+            {MAQUETA_TEXT(
+                "Refusals",
+                "this is a manifest, not a Maqueta simulation file: apply it to a cluster")},
             path);
     const bool picture = looksLikePicture(content);
     auto inside = picture ? documentInPicture(content) : base::Result<std::string>(content);
@@ -325,10 +325,11 @@ base::Result<Document> fromText(std::string_view text, const std::string& path) 
     if (!json) return json.error();
     if (json->is_object() && json->contains("apiVersion") && json->contains("items"))
         return refusal(
-            {MAQUETA_TEXT("Refusals", "this was read out of a cluster and is no Maqueta document. "
-                                      "It becomes one by: maqueta import {file} --out FILE. "
-                                      "Where that cluster's scheduler puts a pod is said by: "
-                                      "maqueta explain --cluster {file} --pod POD"),
+            {MAQUETA_TEXT(
+                 "Refusals",
+                 "this was read out of a cluster and is not a Maqueta simulation file. It becomes "
+                 "one by: maqueta import {file} --out FILE. Where that cluster's scheduler puts a "
+                 "pod is said by: maqueta explain --cluster {file} --pod POD"),
              {{"file", path}}},
             path);
     return fromJson(*json, path);

@@ -442,12 +442,13 @@ Intervention readIntervention(Fields& f) {
         return true;
     });
     if (!known)
-        f.fail({MAQUETA_TEXT("Refusals", "there is no act called \"{name}\""), {{"name", name}}});
+        f.fail(
+            {MAQUETA_TEXT("Refusals", "there is no action called \"{name}\""), {{"name", name}}});
     return act;
 }
 
 base::Result<Intervention> interventionFromJson(const Json& json) {
-    Fields f(json, {MAQUETA_TEXT("Refusals", "act")});
+    Fields f(json, {MAQUETA_TEXT("Refusals", "action")});
     Intervention act = readIntervention(f);
     f.nothingElse();
     if (f.error()) return *f.error();

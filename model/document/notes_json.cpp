@@ -29,7 +29,7 @@ Json anchorToJson(const diagram::Anchor& anchor) {
 double readLength(Fields& f, const char* name, const Json& value) {
     if (value.is_number() && std::abs(value.get<double>()) <= farthestNote)
         return value.get<double>();
-    f.fail(Fields::about(MAQUETA_TEXT("Refusals", "{name} does not lie on the canvas"), name));
+    f.fail(Fields::about(MAQUETA_TEXT("Refusals", "{name} is outside the diagram"), name));
     return 0;
 }
 
@@ -106,8 +106,9 @@ base::Result<std::vector<Note>> notesFromJson(const Json& json) {
         return base::refusal(
             Fields::about(MAQUETA_TEXT("Refusals", "{name} is not a list"), "notes"));
     if (json.size() > mostNotes)
-        return base::refusal({MAQUETA_TEXT("Refusals", "a document holds at most {most} notes"),
-                              {{"most", std::to_string(mostNotes)}}});
+        return base::refusal(
+            {MAQUETA_TEXT("Refusals", "a simulation file holds at most {most} notes"),
+             {{"most", std::to_string(mostNotes)}}});
     std::vector<Note> notes;
     std::set<std::uint32_t> ids;
     for (const Json& one : json) {

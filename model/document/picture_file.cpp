@@ -24,9 +24,9 @@ constexpr std::string_view keyword = "Maqueta document"; // of the text chunk
 constexpr std::string_view nameSpace = "urn:maqueta:document";
 constexpr std::size_t lineLength = 100;
 
-const char* const damaged = MAQUETA_TEXT("Refusals", "the document in this picture is damaged");
+const char* const damaged = MAQUETA_TEXT("Refusals", "the simulation in this picture is damaged");
 const char* const noDocument =
-    MAQUETA_TEXT("Refusals", "there is no Maqueta document in this picture: export it with one");
+    MAQUETA_TEXT("Refusals", "there is no Maqueta simulation in this picture: export it with one");
 
 // --- PNG (https://www.w3.org/TR/png-3/)
 

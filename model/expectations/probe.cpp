@@ -19,7 +19,7 @@ Ways noWay(const char* why, std::string_view name = {}) {
 }
 
 Ways unknownName(std::string_view name) {
-    return noWay(MAQUETA_TEXT("Expectations", "the name {name} leads nowhere"), name);
+    return noWay(MAQUETA_TEXT("Expectations", "the name {name} does not resolve"), name);
 }
 
 Ways lostOnTheWay() {

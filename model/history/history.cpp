@@ -15,7 +15,7 @@ base::Sentence reasonIn(const base::Error& error) {
 
 base::Error leftOut(const Act& act, const base::Error& why) {
     return base::refusal(
-        {MAQUETA_TEXT("Refusals", "act {number} at {time} is left out: {act}: {why}"),
+        {MAQUETA_TEXT("Refusals", "action {number} at {time} is left out: {act}: {why}"),
          {{"number", std::to_string(act.number)}, {"time", sim::clockText(act.at, 1)}},
          {{"act", cluster::sentenceOf(act.what)}, {"why", reasonIn(why)}}},
         why.file);

@@ -111,8 +111,8 @@ private:
             act(cluster::ApplyObjects{lesson_.stage.objects, lesson_.title.in(Language::English)});
         if (!applied || runUntil([&](const auto& p) { return settled(p); }, longestSetUp))
             return applied;
-        return base::refusal(
-            {MAQUETA_TEXT("Refusals", "the objects of the lesson's stage do not become ready")});
+        return base::refusal({MAQUETA_TEXT(
+            "Refusals", "the objects of the lesson's starting state do not become ready")});
     }
 
     // Afterwards the cluster is as the sentences say.
@@ -132,7 +132,8 @@ private:
         for (const auto& [name, machine] : lesson_.stage.expected)
             if (values_.stage(name) != machine)
                 return base::refusal(
-                    {MAQUETA_TEXT("Refusals", "the stage's {name} is {found}, not {expected}"),
+                    {MAQUETA_TEXT("Refusals",
+                                  "the starting state's {name} is {found}, not {expected}"),
                      {{"name", name}, {"found", values_.stage(name)}, {"expected", machine}}});
         return {};
     }

@@ -15,8 +15,7 @@ std::optional<cluster::Subject> readSubject(Fields& f) {
     const std::string name = f.text("subject");
     const auto subject = cluster::subjectNamed(name);
     if (!subject && !name.empty())
-        f.fail(
-            Fields::about(MAQUETA_TEXT("Refusals", "there is no subject called \"{name}\""), name));
+        f.fail(Fields::about(MAQUETA_TEXT("Refusals", "there is no view called \"{name}\""), name));
     return subject;
 }
 
@@ -45,7 +44,8 @@ Stage readStage(Reader& reader, Fields& f) {
     else if (objects)
         f.fail(Fields::about(MAQUETA_TEXT("Refusals", "{name} is not a list"), "objects"));
     if (out.fromPowerOn && !out.objects.empty())
-        f.fail({MAQUETA_TEXT("Refusals", "a stage from power-on applies its objects in an act")});
+        f.fail({MAQUETA_TEXT("Refusals",
+                             "a starting state from power-on applies its objects in an action")});
     reader.object(f, "expected", [&](Fields& expected) {
         for (const char* name : {"leader", "scheduler", "controllerManager", "term"})
             if (expected.has(name)) out.expected.emplace_back(name, expected.text(name));
@@ -98,7 +98,7 @@ void checkBeatNames(const Lesson& lesson, Fields& f) {
         if (!beat.empty() && !known.contains(beat))
             f.fail(Fields::about(
                 MAQUETA_TEXT("Refusals",
-                             "no beat called \"{name}\" comes before what waits for it"),
+                             "no step called \"{name}\" comes before what waits for it"),
                 beat));
     };
     for (const ScriptBeat& beat : lesson.beats) {
@@ -106,7 +106,7 @@ void checkBeatNames(const Lesson& lesson, Fields& f) {
         if (beat.id.empty())
             f.fail(Fields::about(MAQUETA_TEXT("Refusals", "{name} is empty"), "id"));
         if (!known.insert(beat.id).second)
-            f.fail(Fields::about(MAQUETA_TEXT("Refusals", "two beats are called \"{name}\""),
+            f.fail(Fields::about(MAQUETA_TEXT("Refusals", "two steps are called \"{name}\""),
                                  beat.id));
     }
     for (const ScriptAct& act : lesson.acts) need(act.at.beat);
@@ -116,7 +116,7 @@ void checkBeatNames(const Lesson& lesson, Fields& f) {
 base::Status checkFormat(const Json& json, Fields& f) {
     if (json.is_object() && json.value("format", Json()) == "maqueta")
         return base::refusal(
-            {MAQUETA_TEXT("Refusals", "this is a document or a hand-in, not a lesson")});
+            {MAQUETA_TEXT("Refusals", "this is a simulation file or a submission, not a lesson")});
     if (!f.has("stage")) return base::refusal({MAQUETA_TEXT("Refusals", "this is not a lesson")});
     return checkFormatNumber(f, formatVersion);
 }
@@ -160,7 +160,7 @@ base::Result<cluster::BeatPattern> patternFromJson(const Json& json) {
     if (const auto known = cluster::beatKindNamed(kind))
         out.kinds = {*known};
     else
-        f.fail(Fields::about(MAQUETA_TEXT("Refusals", "there is no beat called \"{name}\""), kind));
+        f.fail(Fields::about(MAQUETA_TEXT("Refusals", "there is no step called \"{name}\""), kind));
     if (json.is_object())
         for (const auto& item : json.items()) {
             if (item.key() == "kind") continue;

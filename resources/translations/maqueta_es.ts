@@ -184,14 +184,6 @@
         <translation>Usar la clave {meant}</translation>
     </message>
     <message>
-        <source>guards no pod</source>
-        <translation>no protege ningún pod</translation>
-    </message>
-    <message>
-        <source>guards {names}</source>
-        <translation>protege a {names}</translation>
-    </message>
-    <message>
         <source>no endpoints</source>
         <translation>sin endpoints</translation>
     </message>
@@ -298,6 +290,14 @@
     <message>
         <source>not served</source>
         <translation>sin servir</translation>
+    </message>
+    <message>
+        <source>protects no pod</source>
+        <translation>no protege ningún pod</translation>
+    </message>
+    <message>
+        <source>protects {names}</source>
+        <translation>protege a {names}</translation>
     </message>
 </context>
 <context>
@@ -786,10 +786,6 @@
         <translation>Arrastra hasta aquí un Deployment de la paleta, o abre manifiestos con Ctrl+O.</translation>
     </message>
     <message>
-        <source>There are too many calls to draw. Select a unit to see its calls.</source>
-        <translation>Hay demasiadas llamadas para dibujarlas. Selecciona una unidad para ver las suyas.</translation>
-    </message>
-    <message>
         <source>every path</source>
         <translation>cualquier ruta</translation>
     </message>
@@ -899,11 +895,11 @@
     </message>
     <message>
         <source>runs now</source>
-        <translation>corre ahora</translation>
+        <translation>en marcha</translation>
     </message>
     <message>
         <source>runs once</source>
-        <translation>corre una vez</translation>
+        <translation>una sola vez</translation>
     </message>
     <message>
         <source>on schedule</source>
@@ -922,8 +918,12 @@
         <translation>Sin grupo</translation>
     </message>
     <message>
-        <source>{name} is not in the picture.</source>
-        <translation>{name} no está en la imagen.</translation>
+        <source>There are too many calls to draw. Select a workload to see its calls.</source>
+        <translation>Hay demasiadas llamadas para dibujarlas. Selecciona una carga para ver las suyas.</translation>
+    </message>
+    <message>
+        <source>{name} is not in the diagram.</source>
+        <translation>{name} no está en el diagrama.</translation>
     </message>
 </context>
 <context>
@@ -1065,16 +1065,12 @@
         <translation>elige el worker</translation>
     </message>
     <message>
-        <source>starts what it hears of</source>
-        <translation>arranca lo que oye</translation>
-    </message>
-    <message>
         <source>you</source>
         <translation>tú</translation>
     </message>
     <message>
         <source>not running</source>
-        <translation>no corre</translation>
+        <translation>no se ejecuta</translation>
     </message>
     <message>
         <source>candidate, term %1</source>
@@ -1094,7 +1090,7 @@
     </message>
     <message>
         <source>runs, but has no record in the API</source>
-        <translation>corre, pero no tiene registro en la API</translation>
+        <translation>se ejecuta, pero no tiene registro en la API</translation>
     </message>
     <message>
         <source>waits for a node</source>
@@ -1106,11 +1102,7 @@
     </message>
     <message>
         <source>runs, not ready yet</source>
-        <translation>corre, aún no está listo</translation>
-    </message>
-    <message>
-        <source>not heard of</source>
-        <translation>no se sabe de él</translation>
+        <translation>en marcha, no listo</translation>
     </message>
     <message>
         <source>Terminating</source>
@@ -1194,7 +1186,7 @@
     </message>
     <message>
         <source>really running %1</source>
-        <translation>de verdad corren %1</translation>
+        <translation>en marcha de verdad: %1</translation>
     </message>
     <message>
         <source>only %1 of %2 · %3 needed</source>
@@ -1257,10 +1249,6 @@
         <translation>Tú</translation>
     </message>
     <message>
-        <source>the API still says Ready, %1 s after its last sign of life</source>
-        <translation>la API aún dice Ready, %1 s después de su última señal</translation>
-    </message>
-    <message>
         <source>%1 · %2 must agree</source>
         <translation>%1 · necesita %2</translation>
     </message>
@@ -1290,16 +1278,8 @@
         <translation>vuelve a pedir, %1 de %2</translation>
     </message>
     <message>
-        <source>nothing gets across</source>
-        <translation>nada cruza</translation>
-    </message>
-    <message>
         <source>the machine is off</source>
         <translation>la máquina está apagada</translation>
-    </message>
-    <message>
-        <source>runs, but nobody hears it</source>
-        <translation>funciona, pero nadie la oye</translation>
     </message>
     <message>
         <source>ended for good</source>
@@ -1370,14 +1350,6 @@
         <translation>cuentan %1</translation>
     </message>
     <message>
-        <source>aim %1</source>
-        <translation>meta %1</translation>
-    </message>
-    <message>
-        <source>%1, aim %2</source>
-        <translation>%1, meta %2</translation>
-    </message>
-    <message>
         <source>%1 pods → %2</source>
         <translation>%1 pods → %2</translation>
     </message>
@@ -1391,7 +1363,7 @@
     </message>
     <message>
         <source>runs now</source>
-        <translation>corre ahora</translation>
+        <translation>en marcha</translation>
     </message>
     <message>
         <source>never again</source>
@@ -1491,11 +1463,11 @@
     </message>
     <message>
         <source>%1: %2 counted, %3 run</source>
-        <translation>%1: cuentan %2, corren %3</translation>
+        <translation>%1: cuentan %2, %3 en marcha</translation>
     </message>
     <message>
         <source>%1 counted, %2 run</source>
-        <translation>cuentan %1, corren %2</translation>
+        <translation>cuentan %1, %2 en marcha</translation>
     </message>
     <message>
         <source>namespace %1</source>
@@ -1558,10 +1530,6 @@
         <translation>%1 usa %2</translation>
     </message>
     <message>
-        <source>Remedy: %1</source>
-        <translation>Remedio: %1</translation>
-    </message>
-    <message>
         <source>off</source>
         <translation>apagada</translation>
     </message>
@@ -1607,7 +1575,7 @@
     </message>
     <message>
         <source>Keep its ReplicaSets open after the rollout</source>
-        <translation>Dejar sus ReplicaSets a la vista tras la actualización</translation>
+        <translation>Dejar sus ReplicaSets a la vista tras el rollout</translation>
     </message>
     <message>
         <source>Show its ReplicaSets</source>
@@ -1628,10 +1596,6 @@
     <message>
         <source>A bar stands for many nodes.</source>
         <translation>Una barra representa muchos nodos.</translation>
-    </message>
-    <message>
-        <source>One tile is one node.</source>
-        <translation>Cada casilla es un nodo.</translation>
     </message>
     <message>
         <source>Zoom in to see them.</source>
@@ -1724,10 +1688,6 @@
         <translation>tiene un fallo</translation>
     </message>
     <message>
-        <source>a pod is in trouble</source>
-        <translation>un pod tiene problemas</translation>
-    </message>
-    <message>
         <source>has a taint</source>
         <translation>tiene un taint</translation>
     </message>
@@ -1750,10 +1710,6 @@
     <message>
         <source>the Service %1 has no pod for them</source>
         <translation>el Service %1 no tiene pods listos</translation>
-    </message>
-    <message>
-        <source>%1 leads nowhere</source>
-        <translation>%1 no lleva a ninguna parte</translation>
     </message>
     <message>
         <source>DNS does not answer</source>
@@ -1824,10 +1780,6 @@
         <translation>terminado</translation>
     </message>
     <message>
-        <source>%1 at work</source>
-        <translation>%1 en marcha</translation>
-    </message>
-    <message>
         <source>about to start</source>
         <translation>por empezar</translation>
     </message>
@@ -1893,7 +1845,7 @@
     </message>
     <message>
         <source>runs and is ready</source>
-        <translation>corre y está listo</translation>
+        <translation>en marcha y listo</translation>
     </message>
     <message>
         <source>has done its work</source>
@@ -1901,7 +1853,7 @@
     </message>
     <message>
         <source>does not run</source>
-        <translation>no corre</translation>
+        <translation>no se ejecuta</translation>
     </message>
     <message>
         <source>restarted once</source>
@@ -1922,10 +1874,6 @@
     <message>
         <source>keeps its data in the claim %1</source>
         <translation>guarda sus datos en el claim %1</translation>
-    </message>
-    <message>
-        <source>fenced by the NetworkPolicy %1</source>
-        <translation>vallado por la NetworkPolicy %1</translation>
     </message>
     <message>
         <source>%1 more…</source>
@@ -2082,6 +2030,58 @@
     <message>
         <source>no API for %1 s</source>
         <translation>%1 s sin API</translation>
+    </message>
+    <message>
+        <source>One box is one node.</source>
+        <translation>Cada casilla es un nodo.</translation>
+    </message>
+    <message>
+        <source>a pod has a problem</source>
+        <translation>un pod tiene problemas</translation>
+    </message>
+    <message>
+        <source>Fix: %1</source>
+        <translation>Corrección: %1</translation>
+    </message>
+    <message>
+        <source>the API still says Ready, %1 s after its last heartbeat</source>
+        <translation>la API aún dice Ready, %1 s después de su último latido</translation>
+    </message>
+    <message>
+        <source>target %1</source>
+        <translation>objetivo %1</translation>
+    </message>
+    <message>
+        <source>%1, target %2</source>
+        <translation>%1, objetivo %2</translation>
+    </message>
+    <message>
+        <source>%1 running</source>
+        <translation>%1 en marcha</translation>
+    </message>
+    <message>
+        <source>starts its node&apos;s pods</source>
+        <translation>arranca sus pods</translation>
+    </message>
+    <message>
+        <source>no news of it</source>
+        <translation>no se sabe de él</translation>
+    </message>
+    <message>
+        <source>protected by the NetworkPolicy %1</source>
+        <translation>protegido por la NetworkPolicy %1</translation>
+    </message>
+    <message>
+        <source>no message passes</source>
+        <translation>no pasa nada</translation>
+    </message>
+    <message>
+        <source>runs, but is unreachable</source>
+        <translation>funciona, pero está aislada</translation>
+    </message>
+    <message>
+        <source>%1 is not found</source>
+        <translation>no se encuentra %1</translation>
     </message>
 </context>
 <context>
@@ -2732,7 +2732,7 @@
     </message>
     <message>
         <source>The rollout of {object} is complete:</source>
-        <translation>El despliegue (rollout) de {object} ha terminado:</translation>
+        <translation>El rollout de {object} ha terminado:</translation>
     </message>
     <message>
         <source>all its pods are up to date and available.</source>
@@ -2740,7 +2740,7 @@
     </message>
     <message>
         <source>The rollout of {object} is stuck.</source>
-        <translation>El despliegue (rollout) de {object} está atascado.</translation>
+        <translation>El rollout de {object} está atascado.</translation>
     </message>
     <message>
         <source>Kubernetes only reports it. Click it to see the cause.</source>
@@ -3027,16 +3027,16 @@
         <translation>La petición para {name} no llega a ningún pod:</translation>
     </message>
     <message>
-        <source>Click the × on its badge to repair it.</source>
-        <translation>Pulsa la × de su distintivo para repararlo.</translation>
-    </message>
-    <message>
         <source>You repair the fault.</source>
         <translation>Reparas el fallo.</translation>
     </message>
     <message>
         <source>It is kept until you restore it.</source>
         <translation>Se guarda hasta que lo restaures.</translation>
+    </message>
+    <message>
+        <source>Click its × to repair it.</source>
+        <translation>Pulsa su × para repararlo.</translation>
     </message>
 </context>
 <context>
@@ -3080,16 +3080,16 @@
         <translation>La máquina del pod, %1, está apagada.</translation>
     </message>
     <message>
-        <source>The container %1 has ended. Let the film play to see whether it starts again.</source>
-        <translation>El contenedor %1 ha terminado. Deja correr la película para ver si vuelve a arrancar.</translation>
-    </message>
-    <message>
         <source>The container %1 has ended. Its pod is %2.</source>
         <translation>El contenedor %1 ha terminado. Su pod está en %2.</translation>
     </message>
     <message>
         <source>The container %1 has not started. Its pod is %2.</source>
         <translation>El contenedor %1 no ha arrancado. Su pod está en %2.</translation>
+    </message>
+    <message>
+        <source>The container %1 has ended. Press Play to see whether it starts again.</source>
+        <translation>El contenedor %1 ha terminado. Pulsa Reproducir para ver si vuelve a arrancar.</translation>
     </message>
 </context>
 <context>
@@ -3156,20 +3156,12 @@
 <context>
     <name>DropText</name>
     <message>
-        <source>Power belongs to machines: drop it on a card</source>
-        <translation>La corriente es de las máquinas: suéltalo sobre una tarjeta</translation>
-    </message>
-    <message>
         <source>%1 has no power already</source>
         <translation>%1 ya no tiene corriente</translation>
     </message>
     <message>
         <source>Cut the power of %1</source>
         <translation>Cortar la corriente de %1</translation>
-    </message>
-    <message>
-        <source>A cable belongs to a machine: drop it on a card</source>
-        <translation>Un cable es de una máquina: suéltalo sobre una tarjeta</translation>
     </message>
     <message>
         <source>Pull the cable of %1</source>
@@ -3185,7 +3177,7 @@
     </message>
     <message>
         <source>Nothing runs on %1</source>
-        <translation>En %1 no corre nada</translation>
+        <translation>En %1 no se ejecuta nada</translation>
     </message>
     <message>
         <source>Crash %1 on %2</source>
@@ -3230,10 +3222,6 @@
     <message>
         <source>Choose a process of %1…</source>
         <translation>Elige un proceso de %1…</translation>
-    </message>
-    <message>
-        <source>This belongs to a machine: drop it on a card</source>
-        <translation>Esto va en una máquina: suéltalo sobre una tarjeta</translation>
     </message>
     <message>
         <source>To pin a pod, drop it on a worker</source>
@@ -3324,14 +3312,6 @@
         <translation>miembro nuevo de etcd</translation>
     </message>
     <message>
-        <source>Choose the two machines between which it is…</source>
-        <translation>Elige las dos máquinas entre las que ocurre…</translation>
-    </message>
-    <message>
-        <source>Open it in the place of this cluster</source>
-        <translation>Abrirlo en lugar de este clúster</translation>
-    </message>
-    <message>
         <source>%1 shares the most points, %2: chance chooses among equals</source>
         <translation>%1 empata con más puntos que nadie, %2: entre iguales decide el azar</translation>
     </message>
@@ -3360,10 +3340,6 @@
         <translation>Se pierden los mensajes de B a A. Haz clic en una máquina para cambiarla de lado (Tab, S).</translation>
     </message>
     <message>
-        <source>One side is empty: click machines to part them (Tab, S).</source>
-        <translation>Un lado está vacío: haz clic en las máquinas para separarlas (Tab, S).</translation>
-    </message>
-    <message>
         <source>Drop it on a machine, or on the network between two</source>
         <translation>Suéltalo en una máquina, o en la red entre dos</translation>
     </message>
@@ -3373,7 +3349,7 @@
     </message>
     <message>
         <source>No program of %1 runs</source>
-        <translation>No corre ningún programa de %1</translation>
+        <translation>No se ejecuta ningún programa de %1</translation>
     </message>
     <message>
         <source>Visitors come to %1</source>
@@ -3420,20 +3396,8 @@
         <translation>Cambiar el nombre</translation>
     </message>
     <message>
-        <source>Send visits along this call</source>
-        <translation>Enviar visitas por esta llamada</translation>
-    </message>
-    <message>
         <source>The application has no problem.</source>
         <translation>La aplicación no tiene ningún problema.</translation>
-    </message>
-    <message>
-        <source>No visits follow this call. Select it and press Enter to send them.</source>
-        <translation>Ninguna visita sigue esta llamada. Selecciónala y pulsa Intro para enviarlas.</translation>
-    </message>
-    <message>
-        <source>Enter applies the remedy: %1</source>
-        <translation>Intro aplica el remedio: %1</translation>
     </message>
     <message>
         <source>There is no room for it here</source>
@@ -3442,14 +3406,6 @@
     <message>
         <source>Each frame keeps its own objects inside</source>
         <translation>Cada marco guarda dentro sus propios objetos</translation>
-    </message>
-    <message>
-        <source>Drag from here to a Service that %1 is to ask.</source>
-        <translation>Arrastra desde aquí hasta un Service al que deba llamar %1.</translation>
-    </message>
-    <message>
-        <source>Drag from here to what %1 is to select or use.</source>
-        <translation>Arrastra desde aquí hasta lo que %1 deba seleccionar o usar.</translation>
     </message>
     <message>
         <source>The Delete key removes this arrow: %1</source>
@@ -3502,6 +3458,50 @@
     <message>
         <source>Nothing on the diagram can take an arrow from %1.</source>
         <translation>Nada en el diagrama admite una flecha de %1.</translation>
+    </message>
+    <message>
+        <source>Drop the power cut on a machine</source>
+        <translation>Suelta el corte de corriente sobre una máquina</translation>
+    </message>
+    <message>
+        <source>Drop it on a machine to pull its cable</source>
+        <translation>Suéltalo sobre una máquina para quitarle el cable</translation>
+    </message>
+    <message>
+        <source>Choose the two machines…</source>
+        <translation>Elige las dos máquinas…</translation>
+    </message>
+    <message>
+        <source>Drop it on a machine</source>
+        <translation>Suéltalo sobre una máquina</translation>
+    </message>
+    <message>
+        <source>Open it instead of this cluster</source>
+        <translation>Abrirlo en lugar de este clúster</translation>
+    </message>
+    <message>
+        <source>One side is empty: click machines to separate them (Tab, S).</source>
+        <translation>Un lado está vacío: haz clic en las máquinas para separarlas (Tab, S).</translation>
+    </message>
+    <message>
+        <source>Send traffic along this call</source>
+        <translation>Enviar tráfico por esta llamada</translation>
+    </message>
+    <message>
+        <source>No traffic uses this call. Select it and press Enter to send some.</source>
+        <translation>Esta llamada no lleva tráfico. Selecciónala y pulsa Intro para enviarlo.</translation>
+    </message>
+    <message>
+        <source>Enter applies the fix: %1</source>
+        <translation>Intro aplica la corrección: %1</translation>
+    </message>
+    <message>
+        <source>Drag from here to a Service that %1 should call.</source>
+        <translation>Arrastra desde aquí hasta un Service al que deba llamar %1.</translation>
+    </message>
+    <message>
+        <source>Drag from here to what %1 should select or use.</source>
+        <translation>Arrastra desde aquí hasta lo que %1 deba seleccionar o usar.</translation>
     </message>
 </context>
 <context>
@@ -3736,10 +3736,6 @@
     <message>
         <source>cordoned {things}</source>
         <translation>{things} con cordon</translation>
-    </message>
-    <message>
-        <source>the name {name} leads nowhere</source>
-        <translation>el nombre {name} no lleva a ninguna parte</translation>
     </message>
     <message>
         <source>it is lost on the way</source>
@@ -4189,6 +4185,10 @@
         <source>it has no other right</source>
         <translation>no tiene ningún otro permiso</translation>
     </message>
+    <message>
+        <source>the name {name} does not resolve</source>
+        <translation>el nombre {name} no se resuelve</translation>
+    </message>
 </context>
 <context>
     <name>ExportText</name>
@@ -4225,10 +4225,6 @@
         <translation>en ese momento no había nada desplegado</translation>
     </message>
     <message>
-        <source>nothing of what was chosen is in the picture</source>
-        <translation>nada de lo elegido está en la imagen</translation>
-    </message>
-    <message>
         <source>%1 is not written: %2</source>
         <translation>%1 no se ha escrito: %2</translation>
     </message>
@@ -4249,18 +4245,6 @@
         <translation>Lo desplegado (YAML)</translation>
     </message>
     <message>
-        <source>the film cannot be made</source>
-        <translation>no se puede hacer la película</translation>
-    </message>
-    <message>
-        <source>a film is not one picture</source>
-        <translation>una película no es una sola imagen</translation>
-    </message>
-    <message>
-        <source>Moving picture (GIF)</source>
-        <translation>Imagen en movimiento (GIF)</translation>
-    </message>
-    <message>
         <source>this program was built without libgif, and writes no GIF</source>
         <translation>este programa se compiló sin libgif y no escribe GIF</translation>
     </message>
@@ -4275,10 +4259,6 @@
     <message>
         <source>this program was built without FFmpeg&apos;s libraries, or they lack the encoder, and writes no such video</source>
         <translation>este programa se compiló sin las bibliotecas de FFmpeg, o les falta el codificador, y no escribe vídeos así</translation>
-    </message>
-    <message>
-        <source>%1 is written without its document, which could not be opened again: %2</source>
-        <translation>%1 se escribe sin su documento, que no se podría volver a abrir: %2</translation>
     </message>
     <message>
         <source>Workloads and Services that have no room: %1</source>
@@ -4338,11 +4318,11 @@
     </message>
     <message>
         <source>1 control-plane machine</source>
-        <translation>1 máquina del plano de control</translation>
+        <translation>1 máquina del control plane</translation>
     </message>
     <message>
         <source>%1 control-plane machines</source>
-        <translation>%1 máquinas del plano de control</translation>
+        <translation>%1 máquinas del control plane</translation>
     </message>
     <message>
         <source>1 worker</source>
@@ -4449,40 +4429,8 @@
         <translation>No se dibujan %1 llamadas hacia o desde otros namespaces.</translation>
     </message>
     <message>
-        <source>Each card is a group, which has a page of its own.</source>
-        <translation>Cada tarjeta es un grupo, que tiene su propia página.</translation>
-    </message>
-    <message>
-        <source>A Service without a card is on another page, too.</source>
-        <translation>Un Service sin tarjeta está también en otra página.</translation>
-    </message>
-    <message>
-        <source>JSON describes only the figure of the application</source>
-        <translation>JSON solo describe la figura de la aplicación</translation>
-    </message>
-    <message>
         <source>The application as data (JSON)</source>
         <translation>La aplicación como datos (JSON)</translation>
-    </message>
-    <message>
-        <source>The figure has many pages.</source>
-        <translation>La figura tiene muchas páginas.</translation>
-    </message>
-    <message>
-        <source>The figure has %1 pages. In an SVG or a PNG they stand one below the other.</source>
-        <translation>La figura tiene %1 páginas. En un SVG o un PNG van una debajo de otra.</translation>
-    </message>
-    <message>
-        <source>The figure needs %1 × %2 mm, and its page has %3 × %4 mm.</source>
-        <translation>La figura necesita %1 × %2 mm, y su página tiene %3 × %4 mm.</translation>
-    </message>
-    <message>
-        <source>The film ends at %1.</source>
-        <translation>La película termina en %1.</translation>
-    </message>
-    <message>
-        <source>The film begins at %1.</source>
-        <translation>La película empieza en %1.</translation>
     </message>
     <message>
         <source>Question</source>
@@ -4503,10 +4451,6 @@
     <message>
         <source>All the time</source>
         <translation>Todo el tiempo</translation>
-    </message>
-    <message>
-        <source>Open the exercise in Maqueta to solve it and hand it in.</source>
-        <translation>Abre el ejercicio en Maqueta para resolverlo y entregarlo.</translation>
     </message>
     <message>
         <source>Web page, step by step (HTML)</source>
@@ -4627,12 +4571,68 @@
         <translation>Destaca esto: %1</translation>
     </message>
     <message>
-        <source>%1; let the film&apos;s name end in %2</source>
-        <translation>%1; haz que el nombre de la película termine en %2</translation>
+        <source>Each box is a group, which has a page of its own.</source>
+        <translation>Cada caja es un grupo, que tiene su propia página.</translation>
     </message>
     <message>
-        <source>This build of Maqueta writes no %1. A film can be saved as %2.</source>
-        <translation>Esta versión de Maqueta no escribe %1. Una película se puede guardar como %2.</translation>
+        <source>A Service without a box is on another page, too.</source>
+        <translation>Un Service sin caja está también en otra página.</translation>
+    </message>
+    <message>
+        <source>nothing that was chosen is in the diagram</source>
+        <translation>nada de lo elegido está en el diagrama</translation>
+    </message>
+    <message>
+        <source>%1 is written without its simulation, which could not be opened again: %2</source>
+        <translation>%1 se escribe sin su simulación, que no se podría volver a abrir: %2</translation>
+    </message>
+    <message>
+        <source>an animation is not a single picture</source>
+        <translation>una animación no es una sola imagen</translation>
+    </message>
+    <message>
+        <source>JSON describes only the print layout of the application</source>
+        <translation>JSON solo describe el diseño de impresión de la aplicación</translation>
+    </message>
+    <message>
+        <source>Animation (GIF)</source>
+        <translation>Animación (GIF)</translation>
+    </message>
+    <message>
+        <source>%1; end the animation&apos;s name with %2</source>
+        <translation>%1; haz que el nombre de la animación termine en %2</translation>
+    </message>
+    <message>
+        <source>This build of Maqueta writes no %1. An animation can be saved as %2.</source>
+        <translation>Esta versión de Maqueta no escribe %1. Una animación se puede guardar como %2.</translation>
+    </message>
+    <message>
+        <source>The layout has many pages.</source>
+        <translation>El diseño tiene muchas páginas.</translation>
+    </message>
+    <message>
+        <source>The layout has %1 pages. In an SVG or a PNG they are one below the other.</source>
+        <translation>El diseño tiene %1 páginas. En un SVG o un PNG van una debajo de otra.</translation>
+    </message>
+    <message>
+        <source>The layout needs %1 × %2 mm, and its page has %3 × %4 mm.</source>
+        <translation>El diseño necesita %1 × %2 mm, y su página tiene %3 × %4 mm.</translation>
+    </message>
+    <message>
+        <source>the animation could not be created</source>
+        <translation>no se pudo crear la animación</translation>
+    </message>
+    <message>
+        <source>The animation ends at %1.</source>
+        <translation>La animación termina en %1.</translation>
+    </message>
+    <message>
+        <source>The animation begins at %1.</source>
+        <translation>La animación empieza en %1.</translation>
+    </message>
+    <message>
+        <source>Open the exercise in Maqueta to solve it and submit your work.</source>
+        <translation>Abre el ejercicio en Maqueta para resolverlo y entregarlo.</translation>
     </message>
 </context>
 <context>
@@ -4781,10 +4781,6 @@
         <translation>Log dañado</translation>
     </message>
     <message>
-        <source>Drop it on a control plane: an entry of etcd&apos;s log is spoilt</source>
-        <translation>Suéltalo en un control plane: una entrada del log de etcd se estropea</translation>
-    </message>
-    <message>
         <source>log damaged</source>
         <translation>log roto</translation>
     </message>
@@ -4849,44 +4845,48 @@
         <translation>llegan mensajes dos veces</translation>
     </message>
     <message>
-        <source>Messages overtake one another</source>
-        <translation>Los mensajes se adelantan unos a otros</translation>
-    </message>
-    <message>
-        <source>Disorder</source>
-        <translation>Desorden</translation>
-    </message>
-    <message>
-        <source>Drop it on a machine, or on the network between two: messages overtake one another</source>
-        <translation>Suéltalo en una máquina, o en la red entre dos: los mensajes se adelantan unos a otros</translation>
-    </message>
-    <message>
-        <source>disorder</source>
-        <translation>desorden</translation>
-    </message>
-    <message>
-        <source>messages overtake others</source>
-        <translation>unos mensajes adelantan a otros</translation>
-    </message>
-    <message>
-        <source>Narrow link</source>
-        <translation>Enlace estrecho</translation>
-    </message>
-    <message>
-        <source>Drop it on a machine, or on the network between two: few bytes fit through</source>
-        <translation>Suéltalo en una máquina, o en la red entre dos: caben pocos bytes</translation>
-    </message>
-    <message>
-        <source>narrow</source>
-        <translation>estrecho</translation>
-    </message>
-    <message>
-        <source>little fits through</source>
-        <translation>cabe poco a la vez</translation>
-    </message>
-    <message>
         <source>Make it crash repeatedly</source>
         <translation>Hacer que se caiga una y otra vez</translation>
+    </message>
+    <message>
+        <source>Drop it on a control plane: an entry of etcd&apos;s log is corrupted</source>
+        <translation>Suéltalo en un control plane: una entrada del log de etcd se estropea</translation>
+    </message>
+    <message>
+        <source>Reorder messages</source>
+        <translation>Desordenar mensajes</translation>
+    </message>
+    <message>
+        <source>Reordering</source>
+        <translation>Reordenación</translation>
+    </message>
+    <message>
+        <source>Drop it on a machine, or on the network between two: messages arrive out of order</source>
+        <translation>Suéltalo en una máquina, o en la red entre dos: los mensajes llegan desordenados</translation>
+    </message>
+    <message>
+        <source>reorders</source>
+        <translation>reordena</translation>
+    </message>
+    <message>
+        <source>messages out of order</source>
+        <translation>mensajes desordenados</translation>
+    </message>
+    <message>
+        <source>Low bandwidth</source>
+        <translation>Enlace limitado</translation>
+    </message>
+    <message>
+        <source>Drop it on a machine, or on the network between two: the bandwidth is limited</source>
+        <translation>Suéltalo en una máquina, o en la red entre dos: se limita el ancho de banda</translation>
+    </message>
+    <message>
+        <source>limited</source>
+        <translation>limitado</translation>
+    </message>
+    <message>
+        <source>low bandwidth</source>
+        <translation>poco ancho de banda</translation>
     </message>
 </context>
 <context>
@@ -4948,14 +4948,6 @@
         <translation>Un prefijo coincide también con todas las rutas que hay debajo.</translation>
     </message>
     <message>
-        <source>The policy fences in the pods that have all of these labels.</source>
-        <translation>La política cerca los pods que tienen todas estas etiquetas.</translation>
-    </message>
-    <message>
-        <source>In a direction that is judged, whatever no rule allows is refused.</source>
-        <translation>En un sentido controlado se rechaza todo lo que ninguna regla permite.</translation>
-    </message>
-    <message>
         <source>A connection comes in when one rule allows both its caller and its port.</source>
         <translation>Una conexión entra cuando una regla permite su origen y su puerto.</translation>
     </message>
@@ -4977,19 +4969,19 @@
     </message>
     <message>
         <source>A claim is bound only to a volume that allows its kind of access.</source>
-        <translation>Una reclamación solo se vincula a un volumen que permite su tipo de acceso.</translation>
+        <translation>Un claim solo se vincula a un volumen que permite su tipo de acceso.</translation>
     </message>
     <message>
         <source>A claim and a volume fit together only when they name the same class.</source>
-        <translation>Una reclamación y un volumen solo encajan si indican la misma clase.</translation>
+        <translation>Un claim y un volumen solo encajan si indican la misma clase.</translation>
     </message>
     <message>
         <source>The claim asks for a volume of at least this size.</source>
-        <translation>La reclamación pide un volumen de al menos este tamaño.</translation>
+        <translation>El claim pide un volumen de al menos este tamaño.</translation>
     </message>
     <message>
         <source>The volume serves a claim that asks for this much or less.</source>
-        <translation>El volumen sirve a una reclamación que pide esto o menos.</translation>
+        <translation>El volumen sirve a un claim que pide esto o menos.</translation>
     </message>
     <message>
         <source>The API refuses whatever would take the namespace beyond one of these limits.</source>
@@ -5108,10 +5100,6 @@
         <translation>Los pods se desalojan estos segundos después de que llegue el taint.</translation>
     </message>
     <message>
-        <source>A wish with a higher weight, from 1 to 100, counts for more.</source>
-        <translation>Una preferencia con más peso, de 1 a 100, cuenta más.</translation>
-    </message>
-    <message>
         <source>A pod only goes to a place where one of these pods runs.</source>
         <translation>Un pod solo va a un lugar donde se ejecuta uno de estos pods.</translation>
     </message>
@@ -5181,7 +5169,7 @@
     </message>
     <message>
         <source>Each pod gets a claim of its own from each template, and keeps it.</source>
-        <translation>Cada pod recibe su propia reclamación de cada plantilla, y la conserva.</translation>
+        <translation>Cada pod recibe su propio claim de cada plantilla, y lo conserva.</translation>
     </message>
     <message>
         <source>The Job is done when this many pods have succeeded.</source>
@@ -5242,6 +5230,18 @@
     <message>
         <source>The budget counts the pods that have all of these labels.</source>
         <translation>El presupuesto cuenta los pods que tienen todas estas etiquetas.</translation>
+    </message>
+    <message>
+        <source>The policy applies to the pods that have all of these labels.</source>
+        <translation>La política se aplica a los pods que tienen todas estas etiquetas.</translation>
+    </message>
+    <message>
+        <source>In a direction that the policy covers, whatever no rule allows is refused.</source>
+        <translation>En un sentido controlado se rechaza todo lo que ninguna regla permite.</translation>
+    </message>
+    <message>
+        <source>A preference with a higher weight, from 1 to 100, counts for more.</source>
+        <translation>Una preferencia con más peso, de 1 a 100, cuenta más.</translation>
     </message>
 </context>
 <context>
@@ -5357,10 +5357,6 @@
 <context>
     <name>Findings</name>
     <message>
-        <source>rule {number} is broken {seconds} s after the turn</source>
-        <translation>la regla {number} se rompe {seconds} s después del turno</translation>
-    </message>
-    <message>
         <source>goal {number} is not met</source>
         <translation>el objetivo {number} no se cumple</translation>
     </message>
@@ -5440,6 +5436,10 @@
         <source>it counts once goal {number} is met</source>
         <translation>cuenta cuando se cumpla el objetivo {number}</translation>
     </message>
+    <message>
+        <source>rule {number} is broken {seconds} s into the exercise</source>
+        <translation>la regla {number} se rompe {seconds} s después de empezar el ejercicio</translation>
+    </message>
 </context>
 <context>
     <name>FormText</name>
@@ -5514,10 +5514,6 @@
     <message>
         <source>“%1” is no amount. Write 10, 500m or 2Gi.</source>
         <translation>«%1» no es una cantidad. Escribe 10, 500m o 2Gi.</translation>
-    </message>
-    <message>
-        <source>The key %1 stands twice.</source>
-        <translation>La clave %1 aparece dos veces.</translation>
     </message>
     <message>
         <source>every namespace</source>
@@ -5630,6 +5626,10 @@
     <message>
         <source>Hide</source>
         <translation>Ocultar</translation>
+    </message>
+    <message>
+        <source>The key %1 appears twice.</source>
+        <translation>La clave %1 aparece dos veces.</translation>
     </message>
 </context>
 <context>
@@ -5787,7 +5787,7 @@
     </message>
     <message>
         <source>Runs the pods of its node and reports how they are. It hears from the API server which pods are for its node, and renews its Lease there every 10 s.</source>
-        <translation>Ejecuta los pods de su nodo e informa de cómo están. Oye del API server qué pods son para su nodo, y renueva allí su Lease cada 10 s.</translation>
+        <translation>Ejecuta los pods de su nodo e informa de cómo están. El API server le indica qué pods son para su nodo, y renueva allí su Lease cada 10 s.</translation>
     </message>
     <message>
         <source>Gives the API servers one address and sends each connection to one that is ready. kubectl and the kubelets of workers go through it.</source>
@@ -5799,7 +5799,7 @@
     </message>
     <message>
         <source>A machine that runs an API server, a Scheduler and a Controller Manager, and usually a member of etcd. It decides; your pods run on workers.</source>
-        <translation>Una máquina con un API server, un Scheduler y un Controller Manager, y normalmente un miembro de etcd. Ella decide; tus pods corren en los workers.</translation>
+        <translation>Una máquina con un API server, un Scheduler y un Controller Manager, y normalmente un miembro de etcd. Ella decide; tus pods se ejecutan en los workers.</translation>
     </message>
     <message>
         <source>etcd machine</source>
@@ -5811,15 +5811,11 @@
     </message>
     <message>
         <source>A machine that runs your pods. Its kubelet hears from the API server what to run.</source>
-        <translation>Una máquina que ejecuta tus pods. Su kubelet oye del API server qué ejecutar.</translation>
-    </message>
-    <message>
-        <source>Every message between two machines takes this road. Machines have addresses of their own; pods have others, in a network that lies over it.</source>
-        <translation>Todo mensaje entre dos máquinas va por esta vía. Las máquinas tienen sus direcciones; los pods tienen otras, en una red que va por encima.</translation>
+        <translation>Una máquina que ejecuta tus pods. El API server indica a su kubelet qué ejecutar.</translation>
     </message>
     <message>
         <source>One or more containers that share an address and run on one node. It never moves: when it is lost, only an owner such as a Deployment makes another one.</source>
-        <translation>Uno o más contenedores que comparten dirección y corren en un nodo. Nunca se muda: si se pierde, solo un dueño, como un Deployment, crea otro.</translation>
+        <translation>Uno o más contenedores que comparten dirección y se ejecutan en un nodo. Nunca se muda: si se pierde, solo un dueño, como un Deployment, crea otro.</translation>
     </message>
     <message>
         <source>Keeps a number of equal pods running, and replaces them step by step when their template changes. The Controller Manager does it, through a ReplicaSet.</source>
@@ -5852,10 +5848,6 @@
     <message>
         <source>What the API knows of a machine: its size, its taints, and whether it is Ready. Its kubelet keeps it up to date.</source>
         <translation>Lo que la API sabe de una máquina: su tamaño, sus taints y si está Ready. Su kubelet lo mantiene al día.</translation>
-    </message>
-    <message>
-        <source>Pods stand here until the Scheduler has chosen a node for them and its kubelet has heard of it.</source>
-        <translation>Los pods esperan aquí hasta que el Scheduler les ha elegido un nodo y su kubelet se ha enterado.</translation>
     </message>
     <message>
         <source>A small record that its holder renews to show that it still works. Each kubelet has one; the Scheduler and the Controller Manager use one each to agree who acts. The key marks who holds it.</source>
@@ -5908,14 +5900,6 @@
     <message>
         <source>The pods of a Job have failed more often than its backoffLimit allows, so it starts no more of them.</source>
         <translation>Los pods de un Job han fallado más veces de las que permite su backoffLimit, así que no arranca más.</translation>
-    </message>
-    <message>
-        <source>one step of the story</source>
-        <translation>un paso de la historia</translation>
-    </message>
-    <message>
-        <source>One thing that happens in the cluster, told in one sentence below the picture. The word is Maqueta&apos;s own, and Kubernetes does not use it.</source>
-        <translation>Algo que ocurre en el clúster, contado en una frase bajo la imagen. Es una palabra de Maqueta, y Kubernetes no la usa.</translation>
     </message>
     <message>
         <source>visitors</source>
@@ -5991,11 +5975,7 @@
     </message>
     <message>
         <source>the machines that decide</source>
-        <translation>plano de control</translation>
-    </message>
-    <message>
-        <source>a loop that mends differences</source>
-        <translation>controlador</translation>
+        <translation>las máquinas que deciden</translation>
     </message>
     <message>
         <source>A loop that watches one kind of object and acts whenever reality differs from the spec. This is called reconciling.</source>
@@ -6314,10 +6294,6 @@
         <translation>Etiquetas que debe tener un nodo para recibir el pod. Si ningún nodo las tiene, el pod sigue Pending.</translation>
     </message>
     <message>
-        <source>a node in trouble</source>
-        <translation>un nodo con problemas</translation>
-    </message>
-    <message>
         <source>The node&apos;s kubelet reports a problem, or has been silent for 50 s. Its pods are replaced 300 s later, unless it comes back.</source>
         <translation>El kubelet del nodo avisa de un problema o lleva 50 s callado. Sus pods se reemplazan 300 s después, salvo que vuelva.</translation>
     </message>
@@ -6355,11 +6331,11 @@
     </message>
     <message>
         <source>a claim for a disk (PVC)</source>
-        <translation>reclamación de disco (PVC)</translation>
+        <translation>claim de un disco (PVC)</translation>
     </message>
     <message>
         <source>A request for a disk of some size. Kubernetes binds it to a PersistentVolume, and pods mount the claim.</source>
-        <translation>Una solicitud de un disco de cierto tamaño. Kubernetes la une a un PersistentVolume, y los pods montan la reclamación.</translation>
+        <translation>Pide un disco de cierto tamaño. Kubernetes lo une a un PersistentVolume, y los pods montan el claim.</translation>
     </message>
     <message>
         <source>containers that run together</source>
@@ -6391,7 +6367,7 @@
     </message>
     <message>
         <source>a rollout is stuck</source>
-        <translation>una actualización está atascada</translation>
+        <translation>un rollout está atascado</translation>
     </message>
     <message>
         <source>A Deployment has made no progress for progressDeadlineSeconds, which is 600 unless you set it. Kubernetes reports this and keeps trying, but does not roll back.</source>
@@ -6583,7 +6559,7 @@
     </message>
     <message>
         <source>Says what kind of disk is created when a claim asks for one, so that nobody has to make it by hand.</source>
-        <translation>Dice qué tipo de disco se crea cuando una reclamación (PVC) pide uno, para que nadie tenga que crearlo a mano.</translation>
+        <translation>Dice qué tipo de disco se crea cuando un claim (PVC) pide uno, para que nadie tenga que crearlo a mano.</translation>
     </message>
     <message>
         <source>finished well (Completed)</source>
@@ -6702,8 +6678,24 @@
         <translation>Dice por host, ruta y cabecera qué Services reciben una petición. Los pesos reparten las peticiones entre ellos, como necesita un canario.</translation>
     </message>
     <message>
-        <source>A photo of etcd&apos;s store: every object of the cluster at one moment. “Take a snapshot” makes one, and “Restore…” brings the cluster back to it.</source>
-        <translation>Una foto del almacén de etcd: todos los objetos del clúster en un momento. «Tomar un snapshot» hace una, y «Restaurar…» devuelve el clúster a ese estado.</translation>
+        <source>Every message between two machines crosses this network. Machines have addresses of their own; pods have others, in a network that lies over it.</source>
+        <translation>Todo mensaje entre dos máquinas va por esta red. Las máquinas tienen sus direcciones; los pods tienen otras, en una red que va por encima.</translation>
+    </message>
+    <message>
+        <source>a loop that fixes differences</source>
+        <translation>controlador</translation>
+    </message>
+    <message>
+        <source>a node with a problem</source>
+        <translation>un nodo con problemas</translation>
+    </message>
+    <message>
+        <source>Pods wait here until the Scheduler has chosen a node for them and its kubelet has heard of it.</source>
+        <translation>Los pods esperan aquí hasta que el Scheduler les ha elegido un nodo y su kubelet se ha enterado.</translation>
+    </message>
+    <message>
+        <source>A copy of etcd&apos;s store: every object of the cluster at one moment. “Take a snapshot” makes one, and “Restore…” brings the cluster back to it.</source>
+        <translation>Una copia del almacén de etcd: todos los objetos del clúster en un momento. «Tomar un snapshot» hace una, y «Restaurar…» devuelve el clúster a ese estado.</translation>
     </message>
 </context>
 <context>
@@ -6722,7 +6714,7 @@
     </message>
     <message>
         <source>a rollout is done</source>
-        <translation>acabe una actualización</translation>
+        <translation>acabe un rollout</translation>
     </message>
     <message>
         <source>%1 changes</source>
@@ -6742,7 +6734,7 @@
     </message>
     <message>
         <source>For the next hour, no rollout ends.</source>
-        <translation>Durante la próxima hora, no termina ninguna actualización.</translation>
+        <translation>Durante la próxima hora, no termina ningún rollout.</translation>
     </message>
     <message>
         <source>For the next hour, nothing changes about %1.</source>
@@ -6793,15 +6785,11 @@
     </message>
     <message>
         <source>The control plane is a guess: one managed machine that is no node, takes no pods and lies in no zone.</source>
-        <translation>El plano de control es una suposición: una máquina gestionada que no es un nodo, no recibe pods y no está en ninguna zona.</translation>
+        <translation>El control plane es una suposición: una máquina gestionada que no es un nodo, no recibe pods y no está en ninguna zona.</translation>
     </message>
     <message>
         <source>Containers with the images of the dump are assumed to run, and to be ready as soon as their probes allow. Their commands are not read, and their use is made up.</source>
         <translation>Se supone que los contenedores con las imágenes del volcado funcionan y están listos en cuanto lo permiten sus sondas. Sus comandos no se leen y su consumo es inventado.</translation>
-    </message>
-    <message>
-        <source>{count} {count|pod is ill and stays|pods are ill and stay} so. Replacements are ill, too, where all pods of a template are.</source>
-        <translation>{count} {count|pod falla y sigue|pods fallan y siguen} así. Los reemplazos también fallan cuando fallan todos los pods de una plantilla.</translation>
     </message>
     <message>
         <source>{count} {count|node does not answer, and is|nodes do not answer, and are} assumed to have no power.</source>
@@ -6821,7 +6809,7 @@
     </message>
     <message>
         <source>etcd is assumed to run on {count|the control-plane node|the control-plane nodes}.</source>
-        <translation>Se supone que etcd se ejecuta en {count|el nodo|los nodos} del plano de control.</translation>
+        <translation>Se supone que etcd se ejecuta en {count|el nodo|los nodos} del control plane.</translation>
     </message>
     <message>
         <source>The old zone label of {count} {count|node|nodes} counts as topology.kubernetes.io/zone.</source>
@@ -6909,11 +6897,11 @@
     </message>
     <message>
         <source>The dump lacks the volume of {count} {count|claim|claims}, so every node is assumed to reach it: {names}.</source>
-        <translation>En el volcado falta el volumen de {count} {count|solicitud|solicitudes}, así que se supone que todos los nodos lo alcanzan: {names}.</translation>
+        <translation>En el volcado falta el volumen de {count} {count|claim|claims}, así que se supone que todos los nodos lo alcanzan: {names}.</translation>
     </message>
     <message>
         <source>The dump lacks the volume of {count} {count|claim|claims}. By its driver it is assumed to lie in the zone or on the node of its pod: {names}.</source>
-        <translation>En el volcado falta el volumen de {count} {count|solicitud|solicitudes}. Por su controlador se supone que está en la zona o en el nodo de su pod: {names}.</translation>
+        <translation>En el volcado falta el volumen de {count} {count|claim|claims}. Por su controlador se supone que está en la zona o en el nodo de su pod: {names}.</translation>
     </message>
     <message>
         <source>The model stands in for these storage drivers: {names}.</source>
@@ -6932,10 +6920,6 @@
         <translation>El volcado está dañado o se corta aquí, así que pueden faltar objetos: {list}.</translation>
     </message>
     <message>
-        <source>{count} {count|object stands|objects stand} twice in the dump and {count|differs|differ}. The newer copy counts.</source>
-        <translation>{count} {count|objeto aparece|objetos aparecen} dos veces en el volcado, con diferencias. Vale la copia más reciente.</translation>
-    </message>
-    <message>
         <source>The values of {count} {count|Secret|Secrets} were dropped.</source>
         <translation>Se descartaron los valores de {count} {count|Secret|Secrets}.</translation>
     </message>
@@ -6950,10 +6934,6 @@
     <message>
         <source>These versions were converted to those of Kubernetes 1.32: {list}.</source>
         <translation>Estas versiones se convirtieron a las de Kubernetes 1.32: {list}.</translation>
-    </message>
-    <message>
-        <source>These objects only tell of the past, and were left out: {list}.</source>
-        <translation>Estos objetos solo hablan del pasado y se omitieron: {list}.</translation>
     </message>
     <message>
         <source>These files hold no objects: {list}.</source>
@@ -7002,6 +6982,18 @@
     <message>
         <source>the dump is larger than 1 GiB when it is unpacked</source>
         <translation>el volcado descomprimido ocupa más de 1 GiB</translation>
+    </message>
+    <message>
+        <source>{count} {count|pod is failing and stays|pods are failing and stay} so. Replacements fail, too, where all pods of a template do.</source>
+        <translation>{count} {count|pod falla y sigue|pods fallan y siguen} así. Los reemplazos también fallan cuando fallan todos los pods de una plantilla.</translation>
+    </message>
+    <message>
+        <source>{count} {count|object appears|objects appear} twice in the dump and {count|differs|differ}. The newer copy counts.</source>
+        <translation>{count} {count|objeto aparece|objetos aparecen} dos veces en el volcado, con diferencias. Vale la copia más reciente.</translation>
+    </message>
+    <message>
+        <source>These objects only record the past, and were left out: {list}.</source>
+        <translation>Estos objetos solo hablan del pasado y se omitieron: {list}.</translation>
     </message>
 </context>
 <context>
@@ -7148,7 +7140,7 @@
     </message>
     <message>
         <source>unknown to the API, still running</source>
-        <translation>desconocido para la API, sigue corriendo</translation>
+        <translation>desconocido para la API, sigue en marcha</translation>
     </message>
     <message>
         <source>none yet</source>
@@ -7459,10 +7451,6 @@
         <translation>El modelo no ejecuta su comando.</translation>
     </message>
     <message>
-        <source>The Cluster menu turns commands on for this document.</source>
-        <translation>El menú Clúster activa los comandos para este documento.</translation>
-    </message>
-    <message>
         <source>The model does not know this image.</source>
         <translation>El modelo no conoce esta imagen.</translation>
     </message>
@@ -7507,8 +7495,12 @@
         <translation>Ahora ningún nodo tiene ese taint.</translation>
     </message>
     <message>
-        <source>The x on its badge repairs it, and so does Delete.</source>
-        <translation>La x de su etiqueta lo repara, y también Supr.</translation>
+        <source>Its × repairs it, and so does Delete.</source>
+        <translation>Su × lo repara, y también Supr.</translation>
+    </message>
+    <message>
+        <source>The Cluster menu turns commands on for this simulation.</source>
+        <translation>El menú Clúster activa los comandos para esta simulación.</translation>
     </message>
 </context>
 <context>
@@ -7919,7 +7911,7 @@
     </message>
     <message>
         <source>The rollout is paused, so the pods stay for now.</source>
-        <translation>El despliegue está en pausa, así que los pods siguen por ahora.</translation>
+        <translation>El rollout está en pausa, así que los pods siguen por ahora.</translation>
     </message>
     <message>
         <source>All pods stop before the new ones start.</source>
@@ -7959,7 +7951,7 @@
     </message>
     <message>
         <source>Claim templates cannot change.</source>
-        <translation>Las plantillas de reclamación no pueden cambiar.</translation>
+        <translation>Las plantillas de claim no pueden cambiar.</translation>
     </message>
     <message>
         <source>The StatefulSet is deleted and made anew, so all its pods stop.</source>
@@ -7967,11 +7959,11 @@
     </message>
     <message>
         <source>The class of a claim cannot change.</source>
-        <translation>La clase de una reclamación no puede cambiar.</translation>
+        <translation>La clase de un claim no puede cambiar.</translation>
     </message>
     <message>
         <source>The empty claim is deleted and made anew.</source>
-        <translation>La reclamación vacía se borra y se crea de nuevo.</translation>
+        <translation>El claim vacío se borra y se crea de nuevo.</translation>
     </message>
     <message>
         <source>The pod goes on running.</source>
@@ -8055,7 +8047,7 @@
     </message>
     <message>
         <source>Each pod of {from} gets a claim of its own, at {path}</source>
-        <translation>Cada pod de {from} recibe su propia reclamación, en {path}</translation>
+        <translation>Cada pod de {from} recibe su propio claim, en {path}</translation>
     </message>
     <message>
         <source>{from} reads {to} as environment</source>
@@ -8071,11 +8063,11 @@
     </message>
     <message>
         <source>one claim for all pods</source>
-        <translation>una reclamación para todos los pods</translation>
+        <translation>un claim para todos los pods</translation>
     </message>
     <message>
         <source>Only pods of one node can share this claim.</source>
-        <translation>Solo los pods de un mismo nodo pueden compartir esta reclamación.</translation>
+        <translation>Solo los pods de un mismo nodo pueden compartir este claim.</translation>
     </message>
     <message>
         <source>{from} mounts {to} at {path}</source>
@@ -8087,7 +8079,7 @@
     </message>
     <message>
         <source>A claim keeps its volume for life.</source>
-        <translation>Una reclamación conserva su volumen de por vida.</translation>
+        <translation>Un claim conserva su volumen de por vida.</translation>
     </message>
     <message>
         <source>{from} is bound to the volume {to}</source>
@@ -8301,10 +8293,6 @@
         <translation>escala a mano: scale deployment/NOMBRE --replicas=N</translation>
     </message>
     <message>
-        <source>&quot;Run until…&quot; under the picture goes to that moment</source>
-        <translation>«Correr hasta que», en el menú del tiempo, lleva a ese momento</translation>
-    </message>
-    <message>
         <source>&quot;get KIND NAME -o yaml&quot; shows an object&apos;s fields</source>
         <translation>«get KIND NAME -o yaml» muestra los campos de un objeto</translation>
     </message>
@@ -8341,10 +8329,6 @@
         <translation>Falta</translation>
     </message>
     <message>
-        <source>The film has gone to another moment.</source>
-        <translation>La película ha pasado a otro momento.</translation>
-    </message>
-    <message>
         <source>It goes on: the events tell how it ends.</source>
         <translation>Continúa: los eventos dicen cómo acaba.</translation>
     </message>
@@ -8353,8 +8337,16 @@
         <translation>a este sustituto de kubectl le falta &quot;%1&quot;</translation>
     </message>
     <message>
-        <source>(It goes on only while the film plays. Ctrl+C ends it.)</source>
-        <translation>(Solo continúa mientras la película avanza. Ctrl+C lo termina.)</translation>
+        <source>&quot;exec POD -- cat FILE&quot; prints a file</source>
+        <translation>«exec POD -- cat FILE» muestra un archivo</translation>
+    </message>
+    <message>
+        <source>&quot;exec -it POD -- sh&quot; opens a shell in a pod</source>
+        <translation>«exec -it POD -- sh» abre un shell en un pod</translation>
+    </message>
+    <message>
+        <source>&quot;Open in my browser&quot; leads to a Service or an Ingress</source>
+        <translation>«Abrir en mi navegador» lleva a un Service o a un Ingress</translation>
     </message>
     <message>
         <source>This prompt stands in for kubectl, and has these of its commands:
@@ -8370,7 +8362,7 @@ label KIND/NAME KEY=VALUE... KEY-... [--overwrite]
 rollout status KIND/NAME [--timeout=2m], rollout undo deployment/NAME [--to-revision=N]
 cordon NODE, uncordon NODE, drain NODE [--timeout=2m] [--force]
 exec POD | KIND/NAME [-c CONTAINER] [-it] -- COMMAND..., attach POD [-it]
-help, clear. Tab completes a command; Ctrl+C ends one that follows the film.</source>
+help, clear. Tab completes a command; Ctrl+C ends one that follows playback.</source>
         <translation>Esta línea de órdenes sustituye a kubectl y tiene estas de sus órdenes:
 get KIND [NAME...] [-n NAMESPACE | -A] [-l LABELS] [-o wide|yaml|json|name]
 describe KIND [NAME...], top nodes|pods [NAME] [--containers]
@@ -8384,19 +8376,19 @@ label KIND/NAME KEY=VALUE... KEY-... [--overwrite]
 rollout status KIND/NAME [--timeout=2m], rollout undo deployment/NAME [--to-revision=N]
 cordon NODE, uncordon NODE, drain NODE [--timeout=2m] [--force]
 exec POD | KIND/NAME [-c CONTAINER] [-it] -- COMMAND..., attach POD [-it]
-help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.</translation>
+help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la reproducción.</translation>
     </message>
     <message>
-        <source>&quot;exec POD -- cat FILE&quot; prints a file</source>
-        <translation>«exec POD -- cat FILE» muestra un archivo</translation>
+        <source>(It goes on only during playback. Ctrl+C ends it.)</source>
+        <translation>(Solo continúa durante la reproducción. Ctrl+C lo termina.)</translation>
     </message>
     <message>
-        <source>&quot;exec -it POD -- sh&quot; opens a shell in a pod</source>
-        <translation>«exec -it POD -- sh» abre un shell en un pod</translation>
+        <source>Playback has moved to another moment.</source>
+        <translation>La reproducción ha pasado a otro momento.</translation>
     </message>
     <message>
-        <source>&quot;Open in my browser&quot; leads to a Service or an Ingress</source>
-        <translation>«Abrir en mi navegador» lleva a un Service o a un Ingress</translation>
+        <source>&quot;Run until…&quot; under the diagram goes to that moment</source>
+        <translation>«Ejecutar hasta que», en el menú del tiempo, lleva a ese momento</translation>
     </message>
 </context>
 <context>
@@ -8427,10 +8419,6 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
         <translation>Pregunta</translation>
     </message>
     <message>
-        <source>Student’s turn</source>
-        <translation>Turno del alumno</translation>
-    </message>
-    <message>
         <source>Goal</source>
         <translation>Objetivo</translation>
     </message>
@@ -8441,6 +8429,10 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
     <message>
         <source>Your actions</source>
         <translation>Tus acciones</translation>
+    </message>
+    <message>
+        <source>Exercise start</source>
+        <translation>Inicio del ejercicio</translation>
     </message>
 </context>
 <context>
@@ -8534,7 +8526,7 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
     </message>
     <message>
         <source>Run until</source>
-        <translation>Correr hasta que</translation>
+        <translation>Ejecutar hasta que</translation>
     </message>
     <message>
         <source>Branches</source>
@@ -8685,10 +8677,6 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
         <translation>Ctrl + flechas</translation>
     </message>
     <message>
-        <source>Move the selected cards</source>
-        <translation>Mover las tarjetas elegidas</translation>
-    </message>
-    <message>
         <source>Drag</source>
         <translation>Arrastrar</translation>
     </message>
@@ -8701,10 +8689,6 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
         <translation>Alt + arrastrar</translation>
     </message>
     <message>
-        <source>Move a card without snapping</source>
-        <translation>Mover una tarjeta sin ajuste</translation>
-    </message>
-    <message>
         <source>Shift + drop</source>
         <translation>Mayús + soltar</translation>
     </message>
@@ -8715,10 +8699,6 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
     <message>
         <source>Space + drag</source>
         <translation>Espacio + arrastrar</translation>
-    </message>
-    <message>
-        <source>Move the picture (or middle drag)</source>
-        <translation>Mover la imagen (o botón central)</translation>
     </message>
     <message>
         <source>Wheel</source>
@@ -8747,6 +8727,18 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
     <message>
         <source>Timeline: zoom in, out, show all</source>
         <translation>Línea de tiempo: acercar, alejar, todo</translation>
+    </message>
+    <message>
+        <source>Move the selected boxes</source>
+        <translation>Mover las cajas elegidas</translation>
+    </message>
+    <message>
+        <source>Move a box without snapping</source>
+        <translation>Mover una caja sin ajuste</translation>
+    </message>
+    <message>
+        <source>Move the diagram (or middle drag)</source>
+        <translation>Mover el diagrama (o botón central)</translation>
     </message>
 </context>
 <context>
@@ -8979,10 +8971,6 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
         <translation>ambos sentidos</translation>
     </message>
     <message>
-        <source>Judges</source>
-        <translation>Controla</translation>
-    </message>
-    <message>
         <source>Protects</source>
         <translation>Protege</translation>
     </message>
@@ -9013,6 +9001,10 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
     <message>
         <source>any</source>
         <translation>cualquiera</translation>
+    </message>
+    <message>
+        <source>Applies to</source>
+        <translation>Se aplica a</translation>
     </message>
 </context>
 <context>
@@ -9142,7 +9134,7 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
     </message>
     <message>
         <source>Drop it on a machine: it runs on, and nobody hears it</source>
-        <translation>Suéltalo en una máquina: sigue en marcha y nadie la oye</translation>
+        <translation>Suéltalo en una máquina: sigue en marcha y queda aislada</translation>
     </message>
     <message>
         <source>Workloads</source>
@@ -9178,7 +9170,7 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
     </message>
     <message>
         <source>Drop it on the network: two sides that do not hear each other</source>
-        <translation>Suéltala sobre la red: dos lados que no se oyen</translation>
+        <translation>Suéltala sobre la red: dos lados que no se comunican</translation>
     </message>
     <message>
         <source>Examples</source>
@@ -9318,7 +9310,7 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
     </message>
     <message>
         <source>Volume claim (PVC)</source>
-        <translation>Reclamación (PVC)</translation>
+        <translation>Claim (PVC)</translation>
     </message>
     <message>
         <source>Asks for a disk that outlives its pod</source>
@@ -9330,7 +9322,7 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
     </message>
     <message>
         <source>A disk that a claim can take</source>
-        <translation>Un disco que una reclamación puede tomar</translation>
+        <translation>Un disco que un claim puede tomar</translation>
     </message>
     <message>
         <source>Autoscaler (HPA)</source>
@@ -9642,10 +9634,6 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
         <source>Again: %1.</source>
         <translation>Otra vez: %1.</translation>
     </message>
-    <message>
-        <source>%1 was recorded by another version up to %2: there is no picture of it before that.</source>
-        <translation>Otra versión grabó %1 hasta %2: no hay imagen de antes de ese momento.</translation>
-    </message>
     <message numerus="yes">
         <source>%1, and %n more</source>
         <translation>
@@ -9666,16 +9654,8 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
         <translation>agrupar por %1</translation>
     </message>
     <message>
-        <source>move %1 units</source>
-        <translation>mover %1 unidades</translation>
-    </message>
-    <message>
         <source>Undone: %1.</source>
         <translation>Se ha deshecho: %1.</translation>
-    </message>
-    <message>
-        <source>group the nodes anew</source>
-        <translation>reagrupar los nodos</translation>
     </message>
     <message>
         <source>This is a copy of your cluster.</source>
@@ -9704,6 +9684,18 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
             <numerusform>%n máquinas vuelven a su sitio.</numerusform>
         </translation>
     </message>
+    <message>
+        <source>%1 was recorded by another version up to %2: the diagram cannot show what came before.</source>
+        <translation>Otra versión grabó %1 hasta %2: el diagrama no puede mostrar lo anterior.</translation>
+    </message>
+    <message>
+        <source>regroup the nodes</source>
+        <translation>reagrupar los nodos</translation>
+    </message>
+    <message>
+        <source>move %1 workloads</source>
+        <translation>mover %1 cargas</translation>
+    </message>
 </context>
 <context>
     <name>PresentText</name>
@@ -9722,10 +9714,6 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
     <message>
         <source>The update of %1 is stuck.</source>
         <translation>La actualización de %1 está atascada.</translation>
-    </message>
-    <message>
-        <source>Mend the cause, or go back with kubectl rollout undo.</source>
-        <translation>Arregla la causa o vuelve atrás con kubectl rollout undo.</translation>
     </message>
     <message>
         <source>%1 stays Pending:</source>
@@ -9782,6 +9770,10 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
     <message>
         <source>the budget %1 lets no more pods go.</source>
         <translation>el presupuesto %1 no deja ir a más pods.</translation>
+    </message>
+    <message>
+        <source>Fix the cause, or go back with kubectl rollout undo.</source>
+        <translation>Arregla la causa o vuelve atrás con kubectl rollout undo.</translation>
     </message>
 </context>
 <context>
@@ -9896,10 +9888,6 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
 <context>
     <name>Reasons</name>
     <message>
-        <source>it asks for the scheduler {scheduler}, and none here is called so</source>
-        <translation>pide el scheduler {scheduler}, y aquí ninguno se llama así</translation>
-    </message>
-    <message>
         <source>its claim {claim} waits for a volume that {provisioner} would make; that is not simulated: apply a PersistentVolume for it</source>
         <translation>su claim {claim} espera un volumen que crearía {provisioner}; eso no se simula: aplica un PersistentVolume para él</translation>
     </message>
@@ -9921,7 +9909,7 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
     </message>
     <message>
         <source>its kubelet does not run</source>
-        <translation>su kubelet no corre</translation>
+        <translation>su kubelet no se ejecuta</translation>
     </message>
     <message>
         <source>its kubelet stands still</source>
@@ -9929,7 +9917,7 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
     </message>
     <message>
         <source>no {process} runs</source>
-        <translation>no corre ningún {process}</translation>
+        <translation>no se ejecuta ningún {process}</translation>
     </message>
     <message>
         <source>no {process} leads, because etcd has no leader</source>
@@ -9957,7 +9945,7 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
     </message>
     <message>
         <source>its init containers run first</source>
-        <translation>antes corren sus contenedores init</translation>
+        <translation>antes se ejecutan sus contenedores init</translation>
     </message>
     <message>
         <source>{node} fetches its image and starts its containers</source>
@@ -9973,7 +9961,7 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
     </message>
     <message>
         <source>its kubelet is silent, last heard of {seconds} s ago</source>
-        <translation>su kubelet calla; se le oyó por última vez hace {seconds} s</translation>
+        <translation>su kubelet no responde desde hace {seconds} s</translation>
     </message>
     <message>
         <source>it has no pod network: {why}, which would give it one</source>
@@ -10041,11 +10029,11 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
     </message>
     <message>
         <source>the rollout is stuck</source>
-        <translation>la actualización está atascada</translation>
+        <translation>el rollout está atascado</translation>
     </message>
     <message>
         <source>the rollout is stuck: {why}</source>
-        <translation>la actualización está atascada: {why}</translation>
+        <translation>el rollout está atascado: {why}</translation>
     </message>
     <message>
         <source>the autoscaler needs more pods, but may make only {most}</source>
@@ -10082,6 +10070,10 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
     <message>
         <source>its RuntimeClass does not exist</source>
         <translation>su RuntimeClass no existe</translation>
+    </message>
+    <message>
+        <source>it asks for the scheduler {scheduler}, but no scheduler has that name</source>
+        <translation>pide el scheduler {scheduler}, pero ninguno tiene ese nombre</translation>
     </message>
 </context>
 <context>
@@ -10175,16 +10167,16 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
         <translation>Decide la carga medida: los nodos se llenan hasta el 40 % de su CPU.</translation>
     </message>
     <message>
-        <source>It asks for the scheduler %1, and none here is called so: nobody looks for a node.</source>
-        <translation>Pide el planificador %1 y aquí ninguno se llama así: nadie busca un nodo.</translation>
-    </message>
-    <message>
-        <source>Another version of Maqueta made this decision. The document has its totals, but not their parts.</source>
-        <translation>Esta decisión la tomó otra versión de Maqueta. El documento tiene sus totales, pero no sus partes.</translation>
-    </message>
-    <message>
         <source>It has not been given a node, although it would fit on each one that is ranked here.</source>
         <translation>No se le ha asignado un nodo, aunque cabría en cada uno de los que se puntúan aquí.</translation>
+    </message>
+    <message>
+        <source>It asks for the scheduler %1, but no scheduler has that name: nobody looks for a node.</source>
+        <translation>Pide el scheduler %1, pero ninguno tiene ese nombre: nadie busca un nodo.</translation>
+    </message>
+    <message>
+        <source>Another version of Maqueta made this decision. The file has its totals, but not their parts.</source>
+        <translation>Esta decisión la tomó otra versión de Maqueta. El archivo tiene sus totales, pero no sus partes.</translation>
     </message>
 </context>
 <context>
@@ -10192,10 +10184,6 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
     <message>
         <source>The run is still being read.</source>
         <translation>Todavía se está leyendo la ejecución.</translation>
-    </message>
-    <message>
-        <source>The class does not see the pins after the turn.</source>
-        <translation>La clase no ve las marcas posteriores al turno.</translation>
     </message>
     <message>
         <source>The exercise has that already.</source>
@@ -10394,14 +10382,6 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
         <translation>Añade una frase o un objetivo.</translation>
     </message>
     <message>
-        <source>Put the student&apos;s turn on the timeline.</source>
-        <translation>Pon el turno del alumno en la línea de tiempo.</translation>
-    </message>
-    <message>
-        <source>Choose a goal on the board.</source>
-        <translation>Elige un objetivo en el tablero.</translation>
-    </message>
-    <message>
         <source>Write a title.</source>
         <translation>Escribe un título.</translation>
     </message>
@@ -10422,10 +10402,6 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
         <translation>Marca la respuesta correcta de la pregunta de {time}.</translation>
     </message>
     <message>
-        <source>The beat of the pin at {time} does not come in this run. Move or remove the pin.</source>
-        <translation>El paso de la marca de {time} no llega en esta ejecución. Mueve o quita la marca.</translation>
-    </message>
-    <message>
         <source>Write the sentence at {time}.</source>
         <translation>Escribe la frase de {time}.</translation>
     </message>
@@ -10439,7 +10415,7 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
     </message>
     <message>
         <source>The control plane has its leaders within 3 minutes of the loss of any of its machines</source>
-        <translation>El plano de control tiene sus líderes como mucho 3 minutos después de perder cualquiera de sus máquinas</translation>
+        <translation>El control plane tiene sus líderes como mucho 3 minutos después de perder cualquiera de sus máquinas</translation>
     </message>
     <message>
         <source>runs {image} in at least {count} ready {count|pod|pods}</source>
@@ -10481,6 +10457,22 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
         <source>You changed “{text}”, but not its English.</source>
         <translation>Has cambiado «{text}», pero no su versión en inglés.</translation>
     </message>
+    <message>
+        <source>The class does not see the markers after the exercise starts.</source>
+        <translation>La clase no ve los marcadores posteriores al inicio del ejercicio.</translation>
+    </message>
+    <message>
+        <source>Put the start of the exercise on the timeline.</source>
+        <translation>Pon el inicio del ejercicio en la línea de tiempo.</translation>
+    </message>
+    <message>
+        <source>Choose a goal on the diagram.</source>
+        <translation>Elige un objetivo en el diagrama.</translation>
+    </message>
+    <message>
+        <source>The step of the marker at {time} does not come in this run. Move or remove the marker.</source>
+        <translation>El paso del marcador de {time} no llega en esta ejecución. Mueve o quita el marcador.</translation>
+    </message>
 </context>
 <context>
     <name>RecordingWords</name>
@@ -10505,16 +10497,8 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
         <translation>señala %1</translation>
     </message>
     <message>
-        <source>The class will not see it: it stands after the student’s turn.</source>
-        <translation>La clase no la verá: está después del turno del alumno.</translation>
-    </message>
-    <message>
         <source>Solve it yourself.</source>
         <translation>Resuélvelo tú.</translation>
-    </message>
-    <message>
-        <source>What you do after the student’s turn is listed here.</source>
-        <translation>Aquí aparece lo que hagas después del turno del alumno.</translation>
     </message>
     <message>
         <source>Make hints of them</source>
@@ -10576,10 +10560,6 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
         <translation>Ahora: escribe la tarea, debajo del título.</translation>
     </message>
     <message>
-        <source>To be mended: %1</source>
-        <translation>Por corregir: %1</translation>
-    </message>
-    <message>
         <source>It is being checked. You can go on meanwhile.</source>
         <translation>Se está comprobando. Puedes seguir mientras tanto.</translation>
     </message>
@@ -10600,10 +10580,6 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
         <translation>haz clic en el diagrama para señalar</translation>
     </message>
     <message>
-        <source>Its step does not come in this run. Drag its pin to another.</source>
-        <translation>Su paso no llega en esta ejecución. Arrastra su marca a otro.</translation>
-    </message>
-    <message>
         <source>Your action</source>
         <translation>Tu acción</translation>
     </message>
@@ -10622,6 +10598,22 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
     <message>
         <source>Next: let time run until your solution has worked. Then press G, and click on the diagram what must be true.</source>
         <translation>Ahora: deja correr el tiempo hasta que tu solución funcione. Luego pulsa G y haz clic en el diagrama en lo que debe cumplirse.</translation>
+    </message>
+    <message>
+        <source>Its step does not come in this run. Drag its marker to another.</source>
+        <translation>Su paso no llega en esta ejecución. Arrastra su marcador a otro.</translation>
+    </message>
+    <message>
+        <source>The class will not see it: it comes after the exercise starts.</source>
+        <translation>La clase no la verá: está después del inicio del ejercicio.</translation>
+    </message>
+    <message>
+        <source>What you do after the exercise starts is listed here.</source>
+        <translation>Aquí aparece lo que hagas después del inicio del ejercicio.</translation>
+    </message>
+    <message>
+        <source>To fix: %1</source>
+        <translation>Por arreglar: %1</translation>
     </message>
 </context>
 <context>
@@ -10867,10 +10859,6 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
         <translation>la cantidad de {fault} va de {least} a {most} {unit}</translation>
     </message>
     <message>
-        <source>a way leads from one machine to another one</source>
-        <translation>un camino va de una máquina a otra distinta</translation>
-    </message>
-    <message>
         <source>it is so already: {fault}</source>
         <translation>ya es así: {fault}</translation>
     </message>
@@ -10881,10 +10869,6 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
     <message>
         <source>etcd&apos;s log on {machine} is empty</source>
         <translation>el log de etcd en {machine} está vacío</translation>
-    </message>
-    <message>
-        <source>there is no such fault to heal: {fault} on {machine}</source>
-        <translation>no hay tal fallo que reparar: {fault} en {machine}</translation>
     </message>
     <message>
         <source>no other member holds the data: only a restore from a snapshot brings it back</source>
@@ -10927,16 +10911,8 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
         <translation>rama {value}</translation>
     </message>
     <message>
-        <source>act {value}</source>
-        <translation>acción {value}</translation>
-    </message>
-    <message>
         <source>number or atNs is missing</source>
         <translation>falta number o atNs</translation>
-    </message>
-    <message>
-        <source>comes before the act in front of it</source>
-        <translation>va antes que la acción que la precede</translation>
     </message>
     <message>
         <source>topology is not a list of machines</source>
@@ -10971,18 +10947,6 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
         <translation>branches no es una lista de ramas</translation>
     </message>
     <message>
-        <source>journal: the act number {number} stands there twice</source>
-        <translation>diario: la acción número {number} aparece dos veces</translation>
-    </message>
-    <message>
-        <source>document</source>
-        <translation>documento</translation>
-    </message>
-    <message>
-        <source>this is not a Maqueta document</source>
-        <translation>esto no es un documento de Maqueta</translation>
-    </message>
-    <message>
         <source>it is of format {version}, and this program reads up to {most}: open it with a newer Maqueta</source>
         <translation>es del formato {version} y este programa lee hasta el {most}: ábrelo con una Maqueta más reciente</translation>
     </message>
@@ -11011,16 +10975,8 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
         <translation>no se puede escribir</translation>
     </message>
     <message>
-        <source>cannot bring it to the disk</source>
-        <translation>no se puede llevar al disco</translation>
-    </message>
-    <message>
         <source>cannot read</source>
         <translation>no se puede leer</translation>
-    </message>
-    <message>
-        <source>is a folder, not a document</source>
-        <translation>es una carpeta, no un documento</translation>
     </message>
     <message>
         <source>cannot read it to its end</source>
@@ -11029,14 +10985,6 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
     <message>
         <source>cannot replace it</source>
         <translation>no se puede reemplazar</translation>
-    </message>
-    <message>
-        <source>act</source>
-        <translation>acción</translation>
-    </message>
-    <message>
-        <source>there is no act called &quot;{name}&quot;</source>
-        <translation>no hay ninguna acción llamada &quot;{name}&quot;</translation>
     </message>
     <message>
         <source>the snapshot&apos;s header</source>
@@ -11535,10 +11483,6 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
         <translation>el disco falla</translation>
     </message>
     <message>
-        <source>this is a manifest, not a Maqueta document: apply it to a cluster</source>
-        <translation>esto es un manifiesto, no un documento de Maqueta: aplícalo a un clúster</translation>
-    </message>
-    <message>
         <source>no etcd member answers: nothing can be saved</source>
         <translation>ningún miembro de etcd responde: no se puede guardar nada</translation>
     </message>
@@ -11579,20 +11523,12 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
         <translation>{name} no es base64</translation>
     </message>
     <message>
-        <source>the network is whole: nothing to heal</source>
-        <translation>la red está entera: no hay nada que reparar</translation>
-    </message>
-    <message>
         <source>revision {revision} cannot be raised by {bump}, only by 0 to {most}</source>
         <translation>la revisión {revision} no se puede subir en {bump}, solo en 0 a {most}</translation>
     </message>
     <message>
         <source>nothing is broken</source>
         <translation>no hay nada roto</translation>
-    </message>
-    <message>
-        <source>this is a snapshot of etcd, not a Maqueta document: load it into a cluster</source>
-        <translation>esto es un snapshot de etcd, no un documento de Maqueta: cárgalo en un clúster</translation>
     </message>
     <message>
         <source>etcd runs on the control-plane machines of this cluster: machines of its own are chosen when a cluster is new</source>
@@ -11619,16 +11555,8 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
         <translation>etcd no deja salir a {machine}: responderían {left} de los otros {rest} miembros y hacen falta {majority}</translation>
     </message>
     <message>
-        <source>the document in this picture is damaged</source>
-        <translation>el documento que hay en esta imagen está dañado</translation>
-    </message>
-    <message>
         <source>this picture is cut off</source>
         <translation>esta imagen está cortada</translation>
-    </message>
-    <message>
-        <source>there is no Maqueta document in this picture: export it with one</source>
-        <translation>en esta imagen no hay ningún documento de Maqueta: expórtala con uno</translation>
     </message>
     <message>
         <source>cannot start it</source>
@@ -11693,10 +11621,6 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
     <message>
         <source>cannot make a file beside it</source>
         <translation>no se puede crear un archivo a su lado</translation>
-    </message>
-    <message>
-        <source>act {number} at {time} is left out: {act}: {why}</source>
-        <translation>se omite el acto {number} de {time}: {act}: {why}</translation>
     </message>
     <message>
         <source>a Helm chart below the folder is passed over: name it itself, and helm template builds it</source>
@@ -11775,10 +11699,6 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
         <translation>no se guarda, porque no se podría abrir: {why}</translation>
     </message>
     <message>
-        <source>it is saved without the state of its cluster, which could not be read again: a later version will repeat its acts, and may come to another cluster</source>
-        <translation>se ha guardado sin el estado de su clúster, que no se pudo volver a leer: una versión posterior repetirá sus acciones y puede llegar a otro clúster</translation>
-    </message>
-    <message>
         <source>a no-break space (U+00A0) stands here, which does not count as a space: type a plain one</source>
         <translation>aquí hay un espacio de no separación (U+00A0), que no cuenta como espacio: escribe uno normal</translation>
     </message>
@@ -11827,10 +11747,6 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
         <translation>el nombre {name} ya está en uso</translation>
     </message>
     <message>
-        <source>{name} would have to be made anew, and its retention policy would delete its claims</source>
-        <translation>Habría que crear {name} de nuevo, y su política de retención borraría sus reclamaciones</translation>
-    </message>
-    <message>
         <source>{from} is wired to {to} already</source>
         <translation>{from} ya está conectado con {to}</translation>
     </message>
@@ -11876,7 +11792,7 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
     </message>
     <message>
         <source>{to} belongs to another claim</source>
-        <translation>{to} pertenece a otra reclamación</translation>
+        <translation>{to} pertenece a otro claim</translation>
     </message>
     <message>
         <source>{to} is smaller than what {from} asks for</source>
@@ -11904,15 +11820,11 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
     </message>
     <message>
         <source>Pods reach a volume only through a claim</source>
-        <translation>Los pods solo llegan a un volumen a través de una reclamación</translation>
+        <translation>Los pods solo llegan a un volumen a través de un claim</translation>
     </message>
     <message>
         <source>No field leads from this {one} to this {other}</source>
         <translation>Ningún campo lleva de este {one} a este {other}</translation>
-    </message>
-    <message>
-        <source>{name} cannot take a new {kind}. Drop it on free ground.</source>
-        <translation>{name} no admite un {kind} nuevo. Suéltalo en un sitio libre.</translation>
     </message>
     <message>
         <source>an edit cannot change the {field} of an object</source>
@@ -11923,16 +11835,8 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
         <translation>la edición no nombra ningún objeto</translation>
     </message>
     <message>
-        <source>{name} does not lie on the canvas</source>
-        <translation>{name} no queda dentro del lienzo</translation>
-    </message>
-    <message>
         <source>its text has more than {most} characters</source>
         <translation>su texto tiene más de {most} caracteres</translation>
-    </message>
-    <message>
-        <source>a document holds at most {most} notes</source>
-        <translation>un documento admite como máximo {most} notas</translation>
     </message>
     <message>
         <source>note {value}</source>
@@ -11957,10 +11861,6 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
     <message>
         <source>this port has carried as much as it may: close it, and open it again</source>
         <translation>este puerto ha llegado a su límite: ciérralo y vuelve a abrirlo</translation>
-    </message>
-    <message>
-        <source>the film was stopped while the request was on its way</source>
-        <translation>la película se detuvo mientras la petición estaba en camino</translation>
     </message>
     <message>
         <source>no answer came in time</source>
@@ -11999,20 +11899,12 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
         <translation>un curso tiene como mucho {most} archivos de lecciones</translation>
     </message>
     <message>
-        <source>there are too many files: 2,000 hand-ins are graded at once</source>
-        <translation>hay demasiados archivos: se corrigen 2000 entregas a la vez</translation>
-    </message>
-    <message>
         <source>there is no lesson or file called {name}</source>
         <translation>no hay ninguna lección ni archivo que se llame {name}</translation>
     </message>
     <message>
         <source>there is no lesson called {name}: did you mean {meant}?</source>
         <translation>no hay ninguna lección que se llame {name}: ¿querías decir {meant}?</translation>
-    </message>
-    <message>
-        <source>Not in this exercise yet: your turn comes when the film is over</source>
-        <translation>Todavía no en este ejercicio: tu turno llega cuando termina la película</translation>
     </message>
     <message>
         <source>of must list 1 to {most} expectations, at most {deep} levels deep</source>
@@ -12103,14 +11995,6 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
         <translation>{id} es una lección para ver, y no tiene objetivos</translation>
     </message>
     <message>
-        <source>this is a document, but no hand-in of an exercise</source>
-        <translation>es un documento, pero no la entrega de un ejercicio</translation>
-    </message>
-    <message>
-        <source>hand-in</source>
-        <translation>entrega</translation>
-    </message>
-    <message>
         <source>a name may have 100 characters at most</source>
         <translation>un nombre puede tener 100 caracteres como máximo</translation>
     </message>
@@ -12155,14 +12039,6 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
         <translation>el clúster de la lección no arranca</translation>
     </message>
     <message>
-        <source>the objects of the lesson&apos;s stage do not become ready</source>
-        <translation>los objetos del escenario de la lección no llegan a estar listos</translation>
-    </message>
-    <message>
-        <source>the stage&apos;s {name} is {found}, not {expected}</source>
-        <translation>en el escenario, {name} es {found}, no {expected}</translation>
-    </message>
-    <message>
         <source>its moment does not come within 30 minutes</source>
         <translation>su momento no llega en 30 minutos</translation>
     </message>
@@ -12175,28 +12051,8 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
         <translation>se canceló</translation>
     </message>
     <message>
-        <source>there is no subject called &quot;{name}&quot;</source>
-        <translation>no hay ningún tema que se llame &quot;{name}&quot;</translation>
-    </message>
-    <message>
-        <source>a stage from power-on applies its objects in an act</source>
-        <translation>un escenario desde el encendido aplica sus objetos en una acción</translation>
-    </message>
-    <message>
         <source>a question needs two to four answers, of which one is right</source>
         <translation>una pregunta necesita de dos a cuatro respuestas, y una de ellas correcta</translation>
-    </message>
-    <message>
-        <source>no beat called &quot;{name}&quot; comes before what waits for it</source>
-        <translation>ningún paso llamado &quot;{name}&quot; llega antes de lo que lo espera</translation>
-    </message>
-    <message>
-        <source>two beats are called &quot;{name}&quot;</source>
-        <translation>dos pasos se llaman &quot;{name}&quot;</translation>
-    </message>
-    <message>
-        <source>this is a document or a hand-in, not a lesson</source>
-        <translation>es un documento o una entrega, no una lección</translation>
     </message>
     <message>
         <source>this is not a lesson</source>
@@ -12209,10 +12065,6 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
     <message>
         <source>it has neither a sentence nor a goal</source>
         <translation>no tiene ninguna frase ni ningún objetivo</translation>
-    </message>
-    <message>
-        <source>there is no beat called &quot;{name}&quot;</source>
-        <translation>no hay ningún paso que se llame &quot;{name}&quot;</translation>
     </message>
     <message>
         <source>a goal has no &quot;within&quot;, because the student decides when the work ends</source>
@@ -12275,12 +12127,152 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
         <translation>el origen está dañado</translation>
     </message>
     <message>
-        <source>this was read out of a cluster and is no Maqueta document. It becomes one by: maqueta import {file} --out FILE. Where that cluster&apos;s scheduler puts a pod is said by: maqueta explain --cluster {file} --pod POD</source>
-        <translation>esto se leyó de un clúster y no es un documento de Maqueta. Se convierte en uno con: maqueta import {file} --out ARCHIVO. Dónde pone un pod el scheduler de ese clúster lo dice: maqueta explain --cluster {file} --pod POD</translation>
-    </message>
-    <message>
         <source>this Node was read out of a cluster, and here no machine stands behind it. That cluster opens by: maqueta import {file} --out FILE. Where the scheduler of that cluster puts a pod is said by: maqueta explain --cluster {file} --pod POD</source>
         <translation>este Node se leyó de un clúster, y aquí no hay ninguna máquina detrás. Ese clúster se abre con: maqueta import {file} --out ARCHIVO. Dónde pone un pod el scheduler de ese clúster lo dice: maqueta explain --cluster {file} --pod POD</translation>
+    </message>
+    <message>
+        <source>Not in this exercise yet: it starts when the introduction is over</source>
+        <translation>Todavía no en este ejercicio: empieza cuando termina la introducción</translation>
+    </message>
+    <message>
+        <source>{name} would have to be recreated, and its retention policy would delete its claims</source>
+        <translation>Habría que crear {name} de nuevo, y su política de retención borraría sus claims</translation>
+    </message>
+    <message>
+        <source>{name} cannot take a new {kind}. Drop it on the background.</source>
+        <translation>{name} no admite un {kind} nuevo. Suéltalo en un sitio libre.</translation>
+    </message>
+    <message>
+        <source>a link needs two different machines</source>
+        <translation>un enlace necesita dos máquinas distintas</translation>
+    </message>
+    <message>
+        <source>there is no such fault to repair: {fault} on {machine}</source>
+        <translation>no hay tal fallo que reparar: {fault} en {machine}</translation>
+    </message>
+    <message>
+        <source>the network is not cut: nothing to repair</source>
+        <translation>la red no está cortada: no hay nada que reparar</translation>
+    </message>
+    <message>
+        <source>action {value}</source>
+        <translation>acción {value}</translation>
+    </message>
+    <message>
+        <source>comes before the previous action</source>
+        <translation>va antes que la acción que la precede</translation>
+    </message>
+    <message>
+        <source>journal: action number {number} appears twice</source>
+        <translation>diario: la acción número {number} aparece dos veces</translation>
+    </message>
+    <message>
+        <source>simulation file</source>
+        <translation>archivo de simulación</translation>
+    </message>
+    <message>
+        <source>this is not a Maqueta simulation file</source>
+        <translation>esto no es un archivo de simulación de Maqueta</translation>
+    </message>
+    <message>
+        <source>this is a snapshot of etcd, not a Maqueta simulation file: load it into a cluster</source>
+        <translation>esto es un snapshot de etcd, no un archivo de simulación de Maqueta: cárgalo en un clúster</translation>
+    </message>
+    <message>
+        <source>this is a manifest, not a Maqueta simulation file: apply it to a cluster</source>
+        <translation>esto es un manifiesto, no un archivo de simulación de Maqueta: aplícalo a un clúster</translation>
+    </message>
+    <message>
+        <source>this was read out of a cluster and is not a Maqueta simulation file. It becomes one by: maqueta import {file} --out FILE. Where that cluster&apos;s scheduler puts a pod is said by: maqueta explain --cluster {file} --pod POD</source>
+        <translation>esto se leyó de un clúster y no es un archivo de simulación de Maqueta. Se convierte en uno con: maqueta import {file} --out ARCHIVO. Dónde pone un pod el scheduler de ese clúster lo dice: maqueta explain --cluster {file} --pod POD</translation>
+    </message>
+    <message>
+        <source>there is no action called &quot;{name}&quot;</source>
+        <translation>no hay ninguna acción llamada &quot;{name}&quot;</translation>
+    </message>
+    <message>
+        <source>action</source>
+        <translation>acción</translation>
+    </message>
+    <message>
+        <source>{name} is outside the diagram</source>
+        <translation>{name} no queda dentro del diagrama</translation>
+    </message>
+    <message>
+        <source>a simulation file holds at most {most} notes</source>
+        <translation>un archivo de simulación admite como máximo {most} notas</translation>
+    </message>
+    <message>
+        <source>the simulation in this picture is damaged</source>
+        <translation>la simulación que hay en esta imagen está dañada</translation>
+    </message>
+    <message>
+        <source>there is no Maqueta simulation in this picture: export it with one</source>
+        <translation>en esta imagen no hay ninguna simulación de Maqueta: expórtala con una</translation>
+    </message>
+    <message>
+        <source>it is saved without the state of its cluster, which could not be read again: a later version will repeat its actions, and may come to another cluster</source>
+        <translation>se ha guardado sin el estado de su clúster, que no se pudo volver a leer: una versión posterior repetirá sus acciones y puede llegar a otro clúster</translation>
+    </message>
+    <message>
+        <source>action {number} at {time} is left out: {act}: {why}</source>
+        <translation>se omite la acción {number} de {time}: {act}: {why}</translation>
+    </message>
+    <message>
+        <source>this is a simulation file, but not a submission of an exercise</source>
+        <translation>es un archivo de simulación, pero no la entrega de un ejercicio</translation>
+    </message>
+    <message>
+        <source>submission</source>
+        <translation>entrega</translation>
+    </message>
+    <message>
+        <source>the objects of the lesson&apos;s starting state do not become ready</source>
+        <translation>los objetos del estado inicial de la lección no llegan a estar listos</translation>
+    </message>
+    <message>
+        <source>the starting state&apos;s {name} is {found}, not {expected}</source>
+        <translation>en el estado inicial, {name} es {found}, no {expected}</translation>
+    </message>
+    <message>
+        <source>there is no view called &quot;{name}&quot;</source>
+        <translation>no hay ninguna vista que se llame &quot;{name}&quot;</translation>
+    </message>
+    <message>
+        <source>a starting state from power-on applies its objects in an action</source>
+        <translation>un estado inicial desde el encendido aplica sus objetos en una acción</translation>
+    </message>
+    <message>
+        <source>no step called &quot;{name}&quot; comes before what waits for it</source>
+        <translation>ningún paso llamado &quot;{name}&quot; llega antes de lo que lo espera</translation>
+    </message>
+    <message>
+        <source>two steps are called &quot;{name}&quot;</source>
+        <translation>dos pasos se llaman &quot;{name}&quot;</translation>
+    </message>
+    <message>
+        <source>this is a simulation file or a submission, not a lesson</source>
+        <translation>es un archivo de simulación o una entrega, no una lección</translation>
+    </message>
+    <message>
+        <source>there is no step called &quot;{name}&quot;</source>
+        <translation>no hay ningún paso que se llame &quot;{name}&quot;</translation>
+    </message>
+    <message>
+        <source>there are too many files: at most 2,000 submissions can be graded at once</source>
+        <translation>hay demasiados archivos: se pueden calificar como máximo 2.000 entregas a la vez</translation>
+    </message>
+    <message>
+        <source>is a folder, not a file</source>
+        <translation>es una carpeta, no un archivo</translation>
+    </message>
+    <message>
+        <source>cannot flush it to the disk</source>
+        <translation>no se puede volcar al disco</translation>
+    </message>
+    <message>
+        <source>playback was stopped while the request was on its way</source>
+        <translation>la reproducción se detuvo mientras la petición estaba en camino</translation>
     </message>
 </context>
 <context>
@@ -12300,10 +12292,6 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
     <message>
         <source>%1 nodes</source>
         <translation>%1 nodos</translation>
-    </message>
-    <message>
-        <source>A remedy for %1: %2</source>
-        <translation>Un remedio para %1: %2</translation>
     </message>
     <message>
         <source>What if: %1</source>
@@ -12414,16 +12402,8 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
         <translation>Lo más costoso va primero</translation>
     </message>
     <message>
-        <source>What is weak</source>
-        <translation>Qué es débil</translation>
-    </message>
-    <message>
         <source>What it costs</source>
         <translation>Qué cuesta</translation>
-    </message>
-    <message>
-        <source>Remedy</source>
-        <translation>Remedio</translation>
     </message>
     <message>
         <source>1 caller</source>
@@ -12440,10 +12420,6 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
     <message>
         <source>The model knows none.</source>
         <translation>El modelo no conoce ninguno.</translation>
-    </message>
-    <message>
-        <source>Each cost was measured in its trial. The remedies are proposals, which Maqueta can try and save as YAML.</source>
-        <translation>Cada coste se midió en su prueba. Los remedios son propuestas, que Maqueta puede probar y guardar como YAML.</translation>
     </message>
     <message>
         <source>A workload is down while it has no ready pod.</source>
@@ -12476,6 +12452,22 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
     <message>
         <source>Workloads</source>
         <translation>Cargas</translation>
+    </message>
+    <message>
+        <source>A fix for %1: %2</source>
+        <translation>Una corrección para %1: %2</translation>
+    </message>
+    <message>
+        <source>Weakness</source>
+        <translation>Debilidad</translation>
+    </message>
+    <message>
+        <source>Fix</source>
+        <translation>Corrección</translation>
+    </message>
+    <message>
+        <source>Each cost was measured in its trial. The fixes are proposals, which Maqueta can try and save as YAML.</source>
+        <translation>Cada coste se midió en su prueba. Las correcciones son propuestas, que Maqueta puede probar y guardar como YAML.</translation>
     </message>
 </context>
 <context>
@@ -12773,16 +12765,12 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
         <translation>lecciones ejercicios el curso</translation>
     </message>
     <message>
-        <source>grade hand-ins results of a class</source>
-        <translation>calificar entregas resultados de una clase</translation>
-    </message>
-    <message>
         <source>show the lessons under menus</source>
         <translation>mostrar las lecciones bajo los menús</translation>
     </message>
     <message>
         <source>all signs</source>
-        <translation>todos los signos</translation>
+        <translation>todos los signos símbolos</translation>
     </message>
     <message>
         <source>exec bash sh terminal open a shell in pod</source>
@@ -12808,17 +12796,57 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
         <source>today or afterwards</source>
         <translation>hoy o después</translation>
     </message>
+    <message>
+        <source>as the desktop</source>
+        <translation>como el escritorio</translation>
+    </message>
+    <message>
+        <source>everything moves</source>
+        <translation>todo se mueve</translation>
+    </message>
+    <message>
+        <source>as the architecture</source>
+        <translation>como la arquitectura</translation>
+    </message>
+    <message>
+        <source>align middles across center</source>
+        <translation>alinear centrar en vertical</translation>
+    </message>
+    <message>
+        <source>align middles down center</source>
+        <translation>alinear centrar en horizontal</translation>
+    </message>
+    <message>
+        <source>align upper edges</source>
+        <translation>alinear borde superior</translation>
+    </message>
+    <message>
+        <source>align lower edges</source>
+        <translation>alinear borde inferior</translation>
+    </message>
+    <message>
+        <source>spread across</source>
+        <translation>repartir a lo ancho</translation>
+    </message>
+    <message>
+        <source>spread down</source>
+        <translation>repartir a lo alto</translation>
+    </message>
+    <message>
+        <source>grade submissions hand-ins results of a class</source>
+        <translation>calificar entregas resultados de una clase</translation>
+    </message>
+    <message>
+        <source>help documentation guide handbook</source>
+        <translation>ayuda documentación guía manual</translation>
+    </message>
+    <message>
+        <source>keys</source>
+        <translation>teclas</translation>
+    </message>
 </context>
 <context>
     <name>SignText</name>
-    <message>
-        <source>Tiles of a large cluster</source>
-        <translation>Casillas de un clúster grande</translation>
-    </message>
-    <message>
-        <source>Each tile is a node, filled as far as its pods have reserved it. Zoom in to see its card.</source>
-        <translation>Cada casilla es un nodo, lleno hasta donde lo han reservado sus pods. Acércate para ver su tarjeta.</translation>
-    </message>
     <message>
         <source>Machines</source>
         <translation>Máquinas</translation>
@@ -12932,10 +12960,6 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
         <translation>NotReady</translation>
     </message>
     <message>
-        <source>A badge tells what the API server says. This node gets no pods and no traffic.</source>
-        <translation>Un distintivo indica lo que dice el API server. Este nodo no recibe pods ni tráfico.</translation>
-    </message>
-    <message>
         <source>Joining or leaving</source>
         <translation>Entra o sale</translation>
     </message>
@@ -13032,16 +13056,8 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
         <translation>Miembros de etcd</translation>
     </message>
     <message>
-        <source>Each lamp is a member: it counts, it waits, or it is off. A line marks the majority (quorum).</source>
-        <translation>Cada piloto es un miembro: cuenta, espera o está apagado. Una raya marca la mayoría (quórum).</translation>
-    </message>
-    <message>
         <source>Votes</source>
         <translation>Votos</translation>
-    </message>
-    <message>
-        <source>During an election, each blue lamp is a vote.</source>
-        <translation>Durante una elección, cada piloto azul es un voto.</translation>
     </message>
     <message>
         <source>Blue ring</source>
@@ -13200,10 +13216,6 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
         <translation>Estalla donde se pierde.</translation>
     </message>
     <message>
-        <source>Broken road</source>
-        <translation>Camino roto</translation>
-    </message>
-    <message>
         <source>A cable is out, or the network is cut here (a partition).</source>
         <translation>Hay un cable desconectado, o la red está cortada aquí (una partición).</translation>
     </message>
@@ -13308,16 +13320,8 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
         <translation>NetworkPolicy</translation>
     </message>
     <message>
-        <source>It says whom it guards, and whom it lets in or out.</source>
-        <translation>Dice a quién protege y a quién deja entrar o salir.</translation>
-    </message>
-    <message>
         <source>Fence</source>
         <translation>Valla</translation>
-    </message>
-    <message>
-        <source>A NetworkPolicy judges the traffic of this pod.</source>
-        <translation>Una NetworkPolicy decide sobre el tráfico de este pod.</translation>
     </message>
     <message>
         <source>has a NetworkPolicy</source>
@@ -13366,10 +13370,6 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
     <message>
         <source>An object names something that does not exist. The words beside it say what.</source>
         <translation>Un objeto nombra algo que no existe. El texto de al lado dice qué.</translation>
-    </message>
-    <message>
-        <source>leads nowhere</source>
-        <translation>no lleva a nada</translation>
     </message>
     <message>
         <source>Refused</source>
@@ -13508,14 +13508,6 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
         <translation>ImagePullBackOff y otros</translation>
     </message>
     <message>
-        <source>Something keeps a container from running. The card says what.</source>
-        <translation>Algo impide que un contenedor se ejecute. La tarjeta dice qué.</translation>
-    </message>
-    <message>
-        <source>pod in trouble</source>
-        <translation>pod con problemas</translation>
-    </message>
-    <message>
         <source>Running, not Ready</source>
         <translation>Running, no Ready</translation>
     </message>
@@ -13608,10 +13600,6 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
         <translation>Revisión más reciente</translation>
     </message>
     <message>
-        <source>During a rollout each pod wears its version. The newest is full.</source>
-        <translation>Durante un despliegue cada pod lleva su versión. La más reciente está llena.</translation>
-    </message>
-    <message>
         <source>newest version</source>
         <translation>versión nueva</translation>
     </message>
@@ -13638,10 +13626,6 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
     <message>
         <source>Pod of a StatefulSet</source>
         <translation>Pod de un StatefulSet</translation>
-    </message>
-    <message>
-        <source>It wears its number, which a replacement keeps.</source>
-        <translation>Lleva su número, que su sustituto conserva.</translation>
     </message>
     <message>
         <source>StatefulSet</source>
@@ -13748,10 +13732,6 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
         <translation>Réplica</translation>
     </message>
     <message>
-        <source>On a workload&apos;s plate, each hexagon is one of its pods.</source>
-        <translation>En la placa de una carga de trabajo, cada hexágono es uno de sus pods.</translation>
-    </message>
-    <message>
         <source>Missing replica</source>
         <translation>Réplica que falta</translation>
     </message>
@@ -13778,10 +13758,6 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
     <message>
         <source>DaemonSet</source>
         <translation>DaemonSet</translation>
-    </message>
-    <message>
-        <source>Each small card is a node. Its floor is full when the pod there is ready.</source>
-        <translation>Cada tarjeta pequeña es un nodo. Su suelo está lleno cuando el pod de allí está listo.</translation>
     </message>
     <message>
         <source>Completions of a Job</source>
@@ -13880,10 +13856,6 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
         <translation>Un símbolo representa varios. Un número dice cuántos.</translation>
     </message>
     <message>
-        <source>Faults: the × on a badge repairs it</source>
-        <translation>Fallos: la × de un distintivo lo repara</translation>
-    </message>
-    <message>
         <source>Service on the diagram</source>
         <translation>Service en el diagrama</translation>
     </message>
@@ -13898,6 +13870,70 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
     <message>
         <source>The node and its pods run, but no API server accepts its heartbeat.</source>
         <translation>El nodo y sus pods funcionan, pero ningún API server acepta su latido.</translation>
+    </message>
+    <message>
+        <source>Nodes of a large cluster</source>
+        <translation>Nodos de un clúster grande</translation>
+    </message>
+    <message>
+        <source>Each box is a node, filled as far as its pods have reserved it. Zoom in to see its pods.</source>
+        <translation>Cada casilla es un nodo, lleno hasta donde lo han reservado sus pods. Acércate para ver sus pods.</translation>
+    </message>
+    <message>
+        <source>The status shows what the API server says. This node gets no pods and no traffic.</source>
+        <translation>El estado indica lo que dice el API server. Este nodo no recibe pods ni tráfico.</translation>
+    </message>
+    <message>
+        <source>Each light is a member: it counts, it waits, or it is off. A line marks the majority (quorum).</source>
+        <translation>Cada piloto es un miembro: cuenta, espera o está apagado. Una raya marca la mayoría (quórum).</translation>
+    </message>
+    <message>
+        <source>During an election, each blue light is a vote.</source>
+        <translation>Durante una elección, cada piloto azul es un voto.</translation>
+    </message>
+    <message>
+        <source>Faults: click the × to repair one</source>
+        <translation>Fallos: pulsa la × para reparar uno</translation>
+    </message>
+    <message>
+        <source>Broken link</source>
+        <translation>Enlace roto</translation>
+    </message>
+    <message>
+        <source>It says whom it protects, and whom it lets in or out.</source>
+        <translation>Dice a quién protege y a quién deja entrar o salir.</translation>
+    </message>
+    <message>
+        <source>A NetworkPolicy controls the traffic of this pod.</source>
+        <translation>Una NetworkPolicy decide sobre el tráfico de este pod.</translation>
+    </message>
+    <message>
+        <source>broken reference</source>
+        <translation>referencia rota</translation>
+    </message>
+    <message>
+        <source>Something keeps a container from running. The node&apos;s box says what.</source>
+        <translation>Algo impide que un contenedor se ejecute. La caja del nodo dice qué.</translation>
+    </message>
+    <message>
+        <source>pod with a problem</source>
+        <translation>pod con problemas</translation>
+    </message>
+    <message>
+        <source>During a rollout each pod shows its version. The newest is full.</source>
+        <translation>Durante un rollout cada pod lleva su versión. La más reciente está llena.</translation>
+    </message>
+    <message>
+        <source>It shows its number, which a replacement keeps.</source>
+        <translation>Lleva su número, que su sustituto conserva.</translation>
+    </message>
+    <message>
+        <source>In a workload&apos;s box, each hexagon is one of its pods.</source>
+        <translation>En la caja de una carga de trabajo, cada hexágono es uno de sus pods.</translation>
+    </message>
+    <message>
+        <source>Each small box is a node. Its base is filled when the pod there is ready.</source>
+        <translation>Cada caja pequeña es un nodo. Su base está llena cuando el pod de allí está listo.</translation>
     </message>
 </context>
 <context>
@@ -13925,10 +13961,6 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
     <message>
         <source>Immutable</source>
         <translation>Inmutable</translation>
-    </message>
-    <message>
-        <source>Once this is on, the data cannot change until the object is made anew.</source>
-        <translation>Una vez activado, los datos no cambian hasta que el objeto se crea de nuevo.</translation>
     </message>
     <message>
         <source>one node writes</source>
@@ -13980,7 +14012,7 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
     </message>
     <message>
         <source>The data of the claim is kept on this volume.</source>
-        <translation>Los datos de la reclamación se guardan en este volumen.</translation>
+        <translation>Los datos del claim se guardan en este volumen.</translation>
     </message>
     <message>
         <source>keep the data</source>
@@ -13992,11 +14024,11 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
     </message>
     <message>
         <source>When its claim goes</source>
-        <translation>Cuando se va su reclamación</translation>
+        <translation>Al borrar su claim</translation>
     </message>
     <message>
         <source>A volume that keeps its data is not given to another claim.</source>
-        <translation>Un volumen que conserva sus datos no se da a otra reclamación.</translation>
+        <translation>Un volumen que conserva sus datos no se da a otro claim.</translation>
     </message>
     <message>
         <source>Folder on the node</source>
@@ -14138,6 +14170,10 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
         <source>Effect</source>
         <translation>Efecto</translation>
     </message>
+    <message>
+        <source>Once this is on, the data cannot change until the object is recreated.</source>
+        <translation>Una vez activado, los datos no cambian hasta que el objeto se crea de nuevo.</translation>
+    </message>
 </context>
 <context>
     <name>StoryText</name>
@@ -14191,7 +14227,7 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
     </message>
     <message>
         <source>Losing %1 would stop %2, which runs only there.</source>
-        <translation>Perder %1 pararía %2, que solo corre allí.</translation>
+        <translation>Perder %1 pararía %2, que solo se ejecuta allí.</translation>
     </message>
     <message>
         <source>Losing one more member would stop etcd.</source>
@@ -14301,12 +14337,12 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
         <translation>Así está construida la aplicación.</translation>
     </message>
     <message>
-        <source>Click a thing to edit it, or drag from its handle to join it.</source>
-        <translation>Haz clic en algo para editarlo, o arrastra desde su tirador para unirlo.</translation>
-    </message>
-    <message>
         <source>Right-click a Service, or drag a pod to one.</source>
         <translation>Haz clic derecho en un Service, o arrastra un pod hasta uno.</translation>
+    </message>
+    <message>
+        <source>Click an object to edit it, or drag from its handle to connect it.</source>
+        <translation>Haz clic en un objeto para editarlo, o arrastra desde su tirador para conectarlo.</translation>
     </message>
 </context>
 <context>
@@ -14372,7 +14408,7 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
     </message>
     <message>
         <source>no operator runs</source>
-        <translation>no corre ningún operador</translation>
+        <translation>no se ejecuta ningún operador</translation>
     </message>
     <message>
         <source>no request is passed on to its server</source>
@@ -14396,7 +14432,7 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
     </message>
     <message>
         <source>every node runs Linux: a real kubelet refuses this pod</source>
-        <translation>todos los nodos corren Linux: un kubelet real rechaza este pod</translation>
+        <translation>todos los nodos ejecutan Linux: un kubelet real rechaza este pod</translation>
     </message>
     <message>
         <source>stored; nothing acts on it in this model: {why}</source>
@@ -14420,7 +14456,7 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
     </message>
     <message>
         <source>unless there is a CSIDriver for it, no provisioner of this name runs: a claim of this class waits until you apply a PersistentVolume that fits it</source>
-        <translation>salvo que tenga un CSIDriver, no corre ningún provisioner con ese nombre: un claim de esta clase espera hasta que apliques un PersistentVolume que le sirva</translation>
+        <translation>salvo que tenga un CSIDriver, no se ejecuta ningún provisioner con ese nombre: un claim de esta clase espera hasta que apliques un PersistentVolume que le sirva</translation>
     </message>
     <message>
         <source>its rules in CEL are not checked</source>
@@ -15013,11 +15049,11 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
     </message>
     <message>
         <source>Without a control plane no pod is replaced.</source>
-        <translation>Sin plano de control no se reemplaza ningún pod.</translation>
+        <translation>Sin control plane no se reemplaza ningún pod.</translation>
     </message>
     <message>
         <source>until the control plane is back</source>
-        <translation>hasta que vuelva el plano de control</translation>
+        <translation>hasta que vuelva el control plane</translation>
     </message>
     <message>
         <source>No node takes its pods.</source>
@@ -15241,7 +15277,7 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
     </message>
     <message>
         <source>Without a control plane no pod is made.</source>
-        <translation>Sin plano de control no se crea ningún pod.</translation>
+        <translation>Sin control plane no se crea ningún pod.</translation>
     </message>
     <message>
         <source>What is down at the end of the run counts as down for good, though it may come back.</source>
@@ -15329,7 +15365,7 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
     </message>
     <message>
         <source>{pods}, and the control plane is lost with {place}</source>
-        <translation>{pods}, y el plano de control se pierde con {place}</translation>
+        <translation>{pods}, y el control plane se pierde con {place}</translation>
     </message>
     <message>
         <source>{pods}, and only {place} takes its pods</source>
@@ -15553,51 +15589,11 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
     </message>
     <message>
         <source>{loss}, the control plane stops.</source>
-        <translation>{loss}, el plano de control se para.</translation>
+        <translation>{loss}, el control plane se para.</translation>
     </message>
     <message>
         <source>{refused} {refused|trial|trials} could not run: {why}</source>
         <translation>{refused} {refused|prueba no pudo|pruebas no pudieron} hacerse: {why}</translation>
-    </message>
-    <message>
-        <source>It has no remedy that the model could try.</source>
-        <translation>No tiene ningún remedio que el modelo pueda probar.</translation>
-    </message>
-    <message>
-        <source>The remedy could not be tried: {why}</source>
-        <translation>No se pudo probar el remedio: {why}</translation>
-    </message>
-    <message>
-        <source>The remedy does not help, because {pod} finds no node: {why}</source>
-        <translation>El remedio no ayuda, porque {pod} no encuentra nodo: {why}</translation>
-    </message>
-    <message>
-        <source>The remedy does not help, because no pod gets ready.</source>
-        <translation>El remedio no ayuda, porque ningún pod llega a estar listo.</translation>
-    </message>
-    <message>
-        <source>The remedy helps in part. {weakness}: {cost}.</source>
-        <translation>El remedio ayuda en parte. {weakness}: {cost}.</translation>
-    </message>
-    <message>
-        <source>The remedy does not help. {weakness}: {cost}.</source>
-        <translation>El remedio no ayuda. {weakness}: {cost}.</translation>
-    </message>
-    <message>
-        <source>The remedy helps: {name} stays up in {trials} of {trials} trials.</source>
-        <translation>El remedio ayuda: {name} sigue en pie en {trials} de {trials} pruebas.</translation>
-    </message>
-    <message>
-        <source>The remedy helps: all pods of {name} find a node in {trials} of {trials} trials.</source>
-        <translation>El remedio ayuda: todos los pods de {name} encuentran nodo en {trials} de {trials} pruebas.</translation>
-    </message>
-    <message>
-        <source>The remedy helps: {name} lets {trials} of {trials} drains pass.</source>
-        <translation>El remedio ayuda: {name} deja pasar {trials} de {trials} drains.</translation>
-    </message>
-    <message>
-        <source>The remedy helps: the pods of {name} stay, as long as they use no more than they request.</source>
-        <translation>El remedio ayuda: los pods de {name} se quedan, mientras no usen más de lo que solicitan.</translation>
     </message>
     <message>
         <source>Not every node was lost: only those that hold all pods of a workload, and the fullest of the largest pools.</source>
@@ -15661,7 +15657,7 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
     </message>
     <message>
         <source>the control plane stops</source>
-        <translation>el plano de control se detiene</translation>
+        <translation>el control plane se detiene</translation>
     </message>
     <message>
         <source>{n} {n|pod blocks|pods block} the drain</source>
@@ -15878,6 +15874,46 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
     <message>
         <source>The run ended after {length}, before all had settled.</source>
         <translation>La ejecución terminó al cabo de {length}, antes de que todo se estabilizara.</translation>
+    </message>
+    <message>
+        <source>It has no fix that the model could try.</source>
+        <translation>No tiene ninguna corrección que el modelo pueda probar.</translation>
+    </message>
+    <message>
+        <source>The fix could not be tried: {why}</source>
+        <translation>No se pudo probar la corrección: {why}</translation>
+    </message>
+    <message>
+        <source>The fix does not help, because {pod} finds no node: {why}</source>
+        <translation>La corrección no ayuda, porque {pod} no encuentra nodo: {why}</translation>
+    </message>
+    <message>
+        <source>The fix does not help, because no pod gets ready.</source>
+        <translation>La corrección no ayuda, porque ningún pod llega a estar listo.</translation>
+    </message>
+    <message>
+        <source>The fix helps in part. {weakness}: {cost}.</source>
+        <translation>La corrección ayuda en parte. {weakness}: {cost}.</translation>
+    </message>
+    <message>
+        <source>The fix does not help. {weakness}: {cost}.</source>
+        <translation>La corrección no ayuda. {weakness}: {cost}.</translation>
+    </message>
+    <message>
+        <source>The fix helps: {name} stays up in {trials} of {trials} trials.</source>
+        <translation>La corrección ayuda: {name} sigue en pie en {trials} de {trials} pruebas.</translation>
+    </message>
+    <message>
+        <source>The fix helps: all pods of {name} find a node in {trials} of {trials} trials.</source>
+        <translation>La corrección ayuda: todos los pods de {name} encuentran nodo en {trials} de {trials} pruebas.</translation>
+    </message>
+    <message>
+        <source>The fix helps: {name} lets {trials} of {trials} drains pass.</source>
+        <translation>La corrección ayuda: {name} deja pasar {trials} de {trials} drains.</translation>
+    </message>
+    <message>
+        <source>The fix helps: the pods of {name} stay, as long as they use no more than they request.</source>
+        <translation>La corrección ayuda: los pods de {name} se quedan, mientras no usen más de lo que solicitan.</translation>
     </message>
 </context>
 <context>
@@ -16139,7 +16175,7 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
     </message>
     <message>
         <source>a claim</source>
-        <translation>una reclamación</translation>
+        <translation>un claim</translation>
     </message>
     <message>
         <source>Mounts</source>
@@ -16159,7 +16195,7 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
     </message>
     <message>
         <source>Claim templates</source>
-        <translation>Plantillas de reclamación</translation>
+        <translation>Plantillas de claim</translation>
     </message>
     <message>
         <source>Size</source>
@@ -16247,7 +16283,7 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
     </message>
     <message>
         <source>Runs</source>
-        <translation>Corre</translation>
+        <translation>Se ejecuta</translation>
     </message>
     <message>
         <source>Retries</source>
@@ -16313,10 +16349,6 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
         <translation>Kubernetes no conoce el campo %1.</translation>
     </message>
     <message>
-        <source>%1 is gone. Apply makes it anew.</source>
-        <translation>%1 ya no existe. Aplicar lo crea de nuevo.</translation>
-    </message>
-    <message>
         <source>Apply also makes %1.</source>
         <translation>Aplicar también crea %1.</translation>
     </message>
@@ -16328,6 +16360,10 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
         <source>The text has no object. Delete on the diagram removes one.</source>
         <translation>El texto no tiene ningún objeto. Supr en el diagrama borra uno.</translation>
     </message>
+    <message>
+        <source>%1 is gone. Apply recreates it.</source>
+        <translation>%1 ya no existe. Aplicar lo crea de nuevo.</translation>
+    </message>
 </context>
 <context>
     <name>maqueta::app::Acts</name>
@@ -16336,16 +16372,16 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
         <translation>Esta parte del clúster no se puede borrar.</translation>
     </message>
     <message>
-        <source>This needs a machine: drop it on a card, or select one first.</source>
-        <translation>Hace falta una máquina: suéltalo sobre una tarjeta o selecciona una antes.</translation>
-    </message>
-    <message>
         <source>Delete…</source>
         <translation>Borrar…</translation>
     </message>
     <message>
-        <source>Now click on the picture. Escape cancels.</source>
-        <translation>Ahora haz clic en la imagen. Escape cancela.</translation>
+        <source>Now click on the diagram. Escape cancels.</source>
+        <translation>Ahora haz clic en el diagrama. Escape cancela.</translation>
+    </message>
+    <message>
+        <source>This needs a machine: drop it on one, or select one first.</source>
+        <translation>Hace falta una máquina: suéltalo sobre una, o selecciónala antes.</translation>
     </message>
 </context>
 <context>
@@ -16359,20 +16395,12 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
         <translation>Presentar</translation>
     </message>
     <message>
-        <source>As the desktop</source>
-        <translation>Como el escritorio</translation>
-    </message>
-    <message>
         <source>Light</source>
         <translation>Claro</translation>
     </message>
     <message>
         <source>Dark</source>
         <translation>Oscuro</translation>
-    </message>
-    <message>
-        <source>Everything moves</source>
-        <translation>Todo se mueve</translation>
     </message>
     <message>
         <source>Reduced: short fades</source>
@@ -16426,6 +16454,14 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
         <source>Page Down and Page Up go step by step; Escape ends.</source>
         <translation>Av Pág y Re Pág van paso a paso; Escape termina.</translation>
     </message>
+    <message>
+        <source>System default</source>
+        <translation>Según el sistema</translation>
+    </message>
+    <message>
+        <source>Full</source>
+        <translation>Completo</translation>
+    </message>
 </context>
 <context>
     <name>maqueta::app::ClientCommands</name>
@@ -16473,20 +16509,12 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
 <context>
     <name>maqueta::app::ClientsBox</name>
     <message>
-        <source>Nobody is let in now.</source>
-        <translation>Ahora no entra nadie.</translation>
-    </message>
-    <message>
         <source>kubectl, helm and every other client may talk to this cluster. What they do is seen here, and can be undone. Paste this line into a terminal of this computer:</source>
         <translation>kubectl, helm y cualquier otro cliente pueden hablar con este clúster. Lo que hacen se ve aquí y se puede deshacer. Pega esta línea en un terminal de este equipo:</translation>
     </message>
     <message>
         <source>kubectl is not installed on this computer.</source>
         <translation>kubectl no está instalado en este equipo.</translation>
-    </message>
-    <message>
-        <source>Only programs of yours on this computer can come in.</source>
-        <translation>Solo pueden entrar tus programas de este equipo.</translation>
     </message>
     <message>
         <source>The line for the terminal</source>
@@ -16499,10 +16527,6 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
     <message>
         <source>Open in my own terminal</source>
         <translation>Abrir en mi propio terminal</translation>
-    </message>
-    <message>
-        <source>Let them in again</source>
-        <translation>Dejarlos entrar de nuevo</translation>
     </message>
     <message>
         <source>Stop</source>
@@ -16523,6 +16547,18 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
     <message>
         <source>Connect kubectl</source>
         <translation>Conectar kubectl</translation>
+    </message>
+    <message>
+        <source>No client can connect now.</source>
+        <translation>Ahora no puede conectarse ningún cliente.</translation>
+    </message>
+    <message>
+        <source>Only your own programs on this computer can connect.</source>
+        <translation>Solo pueden conectarse tus programas de este equipo.</translation>
+    </message>
+    <message>
+        <source>Allow connections</source>
+        <translation>Permitir conexiones</translation>
     </message>
 </context>
 <context>
@@ -16829,10 +16865,6 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
 <context>
     <name>maqueta::app::DocumentFiles</name>
     <message>
-        <source>Maqueta documents (*.maqueta);;All files (*)</source>
-        <translation>Documentos de Maqueta (*.maqueta);;Todos los ficheros (*)</translation>
-    </message>
-    <message>
         <source>Maqueta</source>
         <translation>Maqueta</translation>
     </message>
@@ -16941,14 +16973,6 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
         <translation>Preparando «%1»…</translation>
     </message>
     <message>
-        <source>Documents, lessons, manifests, and pictures that hold a document (*.maqueta *.maqueta-lesson *.yaml *.yml *.json *.svg *.png *.html)</source>
-        <translation>Documentos, lecciones, manifiestos e imágenes que contienen un documento (*.maqueta *.maqueta-lesson *.yaml *.yml *.json *.svg *.png *.html)</translation>
-    </message>
-    <message>
-        <source>Handed in as %1. What you do next does not change that file.</source>
-        <translation>Entregado como %1. Lo que hagas después no cambia ese archivo.</translation>
-    </message>
-    <message>
         <source>This cluster was read from %1. Choose another name.</source>
         <translation>Este clúster se leyó de %1. Elige otro nombre.</translation>
     </message>
@@ -16959,6 +16983,18 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
     <message>
         <source>Save as YAML</source>
         <translation>Guardar como YAML</translation>
+    </message>
+    <message>
+        <source>Maqueta simulations (*.maqueta);;All files (*)</source>
+        <translation>Simulaciones de Maqueta (*.maqueta);;Todos los archivos (*)</translation>
+    </message>
+    <message>
+        <source>Submitted as %1. What you do next does not change that file.</source>
+        <translation>Entregado como %1. Lo que hagas después no cambia ese archivo.</translation>
+    </message>
+    <message>
+        <source>Simulations, lessons, manifests, and pictures that hold a simulation (*.maqueta *.maqueta-lesson *.yaml *.yml *.json *.svg *.png *.html)</source>
+        <translation>Simulaciones, lecciones, manifiestos e imágenes que contienen una simulación (*.maqueta *.maqueta-lesson *.yaml *.yml *.json *.svg *.png *.html)</translation>
     </message>
 </context>
 <context>
@@ -17015,10 +17051,6 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
 <context>
     <name>maqueta::app::ExerciseConnections</name>
     <message>
-        <source>Skip to your turn</source>
-        <translation>Saltar a tu turno</translation>
-    </message>
-    <message>
         <source>The copy that failed</source>
         <translation>La copia que falló</translation>
     </message>
@@ -17035,11 +17067,15 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
         <translation>Cerrar</translation>
     </message>
     <message>
-        <source>Hand in</source>
+        <source>Skip to the exercise</source>
+        <translation>Saltar al ejercicio</translation>
+    </message>
+    <message>
+        <source>Submit</source>
         <translation>Entregar</translation>
     </message>
     <message>
-        <source>Hand-ins (*.maqueta)</source>
+        <source>Submissions (*.maqueta)</source>
         <translation>Entregas (*.maqueta)</translation>
     </message>
 </context>
@@ -17102,10 +17138,6 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
         <translation>Oscuro</translation>
     </message>
     <message>
-        <source>Nothing of what is selected is in the picture.</source>
-        <translation>Nada de lo seleccionado está en la imagen.</translation>
-    </message>
-    <message>
         <source>%1 × %2 pixels</source>
         <translation>%1 × %2 píxeles</translation>
     </message>
@@ -17118,24 +17150,12 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
         <translation>No hay nada que escribir.</translation>
     </message>
     <message>
-        <source>Opens again: the cluster is inside</source>
-        <translation>Se vuelve a abrir: lleva el clúster dentro</translation>
-    </message>
-    <message>
         <source>Length</source>
         <translation>Duración</translation>
     </message>
     <message>
-        <source> s of film</source>
-        <translation> s de película</translation>
-    </message>
-    <message>
         <source>With the values of Secrets</source>
         <translation>Con los valores de los Secrets</translation>
-    </message>
-    <message>
-        <source>Without state: as it is written</source>
-        <translation>Sin estado: tal como está escrita</translation>
     </message>
     <message>
         <source>Title</source>
@@ -17166,24 +17186,12 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
         <translation>Aplicación</translation>
     </message>
     <message>
-        <source>A figure for a document</source>
-        <translation>Una figura para un documento</translation>
-    </message>
-    <message>
-        <source>The whole picture of the screen</source>
-        <translation>Toda la imagen de la pantalla</translation>
-    </message>
-    <message>
         <source>%1 × %2 mm</source>
         <translation>%1 × %2 mm</translation>
     </message>
     <message>
         <source>%1 at %2 dpi</source>
         <translation>%1 a %2 ppp</translation>
-    </message>
-    <message>
-        <source>Each sentence of the film gets a picture. The page keeps under 3 MB.</source>
-        <translation>Cada frase de la película tiene su imagen. La página no pasa de 3 MB.</translation>
     </message>
     <message>
         <source>The lesson, with its sentences</source>
@@ -17201,16 +17209,40 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
         <source>View</source>
         <translation>Vista</translation>
     </message>
+    <message>
+        <source>As written, without state</source>
+        <translation>Tal como está escrita, sin estado</translation>
+    </message>
+    <message>
+        <source>Embed the simulation</source>
+        <translation>Incluir la simulación</translation>
+    </message>
+    <message>
+        <source> s of animation</source>
+        <translation> s de animación</translation>
+    </message>
+    <message>
+        <source>Print layout</source>
+        <translation>Diseño de impresión</translation>
+    </message>
+    <message>
+        <source>The whole diagram</source>
+        <translation>Todo el diagrama</translation>
+    </message>
+    <message>
+        <source>Each sentence of the playback gets a picture. The page keeps under 3 MB.</source>
+        <translation>Cada frase de la reproducción tiene su imagen. La página no pasa de 3 MB.</translation>
+    </message>
+    <message>
+        <source>Nothing that is selected is in the diagram.</source>
+        <translation>Nada de lo seleccionado está en el diagrama.</translation>
+    </message>
 </context>
 <context>
     <name>maqueta::app::FaultActs</name>
     <message>
         <source>Split the network…</source>
         <translation>Dividir la red…</translation>
-    </message>
-    <message>
-        <source>Trouble between two machines…</source>
-        <translation>Problema entre dos máquinas…</translation>
     </message>
     <message>
         <source>Repair everything</source>
@@ -17237,20 +17269,12 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
         <translation>Arrancar un proceso</translation>
     </message>
     <message>
-        <source>Trouble with another machine…</source>
-        <translation>Problemas con otra máquina…</translation>
-    </message>
-    <message>
         <source>Split it off…</source>
         <translation>Separarla de las demás…</translation>
     </message>
     <message>
         <source>Crash it once</source>
         <translation>Hacerlo caer una vez</translation>
-    </message>
-    <message>
-        <source>Stop it for good</source>
-        <translation>Pararlo del todo</translation>
     </message>
     <message>
         <source>Start it</source>
@@ -17263,10 +17287,6 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
     <message>
         <source>Which process crashes?</source>
         <translation>¿Qué proceso se cae?</translation>
-    </message>
-    <message>
-        <source>Trouble between two machines</source>
-        <translation>Problema entre dos máquinas</translation>
     </message>
     <message>
         <source>Break it</source>
@@ -17301,8 +17321,20 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
         <translation>solo de %1 a %2</translation>
     </message>
     <message>
-        <source>A way has two ends: choose two machines.</source>
-        <translation>Un camino tiene dos extremos: elige dos máquinas.</translation>
+        <source>Network fault…</source>
+        <translation>Fallo de red…</translation>
+    </message>
+    <message>
+        <source>Keep it stopped</source>
+        <translation>Dejarlo parado</translation>
+    </message>
+    <message>
+        <source>Network fault</source>
+        <translation>Fallo de red</translation>
+    </message>
+    <message>
+        <source>A link has two ends: choose two machines.</source>
+        <translation>Un enlace tiene dos extremos: elige dos máquinas.</translation>
     </message>
 </context>
 <context>
@@ -17384,10 +17416,6 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
         <translation>Mostrar Maqueta en el menú de aplicaciones</translation>
     </message>
     <message>
-        <source>In this document containers do not run their commands. The Cluster menu turns that on.</source>
-        <translation>En este documento los contenedores no ejecutan sus comandos. Se activa en el menú Clúster.</translation>
-    </message>
-    <message>
         <source>New cluster</source>
         <translation>Clúster nuevo</translation>
     </message>
@@ -17403,6 +17431,10 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
         <source>A copy: nothing here reaches your cluster</source>
         <translation>Una copia: nada de lo que pasa aquí llega a tu clúster</translation>
     </message>
+    <message>
+        <source>In this simulation containers do not run their commands. The Cluster menu turns that on.</source>
+        <translation>En esta simulación los contenedores no ejecutan sus comandos. Se activa en el menú Clúster.</translation>
+    </message>
 </context>
 <context>
     <name>maqueta::app::FindAction</name>
@@ -17411,8 +17443,8 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la película.
         <translation>Lo encontrado</translation>
     </message>
     <message>
-        <source>Nothing has such a name.</source>
-        <translation>Nada se llama así.</translation>
+        <source>No matches.</source>
+        <translation>Sin resultados.</translation>
     </message>
 </context>
 <context>
@@ -17535,11 +17567,11 @@ GPL-3.0-or-later</translation>
     </message>
     <message>
         <source>Runs</source>
-        <translation>Corre</translation>
+        <translation>Se ejecuta</translation>
     </message>
     <message>
         <source>Runs without</source>
-        <translation>Corre sin</translation>
+        <translation>Funciona sin</translation>
     </message>
     <message>
         <source>Only kept: nothing in this model acts on it</source>
@@ -17597,8 +17629,8 @@ GPL-3.0-or-later</translation>
         <translation>Teclas</translation>
     </message>
     <message>
-        <source>Canvas and timeline</source>
-        <translation>Lienzo y línea de tiempo</translation>
+        <source>Diagram and timeline</source>
+        <translation>Diagrama y línea de tiempo</translation>
     </message>
 </context>
 <context>
@@ -17748,12 +17780,12 @@ GPL-3.0-or-later</translation>
         <translation>Primero sale su miembro de etcd, con el acuerdo de los demás. Después se va la máquina, con su disco.</translation>
     </message>
     <message>
-        <source>Etcd does not agree. By force it goes all the same.</source>
-        <translation>etcd no está de acuerdo. Por la fuerza se va de todos modos.</translation>
-    </message>
-    <message>
         <source>Order workers automatically…</source>
         <translation>Pedir workers automáticamente…</translation>
+    </message>
+    <message>
+        <source>etcd does not agree. By force, the machine is removed anyway.</source>
+        <translation>etcd no está de acuerdo. Por la fuerza se va de todos modos.</translation>
     </message>
 </context>
 <context>
@@ -17888,10 +17920,6 @@ GPL-3.0-or-later</translation>
         <translation>crear pistas</translation>
     </message>
     <message>
-        <source>Type the sentence here, or in its card.</source>
-        <translation>Escribe la frase aquí o en su tarjeta.</translation>
-    </message>
-    <message>
         <source>Ctrl+B ends the bold half</source>
         <translation>Ctrl+B termina la negrita</translation>
     </message>
@@ -17908,32 +17936,12 @@ GPL-3.0-or-later</translation>
         <translation>Esc deja de elegir</translation>
     </message>
     <message>
-        <source>place the student’s turn</source>
-        <translation>colocar el turno del alumno</translation>
-    </message>
-    <message>
-        <source>add a card</source>
-        <translation>añadir una tarjeta</translation>
-    </message>
-    <message>
         <source>A hint belongs to an exercise. Press T where the students take over.</source>
         <translation>Una pista es parte de un ejercicio. Pulsa T donde empiecen los alumnos.</translation>
     </message>
     <message>
         <source>An exercise has %1 hints at most.</source>
         <translation>Un ejercicio tiene %1 pistas como máximo.</translation>
-    </message>
-    <message>
-        <source>change a card</source>
-        <translation>cambiar una tarjeta</translation>
-    </message>
-    <message>
-        <source>move a pin</source>
-        <translation>mover una marca</translation>
-    </message>
-    <message>
-        <source>remove a card</source>
-        <translation>quitar una tarjeta</translation>
     </message>
     <message>
         <source>point at a thing</source>
@@ -17958,6 +17966,30 @@ GPL-3.0-or-later</translation>
     <message>
         <source>The background stands for the whole cluster.</source>
         <translation>El fondo representa todo el clúster.</translation>
+    </message>
+    <message>
+        <source>Type the sentence here, or at its marker.</source>
+        <translation>Escribe la frase aquí o en su marcador.</translation>
+    </message>
+    <message>
+        <source>place the exercise start</source>
+        <translation>colocar el inicio del ejercicio</translation>
+    </message>
+    <message>
+        <source>add a marker</source>
+        <translation>añadir un marcador</translation>
+    </message>
+    <message>
+        <source>change a marker</source>
+        <translation>cambiar un marcador</translation>
+    </message>
+    <message>
+        <source>move a marker</source>
+        <translation>mover un marcador</translation>
+    </message>
+    <message>
+        <source>remove a marker</source>
+        <translation>quitar un marcador</translation>
     </message>
 </context>
 <context>
@@ -17990,20 +18022,12 @@ GPL-3.0-or-later</translation>
         <translation>Movimiento</translation>
     </message>
     <message>
-        <source>As the desktop</source>
-        <translation>Como el escritorio</translation>
-    </message>
-    <message>
         <source>Light</source>
         <translation>Claro</translation>
     </message>
     <message>
         <source>Dark</source>
         <translation>Oscuro</translation>
-    </message>
-    <message>
-        <source>Everything moves</source>
-        <translation>Todo se mueve</translation>
     </message>
     <message>
         <source>Reduced: short fades</source>
@@ -18022,8 +18046,16 @@ GPL-3.0-or-later</translation>
         <translation>Lo que se cambia se guarda en segundos en %1, nunca sobre tu propio archivo, y se ofrece de nuevo tras un fallo.</translation>
     </message>
     <message>
-        <source>Size of texts</source>
-        <translation>Tamaño de los textos</translation>
+        <source>Text size</source>
+        <translation>Tamaño del texto</translation>
+    </message>
+    <message>
+        <source>System default</source>
+        <translation>Según el sistema</translation>
+    </message>
+    <message>
+        <source>Full</source>
+        <translation>Completo</translation>
     </message>
 </context>
 <context>
@@ -18045,16 +18077,8 @@ GPL-3.0-or-later</translation>
         <translation>Terminar la grabación</translation>
     </message>
     <message>
-        <source>Throw the sentences, goals and hints of this recording away?</source>
-        <translation>¿Descartar las frases, los objetivos y las pistas de esta grabación?</translation>
-    </message>
-    <message>
         <source>The cluster and its run stay, and so do the lesson files that you have saved.</source>
         <translation>El clúster y su ejecución se conservan, igual que los archivos de lección que hayas guardado.</translation>
-    </message>
-    <message>
-        <source>&amp;Throw away</source>
-        <translation>&amp;Descartar</translation>
     </message>
     <message>
         <source>Back to the recording</source>
@@ -18117,12 +18141,8 @@ GPL-3.0-or-later</translation>
         <translation>Guardar conserva tu trabajo para que puedas seguir grabando. Si descartas, se pierde todo lo que aún no esté en un archivo.</translation>
     </message>
     <message>
-        <source>Earlier hand-ins will not be graded against this version.</source>
-        <translation>Las entregas anteriores no se corregirán con esta versión.</translation>
-    </message>
-    <message>
         <source>Its start, goals, rules or tools have changed. If students have the earlier file, keep it to grade their work, and save this one under another name.</source>
-        <translation>Han cambiado su inicio, sus objetivos, sus reglas o sus herramientas. Si la clase tiene el archivo anterior, consérvalo para corregir su trabajo y guarda este con otro nombre.</translation>
+        <translation>Han cambiado su inicio, sus objetivos, sus reglas o sus herramientas. Si la clase tiene el archivo anterior, consérvalo para calificar su trabajo y guarda este con otro nombre.</translation>
     </message>
     <message>
         <source>Export with the solution</source>
@@ -18141,28 +18161,32 @@ GPL-3.0-or-later</translation>
         <translation>Grabar: frase, pregunta, objetivo, pista</translation>
     </message>
     <message>
-        <source>Record: the student’s turn</source>
-        <translation>Grabar: el turno del estudiante</translation>
-    </message>
-    <message>
         <source>Record: end the bold words</source>
         <translation>Grabar: terminar la negrita</translation>
     </message>
     <message>
-        <source>Record: move a card by a step</source>
-        <translation>Grabar: mover una tarjeta un paso</translation>
+        <source>Record: the exercise start</source>
+        <translation>Grabar: el inicio del ejercicio</translation>
+    </message>
+    <message>
+        <source>Record: move a marker by a step</source>
+        <translation>Grabar: mover un marcador un paso</translation>
+    </message>
+    <message>
+        <source>Discard the sentences, goals and hints of this recording?</source>
+        <translation>¿Descartar las frases, los objetivos y las pistas de esta grabación?</translation>
+    </message>
+    <message>
+        <source>&amp;Discard</source>
+        <translation>&amp;Descartar</translation>
+    </message>
+    <message>
+        <source>Earlier submissions will not be graded against this version.</source>
+        <translation>Las entregas anteriores no se calificarán con esta versión.</translation>
     </message>
 </context>
 <context>
     <name>maqueta::app::RecoveryBar</name>
-    <message>
-        <source>Bring it back</source>
-        <translation>Recuperarlo</translation>
-    </message>
-    <message>
-        <source>Throw it away</source>
-        <translation>Descartarlo</translation>
-    </message>
     <message>
         <source>Maqueta ended unexpectedly. This work was kept:</source>
         <translation>Maqueta terminó de forma inesperada. Se conservó este trabajo:</translation>
@@ -18178,6 +18202,14 @@ GPL-3.0-or-later</translation>
     <message>
         <source>the file was saved later</source>
         <translation>el archivo se guardó después</translation>
+    </message>
+    <message>
+        <source>Restore</source>
+        <translation>Restaurar</translation>
+    </message>
+    <message>
+        <source>Discard</source>
+        <translation>Descartar</translation>
     </message>
 </context>
 <context>
@@ -18202,14 +18234,6 @@ GPL-3.0-or-later</translation>
         <translation>Aceptar</translation>
     </message>
     <message>
-        <source>The exercise of these hand-ins is being looked for.</source>
-        <translation>Se está buscando el ejercicio de estas entregas.</translation>
-    </message>
-    <message>
-        <source>Each hand-in is run again: %1 of %2.</source>
-        <translation>Cada entrega se ejecuta de nuevo: %1 de %2.</translation>
-    </message>
-    <message>
         <source>Another class…</source>
         <translation>Otra clase…</translation>
     </message>
@@ -18218,24 +18242,8 @@ GPL-3.0-or-later</translation>
         <translation>Elegir el ejercicio…</translation>
     </message>
     <message>
-        <source>You cancelled after %1 of %2 hand-ins.</source>
-        <translation>Cancelaste tras %1 de %2 entregas.</translation>
-    </message>
-    <message>
         <source>Go on</source>
         <translation>Continuar</translation>
-    </message>
-    <message>
-        <source>There is no hand-in here. Its file would end in .maqueta.</source>
-        <translation>Aquí no hay ninguna entrega. Su archivo terminaría en .maqueta.</translation>
-    </message>
-    <message>
-        <source>None of these files is a hand-in that can be read. With the exercise, each gets a row with the reason.</source>
-        <translation>Ninguno de estos archivos es una entrega que se pueda leer. Con el ejercicio, cada uno recibe una fila con el motivo.</translation>
-    </message>
-    <message>
-        <source>These hand-ins say that they are of “%1”. Choose your own file of that exercise, because nothing in a hand-in is believed.</source>
-        <translation>Estas entregas dicen ser de «%1». Elige tu propio archivo de ese ejercicio, porque no se da por cierto nada de lo que dice una entrega.</translation>
     </message>
     <message>
         <source>1 file</source>
@@ -18258,18 +18266,6 @@ GPL-3.0-or-later</translation>
         <translation>Cada uno se ejecutó de nuevo a partir del ejercicio incluido</translation>
     </message>
     <message>
-        <source>The folder with the hand-ins</source>
-        <translation>La carpeta con las entregas</translation>
-    </message>
-    <message>
-        <source>Add hand-ins</source>
-        <translation>Añadir entregas</translation>
-    </message>
-    <message>
-        <source>Hand-ins (*.maqueta)</source>
-        <translation>Entregas (*.maqueta)</translation>
-    </message>
-    <message>
         <source>Your own file of the exercise</source>
         <translation>Tu propio archivo del ejercicio</translation>
     </message>
@@ -18286,10 +18282,6 @@ GPL-3.0-or-later</translation>
         <translation>Tablas (*.csv)</translation>
     </message>
     <message>
-        <source>%1 has only the %2 hand-ins that are checked so far, with their names.</source>
-        <translation>%1 solo tiene las %2 entregas comprobadas hasta ahora, con sus nombres.</translation>
-    </message>
-    <message>
         <source>%1 has all rows, with their names.</source>
         <translation>%1 tiene todas las filas, con sus nombres.</translation>
     </message>
@@ -18301,16 +18293,56 @@ GPL-3.0-or-later</translation>
         <source>This is a copy of the run of %1. Lessons › Class results leads back.</source>
         <translation>Esta es una copia de la ejecución de %1. Lecciones › Resultados de la clase lleva de vuelta.</translation>
     </message>
+    <message>
+        <source>Looking for the exercise of these submissions.</source>
+        <translation>Se está buscando el ejercicio de estas entregas.</translation>
+    </message>
+    <message>
+        <source>Replaying the submissions: %1 of %2.</source>
+        <translation>Cada entrega se ejecuta de nuevo: %1 de %2.</translation>
+    </message>
+    <message>
+        <source>You cancelled after %1 of %2 submissions.</source>
+        <translation>Cancelaste tras %1 de %2 entregas.</translation>
+    </message>
+    <message>
+        <source>There is no submission here. Its file would end in .maqueta.</source>
+        <translation>Aquí no hay ninguna entrega. Su archivo terminaría en .maqueta.</translation>
+    </message>
+    <message>
+        <source>None of these files is a submission that can be read. With the exercise, each gets a row with the reason.</source>
+        <translation>Ninguno de estos archivos es una entrega que se pueda leer. Con el ejercicio, cada uno recibe una fila con el motivo.</translation>
+    </message>
+    <message>
+        <source>These submissions are for “%1”. Choose your own file of that exercise: Maqueta grades each submission by replaying it from that file.</source>
+        <translation>Estas entregas son de «%1». Elige tu propio archivo de ese ejercicio: Maqueta califica cada entrega repitiéndola a partir de ese archivo.</translation>
+    </message>
+    <message>
+        <source>The folder with the submissions</source>
+        <translation>La carpeta con las entregas</translation>
+    </message>
+    <message>
+        <source>Add submissions</source>
+        <translation>Añadir entregas</translation>
+    </message>
+    <message>
+        <source>Submissions (*.maqueta)</source>
+        <translation>Entregas (*.maqueta)</translation>
+    </message>
+    <message>
+        <source>%1 has only the %2 submissions that are checked so far, with their names.</source>
+        <translation>%1 solo tiene las %2 entregas comprobadas hasta ahora, con sus nombres.</translation>
+    </message>
 </context>
 <context>
     <name>maqueta::app::RunUntilForm</name>
     <message>
         <source>Run until something is true</source>
-        <translation>Correr hasta que algo se cumpla</translation>
+        <translation>Ejecutar hasta que algo se cumpla</translation>
     </message>
     <message>
         <source>Run</source>
-        <translation>Correr</translation>
+        <translation>Ejecutar</translation>
     </message>
     <message>
         <source>What</source>
@@ -18592,12 +18624,12 @@ GPL-3.0-or-later</translation>
         <translation>en la paleta</translation>
     </message>
     <message>
-        <source>on the canvas</source>
-        <translation>en el lienzo</translation>
-    </message>
-    <message>
         <source>in the cluster</source>
         <translation>en el clúster</translation>
+    </message>
+    <message>
+        <source>on the diagram</source>
+        <translation>en el diagrama</translation>
     </message>
 </context>
 <context>
@@ -18661,20 +18693,20 @@ GPL-3.0-or-later</translation>
         <translation>No en este ejercicio: sus ajustes se quedan como están</translation>
     </message>
     <message>
-        <source>The document is open without its exercise: %1</source>
-        <translation>El documento está abierto sin su ejercicio: %1</translation>
-    </message>
-    <message>
-        <source>Pods that actions of this document name are called otherwise in this run: %1. Another one of the same workload was taken each time.</source>
-        <translation>En esta ejecución se llaman de otro modo algunos pods que nombran las acciones de este documento: %1. Cada vez se tomó otro de la misma carga.</translation>
-    </message>
-    <message>
         <source>Another version of Maqueta saved this work, so the actions of its last branch were done again. Its file stays as it is.</source>
         <translation>Otra versión de Maqueta guardó este trabajo, así que se han repetido las acciones de su última rama. Su archivo se queda como está.</translation>
     </message>
     <message>
         <source>Snapshot %1 does not exist at this moment.</source>
         <translation>El snapshot %1 no existe en este momento.</translation>
+    </message>
+    <message>
+        <source>Pods that this file&apos;s actions name have other names in this run: %1. Another pod of the same workload was used each time.</source>
+        <translation>En esta ejecución se llaman de otro modo algunos pods que nombran las acciones de este archivo: %1. Cada vez se tomó otro de la misma carga.</translation>
+    </message>
+    <message>
+        <source>The file is open without its exercise: %1</source>
+        <translation>El archivo está abierto sin su ejercicio: %1</translation>
     </message>
 </context>
 <context>
@@ -18696,7 +18728,7 @@ GPL-3.0-or-later</translation>
         <translation>Prueba: %1</translation>
     </message>
     <message>
-        <source>Tab completes. Alt+1 to Alt+4 change the picture.</source>
+        <source>Tab completes. Alt+1 to Alt+4 change the view.</source>
         <translation>Tab completa. De Alt+1 a Alt+4 cambian la vista.</translation>
     </message>
 </context>
@@ -18711,8 +18743,8 @@ GPL-3.0-or-later</translation>
         <translation>Busca un símbolo</translation>
     </message>
     <message>
-        <source>No symbol has such a name.</source>
-        <translation>Ningún símbolo se llama así.</translation>
+        <source>No symbol matches.</source>
+        <translation>Ningún símbolo coincide.</translation>
     </message>
 </context>
 <context>
@@ -18770,10 +18802,6 @@ GPL-3.0-or-later</translation>
         <translation>Un snapshot de otro clúster</translation>
     </message>
     <message>
-        <source>Load it all the same</source>
-        <translation>Cargarlo de todos modos</translation>
-    </message>
-    <message>
         <source>Restore snapshot %1?</source>
         <translation>¿Restaurar el snapshot %1?</translation>
     </message>
@@ -18816,6 +18844,10 @@ GPL-3.0-or-later</translation>
     <message>
         <source>Details</source>
         <translation>Detalles</translation>
+    </message>
+    <message>
+        <source>Load anyway</source>
+        <translation>Cargarlo de todos modos</translation>
     </message>
 </context>
 <context>
@@ -18897,24 +18929,8 @@ GPL-3.0-or-later</translation>
         <translation>Rehacer: %1</translation>
     </message>
     <message>
-        <source>%1 is called so for the life of this cluster.</source>
-        <translation>%1 se llama así mientras viva este clúster.</translation>
-    </message>
-    <message>
-        <source>Kubernetes knows %1 by this name for life: delete it, and make one with another.</source>
-        <translation>Kubernetes conoce a %1 por este nombre de por vida: bórralo y crea otro con otro nombre.</translation>
-    </message>
-    <message>
-        <source>A process is called after its program.</source>
-        <translation>Un proceso se llama como su programa.</translation>
-    </message>
-    <message>
         <source>A snapshot goes by its number and time; saved as a file it has a name.</source>
         <translation>Un snapshot se conoce por su número y su hora; guardado como archivo tiene nombre.</translation>
-    </message>
-    <message>
-        <source>A fault is called after what it does.</source>
-        <translation>Un fallo se llama como lo que hace.</translation>
     </message>
     <message>
         <source>This has no name of its own.</source>
@@ -18946,11 +18962,11 @@ GPL-3.0-or-later</translation>
     </message>
     <message>
         <source>Run until a moment</source>
-        <translation>Correr hasta un momento</translation>
+        <translation>Ejecutar hasta un momento</translation>
     </message>
     <message>
         <source>Run</source>
-        <translation>Correr</translation>
+        <translation>Ejecutar</translation>
     </message>
     <message>
         <source>Moment</source>
@@ -19027,6 +19043,22 @@ GPL-3.0-or-later</translation>
     <message>
         <source>The beginning</source>
         <translation>El principio</translation>
+    </message>
+    <message>
+        <source>%1 cannot be renamed in this cluster.</source>
+        <translation>%1 no se puede renombrar en este clúster.</translation>
+    </message>
+    <message>
+        <source>Kubernetes cannot rename %1: delete it, and create one with another name.</source>
+        <translation>Kubernetes no puede renombrar %1: bórralo y crea otro con otro nombre.</translation>
+    </message>
+    <message>
+        <source>A process is named after its program.</source>
+        <translation>Un proceso se llama como su programa.</translation>
+    </message>
+    <message>
+        <source>A fault is named after what it does.</source>
+        <translation>Un fallo se llama como lo que hace.</translation>
     </message>
 </context>
 <context>
@@ -19143,10 +19175,6 @@ GPL-3.0-or-later</translation>
         <translation>Problema anterior</translation>
     </message>
     <message>
-        <source>As the architecture</source>
-        <translation>Como la arquitectura</translation>
-    </message>
-    <message>
         <source>Workers by zone</source>
         <translation>Workers por zona</translation>
     </message>
@@ -19159,32 +19187,8 @@ GPL-3.0-or-later</translation>
         <translation>Alinear a la izquierda</translation>
     </message>
     <message>
-        <source>Align middles across</source>
-        <translation>Centrar en vertical</translation>
-    </message>
-    <message>
         <source>Align right edges</source>
         <translation>Alinear a la derecha</translation>
-    </message>
-    <message>
-        <source>Align upper edges</source>
-        <translation>Alinear arriba</translation>
-    </message>
-    <message>
-        <source>Align middles down</source>
-        <translation>Centrar en horizontal</translation>
-    </message>
-    <message>
-        <source>Align lower edges</source>
-        <translation>Alinear abajo</translation>
-    </message>
-    <message>
-        <source>Spread across</source>
-        <translation>Repartir a lo ancho</translation>
-    </message>
-    <message>
-        <source>Spread down</source>
-        <translation>Repartir a lo alto</translation>
     </message>
     <message>
         <source>All</source>
@@ -19193,6 +19197,34 @@ GPL-3.0-or-later</translation>
     <message>
         <source>Legend</source>
         <translation>Leyenda</translation>
+    </message>
+    <message>
+        <source>By role</source>
+        <translation>Por función</translation>
+    </message>
+    <message>
+        <source>Centre horizontally</source>
+        <translation>Centrar en horizontal</translation>
+    </message>
+    <message>
+        <source>Align top edges</source>
+        <translation>Alinear arriba</translation>
+    </message>
+    <message>
+        <source>Centre vertically</source>
+        <translation>Centrar en vertical</translation>
+    </message>
+    <message>
+        <source>Align bottom edges</source>
+        <translation>Alinear abajo</translation>
+    </message>
+    <message>
+        <source>Distribute horizontally</source>
+        <translation>Distribuir en horizontal</translation>
+    </message>
+    <message>
+        <source>Distribute vertically</source>
+        <translation>Distribuir en vertical</translation>
     </message>
 </context>
 <context>
@@ -19204,10 +19236,6 @@ GPL-3.0-or-later</translation>
 </context>
 <context>
     <name>maqueta::app::WhatIfConnections</name>
-    <message>
-        <source>Remedies</source>
-        <translation>Remedios</translation>
-    </message>
     <message>
         <source>An exercise has no what-ifs.</source>
         <translation>En un ejercicio no se puede preguntar «¿Y si…?».</translation>
@@ -19296,16 +19324,16 @@ GPL-3.0-or-later</translation>
         <source>Switch before and after</source>
         <translation>Alternar antes y después</translation>
     </message>
+    <message>
+        <source>Fixes</source>
+        <translation>Correcciones</translation>
+    </message>
 </context>
 <context>
     <name>maqueta::app::WhoTalksBox</name>
     <message>
         <source>Who may talk to whom</source>
         <translation>Quién puede hablar con quién</translation>
-    </message>
-    <message>
-        <source>A row asks, a column is asked. A cell tells its reason below.</source>
-        <translation>Una fila pide a una columna. Cada celda dice abajo su razón.</translation>
     </message>
     <message>
         <source>outside</source>
@@ -19328,24 +19356,28 @@ GPL-3.0-or-later</translation>
         <translation>no</translation>
     </message>
     <message>
-        <source>%1 may ask %2: no policy judges it.</source>
-        <translation>%1 puede pedir a %2: ninguna política lo juzga.</translation>
-    </message>
-    <message>
-        <source>%1 may ask %2: the policy %3 of %4 lets it pass.</source>
-        <translation>%1 puede pedir a %2: la política %3 de %4 lo deja pasar.</translation>
-    </message>
-    <message>
-        <source>%1 may ask %2 on some ports only: the policy %3 of %4 says so.</source>
-        <translation>%1 puede pedir a %2 solo por algunos puertos: lo dice la política %3 de %4.</translation>
-    </message>
-    <message>
-        <source>%1 may not ask %2: the policy %3 of %4 drops it, and nobody says so.</source>
-        <translation>%1 no puede pedir a %2: la política %3 de %4 lo descarta, y nadie lo dice.</translation>
-    </message>
-    <message>
         <source>%1 more workloads are not in the table.</source>
         <translation>%1 cargas más no están en la tabla.</translation>
+    </message>
+    <message>
+        <source>Rows are callers, columns are their targets. A cell gives its reason below.</source>
+        <translation>Las filas llaman y las columnas reciben. Cada celda da abajo su razón.</translation>
+    </message>
+    <message>
+        <source>%1 may call %2: no policy applies.</source>
+        <translation>%1 puede llamar a %2: no se aplica ninguna política.</translation>
+    </message>
+    <message>
+        <source>%1 may call %2: the policy %3 of %4 lets it pass.</source>
+        <translation>%1 puede llamar a %2: la política %3 de %4 lo deja pasar.</translation>
+    </message>
+    <message>
+        <source>%1 may call %2 on some ports only: the policy %3 of %4 says so.</source>
+        <translation>%1 puede llamar a %2 solo por algunos puertos: lo dice la política %3 de %4.</translation>
+    </message>
+    <message>
+        <source>%1 may not call %2: the policy %3 of %4 drops it silently.</source>
+        <translation>%1 no puede llamar a %2: la política %3 de %4 lo descarta sin avisar.</translation>
     </message>
 </context>
 <context>
@@ -19501,10 +19533,6 @@ GPL-3.0-or-later</translation>
         <translation>%1: %2</translation>
     </message>
     <message>
-        <source>Without the remedy, at worst: %1.</source>
-        <translation>Sin el remedio, en el peor caso: %1.</translation>
-    </message>
-    <message>
         <source>Its YAML…</source>
         <translation>Su YAML…</translation>
     </message>
@@ -19518,7 +19546,7 @@ GPL-3.0-or-later</translation>
     </message>
     <message>
         <source>The control plane stops, so no lost pod is replaced.</source>
-        <translation>El plano de control se detiene, así que no se reemplaza ningún pod perdido.</translation>
+        <translation>El control plane se detiene, así que no se reemplaza ningún pod perdido.</translation>
     </message>
     <message>
         <source>No workload loses its last ready pod.</source>
@@ -19583,6 +19611,10 @@ GPL-3.0-or-later</translation>
     <message>
         <source>Why?</source>
         <translation>¿Por qué?</translation>
+    </message>
+    <message>
+        <source>Without the fix, at worst: %1.</source>
+        <translation>Sin la corrección, en el peor caso: %1.</translation>
     </message>
 </context>
 <context>
@@ -19795,10 +19827,6 @@ GPL-3.0-or-later</translation>
         <translation>Lo que mide el autoescalador, %</translation>
     </message>
     <message>
-        <source>aim</source>
-        <translation>objetivo</translation>
-    </message>
-    <message>
         <source>Pods and messages</source>
         <translation>Pods y mensajes</translation>
     </message>
@@ -19815,15 +19843,19 @@ GPL-3.0-or-later</translation>
         <translation>%1. Hay demasiados pods para una gráfica de cada uno.</translation>
     </message>
     <message>
-        <source>This build of Maqueta has no charts, so it shows their figures.</source>
+        <source>target</source>
+        <translation>objetivo</translation>
+    </message>
+    <message>
+        <source>This build of Maqueta has no charts, so it shows their numbers.</source>
         <translation>Esta versión de Maqueta no tiene gráficas, así que muestra sus cifras.</translation>
     </message>
 </context>
 <context>
     <name>maqueta::views::ChipList</name>
     <message>
-        <source>A click lights what carries %1.</source>
-        <translation>Un clic ilumina lo que lleva %1.</translation>
+        <source>Click to highlight everything with %1.</source>
+        <translation>Haz clic para resaltar todo lo que tiene %1.</translation>
     </message>
 </context>
 <context>
@@ -20176,14 +20208,6 @@ GPL-3.0-or-later</translation>
         <translation>Empezar de nuevo</translation>
     </message>
     <message>
-        <source>A new try begins at your turn. This one stays as a branch.</source>
-        <translation>Un intento nuevo empieza en tu turno. Este se conserva como rama.</translation>
-    </message>
-    <message>
-        <source>Hand in with %1 of %2…</source>
-        <translation>Entregar con %1 de %2…</translation>
-    </message>
-    <message>
         <source>Goals</source>
         <translation>Objetivos</translation>
     </message>
@@ -20244,10 +20268,6 @@ GPL-3.0-or-later</translation>
         <translation>Tu docente ve cuántas abres.</translation>
     </message>
     <message>
-        <source>Hand in unsolved…</source>
-        <translation>Entregar sin resolver…</translation>
-    </message>
-    <message>
         <source>objects</source>
         <translation>objetos</translation>
     </message>
@@ -20292,20 +20312,32 @@ GPL-3.0-or-later</translation>
         <translation>Siguiente: %1</translation>
     </message>
     <message>
-        <source>Handed in with %1 of %2 and a broken rule at %3.</source>
+        <source>%1 of %2 met, not solved</source>
+        <translation>%1 de %2 cumplidos, sin resolver</translation>
+    </message>
+    <message>
+        <source>A new try begins at the exercise start. This one stays as a branch.</source>
+        <translation>Un intento nuevo empieza al inicio del ejercicio. Este se conserva como rama.</translation>
+    </message>
+    <message>
+        <source>Submit unsolved…</source>
+        <translation>Entregar sin resolver…</translation>
+    </message>
+    <message>
+        <source>Submit with %1 of %2…</source>
+        <translation>Entregar con %1 de %2…</translation>
+    </message>
+    <message>
+        <source>Submitted with %1 of %2 and a broken rule at %3.</source>
         <translation>Entregado con %1 de %2 y una regla rota en %3.</translation>
     </message>
     <message>
-        <source>Handed in with %1 of %2 at %3.</source>
+        <source>Submitted with %1 of %2 at %3.</source>
         <translation>Entregado con %1 de %2 en %3.</translation>
     </message>
     <message>
-        <source>That is not what you see now. Hand in again if this should count.</source>
+        <source>That is not what you see now. Submit again if this should count.</source>
         <translation>No es lo que ves ahora. Entrega de nuevo si quieres que cuente esto.</translation>
-    </message>
-    <message>
-        <source>%1 of %2 met, not solved</source>
-        <translation>%1 de %2 cumplidos, sin resolver</translation>
     </message>
 </context>
 <context>
@@ -20405,16 +20437,8 @@ GPL-3.0-or-later</translation>
         <translation>Añadir un worker</translation>
     </message>
     <message>
-        <source>Click the dashed card beside the workers, or click here.</source>
-        <translation>Haz clic en la tarjeta discontinua junto a los workers, o aquí.</translation>
-    </message>
-    <message>
         <source>Deploy an app</source>
         <translation>Desplegar una app</translation>
-    </message>
-    <message>
-        <source>Drag Deployment from the palette onto the picture, or click here.</source>
-        <translation>Arrastra Deployment de la paleta a la imagen, o haz clic aquí.</translation>
     </message>
     <message>
         <source>Switch off the leader</source>
@@ -20463,6 +20487,14 @@ GPL-3.0-or-later</translation>
     <message>
         <source>done</source>
         <translation>hecho</translation>
+    </message>
+    <message>
+        <source>Click the dashed box beside the workers, or click here.</source>
+        <translation>Haz clic en la caja discontinua junto a los workers, o aquí.</translation>
+    </message>
+    <message>
+        <source>Drag Deployment from the palette onto the diagram, or click here.</source>
+        <translation>Arrastra Deployment de la paleta al diagrama, o haz clic aquí.</translation>
     </message>
 </context>
 <context>
@@ -20558,10 +20590,6 @@ GPL-3.0-or-later</translation>
 <context>
     <name>maqueta::views::HandInDialog</name>
     <message>
-        <source>Hand in</source>
-        <translation>Entregar</translation>
-    </message>
-    <message>
         <source>Your &amp;name</source>
         <translation>Tu &amp;nombre</translation>
     </message>
@@ -20593,13 +20621,13 @@ GPL-3.0-or-later</translation>
         <source>It is not solved. Rules that were broken: %1.</source>
         <translation>No está resuelto. Reglas rotas: %1.</translation>
     </message>
+    <message>
+        <source>Submit</source>
+        <translation>Entregar</translation>
+    </message>
 </context>
 <context>
     <name>maqueta::views::HandInPanel</name>
-    <message>
-        <source>The chosen hand-in</source>
-        <translation>La entrega elegida</translation>
-    </message>
     <message>
         <source>What your solution does</source>
         <translation>Lo que hace tu solución</translation>
@@ -20639,6 +20667,10 @@ GPL-3.0-or-later</translation>
     <message>
         <source>Open on the diagram</source>
         <translation>Abrir en el diagrama</translation>
+    </message>
+    <message>
+        <source>The chosen submission</source>
+        <translation>La entrega elegida</translation>
     </message>
 </context>
 <context>
@@ -20783,8 +20815,8 @@ GPL-3.0-or-later</translation>
         <translation>Haz clic para mirar ahí; Ctrl+0 lo muestra todo</translation>
     </message>
     <message>
-        <source>Map of the picture</source>
-        <translation>Mapa de la imagen</translation>
+        <source>Map of the diagram</source>
+        <translation>Mapa del diagrama</translation>
     </message>
 </context>
 <context>
@@ -20926,14 +20958,6 @@ GPL-3.0-or-later</translation>
         <translation>Devuelve el clúster a este snapshot</translation>
     </message>
     <message>
-        <source>Explains what is on the picture</source>
-        <translation>Explica lo que hay en la imagen</translation>
-    </message>
-    <message>
-        <source>Shows the whole picture (Ctrl+0)</source>
-        <translation>Muestra la imagen entera (Ctrl+0)</translation>
-    </message>
-    <message>
         <source>Take a snapshot</source>
         <translation>Tomar un snapshot</translation>
     </message>
@@ -20957,6 +20981,14 @@ GPL-3.0-or-later</translation>
         <source>Add a worker</source>
         <translation>Añadir un worker</translation>
     </message>
+    <message>
+        <source>Explains what is on the diagram</source>
+        <translation>Explica lo que hay en el diagrama</translation>
+    </message>
+    <message>
+        <source>Shows the whole diagram (Ctrl+0)</source>
+        <translation>Muestra el diagrama entero (Ctrl+0)</translation>
+    </message>
 </context>
 <context>
     <name>maqueta::views::PinCard</name>
@@ -20973,12 +21005,12 @@ GPL-3.0-or-later</translation>
         <translation>¿En qué debe fijarse la clase?</translation>
     </message>
     <message>
-        <source>Remove this card</source>
-        <translation>Quitar esta tarjeta</translation>
+        <source>Remove this marker</source>
+        <translation>Quitar este marcador</translation>
     </message>
     <message>
-        <source>Remove this card (Delete)</source>
-        <translation>Quitar esta tarjeta (Supr)</translation>
+        <source>Remove this marker (Delete)</source>
+        <translation>Quitar este marcador (Supr)</translation>
     </message>
 </context>
 <context>
@@ -20990,10 +21022,6 @@ GPL-3.0-or-later</translation>
     <message>
         <source>Drag the flag past what students must not see.</source>
         <translation>Arrastra la bandera más allá de lo que los alumnos no deben ver.</translation>
-    </message>
-    <message>
-        <source>With a student’s turn (T) the lesson becomes an exercise.</source>
-        <translation>Con un turno del alumno (T) la lección pasa a ser un ejercicio.</translation>
     </message>
     <message>
         <source>The preparation</source>
@@ -21010,6 +21038,10 @@ GPL-3.0-or-later</translation>
     <message>
         <source>Students never see it. It proves that the goals can be met.</source>
         <translation>Los alumnos nunca la ven. Demuestra que los objetivos se pueden cumplir.</translation>
+    </message>
+    <message>
+        <source>With an exercise start (T) the lesson becomes an exercise.</source>
+        <translation>Con un inicio de ejercicio (T) la lección pasa a ser un ejercicio.</translation>
     </message>
 </context>
 <context>
@@ -21162,16 +21194,16 @@ GPL-3.0-or-later</translation>
         <translation>La grabación</translation>
     </message>
     <message>
-        <source>Timeline with pins</source>
-        <translation>Línea de tiempo con marcas</translation>
-    </message>
-    <message>
         <source>Add here</source>
         <translation>Añadir aquí</translation>
     </message>
     <message>
         <source>It goes where the cursor of the timeline is.</source>
         <translation>Se coloca donde está el cursor de la línea de tiempo.</translation>
+    </message>
+    <message>
+        <source>Timeline with markers</source>
+        <translation>Línea de tiempo con marcadores</translation>
     </message>
 </context>
 <context>
@@ -21219,10 +21251,6 @@ GPL-3.0-or-later</translation>
     <message>
         <source>Now you</source>
         <translation>Ahora tú</translation>
-    </message>
-    <message>
-        <source>What should the students try when the film is over?</source>
-        <translation>¿Qué deben probar los alumnos cuando acabe la película?</translation>
     </message>
     <message>
         <source>Closing note</source>
@@ -21289,10 +21317,6 @@ GPL-3.0-or-later</translation>
         <translation>Diagnósticos</translation>
     </message>
     <message>
-        <source>The window names the cause of a trouble. Leave this off when the students must find the fault.</source>
-        <translation>La ventana nombra la causa de un problema. Déjalo desactivado si los alumnos deben encontrar el fallo.</translation>
-    </message>
-    <message>
         <source>all the time</source>
         <translation>en todo momento</translation>
     </message>
@@ -21329,10 +21353,6 @@ GPL-3.0-or-later</translation>
         <translation>Conserva toda la grabación, con tu solución (Ctrl+S).</translation>
     </message>
     <message>
-        <source>Check: %1 to mend</source>
-        <translation>Comprobación: %1 por arreglar</translation>
-    </message>
-    <message>
         <source>Check: running</source>
         <translation>Comprobación: en curso</translation>
     </message>
@@ -21355,6 +21375,18 @@ GPL-3.0-or-later</translation>
     <message>
         <source>Objects</source>
         <translation>Objetos</translation>
+    </message>
+    <message>
+        <source>What should the students try when the lesson is over?</source>
+        <translation>¿Qué deben probar los alumnos cuando acabe la lección?</translation>
+    </message>
+    <message>
+        <source>The window names the cause of a problem. Leave this off when the students must find the fault.</source>
+        <translation>La ventana nombra la causa de un problema. Déjalo desactivado si los alumnos deben encontrar el fallo.</translation>
+    </message>
+    <message>
+        <source>Check: %1 to fix</source>
+        <translation>Comprobación: %1 por arreglar</translation>
     </message>
 </context>
 <context>
@@ -21388,10 +21420,6 @@ GPL-3.0-or-later</translation>
         <translation>¿Qué vuelve?</translation>
     </message>
     <message>
-        <source>Its name knows</source>
-        <translation>Lo sabe su nombre</translation>
-    </message>
-    <message>
         <source>DNS knows</source>
         <translation>Lo sabe el DNS</translation>
     </message>
@@ -21423,16 +21451,16 @@ GPL-3.0-or-later</translation>
         <source>Close</source>
         <translation>Cerrar</translation>
     </message>
+    <message>
+        <source>The name is enough</source>
+        <translation>Basta el nombre</translation>
+    </message>
 </context>
 <context>
     <name>maqueta::views::ResultsModel</name>
     <message>
         <source>No. %1</source>
         <translation>N.º %1</translation>
-    </message>
-    <message>
-        <source>Hand-in</source>
-        <translation>Entrega</translation>
     </message>
     <message>
         <source>Question</source>
@@ -21506,6 +21534,10 @@ GPL-3.0-or-later</translation>
         <source>Actions: %1. Times of errors: %2.</source>
         <translation>Acciones: %1. Tramos con errores: %2.</translation>
     </message>
+    <message>
+        <source>Submission</source>
+        <translation>Entrega</translation>
+    </message>
 </context>
 <context>
     <name>maqueta::views::ResultsPage</name>
@@ -21520,14 +21552,6 @@ GPL-3.0-or-later</translation>
     <message>
         <source>Results of a class</source>
         <translation>Resultados de una clase</translation>
-    </message>
-    <message>
-        <source>1 hand-in</source>
-        <translation>1 entrega</translation>
-    </message>
-    <message>
-        <source>%1 hand-ins</source>
-        <translation>%1 entregas</translation>
     </message>
     <message numerus="yes">
         <source>%n solved it</source>
@@ -21565,16 +21589,8 @@ GPL-3.0-or-later</translation>
         <translation>regla rota</translation>
     </message>
     <message>
-        <source>Hand-ins</source>
-        <translation>Entregas</translation>
-    </message>
-    <message>
         <source>Hide names</source>
         <translation>Ocultar nombres</translation>
-    </message>
-    <message>
-        <source>Add hand-ins…</source>
-        <translation>Añadir entregas…</translation>
     </message>
     <message>
         <source>Save as CSV…</source>
@@ -21603,6 +21619,22 @@ GPL-3.0-or-later</translation>
     <message>
         <source>Back to the diagram</source>
         <translation>Volver al diagrama</translation>
+    </message>
+    <message>
+        <source>1 submission</source>
+        <translation>1 entrega</translation>
+    </message>
+    <message>
+        <source>%1 submissions</source>
+        <translation>%1 entregas</translation>
+    </message>
+    <message>
+        <source>Submissions</source>
+        <translation>Entregas</translation>
+    </message>
+    <message>
+        <source>Add submissions…</source>
+        <translation>Añadir entregas…</translation>
     </message>
 </context>
 <context>
@@ -21641,7 +21673,7 @@ GPL-3.0-or-later</translation>
     <name>maqueta::views::RunStrip</name>
     <message>
         <source>Running until: %1 · now at %2</source>
-        <translation>Corre hasta que %1 · ahora en %2</translation>
+        <translation>Ejecutando hasta que %1 · ahora en %2</translation>
     </message>
     <message>
         <source>Escape cancels, too</source>
@@ -21808,7 +21840,7 @@ GPL-3.0-or-later</translation>
 <context>
     <name>maqueta::views::TroubleCard</name>
     <message>
-        <source>It shows only these hand-ins.</source>
+        <source>It shows only these submissions.</source>
         <translation>Muestra solo estas entregas.</translation>
     </message>
 </context>
@@ -21823,20 +21855,12 @@ GPL-3.0-or-later</translation>
         <translation>Carga de trabajo</translation>
     </message>
     <message>
-        <source>What is weak</source>
-        <translation>Qué es débil</translation>
-    </message>
-    <message>
         <source>What it costs</source>
         <translation>Qué cuesta</translation>
     </message>
     <message>
         <source>See it</source>
         <translation>Verlo</translation>
-    </message>
-    <message>
-        <source>Try a remedy</source>
-        <translation>Probar un remedio</translation>
     </message>
     <message>
         <source>Weak spots · %1</source>
@@ -21867,8 +21891,16 @@ GPL-3.0-or-later</translation>
         <translation>Buscar</translation>
     </message>
     <message>
-        <source>All remedies as YAML…</source>
-        <translation>Todos los remedios como YAML…</translation>
+        <source>Weakness</source>
+        <translation>Debilidad</translation>
+    </message>
+    <message>
+        <source>Try a fix</source>
+        <translation>Probar una corrección</translation>
+    </message>
+    <message>
+        <source>All fixes as YAML…</source>
+        <translation>Todas las correcciones como YAML…</translation>
     </message>
 </context>
 <context>
@@ -21945,10 +21977,6 @@ GPL-3.0-or-later</translation>
         <translation>¿Por qué?</translation>
     </message>
     <message>
-        <source>Copies of the pod were placed one by one. The next was refused so:</source>
-        <translation>Se colocaron copias del pod una a una. La siguiente se rechazó así:</translation>
-    </message>
-    <message>
         <source>The cluster behaves as the model of Kubernetes does.</source>
         <translation>El clúster se comporta como el modelo de Kubernetes.</translation>
     </message>
@@ -21973,10 +22001,6 @@ GPL-3.0-or-later</translation>
         <translation>Omitido en la copia:</translation>
     </message>
     <message>
-        <source>The remedy is tried on a copy…</source>
-        <translation>El remedio se prueba en una copia…</translation>
-    </message>
-    <message>
         <source>It happens to a copy of the cluster…</source>
         <translation>Le ocurre a una copia del clúster…</translation>
     </message>
@@ -21995,10 +22019,6 @@ GPL-3.0-or-later</translation>
     <message>
         <source>The question was cancelled.</source>
         <translation>Se canceló la pregunta.</translation>
-    </message>
-    <message>
-        <source>Its film is being made…</source>
-        <translation>Se está haciendo su película…</translation>
     </message>
     <message>
         <source>The scheduler places copies…</source>
@@ -22027,6 +22047,18 @@ GPL-3.0-or-later</translation>
     <message>
         <source>Try today&apos;s number in a branch</source>
         <translation>Probar la cifra de hoy en una rama</translation>
+    </message>
+    <message>
+        <source>Copies of the pod were placed one by one. The next was refused:</source>
+        <translation>Se colocaron copias del pod una a una. La siguiente se rechazó así:</translation>
+    </message>
+    <message>
+        <source>The fix is tried on a copy…</source>
+        <translation>La corrección se prueba en una copia…</translation>
+    </message>
+    <message>
+        <source>Preparing the playback…</source>
+        <translation>Preparando la reproducción…</translation>
     </message>
 </context>
 <context>
@@ -22182,10 +22214,6 @@ GPL-3.0-or-later</translation>
         <translation>Línea %1: %2</translation>
     </message>
     <message>
-        <source>More remarks stand at their lines.</source>
-        <translation>Hay más avisos en sus líneas.</translation>
-    </message>
-    <message>
         <source>Waiting for the API…</source>
         <translation>Esperando a la API…</translation>
     </message>
@@ -22204,6 +22232,10 @@ GPL-3.0-or-later</translation>
     <message>
         <source>Type here or in the form. Ctrl+Enter applies.</source>
         <translation>Escribe aquí o en el formulario. Ctrl+Intro aplica.</translation>
+    </message>
+    <message>
+        <source>More remarks are shown at their lines.</source>
+        <translation>Hay más avisos en sus líneas.</translation>
     </message>
 </context>
 <context>
@@ -22236,10 +22268,6 @@ GPL-3.0-or-later</translation>
         <translation>No se simula</translation>
     </message>
     <message>
-        <source>Delete it and make it anew</source>
-        <translation>Borrarlo y crearlo de nuevo</translation>
-    </message>
-    <message>
         <source>This pod is made from a template, and a change here ends with the pod.</source>
         <translation>Este pod sale de una plantilla, y un cambio aquí termina con el pod.</translation>
     </message>
@@ -22250,6 +22278,10 @@ GPL-3.0-or-later</translation>
     <message>
         <source>A field applies on Enter or when you leave it. Esc takes the typing back.</source>
         <translation>Un campo se aplica con Intro o al salir de él. Esc deshace lo escrito.</translation>
+    </message>
+    <message>
+        <source>Delete and recreate it</source>
+        <translation>Borrarlo y crearlo de nuevo</translation>
     </message>
 </context>
 </TS>

@@ -106,13 +106,13 @@ private Q_SLOTS:
         QCOMPARE(part("verdict")->accessibleName(), "Solved");
         QVERIFY(part("next")->isVisible() && !part("hints")->isVisible());
         QCOMPARE(text("next"), "Next: Q&&A");
-        QVERIFY(text("handedIn").startsWith("Handed in with 1 of 2 at 01:12. That is not what"));
+        QVERIFY(text("handedIn").startsWith("Submitted with 1 of 2 at 01:12. That is not what"));
         QVERIFY(text("tools").endsWith("Not in this exercise: machines, faults and load."));
         state.rules[0].brokenAt = sim::Time{};
         panel.setState(state);
         QCOMPARE(part("verdict")->accessibleName(), "Not solved");
         QVERIFY(!part("next")->isVisible() && part("hints")->isVisible());
-        QCOMPARE(text("handIn"), "Hand in unsolved…");
+        QCOMPARE(text("handIn"), "Submit unsolved…");
     }
 
     void aStudentSolvesItAndHandsItIn() {
@@ -163,7 +163,7 @@ private Q_SLOTS:
         QVERIFY(marks->marks().front().chosen);
 
         auto* handIn = panel->findChild<QPushButton*>("handIn");
-        QCOMPARE(handIn->text(), "Hand in with 2 of 2…");
+        QCOMPARE(handIn->text(), "Submit with 2 of 2…");
         const QString path = stage.folder() + "/work.maqueta";
         QTimer answers;
         connect(&answers, &QTimer::timeout, this, [&] {
@@ -185,7 +185,7 @@ private Q_SLOTS:
         // Ctrl+S asks for another file, also after the hand-in was opened again.
         const auto* files = stage.window().findChild<app::DocumentFiles*>();
         QCOMPARE(files->path(), QString());
-        QVERIFY(panel->findChild<QLabel*>("handedIn")->text().startsWith("Handed in with 2 of 2"));
+        QVERIFY(panel->findChild<QLabel*>("handedIn")->text().startsWith("Submitted with 2 of 2"));
 
         session.openEmpty();
         stage.settle();

@@ -101,7 +101,7 @@ private Q_SLOTS:
         QCOMPARE(picturesOf(read("bare.html")).size(), 2);
         QVERIFY(read("bare.html").contains("<html lang=\"es\">"));
         QVERIFY(read("bare.html").contains("Paso 1 de 2"));
-        QVERIFY(start({"run", "bare.html"}).errors.contains("there is no Maqueta document"));
+        QVERIFY(start({"run", "bare.html"}).errors.contains("there is no Maqueta simulation"));
         for (const bool secrets : {false, true}) {
             const char* flag = secrets ? "--with-secrets" : "--with-document";
             QCOMPARE(start(film + QStringList{"--to", "full.html", flag}).status, 0);

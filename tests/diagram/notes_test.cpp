@@ -71,7 +71,7 @@ private Q_SLOTS:
         things.all[2].name = "D";
         const diagram::PlacedNote waiting = placeOne(note, things);
         QVERIFY(waiting.from == placeOne(note).from);
-        QCOMPARE(waiting.remark, "C is not in the picture.");
+        QCOMPARE(waiting.remark, "C is not in the diagram.");
     }
 
     void onlyASmallPictureOnAScreenCutsAText() {

@@ -109,10 +109,11 @@ private Q_SLOTS:
     }
 
     void foreignPicturesAreRefused() {
-        QVERIFY2(whyNot(tinyPng()).contains("no Maqueta document"), qPrintable(whyNot(tinyPng())));
-        QVERIFY(whyNot(tinySvg).contains("no Maqueta document"));
-        QVERIFY(
-            whyNot("<svg><text>urn:maqueta:document</text></svg>").contains("no Maqueta document"));
+        QVERIFY2(whyNot(tinyPng()).contains("no Maqueta simulation"),
+                 qPrintable(whyNot(tinyPng())));
+        QVERIFY(whyNot(tinySvg).contains("no Maqueta simulation"));
+        QVERIFY(whyNot("<svg><text>urn:maqueta:document</text></svg>")
+                    .contains("no Maqueta simulation"));
         const auto loaded = app::loadDocument(file("foreign.png", tinyPng()));
         QVERIFY(!loaded);
         QVERIFY(QString::fromStdString(loaded.error().text()).contains("foreign.png: there is no"));
@@ -167,7 +168,7 @@ private Q_SLOTS:
         if (found)
             QCOMPARE(*text, json);
         else
-            QVERIFY2(whyNot(svg).contains("no Maqueta document"), qPrintable(whyNot(svg)));
+            QVERIFY2(whyNot(svg).contains("no Maqueta simulation"), qPrintable(whyNot(svg)));
     }
 
     // A few bytes that would unpack to a great many; thousands of like manifests are no such thing.
@@ -252,7 +253,8 @@ private Q_SLOTS:
         const auto loaded = app::loadDocument(
             file("b.png", document::embedInPng(tinyPng(), "{\"format\": \"x\"}")));
         QVERIFY(!loaded);
-        QVERIFY(QString::fromStdString(loaded.error().text()).contains("not a Maqueta document"));
+        QVERIFY(QString::fromStdString(loaded.error().text())
+                    .contains("not a Maqueta simulation file"));
     }
 
     void textIsNoPicture() {

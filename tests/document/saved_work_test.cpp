@@ -89,11 +89,11 @@ private Q_SLOTS:
         QCOMPARE(refusal("/notes/0/kind", "blot"),
                  "note 1: kind is \"blot\", and can be: text, arrow, frame");
         QCOMPARE(refusal("/notes/0/to/last", {1e300, 0}),
-                 "note 1: to: last does not lie on the canvas");
+                 "note 1: to: last is outside the diagram");
         QCOMPARE(refusal("/notes/0/text", std::string(1001, 'x')),
                  "note 1: its text has more than 1000 characters");
         QCOMPARE(refusal("/notes", std::vector<Json>(document::mostNotes + 1)),
-                 "a document holds at most 1000 notes");
+                 "a simulation file holds at most 1000 notes");
     }
 
     void aSnapshotOfTheFirstVersionIsRead() {

@@ -210,7 +210,7 @@ private Q_SLOTS:
               {{"'reaches', 'from': 'default/web', 'to': 'http://db:5432', 'every': true", true},
                {"'reaches', 'from': 'web', 'to': 'db:81'", false, "nobody listens"},
                {"'reaches', 'from': 'web', 'to': 'db:82'", false, "no such port"},
-               {"'reaches', 'from': 'web', 'to': 'cart'", false, "leads nowhere"},
+               {"'reaches', 'from': 'web', 'to': 'cart'", false, "does not resolve"},
                {"'reaches', 'from': 'agent', 'to': 'db:5432'", false, "does not let it in"},
                {"'reaches', 'from': 'agent', 'to': 'db:5432', 'not': true", true},
                {"'reaches', 'from': 'nobody', 'to': 'db:5432', 'not': true", false,

@@ -186,7 +186,7 @@ private Q_SLOTS:
         QCOMPARE(newer->expectation.what->read({.world = &atTurn}).now.text(),
                  std::string("0 ready pods with the image nginx:2"));
         teacher.pin({secondOfRun(65)}, {}, Pin::Kind::Turn);
-        QCOMPARE(complaintOf(teacher.lesson()), std::string("Choose a goal on the board."));
+        QCOMPARE(complaintOf(teacher.lesson()), std::string("Choose a goal on the diagram."));
         QVERIFY(!goalFrom(offers.list[0], {.always = true}));
         teacher.draft.goals = {*goalFrom(offers.list[0], {.lasting = sim::seconds(30)})};
 

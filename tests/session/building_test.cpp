@@ -132,7 +132,7 @@ private Q_SLOTS:
         player.editor().keepPlaces({{web.text(), {10, 20}}, {"Service/default/s", {1, 2}}});
         QVERIFY(player.moment()->edits.empty() && !player.editor().changed());
         player.editor().moveCards({{web.text(), std::pair{30.0, 40.0}}, {"Service/default/s", {}}});
-        QCOMPARE(player.moment()->undoText, "move 2 units");
+        QCOMPARE(player.moment()->undoText, "move 2 workloads");
         QVERIFY(!player.editor().setNotes({{.text = std::string(1001, 'x')}}, "add a note").ok);
         QVERIFY(player.editor().setNotes({{.id = 1, .from = {web.text()}}}, "add a note").ok);
 

@@ -479,7 +479,7 @@ private Q_SLOTS:
             prompt.play(sim::seconds(7)).endsWith("error: timed out waiting for the condition"));
         prompt.type(status);
         story.history().undo();
-        QCOMPARE(prompt.play(sim::seconds(1)), QString("The film has gone to another moment."));
+        QCOMPARE(prompt.play(sim::seconds(1)), QString("Playback has moved to another moment."));
         QVERIFY(!prompt.running());
     }
 

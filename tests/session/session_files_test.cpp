@@ -210,7 +210,8 @@ private Q_SLOTS:
         connect(session_.get(), &app::Session::refused, &here, [&](const QString& w) { why = w; });
         open(path);
         QTRY_VERIFY_WITH_TIMEOUT(!why.isEmpty(), waitMs);
-        QVERIFY2(why.contains("act 1 at 00:01") && why.contains("old.snapshot"), qPrintable(why));
+        QVERIFY2(why.contains("action 1 at 00:01") && why.contains("old.snapshot"),
+                 qPrintable(why));
     }
 
     void aDocumentIsOpenedByWhatItHolds() {

@@ -35,7 +35,7 @@ private Q_SLOTS:
         player.editor().setFleetLabels(chosen);
         QVERIFY(player.moment()->frame.options().fleet == chosen);
         QVERIFY(document::fromJson(document::toJson(player.document()), "a")->fleet == chosen);
-        QCOMPARE(player.actions().undo().text, "Undone: group the nodes anew.");
+        QCOMPARE(player.actions().undo().text, "Undone: regroup the nodes.");
         QVERIFY(player.moment()->frame.options().fleet == diagram::FleetLabels{});
     }
 };

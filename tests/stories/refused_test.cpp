@@ -178,8 +178,7 @@ private Q_SLOTS:
                "there is no machine called nobody"},
               {"too much", cluster::InjectFault{tooMuch},
                "the amount of loss lies between 1 and 100 percent"},
-              {"to itself", cluster::InjectFault{toItself},
-               "a way leads from one machine to another one"},
+              {"to itself", cluster::InjectFault{toItself}, "a link needs two different machines"},
               {"no such process",
                cluster::InjectFault{fault(FaultKind::Pause, "worker-1", ProcessKind::Etcd)},
                "worker-1 has no etcd"},
@@ -200,12 +199,12 @@ private Q_SLOTS:
              "the kubelet of worker-1 runs already"},
             {"cut", cluster::HealCut{{{"worker-1"}, {"worker-2"}, false}},
              "the network is not cut there"},
-            {"network", cluster::HealNetwork{}, "the network is whole: nothing to heal"},
+            {"network", cluster::HealNetwork{}, "the network is not cut: nothing to repair"},
             {"everything", cluster::HealEverything{}, "nothing is broken"}};
         for (const cluster::FaultInfo& row : cluster::allFaults())
             mistakes.push_back({row.name.data(),
                                 cluster::HealFault{fault(row.kind, "control-plane-1")},
-                                "there is no such fault to heal: " + std::string(row.name) +
+                                "there is no such fault to repair: " + std::string(row.name) +
                                     " on control-plane-1"});
         walk(story, mistakes);
     }

@@ -219,7 +219,7 @@ private Q_SLOTS:
         const auto outcome = views::exportPicture({frame_}, {.only = {wholeMachine("worker-77")}},
                                                   PictureFormat::Svg, path, platform::replaceFile);
         QVERIFY(outcome.kind == ExportOutcome::Kind::Failed);
-        QVERIFY2(outcome.why.contains("nothing of what was chosen"), qPrintable(outcome.why));
+        QVERIFY2(outcome.why.contains("nothing that was chosen"), qPrintable(outcome.why));
         QVERIFY(!QFile::exists(path));
     }
 

@@ -136,14 +136,15 @@ private Q_SLOTS:
                                 cluster::Subject::Application);
         QVERIFY(plain.says("Service, port"));
         for (const char* absent :
-             {"sends requests to", "leads nowhere", "Secret", "ready", "Calls are read"})
+             {"sends requests to", "broken reference", "Secret", "ready", "Calls are read"})
             QVERIFY2(!plain.says(absent), absent);
         const DrawnFigure more(
             frameOfManifests(
                 shop_ + figureUnit("shop", "lost", "nobody:80") +
                 "---\n{apiVersion: v1, kind: Secret, metadata: {name: key, namespace: shop}}"),
             cluster::Subject::Application);
-        for (const char* there : {"sends requests to", "leads nowhere", "Secret", "Calls are read"})
+        for (const char* there :
+             {"sends requests to", "broken reference", "Secret", "Calls are read"})
             QVERIFY2(more.says(there), there);
         QVERIFY(!more.says("ConfigMap"));
     }
@@ -207,7 +208,7 @@ private Q_SLOTS:
         const DrawnFigure figure(frame, cluster::Subject::Application, {.title = "Realm"});
         QCOMPARE(figure.flaws(), QString());
         QCOMPARE(figure.pages, std::size_t(4));
-        QVERIFY(figure.says("Each card is a group") && figure.says("4 / 4"));
+        QVERIFY(figure.says("Each box is a group") && figure.says("4 / 4"));
         QCOMPARE(figure.texts.count("north-part-0"), 2); // The page of west has its sign, too.
         QCOMPARE(figure.texts.count("Mind this"), 1);
         const qsizetype note = figure.texts.indexOf("Mind this");

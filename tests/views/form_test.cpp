@@ -58,7 +58,7 @@ class FormTest : public QObject {
     // What is fixed once the object exists is changed by making it anew.
     static void expectAccepted(Desk& desk) {
         QString refusal = desk.answer();
-        if (QAbstractButton* anew = desk.button("Delete it and make it anew")) {
+        if (QAbstractButton* anew = desk.button("Delete and recreate it")) {
             anew->click();
             refusal = desk.answer();
         }

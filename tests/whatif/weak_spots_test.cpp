@@ -137,7 +137,7 @@ whatif::WeakSpots weakSpotsOf(const cluster::World& world) {
 } // namespace
 
 void WeakSpotsTest::eachWeaknessHasOneRowAndItsRemedyIsJudged() {
-    const char* helps = "The remedy helps:";
+    const char* helps = "The fix helps:";
     const FrailStory stories[] = {
         {FrailCluster().web({"b1"}), "One pod|down for|Lose its node|Run 2, in two zones", helps},
         {FrailCluster({"a1", "a2", "a3"}).web({"a1", "a1"}),
@@ -168,7 +168,7 @@ void WeakSpotsTest::eachWeaknessHasOneRowAndItsRemedyIsJudged() {
         {FrailCluster().web({"b1"}, "{}", R"({"affinity": {"podAffinity": {
             "requiredDuringSchedulingIgnoredDuringExecution": [{"labelSelector": {
                 "matchLabels": {"app": "web"}}, "topologyKey": "kubernetes.io/hostname"}]}}})"),
-         "One pod|down|Lose|Run 2", "The remedy does not help"}};
+         "One pod|down|Lose|Run 2", "The fix does not help"}};
     for (const FrailStory& story : stories) {
         qInfo("%s", story.row);
         const history::History history = story.cluster.opened();

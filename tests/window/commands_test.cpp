@@ -262,7 +262,7 @@ private Q_SLOTS:
         stage_.preferences().addRecentFile("shop.maqueta");
         QVERIFY(entries("file").contains("Open recent"));
         stage_.preferences().setTheme(app::ThemeChoice::Dark);
-        QCOMPARE(entries("theme"), QStringList({"As the desktop", "Light", "✓Dark"}));
+        QCOMPARE(entries("theme"), QStringList({"System default", "Light", "✓Dark"}));
     }
 };
 

@@ -89,7 +89,7 @@ private Q_SLOTS:
         for (auto* edit : box()->findChildren<QLineEdit*>())
             if (edit->accessibleName() == QLatin1String("Title")) title = edit;
         QTest::keyClicks(title, "Our <shop>");
-        mark("Without state: as it is written")->setChecked(true);
+        mark("As written, without state")->setChecked(true);
         const auto tells = [&](const QString& text) {
             const auto labels = box()->findChildren<QLabel*>();
             return std::any_of(labels.begin(), labels.end(),
@@ -172,7 +172,7 @@ private Q_SLOTS:
         const std::string then = stage_.now().fingerprint;
         openBox();
         field("Format")->setCurrentIndex(field("Format")->findText("Vector picture (SVG)"));
-        QVERIFY(mark("Opens again: the cluster is inside")->isChecked());
+        QVERIFY(mark("Embed the simulation")->isChecked());
         const QString path = stage_.folder() + "/again.svg";
         exportTo(path);
         const QByteArray written = read(path);
@@ -217,8 +217,8 @@ private Q_SLOTS:
 
     void aFilmIsWrittenFromHereOn() {
         openBox();
-        if (field("Format")->findText("Moving picture (GIF)") < 0) QSKIP("built without libgif");
-        field("Format")->setCurrentIndex(field("Format")->findText("Moving picture (GIF)"));
+        if (field("Format")->findText("Animation (GIF)") < 0) QSKIP("built without libgif");
+        field("Format")->setCurrentIndex(field("Format")->findText("Animation (GIF)"));
         QVERIFY(!mark("Transparent: no background")->isVisible());
         auto* length = box()->findChild<QSpinBox*>();
         QVERIFY(length->isVisible());

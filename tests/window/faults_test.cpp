@@ -70,9 +70,9 @@ const std::vector<Row>& rows() {
         {"fault:duplication", machinePart("control-plane-2"),
          fault(FaultKind::Duplication, "control-plane-2"), "Deliver messages twice"},
         {"fault:reordering", machinePart("control-plane-3"),
-         fault(FaultKind::Reordering, "control-plane-3"), "Messages overtake one another"},
+         fault(FaultKind::Reordering, "control-plane-3"), "Reorder messages"},
         {"fault:bandwidth", machinePart("worker-2"), fault(FaultKind::Bandwidth, "worker-2"),
-         "Narrow link"}};
+         "Low bandwidth"}};
     return all;
 }
 
@@ -391,7 +391,7 @@ private Q_SLOTS:
                              stage_.canvas()->mapToGlobal(QPoint(400, 300)));
             bool found = false;
             for (QAction* entry : entriesOf(menu))
-                if (entry->text().startsWith("Trouble ")) {
+                if (entry->text().startsWith("Network fault")) {
                     entry->trigger();
                     found = true;
                 }

@@ -149,15 +149,15 @@ private Q_SLOTS:
             return stage_.picture().machines.size() == cluster::makeTopology(1, 1).machines.size();
         };
         choice()->setCurrentIndex(named);
-        press("Bring it back");
+        press("Restore");
         QTRY_VERIFY_WITH_TIMEOUT(fewMachines(), tests::waitMs);
         QTRY_COMPARE_WITH_TIMEOUT(choice()->count(), 1, tests::waitMs);
         QVERIFY(stage_.window().isWindowModified());
-        press("Bring it back"); // the other; the first goes back, and nobody is asked
+        press("Restore"); // the other; the first goes back, and nobody is asked
         QTRY_VERIFY_WITH_TIMEOUT(choice()->currentText().contains("R&D"), tests::waitMs);
         QCOMPARE(choice()->count(), 1);
         QCOMPARE(seedOf(choice()->currentData().toString()), std::uint64_t{101});
-        press("Throw it away");
+        press("Discard");
         QVERIFY(!bar()->isVisible());
         QCOMPARE(QDir(folder).entryList({"autosave-*.maqueta"}).size(), 1); // what is open
     }
@@ -173,7 +173,7 @@ private Q_SLOTS:
         stage_.open();
         QVERIFY(bar()->isVisible());
         QCOMPARE(choice()->currentData().toString(), copy);
-        press("Throw it away");
+        press("Discard");
     }
 
     void openingALongRunIsCancelled() {

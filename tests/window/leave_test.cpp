@@ -92,7 +92,7 @@ private Q_SLOTS:
     void whatWasKeptIsBroughtBackAsWorkWithoutAFile() {
         const QString copy = leaveCopyBehind();
         QVERIFY(bar()->isVisible());
-        press("Bring it back");
+        press("Restore");
         QTRY_VERIFY_WITH_TIMEOUT(!stage_.picture().machine("worker-2")->on, tests::waitMs);
         QTRY_VERIFY_WITH_TIMEOUT(stage_.window().isWindowModified(), tests::waitMs);
         QVERIFY(!bar()->isVisible());
@@ -104,7 +104,7 @@ private Q_SLOTS:
         QVERIFY(bar()->isVisible());
         stage_.preferences().setLanguage("es"); // nothing of it is left in another language
         stage_.preferences().setLanguage("en");
-        press("Throw it away");
+        press("Discard");
         QVERIFY(!bar()->isVisible());
         QVERIFY(!QFile::exists(copy));
         QVERIFY(stage_.canvas()->hasFocus());

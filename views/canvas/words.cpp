@@ -95,7 +95,7 @@ QString processJob(cluster::ProcessKind kind) {
     case ProcessKind::ApiServer: return CanvasText::tr("the only way in");
     case ProcessKind::Scheduler: return CanvasText::tr("chooses the worker");
     case ProcessKind::ControllerManager: return CanvasText::tr("repairs differences");
-    case ProcessKind::Kubelet: return CanvasText::tr("starts what it hears of");
+    case ProcessKind::Kubelet: return CanvasText::tr("starts its node's pods");
     case ProcessKind::LoadBalancer: return CanvasText::tr("one address for all API servers");
     case ProcessKind::Client: return CanvasText::tr("you");
     }
@@ -198,7 +198,7 @@ QString podState(const cluster::Picture& picture, const cluster::PodPicture& pod
     case PodLook::Starting: text = CanvasText::tr("starts"); break;
     case PodLook::Running: text = CanvasText::tr("runs, not ready yet"); break;
     case PodLook::Ready: text = CanvasText::tr("Ready"); break;
-    case PodLook::Unknown: text = CanvasText::tr("not heard of"); break;
+    case PodLook::Unknown: text = CanvasText::tr("no news of it"); break;
     case PodLook::Terminating: text = CanvasText::tr("Terminating"); break;
     case PodLook::Succeeded: text = CanvasText::tr("Succeeded"); break;
     case PodLook::Failed: text = CanvasText::tr("Failed"); break;
@@ -257,7 +257,7 @@ QString podInWords(const cluster::Picture& picture, const cluster::PodPicture& p
     for (const std::string& claim : pod.claims)
         said << CanvasText::tr("keeps its data in the claim %1").arg(toQString(claim));
     for (const std::string& policy : pod.policies)
-        said << CanvasText::tr("fenced by the NetworkPolicy %1").arg(toQString(policy));
+        said << CanvasText::tr("protected by the NetworkPolicy %1").arg(toQString(policy));
     return said.join("; ");
 }
 
@@ -283,11 +283,11 @@ QString faultName(const cluster::FaultPicture& fault) {
 // What comes of it, in the words of the legend.
 QString faultMeaning(const cluster::FaultPicture& fault) {
     if (!fault.kind) {
-        if (fault.isCut()) return CanvasText::tr("nothing gets across");
+        if (fault.isCut()) return CanvasText::tr("no message passes");
         if (std::holds_alternative<cluster::PowerOn>(fault.heal))
             return CanvasText::tr("the machine is off");
         if (std::holds_alternative<cluster::PlugCable>(fault.heal))
-            return CanvasText::tr("runs, but nobody hears it");
+            return CanvasText::tr("runs, but is unreachable");
         return CanvasText::tr("ended for good");
     }
     return faultText(cluster::info(*fault.kind).texts.legend);

@@ -157,7 +157,7 @@ std::vector<ChartData> ChartsPage::chartsOfSelection() const {
          {tr("min."), Tone::InkSoft, Qt::DotLine, &ScalingSample::least},
          {tr("max."), Tone::Ink, Qt::DashDotLine, &ScalingSample::most}}));
     out.push_back(chartOfRows(tr("What the autoscaler measures, %"), selection_.scaling,
-                              {{tr("aim"), Tone::Ink, Qt::DashLine, &ScalingSample::aim},
+                              {{tr("target"), Tone::Ink, Qt::DashLine, &ScalingSample::aim},
                                {tr("used"), Tone::Leader, Qt::SolidLine, &ScalingSample::use}}));
     return out;
 }
@@ -171,7 +171,7 @@ void ChartsPage::fill() {
         : selection_.kind.isEmpty() ? tr("The whole cluster. Select a part to see its own.")
         : selection_.insteadOfPod   ? tr("%1. Pods are too many for a chart each.").arg(what)
                                     : what;
-    const QString leftOut = tr("This build of Maqueta has no charts, so it shows their figures.");
+    const QString leftOut = tr("This build of Maqueta has no charts, so it shows their numbers.");
     about_->setText(drawsCharts() ? about : (leftOut + QLatin1Char('\n') + about).trimmed());
     std::vector<ChartData> all = ofRun_->isChecked() ? chartsOfRun() : chartsOfSelection();
     for (std::size_t i = 0; i < all.size(); ++i) charts_[i]->setData(std::move(all[i]));

@@ -24,7 +24,7 @@ QString tooManyPixels(QSize pixels) {
 }
 
 QString nothingChosen() {
-    return ExportText::tr("nothing of what was chosen is in the picture");
+    return ExportText::tr("nothing that was chosen is in the diagram");
 }
 
 // Returns empty text when it can be drawn.
@@ -155,8 +155,8 @@ QString addDocument(QByteArray& bytes, PictureFormat format, const std::string& 
                                                        : document::embedInSvg;
     const std::string whole = embed({bytes.constData(), std::size_t(bytes.size())}, inside);
     if (const base::Status opens = opensAgain(whole, path.toStdString()); !opens)
-        return ExportText::tr("%1 is written without its document, which could not be opened "
-                              "again: %2")
+        return ExportText::tr(
+                   "%1 is written without its simulation, which could not be opened again: %2")
             .arg(shownPath(path), reasonText(opens.error()));
     bytes = QByteArray::fromStdString(whole);
     return {};

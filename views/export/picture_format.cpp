@@ -31,7 +31,7 @@ Encoded encodePng(const ExportSource& source, const PictureOptions& options,
 
 // A film is written frame by frame (film_writer.h), or step by step (web/web_page.h).
 Encoded refuseFilm(const ExportSource&, const PictureOptions&, const Progress&) {
-    return {.why = ExportText::tr("a film is not one picture")};
+    return {.why = ExportText::tr("an animation is not a single picture")};
 }
 
 template <std::string (*asText)(const diagram::Outline&)>
@@ -43,7 +43,7 @@ Encoded encodeOutline(const ExportSource& source, const PictureOptions& options,
 
 Encoded encodeBoard(const ExportSource& source, const PictureOptions& options, const Progress&) {
     if (!options.isPaperBoard())
-        return {.why = ExportText::tr("JSON describes only the figure of the application")};
+        return {.why = ExportText::tr("JSON describes only the print layout of the application")};
     const diagram::Layout layout = frameLayout(figureFrame(source.frame, options));
     const diagram::Board& board = *layout.as<diagram::ApplicationLayout>()->board;
     return {QByteArray::fromStdString(diagram::writeJson(board, modelText))};
@@ -78,7 +78,7 @@ constexpr FormatInfo formatTable[] = {
      .write = refuseFilm,
      .name = "gif",
      .otherEnd = nullptr,
-     .says = QT_TRANSLATE_NOOP("ExportText", "Moving picture (GIF)"),
+     .says = QT_TRANSLATE_NOOP("ExportText", "Animation (GIF)"),
      .nature = Nature::Film,
      .pixels = true},
     {.format = Webm,
@@ -170,13 +170,13 @@ QString whyNotWritten(const FormatInfo& info) {
             ? ExportText::tr("this program was built without libgif, and writes no GIF")
             : ExportText::tr("this program was built without FFmpeg's libraries, or they lack "
                              "the encoder, and writes no such video");
-    return ExportText::tr("%1; let the film's name end in %2").arg(lacks, filmEndingsText(true));
+    return ExportText::tr("%1; end the animation's name with %2").arg(lacks, filmEndingsText(true));
 }
 
 QString filmsLeftOutText() {
     const QString missing = filmEndingsText(false);
     if (missing.isEmpty()) return {};
-    return ExportText::tr("This build of Maqueta writes no %1. A film can be saved as %2.")
+    return ExportText::tr("This build of Maqueta writes no %1. An animation can be saved as %2.")
         .arg(missing, filmEndingsText(true));
 }
 

@@ -107,15 +107,15 @@ QString Sheets::remark() const {
     if (!options_.figure) return {};
     QStringList lines;
     if (!complete_)
-        lines << ExportText::tr("The figure has many pages.");
+        lines << ExportText::tr("The layout has many pages.");
     else if (pages_.size() > 1)
-        lines << ExportText::tr("The figure has %1 pages. In an SVG or a PNG they stand one below "
-                                "the other.")
+        lines << ExportText::tr(
+                     "The layout has %1 pages. In an SVG or a PNG they are one below the other.")
                      .arg(pages_.size());
     const PageInfo& page = infoOf(options_.figure->page);
     const QSize wanted = (QSizeF(page.width, page.height) / unitsAMillimetre).toSize();
     if (const QSize needed = millimetres().toSize(); needed.boundedTo(wanted) != needed)
-        lines << ExportText::tr("The figure needs %1 × %2 mm, and its page has %3 × %4 mm.")
+        lines << ExportText::tr("The layout needs %1 × %2 mm, and its page has %3 × %4 mm.")
                      .arg(needed.width())
                      .arg(needed.height())
                      .arg(wanted.width())

@@ -20,10 +20,6 @@ constexpr TermSource termSources[] = {
      MAQUETA_TEXT("Glossary",
       "The pods of a Job have failed more often than its backoffLimit allows, so it starts no "
       "more of them.")},
-    {"Beat", MAQUETA_TEXT("Glossary", "one step of the story"),
-     MAQUETA_TEXT("Glossary",
-      "One thing that happens in the cluster, told in one sentence below the picture. The word "
-      "is Maqueta's own, and Kubernetes does not use it.")},
     {"Clients", MAQUETA_TEXT("Glossary", "visitors"),
      MAQUETA_TEXT("Glossary",
       "People outside the cluster who send requests to a Service or an Ingress. A visitor who "
@@ -38,8 +34,8 @@ constexpr TermSource termSources[] = {
       "while.")},
     {"Cluster network", MAQUETA_TEXT("Glossary", "virtual network"),
      MAQUETA_TEXT("Glossary",
-      "Every message between two machines takes this road. Machines have addresses of their "
-      "own; pods have others, in a network that lies over it.")},
+      "Every message between two machines crosses this network. Machines have addresses of "
+      "their own; pods have others, in a network that lies over it.")},
     {"ClusterIP", MAQUETA_TEXT("Glossary", "a Service for inside only"),
      MAQUETA_TEXT("Glossary",
       "The usual type of Service. Its address works only inside the cluster.")},
@@ -68,7 +64,7 @@ constexpr TermSource termSources[] = {
      MAQUETA_TEXT("Glossary",
       "A machine that runs an API server, a Scheduler and a Controller Manager, and usually a "
       "member of etcd. It decides; your pods run on workers.")},
-    {"Controller", MAQUETA_TEXT("Glossary", "a loop that mends differences"),
+    {"Controller", MAQUETA_TEXT("Glossary", "a loop that fixes differences"),
      MAQUETA_TEXT("Glossary",
       "A loop that watches one kind of object and acts whenever reality differs from the spec. "
       "This is called reconciling.")},
@@ -276,7 +272,7 @@ constexpr TermSource termSources[] = {
     {"nodeSelector", MAQUETA_TEXT("Glossary", "only nodes with this label"),
      MAQUETA_TEXT("Glossary",
       "Labels that a node must have to get the pod. If no node has them, the pod stays Pending.")},
-    {"NotReady", MAQUETA_TEXT("Glossary", "a node in trouble"),
+    {"NotReady", MAQUETA_TEXT("Glossary", "a node with a problem"),
      MAQUETA_TEXT("Glossary",
       "The node's kubelet reports a problem, or has been silent for 50 s. Its pods are replaced "
       "300 s later, unless it comes back.")},
@@ -384,7 +380,7 @@ constexpr TermSource termSources[] = {
       "Ready.")},
     {"Scheduling queue", MAQUETA_TEXT("Glossary", "waiting for a node"),
      MAQUETA_TEXT("Glossary",
-      "Pods stand here until the Scheduler has chosen a node for them and its kubelet has heard "
+      "Pods wait here until the Scheduler has chosen a node for them and its kubelet has heard "
       "of it.")},
     {"Secret", MAQUETA_TEXT("Glossary", "passwords and keys"),
      MAQUETA_TEXT("Glossary",
@@ -412,7 +408,7 @@ constexpr TermSource termSources[] = {
       "on its logs. It is written as an init container with restartPolicy: Always.")},
     {"Snapshot", MAQUETA_TEXT("Glossary", "a backup of etcd"),
      MAQUETA_TEXT("Glossary",
-      "A photo of etcd's store: every object of the cluster at one moment. “Take a snapshot” "
+      "A copy of etcd's store: every object of the cluster at one moment. “Take a snapshot” "
       "makes one, and “Restore…” brings the cluster back to it.")},
     {"Spec and status", MAQUETA_TEXT("Glossary", "what is wanted, and what is"),
      MAQUETA_TEXT("Glossary",

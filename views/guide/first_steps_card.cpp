@@ -80,9 +80,9 @@ void FirstStepsCard::changeEvent(QEvent* event) {
 
 void FirstStepsCard::fill() {
     const std::pair<QString, QString> texts[] = {
-        {tr("Add a worker"), tr("Click the dashed card beside the workers, or click here.")},
+        {tr("Add a worker"), tr("Click the dashed box beside the workers, or click here.")},
         {tr("Deploy an app"),
-         tr("Drag Deployment from the palette onto the picture, or click here.")},
+         tr("Drag Deployment from the palette onto the diagram, or click here.")},
         {tr("Switch off the leader"),
          tr("Click the switch of the machine with etcd's leader, or click here.")},
         {tr("Snapshot and restore"), tr("Take a snapshot, change something, and then restore it.")},

@@ -51,7 +51,8 @@ void ChipList::makeWidgets() {
             button->setCheckable(true);
             button->setText(menuAsIs(chipLines(chip.text)));
             button->setAccessibleName(row.name + ": " + chip.text);
-            button->setToolTip(shownAsIs(tr("A click lights what carries %1.").arg(chip.text)));
+            button->setToolTip(
+                shownAsIs(tr("Click to highlight everything with %1.").arg(chip.text)));
             connect(button, &QToolButton::clicked, this, [this, button] { press(button); });
             widgets << button;
             chips_ << button;

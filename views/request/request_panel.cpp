@@ -164,8 +164,9 @@ void RequestPanel::showSteps(const cluster::Picture& picture, const cluster::Req
         tr("Where is %1?").arg(asked), tr("Which pod gets it?"), tr("Is that allowed?"),
         tr("What comes back?")};
     const std::array<QString, cluster::questionCount> before = {
-        leg.pod.empty() ? tr("Its name knows") : tr("DNS knows"), tr("The rules of the node say"),
-        tr("Network policies decide"), tr("The answer, and its time")};
+        leg.pod.empty() ? tr("The name is enough") : tr("DNS knows"),
+        tr("The rules of the node say"), tr("Network policies decide"),
+        tr("The answer, and its time")};
     const int last = leg.answered(picture.now);
     for (std::size_t i = 0; i < steps_.size(); ++i) {
         const cluster::RequestAnswer& answer = leg.answers[i];

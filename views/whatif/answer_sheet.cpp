@@ -127,7 +127,7 @@ void AnswerSheet::addRows(std::size_t count, std::size_t first,
 void AnswerSheet::addRemedy(const RemedyState& remedy) {
     const whatif::WeakSpot& spot = remedy.spot;
     addHeading(tr("%1: %2").arg(toQString(spot.workload.name), sentenceText(spot.remedy->title)));
-    QString rest = tr("Without the remedy, at worst: %1.").arg(sentenceText(spot.cost));
+    QString rest = tr("Without the fix, at worst: %1.").arg(sentenceText(spot.cost));
     if (!spot.remedy->caveat.empty()) rest += ' ' + sentenceText(spot.remedy->caveat);
     QBoxLayout* buttons = nullptr;
     QFrame* card = answerCard(sentenceText(remedy.tried->says), rest, buttons);

@@ -50,10 +50,9 @@ public:
     }
     QVariant headerData(int section, Qt::Orientation orientation, int role) const override {
         if (orientation != Qt::Horizontal || role != Qt::DisplayRole) return {};
-        const QString names[] = {
-            WeakSpotsPage::tr("Rank"),         WeakSpotsPage::tr("Workload"),
-            WeakSpotsPage::tr("What is weak"), WeakSpotsPage::tr("What it costs"),
-            WeakSpotsPage::tr("See it"),       WeakSpotsPage::tr("Try a remedy")};
+        const QString names[] = {WeakSpotsPage::tr("Rank"),     WeakSpotsPage::tr("Workload"),
+                                 WeakSpotsPage::tr("Weakness"), WeakSpotsPage::tr("What it costs"),
+                                 WeakSpotsPage::tr("See it"),   WeakSpotsPage::tr("Try a fix")};
         return names[section];
     }
     QString cell(int row, int column) const {
@@ -191,7 +190,7 @@ void WeakSpotsPage::fill() {
     table_->setHidden(!rows);
     foot_->setHidden(!rows);
     table_->setAccessibleName(title());
-    remedies_->setText(tr("All remedies as YAML…"));
+    remedies_->setText(tr("All fixes as YAML…"));
     again_->setText(tr("Search again"));
     if (!rows) return;
     counts_->setText(sentenceText(state_.spots->counts));

@@ -299,7 +299,7 @@ void WhatIfPanel::fillFit() {
 void WhatIfPanel::tellWhyItFits(const QString& when, const whatif::Room& room) {
     auto* box = new NoteBox(tr("Why?"), window());
     box->addWords(when + ": " + groupedText(room.fits) + '.', sentenceText(room.says));
-    box->addWords({}, tr("Copies of the pod were placed one by one. The next was refused so:"));
+    box->addWords({}, tr("Copies of the pod were placed one by one. The next was refused:"));
     box->addCode(toQString(room.message));
     box->show();
 }
@@ -355,7 +355,7 @@ void WhatIfPanel::fillWork() {
     report_->setEnabled(state_.answer || state_.spots);
 
     if (state_.asking)
-        asking_->showProgress(state_.remedy ? tr("The remedy is tried on a copy…")
+        asking_->showProgress(state_.remedy ? tr("The fix is tried on a copy…")
                                             : tr("It happens to a copy of the cluster…"),
                               *state_.asking / 100.0);
     else if (!state_.asked())
@@ -371,7 +371,7 @@ void WhatIfPanel::fillWork() {
         asking_->showMessage(tr("The question was cancelled."), tr("Ask again"));
 
     if (state_.winding)
-        winding_->showProgress(tr("Its film is being made…"), *state_.winding / 100.0);
+        winding_->showProgress(tr("Preparing the playback…"), *state_.winding / 100.0);
     else
         winding_->showMessage({});
 

@@ -17,7 +17,7 @@ std::string sessionOf(std::uint64_t number, const history::Journal& journal) {
 QString nameOfCanvasEdit(const Edit& edit) {
     const CanvasChange& change = edit.after;
     if (change.notes) return edit.what;
-    if (change.fleet) return EditList::tr("group the nodes anew");
+    if (change.fleet) return EditList::tr("regroup the nodes");
     if (change.groupBy)
         return change.groupBy->empty()
                    ? EditList::tr("group by namespace")
@@ -25,7 +25,7 @@ QString nameOfCanvasEdit(const Edit& edit) {
     const std::string& key = change.places.front().key;
     if (change.places.size() == 1)
         return EditList::tr("move %1").arg(QString::fromStdString(key.substr(key.rfind('/') + 1)));
-    return (isUnitKey(key) ? EditList::tr("move %1 units") : EditList::tr("move %1 machines"))
+    return (isUnitKey(key) ? EditList::tr("move %1 workloads") : EditList::tr("move %1 machines"))
         .arg(change.places.size());
 }
 

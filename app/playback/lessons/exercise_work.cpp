@@ -103,7 +103,7 @@ bool ExerciseWork::begin(const history::History& history, const document::Progre
 base::Status ExerciseWork::permits(const cluster::Intervention& act) const {
     if (begun()) return lessons::allowed(act, exercise().tools);
     return base::refusal({MAQUETA_TEXT(
-        "Refusals", "Not in this exercise yet: your turn comes when the film is over")});
+        "Refusals", "Not in this exercise yet: it starts when the introduction is over")});
 }
 
 void ExerciseWork::noteAnswer(const std::string& beat, std::size_t answer) {

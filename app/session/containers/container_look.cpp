@@ -55,7 +55,7 @@ QString ContainerLook::whyNotRunning() const {
     if (machineIsOff_)
         return tr("The pod's machine %1 is off.").arg(views::toQString(pod_->nodeName));
     if (run_.happened() && !pod_->finished())
-        return tr("The container %1 has ended. Let the film play to see whether it starts again.")
+        return tr("The container %1 has ended. Press Play to see whether it starts again.")
             .arg(views::toQString(name_));
     return (run_.happened() ? tr("The container %1 has ended. Its pod is %2.")
                             : tr("The container %1 has not started. Its pod is %2."))

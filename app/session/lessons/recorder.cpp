@@ -287,7 +287,8 @@ void Recorder::checkAgain() {
     if (std::ranges::count(outline_.places, Place::State::AfterTurn, &Place::state) > 0)
         remarks.push_back(
             {Level::Note,
-             {MAQUETA_TEXT("Recording", "The class does not see the pins after the turn.")}});
+             {MAQUETA_TEXT("Recording",
+                           "The class does not see the markers after the exercise starts.")}});
     check_.ask(made ? std::optional(*std::move(made)) : std::nullopt, std::move(remarks));
 }
 

@@ -24,7 +24,7 @@ Acts::Acts(Workspace& workspace) : Feature(workspace) {
     connect(workspace.palette, &PaletteView::used, this, &Acts::useOnSelection);
     connect(workspace.palette, &PaletteView::armedChanged, this, [=, this](const QString& item) {
         canvas->arm(views::itemNamed(item));
-        notify(item.isEmpty() ? QString() : tr("Now click on the picture. Escape cancels."));
+        notify(item.isEmpty() ? QString() : tr("Now click on the diagram. Escape cancels."));
     });
 }
 
@@ -50,7 +50,7 @@ void Acts::fillMenu(QMenu& menu, const Part& part, QPoint at) {
 void Acts::drop(const Drop& drop) {
     if (std::holds_alternative<views::NewNote>(drop.item)) return; // The canvas draws it.
     if (std::ranges::none_of(workspace_.features, [&](Feature* one) { return one->use(drop); }))
-        refuse(tr("This needs a machine: drop it on a card, or select one first."));
+        refuse(tr("This needs a machine: drop it on one, or select one first."));
 }
 
 void Acts::useOnSelection(const QString& item) {

@@ -43,7 +43,7 @@ std::vector<Action> FaultActs::actions() {
          [this] { workspace_.canvas->beginCut(); },
          {},
          mayBreak},
-        {"linkTrouble", tr("Trouble between two machines…"), {}, askPair, {}, mayBreak},
+        {"linkTrouble", tr("Network fault…"), {}, askPair, {}, mayBreak},
         {"repair",
          tr("Repair everything"),
          {},
@@ -82,7 +82,7 @@ void FaultActs::fillMachineMenu(QMenu& menu, const Part& part, QPoint at) {
     }
     fillFaults(*more, cluster::FaultPlace::Machine, {.machine = name});
     fillFaults(*more, cluster::FaultPlace::Link, {.machine = name});
-    more->addAction(hands(tr("Trouble with another machine…")), this, [=, this] {
+    more->addAction(hands(tr("Network fault…")), this, [=, this] {
         askLink(cluster::FaultKind::Latency, part.machine, partnerOf(part.machine), at);
     });
     more->addAction(hands(tr("Split it off…")), this,
@@ -105,7 +105,7 @@ void FaultActs::fillProcessMenu(QMenu& menu, const Part& part) {
         }
     if (running) {
         addAct(menu, hands(tr("Crash it once")), cluster::CrashProcess{name, kind, false});
-        addAct(menu, hands(tr("Stop it for good")), cluster::CrashProcess{name, kind, true});
+        addAct(menu, hands(tr("Keep it stopped")), cluster::CrashProcess{name, kind, true});
         fillFaults(menu, cluster::FaultPlace::Process, {.machine = name, .process = kind});
     } else {
         addAct(menu, hands(tr("Start it"), cluster::StartProcess{}),
@@ -209,7 +209,7 @@ void FaultActs::askLink(cluster::FaultKind kind, const QString& from, const QStr
                         QPoint at) {
     const auto now = picture();
     if (!now) return;
-    auto* form = new Popover(tr("Trouble between two machines"), tr("Break it"), workspace_.window);
+    auto* form = new Popover(tr("Network fault"), tr("Break it"), workspace_.window);
     const auto choice = [&](const char* name) {
         auto* box = new QComboBox(form);
         box->setObjectName(name);
@@ -272,7 +272,7 @@ void FaultActs::askLink(cluster::FaultKind kind, const QString& from, const QStr
     ways();
     form->onDone([=, this]() -> QString {
         if (one->currentText() == other->currentText())
-            return tr("A way has two ends: choose two machines.");
+            return tr("A link has two ends: choose two machines.");
         act(cluster::InjectFault{{.kind = kindNow(),
                                   .machine = one->currentText().toStdString(),
                                   .other = other->currentText().toStdString(),

@@ -256,7 +256,7 @@ void MachineActs::askRemoval(const QString& machine, QPoint at) {
     form->onDone([=, this] {
         // Said above already; by force it can be done all the same.
         if (!force->isChecked() && cluster::whyItStays(*now, name))
-            return tr("Etcd does not agree. By force it goes all the same.");
+            return tr("etcd does not agree. By force, the machine is removed anyway.");
         act(cluster::RemoveMachine{name, force->isChecked()});
         return QString();
     });

@@ -145,8 +145,8 @@ void SnapshotActs::load(const QString& path) {
 }
 
 void SnapshotActs::askForeignSnapshot(const QString& path, const QString& why) {
-    auto* form = new Popover(tr("A snapshot of another cluster"), tr("Load it all the same"),
-                             workspace_.window);
+    auto* form =
+        new Popover(tr("A snapshot of another cluster"), tr("Load anyway"), workspace_.window);
     form->addWords(why);
     form->onAccept([=, this] { loadSnapshot(session(), path, this); });
     form->openAt(centre());

@@ -81,18 +81,18 @@ void ClientsBox::turn(State state, const QString& why) {
 void ClientsBox::retranslate() {
     setWindowTitle(tr("Connect kubectl"));
     words_->setText(state_ == State::Closed
-                        ? tr("Nobody is let in now.")
+                        ? tr("No client can connect now.")
                         : tr("kubectl, helm and every other client may talk to this cluster. What "
                              "they do is seen here, and can be undone. Paste this line into a "
                              "terminal of this computer:"));
     const bool missing = QStandardPaths::findExecutable(QStringLiteral("kubectl")).isEmpty();
     note_->setText(missing ? tr("kubectl is not installed on this computer.")
-                           : tr("Only programs of yours on this computer can come in."));
+                           : tr("Only your own programs on this computer can connect."));
     shell_->setAccessibleName(tr("The shell that the line is for"));
     line_->setAccessibleName(tr("The line for the terminal"));
     copy_->setText(tr("Copy"));
     terminal_->setText(tr("Open in my own terminal"));
-    stop_->setText(state_ == State::Closed ? tr("Let them in again") : tr("Stop"));
+    stop_->setText(state_ == State::Closed ? tr("Allow connections") : tr("Stop"));
     close_->setText(tr("Close"));
 }
 

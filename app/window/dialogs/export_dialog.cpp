@@ -55,11 +55,11 @@ ExportDialog::ExportDialog(Preferences& preferences, ExportScene scene, QWidget*
     , theme_(new QComboBox(this))
     , scale_(new QComboBox(this))
     , length_(new QSpinBox(this))
-    , stateless_(new QCheckBox(tr("Without state: as it is written"), this))
+    , stateless_(new QCheckBox(tr("As written, without state"), this))
     , transparent_(new QCheckBox(tr("Transparent: no background"), this))
     , legend_(new QCheckBox(tr("Legend"), this))
     , caption_(new QCheckBox(tr("Caption below"), this))
-    , document_(new QCheckBox(tr("Opens again: the cluster is inside"), this))
+    , document_(new QCheckBox(tr("Embed the simulation"), this))
     , secrets_(new QCheckBox(tr("With the values of Secrets"), this))
     , size_(views::newNamed<QLabel>("soft", this))
     , leftOut_(views::plainLabel("soft", this, true))
@@ -87,7 +87,7 @@ ExportDialog::ExportDialog(Preferences& preferences, ExportScene scene, QWidget*
     addField(tr("Length"), length_);
     namespaces_->setFixedHeight(namespaceRows * namespaces_->fontMetrics().height() * 3 / 2);
     length_->setRange(1, int(FilmOptions::longestPage));
-    length_->setSuffix(tr(" s of film"));
+    length_->setSuffix(tr(" s of animation"));
     for (QCheckBox* box : {stateless_, transparent_, legend_, caption_, document_, secrets_})
         form_->addRow(QString(), box);
     left->addStretch();
@@ -286,9 +286,8 @@ void ExportDialog::offerWhat() {
     const bool lesson = isWebPage() && scene_.hasLesson;
     if (lesson) what_->addItem(tr("The lesson, with its sentences"), int(What::Lesson));
     if (nature == views::Nature::Drawn || (text && board))
-        what_->addItem(tr("A figure for a document"), int(What::Figure));
-    if (!text || !board)
-        what_->addItem(tr("The whole picture of the screen"), int(What::Everything));
+        what_->addItem(tr("Print layout"), int(What::Figure));
+    if (!text || !board) what_->addItem(tr("The whole diagram"), int(What::Everything));
     if (seen && !board && !scene_.selected.isEmpty())
         what_->addItem(tr("What is selected"), int(What::Selected));
     if (seen && !text) what_->addItem(tr("The view as it is"), int(What::View));
@@ -374,7 +373,7 @@ void ExportDialog::showSize(const views::Sheets& sheets, const views::PictureOpt
         return size_->setText(tr("The page has the whole lesson, with its questions."));
     if (isWebPage())
         return size_->setText(
-            tr("Each sentence of the film gets a picture. The page keeps under 3 MB."));
+            tr("Each sentence of the playback gets a picture. The page keeps under 3 MB."));
     if (const QSize pixels = sheets.pixels(shown.pixelRatio); !shown.figure)
         return size_->setText(tr("%1 × %2 pixels").arg(pixels.width()).arg(pixels.height()));
     const QSize paper = sheets.millimetres().toSize();
@@ -394,7 +393,7 @@ void ExportDialog::showPicture() {
                          [&](double) { return !patience.hasExpired(); });
     if (sheets.count() == 0) {
         size_->clear();
-        preview_->setText(tr("Nothing of what is selected is in the picture."));
+        preview_->setText(tr("Nothing that is selected is in the diagram."));
         return;
     }
     showSize(sheets, shown);

@@ -94,7 +94,7 @@ void FindAction::match(const QString& letters) {
         if (!all_[i].run) item->setFlags(Qt::NoItemFlags);
     }
     if (found.empty()) {
-        auto* none = new QListWidgetItem(tr("Nothing has such a name."), list_);
+        auto* none = new QListWidgetItem(tr("No matches."), list_);
         none->setFlags(Qt::NoItemFlags);
         return;
     }

@@ -22,7 +22,7 @@ KeysSheet::KeysSheet(const ActionRegistry& registry, QWidget* parent) : QDialog(
                 ++column;
             if (column == columns.size()) columns.emplace_back();
             columns[column] << QStringLiteral("<td colspan=2><big><b>%1</b></big></td>")
-                                   .arg(menu.isEmpty() ? tr("Canvas and timeline") : menu);
+                                   .arg(menu.isEmpty() ? tr("Diagram and timeline") : menu);
         }
         columns[column] << QStringLiteral("<td><b>%1</b>&nbsp;</td><td>%2&nbsp;</td>")
                                .arg(keys.toHtmlEscaped(), does.toHtmlEscaped());

@@ -90,8 +90,7 @@ void SignsSheet::showWhatFits(const QString& letters) {
         }
         row += (shown + columns_ - 1) / columns_;
     }
-    if (row == 0)
-        grid->addWidget(views::wrappingLabel("soft", tr("No symbol has such a name.")), row++, 0);
+    if (row == 0) grid->addWidget(views::wrappingLabel("soft", tr("No symbol matches.")), row++, 0);
     grid->setRowStretch(row, 1);
     for (int column = 0; column < columns_; ++column) grid->setColumnStretch(column, 1);
     area_->setWidget(page);

@@ -37,11 +37,13 @@ WhoTalksBox::WhoTalksBox(QWidget* parent)
     setWindowTitle(tr("Who may talk to whom"));
     QBoxLayout* rows = setUpDialog(this, "whoTalks", 10, {16, 14, 16, 14});
     views::addItems(
-        rows, {views::wrappingLabel(
-                   "", tr("A row asks, a column is asked. A cell tells its reason below."), this),
-               {table_, 1},
-               says_,
-               closeButton(this)});
+        rows,
+        {views::wrappingLabel(
+             "", tr("Rows are callers, columns are their targets. A cell gives its reason below."),
+             this),
+         {table_, 1},
+         says_,
+         closeButton(this)});
     table_->setEditTriggers(QAbstractItemView::NoEditTriggers);
     table_->setSelectionMode(QAbstractItemView::SingleSelection);
     table_->setAccessibleName(windowTitle());
@@ -115,14 +117,15 @@ QString WhoTalksBox::reasonOf(std::size_t from, std::size_t to) const {
     const QString policy = views::toQString(rule.policy);
     const QString whose = rule.atCaller ? who : whom;
     switch (rule.says) {
-    case Says::Free: return tr("%1 may ask %2: no policy judges it.").arg(who, whom);
+    case Says::Free: return tr("%1 may call %2: no policy applies.").arg(who, whom);
     case Says::Allowed:
-        return tr("%1 may ask %2: the policy %3 of %4 lets it pass.").arg(who, whom, policy, whose);
+        return tr("%1 may call %2: the policy %3 of %4 lets it pass.")
+            .arg(who, whom, policy, whose);
     case Says::Partly:
-        return tr("%1 may ask %2 on some ports only: the policy %3 of %4 says so.")
+        return tr("%1 may call %2 on some ports only: the policy %3 of %4 says so.")
             .arg(who, whom, policy, whose);
     case Says::Forbidden:
-        return tr("%1 may not ask %2: the policy %3 of %4 drops it, and nobody says so.")
+        return tr("%1 may not call %2: the policy %3 of %4 drops it silently.")
             .arg(who, whom, policy, whose);
     }
     return {};

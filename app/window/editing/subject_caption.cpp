@@ -87,9 +87,9 @@ void tellOfSubject(cluster::Subject subject, const Moment& moment, const views::
     } else if (const QString done = lastActToTell(moment); !done.isEmpty()) {
         display.tell({SubjectText::tr("You did this:"), done + '.'});
     } else if (moment.frame.caption.welcomes) {
-        display.tell(
-            {SubjectText::tr("This is how the application is built."),
-             SubjectText::tr("Click a thing to edit it, or drag from its handle to join it.")});
+        display.tell({SubjectText::tr("This is how the application is built."),
+                      SubjectText::tr(
+                          "Click an object to edit it, or drag from its handle to connect it.")});
     }
 }
 

@@ -22,7 +22,7 @@ constexpr int openingSteps = 1000; // The progress bar has this many.
 constexpr const char* ownEnding = ".maqueta";
 
 QString documentFilter() {
-    return DocumentFiles::tr("Maqueta documents (*.maqueta);;All files (*)");
+    return DocumentFiles::tr("Maqueta simulations (*.maqueta);;All files (*)");
 }
 
 // "shop (2).maqueta", the first that nobody has.
@@ -93,7 +93,7 @@ DocumentFiles::DocumentFiles(const Workspace& workspace, RecoveryBar* bar)
         if (QFileInfo(path) == QFileInfo(path_)) path_.clear();
         autosave_.setDocument(path_);
         preferences_.addRecentFile(path);
-        Q_EMIT session_.told(tr("Handed in as %1. What you do next does not change that file.")
+        Q_EMIT session_.told(tr("Submitted as %1. What you do next does not change that file.")
                                  .arg(views::shownPath(path)));
         Q_EMIT pathChanged();
     });
@@ -238,8 +238,8 @@ QString DocumentFiles::folder() const {
 void DocumentFiles::chooseAndOpen() {
     workspace_.paths->open(QFileDialog::getOpenFileNames(
         window_, tr("Open"), folder(),
-        tr("Documents, lessons, manifests, and pictures that hold a document "
-           "(*.maqueta *.maqueta-lesson *.yaml *.yml *.json *.svg *.png *.html)") +
+        tr("Simulations, lessons, manifests, and pictures that hold a simulation (*.maqueta "
+           "*.maqueta-lesson *.yaml *.yml *.json *.svg *.png *.html)") +
             QStringLiteral(";;") + documentFilter()));
 }
 

@@ -183,7 +183,7 @@ void FileCommands::showOpened() {
     const auto moment = session().latest();
     // An earlier notice spoke of the cluster before.
     notify(!moment || moment->readsCommands ? QString()
-                                            : tr("In this document containers do not run their "
+                                            : tr("In this simulation containers do not run their "
                                                  "commands. The Cluster menu turns that on."));
     workspace_.selection->clear();
 }

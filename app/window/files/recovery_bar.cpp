@@ -35,8 +35,8 @@ void RecoveryBar::setWork(const std::vector<KeptWork>& work) {
 
 void RecoveryBar::retranslate() {
     if (work_.empty()) return hide();
-    showMessage(tr("Maqueta ended unexpectedly. This work was kept:"), tr("Bring it back"));
-    forget_->setText(tr("Throw it away"));
+    showMessage(tr("Maqueta ended unexpectedly. This work was kept:"), tr("Restore"));
+    forget_->setText(tr("Discard"));
     const QVariant before = choice_->currentData();
     choice_->clear();
     for (const KeptWork& work : work_) {

@@ -73,7 +73,7 @@ QSet<QString> Search::addParts(std::vector<Findable>& all) {
             return part.kind == Part::Kind::Machine || part.kind == Part::Kind::Pod;
         });
     for (const Part& part : std::as_const(parts))
-        add(part, tr("on the canvas"), [this, part] { show({part}); });
+        add(part, tr("on the diagram"), [this, part] { show({part}); });
     if (const auto graph = workspace_.canvas->currentFrame().application)
         for (const application::Node& node : graph->nodes)
             if (const Part part = views::partOf(node.id); !listed.contains(findKeyOf(part)))

@@ -220,21 +220,21 @@ void TimeControls::rename(const views::Part& part) {
     switch (part.kind) {
     case Kind::Machine:
         if (machine && !machine->registered) {
-            why = tr("%1 is called so for the life of this cluster.").arg(part.machine);
+            why = tr("%1 cannot be renamed in this cluster.").arg(part.machine);
             break;
         }
         [[fallthrough]];
     case Kind::Pod:
     case Kind::Object:
     case Kind::Visitors:
-        why = tr("Kubernetes knows %1 by this name for life: delete it, and make one with another.")
+        why = tr("Kubernetes cannot rename %1: delete it, and create one with another name.")
                   .arg(views::partName(part));
         break;
-    case Kind::Process: why = tr("A process is called after its program."); break;
+    case Kind::Process: why = tr("A process is named after its program."); break;
     case Kind::Snapshot:
         why = tr("A snapshot goes by its number and time; saved as a file it has a name.");
         break;
-    case Kind::Fault: why = tr("A fault is called after what it does."); break;
+    case Kind::Fault: why = tr("A fault is named after what it does."); break;
     case Kind::Edge:
     case Kind::Problem:
     case Kind::Note: why = tr("This has no name of its own."); break;

@@ -85,18 +85,18 @@ std::vector<Action> ViewCommands::actions() {
         {"previousProblem", tr("Previous problem"), {Qt::SHIFT | Qt::Key_F8}, inApplication([=] {
              canvas->showProblem(-1);
          })},
-        {"byRole", tr("As the architecture"), {}, arranged(Arrangement::Architecture)},
+        {"byRole", tr("By role"), {}, arranged(Arrangement::Architecture)},
         {"byZone", tr("Workers by zone"), {}, arranged(Arrangement::ByZone)},
         Action::provider("labels", [this](QMenu& menu) { fillLabels(menu); }),
         {"inGrid", tr("Workers in a grid"), {}, arranged(Arrangement::Grid)},
         {"alignLeft", tr("Align left edges"), {}, aligned(Left)},
-        {"alignCentre", tr("Align middles across"), {}, aligned(Centre)},
+        {"alignCentre", tr("Centre horizontally"), {}, aligned(Centre)},
         {"alignRight", tr("Align right edges"), {}, aligned(Right)},
-        {"alignTop", tr("Align upper edges"), {}, aligned(Top)},
-        {"alignMiddle", tr("Align middles down"), {}, aligned(Middle)},
-        {"alignBottom", tr("Align lower edges"), {}, aligned(Bottom)},
-        {"spreadAcross", tr("Spread across"), {}, aligned(Across)},
-        {"spreadDown", tr("Spread down"), {}, aligned(Down)},
+        {"alignTop", tr("Align top edges"), {}, aligned(Top)},
+        {"alignMiddle", tr("Centre vertically"), {}, aligned(Middle)},
+        {"alignBottom", tr("Align bottom edges"), {}, aligned(Bottom)},
+        {"spreadAcross", tr("Distribute horizontally"), {}, aligned(Across)},
+        {"spreadDown", tr("Distribute vertically"), {}, aligned(Down)},
     };
 }
 

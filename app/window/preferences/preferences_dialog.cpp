@@ -92,14 +92,14 @@ void PreferencesDialog::retranslate() {
         field->setAccessibleName(text);
     };
     name(language_, tr("Language"));
-    name(text_, tr("Size of texts"));
+    name(text_, tr("Text size"));
     name(theme_, tr("Theme"));
     name(presenting_, tr("Theme when presenting"));
     name(motion_, tr("Motion"));
     name(memory_, tr("Memory for going back"));
     budget_->setAccessibleName(memory_->accessibleName());
     setMemoryUsed(memoryUsed_);
-    const QStringList themes{tr("As the desktop"), tr("Light"), tr("Dark")};
+    const QStringList themes{tr("System default"), tr("Light"), tr("Dark")};
     const auto fill = [](QComboBox* box, const QStringList& entries, int row) {
         const QSignalBlocker quiet(box);
         box->clear();
@@ -108,7 +108,7 @@ void PreferencesDialog::retranslate() {
     };
     fill(theme_, themes, static_cast<int>(preferences_.theme()));
     fill(presenting_, themes, static_cast<int>(preferences_.presentingTheme()));
-    fill(motion_, {tr("As the desktop"), tr("Everything moves"), tr("Reduced: short fades")},
+    fill(motion_, {tr("System default"), tr("Full"), tr("Reduced: short fades")},
          static_cast<int>(preferences_.motion()));
     language_->setCurrentIndex(language_->findData(preferences_.language()));
     autosave_->setText(tr("What was changed is kept within seconds in %1, never over your own "

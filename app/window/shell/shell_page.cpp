@@ -53,7 +53,7 @@ void ShellPage::begin() {
 void ShellPage::greet() {
     const QStringList lines{tr("kubectl talks to the cluster in this window."),
                             tr("Try: %1").arg("\x1b[1mkubectl get pods -o wide\x1b[0m"),
-                            tr("Tab completes. Alt+1 to Alt+4 change the picture.")};
+                            tr("Tab completes. Alt+1 to Alt+4 change the view.")};
     take(lines.join("\r\n").toUtf8() + "\r\n");
 }
 

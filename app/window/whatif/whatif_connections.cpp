@@ -139,8 +139,7 @@ void WhatIfConnections::connectPage() {
         service_.post([spot](WhatIfDesk& desk) { desk.tryRemedy(spot); });
     });
     connect(page_, &WeakSpotsPage::remediesWanted, this, [this] {
-        if (state_->spots)
-            showYaml(tr("Remedies"), whatif::remediesAsYaml(state_->spots->ranked), {});
+        if (state_->spots) showYaml(tr("Fixes"), whatif::remediesAsYaml(state_->spots->ranked), {});
     });
 }
 

@@ -247,7 +247,7 @@ constexpr Description podSentencesTable[] = {
     {"NodeSelectorTerm.matchFields", "These conditions are about the name of the node."},
     {"PreferredSchedulingTerm.preference", "The nodes that match this term get the points."},
     {"PreferredSchedulingTerm.weight WeightedPodAffinityTerm.weight",
-     MAQUETA_TEXT("Fields", "A wish with a higher weight, from 1 to 100, counts for more.")},
+     MAQUETA_TEXT("Fields", "A preference with a higher weight, from 1 to 100, counts for more.")},
     {"PodAffinity.requiredDuringSchedulingIgnoredDuringExecution",
      MAQUETA_TEXT("Fields", "A pod only goes to a place where one of these pods runs.")},
     {"PodAffinity.preferredDuringSchedulingIgnoredDuringExecution",

@@ -174,7 +174,7 @@ Wire Draft::finish(const char* says, base::SentenceFields fields) const {
         if (differsAt(*node, after, "spec.volumeClaimTemplates") &&
             textAt(after, "spec.persistentVolumeClaimRetentionPolicy.whenDeleted") == "Delete" &&
             !node->as<Workload>()->claimTemplates.empty())
-            return refuse(MAQUETA_TEXT("Refusals", "{name} would have to be made anew, and its "
+            return refuse(MAQUETA_TEXT("Refusals", "{name} would have to be recreated, and its "
                                                    "retention policy would delete its claims"),
                           {{"name", node->id.name}});
         addChange(wire, *node, after);

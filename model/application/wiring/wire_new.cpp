@@ -94,9 +94,10 @@ Wire joinNew(const Graph& graph, const Node& made, const Node& onto, Use use,
              const std::vector<ObjectId>& visited) {
     const std::optional<bool> starts = startsAtNew(graph, made, onto);
     if (!starts)
-        return {.says = {MAQUETA_TEXT("Refusals",
-                                      "{name} cannot take a new {kind}. Drop it on free ground."),
-                         {{"name", onto.id.name}, {"kind", made.id.kind}}}};
+        return {
+            .says = {MAQUETA_TEXT("Refusals",
+                                  "{name} cannot take a new {kind}. Drop it on the background."),
+                     {{"name", onto.id.name}, {"kind", made.id.kind}}}};
     if (made.as<Router>() && onto.as<Workload>()) return routeToWorkload(graph, made, onto);
     const Node &from = *starts ? made : onto, &to = *starts ? onto : made;
     Draft draft(graph, from.id, to.id);

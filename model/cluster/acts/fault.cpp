@@ -123,7 +123,7 @@ constexpr FaultInfo faults[] = {
                .menu = MAQUETA_TEXT("Faults", "Damage etcd's log"),
                .palette = MAQUETA_TEXT("Faults", "Damaged log"),
                .toolTip = MAQUETA_TEXT(
-                   "Faults", "Drop it on a control plane: an entry of etcd's log is spoilt"),
+                   "Faults", "Drop it on a control plane: an entry of etcd's log is corrupted"),
                .badge = MAQUETA_TEXT("Faults", "log damaged"),
                .legend = MAQUETA_TEXT("Faults", "etcd cannot start")},
      .effect = &FaultEffect::corruptLog,
@@ -197,13 +197,13 @@ constexpr FaultInfo faults[] = {
      .texts =
          {.sentence =
               MAQUETA_TEXT("Interventions", "{amount} % of the messages of {way} are held up"),
-          .menu = MAQUETA_TEXT("Faults", "Messages overtake one another"),
-          .palette = MAQUETA_TEXT("Faults", "Disorder"),
+          .menu = MAQUETA_TEXT("Faults", "Reorder messages"),
+          .palette = MAQUETA_TEXT("Faults", "Reordering"),
           .toolTip = MAQUETA_TEXT(
               "Faults",
-              "Drop it on a machine, or on the network between two: messages overtake one another"),
-          .badge = MAQUETA_TEXT("Faults", "disorder"),
-          .legend = MAQUETA_TEXT("Faults", "messages overtake others")},
+              "Drop it on a machine, or on the network between two: messages arrive out of order"),
+          .badge = MAQUETA_TEXT("Faults", "reorders"),
+          .legend = MAQUETA_TEXT("Faults", "messages out of order")},
      .trouble =
          [](network::Trouble& t, int percent) {
              t.heldPerMillion = percent * 10'000;
@@ -218,13 +218,13 @@ constexpr FaultInfo faults[] = {
      .usual = 100,
      .most = 1'000'000,
      .texts = {.sentence = MAQUETA_TEXT("Interventions", "messages of {way} share {amount} kB/s"),
-               .menu = MAQUETA_TEXT("Faults", "Narrow link"),
-               .palette = MAQUETA_TEXT("Faults", "Narrow link"),
+               .menu = MAQUETA_TEXT("Faults", "Low bandwidth"),
+               .palette = MAQUETA_TEXT("Faults", "Low bandwidth"),
                .toolTip = MAQUETA_TEXT(
                    "Faults",
-                   "Drop it on a machine, or on the network between two: few bytes fit through"),
-               .badge = MAQUETA_TEXT("Faults", "narrow"),
-               .legend = MAQUETA_TEXT("Faults", "little fits through")},
+                   "Drop it on a machine, or on the network between two: the bandwidth is limited"),
+               .badge = MAQUETA_TEXT("Faults", "limited"),
+               .legend = MAQUETA_TEXT("Faults", "low bandwidth")},
      .trouble = [](network::Trouble& t, int kB) { t.bytesPerSecond = std::int64_t{kB} * 1000; }},
 };
 

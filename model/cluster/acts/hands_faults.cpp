@@ -32,7 +32,7 @@ Status Hands::checkFault(const Fault& f) const {
             return base::refusal({MAQUETA_TEXT("Refusals", "there is no machine called {machine}"),
                                   {{"machine", f.other}}});
         if (f.other == f.machine)
-            return refuse(MAQUETA_TEXT("Refusals", "a way leads from one machine to another one"));
+            return refuse(MAQUETA_TEXT("Refusals", "a link needs two different machines"));
         if (!w_.machine(other).on)
             return base::refusal(
                 {MAQUETA_TEXT("Refusals", "{machine} has no power: there is nothing to disturb"),
@@ -100,7 +100,7 @@ Status Hands::healFault(const Fault& wanted) {
                                     [&](const Fault& f) { return samePlace(f, wanted); });
     if (found == list.end())
         return base::refusal(
-            {MAQUETA_TEXT("Refusals", "there is no such fault to heal: {fault} on {machine}"),
+            {MAQUETA_TEXT("Refusals", "there is no such fault to repair: {fault} on {machine}"),
              {{"fault", std::string(info(wanted.kind).name)}, {"machine", wanted.machine}}});
     const Fault fault(*found); // it goes from the list
     if (Status status = applyFault(fault, false); !status) return status;

@@ -150,7 +150,7 @@ public:
     }
     Status operator()(const HealNetwork&) {
         if (!step_.hands().networkBroken())
-            return refusal({MAQUETA_TEXT("Refusals", "the network is whole: nothing to heal")});
+            return refusal({MAQUETA_TEXT("Refusals", "the network is not cut: nothing to repair")});
         step_.hands().healNetwork();
         return {};
     }

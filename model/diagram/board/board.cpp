@@ -31,10 +31,10 @@ public:
                                              "manifests with Ctrl+O."));
             board_.whole = board_.bounds;
         } else if (arranged_.hiddenCalls > 0) {
-            remark(
-                {board_.bounds.x, board_.bounds.y - 26}, 13,
-                MAQUETA_TEXT("Board",
-                             "There are too many calls to draw. Select a unit to see its calls."));
+            remark({board_.bounds.x, board_.bounds.y - 26}, 13,
+                   MAQUETA_TEXT(
+                       "Board",
+                       "There are too many calls to draw. Select a workload to see its calls."));
         }
         enlarge();
     }

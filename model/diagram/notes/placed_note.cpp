@@ -77,7 +77,7 @@ private:
         if (!things_.boxOf(note.around).empty()) return {};
         for (const std::string& name : thingsHeldBy(note)) {
             if (things_.find(name) || name.starts_with("Note/")) continue;
-            const base::Sentence away{MAQUETA_TEXT("Board", "{name} is not in the picture."),
+            const base::Sentence away{MAQUETA_TEXT("Board", "{name} is not in the diagram."),
                                       {{"name", name.substr(name.rfind('/') + 1)}}};
             return options_.local ? away.text(options_.local) : away.text();
         }

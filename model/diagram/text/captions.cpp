@@ -124,7 +124,7 @@ constexpr CaptionRule rules[] = {
      MAQUETA_TEXT("Captions", "The cut in the network is repaired:"),
      MAQUETA_TEXT("Captions", "messages get through again.")},
     {BeatKind::FaultInjected, nullptr, MAQUETA_TEXT("Captions", "You cause a fault: {text}."),
-     MAQUETA_TEXT("Captions", "Click the × on its badge to repair it."), true, true},
+     MAQUETA_TEXT("Captions", "Click its × to repair it."), true, true},
     {BeatKind::FaultHealed, nullptr, MAQUETA_TEXT("Captions", "You repair the fault."), "", true},
     {BeatKind::ProcessCrashed, nullptr, MAQUETA_TEXT("Captions", "{process} crashes on {machine}."),
      MAQUETA_TEXT("Captions", "What it had in memory is gone.")},

@@ -250,8 +250,9 @@ private:
             "Containers with the images of the dump are assumed to run, and to be ready as soon as "
             "their probes allow. Their commands are not read, and their use is made up.")});
         say(containers_.illPods(),
-            MAQUETA_TEXT("Import", "{count} {count|pod is ill and stays|pods are ill and stay} so. "
-                                   "Replacements are ill, too, where all pods of a template are."));
+            MAQUETA_TEXT("Import",
+                         "{count} {count|pod is failing and stays|pods are failing and stay} so. "
+                         "Replacements fail, too, where all pods of a template do."));
         say(dead_, MAQUETA_TEXT("Import", "{count} {count|node does not answer, and is|nodes do "
                                           "not answer, and are} assumed to have no power."));
         say(madeNodes_,

@@ -201,7 +201,7 @@ void Collector::addRemarks() {
         remarkOnGap({MAQUETA_TEXT("Import", "The dump is damaged or breaks off here, so objects "
                                             "may be missing: {list}."),
                      {{"list", tallyText(damaged_)}}});
-    count(MAQUETA_TEXT("Import", "{count} {count|object stands|objects stand} twice in the dump "
+    count(MAQUETA_TEXT("Import", "{count} {count|object appears|objects appear} twice in the dump "
                                  "and {count|differs|differ}. The newer copy counts."),
           differing_);
     count(MAQUETA_TEXT("Import", "The values of {count} {count|Secret|Secrets} were dropped."),
@@ -214,7 +214,7 @@ void Collector::addRemarks() {
     list(MAQUETA_TEXT("Import", "These versions were converted to those of Kubernetes 1.32: "
                                 "{list}."),
          converted_);
-    list(MAQUETA_TEXT("Import", "These objects only tell of the past, and were left out: {list}."),
+    list(MAQUETA_TEXT("Import", "These objects only record the past, and were left out: {list}."),
          leftOut_);
     list(MAQUETA_TEXT("Import", "These files hold no objects: {list}."), useless);
 }

@@ -33,7 +33,7 @@ base::Result<Grade> bestVerdict(StudentRun& run, sim::Duration until) {
 Sentence whyNotSolved(const Grade& grade) {
     if (!grade.breaches.empty()) {
         const Breach& first = grade.breaches.front();
-        return {MAQUETA_TEXT("Findings", "rule {number} is broken {seconds} s after the turn"),
+        return {MAQUETA_TEXT("Findings", "rule {number} is broken {seconds} s into the exercise"),
                 {{"number", std::to_string(first.rule + 1)},
                  {"seconds", std::to_string((first.from - grade.turn).wholeSeconds())}}};
     }

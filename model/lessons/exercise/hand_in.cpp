@@ -56,9 +56,9 @@ Json toJson(const HandIn& handIn) {
 
 base::Result<HandIn> handInOf(const document::Document& document) {
     if (document.handIn.is_null())
-        return base::refusal(
-            {MAQUETA_TEXT("Refusals", "this is a document, but no hand-in of an exercise")});
-    Fields f(document.handIn, {MAQUETA_TEXT("Refusals", "hand-in")});
+        return base::refusal({MAQUETA_TEXT(
+            "Refusals", "this is a simulation file, but not a submission of an exercise")});
+    Fields f(document.handIn, {MAQUETA_TEXT("Refusals", "submission")});
     if (const base::Status status = checkFormatNumber(f, handInFormat); !status)
         return status.error();
     Reader reader;

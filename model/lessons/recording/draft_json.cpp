@@ -94,7 +94,7 @@ public:
         each(f, "pins", [&](Fields& p) {
             Pin one = pin(p);
             if (out.pin(one.id))
-                p.fail(Fields::about(MAQUETA_TEXT("Refusals", "two beats are called \"{name}\""),
+                p.fail(Fields::about(MAQUETA_TEXT("Refusals", "two steps are called \"{name}\""),
                                      one.id));
             out.pins.push_back(std::move(one));
         });

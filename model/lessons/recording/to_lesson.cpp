@@ -102,9 +102,10 @@ private:
         const auto lack = [](const char* pattern) { return base::refusal({pattern}); };
         const bool judged = !draft_.goals.empty() || !draft_.rules.empty();
         if (judged && !outline_.turn)
-            return lack(MAQUETA_TEXT("Recording", "Put the student's turn on the timeline."));
+            return lack(
+                MAQUETA_TEXT("Recording", "Put the start of the exercise on the timeline."));
         if (outline_.turn && draft_.goals.empty())
-            return lack(MAQUETA_TEXT("Recording", "Choose a goal on the board."));
+            return lack(MAQUETA_TEXT("Recording", "Choose a goal on the diagram."));
         if (draft_.title.empty()) return lack(MAQUETA_TEXT("Recording", "Write a title."));
         if (outline_.turn && draft_.task.empty())
             return lack(MAQUETA_TEXT("Recording", "Write the task."));
@@ -321,8 +322,9 @@ private:
     base::Status tell(const Outline::Place& place) {
         const Pin& pin = *draft_.pin(place.pin);
         if (place.state == Outline::Place::State::Lost)
-            return lackOfPin(MAQUETA_TEXT("Recording", "The beat of the pin at {time} does not "
-                                                       "come in this run. Move or remove the pin."),
+            return lackOfPin(MAQUETA_TEXT("Recording",
+                                          "The step of the marker at {time} does not come in this "
+                                          "run. Move or remove the marker."),
                              place.spot);
         if (place.state == Outline::Place::State::AfterTurn || pin.kind == Pin::Kind::Turn ||
             pin.kind == Pin::Kind::End)

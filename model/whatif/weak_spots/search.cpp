@@ -135,7 +135,7 @@ struct RemedyTrial::State {
         : spot(std::move(weak)), remedy(spot.remedy.value_or(Remedy())) {
         tried.question.changes = remedy.changes;
         if (!spot.remedy) {
-            end(false, {MAQUETA_TEXT("WhatIf", "It has no remedy that the model could try.")},
+            end(false, {MAQUETA_TEXT("WhatIf", "It has no fix that the model could try.")},
                 spot.question);
         } else if (auto started = Run::start(world, tried.question)) {
             applying.emplace(*std::move(started));
@@ -153,7 +153,7 @@ struct RemedyTrial::State {
     }
 
     void endRefused(const std::string& why) {
-        end(false, {MAQUETA_TEXT("WhatIf", "The remedy could not be tried: {why}"), {{"why", why}}},
+        end(false, {MAQUETA_TEXT("WhatIf", "The fix could not be tried: {why}"), {{"why", why}}},
             {});
     }
 
@@ -163,8 +163,8 @@ struct RemedyTrial::State {
         const auto waits = std::ranges::find(answer.unplaced, remedy.workload, &Unplaced::workload);
         if (waits != answer.unplaced.end())
             return end(false,
-                       {MAQUETA_TEXT("WhatIf", "The remedy does not help, because {pod} finds no "
-                                               "node: {why}"),
+                       {MAQUETA_TEXT("WhatIf",
+                                     "The fix does not help, because {pod} finds no node: {why}"),
                         {{"pod", waits->pod}, {"why", waits->reason}}},
                        {});
         series.emplace(applied.afterwards());
@@ -172,8 +172,7 @@ struct RemedyTrial::State {
         if (suspect == series->survey.suspects.end())
             return end(
                 false,
-                {MAQUETA_TEXT("WhatIf", "The remedy does not help, because no pod gets ready.")},
-                {});
+                {MAQUETA_TEXT("WhatIf", "The fix does not help, because no pod gets ready.")}, {});
         series->trials = trialsAgainst(series->survey, suspect->second, spot);
     }
 
@@ -190,13 +189,13 @@ struct RemedyTrial::State {
             const bool takesMore = left.harm == spot.harm && finding.ofZone && !ofZone &&
                                    concernOf(spot) == Concern::Placement;
             const bool milder = left.harm > spot.harm || takesMore;
-            return end(
-                milder,
-                {milder ? MAQUETA_TEXT("WhatIf", "The remedy helps in part. {weakness}: {cost}.")
-                        : MAQUETA_TEXT("WhatIf", "The remedy does not help. {weakness}: {cost}."),
-                 {},
-                 {{"weakness", left.weakness}, {"cost", left.cost}}},
-                left.question);
+            return end(milder,
+                       {milder
+                            ? MAQUETA_TEXT("WhatIf", "The fix helps in part. {weakness}: {cost}.")
+                            : MAQUETA_TEXT("WhatIf", "The fix does not help. {weakness}: {cost}."),
+                        {},
+                        {{"weakness", left.weakness}, {"cost", left.cost}}},
+                       left.question);
         }
         end(true,
             {relief(), {{"name", remedy.workload.name}, {"trials", std::to_string(over.done)}}},
@@ -207,19 +206,18 @@ struct RemedyTrial::State {
         switch (concernOf(spot)) {
         case Concern::Placement:
             return MAQUETA_TEXT("WhatIf",
-                                "The remedy helps: {name} stays up in {trials} of {trials} "
-                                "trials.");
+                                "The fix helps: {name} stays up in {trials} of {trials} trials.");
         case Concern::Room:
-            return MAQUETA_TEXT("WhatIf", "The remedy helps: all pods of {name} find a node in "
-                                          "{trials} of {trials} trials.");
+            return MAQUETA_TEXT(
+                "WhatIf",
+                "The fix helps: all pods of {name} find a node in {trials} of {trials} trials.");
         case Concern::Drains:
             return MAQUETA_TEXT("WhatIf",
-                                "The remedy helps: {name} lets {trials} of {trials} drains "
-                                "pass.");
+                                "The fix helps: {name} lets {trials} of {trials} drains pass.");
         case Concern::Memory: break;
         }
-        return MAQUETA_TEXT("WhatIf", "The remedy helps: the pods of {name} stay, as long as they "
-                                      "use no more than they request.");
+        return MAQUETA_TEXT("WhatIf", "The fix helps: the pods of {name} stay, as long as they use "
+                                      "no more than they request.");
     }
 
     WeakSpot spot;

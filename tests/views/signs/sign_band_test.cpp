@@ -141,7 +141,7 @@ private Q_SLOTS:
                                   "ingress: [{from: [{podSelector: {matchLabels: {app: api}}}]}]"));
         show();
         expectOn("NetworkPolicy", "only-api",
-                 {"NetworkPolicy", "only-api", "guards db", "lets in only api"});
+                 {"NetworkPolicy", "only-api", "protects db", "lets in only api"});
         const diagram::SignBand band = *layoutIn(1190, 640).signs();
         QCOMPARE(band.callEdges.size(), std::size_t{2});
         for (const diagram::CallEdge& call : band.callEdges)

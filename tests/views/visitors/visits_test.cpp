@@ -144,7 +144,7 @@ private Q_SLOTS:
             const QStringList words = drawn(under(cluster::Subject::Workloads, stage.here())).words;
             return words.filter(QRegularExpression(pattern)).size() == 1;
         };
-        QVERIFY(says("lost: db leads nowhere"));
+        QVERIFY(says("lost: db is not found"));
         stage.act(served("db", 0));
         stage.run(sim::seconds(5));
         QVERIFY(says("lost: the Service db has no pod"));

@@ -28,7 +28,7 @@ Minimap::Minimap(const CanvasScene& scene, QWidget* parent) : QWidget(parent), s
 
 void Minimap::retranslate() {
     setToolTip(tr("Click to look there; Ctrl+0 shows everything"));
-    setAccessibleName(tr("Map of the picture"));
+    setAccessibleName(tr("Map of the diagram"));
 }
 
 void Minimap::setSeen(const QRectF& seen) {

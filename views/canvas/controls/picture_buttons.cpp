@@ -108,8 +108,8 @@ void PictureButtons::retranslate() {
     snapshot_->setToolTip(tr("Saves all that etcd stores"));
     for (QAbstractButton* restore : restores_)
         restore->setToolTip(tr("Brings the cluster back to this snapshot"));
-    legend_->setToolTip(tr("Explains what is on the picture"));
-    fit_->setToolTip(tr("Shows the whole picture (Ctrl+0)"));
+    legend_->setToolTip(tr("Explains what is on the diagram"));
+    fit_->setToolTip(tr("Shows the whole diagram (Ctrl+0)"));
     if (!scene().empty()) follow();
 }
 

@@ -59,14 +59,14 @@ bool diskLost(const cluster::MachinePicture& machine, const cluster::Picture& pi
 
 DropVerdict powerCut(const Part& target, const cluster::Picture& picture) {
     const auto* machine = machineOf(target, picture);
-    if (!machine) return {false, DropText::tr("Power belongs to machines: drop it on a card")};
+    if (!machine) return {false, DropText::tr("Drop the power cut on a machine")};
     if (!machine->on) return {false, DropText::tr("%1 has no power already").arg(target.machine)};
     return {true, DropText::tr("Cut the power of %1").arg(target.machine)};
 }
 
 DropVerdict cable(const Part& target, const cluster::Picture& picture) {
     const auto* machine = machineOf(target, picture);
-    if (!machine) return {false, DropText::tr("A cable belongs to a machine: drop it on a card")};
+    if (!machine) return {false, DropText::tr("Drop it on a machine to pull its cable")};
     return {true, machine->plugged ? DropText::tr("Pull the cable of %1").arg(target.machine)
                                    : DropText::tr("Plug the cable of %1 in").arg(target.machine)};
 }
@@ -112,12 +112,12 @@ DropVerdict fault(cluster::FaultKind kind, const Part& target, const cluster::Pi
     const auto* machine = machineOf(target, picture);
     const bool ofProcess = info.place == cluster::FaultPlace::Process;
     if (target.kind == Part::Kind::Network && info.place == cluster::FaultPlace::Link)
-        return {true, DropText::tr("Choose the two machines between which it is…")};
+        return {true, DropText::tr("Choose the two machines…")};
     if (!machine)
         return {false, ofProcess ? DropText::tr("Drop it on a process or on a machine")
                        : info.place == cluster::FaultPlace::Link
                            ? DropText::tr("Drop it on a machine, or on the network between two")
-                           : DropText::tr("This belongs to a machine: drop it on a card")};
+                           : DropText::tr("Drop it on a machine")};
     if (!machine->on)
         return {false,
                 DropText::tr("%1 has no power: there is nothing to disturb").arg(target.machine)};
@@ -252,7 +252,7 @@ DropVerdict judgeDrop(const DragItem& item, const Part& target, const cluster::P
         if (file->holds == DroppedFile::Holds::Snapshot)
             return {true, DropText::tr("Load this snapshot"), true};
         if (file->holds == DroppedFile::Holds::Document)
-            return {true, DropText::tr("Open it in the place of this cluster"), true};
+            return {true, DropText::tr("Open it instead of this cluster"), true};
     }
     if (isWorkload(item))
         return workload(target, picture,

@@ -295,7 +295,7 @@ void FleetPainter::drawLegend() {
     const auto bars = [&](const diagram::FleetPool& pool) { return showsBars(pool, scale_); };
     const bool counted = std::ranges::any_of(fleet_.pools, bars);
     QStringList hints{counted ? CanvasText::tr("A bar stands for many nodes.")
-                              : CanvasText::tr("One tile is one node.")};
+                              : CanvasText::tr("One box is one node.")};
     if (look_.stock) // Only a window can zoom.
         hints.prepend(hints.first() + ' ' +
                       (counted ? CanvasText::tr("Zoom in to see them.")

@@ -215,7 +215,7 @@ QList<TileSign> tileSigns() {
             {&TileState::off, &FleetCount::off, CanvasText::tr("no power")},
             {&TileState::cutOff, &FleetCount::cutOff, CanvasText::tr("cut off")},
             {&TileState::faulty, &FleetCount::faulty, CanvasText::tr("has a fault")},
-            {&TileState::troubled, &FleetCount::troubled, CanvasText::tr("a pod is in trouble")},
+            {&TileState::troubled, &FleetCount::troubled, CanvasText::tr("a pod has a problem")},
             {&TileState::cordoned, &FleetCount::cordoned, CanvasText::tr("cordoned")},
             {&TileState::tainted, nullptr, CanvasText::tr("has a taint")},
             {&TileState::joining, nullptr, CanvasText::tr("joining")},

@@ -71,7 +71,7 @@ bool MachineItem::isStarting() const {
 QString MachineItem::saysReady() const {
     const auto silence = silenceOf(canvas().picture(), machine());
     if (!silence || *silence < newsLate) return CanvasText::tr("the API says Ready");
-    return CanvasText::tr("the API still says Ready, %1 s after its last sign of life")
+    return CanvasText::tr("the API still says Ready, %1 s after its last heartbeat")
         .arg(silence->wholeSeconds());
 }
 

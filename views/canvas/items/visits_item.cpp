@@ -56,7 +56,7 @@ QString visitLossText(const cluster::Picture& picture, const diagram::VisitLoss&
     case FlowEnd::NotLetOut: return CanvasText::tr("a policy keeps %1 from calling").arg(who);
     case FlowEnd::NoEndpoints:
         return CanvasText::tr("the Service %1 has no pod for them").arg(plain(loss.step.service));
-    case FlowEnd::NoName: return CanvasText::tr("%1 leads nowhere").arg(to);
+    case FlowEnd::NoName: return CanvasText::tr("%1 is not found").arg(to);
     case FlowEnd::NoDns: return CanvasText::tr("DNS does not answer");
     case FlowEnd::NodeLost:
         if (to.isEmpty()) return CanvasText::tr("no worker answers");

@@ -117,10 +117,10 @@ void addFaultBadges(std::vector<CanvasSign>& signs) {
 }
 
 SignGroup tileGroup() {
-    SignGroup group{SignText::tr("Tiles of a large cluster"), {}};
+    SignGroup group{SignText::tr("Nodes of a large cluster"), {}};
     for (const TileSign& tile : tileSigns()) group.signs.push_back(tile.row());
-    group.signs.front().meaning = SignText::tr("Each tile is a node, filled as far as its pods "
-                                               "have reserved it. Zoom in to see its card.");
+    group.signs.front().meaning = SignText::tr(
+        "Each box is a node, filled as far as its pods have reserved it. Zoom in to see its pods.");
     return group;
 }
 
@@ -162,7 +162,7 @@ std::vector<SignGroup> MachineSigns::groups() {
          tr("The node and its pods run, but no API server accepts its heartbeat."),
          badge(CanvasText::tr("no API"), Tone::InkSoft)},
         {tr("NotReady"),
-         tr("A badge tells what the API server says. This node gets no pods and no traffic."),
+         tr("The status shows what the API server says. This node gets no pods and no traffic."),
          badge(CanvasText::tr("NotReady"), Tone::NotReady)},
         {tr("Joining or leaving"), tr("The machine is not a Node yet, or is being removed."),
          badge(CanvasText::tr("joining"), Tone::Pending)},
@@ -188,10 +188,10 @@ std::vector<SignGroup> MachineSigns::groups() {
         {tr("Stopped process"), tr("It does not run."), process(false, false, false), "Stopped",
          tr("does not run")},
         {tr("Members of etcd"),
-         tr("Each lamp is a member: it counts, it waits, or it is off. A line marks the "
-            "majority (quorum)."),
+         tr("Each light is a member: it counts, it waits, or it is off. A line marks the majority "
+            "(quorum)."),
          lamps({Lit, Waiting, Dark})},
-        {tr("Votes"), tr("During an election, each blue lamp is a vote."),
+        {tr("Votes"), tr("During an election, each blue light is a vote."),
          lamps({Voted, Voted, Dark})},
         {tr("Blue ring"), tr("When it is empty, an election begins or a Lease runs out."),
          ring(Tone::Leader), "Timer", tr("time left")},
@@ -234,9 +234,9 @@ std::vector<SignGroup> MachineSigns::groups() {
         {tr("Lost message"), tr("It bursts where it is lost."),
          [](Drawing& d, QPointF at, double) { drawLostMessage(d, at, 0.25); }},
     };
-    groups.push_back({tr("Faults: the × on a badge repairs it"), {}});
+    groups.push_back({tr("Faults: click the × to repair one"), {}});
     groups.back().signs = {
-        {tr("Broken road"), tr("A cable is out, or the network is cut here (a partition)."),
+        {tr("Broken link"), tr("A cable is out, or the network is cut here (a partition)."),
          [](Drawing& d, QPointF at, double half) {
              drawRamp(d, roadThrough(at, 4 * half), 6, true);
          }},

@@ -202,7 +202,7 @@ void CutTool::drawView(Drawing& d) const {
         says = DropText::tr(
             "Messages from B to A are lost. Click a machine to change its side (Tab, S).");
     if (!complete())
-        says = DropText::tr("One side is empty: click machines to part them (Tab, S).");
+        says = DropText::tr("One side is empty: click machines to separate them (Tab, S).");
     const QString labels[] = {DropText::tr("One way or both (O)"), DropText::tr("Cut (Enter)"),
                               DropText::tr("Leave (Esc)")};
     QRectF* const boxes[] = {&turn_, &apply_, &cancel_};

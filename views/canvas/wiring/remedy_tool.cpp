@@ -21,7 +21,7 @@ namespace {
 const Words callButtonWords{.px = 13, .weight = medium, .align = Qt::AlignHCenter, .above = true};
 
 QString callButtonText() {
-    return DropText::tr("Send visits along this call");
+    return DropText::tr("Send traffic along this call");
 }
 
 application::Wire wireOfRemedy(const application::Remedy& remedy) {
@@ -144,8 +144,8 @@ QString RemedyTool::hintFor(const Part& part) const {
     const application::Wire offer = offerFor(part);
     if (!offer) return {};
     if (part.kind == Part::Kind::Edge)
-        return DropText::tr("No visits follow this call. Select it and press Enter to send them.");
-    return DropText::tr("Enter applies the remedy: %1").arg(sentenceText(offer.says));
+        return DropText::tr("No traffic uses this call. Select it and press Enter to send some.");
+    return DropText::tr("Enter applies the fix: %1").arg(sentenceText(offer.says));
 }
 
 void RemedyTool::fillMenu(QMenu& menu, const Part& part) {

@@ -263,8 +263,8 @@ application::Wire WireTool::removal(const Part& edge) const {
 QString WireTool::tipAt(QPoint at) const {
     const std::optional<Handle> handle = busy() ? std::nullopt : handleAt(at);
     if (!handle) return {};
-    return (handle->asks ? DropText::tr("Drag from here to a Service that %1 is to ask.")
-                         : DropText::tr("Drag from here to what %1 is to select or use."))
+    return (handle->asks ? DropText::tr("Drag from here to a Service that %1 should call.")
+                         : DropText::tr("Drag from here to what %1 should select or use."))
         .arg(toQString(handle->id.name));
 }
 

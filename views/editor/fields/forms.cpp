@@ -46,7 +46,7 @@ private:
     }
     static Field immutable() {
         return toggle("/immutable", true, tr("Immutable"),
-            tr("Once this is on, the data cannot change until the object is made anew."));
+            tr("Once this is on, the data cannot change until the object is recreated."));
     }
     static Field accessModes() {
         return choice("/spec/accessModes",

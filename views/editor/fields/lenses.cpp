@@ -261,7 +261,7 @@ Lens keysAndValues() {
         for (const Json& row : entered) {
             const QString key = textAt(row, "/key");
             if (map.contains(key.toStdString()))
-                return complaint(FormText::tr("The key %1 stands twice.").arg(key));
+                return complaint(FormText::tr("The key %1 appears twice.").arg(key));
             map[key.toStdString()] = row.value("value", Json(""));
         }
         return Reading{map};

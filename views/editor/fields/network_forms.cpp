@@ -159,7 +159,7 @@ public:
                     .offering(podLabels).hint(tr("all pods")),
                  choice("/spec/policyTypes",
                     {{"Ingress", tr("what comes in")}, {"Egress", tr("what goes out")},
-                     {"Ingress, Egress", tr("both directions")}}, tr("Judges"),
+                     {"Ingress, Egress", tr("both directions")}}, tr("Applies to"),
                     about("NetworkPolicySpec.policyTypes"))
                     .through(judgedDirections()),
                  links(EdgeType::Protects, tr("Protects"),

@@ -306,7 +306,7 @@ void Form::showRefusal(const Sent& sent, const EditAnswer& answer) {
     const Json after = resultFor(context_.id, sent.act);
     if (!here || after.is_null() || context_.id.kind == "Node" || !saysImmutable(words))
         return refusal_->showMessage(words);
-    refusal_->showMessage(words, tr("Delete it and make it anew"));
+    refusal_->showMessage(words, tr("Delete and recreate it"));
     replaceObject_ = [this, after, origin = sent.origin] {
         if (origin) origin->takeBack();
         ask(cluster::EditObjects{{{expected(), nullptr}, {nullptr, after}}}, nullptr);

@@ -59,7 +59,7 @@ QString sayWhatIsMade(const application::ObjectId& made, const application::Obje
     const auto named = [](const application::ObjectId& id) {
         return toQString(partOf(id).object.text());
     };
-    if (made == edited) return YamlDraft::tr("%1 is gone. Apply makes it anew.").arg(named(made));
+    if (made == edited) return YamlDraft::tr("%1 is gone. Apply recreates it.").arg(named(made));
     if (!instead) return YamlDraft::tr("Apply also makes %1.").arg(named(made));
     return YamlDraft::tr("Apply makes %1, and %2 stays: the API changes no name, namespace or "
                          "kind. F2 on the diagram renames.")

@@ -247,7 +247,7 @@ void YamlEditor::showRemarks(const QVector<YamlRemark>& remarks, bool reveal) {
             remark.says.size() > longest ? remark.says.left(longest) + u'…' : remark.says;
         lines << (remark.line < 0 ? says : tr("Line %1: %2").arg(remark.line + 1).arg(says));
     }
-    if (remarks.size() > mostLines) lines << tr("More remarks stand at their lines.");
+    if (remarks.size() > mostLines) lines << tr("More remarks are shown at their lines.");
     const bool wrong = std::ranges::any_of(remarks, &YamlRemark::wrong);
     const bool news = message_->text() != lines.join('\n');
     message_->setText(lines.join('\n'));

@@ -129,7 +129,7 @@ private:
         frame.layout = std::make_shared<const diagram::LayoutOptions>(std::move(layout));
         FigureWords words = words_;
         words.troubles.clear();
-        words.remarks << ExportText::tr("Each card is a group, which has a page of its own.");
+        words.remarks << ExportText::tr("Each box is a group, which has a page of its own.");
         pages_.push_back(pageOf(sceneOf(frame), words));
     }
 
@@ -198,7 +198,7 @@ private:
             if (edge.to.kind == "Service" && own.contains(edge.from) && !own.contains(edge.to))
                 asked.insert(edge.to);
         if (!asked.empty())
-            words.remarks << ExportText::tr("A Service without a card is on another page, too.");
+            words.remarks << ExportText::tr("A Service without a box is on another page, too.");
         frame.application = graphOfPage(graph, own, asked);
         frame.layout = std::make_shared<const diagram::LayoutOptions>(layoutWithNotesOf(own));
         return pageOf(sceneOf(frame), words);

@@ -87,7 +87,7 @@ private:
             if (missing != spot.remedy->changes.end()) continue;
             question.changes.erase(question.changes.begin(), rest);
             const QString remedy =
-                tr("A remedy for %1: %2")
+                tr("A fix for %1: %2")
                     .arg(toQString(spot.workload.name), sentenceText(spot.remedy->title));
             return question.changes.empty() ? remedy : remedy + dot() + titleOf(question);
         }
@@ -313,9 +313,9 @@ private:
         writeTable(
             {{{}, 0.5},
              {tr("Workload"), 2.1},
-             {tr("What is weak"), 2.3},
+             {tr("Weakness"), 2.3},
              {tr("What it costs"), 2.3},
-             {tr("Remedy"), 2.8}},
+             {tr("Fix"), 2.8}},
             spots.ranked, [&](const whatif::WeakSpot& spot) {
                 const QString callers =
                     spot.callers == 0 ? QString()
@@ -329,7 +329,7 @@ private:
                                        : Cell{{}, tr("The model knows none.")}};
             });
         if (!spots.ranked.empty())
-            pages_.paragraph(tr("Each cost was measured in its trial. The remedies are proposals, "
+            pages_.paragraph(tr("Each cost was measured in its trial. The fixes are proposals, "
                                 "which Maqueta can try and save as YAML."),
                              13, regular, Tone::InkSoft);
     }

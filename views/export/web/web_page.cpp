@@ -254,10 +254,10 @@ ExportOutcome exportWebPage(const WebPage& page, const PictureOptions& wanted, c
     }
     std::size_t kept = countDrawn(pictures);
     if (kept == 0)
-        return {Kind::Failed,
-                ExportText::tr("%1 is not written: %2")
-                    .arg(shownPath(path),
-                         ExportText::tr("nothing of what was chosen is in the picture"))};
+        return {
+            Kind::Failed,
+            ExportText::tr("%1 is not written: %2")
+                .arg(shownPath(path), ExportText::tr("nothing that was chosen is in the diagram"))};
     QByteArray html = pageHtml(page, pictures);
     while (html.size() > largestWebPage && kept > 1) {
         const double share = double(largestWebPage) / double(html.size());

@@ -213,10 +213,10 @@ void ExercisePanel::fill() {
     fillHandedIn();
     fillHints();
     again_->setText(tr("Start again"));
-    again_->setToolTip(tr("A new try begins at your turn. This one stays as a branch."));
+    again_->setToolTip(tr("A new try begins at the exercise start. This one stays as a branch."));
     handIn_->setText(state_.broken() > 0
-                         ? tr("Hand in unsolved…")
-                         : tr("Hand in with %1 of %2…").arg(state_.met()).arg(state_.goals.size()));
+                         ? tr("Submit unsolved…")
+                         : tr("Submit with %1 of %2…").arg(state_.met()).arg(state_.goals.size()));
     const int needed = again_->sizeHint().width() + handIn_->sizeHint().width() +
                        buttons_->spacing() + 2 * (besideRows + besideWords);
     buttons_->setDirection(needed < width() ? QBoxLayout::LeftToRight : QBoxLayout::TopToBottom);
@@ -258,14 +258,14 @@ void ExercisePanel::fillOutcome() {
 void ExercisePanel::fillHandedIn() {
     handedInNote_->setHidden(!handedIn_);
     if (!handedIn_) return;
-    QString said = (handedIn_->broken > 0 ? tr("Handed in with %1 of %2 and a broken rule at %3.")
-                                          : tr("Handed in with %1 of %2 at %3."))
+    QString said = (handedIn_->broken > 0 ? tr("Submitted with %1 of %2 and a broken rule at %3.")
+                                          : tr("Submitted with %1 of %2 at %3."))
                        .arg(handedIn_->met)
                        .arg(state_.goals.size())
                        .arg(clockLabel(handedIn_->at));
     const bool differs = handedIn_->met != state_.met() || handedIn_->broken != state_.broken();
     if (differs)
-        said += ' ' + tr("That is not what you see now. Hand in again if this should count.");
+        said += ' ' + tr("That is not what you see now. Submit again if this should count.");
     handedInNote_->setText(said);
     setStyleFlag(handedInNote_, "differs", differs);
 }

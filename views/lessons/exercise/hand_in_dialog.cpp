@@ -16,7 +16,7 @@ HandInDialog::HandInDialog(const QString& name, QWidget* parent)
     , standing_(newNamed<QLabel>("heading", this))
     , holds_(newNamed<QLabel>("soft", this))
     , name_(new QLineEdit(this)) {
-    setWindowTitle(tr("Hand in"));
+    setWindowTitle(tr("Submit"));
     for (QLabel* label : {standing_, holds_}) {
         label->setTextFormat(Qt::PlainText);
         label->setWordWrap(true);

@@ -126,8 +126,8 @@ void PinCard::setFacts(const PinFacts& facts, lessons::Language language, bool c
     clock_->setText(facts.clock);
     trouble_->setText(facts.trouble);
     link_->setText(menuAsIs(facts.foot));
-    remove_->setAccessibleName(tr("Remove this card"));
-    remove_->setToolTip(tr("Remove this card (Delete)"));
+    remove_->setAccessibleName(tr("Remove this marker"));
+    remove_->setToolTip(tr("Remove this marker (Delete)"));
     setAccessibleDescription(facts.trouble + ' ' + facts.foot);
     showShape();
     update();

@@ -221,7 +221,7 @@ void PinLane::paintStretches(QPainter& p) const {
         p.drawRoundedRect(watched, 8, 8);
         name(watched, tr("The class watches"),
              split ? tr("Drag the flag past what students must not see.")
-                   : tr("With a student’s turn (T) the lesson becomes an exercise."));
+                   : tr("With an exercise start (T) the lesson becomes an exercise."));
     }
     name({all.topLeft(), begin != pins_.end() ? watched.bottomLeft() : watched.bottomRight()},
          tr("The preparation"), tr("Students do not see it."));

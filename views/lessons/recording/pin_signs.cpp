@@ -65,7 +65,7 @@ QString pinSignName(PinSign sign) {
     case PinSign::Begin: return LessonText::tr("Beginning");
     case PinSign::Sentence: return LessonText::tr("Sentence");
     case PinSign::Question: return LessonText::tr("Question");
-    case PinSign::Turn: return LessonText::tr("Student’s turn");
+    case PinSign::Turn: return LessonText::tr("Exercise start");
     case PinSign::Acts: return LessonText::tr("Your actions");
     case PinSign::Goals: return LessonText::tr("Goal");
     case PinSign::Hint: return LessonText::tr("Hint");

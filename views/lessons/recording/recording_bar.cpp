@@ -71,7 +71,7 @@ RecordingBar::RecordingBar(QWidget* parent)
 
 void RecordingBar::retranslate() {
     setAccessibleName(tr("The recording"));
-    lane_->setAccessibleName(tr("Timeline with pins"));
+    lane_->setAccessibleName(tr("Timeline with markers"));
     addTitle_->setText(tr("Add here"));
     addTitle_->setToolTip(tr("It goes where the cursor of the timeline is."));
     for (AddPinButton* button : std::as_const(addButtons_)) {

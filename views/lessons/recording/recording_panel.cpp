@@ -205,7 +205,7 @@ void RecordingPanel::retranslate() {
     name(title_, tr("Title"), tr("Type a title"));
     name(task_, tr("Task"), tr("Tell the students in two sentences what they must achieve."));
     name(subtitle_, tr("Subtitle"), tr("Say in one line what the lesson shows."));
-    name(nowYou_, tr("Now you"), tr("What should the students try when the film is over?"));
+    name(nowYou_, tr("Now you"), tr("What should the students try when the lesson is over?"));
     name(note_, tr("Closing note"), {});
     languages_->segment(0)->setToolTip(tr("Write the English texts. One language is enough."));
     languages_->segment(1)->setToolTip(tr("Write the Spanish texts. One language is enough."));
@@ -252,7 +252,7 @@ void RecordingPanel::setDraft(const Draft& draft, const lessons::Tools& tools) {
          {tr("Terminal"), tr("Students may use kubectl, and shells in pods.")},
          {tr("Machines"), tr("Students may switch, add and remove machines, and use snapshots.")},
          {tr("Faults"), tr("Students may break things, and change the load and the visitors.")},
-         {tr("Diagnoses"), tr("The window names the cause of a trouble. Leave this off when the "
+         {tr("Diagnoses"), tr("The window names the cause of a problem. Leave this off when the "
                               "students must find the fault.")}}};
     for (std::size_t i = 0; i < lessons::toolNames.size(); ++i) {
         const bool on = tools_.*lessons::toolNames[i].second;
@@ -326,7 +326,7 @@ void RecordingPanel::setCheck(const std::vector<lessons::Finding>& findings,
     };
     const int failures = count(lessons::Finding::Level::Failed);
     const int notes = count(lessons::Finding::Level::Note);
-    outcome_->setText(failures > 0               ? tr("Check: %1 to mend").arg(failures)
+    outcome_->setText(failures > 0               ? tr("Check: %1 to fix").arg(failures)
                       : part || findings.empty() ? tr("Check: running")
                       : notes == 0               ? tr("✓ Check: passed")
                       : notes == 1               ? tr("✓ Check: passed, with 1 note")

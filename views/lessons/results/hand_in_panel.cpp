@@ -100,7 +100,7 @@ void HandInPanel::setClosable(bool closable) {
 }
 
 void HandInPanel::retranslate() {
-    setAccessibleName(tr("The chosen hand-in"));
+    setAccessibleName(tr("The chosen submission"));
     heading_->setText(compare_->isChecked() ? tr("What your solution does")
                       : idle_               ? tr("This student changed nothing")
                                             : tr("What this student did"));

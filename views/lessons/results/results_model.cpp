@@ -132,7 +132,7 @@ qint64 ResultsModel::valueOf(int row, int at) const {
 QString ResultsModel::titleOf(int at) const {
     using Kind = ResultsColumn::Kind;
     switch (const auto [kind, index] = column(at); kind) {
-    case Kind::Name: return tr("Hand-in");
+    case Kind::Name: return tr("Submission");
     case Kind::Goal: return goalText(lesson_->exercise->goals[index]).simplified();
     case Kind::Rule: return goalText(lesson_->exercise->rules[index]).simplified();
     case Kind::Questions:

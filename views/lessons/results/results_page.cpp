@@ -212,7 +212,7 @@ void ResultsPage::showTotals() {
     const int all = results_->rowCount(), unjudged = all - results_->judged();
     title_->setText(lesson ? inLanguage(lesson->title).simplified() : tr("Results of a class"));
     const auto solved = std::ranges::count(results_->grades(), true, &lessons::Grade::solved);
-    QStringList totals{all == 1 ? tr("1 hand-in") : tr("%1 hand-ins").arg(all),
+    QStringList totals{all == 1 ? tr("1 submission") : tr("%1 submissions").arg(all),
                        tr("%n solved it", nullptr, int(solved))};
     if (unjudged > 0) totals << tr("%1 not checked").arg(unjudged);
     totals_->setText(all > 0 ? totals.join(" · ") : QString());
@@ -261,12 +261,12 @@ void ResultsPage::showLegend() {
 
 void ResultsPage::retranslate() {
     setAccessibleName(tr("Results of a class"));
-    table_->setAccessibleName(tr("Hand-ins"));
+    table_->setAccessibleName(tr("Submissions"));
     board_->setText(QStringLiteral("‹ ") + tr("Diagram"));
     board_->setAccessibleName(tr("Back to the diagram"));
     board_->setToolTip(shownAsIs(board_->accessibleName() + " (Esc)"));
     hide_->setText(tr("Hide names"));
-    add_->setText(tr("Add hand-ins…"));
+    add_->setText(tr("Add submissions…"));
     csv_->setText(tr("Save as CSV…"));
     order_->setToolTip(tr("Sort the rows"));
     otherClass_->setText(tr("Another class…"));

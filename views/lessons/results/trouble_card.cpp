@@ -19,7 +19,7 @@ void TroubleCard::setWords(int count, const QString& what, const QString& more) 
     what_ = what.simplified();
     more_ = more.simplified();
     setAccessibleName(count_ + ' ' + what_ + '\n' + more_);
-    setAccessibleDescription(tr("It shows only these hand-ins."));
+    setAccessibleDescription(tr("It shows only these submissions."));
     setToolTip(paragraphAsIs(accessibleName()));
     updateGeometry();
     update();

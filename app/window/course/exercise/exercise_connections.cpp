@@ -97,7 +97,7 @@ ExerciseConnections::ExerciseConnections(Workspace& workspace, CourseConnections
 }
 
 void ExerciseConnections::retranslate() {
-    skip_->setText(tr("Skip to your turn"));
+    skip_->setText(tr("Skip to the exercise"));
 }
 
 void ExerciseConnections::openHint() {
@@ -226,7 +226,7 @@ void ExerciseConnections::handIn() {
     });
     if (asks.exec() == QDialog::Accepted) {
         settings.setValue(studentNameKey, asks.name());
-        SaveRequest where{tr("Hand in"), tr("Hand-ins (*.maqueta)"), handInEnding.mid(1),
+        SaveRequest where{tr("Submit"), tr("Submissions (*.maqueta)"), handInEnding.mid(1),
                           handInFileName(exercise, asks.name()), workspace_.files->ownFolder()};
         for (QString path; !(path = askSavePath(workspace_.window, where)).isEmpty();) {
             if (path.endsWith(handInEnding, Qt::CaseInsensitive))

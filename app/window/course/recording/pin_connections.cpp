@@ -163,7 +163,7 @@ void PinConnections::showCaption() {
     workspace_.caption->setField(typing ? field_ : nullptr);
     if (typing) {
         field_->setSentence(chosen->bold, chosen->rest, language_);
-        field_->setInvitation(tr("Type the sentence here, or in its card."));
+        field_->setInvitation(tr("Type the sentence here, or at its marker."));
         const QString bold = tr("Ctrl+B ends the bold half");
         return workspace_.caption->setPrompt(
             {}, chosen->sign == PinSign::Begin ? bold
@@ -224,7 +224,7 @@ void PinConnections::add(PinSign sign) {
                            : sign == PinSign::Question ? Pin::Kind::Question
                                                        : Pin::Kind::Sentence;
     std::string id;
-    edits_.step(kind == Pin::Kind::Turn ? tr("place the student’s turn") : tr("add a card"), [&] {
+    edits_.step(kind == Pin::Kind::Turn ? tr("place the exercise start") : tr("add a marker"), [&] {
         id = recorder_.addPin(kind, movie);
         Draft draft = recorder_.draft();
         Pin* pin = draft.pin(id);
@@ -271,7 +271,7 @@ void PinConnections::addHint(double movie) {
     draft.hintTimes = RecordingWords::hintTimes(recorder_);
     const std::size_t index = placeHint(draft, {}, movie);
     chosen_.clear();
-    edits_.set(tr("add a card"), draft);
+    edits_.set(tr("add a marker"), draft);
     choose(CardId::ofHint(index));
     if (views::PinCard* card = bar_.card(chosen_)) card->typeOver();
 }
@@ -288,13 +288,13 @@ void PinConnections::write(const views::PinFacts& facts, const QString& field) {
         draft.introBold = facts.bold;
         draft.introRest = facts.rest;
     }
-    edits_.set(tr("change a card"), draft, field.isEmpty() ? field : facts.id + field);
+    edits_.set(tr("change a marker"), draft, field.isEmpty() ? field : facts.id + field);
 }
 
 void PinConnections::move(const QString& id, double movie) {
     QString moved = id;
     chosen_.clear();
-    edits_.step(tr("move a pin"), [&] {
+    edits_.step(tr("move a marker"), [&] {
         Draft draft = recorder_.draft();
         if (const auto index = CardId::hintOf(id); index && *index < draft.hints.size()) {
             const lessons::Hint hint = draft.hints[*index];
@@ -332,7 +332,7 @@ void PinConnections::removeCard(const QString& id) {
     // A second Delete must not reach what is selected on the board.
     bar_.lane()->setFocus();
     chosen_.clear();
-    edits_.set(tr("remove a card"), draft);
+    edits_.set(tr("remove a marker"), draft);
 }
 
 // A second click on the same thing takes it back, and a click on free ground leaves the card.
@@ -361,7 +361,7 @@ void PinConnections::askGoalOfHint(std::size_t index, QPoint at) {
             Draft draft = recorder_.draft();
             if (index >= draft.hints.size()) return;
             draft.hints[index].goal = goal;
-            edits_.set(tr("change a card"), draft);
+            edits_.set(tr("change a marker"), draft);
         });
     }
     menu.exec(at - QPoint(0, menu.sizeHint().height()));

@@ -106,9 +106,9 @@ std::vector<Action> RecordingConnections::actions() {
     return {
         {"record", tr("Record"), {}, [this] { record(); }, [this] { return recorder_->active(); }},
         keys("N, Q, G, H", tr("Record: sentence, question, goal, hint")),
-        keys("T", tr("Record: the student’s turn")),
+        keys("T", tr("Record: the exercise start")),
         keys("Ctrl+B", tr("Record: end the bold words")),
-        keys("Ctrl + ← →", tr("Record: move a card by a step")),
+        keys("Ctrl + ← →", tr("Record: move a marker by a step")),
     };
 }
 
@@ -148,7 +148,7 @@ void RecordingConnections::end() {
     if ((draft.pins.empty() && draft.title.empty() && draft.goals.empty()) ||
         confirmLoss(
             workspace_.window, tr("End the recording"),
-            tr("Throw the sentences, goals and hints of this recording away?"), tr("&Throw away"),
+            tr("Discard the sentences, goals and hints of this recording?"), tr("&Discard"),
             tr("The cluster and its run stay, and so do the lesson files that you have saved.")))
         recorder_->discard();
 }
@@ -253,7 +253,7 @@ void RecordingConnections::saveForClass() {
 
 bool RecordingConnections::mayOutdateHandIns() {
     QMessageBox box(QMessageBox::Warning, tr("Save for the class"),
-                    tr("Earlier hand-ins will not be graded against this version."),
+                    tr("Earlier submissions will not be graded against this version."),
                     QMessageBox::Save | QMessageBox::Cancel, workspace_.window);
     box.setInformativeText(
         tr("Its start, goals, rules or tools have changed. If students have the earlier file, keep "

@@ -52,9 +52,9 @@ PinFacts RecordingWords::cardOf(const Pin& pin, Outline::Place::State state) {
                                     : tr("points at %1").arg(names.join(", "));
     }
     if (state == Outline::Place::State::Lost)
-        card.trouble = tr("Its step does not come in this run. Drag its pin to another.");
+        card.trouble = tr("Its step does not come in this run. Drag its marker to another.");
     if (state == Outline::Place::State::AfterTurn)
-        card.trouble = tr("The class will not see it: it stands after the student’s turn.");
+        card.trouble = tr("The class will not see it: it comes after the exercise starts.");
     return card;
 }
 
@@ -66,7 +66,7 @@ PinFacts RecordingWords::actsCard(const Outline& outline) {
     }
     if (card.acts.isEmpty()) {
         card.bold = saidAsIs(tr("Solve it yourself."));
-        card.rest = saidAsIs(tr("What you do after the student’s turn is listed here."));
+        card.rest = saidAsIs(tr("What you do after the exercise starts is listed here."));
         return card;
     }
     card.title =
@@ -182,7 +182,7 @@ QString RecordingWords::nextStep(const Recorder& recorder) {
     if (draft.title.empty()) return tr("Next: type a title, at the top of this panel.");
     if (exercise && draft.task.empty()) return tr("Next: type the task, below the title.");
     if (const QString why = failure(recorder.check()); !why.isEmpty())
-        return tr("To be mended: %1").arg(why);
+        return tr("To fix: %1").arg(why);
     if (!recorder.check().passed()) return tr("It is being checked. You can go on meanwhile.");
     if (exercise && draft.hints.empty())
         return tr("It works. Add hints with H or with “Make hints of them”, and save it.");

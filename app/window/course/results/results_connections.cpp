@@ -135,25 +135,25 @@ void ResultsConnections::showState() {
     if (!said_.isEmpty()) {
         notice = {said_, tr("OK")};
     } else if (grading_->working() && !exercise.lesson) {
-        notice = {tr("The exercise of these hand-ins is being looked for."), {}, -1};
+        notice = {tr("Looking for the exercise of these submissions."), {}, -1};
     } else if (grading_->working()) {
-        notice = {tr("Each hand-in is run again: %1 of %2.").arg(done).arg(all),
+        notice = {tr("Replaying the submissions: %1 of %2.").arg(done).arg(all),
                   {},
                   double(done) / std::max(all, 1)};
     } else if (grading_->failure()) {
         notice = {views::errorText(*grading_->failure()),
                   all == 0 ? tr("Another class…") : tr("Choose the exercise…")};
     } else if (grading_->cancelled()) {
-        notice = {tr("You cancelled after %1 of %2 hand-ins.").arg(done).arg(all), tr("Go on")};
+        notice = {tr("You cancelled after %1 of %2 submissions.").arg(done).arg(all), tr("Go on")};
     } else if (all == 0) {
-        notice = {tr("There is no hand-in here. Its file would end in .maqueta."),
+        notice = {tr("There is no submission here. Its file would end in .maqueta."),
                   tr("Another class…")};
     } else if (!exercise.lesson) {
         notice = {exercise.claimedTitle.empty()
-                      ? tr("None of these files is a hand-in that can be read. With the exercise, "
-                           "each gets a row with the reason.")
-                      : tr("These hand-ins say that they are of “%1”. Choose your own file of that "
-                           "exercise, because nothing in a hand-in is believed.")
+                      ? tr("None of these files is a submission that can be read. With the "
+                           "exercise, each gets a row with the reason.")
+                      : tr("These submissions are for “%1”. Choose your own file of that exercise: "
+                           "Maqueta grades each submission by replaying it from that file.")
                             .arg(views::inLanguage(exercise.claimedTitle).simplified()),
                   tr("Choose the exercise…")};
     }
@@ -189,13 +189,13 @@ QString ResultsConnections::nearFolder() const {
 
 void ResultsConnections::askForClass() {
     const QString folder = QFileDialog::getExistingDirectory(
-        workspace_.window, tr("The folder with the hand-ins"), nearFolder());
+        workspace_.window, tr("The folder with the submissions"), nearFolder());
     if (!folder.isEmpty()) open({folder});
 }
 
 void ResultsConnections::askForHandIns() {
     const QStringList files = QFileDialog::getOpenFileNames(
-        workspace_.window, tr("Add hand-ins"), nearFolder(), tr("Hand-ins (*.maqueta)"));
+        workspace_.window, tr("Add submissions"), nearFolder(), tr("Submissions (*.maqueta)"));
     if (!files.isEmpty()) grading_->add(files, course_.lessonFiles());
 }
 
@@ -225,7 +225,7 @@ void ResultsConnections::saveCsv() {
         platform::replaceFile(path.toStdString(), gradesAsCsv(*page_->results().lesson(), grades));
     said_ = !saved ? views::errorText(saved.error())
             : grading_->waiting() > 0
-                ? tr("%1 has only the %2 hand-ins that are checked so far, with their names.")
+                ? tr("%1 has only the %2 submissions that are checked so far, with their names.")
                       .arg(QFileInfo(path).fileName(), QString::number(grades.size()))
                 : tr("%1 has all rows, with their names.").arg(QFileInfo(path).fileName());
     showState();

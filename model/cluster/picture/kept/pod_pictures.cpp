@@ -61,9 +61,10 @@ const api::Object* objectAt(const store::Root& root, const base::Text& key) {
 // What the store has in the way of a pod without a node; asked after reasonOf.
 base::Sentence obstacleOf(const store::Root& root, const api::Pod& pod, const PodPicture& known) {
     if (!scheduler::profileOf(pod))
-        return {MAQUETA_TEXT("Reasons",
-                             "it asks for the scheduler {scheduler}, and none here is called so"),
-                {{"scheduler", pod.spec->schedulerName.str()}}};
+        return {
+            MAQUETA_TEXT("Reasons",
+                         "it asks for the scheduler {scheduler}, but no scheduler has that name"),
+            {{"scheduler", pod.spec->schedulerName.str()}}};
     for (const api::Text& name : api::claimsOf(pod)) {
         const api::Object* object =
             objectAt(root, api::keyOf(api::Kind::PersistentVolumeClaim, pod.meta.ns, name));

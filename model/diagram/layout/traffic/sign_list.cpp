@@ -94,12 +94,12 @@ int urgencyOf(const cluster::Picture& picture, const Sign& sign) {
 
 base::Sentence guardsWhom(const std::vector<application::ObjectId>& workloads) {
     constexpr std::size_t mostNames = 2;
-    if (workloads.empty()) return {MAQUETA_TEXT("Application", "guards no pod")};
+    if (workloads.empty()) return {MAQUETA_TEXT("Application", "protects no pod")};
     std::string names;
     for (std::size_t i = 0; i < std::min(workloads.size(), mostNames); ++i)
         names += (i > 0 ? ", " : "") + workloads[i].name;
     if (workloads.size() > mostNames) names += " +" + std::to_string(workloads.size() - mostNames);
-    return {MAQUETA_TEXT("Application", "guards {names}"), {{"names", names}}};
+    return {MAQUETA_TEXT("Application", "protects {names}"), {{"names", names}}};
 }
 
 void addPolicies(const application::Graph& graph, SignList& list) {

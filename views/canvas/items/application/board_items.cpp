@@ -129,7 +129,7 @@ QString ElementItem::spoken() const {
         const application::Problem& problem = canvas().board()->graph->problems[*shown.problem];
         return sentenceText(problem.message) +
                (problem.remedy
-                    ? ' ' + CanvasText::tr("Remedy: %1").arg(sentenceText(problem.remedy->label))
+                    ? ' ' + CanvasText::tr("Fix: %1").arg(sentenceText(problem.remedy->label))
                     : QString());
     }
     QStringList said{toQString(shown.id.kind + ' ' + shown.id.name)};

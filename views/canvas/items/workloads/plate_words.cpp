@@ -19,9 +19,9 @@ void tellOfAutoscaler(const cluster::AutoscalerPicture& scaler, PlateWords& says
     const QString use = toQString(scaler.use), aim = toQString(scaler.aim);
     says.kinds.prepend(says.kinds.first() + " · HPA");
     if (use.isEmpty())
-        says.details = {CanvasText::tr("aim %1").arg(aim), aim};
+        says.details = {CanvasText::tr("target %1").arg(aim), aim};
     else
-        says.details = {CanvasText::tr("%1, aim %2").arg(use, aim),
+        says.details = {CanvasText::tr("%1, target %2").arg(use, aim),
                         QString(use).remove(QStringLiteral(" %")) + " / " + aim};
     if (scaler.wanted != scaler.replicas && scaler.wanted > 0 && says.word.isEmpty())
         says.count = scaler.replicas == 1
@@ -33,7 +33,7 @@ void tellOfJob(const cluster::WorkloadPicture& job, PlateWords& says) {
     says.count = CanvasText::tr("%1 of %2 done").arg(job.succeeded).arg(job.wanted);
     says.details = {job.suspended     ? CanvasText::tr("suspended")
                     : job.ended       ? CanvasText::tr("finished")
-                    : job.running > 0 ? CanvasText::tr("%1 at work").arg(job.running)
+                    : job.running > 0 ? CanvasText::tr("%1 running").arg(job.running)
                                       : CanvasText::tr("about to start")};
 }
 
