@@ -24,24 +24,25 @@ namespace {
 using namespace maqueta::app;
 
 constexpr const char* help =
-    R"(Usage: maqueta [FILE|FOLDER]              the window: on a running cluster, a document,
-                                           a dump, a lesson, a course or hand-ins
-       maqueta run [FILE] [OPTION]...      simulate without a window, print a summary
-       maqueta serve [FILE] [OPTION]...    let kubectl and other clients in
-       maqueta export [FILE] [OPTION]...   draw a picture of it, without a window
-       maqueta import DUMP... --out FILE   make a document of a real cluster
-       maqueta whatif FILE QUESTION...     lose a zone, drain a node, see how much more fits
+    R"(Usage: maqueta [FILE|FOLDER]              open the window with the default cluster, or with a
+                                          simulation file, dump, lesson, course or submissions
+       maqueta run [FILE] [OPTION]...     simulate without a window and print a summary
+       maqueta serve [FILE] [OPTION]...   run a cluster for kubectl and other clients
+       maqueta export [FILE] [OPTION]...  save a diagram, an animation or the manifests
+       maqueta import DUMP... --out FILE  copy a real cluster into a simulation file
+       maqueta whatif FILE QUESTION...    test the loss of a zone, a drain or spare capacity
        maqueta explain CASES | --cluster DUMP... --pod POD
-                                           why the scheduler puts a pod where it does
+                                          explain where the scheduler puts a pod, and why
        maqueta snapshot save|status|restore ...
-                                           snapshots of etcd as files
+                                          save, inspect and restore etcd snapshots
        maqueta lesson list|check|try|grade|export ...
-                                           lessons, exercises and hand-ins
-       maqueta bench [OPTION]...           measure how fast it is on this machine
-       maqueta desktop add|remove          put it into your applications menu, or take it out
+                                          check and export lessons, and grade submissions
+       maqueta bench [OPTION]...          measure performance on this computer
+       maqueta desktop add|remove         add Maqueta to the applications menu, or remove it
        maqueta --version | --help
 
-Each command explains itself with --help.
+Run a command with --help to see its options.
+The manual is under Help > Manual in the window.
 )";
 
 struct Command {

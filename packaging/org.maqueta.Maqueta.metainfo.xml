@@ -4,27 +4,27 @@
   <metadata_license>CC0-1.0</metadata_license>
   <project_license>GPL-3.0-or-later</project_license>
   <name>Maqueta</name>
-  <summary>A working scale model of a Kubernetes cluster</summary>
-  <summary xml:lang="es">Una maqueta que funciona de un clúster de Kubernetes</summary>
+  <summary>A visual simulator of a Kubernetes cluster</summary>
+  <summary xml:lang="es">Un simulador visual de un clúster de Kubernetes</summary>
   <developer_name>The Maqueta authors</developer_name>
   <description>
     <p>
-      Maqueta is a scale model of a highly available Kubernetes cluster in which every part is there and every
-      part moves: etcd with Raft, API servers behind a load balancer, scheduler, controllers and kubelets, all
-      of them talking only through messages that you can see travel.
+      Maqueta simulates a highly available Kubernetes cluster. It animates etcd with Raft, the API servers and
+      their load balancer, the scheduler, the controllers, the kubelets, and the messages between them. Use it
+      to teach, to experiment and to draw diagrams.
     </p>
     <p>
-      Drag a worker in, drop a Deployment on the cluster, pull the plug of the leader, restore the store from a
-      snapshot, and undo it to watch it again. It needs no cloud, no container engine and no network.
+      Add a worker, drag a Deployment onto the cluster, power off the leader, restore an etcd snapshot, and
+      rewind to watch it again. It needs no cloud, container engine or network connection.
     </p>
     <p xml:lang="es">
-      Maqueta es un modelo a escala de un clúster de Kubernetes de alta disponibilidad en el que está cada pieza
-      y cada pieza se mueve: etcd con Raft, servidores de API tras un balanceador, planificador, controladores y
-      kubelets, que solo se hablan con mensajes que se ven viajar.
+      Maqueta simula un clúster de Kubernetes de alta disponibilidad. Anima etcd con Raft, los API servers y su
+      balanceador, el scheduler, los controladores, los kubelets y los mensajes entre ellos. Sirve para enseñar,
+      experimentar y dibujar diagramas.
     </p>
     <p xml:lang="es">
-      Arrastre un nodo, suelte un Deployment, desenchufe al líder, restaure el almacén desde una instantánea y
-      deshágalo para verlo otra vez. No necesita nube, ni motor de contenedores, ni red.
+      Permite añadir un worker, arrastrar un Deployment al clúster, apagar el líder, restaurar un snapshot de
+      etcd y retroceder para verlo otra vez. No necesita nube, motor de contenedores ni conexión de red.
     </p>
   </description>
   <launchable type="desktop-id">org.maqueta.Maqueta.desktop</launchable>

@@ -1,8 +1,8 @@
 <?xml version="1.0" encoding="UTF-8"?>
 <mime-info xmlns="http://www.freedesktop.org/standards/shared-mime-info">
   <mime-type type="application/vnd.maqueta+json">
-    <comment>Maqueta document</comment>
-    <comment xml:lang="es">documento de Maqueta</comment>
+    <comment>Maqueta simulation file</comment>
+    <comment xml:lang="es">archivo de simulación de Maqueta</comment>
     <sub-class-of type="application/json"/>
     <glob pattern="*.maqueta"/>
   </mime-type>

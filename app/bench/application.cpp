@@ -1,4 +1,4 @@
-// These figures tell how long a diagram takes: its layout, and its export.
+// Benchmarks of the layout and the export of an application diagram.
 #include "app/bench/bench.h"
 #include "app/platform/child.h"
 #include "app/platform/folders.h"

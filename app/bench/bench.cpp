@@ -23,77 +23,67 @@ constexpr const char* benchHelp =
     R"(Usage: maqueta bench [--only NAME]... [--format text|json]
        maqueta bench --dump NODES,PODS > FILE
 
-Measures how fast the program is on this machine, on the code that people run.
-Each figure is a median where one run is short. Without --only, all of them;
-those of the full size (5,000 nodes, 150,000 pods) share one cluster, which
-takes minutes to fill. --dump measures nothing: it prints the made-up cluster
-that the figures of dumps read, in any size, for `maqueta import`.
+Measures the performance of Maqueta on this computer. Short benchmarks report the median of several
+runs. Without --only, all benchmarks run. Those at full size (5,000 nodes, 150,000 pods) share one
+cluster, which takes minutes to fill. --dump measures nothing: it prints a synthetic cluster dump
+of the given size, like the one that the benchmarks read, for use with `maqueta import`.
 
-  kernel_1k, kernel_100k, kernel_1m   events a second, with that many pending
+  kernel_1k, kernel_100k, kernel_1m   events per second, with that many events pending
   schedule_plain, schedule_spread, schedule_anti_affinity
-                                      decisions a second at 5,000 nodes
-  explain_500                         `maqueta explain` about a pod, from a dump of 500
-                                      nodes and 10,000 pods, in processor time
-  import_500                          `maqueta import` of that dump, from its bytes to the
-                                      saved document, in processor time
-  whatif_500                          that cluster loses a zone, in processor time
-  weak_spots_120                      all weak spots of 120 nodes and 2,500 pods, in
-                                      processor time
-  speedup_raft                        five idle Raft members, simulated over wall
-  speedup_class, speedup_full         a cluster at rest, simulated over wall:
-                                      3 control planes and 20 nodes; full size
-  speedup_visitors                    the same 20 nodes with a shop, 40 visits a second
-  speedup_services                    the full size with 150 Services
-  checkpoint_class, checkpoint_full   a copy of the world
-  seek_class, seek_full               to any moment of the last ten minutes
-  script_10k                          10,000 acts of a script, in processor time
-  grade_100                           100 hand-ins of ten minutes each are read and judged,
-                                      in processor time
-  layout_50, layout_500               the graph and the board of so many workloads, in
-                                      processor time
-  outline_full                        the shapes of a text export of the full size, in
-                                      processor time
-  boot_full, fill_full                all nodes Ready; then all pods Ready
-  rss_full                            memory after ten steady minutes more
+                                      scheduling decisions per second with 5,000 nodes
+  explain_500                         CPU time of `maqueta explain` for one pod, on a dump of 500
+                                      nodes and 10,000 pods
+  import_500                          CPU time of `maqueta import` for that dump, including saving
+  whatif_500                          CPU time to simulate the loss of a zone in that cluster
+  weak_spots_120                      CPU time to find the weak spots of 120 nodes and 2,500 pods
+  speedup_raft                        simulated time per real time, for five idle Raft members
+  speedup_class, speedup_full         the same for an idle cluster of 3 control-plane machines and
+                                      20 nodes, and for one at full size
+  speedup_visitors                    the same for 20 nodes with a shop and 40 visits per second
+  speedup_services                    the same at full size with 150 Services
+  checkpoint_class, checkpoint_full   time to copy the state of the simulation
+  seek_class, seek_full               time to jump to any moment of the last ten minutes
+  script_10k                          CPU time of a script with 10,000 actions
+  grade_100                           CPU time to read and grade 100 submissions of ten minutes each
+  layout_50, layout_500               CPU time to lay out a diagram of that many workloads
+  outline_full                        CPU time to collect the shapes of a text export at full size
+  boot_full, fill_full                time until all nodes are Ready, and then until all pods are
+  rss_full                            memory use after ten more minutes in a steady state
   snapshot_save_full, snapshot_restore_full
-                                      the store to and from a checksummed file
+                                      time to write and to read a checksummed etcd snapshot
 
-How many times the processor time `maqueta run` takes for ten times the work; the
-aim is 12 or less. `--only grow` names all of these:
+These show how the CPU time of `maqueta run` grows with ten times the work. The target is a factor
+of 12 or less. `--only grow` selects all of them:
 
-  grow_empty, grow_cron               144 minutes and 24 hours: at rest; with a
-                                      CronJob each minute
-  grow_set, grow_parallel_set         a StatefulSet: 40 and 400 pods in order, with
-                                      claims; 100 and 1,000 in parallel
+  grow_empty, grow_cron               144 minutes and 24 hours: idle, and with a CronJob that runs
+                                      every minute
+  grow_set, grow_parallel_set         a StatefulSet: 40 and 400 ordered pods with claims, and 100
+                                      and 1,000 parallel pods
   grow_job                            a Job of 300 and of 3,000 pods
   grow_services                       200 and 2,000 Services, with visitors
-  grow_visitors                       20 visitors a second for 1 and 10 hours
-  grow_writes                         200 and 2,000 writes of a client, saved
-  grow_config_maps, grow_policies     1,000 and 10,000 ConfigMaps; 100 and 1,000
-                                      NetworkPolicies
+  grow_visitors                       20 visitors per second for 1 and 10 hours
+  grow_writes                         200 and 2,000 client writes, including saving
+  grow_config_maps, grow_policies     1,000 and 10,000 ConfigMaps; 100 and 1,000 NetworkPolicies
 
-With a window, at 1920x1080 and drawn by the processor:
+These use a window of 1920x1080 pixels with software rendering:
 
-  frame_class_p95, frame_large_p95    a frame of ten nodes, and of 240 workers with
-                                      10,000 pods: all processor time of the window's
-                                      thread from one frame to the next
-  pictures_class, pictures_large      pictures of these clusters that could be made in
-                                      a second of processor time while they run
-  start                               from the start of the program to its first frame
-  input_to_paint_p99                  from a press on the timeline to the picture of
-                                      that moment
-  frame_full_p95                      a frame of the full size, on its slowest subject
-  select_full, search_full            there, from a selection to the painted inspector,
-                                      and from a name or a label to the painted hits
-  frame_drag_p95                      a frame while a unit is moved or an arrow is drawn
-                                      among 50 workloads
-  rest_playing, rest_exercise         the share of a core that an untouched window takes
-                                      with the default cluster, and in an exercise
-  rest_paused, rest_hidden            the same while it is paused, and while it is hidden
-  export_application                  12 workloads from their manifests to an SVG, in
-                                      processor time
+  frame_class_p95, frame_large_p95    CPU time of the window's thread per frame, with ten nodes,
+                                      and with 240 workers and 10,000 pods
+  pictures_class, pictures_large      updates for the window that these running clusters can
+                                      produce per second of CPU time
+  start                               time from the start of the program to its first frame
+  input_to_paint_p99                  time from a click on the timeline until that moment is drawn
+  frame_full_p95                      time per frame at full size, in the slowest view
+  select_full, search_full            at full size, time until the inspector shows a selection, and
+                                      until a search by name or label shows its results
+  frame_drag_p95                      time per frame while a workload or an arrow is dragged in a
+                                      diagram of 50 workloads
+  rest_playing, rest_exercise         share of a core that an idle window uses, with the default
+                                      cluster and in an exercise
+  rest_paused, rest_hidden            the same while paused, and while the window is hidden
+  export_application                  CPU time to export 12 workloads from manifests to an SVG
 
-Exit status: 0 success, 1 the work failed, 2 wrong usage.
+Exit status: 0 success, 1 failure, 2 wrong usage.
 )";
 
 std::optional<Figure> checkpointClass(Lab&) {
@@ -329,7 +319,7 @@ int benchCommand(const std::vector<std::string>& words, std::span<const Bench> o
         for (const Bench& bench : growthBenches()) only.emplace_back(bench.name);
     for (const std::string& name : only)
         if (std::none_of(all.begin(), all.end(), [&](const Bench& b) { return b.name == name; }))
-            return complainUsage("bench", "there is no figure called " + name);
+            return complainUsage("bench", "there is no benchmark called " + name);
     Lab lab;
     Json result = Json::object();
     for (const Bench& bench : all) {

@@ -1,4 +1,4 @@
-// These figures begin with the file that `kubectl get -o json` printed of a large cluster.
+// Benchmarks that read the output of `kubectl get -o json` for a large cluster.
 #include "app/bench/bench.h"
 #include "app/bench/made_cluster.h"
 #include "app/explain/explain.h"
@@ -22,7 +22,7 @@ constexpr const char* askedPod = R"({"apiVersion": "v1", "kind": "Pod",
     "metadata": {"name": "next", "namespace": "shop"}, "spec": {"containers": [{"name": "web",
     "image": "registry.example/app-1:v1", "resources": {"requests": {"cpu": "100m"}}}]}})";
 
-// It returns the median of five runs in processor time, or nothing when one fails.
+// Returns the median of five runs in processor time, or nothing when one fails.
 std::optional<Figure>
 secondsWithDump(const std::function<bool(const platform::TemporaryFolder&)>& run) {
     const platform::TemporaryFolder folder;

@@ -1,4 +1,4 @@
-// This measures how long a class's hand-ins take to read and to judge.
+// Benchmark of reading and grading the submissions of a class.
 #include "app/bench/bench.h"
 #include "app/course/lesson_file.h"
 #include "app/platform/process.h"

@@ -97,8 +97,8 @@ Json madeOf(std::string_view pattern, MadeValues values = {}) {
 struct MadePool {
     const char* name;
     int cores, gibibytes;
-    int nodePercent, podPercent;   // It has these shares of the cluster.
-    int cpuPercent, memoryPercent; // Its pods request about so much of it.
+    int nodePercent, podPercent;   // The pool's share of the cluster.
+    int cpuPercent, memoryPercent; // Approximate share that pods request.
 };
 constexpr std::array<MadePool, 4> madePools{{{"system", 4, 16, 5, 2, 25, 25},
                                              {"batch", 32, 64, 10, 7, 38, 30},
@@ -109,8 +109,8 @@ struct MadeWorkload {
     std::string ns, name;
     int replicas = 0;
     std::string kind = "Deployment";
-    int zone = -1; // All its pods stand in this zone.
-    int kept = 0;  // Its budget keeps so many; -1 lets one go, and 0 has no budget.
+    int zone = -1; // The zone of all its pods; -1 = any.
+    int kept = 0;  // The budget's minAvailable; -1 = maxUnavailable 1, 0 = no budget.
     int milliCores = 0, mebibytes = 0;
     bool hasService = true;
     std::string calls = {};
@@ -149,7 +149,7 @@ private:
         int pods = 0;
     };
 
-    // Returns what makes another object the child of this one.
+    // Returns the owner reference for a child of this object.
     Json add(const char* version, const std::string& kind, const std::string& ns,
              const std::string& name, Json object) {
         if (!ns.empty() && namespaces_.insert(ns).second) {

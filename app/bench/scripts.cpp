@@ -1,4 +1,4 @@
-// This measures how fast a cluster runs whose containers run scripts.
+// Benchmark of a cluster whose containers run shell scripts.
 #include "app/bench/bench.h"
 
 namespace maqueta::app {

@@ -1,4 +1,4 @@
-// How fast a cluster runs whose programs are asked for something.
+// Benchmarks of clusters that serve traffic.
 #include "app/bench/bench.h"
 
 namespace maqueta::app {
@@ -10,7 +10,7 @@ struct Program {
     const char* name;
     int replicas;
     int port;
-    const char* asks; // whom it needs for an answer
+    const char* asks; // the backends that it calls for each request
 };
 // The shop of resources/examples.
 constexpr auto shop = std::to_array<Program>({{"web", 4, 80, "api, cart"},

@@ -23,7 +23,7 @@ std::optional<Figure> weakSpots120(Lab&) {
     }
     const double seconds = platform::processSeconds() - began;
     const std::vector<whatif::WeakSpot>& found = search.found().ranked;
-    // A search that misses what was planted has no figure.
+    // A search that misses the planted weak spots gives no result.
     for (const char* name :
          {"ledger-db", "sign-in", "queue", "invoices", "thumbnails", "search-index"})
         if (std::ranges::none_of(found,

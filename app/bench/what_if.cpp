@@ -22,7 +22,7 @@ std::optional<Figure> whatIf500(Lab& lab) {
     const double seconds = platform::processSeconds() - began;
     const whatif::Answer& answer = run->answer();
     if (!answer.settled || answer.moves.empty())
-        return lab.error = "the cluster did not get over its loss", std::nullopt;
+        return lab.error = "the cluster did not recover from the loss", std::nullopt;
     return Figure{seconds,
                   "s",
                   {{"simulatedSeconds", (answer.ended - answer.began).seconds()},

@@ -127,18 +127,17 @@ base::Result<history::History> beginHistory(HeadlessPlan& plan,
                                     });
     }
     if (!replayed)
-        return Error{.message = "opening it was cancelled, and nothing was written",
+        return Error{.message = "opening was cancelled, and nothing was written",
                      .file = plan.file};
     const history::SavePoint* begin = replayed->history.journal().begin();
     if (replayed->diverged)
-        complain({.message = "its replay ends at another fingerprint than the saved one, so the "
-                             "cluster goes on from its saved state",
+        complain({.message = "the replay does not match the saved fingerprint, so the cluster "
+                             "continues from its saved state",
                   .file = plan.file},
                  success);
     if (begin && begin->reason == history::BeginReason::WithoutSecrets)
-        complain({.message =
-                      "the values of its Secrets were left out of the picture that it comes from, "
-                      "and so were the releases of Helm: the cluster goes on from its saved state",
+        complain({.message = "it was exported without the values of Secrets and without Helm "
+                             "releases, so the cluster continues from its saved state",
                   .file = plan.file},
                  success);
     return std::move(replayed->history);
@@ -158,8 +157,9 @@ base::Status canBecomeDocument(const std::string& path) {
     if (std::filesystem::is_directory(path, none))
         return base::Error{.message = "is a folder", .file = path};
     if (isPictureFile(path) || manifest::endsIn(path, {".svg", ".png"}))
-        return base::Error{.message = "it would be a document, not a picture: call it .maqueta",
-                           .file = path};
+        return base::Error{
+            .message = "this saves a simulation file, not a picture: use the extension .maqueta",
+            .file = path};
     return {};
 }
 
@@ -184,8 +184,8 @@ void tellOtherCourse(const history::History& history) {
     const std::size_t replaced = history.replacedPods();
     if (replaced > 0)
         print(stderr,
-              "maqueta: acts of the document name %zu %s this run does not have: another "
-              "pod of the same workload took the place\n",
+              "maqueta: saved actions name %zu %s this run does not have: another pod of the same "
+              "workload was used instead\n",
               replaced, replaced == 1 ? "pod that" : "pods that");
 }
 

@@ -17,24 +17,24 @@ constexpr const char* runHelp =
                           [--format text|json] [--out FILE]
        maqueta run --help-acts
 
-Runs a cluster without a window and prints what became of it.
+Runs a cluster without a window and prints a summary of its final state.
 
-  FILE            a document (.maqueta), or a picture that holds one; without one, the default
-                  cluster from power-on
-  --apply PATH    deploy the manifests of a file or folder once every node is Ready;
-                  they are all checked before anything runs. example:shop is built in
-  --script FILE   acts to carry out, and what is expected: a JSON list, or one JSON object a
-                  line, such as
+  FILE            a simulation file (.maqueta), or an exported picture that contains one. Without
+                  FILE, the default cluster starts from power-on
+  --apply PATH    deploy the manifests in a file or folder once every node is Ready. They are all
+                  checked before the run starts. example:shop is a built-in example
+  --script FILE   actions to perform and expectations to check, as a JSON list or as one JSON
+                  object per line:
                   {"at": "30s", "act": "power-off", "machine": "worker-2"}
                   {"at": "8m", "expect": "available", "deployment": "*"}
-  --help-acts     lists every act and expectation with its fields
-  --for LENGTH    simulated time to run, such as 90s, 10m or 1h30m (10m)
-  --seed N        chance's beginning; the same seed gives the same run
+  --help-acts     list every action and expectation with its fields
+  --for LENGTH    the simulated time to run, such as 90s, 10m or 1h30m (default: 10m)
+  --seed N        the random seed; the same seed gives the same run
   --format F      text or json
-  --out FILE      save where the run came to, as a document (.maqueta): it opens at that moment
+  --out FILE      save a simulation file (.maqueta) that opens at the end of the run
 
-Exit status: 0 success, 1 the work failed (a request that the API server refused, objects
-that could not be applied in time, or an expectation that failed, too), 2 wrong usage.
+Exit status: 0 success, 1 failure, 2 wrong usage. A run also fails if the API server refuses a
+request, if objects are not applied in time, or if an expectation is not met.
 )";
 
 } // namespace

@@ -55,7 +55,8 @@ public:
 
     base::Result<Script> take() {
         if (script_.entries.empty())
-            return Error{.message = "there is no act in it", .file = script_.file};
+            return Error{.message = "the script has no actions or expectations",
+                         .file = script_.file};
         std::stable_sort(
             script_.entries.begin(), script_.entries.end(),
             [](const ScriptEntry& a, const ScriptEntry& b) { return a.after < b.after; });
@@ -65,17 +66,18 @@ public:
 private:
     base::Result<ScriptEntry> withSnapshot(Json json, std::size_t number) const {
         if (auto error = loadSnapshotInto(json, folder_))
-            return Error{.message = "act " + std::to_string(number) + ": file: " + error->text()};
+            return Error{.message =
+                             "action " + std::to_string(number) + ": file: " + error->text()};
         return read(json, number);
     }
 
     static base::Result<ScriptEntry> read(const Json& json, std::size_t number) {
         const bool expects = json.is_object() && json.contains("expect");
         Fields f(json,
-                 base::verbatim((expects ? "expectation " : "act ") + std::to_string(number)));
+                 base::verbatim((expects ? "expectation " : "action ") + std::to_string(number)));
         ScriptEntry entry;
         if (!f.has("at"))
-            f.fail(base::verbatim("\"at\" is missing: when it happens, such as \"30s\""));
+            f.fail(base::verbatim("\"at\" is missing: give a time, such as \"30s\""));
         else
             entry.after = sim::readDuration(f, "at");
         if (expects) {
@@ -103,7 +105,7 @@ base::Status Script::fitsInto(sim::Duration length, std::string_view option) con
     for (const ScriptEntry& entry : entries) {
         if (entry.until() <= length) continue;
         const bool act = std::holds_alternative<cluster::Intervention>(entry.what);
-        return Error{.message = (act ? "act " : "expectation ") + std::to_string(entry.number) +
+        return Error{.message = (act ? "action " : "expectation ") + std::to_string(entry.number) +
                                 ": at: " + sim::durationText(entry.until()) +
                                 " is after the end of the run, which takes " +
                                 sim::durationText(length) + ": give it more time with " +

@@ -42,7 +42,7 @@ base::Status ScriptRun::act(const ScriptEntry& entry, const cluster::Interventio
     }
     takeOutputs();
     if (status) return status;
-    return base::Error{.message = "act " + std::to_string(entry.number) + " of the script, " +
+    return base::Error{.message = "action " + std::to_string(entry.number) + " of the script, " +
                                   cluster::describe(what) +
                                   ", is refused: " + status.error().message,
                        .file = script_.file,

@@ -17,30 +17,30 @@ constexpr const char* serveHelp =
     R"(Usage: maqueta serve [FILE] [--apply PATH]... [--port N] [--kubeconfig PATH] [--speed N]
                             [--out FILE]
 
-Runs a cluster without a window and lets kubectl, helm and other clients in, on 127.0.0.1 only.
-As soon as they may come, it prints the line that a shell needs:
+Runs a cluster without a window for kubectl, helm and other clients. It listens on 127.0.0.1 only.
+When the cluster is ready for clients, it prints a line to paste into your shell:
 
   export KUBECONFIG=PATH       (on Windows, for PowerShell: $env:KUBECONFIG = 'PATH')
 
-  FILE               a document (.maqueta), or a picture that holds one; without one, the empty
-                     default cluster, once every node is Ready
-  --apply PATH       deploy the manifests of a file or folder before anybody comes in;
-                     example:shop is built in
-  --port N           where to listen (6443); 0 takes any port that is free
-  --kubeconfig PATH  the file to write for the clients; it is there once they are answered, and
-                     goes at the end. A file that something else has written is not replaced
-  --speed N          seconds that pass in the cluster in each second, 0.01 to 1000 (1)
-  --out FILE         save the cluster at the end, as a document (.maqueta)
+  FILE               a simulation file (.maqueta), or an exported picture that contains one.
+                     Without FILE, the empty default cluster is served once every node is Ready
+  --apply PATH       deploy the manifests in a file or folder before clients connect.
+                     example:shop is a built-in example
+  --port N           the port to listen on; 0 picks a free one (default: 6443)
+  --kubeconfig PATH  where to write the kubeconfig. It appears when clients can connect and is
+                     removed on exit. A file that Maqueta did not write is never replaced
+  --speed N          simulated seconds per real second, 0.01 to 1000 (default: 1)
+  --out FILE         save a simulation file (.maqueta) on exit
 
-Ctrl+C ends it; so do closing the terminal and, outside Windows, SIGTERM. When --out cannot be
-written then, the document is saved elsewhere, and a line says where.
+To stop it, press Ctrl+C, close the terminal or, except on Windows, send SIGTERM. If the --out file
+cannot be written, the simulation is saved elsewhere and a message says where.
 
-With --out, a recovery copy is written to the folder of the settings every 5 s. After a crash the
-window offers it at its next start, and the next serve with the same --out names it: give it as
-FILE to go on. That folder is ~/.config/maqueta/ (or $XDG_CONFIG_HOME/maqueta/) on Linux,
-%LOCALAPPDATA%\Maqueta on Windows, and ~/Library/Application Support/Maqueta on macOS.
+With --out, a recovery copy is written to the settings folder every 5 s. After a crash, the window
+offers the copy when it next starts, and the next serve with the same --out prints its path. Pass
+that path as FILE to continue. The folder is ~/.config/maqueta/ (or $XDG_CONFIG_HOME/maqueta/) on
+Linux, %LOCALAPPDATA%\Maqueta on Windows, and ~/Library/Application Support/Maqueta on macOS.
 
-Exit status: 0 success, 1 the work failed, 2 wrong usage.
+Exit status: 0 success, 1 failure, 2 wrong usage.
 )";
 
 constexpr double slowest = 0.01;
@@ -103,12 +103,12 @@ int serveCommand(const std::vector<std::string>& words) {
     platform::Wakeup wakeup;
     const platform::EndSignals signals(wakeup);
     RequestQueue requests([&wakeup] { wakeup.wake(); });
-    // The port comes first: a long document need not run only to find it taken. Who comes early
-    // waits.
+    // Open the port before the replay, so that a taken port is reported at once. Clients that
+    // connect early wait.
     auto opened = Listener::open({.port = *port}, *credentials, requests);
     if (!opened) {
         base::Error error = opened.error();
-        error.message += ": choose another with --port, or --port 0 for any that is free";
+        error.message += ": choose another with --port, or --port 0 for any free port";
         return complain(error, workFailed);
     }
     std::unique_ptr<Listener> listener = *std::move(opened);

@@ -13,9 +13,9 @@ using Clock = std::chrono::steady_clock;
 // a client waits for the cluster's answer.
 constexpr std::chrono::milliseconds tick{50};
 constexpr std::chrono::milliseconds tickOfAnswers{5};
-// A cluster that is too large for its speed falls behind, and does not try to make good more.
+// The largest lag that a cluster too slow for its speed tries to catch up on.
 constexpr double mostBehindSeconds = 0.25;
-// For manifests to be applied before the first client comes.
+// The time allowed for applying manifests before clients can connect.
 constexpr sim::Duration longestApply = sim::seconds(60);
 
 std::size_t answersSince(const history::History& history, sim::Time since) {

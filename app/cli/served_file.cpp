@@ -31,14 +31,14 @@ ServedFile::ServedFile(std::string path, const std::string& opened, document::Do
             recovered_ = left;
         else if (platform::wholePath(left->document()) == whole ||
                  std::filesystem::equivalent(left->document(), whole, none))
-            complain({.message = "an earlier run left work for it that was not saved. To go on "
-                                 "from there, give this as FILE: " +
+            complain({.message = "an earlier run left unsaved work for this file. To continue from "
+                                 "there, give this as FILE: " +
                                  left->copy(),
                       .file = path_},
                      success);
     }
     if (recovered_ && std::filesystem::equivalent(recovered_->copy(), path_, none))
-        recovered_ = nullptr; // it is the document now, and must stay
+        recovered_ = nullptr; // the copy is now the output file, so keep it
 }
 
 void ServedFile::keepCopy(const history::History& history) {
@@ -85,8 +85,9 @@ void ServedFile::saveElsewhere(const document::Document& document) {
     }
     copy_.keep();
     tellOfFile(std::filesystem::exists(copy_.path(), none)
-                   ? "no other place takes it either; the last recovery copy is " + copy_.path()
-                   : "no other place takes it either");
+                   ? "it could not be saved anywhere else either; the last recovery copy is " +
+                         copy_.path()
+                   : "it could not be saved anywhere else either");
 }
 
 } // namespace maqueta::app

@@ -30,33 +30,34 @@ constexpr const char* snapshotHelp =
        maqueta snapshot restore FILE SNAPSHOT [--out OUT] [--any-cluster]
                              [--bump-revision N --mark-compacted]
 
-Snapshots of etcd as files.
+Saves, inspects and restores etcd snapshot files.
 
-save     runs a cluster and saves what one etcd member holds, as etcdctl snapshot save does
-  FILE            a document (.maqueta); without one, the default cluster from power-on
+save     runs a cluster and saves the data of one etcd member, like etcdctl snapshot save
+  FILE            a simulation file (.maqueta). Without FILE, the default cluster starts from
+                  power-on
   --out SNAPSHOT  the file to write
-  --machine NAME  the machine whose member is asked (that of etcd's leader)
-  --apply PATH    deploy the manifests of a file or folder once every node is Ready;
-                  example:shop is built in
-  --script FILE   acts to carry out, as for maqueta run
-  --at LENGTH     how long to run before, such as 90s or 5m (5m; with a FILE and nothing to
-                  apply or carry out: its own moment)
-  --seed N        chance's beginning
+  --machine NAME  the machine whose etcd member is read (default: the leader)
+  --apply PATH    deploy the manifests in a file or folder once every node is Ready.
+                  example:shop is a built-in example
+  --script FILE   actions to perform, as for maqueta run
+  --at LENGTH     how long to run first, such as 90s or 5m (default: 5m; a FILE without --apply
+                  or --script stays at its saved time)
+  --seed N        the random seed
 
-status   checks a snapshot file and says what it holds
+status   checks a snapshot file and describes its contents
   --format F      text or json
 
-restore  loads a snapshot file into a document and restores it into every etcd member, at the
-         document's moment; prints what that cost
-  --out OUT       the document to write (FILE itself)
-  --any-cluster   take the snapshot of another etcd cluster, too
+restore  restores a snapshot file into every etcd member of a simulation, at its saved time, and
+         prints what was recovered and what was lost
+  --out OUT       the simulation file to write (default: overwrite FILE)
+  --any-cluster   also accept a snapshot of another etcd cluster
   --bump-revision N --mark-compacted
-                  let the revisions go on N above the snapshot's, and count all below as
-                  compacted: who remembers a later revision of before lists anew, and takes
-                  no old one for a new one. 1000000000 is a week of 1,500 writes a second.
-                  Both or none, as etcdutl wants it
+                  continue N revisions above the snapshot and mark all lower ones as compacted.
+                  Clients that remember a later revision then list again, and do not mistake old
+                  data for new. 1000000000 covers a week of 1,500 writes per second. As with
+                  etcdutl, give both options or neither
 
-Exit status: 0 success, 1 the work failed and nothing was written, 2 wrong usage.
+Exit status: 0 success, 1 failure (nothing was written), 2 wrong usage.
 )";
 
 // A restore takes some seconds; one that waits longer waits for somebody to mend the cluster.
@@ -81,7 +82,7 @@ int saveToFile(const std::vector<std::string>& words) {
     const auto& files = arguments->positional();
     if (files.size() > 1) return wrongWay("save: more than one FILE: " + files[1]);
     const auto out = arguments->value("--out");
-    if (!out) return wrongWay("save: --out is missing: where shall the snapshot go?");
+    if (!out) return wrongWay("save: --out is missing: name the snapshot file to write");
     const auto at = arguments->value("--at");
     auto length = sim::parseDuration(at.value_or("5m"));
     if (!length) return wrongWay("--at: " + length.error().message);
@@ -125,7 +126,7 @@ int showStatus(const std::vector<std::string>& words) {
     auto arguments = Arguments::parse(words, {{"--format"}});
     if (!arguments) return wrongWay("status: " + arguments.error().message);
     const auto& files = arguments->positional();
-    if (files.size() != 1) return wrongWay("status: one SNAPSHOT is what it is asked about");
+    if (files.size() != 1) return wrongWay("status: give exactly one SNAPSHOT");
     const std::string format = arguments->value("--format").value_or("text");
     if (format != "text" && format != "json")
         return wrongWay("--format is text or json, not \"" + format + "\"");
@@ -174,8 +175,8 @@ int restoreIntoDocument(const std::vector<std::string>& words) {
     if (!arguments) return wrongWay("restore: " + arguments.error().message);
     const auto& files = arguments->positional();
     if (files.size() != 2)
-        return wrongWay("restore: FILE and SNAPSHOT are what it needs: the document, and what is "
-                        "restored into it");
+        return wrongWay("restore: give FILE and SNAPSHOT: the simulation file, and the snapshot to "
+                        "restore into it");
     const auto bump = parseCount(arguments->value("--bump-revision").value_or("0"));
     if (!bump) return wrongWay("--bump-revision: " + bump.error().message);
     if (*bump > static_cast<std::uint64_t>(store::latestRevision))
@@ -187,8 +188,8 @@ int restoreIntoDocument(const std::vector<std::string>& words) {
     if (!plan) return complain(plan.error(), workFailed);
     const std::string out = arguments->value("--out").value_or(files[0]);
     if (isPictureFile(out))
-        return complain({.message = "it is a picture, and would be a document then: say with --out "
-                                    "where the document shall go",
+        return complain({.message = "a picture cannot be overwritten with a simulation file: name "
+                                    "the new file with --out",
                          .file = out},
                         workFailed);
     auto bytes = readSnapshotFile(files[1]);
@@ -223,10 +224,10 @@ int restoreIntoDocument(const std::vector<std::string>& words) {
     while (history.world().restoring() && history.now() < latest)
         history.advance(history.now() + sim::milliseconds(100));
     if (history.world().restoring())
-        return complain({.message = "the restore was not over after " +
+        return complain({.message = "the restore had not finished after " +
                                     sim::clockText(sim::Time{longestRestore.ns}, 0) +
                                     ": etcd has no leader. Is a majority of the control-plane "
-                                    "machines on, and can they hear each other?",
+                                    "machines on, and can they reach each other?",
                          .file = files[0]},
                         workFailed);
     tellOtherCourse(history);
@@ -261,7 +262,7 @@ constexpr Verb verbs[] = {
 int snapshotCommand(const std::vector<std::string>& words) {
     if (std::find(words.begin(), words.end(), "--help") != words.end())
         return std::fputs(snapshotHelp, stdout), success;
-    if (words.empty()) return wrongWay("save, status or restore: what shall be done?");
+    if (words.empty()) return wrongWay("choose save, status or restore");
     for (const Verb& verb : verbs)
         if (verb.name == words.front())
             return verb.run(std::vector<std::string>(words.begin() + 1, words.end()));

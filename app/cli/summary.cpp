@@ -268,7 +268,7 @@ void printSummary(const Json& summary) {
     print(stdout, "kube-scheduler: %s; kube-controller-manager: %s\n",
           orNobody(s["working"]["kube-scheduler"]).c_str(),
           orNobody(s["working"]["kube-controller-manager"]).c_str());
-    if (!s["deployments"].empty()) print(stdout, "\nDeployments (ready, available of wanted)\n");
+    if (!s["deployments"].empty()) print(stdout, "\nDeployments (ready, available of desired)\n");
     width = widthOfNames(s["deployments"], 40);
     for (const Json& d : s["deployments"])
         print(stdout, "  %-*s %d, %d of %d\n", width, pathOf(d).c_str(), d["ready"].get<int>(),

@@ -6,7 +6,7 @@
 namespace maqueta::app {
 namespace {
 
-// These are seconds of processor time, so that a busy computer prints what an idle one does.
+// Seconds of processor time, so that a busy computer prints what an idle one does.
 // A terminal's line is written over; a log gets a new one each time.
 constexpr double firstOnTerminal = 1, nextOnTerminal = 0.25;
 constexpr double firstInLog = 2, nextInLog = 5;

@@ -21,7 +21,8 @@ constexpr std::size_t mostFolderEntries = 100'000;
 
 base::Error tooManyHandIns(const std::string& path) {
     return base::refusal(
-        {MAQUETA_TEXT("Refusals", "there are too many files: 2,000 hand-ins are graded at once")},
+        {MAQUETA_TEXT("Refusals",
+                      "there are too many files: at most 2,000 submissions can be graded at once")},
         path);
 }
 
@@ -46,7 +47,7 @@ base::Status addFolder(const std::string& folder, std::vector<std::string>& file
     return {};
 }
 
-// Only the parser names a line, and its words alone mean little to a teacher.
+// Only the parser names a line, and its message alone means little to a teacher.
 base::Error asDamage(const base::Error& error) {
     if (error.line == 0) return error;
     return base::refusal({MAQUETA_TEXT("Refusals", "the file is damaged: {why}"),
@@ -96,7 +97,7 @@ std::string csvRow(const lessons::Grade& grade, std::size_t questions) {
     add(std::to_string(grade.steps.size()));
     add(std::to_string(((grade.end - grade.turn).wholeSeconds() + 30) / 60));
     if (!grade.error) return row + ",\r\n";
-    // Its "no" looks like that of a student who failed.
+    // Without a note, the "no" of an unchecked file would look like a failed attempt.
     const std::string lead = "not checked: ";
     const std::string& why = grade.error->message;
     return row + ',' + csvCell(why.starts_with(lead) ? why : lead + why) + "\r\n";

@@ -25,37 +25,38 @@ using lessons::Lesson;
 constexpr const char* lessonHelp = R"(Usage: maqueta lesson list [--format text|json]
        maqueta lesson check LESSON [--verbose]
        maqueta lesson try LESSON [--script FILE | --solution] [--for 10m] [--name TEXT]
-                          --out HANDIN
-       maqueta lesson grade LESSON HANDIN_OR_FOLDER... [--format text|csv|json]
+                          --out SUBMISSION
+       maqueta lesson grade LESSON SUBMISSION_OR_FOLDER... [--format text|csv|json]
        maqueta lesson export LESSON --to OUT [--language en|es]
 
-Lessons and exercises without a window. LESSON is a .maqueta-lesson file, or the id of a
-built-in one.
+Checks, grades and exports lessons and exercises without a window. LESSON is a .maqueta-lesson
+file, or the id of a built-in lesson.
 
-list    names the built-in ones in the order of the course
+list    lists the built-in lessons in the order of the course
 
-check   passes when every moment comes, the solution meets every goal with 20 seeds, and
-        doing nothing does not
-  --verbose       also print each sentence with its moment
+check   verifies that every step of the lesson happens, that the solution meets every goal with 20
+        random seeds, and that doing nothing does not solve the exercise
+  --verbose         also print each caption with its time
 
-try     plays a student and writes the hand-in. An act that is refused is told and passed over
-  --script FILE   acts as for maqueta run; they count from the student's turn. Without a
-                  script the student does nothing
-  --solution      the acts of the exercise's own solution
-  --for LENGTH    when the student hands in (10m, or the end of a longer solution; 6h at most)
-  --name TEXT     the student's name
-  --out HANDIN    the .maqueta file to write
+try     simulates a student and writes a submission. A refused action is reported and skipped
+  --script FILE     actions as for maqueta run, timed from the start of the exercise. Without a
+                    script, the student does nothing
+  --solution        perform the actions of the exercise's own solution
+  --for LENGTH      when the student submits, at most 6h (default: 10m, or the end of the solution
+                    if that is later)
+  --name TEXT       the student's name
+  --out SUBMISSION  the .maqueta file to write
 
-grade   runs each hand-in again from the exercise's own start, and prints a row for it. A file
-        that cannot be judged is a row with its reason. A folder stands for the .maqueta files
-        in it and below it; 2,000 at most
-  --format F      text, csv or json
+grade   replays each submission from the start of the exercise and prints one row for it. If a file
+        cannot be graded, its row says why. A folder is searched for .maqueta files, including its
+        subfolders. The limit is 2,000 files
+  --format F        text, csv or json
 
-export  writes OUT.html to watch in a browser, or OUT.maqueta-lesson for the class, which has
-        no solution
-  --language L    the language of the page: en or es (en)
+export  writes OUT.html to watch in a browser, or OUT.maqueta-lesson without the solution, to give
+        to the class
+  --language L      the language of the web page: en or es (default: en)
 
-Exit status: 0 success, 1 the check or the work failed, 2 wrong usage.
+Exit status: 0 success, 1 the check or the command failed, 2 wrong usage.
 )";
 
 int wrongLessonUsage(const std::string& message) {
@@ -120,7 +121,7 @@ base::Result<lessons::Solution> actsOfScript(const std::string& path, sim::Durat
             out.acts.push_back({{.beat = {}, .after = entry.after}, document::toJson(*act)});
         else
             print(stderr,
-                  "%s:%d: only the exercise's goals count, so this expectation is passed over\n",
+                  "%s:%d: only the exercise's goals count, so this expectation is ignored\n",
                   path.c_str(), entry.line);
     return out;
 }
@@ -128,7 +129,7 @@ base::Result<lessons::Solution> actsOfScript(const std::string& path, sim::Durat
 int tryLesson(const Lesson& lesson, const Arguments& arguments) {
     const auto out = arguments.value("--out");
     const auto script = arguments.value("--script");
-    if (!out) return wrongLessonUsage("try: --out is missing: where shall the hand-in go?");
+    if (!out) return wrongLessonUsage("try: --out is missing: name the submission file to write");
     if (script && arguments.has("--solution"))
         return wrongLessonUsage("try: give --script or --solution, not both");
     auto length = sim::parseDuration(arguments.value("--for").value_or("10m"));
@@ -140,7 +141,7 @@ int tryLesson(const Lesson& lesson, const Arguments& arguments) {
     if (!acts) return complain(acts.error(), workFailed);
     if (arguments.has("--solution")) {
         if (!lesson.exercise->solution)
-            return complain({.message = "this file has no solution: it is the one for the class"},
+            return complain({.message = "this file has no solution: it is the copy for the class"},
                             workFailed);
         *acts = *lesson.exercise->solution;
         if (!arguments.has("--for")) *length = std::max(*length, acts->length);
@@ -172,7 +173,7 @@ Json rowAsJson(const lessons::Grade& grade) {
 }
 
 void printGrades(const std::vector<lessons::Grade>& grades) {
-    print(stdout, "SOLVED  GOALS  BROKEN RULES  HINTS  ACTS  HAND-IN\n");
+    print(stdout, "SOLVED  GOALS  BROKEN RULES  HINTS  ACTIONS  SUBMISSION\n");
     for (const lessons::Grade& grade : grades) {
         std::string goals;
         for (const lessons::Grade::Goal& goal : grade.goals) goals += goal.met ? '+' : '-';
@@ -181,14 +182,14 @@ void printGrades(const std::vector<lessons::Grade>& grades) {
                         ? grade.file
                         : std::string(grade.name).append(" (").append(grade.file).append(")"));
         if (grade.error)
-            print(stdout, "%-41s %s: %s\n", "no", who.c_str(),
+            print(stdout, "%-44s %s: %s\n", "no", who.c_str(),
                   oneLine(grade.error->message).c_str());
         else
-            print(stdout, "%-7s %-6s %-13zu %-6zu %-5zu %s\n", grade.solved ? "yes" : "no",
+            print(stdout, "%-7s %-6s %-13zu %-6zu %-8zu %s\n", grade.solved ? "yes" : "no",
                   goals.c_str(), grade.brokenRules, grade.hints.size(), grade.steps.size(),
                   who.c_str());
     }
-    print(stdout, "%td of %zu solved it. A + is a goal that is met.\n",
+    print(stdout, "%td of %zu solved it. A + marks a goal that is met.\n",
           std::count_if(grades.begin(), grades.end(), [](const auto& g) { return g.solved; }),
           grades.size());
 }
@@ -197,7 +198,7 @@ int gradeLesson(const Lesson& lesson, const Arguments& arguments) {
     const auto format = formatOf(arguments, {"text", "csv", "json"});
     if (!format) return wrongLessonUsage("--format can be text, csv or json");
     const std::vector<std::string>& words = arguments.positional();
-    if (words.size() < 2) return wrongLessonUsage("grade: name a hand-in, or a folder of them");
+    if (words.size() < 2) return wrongLessonUsage("grade: name a submission, or a folder of them");
     const auto files = handInFiles({words.begin() + 1, words.end()});
     if (!files) return complain(files.error(), workFailed);
     if (files->empty())
@@ -222,7 +223,7 @@ int gradeLesson(const Lesson& lesson, const Arguments& arguments) {
 int exportLesson(const Lesson& lesson, const Arguments& arguments, WriteLessonPage writePage) {
     const auto to = arguments.value("--to");
     const std::string language = arguments.value("--language").value_or("en");
-    if (!to) return wrongLessonUsage("export: --to is missing: where shall the lesson go?");
+    if (!to) return wrongLessonUsage("export: --to is missing: name the file to write");
     if (language != "en" && language != "es") return wrongLessonUsage("--language can be en or es");
     std::error_code unknown;
     if (std::filesystem::equivalent(*to, arguments.positional().front(), unknown))
@@ -245,7 +246,7 @@ base::Result<Arguments> argumentsOf(const std::string& verb,
     if (verb == "try")
         return Arguments::parse(
             words, {{"--script"}, {"--solution", false}, {"--for"}, {"--name"}, {"--out"}});
-    return base::Error{.message = "it is none of list, check, try, grade and export"};
+    return base::Error{.message = "unknown command: choose list, check, try, grade or export"};
 }
 
 } // namespace
@@ -253,14 +254,14 @@ base::Result<Arguments> argumentsOf(const std::string& verb,
 int lessonCommand(const std::vector<std::string>& words, WriteLessonPage writePage) {
     if (std::any_of(words.begin(), words.end(), [](auto& w) { return w == "--help" || w == "-h"; }))
         return std::fputs(lessonHelp, stdout), success;
-    if (words.empty()) return wrongLessonUsage("say what to do: list, check, try, grade or export");
+    if (words.empty()) return wrongLessonUsage("choose list, check, try, grade or export");
     const std::string& verb = words.front();
     const auto arguments = argumentsOf(verb, {words.begin() + 1, words.end()});
     if (!arguments) return wrongLessonUsage(verb + ": " + arguments.error().message);
     const std::vector<std::string>& names = arguments->positional();
     const std::size_t most = verb == "list" ? 0 : 1;
     if (verb != "grade" && names.size() > most)
-        return wrongLessonUsage(verb + ": " + names[most] + " is one word too many");
+        return wrongLessonUsage(verb + ": unexpected argument " + names[most]);
     if (verb == "list") return listLessons(*arguments);
     if (names.empty()) return wrongLessonUsage(verb + ": LESSON is missing");
     const auto lesson = loadLesson(names.front());

@@ -11,13 +11,13 @@ namespace {
 constexpr const char* desktopHelp = R"(Usage: maqueta desktop add
        maqueta desktop remove
 
-add puts Maqueta into your applications menu and lets it open .maqueta files. The entry starts
-this copy of the program, so add it again after you move the program. remove takes all of that
-out. Neither needs an administrator.
+add puts Maqueta into your applications menu and associates it with .maqueta files. The entry starts
+this copy of the program, so run add again if you move it. remove undoes these changes. Neither
+command needs administrator rights.
 
-  Linux    They change only $XDG_DATA_HOME, which is usually ~/.local/share.
-  Windows  They change only your Start menu and HKEY_CURRENT_USER\Software\Classes.
-  macOS    They change nothing, because Maqueta.app itself tells the Finder all of that.
+  Linux    Only $XDG_DATA_HOME changes, which is usually ~/.local/share.
+  Windows  Only your Start menu and HKEY_CURRENT_USER\Software\Classes change.
+  macOS    Nothing changes, because the Finder reads this information from Maqueta.app.
 )";
 
 } // namespace
@@ -28,14 +28,14 @@ int desktopCommand(const std::vector<std::string>& words) {
     if (arguments->has("--help")) return std::fputs(desktopHelp, stdout), success;
     const bool add = words == std::vector<std::string>{"add"};
     if (!add && words != std::vector<std::string>{"remove"})
-        return complainUsage("desktop", "say add or remove");
+        return complainUsage("desktop", "choose add or remove");
     if (const base::Status done = add ? addMenuEntry() : removeMenuEntry(); !done)
         return complain(done.error(), workFailed);
     const char* menu = menuIsStartMenu() ? "Start menu" : "applications menu";
     if (add)
         std::printf("Maqueta is in your %s and opens .maqueta files.\n", menu);
     else
-        std::printf("Your own entry for Maqueta is out of the %s.\n", menu);
+        std::printf("Your entry for Maqueta was removed from the %s.\n", menu);
     return success;
 }
 

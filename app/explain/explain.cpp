@@ -21,21 +21,21 @@ constexpr const char* explainHelp =
        maqueta explain --cluster DUMP... --pod POD.yaml [--scoring STRATEGY]
                        [--format text|json]
 
-Says what kube-scheduler 1.32 decides: which nodes a pod may go to and with which score of every
-plugin, who rules the others out and why, and whom preemption would make room for it.
+Explains a decision of kube-scheduler 1.32: which nodes can take a pod, how each plugin scores
+them, why the other nodes are ruled out, and which pods preemption would delete to make room.
 
-  CASES           cases, one JSON object a line: {"id", "input": {"nodes", "pods", "pod",
-                  "objects"}}; a verdict is printed for each, one line {"id", "expected"}
-  --check         compare with the "expected" of each case instead: prints the differences and a
-                  count for each family
-  --cluster DUMP  what `kubectl get nodes,pods,... -A -o json` printed of a cluster, or any
-                  other dump that `maqueta import` reads; more files and folders may follow
-  --pod POD       a manifest with the pod that is asked about
-  --scoring S     how NodeResourcesFit ranks: LeastAllocated (as by default), MostAllocated or
-                  RequestedToCapacityRatio
+  CASES           test cases, one JSON object per line: {"id", "input": {"nodes", "pods", "pod",
+                  "objects"}}. One line {"id", "expected"} is printed for each case
+  --check         compare each decision with the case's "expected" instead, and print the
+                  differences and a count for each family of cases
+  --cluster DUMP  the output of `kubectl get nodes,pods,... -A -o json`, or any other dump that
+                  `maqueta import` reads. More files and folders may follow
+  --pod POD       the manifest of the pod to schedule
+  --scoring S     the scoring strategy of NodeResourcesFit: LeastAllocated (the default),
+                  MostAllocated or RequestedToCapacityRatio
   --format F      text or json
 
-Exit status: 0 success, 1 a difference or an error in the input, 2 wrong usage.
+Exit status: 0 success, 1 a decision differs or the input has an error, 2 wrong usage.
 )";
 
 struct Count {

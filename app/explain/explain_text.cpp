@@ -51,7 +51,7 @@ std::string whereText(const Explanation& verdict, const std::vector<NodeVerdict>
     for (const NodeVerdict& node : nodes)
         if (node.top) top.push_back(node.node.str());
     std::string text = "Pod " + name + " goes to " + listed(top, mostNamed);
-    if (top.size() > 1) text += " (one of them, drawn by chance)";
+    if (top.size() > 1) text += " (one of them, chosen at random)";
     text += ".\n" + std::to_string(verdict.feasible) + " of " +
             countOf(nodes.size(), "node", "nodes") + (verdict.feasible == 1 ? " takes" : " take") +
             " it";

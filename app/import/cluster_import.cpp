@@ -31,7 +31,7 @@ base::Result<document::Document> documentOfCluster(dump::Reading reading,
                                                    const ClusterSource& source,
                                                    const dump::DumpReader::Progress& progress) {
     const std::vector<base::Json>& objects = reading.dump.objects;
-    // kubectl's last words say why a context gave no node.
+    // kubectl's last error message says why a context gave no node.
     if (source.paths.empty() && !reading.warnings.empty())
         reading.flaws = {reading.warnings.back()};
     if (!reading.flaws.empty() && std::none_of(objects.begin(), objects.end(), isNode)) {

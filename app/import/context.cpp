@@ -64,7 +64,7 @@ public:
                                       "{list}."),
                refused_);
         if (!failure_) return reading;
-        // kubectl's own words name the person's account, so they stay out of the document.
+        // kubectl's messages name the user's account, so they are not saved in the file.
         reading.warnings.push_back(*failure_);
         if (refused_.empty())
             reading.dump.remarks.insert(

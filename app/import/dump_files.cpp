@@ -15,7 +15,7 @@ namespace fs = std::filesystem;
 
 struct DumpFile {
     std::string path;
-    std::uintmax_t size = 0; // A pipe tells none.
+    std::uintmax_t size = 0; // 0 for a pipe.
 };
 
 DumpFile dumpFileAt(const fs::path& path) {

@@ -1,4 +1,4 @@
-// `maqueta import` makes a document of a real cluster.
+// `maqueta import` makes a simulation file from a real cluster.
 #include "app/console/arguments.h"
 #include "app/console/commands.h"
 #include "app/console/output.h"
@@ -16,26 +16,27 @@ namespace {
 constexpr const char* importHelp = R"(Usage: maqueta import DUMP... --out FILE
        maqueta import --context NAME --out FILE
 
-Makes a document that begins from the state of a real cluster. Open it in the
-window, or ask it with `maqueta whatif`. It is a copy: nothing reaches the cluster.
+Creates a simulation file that starts from the state of a real cluster. Open it in the window, or
+pass it to `maqueta whatif`. The simulation is a copy, so the real cluster never changes.
 
-  DUMP             a file, a folder, a .tar.gz, or - for standard input:
-                   what `kubectl get -o json` or `-o yaml` prints, plain or gzip;
-                   `kubectl cluster-info dump`; a must-gather, a support bundle or
-                   results of Sonobuoy; or `etcdctl snapshot save` of a real etcd.
-                   It may have 1 GiB unpacked, and 500,000 objects.
-  --context NAME   reads the cluster of this context with your own kubectl
-  --out FILE       the document, such as production.maqueta
+  DUMP             a file, a folder, a .tar.gz, or - for standard input, that contains one of:
+                     the output of `kubectl get -o json` or `-o yaml`, plain or gzip
+                     the output of `kubectl cluster-info dump`
+                     a must-gather, a support bundle or Sonobuoy results
+                     a snapshot of a real etcd, from `etcdctl snapshot save`
+                   The limits are 1 GiB unpacked and 500,000 objects
+  --context NAME   read the cluster of this kubeconfig context with your own kubectl
+  --out FILE       the simulation file to write, such as production.maqueta
 
-The values of Secrets are dropped as they are read. ConfigMaps and the variables of
-containers are kept. What is missing or assumed is listed on standard error.
+The values of Secrets are dropped as they are read. ConfigMaps and the environment variables of
+containers are kept. Anything that is missing or assumed is listed on standard error.
 
---context runs this command, and leaves out the kinds that the cluster lacks. You
-can run it yourself, and import what it prints:
+--context runs the following command, without the kinds that the cluster lacks. You can also run
+it yourself and import its output:
 
   %s
 
-Exit status: 0 success, 1 no node was found or a file failed, 2 wrong usage.
+Exit status: 0 success, 1 no node was found or a file could not be read or written, 2 wrong usage.
 )";
 
 void printOriginList(const char* label, const std::vector<base::Sentence>& sentences) {

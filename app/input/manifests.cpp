@@ -21,7 +21,7 @@ using base::Sentence;
 using manifest::FolderKind;
 using Objects = std::vector<manifest::ManifestObject>;
 
-// What another program makes of a folder.
+// An external program (helm, kubectl) that builds manifests from a folder.
 struct Builder {
     std::vector<std::string> words; // the folder follows
     Sentence missing;               // what to install
@@ -103,7 +103,7 @@ base::Result<Objects> readInput(const std::vector<fs::path>& paths, base::Warnin
         } else {
             const base::Result<std::string> text = build(folder, kind, stop, longest);
             if (!text) return text.error();
-            // Places are those of the output, which anybody can print again.
+            // Line numbers refer to the program's output, which the user can reproduce.
             const auto& words = builderFor(kind).words;
             const std::string name = folder.string() + " (" + words[0] + " " + words[1] + ")";
             objects = manifest::readManifestText(*text, name, &warnings);

@@ -7,7 +7,7 @@ namespace {
 
 using base::Sentence;
 
-// What a program said, on one line and no longer than a person reads.
+// A program's error output, shortened to one readable line.
 std::string inShort(const std::string& said) {
     constexpr std::size_t most = 600;
     std::string out;

@@ -29,7 +29,7 @@ std::string accountOf(const base::Json& workload) {
     return "default";
 }
 
-// What judges an object comes before it, and what makes pods comes last.
+// Quotas, limits and classes come before the objects they govern; workloads come last.
 auto designOrderOf(const manifest::ManifestObject& object) {
     const std::string kind = designText(object.json, "/kind");
     const bool makesPods = kind == "Pod" || kind == "CronJob" ||
@@ -53,8 +53,8 @@ bool hasSettled(const cluster::Picture& picture) {
            });
 }
 
-// These words of the scheduler name what another worker mends. It does not help the pod of a
-// DaemonSet, which belongs to one node.
+// Whether the scheduler's message names a problem that another worker would fix. A new worker
+// does not help a DaemonSet's pod, which belongs to one node.
 bool waitsForRoom(const cluster::PodPicture& pod) {
     if (pod.machine >= 0 || pod.workloadKind == "DaemonSet") return false;
     return std::ranges::any_of(
@@ -133,7 +133,7 @@ void Design::takeOutUndefined(std::vector<manifest::ManifestObject>& objects,
     });
     for (const std::string& kind : kinds)
         remarks_ << QString::fromStdString("The manifests lack the definition of " + kind +
-                                           ". The picture is drawn all the same.");
+                                           ". The diagram is drawn without it.");
 }
 
 void Design::addStandIns(std::vector<manifest::ManifestObject>& objects,
@@ -159,7 +159,7 @@ void Design::addStandIns(std::vector<manifest::ManifestObject>& objects,
         if (!id.ns.empty()) object.json["metadata"]["namespace"] = id.ns;
         standIns_.push_back(id);
         remarks_ << QString::fromStdString("The manifests lack the " + id.kind + " " + id.name +
-                                           ". The picture is drawn as if it were there.");
+                                           ". The diagram is drawn as if it were there.");
     }
 }
 
@@ -194,7 +194,7 @@ base::Result<std::size_t> runUntilSettled(history::History& history, const Headl
 QString moreWorkersText(std::size_t added) {
     const QString workers =
         added == 1 ? QStringLiteral("1 more worker") : QStringLiteral("%1 more workers").arg(added);
-    return QStringLiteral("The model’s cluster was given %1, because pods found no room.")
+    return QStringLiteral("The simulated cluster was given %1, because some pods did not fit.")
         .arg(workers);
 }
 

@@ -28,87 +28,91 @@ constexpr sim::Duration usualRun = sim::minutes(5);
 constexpr const char* help =
     R"(Usage: maqueta export [FILE] [--apply PATH]... [--script FILE] [--at 5m] --to OUT [OPTION]...
 
-Draws a cluster at a moment of its run, or the application that manifests describe:
+Draws a cluster at one moment of its run, or the application that its manifests describe:
 
   maqueta export --apply shop.yaml --subject application --to shop.svg
 
-  FILE            a document (.maqueta), or a picture that holds one; without one, the default
-                  cluster from power-on
-  --apply PATH    deploy the manifests of a file, folder, chart or kustomization once every node is
-                  Ready; they are all checked before anything runs. example:shop is built in
-  --script FILE   acts to carry out, and what is expected, as for maqueta run
-  --at LENGTH     how long to run before the picture is taken, such as 90s or 5m (5m; with a FILE
-                  and nothing to apply or carry out: its own moment)
-  --to OUT        where to write it; its ending says in which format:
-                    .svg  shapes and text as they are, at any size
-                    .pdf  the same on pages; its text can be selected
-                    .png  pixels
+  FILE            a simulation file (.maqueta), or an exported picture that contains one. Without
+                  FILE, the default cluster starts from power-on
+  --apply PATH    deploy the manifests in a file, folder, chart or kustomization once every node is
+                  Ready. They are all checked first. example:shop is a built-in example
+  --script FILE   actions to perform and expectations to check, as for maqueta run
+  --at LENGTH     how long to run before drawing, such as 90s or 5m (default: 5m; a FILE without
+                  --apply or --script stays at its saved time)
+  --to OUT        the file to write. Its extension selects the format:
+                    .svg        vector graphics
+                    .pdf        vector graphics on pages, with selectable text
+                    .png        a bitmap
                     .gif, .webm, .mp4
-                                a film from that moment on
-                    .html       that film as a web page, with a step for each sentence
-                    .drawio     shapes to edit, each where it stands
-                    .mmd, .dot  text that Mermaid and Graphviz draw
-                    .json       the application: its boxes, arrows and problems
-                    .yaml       what was deployed, as manifests to apply again
+                                an animation that starts at that moment
+                    .html       the animation as a web page, with one step for each caption
+                    .drawio     editable shapes for draw.io, in the same layout
+                    .mmd, .dot  source text for Mermaid and Graphviz
+                    .json       the boxes, arrows and problems of the application
+                    .yaml       the deployed objects, as manifests to apply again
 
-How it is drawn, where it is (--subject and --only: the text formats, too, but .yaml):
+Appearance (--subject and --only also apply to the text formats, except .yaml):
 
-  --theme T       light or dark (light)
-  --subject S     control-plane, workloads, traffic or application (control-plane)
-  --only NAME     only this machine, or pod (NAMESPACE/NAME); may be given several times
-  --view X,Y,W,H  only this part; at 100 %, one unit is one pixel
-  --size WxH      in pixels (1600x1000, of a film 960x600; with --only and --view: as large as
-                  that is at 100 %)
-  --scale N       of pixels: N times as many pixels each way, 1 to 4 (1)
-  --transparent   without a ground
-  --no-legend     without the legend of tokens and signs
-  --no-caption    without the sentence below
+  --theme T       light or dark (default: light)
+  --subject S     the view: control-plane (the default), workloads, traffic or application
+  --only NAME     draw only this machine or pod (NAMESPACE/NAME); can be repeated
+  --view X,Y,W,H  draw only this rectangle, measured in pixels at 100 %
+  --size WxH      the size in pixels (default: 1600x1000, or 960x600 for an animation; with --only
+                  or --view, the size of that part at 100 %)
+  --scale N       multiply the width and height of a bitmap by N, 1 to 4 (default: 1)
+  --transparent   omit the background
+  --no-legend     omit the legend of messages and symbols
+  --no-caption    omit the caption under the diagram
 
-  --film LENGTH   how long the film plays, up to 2m; of an .html up to 60m (8s)
-  --fps N         its pictures a second, up to 25 (10)
+Animations:
 
-An .html needs nothing else, and prints as a worksheet. Its pictures have 1120x640 pixels. It keeps
-under 3 MB: where they do not all fit, some steps keep the picture before. It takes --title, and
-without --theme it is light or dark as the reader's system is:
+  --film LENGTH   the length of the animation, up to 2m, or 60m for an .html (default: 8s)
+  --fps N         frames per second, up to 25 (default: 10)
 
-  --language L    en or es (en)
+An .html file is self-contained and prints as a worksheet. Its pictures have 1120x640 pixels. To
+stay under 3 MB, some steps may reuse the previous picture. It accepts --title. Without --theme, it
+follows the light or dark setting of the reader's system.
 
-A figure for a document has a title, a legend, a foot and no text under 8 pt; a .png has 300 dpi.
-The application is always a figure. The other subjects are one with --title or --page:
+  --language L    the language of the web page: en or es (default: en)
 
-  --title TEXT    its title (the namespace, the file or the subject)
-  --page P        a4 (170 mm wide, as high as it needs), a4-landscape (257 mm) or slide (16:9) (a4)
+A print layout has a title, a legend, a footer and no text under 8 pt; as a .png it has 300 dpi.
+The application view always uses it. The other views use it when you give --title or --page:
 
-The application alone:
+  --title TEXT    the title (default: the name of the namespace, the file or the view)
+  --page P        a4 (the default: 170 mm wide, as tall as needed), a4-landscape (257 mm wide) or
+                  slide (16:9)
 
-  --namespace NAME  only this namespace; may be given several times
-  --group-by G      frames for each namespace, or for each value of the label G (namespace)
-  --no-state        the manifests as they are written: no run, no counts of ready pods
+For the application view only:
 
-An application that is higher than its page becomes an overview and a page for each group; in an
-.svg and a .png the pages stand one below the other. A namespace, an account or a definition that
-the manifests lack does not stop the picture. Without FILE, --script and --at the run ends when all
-pods are ready, and the cluster gets the workers that they need.
+  --namespace NAME  draw only this namespace; can be repeated
+  --group-by G      draw a frame for each value of the label G (default: for each namespace)
+  --no-state        draw the manifests as written, without a run or counts of ready pods
 
-An .svg and a .png of a run hold the document, so that they can be opened again:
+An application that is taller than its page is split into an overview and one page for each group.
+In an .svg or .png, the pages are stacked. The diagram is drawn even if the manifests lack a
+namespace, a ServiceAccount or a CustomResourceDefinition. Without FILE, --script and --at, the run
+ends when all pods are ready, and workers are added if the pods need them.
 
-  --no-document   without it
-  --with-document  an .html holds it, too; it does not otherwise, unless --with-secrets is given
-  --with-secrets  with the values of Secrets. Without them, the picture has their names and keys,
-                  and opens from its saved state
+An .svg or .png of a run contains the simulation file, so Maqueta can open it again:
 
-Needs no display. Exit status: 0 success, 1 the work failed, 2 wrong usage.
+  --no-document    do not embed the simulation file
+  --with-document  embed it in an .html too (--with-secrets implies this)
+  --with-secrets   include the values of Secrets. By default, the picture has only their names and
+                   keys, and opens from its saved state
+
+No display is needed. Exit status: 0 success, 1 failure, 2 wrong usage.
 )";
 
 const char* secretsNotice(bool withValues, const history::Journal& journal) {
     if (!withValues)
-        return "The picture holds the names and keys of Secrets, and not their values; "
+        return "The picture contains the names and keys of Secrets, but not their values; "
                "--with-secrets keeps them.";
     // A picture that was made of a picture cannot hold what that one had left out.
     const history::SavePoint* begin = journal.begin();
     if (begin && begin->reason == history::BeginReason::WithoutSecrets)
-        return "The picture holds the values of Secrets, but for those that were left out before.";
-    return "The picture holds the values of Secrets.";
+        return "The picture contains the values of Secrets, except those that were left out "
+               "earlier.";
+    return "The picture contains the values of Secrets.";
 }
 
 void tellLines(const QString& lines) {
@@ -214,7 +218,7 @@ views::ExportSource sourceOf(const document::Document& document, history::Histor
         manifest::ClusterYaml yaml = document::manifestsOf(history);
         source.objects = std::move(yaml.text);
         for (const std::string& object : yaml.leftOut)
-            print(stderr, "Left out, because a picture did not hold its values: %s\n",
+            print(stderr, "Left out, because the picture did not contain its values: %s\n",
                   object.c_str());
     }
     if (wish.options.document && views::infoOf(wish.format).opens)

@@ -101,15 +101,16 @@ std::string whyNoFigure(const Arguments& arguments, const views::FormatInfo& inf
                             : firstGiven(arguments, {"--title", "--page"});
     if (!cause) return {};
     const auto against = [&](const char* name, const char* because) {
-        return std::string(name) + " does not go with " + cause + ": " + because;
+        return std::string(name) + " cannot be used with " + cause + ": " + because;
     };
-    if (arguments.has("--size")) return against("--size", "--page gives a figure its size");
+    if (arguments.has("--size")) return against("--size", "--page sets the size of a print layout");
     if (const char* name = firstGiven(arguments, {"--only", "--view"}))
-        return against(name, "a figure shows its whole subject");
-    if (arguments.has("--no-caption")) return against("--no-caption", "a figure has no caption");
+        return against(name, "a print layout shows the whole view");
+    if (arguments.has("--no-caption"))
+        return against("--no-caption", "a print layout has no caption");
     if (const char* name = firstGiven(arguments, {"--at", "--script"});
         name && arguments.has("--no-state"))
-        return std::string(name) + " does not go with --no-state: nothing runs";
+        return std::string(name) + " cannot be used with --no-state: nothing runs";
     return {};
 }
 
@@ -165,18 +166,18 @@ base::Result<Arguments> exportArguments(const std::vector<std::string>& words) {
 base::Result<ExportWish> exportWish(const Arguments& arguments) {
     ExportWish wish;
     const auto to = arguments.value("--to");
-    if (!to) return Error{.message = "--to is missing: where shall the picture go?"};
+    if (!to) return Error{.message = "--to is missing: name the file to write"};
     wish.path = QString::fromStdString(*to);
     const views::FormatInfo* info = views::formatOfFile(wish.path);
     if (!info)
-        return Error{.message = "--to ends in " + views::endingsText().toStdString() + ", not \"" +
-                                *to + "\""};
+        return Error{.message = "--to must end in " + views::endingsText().toStdString() +
+                                ", not \"" + *to + "\""};
     wish.format = info->format;
     if (const QString lacks = views::whyNotWritten(*info); !lacks.isEmpty())
         return Error{.message = *to + ": " + lacks.toStdString()};
     if (const char* useless = uselessFor(*info, arguments))
         return Error{.message =
-                         std::string(useless) + " says nothing about a ." + info->name + " file"};
+                         std::string(useless) + " does not apply to a ." + info->name + " file"};
     views::PictureOptions& options = wish.options;
     const std::string theme = arguments.value("--theme").value_or("light");
     if (theme != "light" && theme != "dark")
@@ -214,11 +215,11 @@ base::Result<ExportWish> exportWish(const Arguments& arguments) {
     wish.only = arguments.values("--only");
     if (const auto text = arguments.value("--view")) {
         if (!wish.only.empty())
-            return Error{.message = "--only and --view are two ways to say what is drawn: one of "
-                                    "them at most"};
+            return Error{.message =
+                             "--only and --view both select what is drawn: give only one of them"};
         const auto view = parseView(*text);
         if (!view)
-            return Error{.message = "--view is X,Y,WIDTH,HEIGHT, in the picture's own units, not "
+            return Error{.message = "--view is X,Y,WIDTH,HEIGHT, in pixels at 100 %, not "
                                     "\"" +
                                     *text + "\""};
         options.view = *view;
@@ -239,14 +240,14 @@ base::Result<ExportWish> exportWish(const Arguments& arguments) {
         if (!good || !(options.pixelRatio >= 1 && options.pixelRatio <= most))
             return Error{.message = "--scale is a number from 1 to 4, not \"" + *text + "\""};
         if (!info->pixels)
-            return Error{.message = std::string("--scale is for pictures made of pixels: ") + "." +
+            return Error{.message = std::string("--scale is only for bitmaps: ") + "." +
                                     info->name + " is sharp at every size"};
     }
     if (const auto text = arguments.value("--film")) {
         const auto length = sim::parseDuration(*text);
         const double longest = web ? FilmOptions::longestPage : FilmOptions::longest;
         if (!length || length->seconds() <= 0 || length->seconds() > longest)
-            return Error{.message = "--film is how long it plays, up to " +
+            return Error{.message = "--film is the length of the animation, up to " +
                                     std::to_string(int(longest) / 60) + "m, not \"" + *text + "\""};
         wish.film.seconds = length->seconds();
     }

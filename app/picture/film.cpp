@@ -68,10 +68,11 @@ ExportOutcome exportFilm(Player& player, const views::PictureOptions& wanted,
         if (!writer)
             writer = views::filmWriter(
                 format, {.size = last.size(), .framesPerSecond = film.framesPerSecond});
-        if (!writer || !writer->add(last)) return failed(ExportText::tr("the film cannot be made"));
+        if (!writer || !writer->add(last))
+            return failed(ExportText::tr("the animation could not be created"));
     }
     const QByteArray bytes = writer->finish();
-    if (bytes.isEmpty()) return failed(ExportText::tr("the film cannot be made"));
+    if (bytes.isEmpty()) return failed(ExportText::tr("the animation could not be created"));
     return views::writeFile(path, bytes, platform::replaceFile);
 }
 

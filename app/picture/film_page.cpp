@@ -46,9 +46,9 @@ views::WebPage filmPage(Player& player, const FilmOptions& film, cluster::Subjec
         const QString clock = views::clockLabel(player.displayed().at);
         views::Caption said = frame.caption;
         if (i + 1 == stops.size())
-            said = {ExportText::tr("The film ends at %1.").arg(clock), {}};
+            said = {ExportText::tr("The animation ends at %1.").arg(clock), {}};
         else if (said.bold.isEmpty())
-            said.bold = ExportText::tr("The film begins at %1.").arg(clock);
+            said.bold = ExportText::tr("The animation begins at %1.").arg(clock);
         if (!views::isEvenlyKept(i, stops.size(), mostPagePictures)) frame = {};
         page.steps.push_back({.frame = std::move(frame),
                               .subject = subject,

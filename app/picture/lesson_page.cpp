@@ -20,7 +20,7 @@ using views::WebStep;
 // The film is known so far beyond the last beat, whose picture needs a moment to come to rest.
 constexpr sim::Duration afterLastBeat = sim::seconds(2);
 
-// It walks through the film of a lesson, and makes a step of each sentence and question.
+// Walks through the playback of a lesson, and makes a step of each sentence and question.
 class LessonSteps {
 public:
     LessonSteps(const lessons::Lesson& lesson, const lessons::Performance& performance,
@@ -113,16 +113,17 @@ private:
         return texts;
     }
 
-    // The hints stay in the program, because a hand-in counts those that were opened.
+    // The hints stay in the program, because a submission counts those that were opened.
     void giveTask(const lessons::Exercise& exercise) {
         player_.lesson().skipToTurn();
         player_.pause();
         WebStep& step = addLast(ExportText::tr("Your turn"), exercise.task);
         step.lists = {{ExportText::tr("Goals"), goalTexts(exercise.goals), true},
                       {ExportText::tr("All the time"), goalTexts(exercise.rules)}};
-        step.remark = (step.remark + ' ' +
-                       ExportText::tr("Open the exercise in Maqueta to solve it and hand it in."))
-                          .trimmed();
+        step.remark =
+            (step.remark + ' ' +
+             ExportText::tr("Open the exercise in Maqueta to solve it and submit your work."))
+                .trimmed();
     }
 
     const lessons::Lesson& lesson_;

@@ -5,7 +5,7 @@
 namespace maqueta::app {
 
 void putDocument(views::ExportSource& source, document::Document kept) {
-    // They hold a whole lesson, perhaps with its solution or with the values of Secrets.
+    // A submission or recording holds a whole lesson, perhaps with its solution or Secret values.
     kept.handIn = kept.recording = nullptr;
     source.document = document::toText(kept);
     if (const auto without = document::withoutSecretValues(kept))

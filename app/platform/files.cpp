@@ -39,7 +39,7 @@ base::Result<std::string> readAll(const std::string& path, std::size_t most) {
 base::Result<std::string> readFile(const std::string& path) {
     std::error_code toldByOpening;
     if (std::filesystem::is_directory(path, toldByOpening))
-        return base::refusal({MAQUETA_TEXT("Refusals", "is a folder, not a document")}, path);
+        return base::refusal({MAQUETA_TEXT("Refusals", "is a folder, not a file")}, path);
     return readAll(path, std::string().max_size());
 }
 

@@ -35,7 +35,7 @@ void printHiccup(const whatif::Answer& answer) {
     const std::string howLong = answer.controlPlaneStops
                                     ? "until the control plane is back"
                                     : "for " + whatif::lengthText(answer.hiccup.length) +
-                                          ", until the dead pods are taken out";
+                                          ", until the dead pods are removed from the endpoints";
     print(stdout, "\n%zu %s some requests %s: %s.\n", names.size(),
           names.size() == 1 ? "Service loses" : "Services lose", howLong.c_str(),
           oneLine(whatif::listOf(names).text()).c_str());
@@ -75,12 +75,12 @@ void printAnswer(const whatif::Answer& answer) {
     });
     printHiccup(answer);
     const std::string fates =
-        answer.lostPods == 1 ? "What becomes of the pod"
-                             : "What becomes of the " + std::to_string(answer.lostPods) + " pods";
+        answer.lostPods == 1 ? "What happens to the pod"
+                             : "What happens to the " + std::to_string(answer.lostPods) + " pods";
     printAnswerRows(fates.c_str(), answer.fates, [](const whatif::FateCount& count) {
         print(stdout, "  %6zu %s\n", count.pods, oneLine(count.says.text()).c_str());
     });
-    printAnswerRows("What finds no room", answer.shortages, [](const whatif::Shortage& shortage) {
+    printAnswerRows("What does not fit", answer.shortages, [](const whatif::Shortage& shortage) {
         printAnswerLine(shortage.headline.text() + " " + shortage.rest.text());
         printAnswerLine(shortage.message, 4);
     });

@@ -16,7 +16,7 @@ WeakSpotsResult searchWeakSpots(const cluster::World& world, bool tryRemedies) {
         result.spots = search.found();
     }
     if (!tryRemedies) return result;
-    ProgressLine line("trying remedies");
+    ProgressLine line("trying fixes");
     for (const whatif::WeakSpot& spot : result.spots.ranked) {
         whatif::RemedyTrial trial(world, spot);
         while (!trial.work(events)) line.count(result.tried.size(), result.spots.ranked.size());
@@ -39,7 +39,7 @@ void printWeakSpots(const WeakSpotsResult& result) {
         detail("Trial", sentenceOf(spot.question).text());
         if (!spot.remedy) continue;
         const base::Sentence& caveat = spot.remedy->caveat;
-        detail("Remedy", spot.remedy->title.text() + (caveat.empty() ? "" : ". " + caveat.text()));
+        detail("Fix", spot.remedy->title.text() + (caveat.empty() ? "" : ". " + caveat.text()));
         if (!result.tried.empty()) detail("Tried", result.tried[i].says.text());
     }
 }

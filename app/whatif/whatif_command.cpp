@@ -24,30 +24,31 @@ namespace {
 
 constexpr const char* whatIfHelp = R"(Usage: maqueta whatif FILE QUESTION... [--format text|json]
 
-Does something to a copy of the cluster, runs it until it has settled, and says what happened.
-FILE is a document, or a dump as `maqueta import` reads it. It does not change.
+Makes a change to a copy of the cluster, runs the copy until it settles, and reports what happened.
+FILE is a simulation file, or any dump that `maqueta import` reads. FILE is not modified.
 
-  --lose NODES              their machines lose power
-  --drain NODES             kubectl drain --ignore-daemonsets --delete-emptydir-data
-  --upgrade                 drain, reboot and uncordon one node after the other
-  --upgrade-only NODES      the same for these nodes
-  --scale KIND/NS/NAME=N    a workload gets N pods
-  --add NODES:N             N more nodes like these
-  --fit KIND/NS/NAME        how many more of its pods fit, today and after the changes
-  --weak-spots              try losses, drains and full nodes, and rank what they cost
-  --try-remedies            also apply each remedy to a copy, and say whether it helps
-  --remedies OUT.yaml       save the remedies as manifests; read them before you apply them
-  --report OUT.pdf          write the answer, the board and the assumptions as a report
-  --language en|es          the report is in this language (en)
-  --format text|json
+  --lose NODES              cut the power of these nodes
+  --drain NODES             drain them, like kubectl drain with --ignore-daemonsets and
+                            --delete-emptydir-data
+  --upgrade                 drain, reboot and uncordon all nodes, one at a time
+  --upgrade-only NODES      do the same for these nodes only
+  --scale KIND/NS/NAME=N    scale a workload to N pods
+  --add NODES:N             add N more nodes like these
+  --fit KIND/NS/NAME        count how many more pods of a workload fit, now and after the changes
+  --weak-spots              try node losses, drains and full nodes, and rank them by their impact
+  --try-remedies            also apply each suggested fix to a copy, and report whether it helps
+  --remedies OUT.yaml       save the suggested fixes as manifests; review them before you apply them
+  --report OUT.pdf          write a report with the answer, the diagram and the assumptions
+  --language en|es          the language of the report (default: en)
+  --format text|json        the output format
 
-NODES is NAME, node/NAME or node=NAME, zone=NAME, pool=NAME, or any LABEL=VALUE.
-zone=b also finds europe-west1-b or us-east-1b, if no other zone ends like that.
-Questions can be combined. Nodes are added and workloads are scaled before anything is lost.
+NODES is NAME, node/NAME, node=NAME, zone=NAME, pool=NAME, or any LABEL=VALUE.
+zone=b also matches europe-west1-b or us-east-1b, if no other zone has that ending.
+You can combine questions. Nodes are added and workloads are scaled before anything is lost.
 
   maqueta whatif prod.maqueta --lose zone=b --add pool=large:3 --fit Deployment/shop/checkout
 
-The exit status is 0 also when the answer is no.
+The exit status is 0 even if the answer is that workloads go down or do not fit.
 )";
 
 whatif::Nodes nodesIn(const std::string& word) {
@@ -60,7 +61,7 @@ whatif::Nodes nodesIn(const std::string& word) {
     return nodes;
 }
 
-// It takes "KIND/NAMESPACE/NAME", or "KIND/NAME" for the namespace "default".
+// Parses "KIND/NAMESPACE/NAME", or "KIND/NAME" for the namespace "default".
 std::optional<whatif::Workload> workloadIn(const std::string& word) {
     const std::size_t first = word.find('/'), last = word.rfind('/');
     if (first == 0 || first == std::string::npos || last + 1 == word.size()) return std::nullopt;
@@ -69,7 +70,7 @@ std::optional<whatif::Workload> workloadIn(const std::string& word) {
                             word.substr(last + 1)};
 }
 
-// It takes the number behind the last `sign` off the word.
+// Removes the last `sign` and the number after it from `word`, and returns the number.
 std::optional<std::int32_t> takeCount(std::string& word, char sign) {
     const std::size_t at = word.rfind(sign);
     if (at == std::string::npos) return std::nullopt;
@@ -129,12 +130,12 @@ base::Result<whatif::Run> runWithProgress(const cluster::World& world,
     return base::Error{"the cluster refuses the change: " + answer.refused};
 }
 
-// It returns nothing when the options of weak spots and of the report are in order.
+// Returns what is wrong with the options for weak spots and the report, or an empty text.
 std::string faultOfOutputs(const Arguments& arguments, bool canReport) {
     for (const std::string option : {"--try-remedies", "--remedies"})
         if (arguments.has(option) && !arguments.has("--weak-spots"))
             return option + " needs --weak-spots";
-    // An ending also keeps the document from being overwritten by a slip.
+    // Requiring an extension also prevents overwriting the simulation file by mistake.
     const std::string remedies = arguments.value("--remedies").value_or(".yaml");
     if (!remedies.ends_with(".yaml") && !remedies.ends_with(".yml"))
         return "--remedies takes a file that ends in .yaml";
@@ -151,7 +152,7 @@ base::Result<HeadlessPlan> documentOrDump(const std::string& file) {
     if (!manifest::endsIn(file, {".maqueta", ".svg", ".png"})) {
         const ClusterSource source{.paths = {file}};
         auto reading = readCluster(source);
-        // A flaw without a line says that the whole file is of the wrong sort.
+        // An error without a line number means that the whole file has the wrong format.
         if (reading && reading->dump.objects.empty() && reading->files.size() == 1 &&
             !reading->flaws.empty() && reading->flaws.front().line == 0)
             return reading->flaws.front();
@@ -234,11 +235,11 @@ int whatIfCommand(const std::vector<std::string>& words, WriteReport writeReport
     const auto question = questionIn(*arguments);
     if (!question) return complainUsage("whatif", question.error().message);
     if (arguments->positional().size() != 1 || arguments->positional().front().empty())
-        return complainUsage("whatif", "name one document or one dump");
+        return complainUsage("whatif", "name one simulation file or one dump");
     const bool asks = !question->changes.empty() || question->fit;
     if (!asks && !arguments->has("--weak-spots"))
         return complainUsage("whatif",
-                             "nothing is asked: try --lose, --drain, --fit or --weak-spots");
+                             "no question was given: try --lose, --drain, --fit or --weak-spots");
     if (const std::string fault = faultOfOutputs(*arguments, writeReport != nullptr);
         !fault.empty())
         return complainUsage("whatif", fault);

@@ -165,7 +165,8 @@ private Q_SLOTS:
         row("cut", R"({"format": "maqueta", "version": 1, "topology": [)",
             "x\\.maqueta:1:\\d+: the text ends inside the array");
         row("not JSON", "hello", "x\\.maqueta:1:1: expected a JSON value");
-        row("of something else", R"({"name": "web"})", "x\\.maqueta: .*not a Maqueta document");
+        row("of something else", R"({"name": "web"})",
+            "x\\.maqueta: .*not a Maqueta simulation file");
         row("without machines", R"({"format": "maqueta", "version": 1, "topology": []})",
             "x\\.maqueta: topology: there is no control-plane machine");
         row("a machine that no node can be called after",
@@ -174,11 +175,11 @@ private Q_SLOTS:
         row("a moment in another age",
             R"({"format": "maqueta", "version": 1, "cursorNs": 9000000000000000000, "topology": [)"
             R"({"name": "a", "role": "control-plane"}, {"name": "b", "role": "client"}]})",
-            "x\\.maqueta: document: cursorNs must lie between");
+            "x\\.maqueta: simulation file: cursorNs must lie between");
         row("a field that was misspelt",
             R"({"format": "maqueta", "version": 1, "sead": 7, "topology": [)"
             R"({"name": "a", "role": "control-plane"}, {"name": "b", "role": "client"}]})",
-            "x\\.maqueta: document: there is no field called \"sead\"");
+            "x\\.maqueta: simulation file: there is no field called \"sead\"");
         row("a machine with a field of no machine",
             R"({"format": "maqueta", "version": 1, "topology": [)"
             R"({"name": "a", "role": "control-plane", "cpus": 4}]})",
@@ -214,35 +215,35 @@ private Q_SLOTS:
         row("not JSON", good + "power off\n", "acts:2:1: expected a JSON value");
         row("cut", good + R"({"at": "2s")", "acts:2:\\d+: the text ends inside the object");
         row("no time", R"({"act": "power-off", "machine": "worker-1"})",
-            "acts:1: act 1: \"at\" is missing");
+            "acts:1: action 1: \"at\" is missing");
         row("no length of time", R"({"at": "soon", "act": "power-off", "machine": "worker-1"})",
-            "acts:1: act 1: at: \"soon\" is not a length of time");
-        row("no act", R"({"at": "1s"})", "acts:1: act 1: .*act");
+            "acts:1: action 1: at: \"soon\" is not a length of time");
+        row("no act", R"({"at": "1s"})", "acts:1: action 1: .*act");
         row("unknown act", good + R"({"at": "1s", "act": "unplug-everything"})",
-            "acts:2: act 2: .*unplug-everything");
+            "acts:2: action 2: .*unplug-everything");
         row("a part is missing", R"({"at": "1s", "act": "power-off"})",
-            "acts:1: act 1: .*machine is missing");
+            "acts:1: action 1: .*machine is missing");
         row("a field that was misspelt",
             R"({"at": "1s", "act": "crash", "machine": "worker-1", "process": "kubelet", )"
             R"("stayDown": true})",
-            "acts:1: act 1: .*there is no field called \"stayDown\"");
+            "acts:1: action 1: .*there is no field called \"stayDown\"");
         row("a number for a name", R"({"at": "1s", "act": "power-off", "machine": 3})",
-            "acts:1: act 1: .*machine is not a text");
-        row("not an object", "[1, 2]", "acts:1: act 1: ");
-        row("nothing in it", "\n\n", "acts: there is no act in it");
-        row("empty", "", "acts: .*(empty|no act)");
+            "acts:1: action 1: .*machine is not a text");
+        row("not an object", "[1, 2]", "acts:1: action 1: ");
+        row("nothing in it", "\n\n", "acts: the script has no actions or expectations");
+        row("empty", "", "acts: .*(empty|no actions)");
         row("binary", QByteArray("\0\1\2", 3), "acts:1:1: .*binary");
         row("deep", repeated("[", 100'000), "acts:1:\\d+: nested more than 200 levels");
         row("a machine that is not there",
             good + R"({"at": "30s", "act": "power-off", "machine": "worker-99"})",
-            "acts:2: act 2 of the script, .*refused: there is no machine called worker-99");
+            "acts:2: action 2 of the script, .*refused: there is no machine called worker-99");
         row("a name that no node can have",
             R"({"at": "1s", "act": "add-machine", "machine": {"name": "Worker 1"}})",
-            "acts:1: act 1 of the script, .*cannot name a machine");
+            "acts:1: action 1 of the script, .*cannot name a machine");
         row("more pods than a model holds",
             R"({"at": "1s", "act": "scale", "kind": "Deployment", "name": "web", )"
             R"("replicas": 2000000000})",
-            "acts:1: act 1 of the script, .*more than a model holds");
+            "acts:1: action 1 of the script, .*more than a model holds");
     }
     void scripts() {
         QFETCH(QByteArray, text);

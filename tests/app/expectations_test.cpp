@@ -150,7 +150,7 @@ private Q_SLOTS:
             R"({"at": "40s", "within": "10s", "for": "11s", "expect": "ready", "node": "*"})",
             "after the end");
         row("an act after the end", R"({"at": "2m", "act": "heal-everything"})",
-            "act 2: at: 2m is after the end of the run, which takes 1m: give it more time with "
+            "action 2: at: 2m is after the end of the run, which takes 1m: give it more time with "
             "--for");
         row("no such expectation", R"({"at": "1s", "expect": "rain"})",
             "expect is \"rain\", and can be: available, ready, leader, pods");

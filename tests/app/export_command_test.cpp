@@ -242,7 +242,7 @@ spec: {rules: [{http: {paths: [{path: /, pathType: Prefix,
         QCOMPARE(run({"--at", "5s", "--to", "bare.png", "--no-document"}).errors, QString());
         const Ending ending = start({"run", "bare.png"});
         QCOMPARE(ending.status, 1);
-        QVERIFY2(ending.errors.contains("bare.png: there is no Maqueta document in this picture"),
+        QVERIFY2(ending.errors.contains("bare.png: there is no Maqueta simulation in this picture"),
                  qPrintable(ending.errors));
     }
 
@@ -261,7 +261,7 @@ spec: {rules: [{http: {paths: [{path: /, pathType: Prefix,
               QStringList{"story.maqueta", "k.snapshot", "--any-cluster", "--out", "kept.png"}}) {
             const Ending ending = start(QStringList{"snapshot", "restore"} + more);
             QCOMPARE(ending.status, 1);
-            QVERIFY2(ending.errors.contains("kept.png: it is a picture"),
+            QVERIFY2(ending.errors.contains("kept.png: a picture cannot be overwritten"),
                      qPrintable(ending.errors));
             QCOMPARE(read("kept.png"), before);
         }
@@ -293,26 +293,27 @@ spec: {rules: [{http: {paths: [{path: /, pathType: Prefix,
             QTest::newRow(what) << words << status << QString::fromUtf8(says);
         };
         row("no file", {}, 2, "--to is missing");
-        row("another ending", {"--to", "a.jpeg"}, 2, "--to ends in .svg, .pdf");
+        row("another ending", {"--to", "a.jpeg"}, 2, "--to must end in .svg, .pdf");
         row("theme", {"--to", "a.svg", "--theme", "blue"}, 2, "--theme is light or dark");
-        row("scale of a vector", {"--to", "a.svg", "--scale", "2"}, 2, "--scale is for pictures");
+        row("scale of a vector", {"--to", "a.svg", "--scale", "2"}, 2,
+            "--scale is only for bitmaps");
         row("scale", {"--to", "a.png", "--scale", "9"}, 2, "--scale is a number from 1 to 4");
         row("no number", {"--to", "a.png", "--scale", "nan"}, 2, "--scale is a number from 1 to 4");
         row("size", {"--to", "a.png", "--size", "1600"}, 2, "--size is WIDTHxHEIGHT");
         row("theme of a text", {"--to", "a.dot", "--theme", "dark"}, 2,
-            "--theme says nothing about a .dot file");
+            "--theme does not apply to a .dot file");
         row("part of manifests", {"--to", "a.yaml", "--only", "worker-1"}, 2,
-            "--only says nothing about a .yaml file");
+            "--only does not apply to a .yaml file");
         row("nothing deployed", {"--at", "1s", "--to", "a.yaml"}, 1,
             "nothing was deployed at that moment");
         row("film of a picture", {"--to", "a.png", "--film", "3s"}, 2,
-            "--film says nothing about a .png file");
+            "--film does not apply to a .png file");
         row("document in a page", {"--to", "a.pdf", "--no-document"}, 2,
-            "--no-document says nothing about a .pdf file");
+            "--no-document does not apply to a .pdf file");
         row("view", {"--to", "a.png", "--view", "1,2,3"}, 2, "--view is X,Y,WIDTH,HEIGHT");
         row("empty view", {"--to", "a.png", "--view", "1,2,0,3"}, 2, "--view is X,Y,WIDTH,HEIGHT");
         row("two ways", {"--to", "a.png", "--view", "1,2,3,4", "--only", "worker-1"}, 2,
-            "--only and --view are two ways");
+            "--only and --view both select what is drawn");
         row("no such machine", {"--at", "1s", "--to", "a.png", "--only", "worker-9"}, 1,
             "there is no machine called worker-9");
         row("no such pod", {"--at", "1s", "--to", "a.png", "--only", "default/web"}, 1,
@@ -327,10 +328,11 @@ spec: {rules: [{http: {paths: [{path: /, pathType: Prefix,
             "--namespace needs --subject application");
         row("page", board({"--page", "a3"}), 2, "--page is a4, a4-landscape or slide");
         row("two sizes", {"--to", "a.png", "--page", "a4", "--size", "900x900"}, 2,
-            "--size does not go with --page");
-        row("no run", board({"--no-state", "--at", "1m"}), 2, "--at does not go with --no-state");
+            "--size cannot be used with --page");
+        row("no run", board({"--no-state", "--at", "1m"}), 2,
+            "--at cannot be used with --no-state");
         row("title of manifests", {"--to", "a.yaml", "--title", "A"}, 2,
-            "--title says nothing about a .yaml file");
+            "--title does not apply to a .yaml file");
         row("no such namespace",
             board({"--apply", "example:shop", "--no-state", "--namespace", "x"}), 1,
             "--namespace x has nothing to draw; there is something in default");

@@ -30,7 +30,8 @@ private Q_SLOTS:
         edit("a.maqueta", "seed", 2);
         const Ending ending = start({"run", "a.maqueta", "--for", "1s", "--out", "b.maqueta"});
         QCOMPARE(ending.status, 0);
-        QVERIFY2(ending.errors.contains("another fingerprint"), qPrintable(ending.errors));
+        QVERIFY2(ending.errors.contains("does not match the saved fingerprint"),
+                 qPrintable(ending.errors));
         QCOMPARE(start({"run", "b.maqueta", "--for", "1s"}).errors, "");
     }
 

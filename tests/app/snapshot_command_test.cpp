@@ -161,8 +161,8 @@ private Q_SLOTS:
     void aSnapshotIsNoDocument() {
         const Ending ending = start({"run", "a.snapshot"});
         QCOMPARE(ending.status, 1);
-        QVERIFY2(ending.errors.contains("a.snapshot: this is a snapshot of etcd, not a Maqueta "
-                                        "document"),
+        QVERIFY2(ending.errors.contains(
+                     "a.snapshot: this is a snapshot of etcd, not a Maqueta simulation file"),
                  qPrintable(ending.errors));
     }
 

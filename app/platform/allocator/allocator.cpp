@@ -1,4 +1,5 @@
-// These functions stand between C++ and mimalloc on Linux. ../README.md says why.
+// operator new and delete on Linux: per-thread bins of free blocks in front of mimalloc. They save
+// time and memory, and change no result.
 #include <mimalloc.h>
 
 #include <array>
@@ -53,10 +54,10 @@ struct FreeBlock {
 };
 struct Bin {
     FreeBlock* newest = nullptr;
-    std::size_t room = 0; // It takes so many more blocks.
+    std::size_t room = 0; // How many more blocks the bin can take.
 };
 
-// It has no destructor, so that using it costs no test of whether it was made yet.
+// No destructor, so that access needs no check whether it has been initialised.
 struct ThreadMemory {
     std::array<Bin, binOf(largestBinned) + 1> bins;
     std::array<std::array<Bin, sizesApart>, heapsByCaller> binsApart;
@@ -139,7 +140,7 @@ public:
     return block;
 }
 
-// This only reserves addresses, and mimalloc takes them as it needs them. Where addresses are
+// Only reserves addresses, which mimalloc takes as it needs them. Where addresses are
 // limited, or the system has no huge pages, everything works as it does without it.
 [[gnu::constructor]] void offerHugePages() {
     constexpr auto bytes = static_cast<std::size_t>(std::uint64_t{16} << 30);

@@ -1,4 +1,4 @@
-// This is maqueta.com. A console does not wait for a program of the desktop, so it would print its
+// maqueta.com. A console does not wait for a program of the desktop, so it would print its
 // prompt into a command's output and lose the exit status. For the word "maqueta" it prefers this
 // file, which starts maqueta.exe and waits in its place.
 #include "app/platform/windows/launcher.h"
@@ -22,7 +22,9 @@ int main() {
     PROCESS_INFORMATION child{};
     if (!::CreateProcessW(program.c_str(), ::GetCommandLineW(), nullptr, nullptr, TRUE,
                           CREATE_SUSPENDED, nullptr, nullptr, &start, &child)) {
-        std::fputs("error: maqueta.exe does not start; it must lie beside maqueta.com\n", stderr);
+        std::fputs(
+            "error: maqueta.exe does not start; it must be in the same folder as maqueta.com\n",
+            stderr);
         return 1;
     }
     // A command hears Ctrl+C itself and ends in order. When this program is killed, it ends too.

@@ -15,7 +15,7 @@
 namespace maqueta::platform::native {
 namespace {
 
-// It frees the list. A disk that keeps no lists has none to correct.
+// Frees `list`. A file system without access lists counts as success.
 bool setAccessList(int file, acl_t list) {
     const bool done = ::acl_set_fd_np(file, list, ACL_TYPE_EXTENDED) == 0;
     const int reason = errno;

@@ -21,7 +21,7 @@ double residentMiB() {
 
 std::filesystem::path ownProgram() {
     std::uint32_t size = 0;
-    ::_NSGetExecutablePath(nullptr, &size); // It fails, and says how much room it needs.
+    ::_NSGetExecutablePath(nullptr, &size); // Fails, and sets the required size.
     std::string path(size, '\0');
     if (::_NSGetExecutablePath(path.data(), &size) != 0) return {};
     std::error_code unknown;

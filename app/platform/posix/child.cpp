@@ -134,7 +134,7 @@ base::Result<ChildOutput> runChild(const std::vector<std::string>& words,
         if (left <= 0) result.end = ChildOutput::End::TooLong;
         if (stop.stop_requested()) result.end = ChildOutput::End::Stopped;
         std::array<pollfd, 2> files{{{out.file(), POLLIN, 0}, {errors.file(), POLLIN, 0}}};
-        constexpr long long pollMs = 100; // how late a wish to stop is heard
+        constexpr long long pollMs = 100; // the longest delay before a stop request is seen
         const int wait = static_cast<int>(std::clamp(static_cast<long long>(left), 0LL, pollMs));
         if (::poll(files.data(), files.size(), wait) <= 0) continue;
         if (files[0].revents != 0 && !out.take(result.out, ChildOutput::mostOutput))

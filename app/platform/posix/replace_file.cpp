@@ -151,7 +151,7 @@ base::Status replaceFile(const std::string& path, std::string_view content, cons
         return failed();
     if (!writeAll(draft.file(), content)) return failed();
     if (how.sync && !native::syncToDisk(draft.file()))
-        return failed(MAQUETA_TEXT("Refusals", "cannot bring it to the disk"));
+        return failed(MAQUETA_TEXT("Refusals", "cannot flush it to the disk"));
     if (!draft.makeNamed() || !draft.close()) return failed();
     if (!draft.takeThePlaceOf(target)) return failed(MAQUETA_TEXT("Refusals", "cannot replace it"));
     if (how.sync) syncFolder(folder);
@@ -161,7 +161,7 @@ base::Status replaceFile(const std::string& path, std::string_view content, cons
 bool isReadOnly(const std::string& path) {
     struct stat info {};
     if (::stat(path.c_str(), &info) != 0 || !S_ISREG(info.st_mode)) return false;
-    // To an administrator the system allows everything; the file's own word counts all the same.
+    // The system lets root write anything, but a read-only mode is respected anyway.
     constexpr mode_t anybody = S_IWUSR | S_IWGRP | S_IWOTH;
     return (info.st_mode & anybody) == 0 || ::access(path.c_str(), W_OK) != 0;
 }

@@ -9,7 +9,7 @@
 namespace maqueta::platform {
 namespace {
 
-// This brings one of the child's streams here.
+// A pipe that reads one of the child's output streams.
 class Pipe {
 public:
     Pipe() {

@@ -8,7 +8,7 @@ namespace maqueta::platform {
 
 std::unique_ptr<FileLock> FileLock::take(const std::string& path) {
     for (;;) {
-        // Its holder may remove the file, as on other systems.
+        // The holder of the lock may remove the file, as on other systems.
         Handle file = owned(::CreateFileW(wide(path).c_str(), GENERIC_READ | GENERIC_WRITE,
                                           shareAll, nullptr, OPEN_ALWAYS, 0, nullptr));
         // Nobody else can read a locked byte, so the lock lies far behind the text.

@@ -27,14 +27,14 @@ bool writeAll(HANDLE file, std::string_view content) {
     return true;
 }
 
-// This is the file that is to be replaced, with all that the new one takes over from it.
+// The file to be replaced, and the properties that the new file inherits from it.
 struct OldFile {
-    std::wstring path; // It leads through no link.
+    std::wstring path; // With all links resolved.
     FILE_BASIC_INFO info{};
     bool exists = false;
 };
 
-// This is the new file until it is whole. The system removes it when the program is killed.
+// The new file while it is incomplete. The system removes it when the program is killed.
 class Draft {
 public:
     Draft(const std::filesystem::path& folder, const Rights& rights) {
@@ -116,7 +116,7 @@ base::Status replace(const OldFile& old, const std::string& path, std::string_vi
         ::SetFileInformationByHandle(draft.file(), FileBasicInfo, &kept, sizeof kept);
     }
     if (how.sync && !::FlushFileBuffers(draft.file()))
-        return failed(MAQUETA_TEXT("Refusals", "cannot bring it to the disk"));
+        return failed(MAQUETA_TEXT("Refusals", "cannot flush it to the disk"));
     if (!draft.close()) return failed();
 
     // Windows does not replace a file that has the attribute "read-only".

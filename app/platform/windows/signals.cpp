@@ -28,7 +28,7 @@ BOOL WINAPI onEndSignal(DWORD event) {
 } // namespace
 
 EndSignals::EndSignals(Wakeup& wakeup) {
-    // It is never removed, because that would wait for a handler that sleeps.
+    // The handler is never removed, because that would wait for a handler that sleeps.
     [[maybe_unused]] static const BOOL added = ::SetConsoleCtrlHandler(onEndSignal, TRUE);
     const std::scoped_lock lock(signalMutex);
     signalCame = false;

@@ -135,8 +135,9 @@ std::optional<HttpResponse> BrowserPort::answerFor(const cluster::World& world,
                                                    const Waiting& waiting) const {
     using Fate = shell::DialResult::Fate;
     if (std::chrono::steady_clock::now() > waiting.asked + patienceOfPort)
-        return pages_.failure(504, {MAQUETA_TEXT("Refusals", "the film was stopped while the "
-                                                             "request was on its way")});
+        return pages_.failure(
+            504,
+            {MAQUETA_TEXT("Refusals", "playback was stopped while the request was on its way")});
     const shell::DialResult* result = cluster::resultOf(world, ticketOf(number));
     // The visit is over by then, and a real browser would only wait for longer.
     if (!result && world.now() < waiting.began + cluster::visitTimeout + sim::seconds(1))

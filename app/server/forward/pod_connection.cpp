@@ -4,7 +4,7 @@
 
 namespace maqueta::app {
 
-// A program may never answer, and the film must not run for it for ever.
+// A program may never answer, and playback must not wait for it for ever.
 PodConnection::PodConnection(ServedCluster& cluster, cluster::ConnectToPod act)
     : ticket_("client-" + std::to_string(cluster.history().journal().nextNumber()))
     , givesUpAt_(cluster.world().now() + sim::minutes(3)) {

@@ -101,7 +101,7 @@ std::optional<std::vector<Spdy::Frame>> Spdy::read(std::string_view bytes) {
         if (first >> 31 == 0) {
             frames.push_back({Frame::Kind::Data, first, {}, std::string(body), last});
         } else if (first == controlMark + synStream) {
-            constexpr std::size_t unused = 6; // They name another stream and a priority.
+            constexpr std::size_t unused = 6; // Associated stream id and priority.
             const std::uint32_t stream = takeFourBytes(body);
             auto headers = readHeaders(body.substr(std::min(unused, body.size())));
             if (!headers) return std::nullopt;
@@ -116,8 +116,8 @@ std::optional<std::vector<Spdy::Frame>> Spdy::read(std::string_view bytes) {
     return frames;
 }
 
-// It has no headers, so zlib's stream is written by hand: a stored block of four zeros, and a
-// flush.
+// The reply has no headers, so the zlib stream is written by hand: a stored block of four zeros,
+// and a flush.
 std::string Spdy::acceptance(std::uint32_t stream) {
     using namespace std::string_literals;
     const std::string body = fourBytesOf(stream) +

@@ -65,7 +65,7 @@ public:
         if (asked.what == What::Write && !asked.request->dryRun)
             return write(number, std::move(asked), http);
         if (!epoch_.take(*asked.request)) {
-            // The version is one of another stretch of time.
+            // The resourceVersion is from before a jump in time.
             const api::Failure failure = api::tooOldVersion(0, server->picture().revision);
             return writer_.respond(number, failureResponse(failure));
         }
@@ -98,7 +98,7 @@ public:
 
     void jumped() {
         answerWrites();
-        const std::string why = "the model has gone to another moment meanwhile";
+        const std::string why = "the simulation has jumped to another moment";
         for (const auto& [number, write] : writes_)
             writer_.respond(number, failureResponse(unavailable(why)));
         writes_.clear();
@@ -234,8 +234,8 @@ private:
         const api::ResponseRef answer = askNow(*backend.server(why), backend, asked.request);
         if (answer->ok()) leases_.hold(act, now);
         if (!act.session.empty()) // a person reads it, while a controller would fill its log
-            asked.warnings.emplace_back("this renewal is not stored: the model's clock stands, or "
-                                        "it is in the past");
+            asked.warnings.emplace_back(
+                "this renewal is not stored: the simulation is paused, or shows the past");
         writer_.respond(number, answerTo(asked, *answer, shown()));
         return true;
     }

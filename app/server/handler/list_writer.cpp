@@ -5,7 +5,7 @@
 namespace maqueta::app {
 namespace {
 
-// Beyond this no further text is kept, and the next list begins with empty shelves.
+// Beyond this no further text is kept, and the next list starts with an empty cache.
 constexpr std::size_t mostKeptBytes = std::size_t{32} << 20;
 // A kept text may be all that keeps an old version of its object alive.
 constexpr std::size_t bytesBesideText = 1024;

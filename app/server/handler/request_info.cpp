@@ -222,7 +222,7 @@ bool leadsIntoContainers(const api::http::Route& route) {
 RequestInfo forKubelet(RequestInfo asked, const store::Table& objects) {
     const api::http::Route& route = asked.route;
     asked.page =
-        failureResponse(api::badRequest("\"" + route.sub + "\" leads nowhere in this model"));
+        failureResponse(api::badRequest("\"" + route.sub + "\" is not simulated in this model"));
     if (route.sub.starts_with("proxy")) {
         if (route.plural == "pods" || route.plural == "services")
             asked.what = RequestInfo::What::Kubelet;

@@ -64,7 +64,7 @@ api::ResponseRef askNow(const api::ApiServer& server, const ServerBackend& backe
     if (const auto* reply =
             moment.answer() ? std::get_if<api::ReplyMessage>(&*moment.answer()) : nullptr)
         return reply->response;
-    // It would wait for a version that has not come, and then give up.
+    // A real server would wait for this future version, and then give up.
     return api::refusal(api::tooLargeVersion(wanted, server.picture().revision));
 }
 

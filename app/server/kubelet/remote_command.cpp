@@ -12,7 +12,7 @@ namespace {
 
 constexpr std::size_t longestMessage = 32 << 10;
 constexpr std::size_t mostGatheredBytes = 4 << 20;
-// All input stands in the journal, so it must have an end.
+// All input is stored in the journal, so its size is limited.
 constexpr std::size_t mostInputActs = 10'000;
 // A command that never ends must not keep the film from being paused for ever.
 constexpr sim::Duration longestHoldOnClock = sim::minutes(3);
@@ -189,7 +189,7 @@ bool RemoteCommand::needsClock() const {
            world.now() - lastActAt_ < longestHoldOnClock;
 }
 
-// It also ends the stream when the command has ended.
+// Also ends the stream when the command has ended.
 void RemoteCommand::passOutput(bool withEcho) {
     if (over_) return;
     const cluster::World& world = cluster_.world();

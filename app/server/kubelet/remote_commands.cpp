@@ -34,7 +34,7 @@ void RemoteCommands::begin(RequestNumber number, const HttpRequest& http, const 
     if (!upgrade(number, http, protocols)) return;
     RemoteCommand& command =
         open_.try_emplace(number, cluster_, writer_, number, asked, sessionFor(http)).first->second;
-    // These have started the container themselves, and would lose what it printed first.
+    // kubectl run and debug started the container, and would miss its first output.
     const std::string client = headerText(http, "Kubectl-Command");
     attaches ? command.attach(client == "kubectl run" || client == "kubectl debug")
              : command.exec(std::move(words));

@@ -21,7 +21,7 @@ bool isSigned(std::string_view key, std::string_view signedToken) {
     const std::string_view token = api::authentication::withoutSignature(signedToken);
     const std::string_view given = signedToken.substr(token.size());
     const std::string right = signatureOf(key, token);
-    // The time that it takes tells nothing about the signature.
+    // Constant-time comparison, so that timing reveals nothing about the signature.
     return !key.empty() && !given.empty() && given.size() == right.size() &&
            CRYPTO_memcmp(given.data(), right.data(), right.size()) == 0;
 }

@@ -303,7 +303,7 @@ private:
                             .headers = {},
                             .body = std::move(message.body())};
         for (const auto& field : message)
-            if (field.name() != http::field::authorization) // it has done its work
+            if (field.name() != http::field::authorization) // already checked
                 request.headers.emplace_back(field.name_string(), field.value());
         if (!sockets_.gate.isAdministrators(token_)) request.accountToken = token_;
         request.accountKey = sockets_.gate.accountKey;
@@ -386,7 +386,7 @@ private:
         if (state_ == State::Closed) return;
         deadline_.expires_after(time);
         deadline_.async_wait([self = shared_from_this()](const error_code& error) {
-            // It may have been set anew while this call was on its way.
+            // The deadline may have been reset while this call was queued.
             if (error || self->deadline_.expiry() > asio::steady_timer::clock_type::now()) return;
             if (self->state_ == State::Reading && self->parser_)
                 self->refuse({408, "Timeout", "the request did not come in time"});
@@ -404,10 +404,10 @@ private:
     std::string input_; // read, and not yet understood
     std::optional<http::request_parser<http::string_body>> parser_;
     std::optional<WebSocket::Request> upgrade_; // Meanwhile only a WebSocket may read.
-    std::weak_ptr<WebSocket> webSocket_;        // It lives as long as it reads or writes.
+    std::weak_ptr<WebSocket> webSocket_;        // Kept alive by its pending reads and writes.
     std::string sending_, next_;
     bool checked_ = false;
-    std::string token_; // It is taken from the head, because trailers can add fields later.
+    std::string token_; // Taken from the head, because trailers can add fields later.
     bool reading_ = false;
     bool writing_ = false;
     bool draining_ = false;
