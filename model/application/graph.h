@@ -1,6 +1,6 @@
-// The graph says how an application is built: its objects, what joins them, and what leads nowhere.
-// It is plain data that shares nothing with the world, so it may cross threads. It has no pods: a
-// cluster::Picture has those, and they change much more often.
+// The graph says how an application is built: its objects, what joins them, and which references
+// are broken. It is plain data that shares nothing with the world, so it may cross threads. It has
+// no pods: a cluster::Picture has those, and they change much more often.
 #pragma once
 
 #include "application/object_id.h"
@@ -21,9 +21,9 @@ namespace maqueta::application {
 
 using Labels = std::map<std::string, std::string>;
 
-// A member of type std::optional that is called "state" below is empty where no cluster runs.
+// Members marked "state" below are empty when no cluster runs.
 
-// This is an Ingress, a Gateway or an HTTPRoute.
+// An Ingress, a Gateway or an HTTPRoute.
 struct Router : traffic::RouterOutline {
     bool tls = false;
 };
@@ -36,8 +36,8 @@ struct ServicePort {
     std::string name = {};
     std::string protocol = "TCP";
     std::int32_t port = 0;
-    std::string target = {};   // It is the container's number where that is known, else the name.
-    std::int32_t nodePort = 0; // It is 0 unless a person chose one.
+    std::string target = {};   // The container's port number if known, else its name.
+    std::int32_t nodePort = 0; // 0 unless the user chose one.
 };
 struct Service {
     std::string type = "ClusterIP";
@@ -45,15 +45,15 @@ struct Service {
     std::string externalName = {};
     std::vector<ServicePort> ports = {};
     Labels selector = {};
-    std::optional<std::int32_t> endpoints = {}; // state: so many are ready
+    std::optional<std::int32_t> endpoints = {}; // state: ready endpoints
 };
 
 struct ClaimTemplate {
     std::string name = {};
     std::int64_t bytes = 0;
 };
-// This is a Deployment, StatefulSet, DaemonSet, Job, CronJob, or a ReplicaSet,
-// ReplicationController or Pod that nobody owns.
+// A Deployment, StatefulSet, DaemonSet, Job, CronJob, or a ReplicaSet, ReplicationController or Pod
+// that nobody owns.
 struct Workload {
     std::vector<std::string> images = {};
     std::vector<std::int32_t> ports = {};
@@ -61,16 +61,16 @@ struct Workload {
     std::optional<std::int32_t> replicas = {}; // A DaemonSet and a CronJob have none.
     std::string schedule = {};
     std::vector<ClaimTemplate> claimTemplates = {};
-    std::vector<ObjectId> madeClaims = {}; // state: the templates became these nodes
+    std::vector<ObjectId> madeClaims = {}; // state: the claims made from the templates
 };
 
-// This is a ConfigMap or a Secret.
+// A ConfigMap or a Secret.
 struct Data {
     std::vector<std::string> keys = {};
 };
 struct Claim {
     std::int64_t bytes = 0;
-    ObjectId volume = {}; // It is empty until the claim is bound or names one.
+    ObjectId volume = {}; // Empty until the claim is bound or names one.
 };
 struct Volume {
     std::int64_t bytes = 0;
@@ -87,7 +87,7 @@ struct Budget {
 };
 struct Policy {
     base::Sentence says = {};
-    bool ingress = false; // It judges what comes in.
+    bool ingress = false; // Restricts incoming traffic.
     bool egress = false;
 };
 struct QuotaLimit {
@@ -103,7 +103,7 @@ struct Namespace {};
 
 struct Node {
     ObjectId id;
-    // It is the object as a person would write it, and so the `before` of an edit.
+    // The object as a user would write it, and the `before` of an edit.
     std::shared_ptr<const base::Json> manifest = {};
     Labels labels = {};
     bool generated = false; // A controller made it, so no manifest has it.
@@ -118,7 +118,7 @@ struct Node {
 };
 
 enum class EdgeType : std::uint8_t { Routes, Selects, Calls, Uses, Scales, Protects };
-// This says where an edge is written down.
+// Where an edge is declared.
 enum class Origin : std::uint8_t {
     Spec,
     Annotation, // Only a call of maqueta.dev/calls carries visits.
@@ -136,10 +136,10 @@ struct Edge {
     EdgeType type = EdgeType::Uses;
     ObjectId from = {};
     ObjectId to = {};
-    std::int32_t port = 0; // It is the Service's port; for Selects it is the pods'. 0 = none.
+    std::int32_t port = 0; // The Service's port; for Selects the pods'. 0 = none.
     Origin origin = Origin::Spec;
     base::Sentence found = {}; // "in the variable CART_ADDR"
-    ObjectId refusedBy = {};   // This policy does not let the call through.
+    ObjectId refusedBy = {};   // The policy that blocks the call.
 };
 
 struct Remedy {
@@ -147,37 +147,36 @@ struct Remedy {
     cluster::EditObjects act;
 };
 
-// Something leads nowhere, or is refused.
+// A broken reference, or something that is refused.
 struct Problem {
     enum class Kind : std::uint8_t {
-        Selector, // It selects no pod.
+        Selector, // Selects no pod.
         Port,
         Service,
         Data, // A ConfigMap, a Secret or one of their keys is missing.
         Claim,
-        Target, // An autoscaler has none.
+        Target, // An autoscaler's target is missing.
         Quota,
         Policy,
         Unserved // No controller or Gateway takes the rules of a router.
     };
     Kind kind = Kind::Selector;
-    ObjectId object = {};      // This object points.
-    ObjectId target = {};      // It points here. This object may be missing, or the id empty.
-    std::int32_t port = 0;     // It asks for this port; 0 = none.
-    base::Sentence title = {}; // "Selects no pod"
+    ObjectId object = {};                     // Holds the reference.
+    ObjectId target = {};                     // What it refers to. May be missing, or empty.
+    std::int32_t port = 0;                    // The requested port; 0 = none.
+    base::Sentence title = {};                // "Selects no pod"
     std::vector<base::Sentence> details = {}; // "It looks for app=finder."
-    base::Sentence message = {}; // This sentence stands alone, and names what is missing.
+    base::Sentence message = {};              // A complete sentence that names what is missing.
     std::optional<Remedy> remedy = {};
 };
 
 // Every list is sorted, so the order of the files changes nothing.
 struct Graph {
-    std::vector<Node> nodes = {}; // They are sorted by id.
+    std::vector<Node> nodes = {}; // Sorted by id.
     std::vector<Edge> edges = {};
     std::vector<Problem> problems = {};
-    std::vector<ObjectId> leftOut =
-        {};               // A person wrote them, and the picture has no sign for them.
-    bool running = false; // It was read from a cluster, so it has state.
+    std::vector<ObjectId> leftOut = {}; // The user's objects that the diagram does not show.
+    bool running = false;               // Read from a cluster, so it has state.
 
     // Returns null when there is no such node.
     const Node* find(const ObjectId& id) const;

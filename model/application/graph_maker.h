@@ -1,4 +1,4 @@
-// These functions make the graph of an application, of plain manifests or of a running cluster.
+// Makes the graph of an application, from plain manifests or from a running cluster.
 #pragma once
 
 #include "application/graph.h"
@@ -20,11 +20,12 @@ std::shared_ptr<const Graph> graphOf(const std::vector<base::Json>& manifests);
 // A call that leaves them is dropped, and is no problem.
 Graph restricted(const Graph& graph, const std::vector<std::string>& namespaces);
 
-// The maker follows a cluster from frame to frame, and reads only the objects that have changed. It
-// stays on the thread of its world.
+// Follows a cluster from frame to frame, and reads only the objects that have changed. Edges are
+// found again only when a manifest changes; endpoints and a quota's use are written into a copy.
+// Stays on the thread of its world.
 class GraphMaker {
 public:
-    // The cluster did not take these manifests, and they are drawn all the same.
+    // `further` are manifests that the cluster refused and that are drawn anyway.
     explicit GraphMaker(const std::vector<base::Json>& further = {});
     GraphMaker(GraphMaker&&) noexcept;
     GraphMaker& operator=(GraphMaker&&) noexcept;

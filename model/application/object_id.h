@@ -8,8 +8,8 @@
 namespace maqueta::application {
 
 struct ObjectId {
-    std::string kind = {}; // It is spelled as in a manifest: "ConfigMap".
-    std::string ns = {};   // It is empty for an object that belongs to no namespace.
+    std::string kind = {}; // As in a manifest: "ConfigMap".
+    std::string ns = {};   // Empty for a cluster-scoped object.
     std::string name = {};
     std::string group = {}; // Only a custom object has one.
 

@@ -12,7 +12,7 @@ public:
     // A node of another kind selects nothing.
     explicit PodSelector(const Node& node);
 
-    // It is absent when nothing can be selected. An empty one selects all pods of the namespace.
+    // Absent when nothing can be selected. An empty one selects all pods of the namespace.
     const std::optional<api::LabelSelector>& selector() const { return selector_; }
 
     // `labels` is any range of pairs, such as Workload::podLabels or PodPicture::labels.

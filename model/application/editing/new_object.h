@@ -1,5 +1,11 @@
 // A new object is valid at once, in the model and on a real cluster. It selects nothing, blocks
-// nobody, and nothing refers to it, until a person wires it.
+// nobody, and nothing refers to it, until the user connects it.
+//
+// Its name occurs nowhere in its namespace, so no selector or broken reference finds it by
+// accident. A Service, an autoscaler, a budget and a policy point at that name, because an empty
+// selector would select all pods. A quota limits only pods, because a quota of CPU refuses every
+// pod that requests none. A StatefulSet has no claim template, because claims would prevent
+// renaming it.
 #pragma once
 
 #include "application/graph.h"
@@ -15,7 +21,7 @@ inline constexpr std::array<std::string_view, 17> newKinds{
     "ConfigMap", "Secret", "PersistentVolumeClaim", "PersistentVolume", "HorizontalPodAutoscaler",
     "PodDisruptionBudget", "NetworkPolicy", "Namespace", "ResourceQuota"};
 // clang-format on
-// These need addDefinitions().
+// Kinds that need addDefinitions().
 inline constexpr std::array<std::string_view, 2> newGatewayKinds{"Gateway", "HTTPRoute"};
 
 // The first edit creates the object. A StatefulSet brings its headless Service as a second one. A
@@ -24,8 +30,8 @@ inline constexpr std::array<std::string_view, 2> newGatewayKinds{"Gateway", "HTT
 cluster::EditObjects newObject(std::string_view kind, const std::string& ns, const Graph& graph,
                                std::string name = {});
 
-// A new object of the Gateway API needs its definition, and a Gateway its class. This puts what the
-// cluster lacks of them before the edits.
+// A new object of the Gateway API needs its definition, and a Gateway its class. Prepends edits for
+// those that the cluster lacks.
 void addDefinitions(cluster::EditObjects& act, const Graph& graph);
 
 // Returns `wanted`, or "wanted-2" and so on when an object of that kind has the name.

@@ -1,5 +1,8 @@
-// Kubernetes cannot rename an object. So one act creates it under the new name, points at it what
-// pointed at the old one, and deletes that one.
+// Kubernetes cannot rename an object. So one action creates it under the new name, updates the
+// references to it, and deletes the old one.
+//
+// Addresses are rewritten only in the workloads that the graph knows as callers, and in their
+// ConfigMaps. Addresses in Secrets, and references in objects outside the graph, stay as they are.
 #pragma once
 
 #include "application/graph.h"
@@ -7,10 +10,10 @@
 
 namespace maqueta::application {
 
-// A workload's labels that carry its name follow, with the selectors that ask for them, unless
-// other pods have them too. It refuses a name that is taken, a renaming that would leave data
-// behind, and one whose references cannot change. Whether the name is well-formed is for the API to
-// say.
+// Labels that carry a workload's name are renamed with their selectors, unless other pods have them
+// too. Refuses a name that is taken, a reference in an immutable field, and whatever would lose
+// data: a bound claim or volume, a StatefulSet with claims, a namespace with objects. The API
+// checks whether the name is well-formed.
 base::Result<cluster::EditObjects> rename(const Graph& graph, const ObjectId& id,
                                           const std::string& name);
 

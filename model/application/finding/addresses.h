@@ -1,5 +1,15 @@
-// These functions find what looks like the address of a server in a text that a program reads: the
-// value of a variable, an argument, a script or a file of settings.
+// Finds server addresses in a text that a program reads: the value of a variable, an argument, a
+// script or a configuration file.
+//
+// A false problem is worse than a missing arrow: `redis:7` is an image and `retries:3` a setting.
+// So a doubtful text is a call only when a Service matches it. These forms are sure:
+// * a URL, or a name that ends in .svc. In a file, a plain name also needs a written port, because
+//   nginx defines upstreams there;
+// * name:port under a key such as ADDR, HOST or URL, or as a whole value with a well-known port;
+// * a bare name with a ..._PORT beside it, or as the whole value of a variable that ends in _HOST,
+//   _HOSTNAME, _ADDR, _ADDRESS or _SERVER, unless it is a word such as "none" or "true".
+//
+// Keys such as LISTEN, NO_PROXY and IMAGE are skipped.
 #pragma once
 
 #include <cstdint>
@@ -11,10 +21,10 @@ namespace maqueta::application::finding {
 
 struct Address {
     std::string host = {};
-    std::int32_t port = 0;    // It is 0 when the text names none.
+    std::int32_t port = 0;    // 0 when the text names none.
     bool portImplied = false; // The scheme gave the port.
-    // The text can mean nothing else, so it is a problem when nobody answers there. What only may
-    // be an address counts when a Service has this name and this port.
+    // The text can only be an address, so a missing Service is a problem. Any other text counts
+    // only when a Service has this name and port.
     bool sure = false;
 };
 
@@ -23,7 +33,7 @@ enum class TextSort : std::uint8_t { Value, Command, File };
 // `key` is the name of the variable whose value the text is, or empty.
 std::vector<Address> addressesIn(std::string_view text, std::string_view key, TextSort sort);
 
-// Returns 0 for what is no port's number.
+// Returns 0 unless the text is a port number.
 std::int32_t portNumberOf(std::string_view text);
 
 } // namespace maqueta::application::finding

@@ -7,17 +7,17 @@
 
 namespace maqueta::application::finding {
 
-// A text of a manifest stands at this JSON pointer, so a remedy can change it there.
+// A text in a manifest, with its JSON pointer, so that a fix can change it.
 struct Written {
     std::string text = {};
     std::string pointer = {};
 };
 
-// A workload or an Ingress names a ConfigMap, a Secret or a claim.
+// A reference from a workload or an Ingress to a ConfigMap, a Secret or a claim.
 struct Reference {
     std::string kind = {};
     Written name = {};
-    std::vector<Written> keys = {}; // Without any, it takes all keys.
+    std::vector<Written> keys = {}; // Empty: all keys.
     Origin origin = Origin::Spec;
     bool optional = false;
 };
@@ -26,16 +26,16 @@ struct Entry {
     api::ObjectRef object;
     Node node;
     std::vector<Reference> references = {};
-    // A workload has a pod as its template would make it, and the JSON pointer to that template.
+    // For a workload: a pod made from its template, and the JSON pointer to that template.
     base::Ref<const api::Pod> pod = {};
     std::string podPointer = {};
 };
 using Entries = std::map<ObjectId, Entry>;
 
 ObjectId idOf(const api::Object& object);
-// Returns whether the picture has a sign for such an object. A controller's pods have none.
+// Returns whether the diagram shows such an object. Pods that a controller owns are not nodes.
 bool hasSign(const api::Object& object);
-// The object has a sign. The entry has no state, and nothing that depends on another object.
+// Requires hasSign(). The entry has no state, and nothing that depends on another object.
 Entry readEntry(const api::ObjectRef& object);
 
 // Returns null where the tree has nothing.

@@ -12,7 +12,7 @@
 
 namespace maqueta::application::finding {
 
-// The search for the nearest remedy looks at many objects, so only this many problems get one.
+// The search for a fix looks at a whole namespace, so only this many problems get one.
 inline constexpr std::size_t mostRemedies = 200;
 inline constexpr std::string_view namespaceNameLabel = "kubernetes.io/metadata.name";
 
@@ -32,11 +32,11 @@ public:
                                        const api::LabelSelector& selector) const;
     // Returns the same for a Service, a policy or a budget.
     const std::vector<const Entry*>& selectedBy(const Entry& entry);
-    // Returns the names of the objects of a kind, or none when no more remedies are made.
+    // Returns the names of the objects of a kind, or none when no more fixes are made.
     std::vector<std::string> namesOf(const std::string& kind, const std::string& ns) const;
     bool advises() const { return problems_.size() < mostRemedies; }
 
-    // The facts of a node that depend on other objects are written here.
+    // For writing the facts that depend on other objects.
     template <class Facts>
     Facts& factsOf(const Entry& entry) {
         return std::get<Facts>(nodeOf(entry).facts);
@@ -59,24 +59,30 @@ private:
     std::map<std::tuple<api::Text, api::Text, api::Text>, std::vector<const Entry*>> byLabel_;
     std::map<const Entry*, std::vector<const Entry*>> selections_;
     std::set<std::tuple<ObjectId, ObjectId, std::int32_t, Problem::Kind, std::string>> problems_;
-    std::vector<RemedyMaker> remedies_; // There is one for each problem.
+    std::vector<RemedyMaker> remedies_; // One per problem.
 };
 
-// These are in selectors.cpp.
+// selectors.cpp. Containers need not declare their ports, so a numeric target port is reported only
+// when they declare others and no probe, argument or variable names it.
 void findSelected(Findings& findings, const Entry& serviceBudgetOrPolicy);
 void findScaled(Findings& findings, const Entry& autoscaler);
 // Returns the pod's port that a Service's port leads to, or 0 when no container has that name.
 std::int32_t targetPortOf(const ServicePort& port, const api::Pod& pod);
-// These are in uses.cpp.
+// uses.cpp
 void findUsed(Findings& findings, const Entry& workloadOrIngress);
 void findVolumes(Findings& findings);
-// This is in calls.cpp. It follows the lines of routers, too.
+// calls.cpp. Also follows the rules of routers.
+//
+// Policies are judged by traffic::Policies on a pod made from each template, so the diagram and the
+// simulation agree. An address range is tested with one typical pod address. An Ingress counts as a
+// caller from outside, unless its controller runs in its namespace or a policy there admits other
+// namespaces or addresses.
 void findCalls(Findings& findings, MentionCache& mentions);
-// These are in routers.cpp. The first joins routes to their Gateways, and canaries to their
-// Ingresses. The second needs a cluster, because classes and grants come with one.
+// routers.cpp. findFronts() joins routes to their Gateways, and canaries to their Ingresses.
+// findUnserved() needs a cluster, because classes and grants come with one.
 void findFronts(Findings& findings);
 void findUnserved(Findings& findings, const store::Table& cluster);
-// This is in policy_words.cpp.
+// policy_words.cpp
 base::Sentence policyWords(const Findings& findings, const Entry& policy);
 
 // Returns the graph of the entries, without state and without leftOut.

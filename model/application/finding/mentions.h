@@ -1,5 +1,6 @@
-// A mention is an address that a workload's programs are told: by the annotation, a variable, an
-// argument or a ConfigMap. The values of Secrets are never read.
+// A mention is an address that a workload gets from the annotation maqueta.dev/calls, a variable,
+// an argument or a ConfigMap. References such as $(HOST) are expanded first. The values of Secrets
+// are never read, and an address that is built into an image cannot be found.
 #pragma once
 
 #include "application/finding/addresses.h"
@@ -11,10 +12,10 @@ struct Mention {
     Address address = {};
     Origin origin = Origin::Variable;
     base::Sentence found = {};
-    // The text stands in this object at this JSON pointer. It may still hold references there.
+    // The object and JSON pointer of the text, which may still hold references there.
     ObjectId holder = {};
     std::string pointer = {};
-    // The port stands here when it has a variable of its own.
+    // The same for a port that has a variable of its own.
     ObjectId portHolder = {};
     std::string portPointer = {};
 };

@@ -1,5 +1,5 @@
 // A quota that refuses a workload's pods leaves no trace but a condition or an event of the
-// workload. This function reads it there, in the API's own words.
+// workload. The problem is read from there, in the API's own words.
 #pragma once
 
 #include "application/finding/entry.h"

@@ -1,5 +1,5 @@
-// These functions make the parts that problems of several sorts share: the search for what was
-// meant, and the edits that mend it.
+// Parts that several kinds of problems share: the search for the name that was meant, and the edits
+// of a fix (`Remedy`).
 #pragma once
 
 #include "application/finding/findings.h"
@@ -8,21 +8,21 @@ namespace maqueta::application::finding {
 
 // Counts the letters that are added, removed, replaced or swapped with their neighbour.
 std::size_t editDistance(std::string_view a, std::string_view b);
-// Returns the name of which `wanted` looks like a slip, or an empty one.
+// Returns the name that `wanted` probably misspells, or an empty one.
 std::string nearestName(const std::string& wanted, const std::vector<std::string>& names);
 
-// The object points at one that does not exist.
+// The problem that `object` refers to a `target` that does not exist.
 Problem missing(Problem::Kind kind, const ObjectId& object, const ObjectId& target);
 
-// The remedy edits a copy of the object's manifest.
+// A fix that edits a copy of the object's manifest.
 Findings::RemedyMaker editing(base::Sentence label, const Entry& entry,
                               std::function<void(base::Json&)> change);
-// The remedy writes one value at a JSON pointer.
+// A fix that writes one value at a JSON pointer.
 Findings::RemedyMaker writing(base::Sentence label, const Entry& entry, const std::string& pointer,
                               base::Json value);
-// The remedy writes what an arrow between the two objects would write.
+// A fix that writes what an arrow between the two objects would write.
 Findings::RemedyMaker wiringUp(base::Sentence label, const ObjectId& from, const ObjectId& to);
-// The remedy creates the object as the palette would, and `change` completes it.
+// A fix that creates the object as the palette would. `change` completes it.
 Findings::RemedyMaker creating(const ObjectId& id, std::function<void(base::Json&)> change);
 
 base::Sentence pointItAt(const std::string& name);

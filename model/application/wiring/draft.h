@@ -1,5 +1,9 @@
 // A draft collects the changes of one wire on copies of the manifests. It knows which of them the
 // API takes as a patch, and what each does to the pods.
+//
+// What cannot be patched (a Job, a bare Pod, a StatefulSet that gets a claim template) is deleted
+// and created in one action. A StatefulSet whose retention policy would delete its claims is
+// refused.
 #pragma once
 
 #include "application/wiring/trees.h"
@@ -19,7 +23,7 @@ public:
         : graph_(graph), from_(std::move(from)), to_(std::move(to)) {}
 
     const Graph& graph() const { return graph_; }
-    // These return the other ends of an object's edges of one type, each once.
+    // The other ends of an object's edges of one type, each once.
     std::vector<const Node*> targets(const ObjectId& from, EdgeType type) const;
     std::vector<const Node*> sources(const ObjectId& to, EdgeType type) const;
 

@@ -1,5 +1,5 @@
-// These functions read and change manifests that may have any JSON type at any place. A path is
-// written with dots: "spec.template.spec".
+// Reads and changes manifests that may have any JSON type at any place. A path is written with
+// dots: "spec.template.spec".
 #pragma once
 
 #include "base/json.h"
@@ -22,7 +22,7 @@ std::int64_t numberAt(const Json& tree, std::string_view path, std::int64_t fall
 Json& fieldAt(Json& tree, std::string_view path);
 Json& listAt(Json& tree, std::string_view path);
 
-// Maps that become empty on the way go, too.
+// Also erases the maps on the path that become empty.
 void eraseAt(Json& tree, std::string_view path);
 
 template <class F>

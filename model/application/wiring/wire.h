@@ -1,4 +1,4 @@
-// A wire is what an arrow on the board writes into the objects, with the words that say so
+// A wire is what an arrow in the diagram writes into the objects, with the words that say so
 // beforehand. These are pure functions of a graph; they read only its nodes and edges.
 #pragma once
 
@@ -7,12 +7,12 @@
 namespace maqueta::application {
 
 struct Wire {
-    cluster::EditObjects act = {};            // It has no edits when the wire is refused.
-    base::Sentence says = {};                 // It says what is written, or why nothing can be.
+    cluster::EditObjects act = {};            // No edits when the wire is refused.
+    base::Sentence says = {};                 // What is written, or why nothing can be.
     std::vector<base::Sentence> effects = {}; // "The 3 pods are replaced, one by one."
-    base::Sentence withFiles = {}; // It names what Use::Files would write instead: "as files".
-    ObjectId made = {};            // The act creates this object.
-    // A person should look at this field of this object afterwards. It is a JSON pointer.
+    base::Sentence withFiles = {};            // What Use::Files would write instead: "as files".
+    ObjectId made = {};                       // The object that the action creates.
+    // An object and a field (JSON pointer) that the user should check afterwards.
     ObjectId asked = {};
     std::string askedField = {};
 
@@ -27,10 +27,11 @@ enum class Use : std::uint8_t { Environment, Files };
 bool startsWires(const Node& node);
 // An arrow from a workload to a NetworkPolicy goes to its gate, and lets the workload in.
 Wire wire(const Graph& graph, const ObjectId& from, const ObjectId& to, Use use = Use::Environment);
-// Removes the fields with which one object points to another, which need not exist.
+// Removes the fields with which one object points to another, which need not exist. An address in a
+// command or a ConfigMap is not rewritten; the answer says where it is.
 Wire unwire(const Graph& graph, const ObjectId& from, const ObjectId& to);
 // Makes an object of a kind such as "ConfigMap", and wires it to the object that it is dropped on.
-// `onto` may be a Namespace, or empty for free ground. Visitors go to the `visited` objects.
+// `onto` may be a Namespace, or empty for the background. Visitors go to the `visited` objects.
 Wire wireNew(const Graph& graph, const std::string& kind, const ObjectId& onto,
              Use use = Use::Environment, const std::vector<ObjectId>& visited = {});
 

@@ -1,5 +1,10 @@
-// An arrangement gives each piece a place and each line a way. Pieces are always placed at their
-// full size. A board that is zoomed out keeps their corners, and folds the pieces until they fit.
+// Places each piece and routes each line. Pieces are always placed at their full size, and only
+// those places are saved. A diagram that is zoomed out keeps their corners, and takes the first
+// UnitFold that fits between them. Laying folded units out anew would move them whenever the window
+// is resized.
+//
+// Groups fold only above 25 units, and not while something in them is selected. Otherwise the view
+// scrolls after the last fold.
 #pragma once
 
 #include "diagram/board/piece.h"
@@ -7,27 +12,27 @@
 
 namespace maqueta::diagram {
 
-// Above so many units only the calls of the selection and the broken ones are drawn.
+// Above this many units only the calls of the selection and the broken ones are drawn.
 inline constexpr std::size_t mostUnitsWithCalls = 25;
 
-// The next board reuses what it can of this.
+// Kept so that the next board can reuse it.
 struct Arrangement {
     struct Step {
         layered::Input input;
         layered::Placement placement;
     };
 
-    Step whole; // Nothing has given way in it.
-    Step shown; // Words have their own size in it, so it is smaller than the scene by `larger`.
-    std::vector<layered::Route> routes; // They are in the order of the links of `shown`.
-    Point asked = {};                   // These are `wider` and `larger` of the options.
+    Step whole; // Unfolded.
+    Step shown; // With text at its natural size, so smaller than the scene by `larger`.
+    std::vector<layered::Route> routes; // One per link of `shown`.
+    Point asked = {};                   // `wider` and `larger` of the options.
     UnitFold fold = UnitFold::Nothing;
     double larger = 1;
-    bool crowded = false; // Not even the last fold gave the words the size that was asked.
+    bool crowded = false; // Even the last fold leaves no room for the requested text size.
 };
 
 struct Arranged {
-    // This is a line from one piece to another.
+    // A line from one piece to another.
     struct Tie {
         std::size_t from = 0;
         std::size_t to = 0;
@@ -35,9 +40,9 @@ struct Arranged {
         Piece::Entry entry = {};
     };
 
-    std::vector<Piece> pieces; // They are in the order of the blocks.
+    std::vector<Piece> pieces; // One per block.
     std::map<std::string, Piece> frames;
-    std::vector<Tie> ties; // They are in the order of the routes.
+    std::vector<Tie> ties; // One per route.
     std::size_t hiddenCalls = 0;
     bool overview = false; // The pieces are groups.
     std::shared_ptr<const Arrangement> arrangement;

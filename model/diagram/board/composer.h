@@ -1,5 +1,9 @@
 // A composer builds one piece of a given width, from top to bottom. Only the files of this folder
 // use it: composer.cpp has what all units share, and each compose_*.cpp has one part of a unit.
+//
+// Room for state is reserved, so that a unit keeps its size while the cluster runs: a Service has
+// the width of its longest count, a claim the place of its volume, and a row of pods turns into a
+// number. A Service lists three ports and a router twelve rules; the rest are counted.
 #pragma once
 
 #include "diagram/board/piece.h"
@@ -26,20 +30,20 @@ private:
 
     struct Measures {
         Label::Style name, signName, code, soft, plain, strong;
-        double line;       // One baseline lies so far below the other.
-        double signHeight; // Sheets and tickets are as high.
-        double arrow;      // An arrow inside a unit is this long.
+        double line;       // Distance between baselines.
+        double signHeight; // Also the height of ConfigMaps, Secrets and claims.
+        double arrow;      // Length of an arrow inside a unit.
     };
-    // This is a ConfigMap, a Secret, a claim, or the claims of one template.
+    // A ConfigMap, a Secret, a claim, or the claims of one template.
     struct Use {
         ObjectId id = {}; // A template has none.
         std::string kind = {};
         std::string name = {};
         std::optional<std::size_t> edge = {};
         std::int64_t bytes = 0;
-        std::vector<ObjectId> claims = {}; // The template became these.
+        std::vector<ObjectId> claims = {}; // The claims made from the template.
     };
-    // These are the baselines of a card on which its trouble may stand.
+    // The baselines of a card on which a problem may be written.
     struct CardLines {
         std::optional<double> name = {};
         double pods = 0;
@@ -50,7 +54,7 @@ private:
     // composer.cpp
     std::size_t add(Form form, const ObjectId& id, const Box& box);
     Element& at(std::size_t element) { return piece_.elements[element]; }
-    // The scribe's first line is centred in a row of that height.
+    // The first line is centred in a row of that height.
     Scribe scribe(std::size_t element, double left, double right, double row);
     Connector& connect(std::size_t from, std::size_t to, std::vector<Point> points);
     // Lines may end at the upper part of the element, which has that height.
@@ -72,12 +76,13 @@ private:
     void posts(const std::vector<std::size_t>& above, std::size_t card, bool withPort);
     std::size_t card(const Box& box, bool named, const std::vector<std::size_t>& policies);
     std::string tallyText(bool brief) const;
-    // So much of the row is `taken` at its right end.
+    // `taken` is the width already used at the right end of the row.
     void pods(std::size_t card, double middle, double taken);
     void foot(std::size_t card, const std::vector<std::size_t>& policies);
     std::string scalerText(const Node& node, bool widest) const;
 
-    // compose_trouble.cpp
+    // compose_trouble.cpp. A problem uses room that the card has anyway: beside the pods, or in the
+    // place of the kind, the image or, last, the pods. Otherwise the card only gets its outline.
     void trouble(std::size_t card, const CardLines& lines);
     bool causeDangles() const;
     bool squeeze(std::size_t card, const Label& words, const LabelTest& yields);
@@ -113,7 +118,7 @@ private:
     bool paper_;
     Measures m_;
     double width_;
-    double y_ = 0; // What is composed so far ends here.
+    double y_ = 0; // The bottom of what is composed so far.
     Piece piece_;
     Shortfall shortfall_;
 };

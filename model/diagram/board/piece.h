@@ -11,7 +11,7 @@ namespace maqueta::diagram {
 class Survey;
 struct Plan;
 
-// This is what has given way when room is short. Each step includes those before it.
+// What is folded away when room is short. Each step includes those before it.
 enum class UnitFold : std::uint8_t { Nothing, ArrowWords, Volumes, Uses, Arrow, Pods, Units };
 
 struct Piece {
@@ -25,7 +25,7 @@ struct Piece {
     struct Exit {
         std::size_t element = 0;
         Point at = {};
-        std::string to = {}; // This is the key of an entry.
+        std::string to = {}; // The key of an entry.
         std::optional<std::size_t> edge = {};
         std::optional<std::size_t> problem = {};
         std::string says = {};
@@ -34,9 +34,9 @@ struct Piece {
 
     double width = 0;
     double height = 0;
-    std::deque<Element> elements; // A reference to one of them stays valid while more are added.
+    std::deque<Element> elements; // A deque, so that references stay valid while it grows.
     std::vector<Connector> connectors;
-    // These objects have given way. Each comes with the element that stands for it.
+    // Objects that are folded away, each with the element that stands for it.
     std::vector<std::pair<application::ObjectId, std::size_t>> folded;
     std::map<std::string, Entry> entries; // The key is the text of an id, or the key of the unit.
     std::optional<Entry> fence;           // A refused call ends here.

@@ -1,5 +1,5 @@
-// A scribe writes words into an element, line by line. It never cuts a word: a name breaks only at
-// a hyphen, and what still has no room makes it ask for a wider element.
+// Lays text out in an element, line by line. A word is never cut: a name breaks only at a hyphen,
+// and what still does not fit is reported as a Shortfall.
 #pragma once
 
 #include "diagram/board/board.h"
@@ -8,13 +8,14 @@
 
 namespace maqueta::diagram {
 
-// Returns the width of a text in Inter or JetBrains Mono, from a table of their letters.
+// Returns the width of a text in Inter or JetBrains Mono, from a table of glyph widths. With real
+// fonts, the same manifests would give different files on different computers.
 double labelWidth(std::string_view text, const Label::Style& style);
 
-// This says how much wider an element has to be.
+// How much wider an element has to be.
 struct Shortfall {
     double needed = 0; // Without this much, a word sticks out.
-    double wanted = 0; // With this much, no name or figure goes to a second line.
+    double wanted = 0; // With this much, no name or number goes to a second line.
 };
 
 class Scribe {
@@ -25,8 +26,8 @@ public:
     Scribe& put(std::string_view text, const Label::Style& style);
     // A sentence may wrap. Its words of the form key=value stand out.
     Scribe& sentence(std::string_view text, const Label::Style& style);
-    // The text ends at the right. It takes the room of `reserve` at least, so that a figure can
-    // change without changing the element.
+    // Right-aligned. Takes at least the width `reserve`, so that a number can change without
+    // resizing the element.
     Scribe& putRight(std::string_view text, const Label::Style& style, double reserve = 0);
     // Writes the text at the right if the line has room for it.
     bool tryRight(std::string_view text, const Label::Style& style);

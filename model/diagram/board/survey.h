@@ -1,5 +1,9 @@
 // A survey reads a graph and a picture for one board. It says which objects form a unit and which
 // units form a group, and answers what the words of a unit need. It must not outlive what it reads.
+//
+// A Service joins the unit of the one workload that it selects. The unit has the workload's key, so
+// it keeps its place when a Service is added. A Service that selects several workloads, or none, is
+// a unit of its own. So is a problem that comes and goes with the state.
 #pragma once
 
 #include "application/graph.h"
@@ -15,10 +19,10 @@ struct Plan {
     std::string key;
     std::string group = {};
     const application::Node* main = nullptr;
-    std::vector<const application::Node*> signs = {}; // These Services select only this workload.
-    std::vector<std::size_t> problems = {};           // They hang below it.
-    std::vector<std::size_t> apart = {};              // It points to these problems.
-    std::optional<std::size_t> visitors = {};         // This is an index into Picture::visitors.
+    std::vector<const application::Node*> signs = {}; // Services that select only this workload.
+    std::vector<std::size_t> problems = {};           // Drawn below the unit.
+    std::vector<std::size_t> apart = {};              // Problems that are units of their own.
+    std::optional<std::size_t> visitors = {};         // Index into Picture::visitors.
 };
 
 struct GroupPlan {
@@ -28,7 +32,7 @@ struct GroupPlan {
     std::size_t workloads = 0;
 };
 
-// This says how many pods of a workload are ready. Of a Job it counts those that have succeeded.
+// Ready pods of a workload; for a Job, those that have succeeded.
 struct Tally {
     std::int32_t ready = 0;
     std::int32_t wanted = 0;
@@ -53,7 +57,7 @@ public:
     // Returns the index of the first plan that shows the object.
     std::optional<std::size_t> homeOf(const application::ObjectId& id) const;
 
-    // These return indices into Graph::edges.
+    // Indices into Graph::edges.
     std::vector<std::size_t> from(const application::ObjectId& id,
                                   application::EdgeType type) const;
     std::vector<std::size_t> to(const application::ObjectId& id, application::EdgeType type) const;

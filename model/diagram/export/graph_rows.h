@@ -1,6 +1,6 @@
-// These functions arrange an outline in rows for Mermaid and DOT. Both lay out by themselves, and
-// put everything that no line orders side by side. Without invisible lines that make rows, a
-// picture would be many times wider than a page.
+// Arranges an outline in rows for Mermaid and DOT. Both lay out by themselves, and put everything
+// that no line orders side by side. Without invisible lines that make rows, a picture would be many
+// times wider than a page.
 #pragma once
 
 #include "diagram/export/outline.h"
@@ -10,8 +10,7 @@
 
 namespace maqueta::diagram {
 
-// A family knows what is on each shape, and which shapes stand alone. It leaves out what only
-// draw.io shows.
+// The tree of shapes, without those that only draw.io shows.
 struct Family {
     explicit Family(const Outline& outline);
     std::vector<std::vector<std::size_t>> children;
@@ -22,7 +21,7 @@ bool isGroup(const Shape& shape);
 // Returns the name, the detail and the rows.
 std::vector<std::string> linesOf(const Shape& shape);
 
-// In each of these pairs the second shape has to stand below the first.
+// In each pair the second shape has to stand below the first.
 using Below = std::vector<std::pair<std::size_t, std::size_t>>;
 
 Below rowsWithin(const Shape& group, const std::vector<std::size_t>& children);

@@ -1,5 +1,7 @@
 // An outline is the diagram as plain boxes and lines with names, and text formats are written from
 // it. It has what the layout shows. Where workers are too many for single pods, it counts them.
+//
+// At most 300 workloads, claims and problems are added to a view that shows machines.
 #pragma once
 
 #include "diagram/board/board.h"
@@ -23,7 +25,7 @@ enum class ShapeKind : std::uint8_t {
     Process,
     Pod,
     Note,
-    // A board has these.
+    // The Application view.
     Frame,
     Unit,
     Ingress,
@@ -37,16 +39,16 @@ enum class ShapeKind : std::uint8_t {
     Words,
     Glyph,
     Rule,
-    // People drew these.
+    // The user's notes.
     NoteSheet,
     NoteFrame
 };
 
 enum class LineKind : std::uint8_t {
     Road,
-    Asks, // It leads from one sign beside the machines to another.
+    Asks, // A call between two boxes of the Traffic band.
     Arrow,
-    Tie, // It joins a pod to its workload.
+    Tie, // Joins a pod to its workload.
     NoteArrow,
     NoteLeader
 };
@@ -55,12 +57,12 @@ enum class LineKind : std::uint8_t {
 // use for ornaments, and need lines for what nearness and colour say.
 enum class Shown : std::uint8_t { Always, WherePlaced, WhereUnplaced };
 
-// How it is, where that decides its look.
+// The state of a shape, as far as it decides its look.
 enum class ShapeState : std::uint8_t { Good, Leads, Waiting, Trouble, Off };
 
 struct Shape {
-    // Nobody else's in the outline, and the same in every outline of the same cluster:
-    // "machine/worker-1", "process/worker-1/kubelet", "pod/default/web-5d9c7-x2x4k".
+    // Unique in the outline, and the same in every outline of the same cluster: "machine/worker-1",
+    // "process/worker-1/kubelet", "pod/default/web-5d9c7-x2x4k".
     std::string id;
     ShapeKind kind = ShapeKind::Note;
     ShapeState state = ShapeState::Good;
@@ -71,32 +73,32 @@ struct Shape {
     std::string workload = {};              // of a pod
     PodName label = PodName::None;          // where a pod's label stands in the layout
     std::string shortName = {};             // what that label says
-    std::vector<std::string> rows = {};     // These lines follow the detail.
-    // With these, draw.io writes them in their place and style, and neither name nor detail.
+    std::vector<std::string> rows = {};     // Further lines after `detail`.
+    // If set, draw.io writes this label instead of name and detail.
     std::optional<Label> words = {};
-    std::string glyph = {}; // It is the data of an SVG path.
+    std::string glyph = {}; // SVG path data.
     std::optional<int> hue = {};
     Shown shown = Shown::Always;
 };
 
 struct Line {
-    std::string id = {};  // nobody else's either: "ramp/worker-1"
+    std::string id = {};  // unique, too: "ramp/worker-1"
     std::size_t from = 0; // indices of shapes
     std::size_t to = 0;
-    Road road = {};      // It leads from edge to edge, where the picture draws one.
+    Road road = {};      // From edge to edge, where the diagram draws a line.
     bool broken = false; // nothing gets through
     std::string says = {};
     LineKind kind = LineKind::Road;
-    bool quiet = false; // Its place has no room for what it says.
+    bool quiet = false; // There is no room to show `says`.
     std::optional<int> hue = {};
     Shown shown = Shown::Always;
 };
 
 struct Outline {
     Box bounds;
-    std::vector<Shape> shapes; // what lies below comes first
+    std::vector<Shape> shapes; // in painting order
     std::vector<Line> lines;
-    bool directed = false; // Every line is an arrow, as on a board.
+    bool directed = false; // Every line is an arrow, as in the Application view.
 };
 
 struct OutlineOptions {
@@ -104,19 +106,19 @@ struct OutlineOptions {
     // them; empty = everything.
     std::vector<std::string> only;
     LocalPattern local; // none = English
-    // The layout was made with these. They bring people's notes, and the language of problems.
+    // The options of the layout, for the user's notes and the language of problems.
     LayoutOptions layout = {};
-    // With it, the subjects that show machines also show how the application is built.
+    // If set, views that show machines also show how the application is built.
     std::shared_ptr<const application::Graph> graph = {};
-    // It returns the glyph of a kind as the data of an SVG path, within 20 x 20 around the origin.
+    // Returns the glyph of a kind as the data of an SVG path, within 20 x 20 around the origin.
     std::function<std::string(const std::string&)> glyph = {};
 };
 
 Outline outlineOf(const cluster::Picture& picture, const Layout& layout,
                   const OutlineOptions& options = {});
 
-// A text for a file: what is no UTF-8 and no character that may be shown becomes U+FFFD, line
-// breaks become spaces.
+// Makes a text safe for a file: invalid UTF-8 and unprintable characters become U+FFFD, line breaks
+// become spaces.
 std::string plainText(std::string_view text);
 
 } // namespace maqueta::diagram

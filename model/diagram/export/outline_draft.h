@@ -1,5 +1,4 @@
-// A draft is an outline while it is made. It keeps ids apart and texts plain, whichever of the
-// functions below adds to it.
+// An outline under construction. Keeps ids unique and texts plain, whichever function adds to it.
 #pragma once
 
 #include "diagram/export/outline.h"
@@ -22,19 +21,19 @@ private:
     std::string ownId(std::string_view id, std::optional<std::size_t> shape);
 
     std::map<std::string, std::optional<std::size_t>> ids_; // The id of a line has no shape.
-    std::map<std::string, int> times_;                      // So many have asked for this id.
+    std::map<std::string, int> times_;                      // How often each id was asked for.
 };
 
-// Adds the groups, units and arrows of the subject Application.
+// Adds the groups, units and arrows of the Application view.
 void outlineBoard(OutlineDraft& draft, const Board& board, const OutlineOptions& options);
-// Joins the Services of another subject to their workloads, and those to their pods and claims.
-// What its layout has no place for stands in rows below it.
+// Joins the Services of another view to their workloads, and those to their pods and claims. What
+// its layout has no place for stands in rows below it.
 void outlineStructure(OutlineDraft& draft, const cluster::Picture& picture,
                       const OutlineOptions& options);
 void outlineNotes(OutlineDraft& draft, const cluster::Picture& picture, const Layout& layout,
                   const LayoutOptions& options);
 
-// Returns the shape of a workload, a Service or an Ingress on a subject that is no board.
+// Returns the shape of a workload, a Service or an Ingress outside the Application view.
 Shape plateShape(const application::ObjectId& id, const Box& box);
 
 } // namespace maqueta::diagram

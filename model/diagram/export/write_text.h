@@ -8,17 +8,18 @@
 
 namespace maqueta::diagram {
 
-// An mxfile (https://www.drawio.com/doc/faq/drawio-xml): a cell a box, where the layout has it and
-// in the group of what it is on, and a connector a road.
+// An mxfile (https://www.drawio.com/doc/faq/drawio-xml). Each box is a cell in its parent's group,
+// at its place in the layout. Each line is a connector.
 std::string writeDrawIo(const Outline& outline);
 
-// A Mermaid flowchart (https://mermaid.js.org/syntax/flowchart.html): a subgraph a machine.
+// A Mermaid flowchart (https://mermaid.js.org/syntax/flowchart.html): one subgraph per machine.
 std::string writeMermaid(const Outline& outline);
 
-// The language of Graphviz (https://graphviz.org/doc/info/lang.html): a cluster a machine.
+// The language of Graphviz (https://graphviz.org/doc/info/lang.html): one cluster per machine.
 std::string writeDot(const Outline& outline);
 
 // Returns the objects of a board with their boxes, its edges, its problems and what is left out.
+// Namespaces and policies have no box, because they surround others.
 std::string writeJson(const Board& board, const LocalPattern& local = {});
 
 // All formats draw the line around a shape in this colour.

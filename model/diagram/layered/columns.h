@@ -1,5 +1,5 @@
-// These are the steps that lay boxes out from scratch: ranks, order and heights. The boxes are the
-// blocks of one group, or the groups themselves.
+// The steps that lay boxes out from scratch: ranks, order and heights. The boxes are the blocks of
+// one group, or the groups themselves.
 #pragma once
 
 #include "diagram/layered/layered.h"
@@ -9,8 +9,8 @@
 namespace maqueta::diagram::layered {
 
 inline constexpr double gridStep = 16;
-inline constexpr double rowGap = 20;    // Blocks of one column are at least so far apart.
-inline constexpr double columnGap = 64; // It grows when many trunks run between two columns.
+inline constexpr double rowGap = 20;    // Least distance between the blocks of a column.
+inline constexpr double columnGap = 64; // Grows when many trunks run between two columns.
 inline constexpr double trackPitch = 14;
 inline constexpr std::size_t noIndex = std::numeric_limits<std::size_t>::max();
 
@@ -40,10 +40,10 @@ struct Digraph {
     std::vector<Arc> arcs;
 };
 
-// Returns the arcs without those of a vertex to itself. One that closes a circle is turned round.
+// Returns the arcs without those of a vertex to itself. One that closes a cycle is reversed.
 std::vector<Arc> withoutCircles(const Digraph& graph);
 // Returns the column of each vertex: the longest path that leads to it. A column that would be
-// higher than `highest` passes vertices on to the next. `arcs` have no circle.
+// higher than `highest` passes vertices on to the next. `arcs` have no cycle.
 std::vector<std::size_t> ranksOf(const std::vector<Vertex>& vertices, const std::vector<Arc>& arcs,
                                  double highest = std::numeric_limits<double>::infinity());
 // Orders each column so that few lines cross, and returns the top of each vertex. Vertices without

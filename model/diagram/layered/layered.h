@@ -1,5 +1,8 @@
 // The layered layout places blocks in columns, callers before those that they ask, and runs lines
 // between them. It knows nothing of Kubernetes. The order of blocks and links changes nothing.
+//
+// The router sees only boxes and no columns, so it serves a fresh layout, a folded page and a
+// diagram that was arranged by hand.
 #pragma once
 
 #include "diagram/layout/geometry.h"
@@ -12,7 +15,7 @@
 namespace maqueta::diagram::layered {
 
 struct Block {
-    std::string key;        // No other block has it. A place is remembered under it.
+    std::string key;        // Unique. The block's place is saved under it.
     std::string group = {}; // Blocks of one group share a frame. An empty group has no frame.
     double width = 0;
     double height = 0;
@@ -22,7 +25,7 @@ struct Block {
 // A line leaves its block to the right, and arrives from the left. Links that leave at the same
 // point share a trunk.
 struct Link {
-    std::size_t from = 0; // These are indices of blocks.
+    std::size_t from = 0; // Indices of blocks.
     std::size_t to = 0;
     Point tail = {}; // Both points are measured from the top left corner of their block.
     Point head = {};
@@ -35,7 +38,7 @@ struct Link {
 
 struct Group {
     std::string key;
-    double leastWidth = 0; // The frame's title needs it.
+    double leastWidth = 0; // Width of the frame's title.
     double headHeight = 36;
     friend bool operator==(const Group&, const Group&) = default;
 };
@@ -43,13 +46,13 @@ struct Group {
 struct Input {
     std::vector<Block> blocks = {};
     std::vector<Link> links = {};
-    // It may leave out a group that has blocks. A group without blocks gets an empty frame.
+    // May omit a group that has blocks. A group without blocks gets an empty frame.
     std::vector<Group> groups = {};
     // Blocks with a top left corner here keep it. One only yields downwards to a block that has
     // grown into it. The other blocks take free places, and move nobody unless other frames wall
     // theirs in. An empty frame is remembered under its group's key.
     std::map<std::string, Point> places = {};
-    // A page has this width, and is as high as it has to be. It ignores `places`. 0 means a window.
+    // Width of a page, which grows in height as needed and ignores `places`. 0 means a window.
     double pageWidth = 0;
     friend bool operator==(const Input&, const Input&) = default;
 };
@@ -60,12 +63,12 @@ struct Frame {
 };
 
 struct Route {
-    Road road;                    // It runs from tail to head, in right angles.
-    std::vector<Point> gaps = {}; // Another line crosses here, and this one leaves a gap.
+    Road road;                    // From tail to head, in right angles.
+    std::vector<Point> gaps = {}; // Where this line is interrupted because another one crosses.
 };
 
 struct Placement {
-    std::vector<Box> boxes; // They are in the order of the blocks.
+    std::vector<Box> boxes; // One per block.
     std::vector<Frame> frames;
     Box bounds;
 };

@@ -1,5 +1,5 @@
-// The maze finds ways in right angles between boxes, with few bends. It runs them close along the
-// boxes and on top of each other; tracks.h spreads them afterwards.
+// Finds right-angled paths with few bends between boxes, by A* on the lines along the boxes. Paths
+// run close to the boxes and on top of each other; tracks.h spreads them afterwards.
 #pragma once
 
 #include "diagram/layout/geometry.h"
@@ -33,7 +33,7 @@ private:
     // A way can branch off here.
     struct Fork {
         State state = 0;
-        std::size_t before = 0; // This is the index of the fork before it, towards the tail.
+        std::size_t before = 0; // Index of the fork before it, towards the tail.
         double length = 0;
     };
 
@@ -45,7 +45,7 @@ private:
 
     std::vector<double> xs_;
     std::vector<double> ys_;
-    std::vector<std::uint8_t> flags_; // They describe a crossing and its steps right and down.
+    std::vector<std::uint8_t> flags_; // For each crossing and its steps right and down.
     std::vector<Visit> visits_;
     std::uint32_t search_ = 0;
 };

@@ -10,7 +10,7 @@ namespace maqueta::diagram::layered {
 
 struct Wire {
     std::size_t trunk = 0; // Wires of one trunk stay together where they run together.
-    // It begins and ends with a level stretch. Afterwards only its corners are left.
+    // The first and last segments are horizontal. After spreading, only the corners are left.
     std::vector<Point> points = {};
     double headMiddle = 0; // Its arrowhead stays within `headRoom` around this height.
     double headRoom = 0;

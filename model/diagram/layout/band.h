@@ -1,4 +1,4 @@
-// A band is the room that one part of the picture gets: the plates, the signs or the workers.
+// A band is the room that one part of the diagram gets: the workloads, the Services or the workers.
 #pragma once
 
 #include "diagram/layout/card_grid.h"
@@ -9,25 +9,23 @@
 
 namespace maqueta::diagram {
 
-// Plates, signs or workers may stand here.
 struct Band {
     double x = 0, y = 0, width = 0;
-    double words = 0; // Small words are drawn this large at most.
+    double words = 0; // Largest size of small text.
     bool onPaper = false;
     Fold fold = Fold::None;
-    // So much height is free, and 0 means that nobody knows. A part may grow into it. A part that
-    // needs more takes more, and the layout then tries the next fold. Only at Fold::Least it has to
-    // stay inside.
+    // The free height; 0 if unknown. A part that needs more takes more, and the layout then tries
+    // the next fold. Only at Fold::Least must it stay inside.
     double height = 0;
 };
 
-// The note "23 more" stands for plates or signs that found no room.
+// The note "23 more" stands for boxes that found no room.
 struct MoreNote {
     std::size_t count = 0;
     Box box;
 };
 
-// Small words have this size on a page.
+// Size of small text on a page.
 inline constexpr double pageWords = 13;
 
 // Returns columns of equal cells that fill a page's width, in rows of about the same length. A cell

@@ -1,5 +1,5 @@
-// Who asks whom: visitors a router or a Service, a router those behind it, and
-// programs those that they call for an answer (maqueta.dev/calls).
+// Who calls whom: visitors call a router or a Service, a router its backends, and programs the
+// Services in maqueta.dev/calls.
 #pragma once
 
 #include "cluster/picture/picture.h"
@@ -22,11 +22,11 @@ struct Asking {
     // From sign to sign, each once; those of one sign in the order in which it asks them.
     std::vector<std::pair<std::size_t, std::size_t>> asks;
     std::vector<std::optional<std::size_t>> visitors; // whom each of the picture's visitors ask
-    std::set<std::pair<std::size_t, std::size_t>> refused; // Policies let none of these through.
-    std::map<std::pair<std::size_t, std::size_t>, int> percents; // These get only a share.
+    std::set<std::pair<std::size_t, std::size_t>> refused;       // Calls that policies block.
+    std::map<std::pair<std::size_t, std::size_t>, int> percents; // Calls that get only a share.
 };
 Asking whoAsks(const cluster::Picture& picture);
-// The graph knows more calls than the pods do, and no rule that leads nowhere.
+// Uses the graph, which knows more calls than the pods do and omits broken references.
 Asking whoAsks(const cluster::Picture& picture, const application::Graph& graph);
 
 // Returns the router of that number, or null for a Service.

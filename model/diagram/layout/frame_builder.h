@@ -1,6 +1,6 @@
-// The frame builder places what subjects have in common: the network, the workers and the legend.
-// A subject's function calls its steps in the order in which they stand here, and places its own
-// things between them.
+// Places what the views have in common: the network, the workers and the legend. A view's layout
+// function calls these steps in the order of their declaration, and places its own parts between
+// them.
 #pragma once
 
 #include "diagram/layout/card_grid.h"
@@ -30,7 +30,7 @@ private:
 class FrameBuilder {
 public:
     static constexpr double left = 16;
-    static constexpr double highwayEnd = 20; // The road from the load balancer needs this room.
+    static constexpr double highwayEnd = 20; // Room for the link from the load balancer.
 
     FrameBuilder(const cluster::Picture& of, const LayoutOptions& with, const Fit& fit,
                  Counted& kept);
@@ -51,16 +51,15 @@ public:
     // Adds gaps, pods, zones and the signs of a picture on paper, and measures the bounds.
     void finish();
 
-    Fitting fitting() const; // Ask it after placeWorkers().
+    Fitting fitting() const; // Valid after placeWorkers().
 
     bool onPage() const { return options.pageWidth > 0; }
     double width() const { return width_; }
     double centre() const { return left + width_ / 2; }
     // Returns the room of what stands above the network.
     Band bandAt(double y) const;
-    double
-    lowest() const; // The workers end above this y, or they do not fit. It is 0 without a room.
-    // Returns the box of a highway that reaches beyond the cards at both ends.
+    double lowest() const; // The y above which the workers must end; 0 without a room.
+    // Returns the box of a network that reaches beyond the cards at both ends.
     Box across(double y, double height) const {
         if (onPage()) return {left, y, options.pageWidth, height};
         return {left - highwayEnd, y, width_ + 2 * highwayEnd, height};
@@ -69,23 +68,23 @@ public:
     std::vector<Box> block(const CardGrid& grid, std::size_t n, double y) const;
     // Moves the box to where a person has put that machine.
     Box placed(Box box, std::uint32_t machine) const;
-    // The road is straight where nothing stands in its way. Else it takes the nearest free gutter,
+    // The link is straight where nothing stands in its way. Else it takes the nearest free gutter,
     // beside the card `own` or beside another one.
     Road vertical(Point from, double toY, const Box& own) const;
 
     const cluster::Picture& picture;
     const LayoutOptions& options;
-    const double words;                        // Small words are drawn this large at most.
+    const double words;                        // Largest size of small text.
     const application::Graph* graph = nullptr; // A page takes its calls from here.
     Counted& counted;
     bool measuring = false; // Only the bounds will be read, so pods and ramps get no places.
-    Stretch::Rows measured; // placeWorkers() fills it.
+    Stretch::Rows measured; // Filled by placeWorkers().
     Layout layout;
 
 private:
-    // A named wait hangs there.
+    // Room for the countdown of a named wait.
     double belowCards() const { return roadless() ? 4 : words + 5; }
-    // The highway has its place, and no height.
+    // The network has a position but no height.
     bool roadless() const { return layout.highway.w > 0 && layout.highway.empty(); }
     bool asTiles() const;
     bool hasSignsBelow() const;
@@ -98,7 +97,7 @@ private:
     std::vector<std::uint32_t> workers_;
     WorkerRows rows_;
     double width_;
-    double signsBelow_ = 0; // The signs below the workers need so much height.
+    double signsBelow_ = 0; // Height of the Services below the workers.
     Fitting cards_ = Fitting::Whole;
     double bottom_ = 0; // The workers end here, unless somebody moved them.
 };

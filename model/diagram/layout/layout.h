@@ -1,9 +1,9 @@
-// A layout says where everything stands on the canvas. It is a pure function of a Picture, made of
+// A layout says where everything stands in the diagram. It is a pure function of a Picture, made of
 // plain numbers.
 //
-// It has a frame, which the subjects have in common, and the struct of its one subject (subjects/).
-// The frame is the virtual network as a highway across the middle, and the workers below it. It is
-// made for a room (room.h). Positions that a person gave win.
+// It has a frame, which the views share, and the struct of its one view (subjects/). The frame is
+// the network (`highway`) across the middle and the workers below it. A layout is made for a room
+// (room.h). Positions that the user gave win.
 #pragma once
 
 #include "cluster/picture/picture.h"
@@ -38,33 +38,34 @@ struct WhatIfMarks;
 using LocalPattern = std::function<std::string(const char*)>;
 
 struct LayoutOptions {
-    // A machine's card has its top left corner here under its name, and a unit of the application
-    // under its key.
+    // Top left corners that the user chose, by a machine's name or a unit's key.
     std::map<std::string, Point> positions;
     std::vector<Note> notes;
-    std::string groupBy; // This label groups the application. Namespaces do when it is empty.
+    std::string groupBy; // The label that groups the application. Empty: namespaces.
     FleetLabels fleet;
     std::shared_ptr<const WhatIfMarks> whatIf; // A scene takes it from its frame.
-    // These Deployments, as "namespace/name", show their ReplicaSets although no rollout runs.
+    // Deployments ("namespace/name") that show their ReplicaSets even without a rollout.
     std::set<std::string> opened;
     Room room;
     bool legend = true;
     cluster::Subject subject = cluster::Subject::ControlPlane;
-    // Paper has no tabs and more room: it shows more plates, and Services whatever the subject is.
+    // Paper has no tabs and more room, so it shows more workloads, and the Services in every view.
     bool onPaper = false;
-    double pageWidth = 0; // It is drawn for a page of this width. 0 means a window.
+    // Width of the page; 0 means a window. On a page, cards fill the width in rows and keep their
+    // names whole. Scaling the window's layout instead would shrink text to 4 pt.
+    double pageWidth = 0;
     // The rest concerns the application alone.
-    double wider = 1;     // Units, and the x of `positions`, are so many times their usual width.
-    double larger = 1;    // A board that is zoomed out needs its words so much larger.
-    std::string selected; // This id keeps its calls where there are too many to draw.
-    LocalPattern local;   // Words are English without it.
+    double wider = 1;     // Factor for the width of units and the x of `positions`.
+    double larger = 1;    // Factor for the text of a diagram that is zoomed out.
+    std::string selected; // The id whose calls are drawn when there are too many to draw all.
+    LocalPattern local;   // Empty: English.
 };
 
-// Where a cut of the network is seen: a gap in the highway between the two sides, or where they
-// do not lie apart, in the ramps of the smaller one.
+// Where a cut of the network is seen: a gap in the network between the two sides, or where they do
+// not lie apart, in the ramps of the smaller one.
 struct Gap {
     std::uint32_t fault = 0; // index into Picture::faults
-    // The gap in the highway is at this place.
+    // Position of the gap in the network.
     std::optional<double> x;
     bool leftIsA = true;              // which side lies left of it
     std::vector<std::uint32_t> ramps; // machines whose ramp is broken
@@ -84,25 +85,26 @@ struct Layout {
 
     Fit fit;
     Stretch stretch;
-    Box bounds; // It holds everything, with a margin.
+    Box bounds; // Holds everything, with a margin.
     Box highway;
-    double machineLane = 0; // This is the y of the lane of node addresses.
-    double podLane = 0;     // This is the y of the overlay's lane.
+    double machineLane = 0; // The y of the lane of node addresses.
+    double podLane = 0;     // The y of the overlay's lane.
     std::vector<Gap> gaps;
     std::vector<WorkerCard> workers;
-    std::optional<Fleet> fleet;         // It is there when the workers are tiles.
-    std::vector<ZoneArea> zones;        // There are two at least, or none.
-    std::optional<SignBand> signsBelow; // They stand below a subject that has no signs.
+    std::optional<Fleet> fleet;  // Set when the workers are tiles.
+    std::vector<ZoneArea> zones; // Two at least, or none.
+    // Services below the workers, outside the Traffic view.
+    std::optional<SignBand> signsBelow;
     std::vector<MoreNote> more;
     Box addWorker; // Empty unless the room asks for it and the cards leave a place.
-    Box legend;    // It stands below everything else, and may be empty.
+    Box legend;    // Below everything else. May be empty.
 
-    // Returns null when the layout has another subject.
+    // Returns null when the layout is of another view.
     template <class SubjectLayout>
     const SubjectLayout* as() const {
         return std::get_if<SubjectLayout>(&subject);
     }
-    // These return null, or no cards, when the layout has no such thing.
+    // Null, or no cards, when the layout has no such thing.
     Tray* tray();
     const Tray* tray() const;
     const SignBand* signs() const;
@@ -115,14 +117,14 @@ struct Layout {
     Box boxOf(std::uint32_t machine) const;
 };
 
-// Only the subject Application reads the graph. Without one its board is empty.
+// Only the Application view reads the graph. Without one its board is empty.
 Layout layoutOf(const cluster::Picture& picture, const LayoutOptions& options = {},
                 const std::shared_ptr<const application::Graph>& graph = {});
 
-// This says how much of a layout can be reused for another picture. What is reused has the same
-// indices in both pictures.
+// How much of a layout can be reused for another picture. What is reused has the same indices in
+// both pictures.
 enum class LayoutReuse : std::uint8_t { None, AllButPods, All };
-// The layout was made of `before`.
+// `layout` must have been made from `before`.
 LayoutReuse reuseOf(const Layout& layout, const cluster::Picture& before,
                     const cluster::Picture& now);
 

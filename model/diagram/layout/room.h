@@ -10,17 +10,17 @@
 
 namespace maqueta::diagram {
 
-// Small words are made this large, in scene units.
+// Size of small text, in scene units.
 inline constexpr double smallWords = 12;
 
 // A picture without a room keeps space for words of this size, which a projector shows.
 inline constexpr double unfoldedWords = 17;
 
-// This says how large words are drawn. Layouts and painters both ask it, so they agree.
+// How large text is drawn. Layouts and painters both use it, so they agree.
 struct Lettering {
-    double smallest = 12; // No text has fewer pixels.
-    double factor = 1;    // A projector shows all words so much larger.
-    double letters = 1;   // A person wants them so much larger, or smaller.
+    double smallest = 12; // Least text size, in pixels.
+    double factor = 1;    // Enlargement for a projector.
+    double letters = 1;   // The user's text size setting, as a factor.
 
     // Returns scene units for words that were made `wanted` large, at `scale` pixels a unit.
     double px(double wanted, double scale) const {
@@ -39,42 +39,43 @@ struct Lettering {
 
 // A room without a size lets the picture take what it needs, unfolded.
 struct Room {
-    double w = 0, h = 0; // These are pixels.
+    double w = 0, h = 0; // In pixels.
     double largestScale = 1;
     Lettering lettering = {};
     bool buttons = false;   // A window lays its buttons over the picture.
-    bool addWorker = false; // One of them ends the row of workers.
+    bool addWorker = false; // The row of workers ends with a button.
 
     bool empty() const { return w <= 0 || h <= 0; }
     friend bool operator==(const Room&, const Room&) = default;
 };
 
-// A part of the picture is lower at each step. Names, ready counts and problems stay until the
-// last one.
+// Each step makes a part of the diagram lower. Names, ready counts and problems stay until the last
+// one.
 enum class Fold : std::uint8_t {
     None,
-    Low,  // Figures and bars become words.
-    Line, // Each plate, sign and workload on a worker has one line.
+    Low,  // Graphics and bars become words.
+    Line, // Each workload, Service and workload on a worker has one line.
     Least // What finds no room is counted, and workers become tiles.
 };
 
-// The layout found this for its room.
+// The scale and folds that fitFor() chose.
 struct Fit {
     double scale = 1;
-    double words = smallWords; // Small words have so many scene units at that scale.
-    Fold band = Fold::None;    // This concerns what stands above the network.
+    double words = smallWords; // Size of small text at that scale, in scene units.
+    Fold band = Fold::None;    // For what stands above the network.
     Fold workers = Fold::None;
     bool legend = true;
     friend bool operator==(const Fit&, const Fit&) = default;
 };
 
-// A document keeps the place of a card as it is among cards of the usual size. In a room cards have
-// other sizes, and their places move with them, so cards that stood apart stay apart.
+// A simulation file stores a card's position as it is among cards of the usual size. In a room
+// cards have other sizes and their positions stretch with them, so cards that stood apart stay
+// apart. Cards that the user has not moved take their cells, and may end up under a moved one.
 struct Stretch {
     struct Rows {
         double width = 1;
-        double top = 1;           // The workers begin at this y.
-        Point pitch = {276, 182}; // The next worker stands so far to the right, and so far below.
+        double top = 1;           // The y of the first workers.
+        Point pitch = {276, 182}; // Distance to the next column and row.
         friend bool operator==(const Rows&, const Rows&) = default;
     };
     Rows usual = {}, now = {};

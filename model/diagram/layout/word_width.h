@@ -1,4 +1,4 @@
-// These functions estimate how wide a name will be drawn, because a layout has no fonts.
+// Estimates how wide a name will be drawn, because a layout has no fonts.
 #pragma once
 
 #include <string_view>
@@ -9,7 +9,7 @@ namespace maqueta::diagram {
 // leaves room for that.
 double wordWidth(std::string_view word, double px, double larger = 1.35);
 
-// A projector shows all words this much larger, at least.
+// Least enlargement of text on a projector.
 inline constexpr double projectorWords = 1.34;
 // Returns the width of a bold title on a projector. `words` is the size of small words there.
 double titleWidth(std::string_view name, double px, double words);

@@ -3,6 +3,10 @@
 //
 // A sentence is told once a story: a story begins with what a person does, and a kind of beat is
 // told again only after a long while. So ten pods that start together are one sentence, not ten.
+//
+// Every action has a caption. After 30 s of simulated time, a caption that was read gives way to
+// one about the present (app/playback/present_caption.h). During a named wait only beats with a
+// caption take time of their own, so retries do not make it longer.
 #pragma once
 
 #include "diagram/motion/cast.h"
@@ -81,7 +85,7 @@ private:
     int number_ = 0;
     std::vector<cluster::RecordSeq> stories_; // the beats that began one
     std::vector<Cue> script_;
-    cluster::RecordSeq beforeFilm_ = 0; // It is the last record before the film.
+    cluster::RecordSeq beforeFilm_ = 0; // The last record before the film.
     cluster::RecordSeq scriptEnd_ = 0;  // records from here on are told by the rules
 };
 

@@ -1,5 +1,5 @@
-// The way of a followed request on the board: how far it has come, what lies before it, and where
-// its four questions are decided. It takes the roads, and passes beside words.
+// The path of a followed request in the diagram: how far it has come, what lies ahead, and where
+// its four questions are decided. It follows the links and avoids text.
 #pragma once
 
 #include "diagram/layout/layout.h"
@@ -9,8 +9,8 @@
 
 namespace maqueta::diagram {
 
-// The leg whose answer was given last: that is what the board and the panel tell of. Nothing while
-// no request is followed.
+// The leg that was answered last, which the diagram and the panel show. Empty while no request is
+// followed.
 std::optional<std::size_t> legNow(const cluster::Picture& picture);
 
 struct RequestPath {
@@ -20,20 +20,20 @@ struct RequestPath {
         bool answered = false;
         bool good = true;
     };
-    // Between the two parts of the way stand the node's rules.
+    // The node's rules lie between `gone` and `ahead`.
     std::vector<Road> gone;
     std::vector<Road> ahead;
-    Point now;                  // where it is
+    Point now;                  // the request's position
     std::optional<Point> dns;   // of the cluster's DNS, where it answers on a control plane
-    bool lost = false;          // it ends here
-    std::vector<Mark> marks;    // only of questions whose place is on the board
+    bool lost = false;          // the request ends at `now`
+    std::vector<Mark> marks;    // only of questions whose place is in the diagram
     std::int32_t deciding = -1; // the machine whose rules choose the pod
     std::int32_t from = -1;     // index into Picture::pods; -1 = somebody outside
     std::int32_t to = -1;       // the pod that gets it, once that is known
     std::int32_t towards = -1;  // its machine
 };
 
-// The subject of the layout has to be traffic.
+// Requires a layout of the Traffic view.
 RequestPath pathOf(const cluster::Picture& picture, const Layout& layout,
                    const cluster::RequestLeg& leg);
 

@@ -1,19 +1,19 @@
-// A person puts a note at a place. These functions say what it holds on to there.
+// Turns the user's gestures into notes, and decides what each note is attached to.
 #pragma once
 
 #include "diagram/notes/placed_note.h"
 
 namespace maqueta::diagram {
 
-// A person takes a note by a grip.
+// A handle by which a note is dragged.
 struct Grip {
     enum class Kind : std::uint8_t {
         Whole,
         Tail,
         Head,
-        Corner, // It is a corner of a frame.
-        Width,  // It is the right edge of a text.
-        Hold    // A text holds on to the thing that this grip is put on.
+        Corner, // A corner of a frame.
+        Width,  // The right edge of a text.
+        Hold    // Attaches a text to the thing that this grip is dropped on.
     };
     Kind kind = Kind::Whole;
     Point at = {};
@@ -22,8 +22,8 @@ struct Grip {
 // Returns the grips besides Whole. The first lies where the note begins, and the last at its end.
 std::vector<Grip> gripsOf(const PlacedNote& note);
 
-// Returns the note after a grip has moved so far. An arrow's end holds on to the thing that it lies
-// on, and a frame keeps what lies in it. The note was placed for words of the size `px`.
+// Returns the note after a grip has moved by `by`. An arrow's end holds on to the thing that it
+// lies on, and a frame keeps what lies in it. The note was placed for words of the size `px`.
 Note pullGrip(const PlacedNote& note, const Grip& grip, Point by, const Things& things, double px);
 
 // Gives a new note its first place: beside the named things, from the first to the last of them, or

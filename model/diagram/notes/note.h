@@ -1,5 +1,5 @@
-// A note is what a person draws on a subject: a text, an arrow or a frame. It is no part of the
-// cluster. It holds on to a thing of the picture, and goes where that thing goes.
+// A note is a text, an arrow or a frame that the user draws on a view. It is not part of the
+// cluster. It is attached to a thing in the diagram, and moves with it.
 #pragma once
 
 #include "cluster/picture/subject.h"
@@ -12,15 +12,16 @@
 
 namespace maqueta::diagram {
 
-inline constexpr std::size_t longestNote = 1000; // A note's text has at most so many characters.
+inline constexpr std::size_t longestNote = 1000; // In characters.
 
 struct Anchor {
-    // This is "Deployment/shop/web", "Machine/worker-1", "Process/worker-1/etcd", "Visitors/v1" or
-    // "Note/3". It is empty for the ground.
+    // "Deployment/shop/web", "Machine/worker-1", "Process/worker-1/etcd", "Visitors/v1" or
+    // "Note/3". Empty for the background.
     std::string thing = {};
-    Point offset = {}; // It is measured from the place that `share` names, or from the origin.
-    Point last = {};   // The point stood here when it was set. It is used while the thing is away.
-    // These parts of its width and height name a place on the thing, whatever size it has.
+    Point offset = {}; // Measured from the place that `share` names, or from the origin.
+    Point last = {};   // The position when it was set. Used while the thing is absent.
+    // A place on the thing, as fractions of its width and height. With an offset from the corner
+    // alone, a growing box would slide under its note.
     Point share = {};
     friend bool operator==(const Anchor&, const Anchor&) = default;
 };
@@ -32,12 +33,12 @@ struct Note {
     Kind kind = Kind::Text;
     cluster::Subject subject = cluster::Subject::ControlPlane;
     std::string text = {};
-    Anchor from = {}; // This is a frame's top left corner, an arrow's tail or a corner of a text.
-    Anchor to = {};   // This is the other corner or the head. A text names its corner in `share`.
+    Anchor from = {}; // A frame's top left corner, an arrow's tail or a corner of a text.
+    Anchor to = {};   // The other corner or the head. A text names its corner in `share`.
     // A frame keeps these things inside. Its offsets are then measured from the corners of the box
     // that holds them all.
     std::vector<std::string> around = {};
-    double width = 0; // A text is so wide. With 0 it takes the width that its words need.
+    double width = 0; // Width of a text. 0: as wide as its words need.
     friend bool operator==(const Note&, const Note&) = default;
 };
 

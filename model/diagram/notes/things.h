@@ -1,5 +1,6 @@
-// Things are what a note can hold on to: the machines, processes, pods, objects and visitors of one
-// layout, each with its name and its box. A thing has the same name in every layout.
+// Things are what a note can be attached to: the machines, processes, pods, objects and visitors of
+// one layout, each with its name and its box. A thing has the same name in every layout. A view
+// with a new kind of box adds it in things.cpp.
 #pragma once
 
 #include "diagram/notes/note.h"
@@ -24,18 +25,18 @@ struct Layout;
 struct Thing {
     std::string name;
     Box box;
-    bool surrounds = false; // It is a frame or a fence, and has ground inside.
+    bool surrounds = false; // A frame or a fence, with background inside.
 };
 
 struct Things {
     std::vector<Thing> all = {};
-    std::vector<Box> others = {}; // These words and lines have no name, and should stay in sight.
-    Box room = {};                // The picture has this size without its notes.
-    std::shared_ptr<const application::Graph> graph = {}; // Only a board has one.
+    std::vector<Box> others = {}; // Unnamed text and lines that notes should not cover.
+    Box room = {};                // The diagram's bounds without its notes.
+    std::shared_ptr<const application::Graph> graph = {}; // Application view only.
 
-    // These return null when there is none.
+    // Null when there is none.
     const Thing* find(std::string_view name) const;
-    const Thing* at(Point point) const; // It returns the smallest.
+    const Thing* at(Point point) const; // The smallest thing there.
     const Thing* nearest(Point point, double reach) const;
     // Returns the things that lie wholly in the box, without those that lie on one of them.
     std::vector<std::string> inside(const Box& box) const;
@@ -55,7 +56,7 @@ Things thingsOf(const Board& board);
 constexpr Box grown(const Box& box, double by) {
     return {box.x - by, box.y - by, box.w + 2 * by, box.h + 2 * by};
 }
-// The box has these two corners, and is never empty.
+// Returns the box with these two corners. Never empty.
 inline Box boxBetween(Point a, Point b) {
     return {std::min(a.x, b.x), std::min(a.y, b.y), std::max(1.0, std::abs(a.x - b.x)),
             std::max(1.0, std::abs(a.y - b.y))};

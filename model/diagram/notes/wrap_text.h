@@ -10,7 +10,7 @@ namespace maqueta::diagram {
 // The estimate errs on the wide side.
 double noteTextWidth(std::string_view text, double px);
 
-// It breaks at line breaks and spaces, and inside a word that is wider than a line.
+// Breaks at line breaks and spaces, and inside a word that is wider than a line.
 std::vector<std::string> wrapNoteText(std::string_view text, double px, double width);
 
 } // namespace maqueta::diagram

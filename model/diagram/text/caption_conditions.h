@@ -1,4 +1,4 @@
-// These conditions choose among the captions of one kind of beat. Only captions.cpp uses them.
+// Conditions that choose among the captions of one kind of beat. Only captions.cpp uses them.
 #pragma once
 
 #include "cluster/trace/beat_object.h"
@@ -21,8 +21,8 @@ template <const char* beginning>
 bool isAct(const Beat& b) {
     return b.get(field::sentence).starts_with(beginning);
 }
-// Acts on machines, ways, faults and snapshots are told by the beat that follows at once. Every
-// other act tells itself, so that the sentence of an earlier story never stays.
+// Actions on machines, links, faults and snapshots get their caption from the beat that follows at
+// once. Every other action has its own, so that an earlier caption never stays.
 inline bool hasNoBeatOfItsOwn(const Beat& b) {
     constexpr std::string_view told[] = {"add ",       "remove ",   "cut the ",  "switch ",
                                          "crash the ", "pull the ", "plug ",     "heal the n",
@@ -85,9 +85,9 @@ inline bool ofReadyWorker(const Beat& b) {
 inline bool bySilence(const Beat& b) {
     return b.get(field::reason) == "NodeStatusUnknown" && b.get(field::silence).has_value();
 }
-// Longer than the patience: another controller manager began to count.
+// Silent for longer than the grace period, because another controller manager began to count.
 inline bool byLongSilence(const Beat& b) {
-    constexpr std::int64_t betweenLooks = 6; // it looks every 5 s
+    constexpr std::int64_t betweenLooks = 6; // the controller checks every 5 s
     return bySilence(b) &&
            *b.get(field::silence) > b.get(field::patience).value_or(0) + betweenLooks;
 }

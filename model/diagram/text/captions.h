@@ -2,6 +2,16 @@
 // the trace, never typed in. The bold part is the essence, kept when space is short.
 //
 // English; views look the templates up in their translations before they fill them.
+//
+// How to word a caption:
+// * A first-year student must understand it at the first hearing. Write a full sentence, and put
+//   Kubernetes' term beside the plain one: "downloads (pulls) the image".
+// * `{to} {to|pod|pods}` chooses the singular when the field is 1. Every base::Sentence and every
+//   lesson can do that, and each language chooses its own forms.
+// * Keep both halves together under about 110 characters, which fit while presenting.
+//
+// Captions and the sentences of lessons are in no fingerprint, so they can be reworded freely.
+// Beat::text and the sentence of an action are, and a caption that quotes one has its wording.
 #pragma once
 
 #include "cluster/trace/trace.h"
@@ -17,7 +27,7 @@ struct CaptionRule {
     const char* bold;
     const char* rest;
     bool always = false;  // told each time, not once a story
-    bool advises = false; // Its second half says what to do, so an exercise leaves that out.
+    bool advises = false; // `rest` says what to do, so an exercise leaves it out.
 };
 
 // The rule for a beat; null when it needs no sentence.

@@ -1,7 +1,17 @@
-// The dots of visitors are a pure function of a picture, its layout and the film's time.
+// The dots of visitors are a pure function of a picture, its layout and the playback time.
 //
-// They set out at a steady beat of the film's clock, however fast the cluster's time runs. Each is
-// drawn from the steps that visits really took in the second before it set out.
+// Dots start at a steady rate of playback time, however fast the simulation runs. Each is sampled
+// from the steps that visits took in the second before. A real visit takes milliseconds, so one dot
+// per visit would leave the links empty during a step and flood them during a shortened wait. So "1
+// dot = 5 visits" is exact only in real time.
+//
+// Limits:
+// * A dot goes straight to its pod, or among tiles to its zone. Only a followed request shows the
+//   entry node, DNS and the way back.
+// * Calls between pods are smaller dots, at most 30 a second, and do not wait for their cause.
+// * The log lags by up to two seconds, so a pod that has just left its Service still gets dots.
+// * A dot whose pod is deleted disappears. When a long wait begins, dots may change their goal
+//   once.
 #pragma once
 
 #include "diagram/layout/layout.h"
@@ -11,16 +21,16 @@ namespace maqueta::diagram {
 
 struct VisitDot {
     Point at;
-    std::int32_t pod = -1; // It goes to this pod of the picture.
-    bool call = false;     // A pod sent it, for a visit that it had got.
-    // It has ended without an answer. This grows from 0 to 1 while its sign fades.
+    std::int32_t pod = -1; // The destination; index into Picture::pods.
+    bool call = false;     // A call from one pod to another.
+    // Set when unanswered; grows from 0 to 1 while its symbol fades.
     std::optional<double> lost = {};
 };
 
-// So many visits a second are one dot a second.
+// Returns how many visits one dot stands for.
 std::int64_t visitsPerDot(const cluster::Picture& picture);
 
-// A film that is played at a `speed` above 1 keeps the dots at their usual pace.
+// At a `speed` above 1 the dots keep their usual pace.
 std::vector<VisitDot> visitDotsAt(const cluster::Picture& picture, const Layout& layout,
                                   const MovieMap& film, double movie, double speed);
 

@@ -1,5 +1,12 @@
 // The rates say how many visits a second each pod got lately, and where visits are lost. They are
 // counted from the visitors' flow logs, and change once a second.
+//
+// They cover the last 10 seconds, or 20 for few visitors, so equal pods differ a little. A rate
+// ends when five visits that were due did not come. A loss is noted where it is decided, not when
+// the visitor gives up, and blames one place. A pod that calls an unknown name, or whose policy
+// forbids the call, is blamed itself.
+//
+// Tiles and the Application view show losses but no rates. Print layouts show no visits.
 #pragma once
 
 #include "cluster/picture/picture.h"
@@ -19,8 +26,8 @@ std::int32_t podCalled(const cluster::Picture& picture, std::string_view name);
 std::string_view blamedPod(const VisitStep& step);
 
 struct VisitLoss {
-    VisitStep step;        // This is the last one that was lost there. It points into the picture.
-    std::int32_t pod = -1; // This pod of the picture is to blame.
+    VisitStep step;        // The last step that was lost there. Points into the picture.
+    std::int32_t pod = -1; // The pod to blame; index into Picture::pods.
     double perSecond = 0;
 };
 

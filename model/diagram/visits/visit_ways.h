@@ -1,5 +1,5 @@
-// A way leads one step of a visit through a layout: from the entrance, or from the pod that calls,
-// over the road to the place where the step ends. On the board it follows the arrows.
+// The path of one step of a visit through a layout: from the entrance or the calling pod, over the
+// network, to where the step ends. In the Application view it follows the arrows.
 #pragma once
 
 #include "diagram/layout/layout.h"
@@ -11,8 +11,8 @@ namespace maqueta::diagram {
 Road wayOf(const cluster::Picture& picture, const Layout& layout,
            const cluster::VisitorsPicture& visitors, const VisitStep& step);
 
-// Returns where the sign of a loss stands: at the shoulder of the pod, on the edge of the machine
-// or of the Service's sign. Some losses have no place in a layout.
+// Returns where the symbol of a loss stands: beside the pod, or on the edge of the machine or the
+// Service. Some losses have no place in a layout.
 std::optional<Point> placeOfLoss(const cluster::Picture& picture, const Layout& layout,
                                  const VisitStep& step);
 

@@ -1,5 +1,9 @@
 // The census says what each tile shows and what zones and pools count. It changes with every pod,
 // while the places of the fleet stay.
+//
+// A tile fills with the resource that is scarcest among the Ready nodes of its pool. A nearly empty
+// tile shows its number of pods, because pods that request nothing fill nothing. A node shows one
+// extended resource, GPUs first, and all extended requests count against it.
 #pragma once
 
 #include "diagram/layout/fleet/fleet.h"
@@ -17,32 +21,33 @@ inline constexpr std::size_t nodeResourceCount = 5;
 // Returns the part of the resource that the node's pods request.
 double requestedOf(const cluster::MachinePicture& node, NodeResource resource);
 bool isSilent(const cluster::MachinePicture& node);
-// A node is full when hardly anything is left of one resource, whichever that is.
+// A node is full from 95 % of any resource.
 bool isFull(const cluster::MachinePicture& node);
 
 struct TileState {
-    double load = 0;      // So much is requested of the resource that runs out first in its pool.
-    double loadToday = 0; // It counts only where the node took over.
-    // It counts those that the picture shows, as the status bar does. A what-if counts all.
+    double load = 0;      // The requested share of its pool's scarcest resource.
+    double loadToday = 0; // Meaningful only with `tookOver`.
+    // The pods shown, as in the status bar. A what-if counts all that have not ended.
     std::size_t pods = 0;
-    int rank = 0; // A weak spot of this rank is hit here, unless it is 0.
+    int rank = 0; // Best rank of the weak spots hit here; 0 = none.
     bool tookOver = false;
     bool full = false;
     bool silent = false;
     bool joining = false;
     bool off = false;
     bool cutOff = false;   // Its cable is out, or it is on the weaker side of a cut.
-    bool faulty = false;   // It has any other fault.
+    bool faulty = false;   // Any other fault.
     bool troubled = false; // Something is wrong with one of its pods.
     bool cordoned = false;
     bool tainted = false; // The taints that follow from the other states do not count.
     friend bool operator==(const TileState&, const TileState&) = default;
 };
 
-// No node has this much left, and a pod that belongs there waits for it.
+// A refused pod asks for more than any open node of the cell has left. The pod belongs to the pools
+// in which its workload runs today, and their tiles count as full.
 struct Shortage {
     NodeResource resource = NodeResource::Cpu;
-    std::int64_t amount = 0; // It counts thousandths of a CPU, bytes or pieces.
+    std::int64_t amount = 0; // Millicores, bytes or devices.
 };
 
 struct FleetCount {
@@ -52,7 +57,7 @@ struct FleetCount {
     // Only the nodes that are Ready count here. Both are indexed by NodeResource.
     std::array<double, nodeResourceCount> requested = {}, allocatable = {};
     std::optional<Shortage> shortage = {}; // Only a cell has one.
-    std::vector<int> ranks = {};           // Its tiles wear these. They are sorted.
+    std::vector<int> ranks = {};           // The ranks on its tiles, sorted.
 
     double load(NodeResource resource) const;
     NodeResource scarcest() const;
@@ -60,15 +65,15 @@ struct FleetCount {
 };
 
 struct FleetCensus {
-    std::vector<TileState> tiles; // It has an entry for each of Layout::workers.
+    std::vector<TileState> tiles; // One per Layout::workers.
     std::vector<FleetCount> zones, pools, cells;
-    std::vector<NodeResource> scarcest;             // The tiles of each pool fill with it.
-    std::vector<FleetCount> zonesToday, cellsToday; // They are empty outside a what-if.
+    std::vector<NodeResource> scarcest;             // Per pool: the resource that fills its tiles.
+    std::vector<FleetCount> zonesToday, cellsToday; // Empty outside a what-if.
 
     const FleetCount& cell(std::size_t zone, std::size_t pool) const {
         return cells[pool * zones.size() + zone];
     }
-    // These return null outside a what-if.
+    // Null outside a what-if.
     const FleetCount* zoneToday(std::size_t zone) const {
         return zonesToday.empty() ? nullptr : &zonesToday[zone];
     }

@@ -1,4 +1,13 @@
-// Many workers stand as tiles: zones are columns, and pools are rows.
+// The fleet shows many workers as tiles: zones are columns, and pools are rows. 9 to 24 workers
+// become tiles, too, when their cards do not fit. Places depend on labels and on the order of the
+// machines, never on what fails.
+//
+// When room is short, the band above folds first, if that helps. Then the legend goes, then the
+// nodes' sizes. Then tiles shrink and become bars, and last, small pools merge into "4 more pools".
+// Every node keeps a tile under its bar, so zooming in moves nothing.
+//
+// No frame may read every pod: use cluster/picture/pod_table.h. Messages, visitors and moving pods
+// do not enter the cards of a close-up.
 #pragma once
 
 #include "diagram/layout/band.h"
@@ -7,28 +16,28 @@
 
 namespace maqueta::diagram {
 
-// More workers than these always stand as tiles.
+// More workers than this are always tiles.
 inline constexpr std::size_t mostCards = 24;
 
-// These are pixels. Smaller tiles become a bar, and a tile of the larger size has a name.
+// In pixels. Smaller tiles become a bar, and a tile of the larger size has a name.
 inline constexpr double smallestTile = 12;
 inline constexpr double namedTileWidth = 52, namedTileHeight = 32;
 
 struct FleetZone {
     FleetGroup group;
     Box box;
-    Box power;  // Paper has no switch.
-    Box title;  // The name stands here, and the counts behind it unless they have a line.
+    Box power;  // Empty on paper.
+    Box title;  // The name, followed by the counts unless they have their own line.
     Box counts; // Only a narrow zone has this line.
 };
 
 struct FleetPool {
     FleetGroup group;
-    Box side;        // Its words stand here, left of the zones. The row is as high.
-    double top = 0;  // Its tiles begin at this y. A caption may stand above them.
-    double body = 0; // They take this much height.
+    Box side;        // The pool's label, left of the zones and as high as the row.
+    double top = 0;  // The y of its first tiles. A caption may stand above.
+    double body = 0; // Height of the tiles.
     double tileW = 0, tileH = 0, gap = 0;
-    std::size_t across = 1; // So many tiles stand side by side in a zone.
+    std::size_t across = 1; // Tiles per row in a zone.
     bool bars = false;      // Its tiles are too small to be seen until a person zooms in.
 
     // At this scale a tile is as large as a worker's card.
@@ -37,27 +46,28 @@ struct FleetPool {
 };
 
 struct Fleet {
-    Box box;           // It holds all of the fleet.
-    double unit = 1;   // A pixel has so many scene units.
-    double margin = 0; // A zone keeps so much free at both sides.
+    Box box;
+    double unit = 1;   // Scene units per pixel.
+    double margin = 0; // At both sides of a zone.
     FleetLabels labels;
     std::vector<FleetZone> zones;
     std::vector<FleetPool> pools;
-    // These have an entry for each of Layout::workers.
+    // One per Layout::workers.
     std::vector<std::uint32_t> zoneOf, poolOf;
     bool captions = false; // Each zone says what is requested of each pool. Else the pool does.
-    Box corner;            // Nothing stands here, above the pools and left of the zones.
-    Box legend;            // It may be empty.
+    Box corner;            // The empty area above the pools and left of the zones.
+    Box legend;            // May be empty.
 
     // Returns the room of a pool's tiles in a zone.
     Box bodyOf(std::size_t zone, std::size_t pool) const;
-    // A view must be able to zoom in so far.
+    // The scale up to which a view must be able to zoom.
     double largestScale() const;
 };
 
 // `band.onPaper` means a page.
 Fleet placeFleet(const FleetGroups& groups, const Band& band, bool legend = true);
-// Their roads begin at the upper edge of their zone and end at `highway`, which is a y.
+// A tile's link runs from the upper edge of its zone to the y `highway`, so that nothing travels
+// over tiles or text.
 std::vector<WorkerCard> tilesOf(const cluster::Picture& picture, const FleetGroups& groups,
                                 const Fleet& fleet, double highway);
 

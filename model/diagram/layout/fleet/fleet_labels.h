@@ -6,8 +6,8 @@
 namespace maqueta::diagram {
 
 struct FleetLabels {
-    std::string columns = {}; // Zones are the columns when it is empty.
-    std::string rows = {};    // Pools are the rows when it is empty.
+    std::string columns = {}; // Empty: zones.
+    std::string rows = {};    // Empty: pools.
     friend bool operator==(const FleetLabels&, const FleetLabels&) = default;
 };
 

@@ -1,4 +1,5 @@
-// Workers are sorted into zones and pools by the labels of their Nodes.
+// Sorts workers into zones and pools by the labels of their Nodes (api/selectors/node_place.h).
+// Outside a what-if, a machine whose Node is deleted loses its labels and may change its pool.
 #pragma once
 
 #include "cluster/picture/picture.h"
@@ -9,18 +10,18 @@
 namespace maqueta::diagram {
 
 struct FleetGroup {
-    std::string name = {}; // It is empty for the nodes that lack the label.
-    std::string size = {}; // All its nodes have this size, "16 CPU · 64 GiB", or it is empty.
+    std::string name = {}; // Empty for the nodes that lack the label.
+    std::string size = {}; // "16 CPU · 64 GiB"; empty unless all its nodes have that size.
     std::size_t nodes = 0;
-    bool urgent = false;    // A silent zone and a full pool are the last to give way.
-    std::size_t added = 0;  // A what-if has added so many of its nodes.
-    std::size_t merged = 0; // It stands for so many groups that found no room.
+    bool urgent = false;    // A silent zone or a full pool, which is merged last.
+    std::size_t added = 0;  // Nodes that a what-if has added.
+    std::size_t merged = 0; // Number of groups merged into this one for lack of room.
 };
 
-// These are the columns, or the rows.
+// The columns, or the rows.
 struct FleetAxis {
     std::vector<FleetGroup> groups;
-    std::vector<std::uint32_t> groupOf; // It has an entry for each worker.
+    std::vector<std::uint32_t> groupOf; // One per worker.
 
     // Returns `count` groups at most. The last one then stands for the smallest ones.
     FleetAxis atMost(std::size_t count) const;
@@ -28,8 +29,8 @@ struct FleetAxis {
 
 struct FleetGroups {
     FleetLabels labels;
-    std::vector<std::uint32_t> workers; // These are indices into Picture::machines.
-    FleetAxis zones;                    // They are sorted by name.
+    std::vector<std::uint32_t> workers; // Indices into Picture::machines.
+    FleetAxis zones;                    // Sorted by name.
     FleetAxis pools;                    // The largest comes first.
 };
 
@@ -37,7 +38,7 @@ struct FleetGroups {
 cluster::LabelsPicture::Label columnLabelOf(const cluster::MachinePicture& node,
                                             const FleetLabels& labels);
 
-// A node that `today` has stays in the zone and the pool that it has there. It may be null.
+// A node that `today` has stays in the zone and the pool that it has there. `today` may be null.
 FleetGroups groupsOf(const cluster::Picture& picture, std::span<const std::uint32_t> workers,
                      const FleetLabels& labels, const cluster::Picture* today = nullptr);
 

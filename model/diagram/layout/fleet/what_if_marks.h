@@ -1,4 +1,4 @@
-// The canvas is told this to show a what-if: how the cluster stands today, and which weak spots are
+// What the diagram needs to show a what-if: the cluster as it is today, and the weak spots that are
 // hit. The frame's own picture is the cluster afterwards.
 #pragma once
 
@@ -10,7 +10,8 @@
 
 namespace maqueta::diagram {
 
-// The nodes on which the workload's pods ran today, and which are lost or drained, wear its rank.
+// The rank is shown on the lost or drained nodes where the workload's pods run today. Only the
+// first 30 weak spots get one.
 struct RankedWorkload {
     int rank = 0;
     std::string kind = {}; // "Deployment"
@@ -19,7 +20,7 @@ struct RankedWorkload {
 };
 
 struct WhatIfMarks {
-    // It has the same scope as the frame's picture. It is null while the frame shows today itself.
+    // Same scope as the frame's picture. Null while the frame shows today itself.
     std::shared_ptr<const cluster::Picture> today = {};
     std::vector<RankedWorkload> ranks = {};
     bool alwaysTiles = false; // Even a few workers stand as tiles, as a report wants them.

@@ -1,4 +1,4 @@
-// The subject Application shows how the objects are joined, and folds the machines into one line.
+// The Application view shows how the objects are joined, and folds the machines into one line.
 #pragma once
 
 #include <memory>

@@ -1,4 +1,4 @@
-// The layout of the control plane has client, load balancer and snapshot shelf on top, then the
+// The layout of the control plane has client, load balancer and snapshots on top, then the
 // control-plane machines, those of external etcd below them, the etcd rail and the tray of waiting
 // pods. The network and the workers follow.
 #pragma once
@@ -22,13 +22,13 @@ struct ControlPlaneCard {
     Box box;
     bool slim = false; // four or more machines: chips in one column, a line each
     bool low = false;  // The picture is folded, so each chip has room for its name alone.
-    // The card is one of external etcd. It has one chip, and no road from the balancer.
+    // A card of external etcd: one chip, and no link from the load balancer.
     bool store = false;
     std::array<Box, chipCount> chips; // empty where the machine has no such process
-    Box power;                        // the switch and its lamp
-    Point entry;                      // where the road from the load balancer ends
-    Point exit;                       // where the ramp to the highway begins
-    Road ramp;                        // from exit to the highway
+    Box power;                        // the switch and its power light
+    Point entry;                      // where the link from the load balancer ends
+    Point exit;                       // where the link to the network begins
+    Road ramp;                        // from exit to the network
     Road feeder;                      // from the load balancer to entry
 };
 
@@ -39,15 +39,15 @@ struct ControlPlaneLayout {
     std::int32_t loadBalancerMachine = -1;
     Box shelf;
     Box camera;
-    std::vector<Box> photos;    // They show the newest snapshots, the oldest of them first.
-    std::vector<Box> restores;  // the button on each photo
-    std::size_t firstPhoto = 0; // This is an index into Picture::snapshots.
+    std::vector<Box> photos;    // The newest snapshots, oldest first.
+    std::vector<Box> restores;  // the button on each snapshot
+    std::size_t firstPhoto = 0; // Index into Picture::snapshots.
     std::vector<ControlPlaneCard> cards;
     Box rail;
-    Box gauge; // A Deployment that is on its way has it, between the rail and the tray.
+    Box gauge; // A rollout's progress (motion/gauge.h), between the rail and the tray.
     Tray tray;
-    Road clientRoad; // It leads from the client to the load balancer.
-    Road bypass;     // Kubelets reach the load balancer by it, from the end of the highway.
+    Road clientRoad; // From the client to the load balancer.
+    Road bypass;     // The kubelets' link from the end of the network to the load balancer.
 };
 
 void layOutControlPlane(FrameBuilder& frame);

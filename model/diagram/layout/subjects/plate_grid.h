@@ -9,15 +9,15 @@
 namespace maqueta::diagram {
 
 struct PlateCell {
-    double need = 0; // It gets this width, unless the whole grid is narrower.
-    double wish = 0; // It gets this width where columns are left over.
+    double need = 0; // Least width, unless the whole grid is narrower.
+    double wish = 0; // Preferred width, if columns are left over.
     double height = 0;
     Box box = {};
 };
 
 struct PlateBlock {
     std::vector<PlateCell> cells = {};
-    PlateCell heading = {}; // It has no height when the block has no name.
+    PlateCell heading = {}; // No height when the block has no name.
     Box box = {};
 };
 
@@ -26,7 +26,7 @@ struct PlateGrid {
     double width = 0;
     double leastColumn = 0, mostColumn = 0;
     double gap = 0, rowGap = 0;
-    double inset = 0; // A block reaches so far beyond its cells.
+    double inset = 0; // Padding around a block's cells.
 
     // Gives blocks and cells their boxes, with the number of columns that makes them lowest.
     // Returns their height.

@@ -10,7 +10,7 @@ class FrameBuilder;
 
 struct TrafficLayout {
     SignBand band;
-    Road visitorsRoad; // It leads from the visitors to the network, when there are any.
+    Road visitorsRoad; // From the visitors to the network, when there are any.
 };
 
 void layOutTraffic(FrameBuilder& frame);

@@ -1,5 +1,7 @@
 // The layout of workloads has a plate for each thing that keeps pods running, and the tray of
 // waiting pods below the plates. The network and the workers follow.
+//
+// A window shows at most 120 plates, and counts the others. A page shows all.
 #pragma once
 
 #include "diagram/layout/subjects/plate.h"
@@ -15,8 +17,10 @@ class FrameBuilder;
 struct NamespaceArea {
     std::string name;
     Box box;
-    Box heading = {};        // It holds the name and the quota's bar.
-    std::int32_t quota = -1; // It counts Picture::quotas, and is the tightest of the namespace.
+    Box heading = {}; // The name and the quota's bar.
+    // Index into Picture::quotas: the namespace's tightest. Its bar shows the resource of which
+    // least is left; a limit of 0 on anything but pods comes last, because it is always full.
+    std::int32_t quota = -1;
 };
 
 struct WorkloadsLayout {

@@ -1,11 +1,11 @@
-// These functions give roads to the arrows between signs. No road passes through a sign.
+// Routes the arrows between signs. No arrow passes through a sign.
 #pragma once
 
 #include "diagram/layout/signs.h"
 
 namespace maqueta::diagram {
 
-// The word of an arrow is so wide, and its lane above a row so high, in heights of small words.
+// Width of an arrow's label and height of its lane above a row, in heights of small text.
 inline constexpr double arrowWord = 2.7;
 inline constexpr double arrowLane = 1.3;
 
@@ -17,7 +17,7 @@ void routeOverRow(SignBand& band, const std::vector<int>& lanes, double words);
 struct Gutters {
     double betweenColumns = 0;
     double betweenRows = 0;
-    double right = 0; // The band ends here.
+    double right = 0; // The band's right edge.
     double words = 0;
 };
 // Returns whether `to` stands directly right of `from`.

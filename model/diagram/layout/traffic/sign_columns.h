@@ -20,7 +20,7 @@ struct SignColumns {
         std::size_t row = 0;
         double x = 0, width = 0;
     };
-    std::vector<Cell> cells; // Each need has one.
+    std::vector<Cell> cells; // One per need.
     std::size_t rows = 0;
 };
 

@@ -1,4 +1,4 @@
-// This says whose pods stand behind each Service, and what is wrong with a Service or a router.
+// Finds whose pods stand behind each Service, and what is wrong with a Service or a router.
 #pragma once
 
 #include "cluster/picture/picture.h"

@@ -1,5 +1,9 @@
-// This says what the cards have to show, whatever their size is. Widths are counted in small words,
-// so that a layout can try many sizes with one count.
+// What the workers' cards have to show, whatever their size. Widths are relative to the size of
+// small text, so that a layout can try many sizes with one count.
+//
+// Only healthy pods that look alike merge into "× 7", and only when room is short. Pods with
+// problems are the last to be left out. An imported control-plane node has a worker's card too,
+// because it runs pods; in the Control plane view only if its taints admit any.
 #pragma once
 
 #include "cluster/picture/picture.h"
@@ -25,11 +29,11 @@ base::Sentence plainWhyOf(const cluster::Picture& picture, const cluster::Machin
 struct NamedPod {
     PodSlot slot;
     double name = 0;
-    double broken = 0;    // The name is so wide in two lines.
+    double broken = 0;    // Width of the name on two lines.
     bool visited = false; // There are visitors, and a Service leads to it.
 };
 
-// These pods of one workload and version stand side by side, with one name behind them.
+// Pods of one workload and version that stand side by side, with one name behind them.
 struct PodRow {
     std::vector<PodSlot> slots;
     double name = 0;
@@ -41,11 +45,10 @@ struct PodRow {
 struct PodSet {
     std::vector<NamedPod> pods;
     std::vector<PodRow> rows;
-    // These are the rows for little room. None is long, and healthy pods that look alike may be
-    // one.
+    // The rows for little room. None is long, and healthy pods that look alike may be merged.
     std::vector<PodRow> brief;
-    std::size_t staying = 0;   // So many pods are not on their way out.
-    std::size_t workloads = 0; // They belong to so many.
+    std::size_t staying = 0;   // Pods that are not terminating.
+    std::size_t workloads = 0; // Number of their workloads.
 };
 
 struct WantedNote {
@@ -56,10 +59,10 @@ struct WantedNote {
 struct CardContent {
     std::uint32_t machine = 0;
     PodSet all;
-    PodSet usual, daemons; // They divide `all` when the picture has a DaemonSet.
+    PodSet usual, daemons; // `all`, divided when the picture has a DaemonSet.
     std::vector<WantedNote> notes;
-    double why = 0;  // The node needs this width to say why it is not Ready.
-    double name = 0; // This is the width of its name.
+    double why = 0;  // Width of the reason why the node is not Ready.
+    double name = 0; // Width of the node's name.
     bool cordoned = false;
     std::vector<std::string> taints; // Those that only repeat its state are left out.
 };
@@ -68,7 +71,7 @@ struct CardContents {
     std::vector<CardContent> cards;
     bool daemons = false;
     bool fences = false;
-    bool request = false; // Somebody follows one.
+    bool request = false; // A request is being followed.
 };
 
 // `workers` are indices into Picture::machines.
@@ -76,7 +79,7 @@ CardContents contentsOf(const cluster::Picture& picture, std::span<const std::ui
 
 // Kubernetes puts this taint on a cordoned node.
 inline constexpr std::string_view cordonTaint = "node.kubernetes.io/unschedulable:NoSchedule";
-// Returns the taints of a node without those that Kubernetes derives from what its badge says.
+// Returns the taints of a node without those that Kubernetes derives from what its status says.
 std::vector<std::string> ownTaintsOf(const cluster::MachinePicture& node);
 
 } // namespace maqueta::diagram

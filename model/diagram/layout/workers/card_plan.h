@@ -1,5 +1,9 @@
 // A plan says how all cards of a picture look inside, so that neighbours look alike. The grid asks
 // it how high a card has to be, and the cards ask it where their parts stand.
+//
+// All cards have one size and style, and the fullest decides. As a card gets smaller, bars become
+// numbers, and then the numbers, kube-proxy's row and the floor of DaemonSets go. kube-proxy's row
+// stays while a request is followed.
 #pragma once
 
 #include "diagram/layout/workers/pod_grid.h"
@@ -7,9 +11,9 @@
 
 namespace maqueta::diagram {
 
-// These are scene units on a card.
+// In scene units on a card.
 inline constexpr double nameAt = 14;
-inline constexpr double switchRoom = 42; // It ends the head of a card, except on a page.
+inline constexpr double switchRoom = 42; // The power switch at the end of the head; not on a page.
 inline constexpr double earInside = 79;  // "kubelet" has room between the ear and the right edge.
 
 class CardPlan {
@@ -17,9 +21,9 @@ public:
     // The plan is for cards that are as wide as `like`, and have its rows and its words.
     CardPlan(const CardContents& contents, const WorkerCard& like, Fold fold);
 
-    // These heights are rounded up for some more pods, so that a rollout seldom changes them.
+    // All three heights are rounded up for some more pods, so that a rollout seldom changes them.
     double leastHeight() const;
-    double wholeHeight() const;  // No name has to give way to another at this height.
+    double wholeHeight() const;  // The height at which every name fits.
     double usefulHeight() const; // A higher card would show nothing more.
     // Returns whether cards of that height name all their workloads at this fold.
     bool holds(double height) const;
@@ -46,10 +50,10 @@ private:
     WorkerCard like_;
     Fold fold_;
     PodMeasures measures_;
-    double inside_;             // The parts of a card are so wide.
-    double floor_ = 0;          // It is the height of the floor.
-    std::size_t pods_ = 0;      // Cards keep room for so many pods,
-    std::size_t workloads_ = 0; // and for so many rows.
+    double inside_;             // Width of a card's parts.
+    double floor_ = 0;          // Height of the floor, which holds the pods of DaemonSets.
+    std::size_t pods_ = 0;      // Pods that a card keeps room for.
+    std::size_t workloads_ = 0; // Rows that a card keeps room for.
 };
 
 } // namespace maqueta::diagram

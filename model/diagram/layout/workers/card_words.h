@@ -6,8 +6,8 @@
 
 namespace maqueta::diagram {
 
-// These are sizes of small words, in scene units. Beyond the first, badges are left out, and beyond
-// the second, pods have no names.
+// Sizes of small text, in scene units. Above the first, the status is left out, and above the
+// second, pods have no names.
 inline constexpr double largestCardWords = 26;
 inline constexpr double largestPodWords = 32;
 

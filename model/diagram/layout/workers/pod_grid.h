@@ -6,11 +6,11 @@
 
 namespace maqueta::diagram {
 
-// All cards of a picture have the same.
+// The same for all cards of a diagram.
 struct PodMeasures {
     double words = 0;
     bool fences = false;
-    bool figures = false; // Visits have room of their own. Else they get what is left.
+    bool figures = false; // Visit rates have room of their own. Otherwise they get what is left.
 };
 
 // A name is never made narrower than this, in small words. It then still shows both its ends.
@@ -28,7 +28,7 @@ struct LargePods : PodMeasures {
 
 struct PodRows : PodMeasures {
     double line = 0;
-    double longestName = 0; // A longer name may be shortened. It counts small words.
+    double longestName = 0; // A longer name may be shortened. Relative to small text.
 
     // Returns how many lines of that width the rows need at least, with room for `count` rows.
     std::size_t lines(const std::vector<PodRow>& rows, double width, std::size_t count) const;

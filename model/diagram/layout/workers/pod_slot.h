@@ -12,13 +12,13 @@ namespace maqueta::diagram {
 // Where the name of its workload stands beside a pod.
 enum class PodName : std::uint8_t { None, Below, Behind };
 
-// The fence of a policy may stand so far outside the radius of a large pod.
+// How far the fence of a policy may stand outside the radius of a large pod.
 inline constexpr double fenceRoom = 4;
 
-// A line of small words is so many times as high as they are large.
+// Line height of small text, relative to its size.
 inline constexpr double linePitch = 1.15;
 
-// A disk may reach 1.2 radii below `at`. A pod with its name below is large enough to wear its
+// A disk may reach 1.2 radii below `at`. A pod with its name below is large enough to show its
 // version.
 struct PodSlot {
     std::uint32_t pod = 0; // index into Picture::pods
@@ -29,27 +29,27 @@ struct PodSlot {
     // The name is centred in this box below a pod, and begins at its left edge behind one. The box
     // is one or two lines high.
     Box nameBox = {};
-    // The visits a second stand here, aligned as the name is. In a row they are those of all its
-    // pods. The box is empty where they have no room.
+    // The box of the visit rate, aligned like the name; in a row, the rate of all its pods. Empty
+    // if there is no room.
     Box figure = {};
     std::size_t standsFor = 1;  // pods of its workload: "web × 7"
-    std::int64_t version = 0;   // A row says it behind the name: "web v2".
+    std::int64_t version = 0;   // Shown after a row's name: "web v2".
     bool withNamespace = false; // Another namespace has a workload of this name.
 };
 
-// These words say what is wrong with a pod, and with all beside it that have the same trouble.
+// Says what is wrong with a pod, and with all beside it that have the same problem.
 struct TroubleNote {
     std::uint32_t pod = 0; // index into Picture::pods
-    std::string who;       // It names their workloads: "report × 3".
+    std::string who;       // Their workloads: "report × 3".
     Box box = {};
 };
 
 struct Tray {
-    Box box;        // It has no height where a folded picture does without the tray.
-    Box title = {}; // It is empty when the pods need the room.
+    Box box;        // No height where a folded picture does without the tray.
+    Box title = {}; // Empty when the pods need the room.
     std::vector<PodSlot> waiting = {};
     std::vector<TroubleNote> notes = {};
-    std::size_t unseen = 0; // So many pods found no room.
+    std::size_t unseen = 0; // Pods that found no room.
 
     // A pod that is not there yet stands behind the others.
     Point placeOf(std::size_t nth) const;

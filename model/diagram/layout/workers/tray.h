@@ -8,9 +8,9 @@
 
 namespace maqueta::diagram {
 
-// These pods belong to one version of a workload, and have the same trouble.
+// Pods of one version of a workload that have the same problem.
 struct StuckPods {
-    std::vector<std::uint32_t> pods; // They are indices into Picture::pods.
+    std::vector<std::uint32_t> pods; // Indices into Picture::pods.
     cluster::Trouble trouble;
     std::string who = {};
 };
@@ -24,7 +24,8 @@ struct WaitingPods {
 WaitingPods waitingPodsOf(const cluster::Picture& picture);
 
 // Gives the tray its box at the top of the band, which is as wide as the tray may be, and returns
-// the y below it. A folded picture has a tray only while a pod is stuck in it.
+// the y below it. A folded picture has a tray only while a pod is stuck in it, with three lines at
+// most.
 double sizeTray(const WaitingPods& waiting, const Band& band, Tray& tray);
 // Places the pods and their words in the tray's box, for small words of that size.
 void fillTray(const WaitingPods& waiting, double words, Tray& tray);

@@ -1,4 +1,5 @@
-// A worker's card has these places, in scene units.
+// The parts of a worker's card, in scene units. Each problem is told once: a node that is not Ready
+// gives its reason, and the problems of its pods get only the room that is left.
 #pragma once
 
 #include "diagram/layout/room.h"
@@ -11,11 +12,11 @@ enum class WorkerLook : std::uint8_t { Cards, Tiles };
 // The row of kube-proxy keeps this width free for the CoreDNS pod.
 inline constexpr double dnsRoom = 66;
 
-// A subject may ask for more on each card.
+// A view may ask for more on each card.
 struct WorkerRows {
-    bool proxyRow = false;     // It says what the worker's kube-proxy knows.
-    bool secondPodRow = false; // A picture without a room has space for it.
-    bool kubelet = false;      // The control plane is the subject, so the kubelet has its sign.
+    bool proxyRow = false;     // Shows what the worker's kube-proxy knows.
+    bool secondPodRow = false; // Reserved in a diagram without a room.
+    bool kubelet = false;      // Shows the kubelet, in the Control plane view.
 };
 
 struct WorkerCard {
@@ -24,25 +25,25 @@ struct WorkerCard {
     WorkerLook look = WorkerLook::Cards;
     WorkerRows rows;
     bool onPage = false;
-    Point entry; // The ramp from the highway ends here.
-    Road ramp;   // It leads from the entry to the highway.
-    Point ear;   // Messages for the kubelet arrive here, above its sign.
+    Point entry; // Where the link from the network ends.
+    Road ramp;   // From `entry` to the network.
+    Point ear;   // Messages for the kubelet arrive here, above its symbol.
 
     // The rest is placed for small words of this size. A box is empty where the card lacks a part.
     double words = smallWords;
     Box head;
     Box power;
-    Box proxy;        // This row says what its kube-proxy knows, while the board shows traffic.
+    Box proxy;        // kube-proxy's row, in the Traffic view.
     bool dns = false; // That row also shows a pod of the cluster's DNS.
-    Box load;         // It has two bars, or one line of numbers.
+    Box load;         // Two bars, or one line of numbers.
     bool bars = false;
     Box why; // A node that is not Ready says why here, in the place of its load.
     Box podArea;
     std::vector<PodSlot> pods;
-    std::size_t podsUnseen = 0; // So many found no room.
-    Box more;                   // Their number stands here.
+    std::size_t podsUnseen = 0; // Pods that found no room.
+    Box more;                   // The box of their count.
     std::vector<TroubleNote> notes;
-    std::vector<std::string> taints; // The badge does not say these.
+    std::vector<std::string> taints; // Those that the status does not imply.
     Box taintBox;
     Box floor; // The pods of DaemonSets stand here.
 };

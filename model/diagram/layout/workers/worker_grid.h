@@ -1,4 +1,4 @@
-// This says how large the cards of workers are, and how many stand in a row.
+// Decides how large the cards of workers are, and how many stand in a row.
 #pragma once
 
 #include "diagram/layout/card_grid.h"
