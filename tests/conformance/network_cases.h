@@ -1,5 +1,8 @@
 // Questions about traffic in a small cluster that does not run: who answers a connection, what a
 // name resolves to, which endpoints a Service has, which Service gets an HTTP request.
+//
+// Each line has the cluster's `objects`, and `asks`, each with its `answer`. `source` says where
+// the answers come from.
 #pragma once
 
 #include "base/json.h"

@@ -6,7 +6,7 @@
 
 namespace maqueta::tests {
 
-// The controllers were recorded with these settings (tests/data/README.md).
+// The controllers were recorded with these settings (tests/README.md).
 inline SmallClusterOptions recordedOptions() {
     SmallClusterOptions options;
     options.controllers.qps = 500;

@@ -12,6 +12,15 @@
 // (`final`) and the set of events (`event_set`). The response codes of requests always. Times,
 // single writes and the order of events are not compared. A random sequence has a form of its own,
 // which sequences/sequence_replay.h replays.
+//
+// A file has `steps`, `events` and `reproducible`, the verdict above (or "run once"). A step's `op`
+// is request, kubelet, wait, node, kubectl, idle or begin. Its `state` is everything in the
+// namespace once that is quiet, or "same". `events` are the watch events in etcd's order; `summary`
+// and `final` are derived from them.
+//
+// Placeholders mask what chance or time decides: <hN> a pod-template-hash, <pN> a pod's suffix,
+// <cN> a revision, <eN> an EndpointSlice's suffix, <minuteN> a CronJob's time, <clusterIPN>, <uid>,
+// <time> and <rv>.
 #pragma once
 
 #include "base/json.h"

@@ -1,5 +1,12 @@
 // The kubelets of the recordings: nodes that post heartbeats, and pods that start, end and change
-// only when the script says so (tests/data/README.md).
+// only when the script says so, one action at a time and only when the namespace is quiet.
+//
+// There are four nodes w1 to w4 with 4 CPU, 8Gi and 110 pods. Zone z1 has w1 and w2, z2 the others.
+// * start: the oldest bound pod becomes Running and Ready. The annotation kubelet.test/behavior
+//   changes that: notready, pending (never started), succeed, fail, exit:N (these end in an action
+//   of their own), stuck (never terminates).
+// * terminate: a pod with a deletionTimestamp ends with exit code 0 and is deleted.
+// * kubelet_order is term-first (terminate, finish, start) or start-first (the reverse).
 #pragma once
 
 #include "conformance/small_cluster.h"

@@ -1,5 +1,11 @@
 // Counts how often the model answers random requests as the real API server did. The rows come
 // from conformance/real/api_agreement.py, which also says what a story is.
+//
+// Compared are the verdict, the HTTP code, the fields that a 422 or a conflict names, the returned
+// object and its managedFields. The model's controllers are held. Once the two servers have stored
+// different objects, later requests about that object are counted apart. Not compared: the wording
+// of refusals, CEL, the deprecated volume drivers, and the status of CustomResourceDefinitions,
+// APIServices and FlowSchemas.
 #pragma once
 
 #include "conformance/api/recording.h"

@@ -1,4 +1,11 @@
 // Recorded requests to a real API server and its answers, sent to the model in the same order.
+//
+// Each line has `id`, `kind`, `class` (valid, invalid, accepted, update), `request` and `response`.
+// The lines of semantics.jsonl.gz belong together by `kind` and are ordered by `seq`. A request
+// without a response is still sent. In own.jsonl, <name> stands for a text that varies.
+//
+// The code and the whole body are compared, except Go's print of a whole struct inside a message,
+// the descriptions of a table's columns, and managedFields that the recorder left out.
 #pragma once
 
 #include "app/server/handler/request_info.h"

@@ -1,4 +1,4 @@
-// The cluster in which kubectl was recorded (tests/data/README.md): the smallest one, with four
+// The cluster in which kubectl was recorded (see tests/README.md): the smallest one, with four
 // nodes whose kubelet starts pods after 0.3 s and finishes those of Jobs.
 #pragma once
 

@@ -24,7 +24,7 @@ _VALUES: dict[str, list[Any]] = {
 }
 _MAP_KEYS = ["a", "app", "cpu", "memory", "storage", "pods", "toys.example/a", "not a key"]
 
-# No change goes into these fields. model/FIDELITY.md says that they are not compared.
+# No change goes into these fields. resources/manual/accuracy.md says they are not compared.
 _NEVER_CHANGED = {
     # The model has no CEL.
     *("expression", "messageExpression", "valueExpression", "matchConditions", "variables"),

@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Records sequences of changes on the real controllers. sequences/README.md has examples."""
+"""Records sequences of changes on the real controllers. sequences/__init__.py has examples."""
 
 import argparse
 import collections

@@ -1,4 +1,4 @@
-// Replays a random sequence of changes (real/sequences/README.md) against our controllers. Each
+// Replays a random sequence of changes (real/sequences/__init__.py) against our controllers. Each
 // step has as much time as it had when it was recorded. Then the answers and the whole state must
 // be the recorded ones, but for what differed between the real runs.
 #pragma once
