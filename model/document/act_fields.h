@@ -26,7 +26,7 @@ struct Field {
 };
 
 // JSON holds only UTF-8, so other bytes stand in this field.
-inline constexpr Field base64Field{"base64", "it takes the place of a text that is no UTF-8"};
+inline constexpr Field base64Field{"base64", "instead of text, for data that is not UTF-8"};
 
 // The values that a field may name, and their names.
 inline constexpr std::array namedProcesses{

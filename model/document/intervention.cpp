@@ -34,151 +34,153 @@ constexpr Row<A, F> row(std::string_view name, std::string_view says, std::strin
 
 void machineFields(auto& io, auto& spec) {
     const MachineSpec usual;
-    io.text({"name", "the next free one of its role unless given"}, spec.name);
-    io.choice({"role", "what it is for"}, spec.role, Role::Worker);
+    io.text({"name", "the name; by default, the next free name for its role"}, spec.name);
+    io.choice({"role", "the role of the machine"}, spec.role, Role::Worker);
     io.text({"zone", "the label topology.kubernetes.io/zone of its node"}, spec.zone);
-    io.number({"cpuMilli", "its processors", false, "thousandths of a core"}, spec.cpuMilli,
+    io.number({"cpuMilli", "the CPU capacity", false, "thousandths of a core"}, spec.cpuMilli,
               usual.cpuMilli, 1, mostMilliCpu);
-    io.number({"memoryBytes", "its memory", false, "bytes"}, spec.memoryBytes, usual.memoryBytes, 1,
+    io.number({"memoryBytes", "the memory size", false, "bytes"}, spec.memoryBytes,
+              usual.memoryBytes, 1, INT64_MAX);
+    io.number({"diskBytes", "the disk size", false, "bytes"}, spec.diskBytes, usual.diskBytes, 1,
               INT64_MAX);
-    io.number({"diskBytes", "its disk", false, "bytes"}, spec.diskBytes, usual.diskBytes, 1,
-              INT64_MAX);
-    io.text({"like", "an imported node, whose labels, taints, zone and size it gets", true},
+    io.text({"like", "an imported node to copy labels, taints, zone and size from", true},
             spec.like);
-    io.flag({"managed", "of a control plane: it is no node", true}, spec.managed, false);
+    io.flag({"managed", "a control-plane machine that is not a node", true}, spec.managed, false);
 }
 
 void targetFields(auto& io, auto& act) {
-    io.text({"pod", "its name"}, act.pod);
-    io.text({"workload", "in the place of a pod: all that belong to it"}, act.workload);
-    io.text({"container", "the first unless given"}, act.container);
+    io.text({"pod", "the name of the pod"}, act.pod);
+    io.text({"workload", "instead of pod: all pods of this workload"}, act.workload);
+    io.text({"container", "the name of the container; by default, the first"}, act.container);
 }
 
 void cutFields(auto& io, auto& cut) {
     io.texts({"sideA", "machines on one side"}, cut.sideA);
     io.texts({"sideB", "machines on the other side"}, cut.sideB);
-    io.flag({"oneWay", "only what side A sends is lost"}, cut.oneWay, false);
+    io.flag({"oneWay", "drop only the messages that side A sends"}, cut.oneWay, false);
 }
 
 void faultFields(auto& io, auto& fault) {
-    io.choice({"fault", "what is broken"}, fault.kind);
-    io.need({"machine", "where"}, fault.machine);
+    io.choice({"fault", "the type of fault"}, fault.kind);
+    io.need({"machine", "the machine with the fault"}, fault.machine);
     const FaultInfo& of = info(fault.kind);
     if (io.asks(!of.unit.empty()))
-        io.amount({"amount", "how much; see below for units, limits and the usual amounts"},
-                  fault.amount, of);
+        io.amount({"amount", "the size of the fault; see FAULTS below"}, fault.amount, of);
     if (io.asks(of.place == FaultPlace::Process))
-        io.choice({"process", "of pause and crash-loop: which one"}, fault.process);
+        io.choice({"process", "for pause and crash-loop only"}, fault.process);
     if (io.asks(of.place == FaultPlace::Link)) {
-        io.text({"other", "of the network: the machine at the other end; all of them unless given",
-                 true},
-                fault.other);
-        io.flag({"oneWay", "of the network: only what the machine sends"}, fault.oneWay, false);
+        io.text(
+            {"other", "for network faults: the machine at the other end; by default, all", true},
+            fault.other);
+        io.flag({"oneWay", "for network faults: affect only outgoing messages"}, fault.oneWay,
+                false);
     }
 }
 
-constexpr const char* ofObject = "its namespace";
+constexpr const char* ofObject = "the namespace";
 
 constexpr auto tableOfActs = std::tuple(
-    row<AddMachine>("add-machine", "adds a machine and switches it on",
+    row<AddMachine>("add-machine", "adds a machine and powers it on",
                     R"({"act": "add-machine", "machine": {"role": "worker", "zone": "zone-a"}})",
                     [](auto& io, auto& a) {
-                        io.group({"machine", "what it is like"},
+                        io.group({"machine", "the new machine"},
                                  [&](auto& inner) { machineFields(inner, a.spec); });
                     }),
     row<RemoveMachine>(
-        "remove-machine", "takes a machine away with its disk; a member leaves etcd before",
+        "remove-machine", "removes a machine and its disk; an etcd member leaves etcd first",
         R"({"act": "remove-machine", "machine": "worker-4"})",
         [](auto& io, auto& a) {
-            io.need({"machine", "which one"}, a.machine);
-            io.flag({"byForce", "pulled out, without asking etcd", true}, a.byForce, false);
+            io.need({"machine", "the name of the machine"}, a.machine);
+            io.flag({"byForce", "remove it without telling etcd", true}, a.byForce, false);
         }),
     row<PowerOff>("power-off", "cuts the power of a machine",
                   R"({"act": "power-off", "machine": "worker-2"})",
                   [](auto& io, auto& a) {
-                      io.need({"machine", "which one"}, a.machine);
+                      io.need({"machine", "the name of the machine"}, a.machine);
                   }),
-    row<PowerOn>("power-on", "gives a machine its power back",
-                 R"({"act": "power-on", "machine": "worker-2"})",
+    row<PowerOn>("power-on", "powers a machine on", R"({"act": "power-on", "machine": "worker-2"})",
                  [](auto& io, auto& a) {
-                     io.need({"machine", "which one"}, a.machine);
+                     io.need({"machine", "the name of the machine"}, a.machine);
                  }),
     row<CrashProcess>(
-        "crash", "ends a process at once",
+        "crash", "kills a process",
         R"({"act": "crash", "machine": "control-plane-1", "process": "kube-scheduler"})",
         [](auto& io, auto& a) {
-            io.need({"machine", "where it runs"}, a.machine);
-            io.choice({"process", "which one"}, a.process);
-            io.flag({"staysDown", "its supervisor does not start it again"}, a.staysDown, false);
+            io.need({"machine", "the machine that runs the process"}, a.machine);
+            io.choice({"process", "the name of the process"}, a.process);
+            io.flag({"staysDown", "do not restart the process automatically"}, a.staysDown, false);
         }),
     row<StartProcess>(
         "start", "starts a process that stayed down",
         R"({"act": "start", "machine": "control-plane-1", "process": "kube-scheduler"})",
         [](auto& io, auto& a) {
-            io.need({"machine", "where it runs"}, a.machine);
-            io.choice({"process", "which one"}, a.process);
+            io.need({"machine", "the machine that runs the process"}, a.machine);
+            io.choice({"process", "the name of the process"}, a.process);
         }),
     row<PullCable>("pull-cable", "pulls the network cable of a machine",
                    R"({"act": "pull-cable", "machine": "worker-1"})",
                    [](auto& io, auto& a) {
-                       io.need({"machine", "which one"}, a.machine);
+                       io.need({"machine", "the name of the machine"}, a.machine);
                    }),
-    row<PlugCable>("plug-cable", "plugs it in again",
+    row<PlugCable>("plug-cable", "plugs the network cable of a machine back in",
                    R"({"act": "plug-cable", "machine": "worker-1"})",
                    [](auto& io, auto& a) {
-                       io.need({"machine", "which one"}, a.machine);
+                       io.need({"machine", "the name of the machine"}, a.machine);
                    }),
     row<CutNetwork>(
-        "cut-network", "loses every message between two groups of machines",
+        "cut-network", "drops every message between two groups of machines",
         R"({"act": "cut-network", "sideA": ["worker-1"], "sideB": ["control-plane-1"]})",
         [](auto& io, auto& a) { cutFields(io, a); }),
     row<HealNetwork>("heal-network",
-                     "plugs every cable in, closes every cut and ends all trouble on the way",
+                     "plugs in every cable, and repairs every cut and network fault",
                      R"({"act": "heal-network"})", [](auto&, auto&) {}),
-    row<HealCut>("heal-cut", "closes the one cut that was made with these sides",
+    row<HealCut>("heal-cut", "repairs the cut that was made with these sides",
                  R"({"act": "heal-cut", "sideA": ["worker-1"], "sideB": ["control-plane-1"]})",
                  [](auto& io, auto& a) { cutFields(io, a.cut); }),
-    row<InjectFault>(
-        "inject-fault", "breaks something until it is healed",
-        R"({"act": "inject-fault", "fault": "slow-disk", "machine": "control-plane-1", )"
-        R"("amount": 200})",
-        [](auto& io, auto& a) { faultFields(io, a.fault); }),
-    row<HealFault>("heal-fault", "heals that fault, whatever its amount",
-                   R"({"act": "heal-fault", "fault": "slow-disk", "machine": "control-plane-1"})",
+    row<InjectFault>("inject-fault", "injects a fault that lasts until it is repaired",
+                     R"({"act": "inject-fault", "fault": "latency", "machine": "worker-1", )"
+                     R"("amount": 200})",
+                     [](auto& io, auto& a) { faultFields(io, a.fault); }),
+    row<HealFault>("heal-fault", "repairs a fault, whatever its amount",
+                   R"({"act": "heal-fault", "fault": "latency", "machine": "worker-1"})",
                    [](auto& io, auto& a) { faultFields(io, a.fault); }),
-    row<HealEverything>("heal-everything",
-                        "heals power, processes, cables, cuts and every fault that can be healed",
-                        R"({"act": "heal-everything"})", [](auto&, auto&) {}),
+    row<HealEverything>(
+        "heal-everything",
+        "restores power, processes, cables and the network, and ends every repairable fault",
+        R"({"act": "heal-everything"})", [](auto&, auto&) {}),
     row<SetUsage>(
         "set-usage", "sets the measured load of a container, or of a workload, from now on",
         R"({"act": "set-usage", "pod": "web", "cpuMilli": 900, "memoryBytes": 268435456})",
         [](auto& io, auto& a) {
             io.text({"namespace", ofObject}, a.ns, "default");
             targetFields(io, a);
-            io.number({"cpuMilli", "processor time, of a workload that of all its pods together",
-                       false, "thousandths of a core"},
+            io.number({"cpuMilli", "CPU use; for a workload, the total of all its pods", false,
+                       "thousandths of a core"},
                       a.cpuMilli, 0, 0, mostMilliCpu);
-            io.number({"memoryBytes", "memory of each pod", false, "bytes"}, a.memoryBytes, 0, 0,
-                      INT64_MAX);
+            io.number({"memoryBytes", "the memory use of each pod", false, "bytes"}, a.memoryBytes,
+                      0, 0, INT64_MAX);
         }),
     row<Misbehave>(
-        "misbehave", "makes the program in a container do something wrong, or well again",
+        "misbehave", "makes the program in a container fail, or work again",
         R"({"act": "misbehave", "workload": "web", "how": "silent"})",
         [](auto& io, auto& a) {
             io.text({"namespace", ofObject}, a.ns, "default");
             targetFields(io, a);
-            io.choice({"how", "silent: it runs and does not answer; slow: it answers after 5 s"},
-                      a.how);
+            io.choice(
+                {"how",
+                 "silent runs but never answers, slow answers after 5 s, and well works again"},
+                a.how);
         }),
     row<SetVisitors>(
-        "visitors", "lets people outside ask for something, again and again",
+        "visitors", "sends a stream of requests from outside the cluster",
         R"({"act": "visitors", "name": "v1", "to": "service/default/web", "perSecond": 40})",
         [](auto& io, auto& a) {
-            io.text({"name", "tells several apart; the same one again is changed"}, a.name,
-                    "visitors");
+            io.text({"name", "identifies this stream; use the same name again to change it"},
+                    a.name, "visitors");
             io.text({"to", "service/NAMESPACE/NAME, ingress/HOST/PATH or name/NAME"}, a.to);
-            io.number({"perSecond", "how many; 0 takes them away"}, a.perSecond, 10, 0, 100'000);
-            io.choice({"curve", "steady, or with the hours of a day"}, a.curve,
+            io.number({"perSecond", "requests per second; 0 stops them"}, a.perSecond, 10, 0,
+                      100'000);
+            io.choice({"curve", "a constant rate, or one that follows the time of day"}, a.curve,
                       cluster::SetVisitors::Curve::Steady);
         }),
     row<SendRequest>(
@@ -186,194 +188,210 @@ constexpr auto tableOfActs = std::tuple(
         R"({"act": "request", "workload": "web", "to": "http://db:5432"})",
         [](auto& io, auto& a) {
             io.text({"namespace", ofObject}, a.ns, "default");
-            io.text({"pod", "who asks"}, a.pod);
-            io.text({"workload", "in the place of the pod: the first that runs; "
-                                 "somebody outside unless one of the two is given"},
+            io.text({"pod", "the pod that sends the request"}, a.pod);
+            io.text({"workload", "instead of pod: the first running pod of this workload. With "
+                                 "neither, the request comes from outside"},
                     a.workload);
-            io.need({"to", "as a program has it; of somebody outside as for visitors"}, a.to);
+            io.need({"to", "the address that a program would use; from outside, as for visitors"},
+                    a.to);
         }),
     row<ExecInContainer>(
         "exec", "runs a command in a container, as kubectl exec does",
         R"({"act": "exec", "pod": "web-0", "command": ["ls", "/"]})",
         [](auto& io, auto& a) {
             io.text({"namespace", ofObject}, a.ns, "default");
-            io.need({"pod", "its name"}, a.pod);
-            io.text({"container", "the first unless given"}, a.container);
-            io.texts({"command", "the program and its arguments; without any it attaches"},
-                     a.command);
-            io.flag({"stdin", "the command waits for what is typed", true}, a.opensStdin, false);
-            io.flag({"tty", "it has a terminal", true}, a.tty, false);
-            io.text({"session", "the act \"type\" names the command by it", true}, a.session);
+            io.need({"pod", "the name of the pod"}, a.pod);
+            io.text({"container", "the name of the container; by default, the first"}, a.container);
+            io.texts(
+                {"command", "the program and its arguments; if empty, attach to the container"},
+                a.command);
+            io.flag({"stdin", "keep standard input open", true}, a.opensStdin, false);
+            io.flag({"tty", "allocate a terminal", true}, a.tty, false);
+            io.text({"session", "a name by which the action \"type\" refers to this command", true},
+                    a.session);
         }),
     row<WriteToContainer>(
-        "type", "gives input to a command in a container",
+        "type", "sends input to a command in a container",
         R"({"act": "type", "pod": "web-0", "session": "mine", "text": "ls\n"})",
         [](auto& io, auto& a) {
             io.text({"namespace", ofObject}, a.ns, "default");
-            io.need({"pod", "its name"}, a.pod);
-            io.text({"session", "that of the act \"exec\""}, a.session);
-            io.text({"attachedTo", "the input goes to this container's own command", true},
+            io.need({"pod", "the name of the pod"}, a.pod);
+            io.text({"session", "the session of the action \"exec\""}, a.session);
+            io.text({"attachedTo", "send the input to the main process of this container", true},
                     a.attachedTo);
-            io.textOrBytes({"text", "what is typed", true}, a.bytes);
+            io.textOrBytes({"text", "the input", true}, a.bytes);
             io.choice({"then", "what follows the text"}, a.then, WriteToContainer::Then::Nothing);
         }),
     row<ConnectToPod>(
-        "connect", "makes one connection from the person's computer",
+        "connect", "opens one connection from your computer",
         R"({"act": "connect", "pod": "web-0", "port": 80, "text": "GET / HTTP/1.0\r\n\r\n"})",
         [](auto& io, auto& a) {
-            io.choice({"way", "how it comes in"}, a.way, ConnectToPod::Way::PortForward);
+            io.choice({"way", "how the connection enters the cluster"}, a.way,
+                      ConnectToPod::Way::PortForward);
             io.text({"namespace", ofObject}, a.ns, "default");
-            io.text({"pod", "its name"}, a.pod);
-            io.text({"to", "from outside it is written as for visitors", true}, a.to);
-            io.number({"port", "0 means a Service's first one"}, a.port, 0, 0, UINT16_MAX);
-            io.textOrBytes({"text", "what is sent", true}, a.bytes);
-            io.text({"ticket", "the answer is kept under it", true}, a.ticket);
-            io.text({"session", "connections with the same one are undone together", true},
+            io.text({"pod", "the name of the pod"}, a.pod);
+            io.text({"to", "the target of a connection from outside, as for visitors", true}, a.to);
+            io.number({"port", "the port; 0 means a Service's first port"}, a.port, 0, 0,
+                      UINT16_MAX);
+            io.textOrBytes({"text", "the data to send", true}, a.bytes);
+            io.text({"ticket", "the key under which the response is stored", true}, a.ticket);
+            io.text({"session", "connections with the same session are undone together", true},
                     a.session);
-            io.flag({"further", "it makes no mark of its own", true}, a.further, false);
+            io.flag({"further", "add no new mark to the timeline", true}, a.further, false);
         }),
-    row<PublishImage>("publish-image", "says that the registry has an image",
+    row<PublishImage>("publish-image", "makes an image available in the registry",
                       R"({"act": "publish-image", "image": "nginx:1.91"})",
                       [](auto& io, auto& a) {
-                          io.need({"image", "it is spelled as in the pod"}, a.image);
+                          io.need({"image", "the image, spelled as in the pod"}, a.image);
                       }),
-    row<SaveSnapshot>(
-        "save-snapshot", "puts a snapshot of etcd on the shelf", R"({"act": "save-snapshot"})",
-        [](auto& io, auto& a) {
-            io.text({"machine", "whose member is asked; that of the leader unless given"},
-                    a.machine);
-        }),
-    row<LoadSnapshot>(
-        "load-snapshot", "puts the snapshot of a file on the shelf",
-        R"({"act": "load-snapshot", "file": "before.snapshot"})",
-        [](auto& io, auto& a) {
-            io.need({"file", "its name; of a script, from the folder of the script"}, a.file);
-            io.bytes({"content", "what is in it; a script leaves it out, and the file is read"},
-                     a.content);
-            io.flag({"anyCluster", "one of another etcd cluster, too"}, a.anyCluster, false);
-        }),
-    row<MoveLeader>("move-leader", "hands the lead of etcd over",
+    row<SaveSnapshot>("save-snapshot", "saves an etcd snapshot to the list of snapshots",
+                      R"({"act": "save-snapshot"})",
+                      [](auto& io, auto& a) {
+                          io.text({"machine",
+                                   "the machine whose etcd member is read; by default, the leader"},
+                                  a.machine);
+                      }),
+    row<LoadSnapshot>("load-snapshot", "adds a snapshot file to the list of snapshots",
+                      R"({"act": "load-snapshot", "file": "before.snapshot"})",
+                      [](auto& io, auto& a) {
+                          io.need({"file", "the path of the file, relative to the script"}, a.file);
+                          io.bytes({"content",
+                                    "the snapshot itself; omit it in a script to read the file"},
+                                   a.content);
+                          io.flag({"anyCluster", "also accept a snapshot of another etcd cluster"},
+                                  a.anyCluster, false);
+                      }),
+    row<MoveLeader>("move-leader", "transfers the leadership of etcd",
                     R"({"act": "move-leader", "machine": "control-plane-2"})",
                     [](auto& io, auto& a) {
-                        io.need({"machine", "whose member leads then"}, a.machine);
+                        io.need({"machine", "the machine of the new leader"}, a.machine);
                     }),
     row<RestoreSnapshot>(
-        "restore-snapshot", "restores a snapshot of the shelf into every member of etcd",
+        "restore-snapshot", "restores a snapshot from the list into every etcd member",
         R"({"act": "restore-snapshot", "snapshot": 1})",
         [](auto& io, auto& a) {
-            io.number({"snapshot", "its number on the shelf"}, a.snapshot, 1, 1, UINT32_MAX);
-            io.number({"bumpRevision", "revisions go on so far above the snapshot's", true},
+            io.number({"snapshot", "the number of the snapshot in the list"}, a.snapshot, 1, 1,
+                      UINT32_MAX);
+            io.number({"bumpRevision", "how much to add to the snapshot's revision", true},
                       a.bumpRevision, 0, 0, store::latestRevision);
-            io.flag(
-                {"restartOthers", "scheduler, controller manager and kubelets start anew", true},
-                a.restartOthers, true);
+            io.flag({"restartOthers",
+                     "also restart the scheduler, the controller manager and the kubelets", true},
+                    a.restartOthers, true);
         }),
-    row<ApplyObjects>("apply", "applies manifests, as kubectl apply does",
-                      R"({"act": "apply", "objects": [{"apiVersion": "v1", "kind": "Namespace", )"
-                      R"("metadata": {"name": "shop"}}]})",
-                      [](auto& io, auto& a) {
-                          io.text({"title", "how the timeline calls it"}, a.title);
-                          io.objects({"objects", "the manifests, as JSON"}, a.objects);
-                          io.texts({"texts", "the text that each had in its file", true}, a.texts);
-                          io.choice({"validation", "whether unknown fields are refused, or taken "
-                                                   "as documents of older versions took them"},
-                                    a.validation, ApplyObjects::Validation::Strict);
-                      }),
+    row<ApplyObjects>(
+        "apply", "applies manifests, as kubectl apply does",
+        R"({"act": "apply", "objects": [{"apiVersion": "v1", "kind": "Namespace", )"
+        R"("metadata": {"name": "shop"}}]})",
+        [](auto& io, auto& a) {
+            io.text({"title", "the label on the timeline"}, a.title);
+            io.objects({"objects", "the manifests, as JSON"}, a.objects);
+            io.texts({"texts", "the original text of each manifest", true}, a.texts);
+            io.choice({"validation",
+                       "refuse unknown fields, or accept them as older versions of Maqueta did"},
+                      a.validation, ApplyObjects::Validation::Strict);
+        }),
     row<ScaleObject>(
         "scale", "sets the number of replicas, as kubectl scale does",
         R"({"act": "scale", "name": "web", "replicas": 5})",
         [](auto& io, auto& a) {
-            io.text({"kind", "of what"}, a.kind, "Deployment");
+            io.text({"kind", "the kind of object"}, a.kind, "Deployment");
             io.text({"namespace", ofObject}, a.ns, "default");
-            io.need({"name", "its name"}, a.name);
-            io.number({"replicas", "how many pods it is to have"}, a.replicas, 1, 0, INT32_MAX);
+            io.need({"name", "the name of the object"}, a.name);
+            io.number({"replicas", "the desired number of pods"}, a.replicas, 1, 0, INT32_MAX);
         }),
-    row<SetImage>("set-image", "changes the image of a container, as kubectl set image does",
-                  R"({"act": "set-image", "name": "web", "image": "nginx:1.28"})",
-                  [](auto& io, auto& a) {
-                      io.text({"kind", "of what"}, a.kind, "Deployment");
-                      io.text({"namespace", ofObject}, a.ns, "default");
-                      io.need({"name", "its name"}, a.name);
-                      io.text({"container", "the first unless given"}, a.container);
-                      io.need({"image", "the new one"}, a.image);
-                  }),
-    row<UndoRollout>("undo-rollout", "takes a Deployment back, as kubectl rollout undo does",
+    row<SetImage>(
+        "set-image", "changes the image of a container, as kubectl set image does",
+        R"({"act": "set-image", "name": "web", "image": "nginx:1.28"})",
+        [](auto& io, auto& a) {
+            io.text({"kind", "the kind of object"}, a.kind, "Deployment");
+            io.text({"namespace", ofObject}, a.ns, "default");
+            io.need({"name", "the name of the object"}, a.name);
+            io.text({"container", "the name of the container; by default, the first"}, a.container);
+            io.need({"image", "the new image"}, a.image);
+        }),
+    row<UndoRollout>("undo-rollout", "rolls a Deployment back, as kubectl rollout undo does",
                      R"({"act": "undo-rollout", "name": "web"})",
                      [](auto& io, auto& a) {
                          io.text({"namespace", ofObject}, a.ns, "default");
-                         io.need({"name", "of the Deployment"}, a.name);
-                         io.number({"toRevision", "which one; 0 is the one before", true},
+                         io.need({"name", "the name of the Deployment"}, a.name);
+                         io.number({"toRevision",
+                                    "the revision to return to; 0 means the previous one", true},
                                    a.toRevision, 0, 0, INT64_MAX);
                      }),
     row<DeleteObject>("delete", "deletes an object, as kubectl delete does",
                       R"({"act": "delete", "kind": "Deployment", "name": "web"})",
                       [](auto& io, auto& a) {
-                          io.need({"kind", "of what"}, a.kind);
+                          io.need({"kind", "the kind of object"}, a.kind);
                           io.text({"namespace", ofObject}, a.ns, "default");
-                          io.need({"name", "its name"}, a.name);
+                          io.need({"name", "the name of the object"}, a.name);
                           io.number({"graceSeconds",
-                                     "how long its pods have to end; their own time unless given",
-                                     true, "seconds"},
+                                     "the grace period; by default, that of the pod", true,
+                                     "seconds"},
                                     a.graceSeconds, 0, INT32_MAX);
                       }),
-    row<Cordon>("cordon", "lets no more pods on a node", R"({"act": "cordon", "node": "worker-1"})",
+    row<Cordon>("cordon", "marks a node as unschedulable",
+                R"({"act": "cordon", "node": "worker-1"})",
                 [](auto& io, auto& a) {
                     io.fixed(a.unschedulable, true);
-                    io.need({"node", "which one"}, a.node);
+                    io.need({"node", "the name of the node"}, a.node);
                 }),
-    row<Cordon>("uncordon", "lets pods on it again", R"({"act": "uncordon", "node": "worker-1"})",
+    row<Cordon>("uncordon", "marks a node as schedulable",
+                R"({"act": "uncordon", "node": "worker-1"})",
                 [](auto& io, auto& a) {
                     io.fixed(a.unschedulable, false);
-                    io.need({"node", "which one"}, a.node);
+                    io.need({"node", "the name of the node"}, a.node);
                 }),
-    row<Drain>(
-        "drain", "cordons a node and evicts its pods, as kubectl drain does",
-        R"({"act": "drain", "node": "worker-1"})",
-        [](auto& io, auto& a) {
-            io.need({"node", "which one"}, a.node);
-            io.number(
-                {"timeoutSeconds", "when it is given up; never unless given", true, "seconds"},
-                a.timeoutSeconds, 0, INT32_MAX);
-            io.flag({"force", "pods that nothing would replace go, too", true}, a.force, false);
-        }),
+    row<Drain>("drain", "cordons a node and evicts its pods, as kubectl drain does",
+               R"({"act": "drain", "node": "worker-1"})",
+               [](auto& io, auto& a) {
+                   io.need({"node", "the name of the node"}, a.node);
+                   io.number(
+                       {"timeoutSeconds", "when to give up; by default, never", true, "seconds"},
+                       a.timeoutSeconds, 0, INT32_MAX);
+                   io.flag({"force", "also evict pods that no controller would replace", true},
+                           a.force, false);
+               }),
     row<EditObjects>(
-        "edit", "creates, changes and deletes objects, up to the first refusal",
+        "edit", "creates, changes and deletes objects, and stops at the first refusal",
         R"({"act": "edit", "edits": [{"after": {"apiVersion": "v1", "kind": "Namespace", )"
         R"("metadata": {"name": "shop"}}}]})",
         [](auto& io, auto& a) {
-            io.groups(
-                {"edits", "one for each object; only what differs is sent"}, a.edits,
-                [](auto& inner, auto& edit) {
-                    inner.json({"before", "its manifest; left out, the object is created"},
-                               edit.before);
-                    inner.json({"after", "its new manifest; left out, it is deleted"}, edit.after);
-                });
+            io.groups({"edits", "one entry for each object; only the differences are sent"},
+                      a.edits, [](auto& inner, auto& edit) {
+                          inner.json(
+                              {"before", "the current manifest; omit it to create the object"},
+                              edit.before);
+                          inner.json({"after", "the new manifest; omit it to delete the object"},
+                                     edit.after);
+                      });
         }),
-    row<ChangeMachine>(
-        "change-machine", "gives a machine another zone or size, and starts it again",
-        R"({"act": "change-machine", "machine": "worker-2", "cpuMilli": 8000})",
-        [](auto& io, auto& a) {
-            io.need({"machine", "which one"}, a.machine);
-            io.text({"zone", "its new zone"}, a.zone);
-            io.number({"cpuMilli", "its processors; 0 keeps them", false, "thousandths of a core"},
-                      a.cpuMilli, 0, 0, mostMilliCpu);
-            io.number({"memoryBytes", "its memory; 0 keeps it", false, "bytes"}, a.memoryBytes, 0,
-                      0, INT64_MAX);
-        }),
+    row<ChangeMachine>("change-machine", "changes the zone or size of a machine, and restarts it",
+                       R"({"act": "change-machine", "machine": "worker-2", "cpuMilli": 8000})",
+                       [](auto& io, auto& a) {
+                           io.need({"machine", "the name of the machine"}, a.machine);
+                           io.text({"zone", "the new zone"}, a.zone);
+                           io.number({"cpuMilli", "the new CPU capacity; 0 keeps the current one",
+                                      false, "thousandths of a core"},
+                                     a.cpuMilli, 0, 0, mostMilliCpu);
+                           io.number({"memoryBytes", "the new memory size; 0 keeps the current one",
+                                      false, "bytes"},
+                                     a.memoryBytes, 0, 0, INT64_MAX);
+                       }),
     row<ClientRequest>(
-        "client-request", "a write of a real client, as it came over HTTP",
+        "client-request", "performs an HTTP write request, as sent by a real client",
         R"({"act": "client-request", "method": "DELETE", "path": "/api/v1/nodes/worker-1"})",
         [](auto& io, auto& a) {
             io.need({"method", "POST, PUT, PATCH or DELETE"}, a.method);
-            io.need({"path", "what it is about, with its query"}, a.path);
-            io.text({"contentType", "of a PATCH: which kind of patch it is", true}, a.contentType);
-            io.text({"user", "who asked", true}, a.user);
-            io.texts(
-                {"groups", "the user's groups; without any, nothing counts as an escalation", true},
-                a.groups);
-            io.text({"client", "its User-Agent", true}, a.client);
-            io.text({"session", "requests with the same one are undone together", true}, a.session);
-            io.json({"body", "what was sent", true}, a.body);
+            io.need({"path", "the URL path, including its query"}, a.path);
+            io.text({"contentType", "for PATCH: the type of patch", true}, a.contentType);
+            io.text({"user", "the user who makes the request", true}, a.user);
+            io.texts({"groups", "the user's groups; if empty, privilege escalation is not checked",
+                      true},
+                     a.groups);
+            io.text({"client", "the User-Agent header", true}, a.client);
+            io.text({"session", "requests with the same session are undone together", true},
+                    a.session);
+            io.json({"body", "the request body", true}, a.body);
         }));
 
 // Calls f with each row until it returns true.

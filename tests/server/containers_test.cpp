@@ -133,7 +133,7 @@ private Q_SLOTS:
         QCOMPARE(stage_->take(exec("command=ps"), out).find("777"), std::string::npos);
         const auto number = exec("stdin=1&tty=1&command=sh");
         stage_->undo();
-        QVERIFY(endOf(number).ends_with("has gone to another moment meanwhile"));
+        QVERIFY(endOf(number).ends_with("has jumped to another moment"));
     }
 
     void onlyWhoeverStartedAContainerSeesItsFirstWords() {
