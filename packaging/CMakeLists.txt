@@ -15,8 +15,8 @@ install(FILES org.maqueta.Maqueta.metainfo.xml DESTINATION ${CMAKE_INSTALL_DATAD
 install(FILES org.maqueta.Maqueta.mime.xml DESTINATION ${CMAKE_INSTALL_DATADIR}/mime/packages
     RENAME org.maqueta.Maqueta.xml)
 install(FILES ../README.md ../CHANGELOG.md ../LICENSE DESTINATION ${CMAKE_INSTALL_DOCDIR} OPTIONAL)
-# The README shows these pictures. The examples are built in, and here people can read and change them.
-install(DIRECTORY ../resources/examples ../resources/screenshots DESTINATION ${CMAKE_INSTALL_DOCDIR}/resources)
+# Both are also built in. Here people can change an example, or print a page of the manual.
+install(DIRECTORY ../resources/examples ../resources/manual DESTINATION ${CMAKE_INSTALL_DOCDIR}/resources)
 install(FILES ../resources/icons/org.maqueta.Maqueta.svg
     DESTINATION ${CMAKE_INSTALL_DATADIR}/icons/hicolor/scalable/apps OPTIONAL)
 

@@ -48,7 +48,7 @@ strip -o "$top/bin/maqueta" "$program"
 install $kubectl/kubectl "$top/bin"
 install -D -m 644 -t "$top/share/man/man1" packaging/maqueta.1
 cp README.md CHANGELOG.md LICENSE "$doc"
-cp -R resources/examples resources/screenshots "$doc/resources"
+cp -R resources/examples resources/manual "$doc/resources"
 ln -s share/doc/maqueta/README.md "$top/README.md"
 
 # The program draws without OpenGL, but under Wayland Qt draws a title bar only when its EGL plugin works.

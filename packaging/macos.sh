@@ -76,7 +76,7 @@ for plugin in platforms/libqcocoa platforms/libqoffscreen imageformats/libqsvg i
 done
 printf '[Paths]\nPlugins = PlugIns\n' >$top/Resources/qt.conf
 cp README.md CHANGELOG.md LICENSE $doc
-cp -R resources/examples resources/screenshots $doc/resources
+cp -R resources/examples resources/manual $doc/resources
 
 # The program's search path holds for everything that it loads. No path may lead back into the environment.
 set -- $top/Frameworks/* $top/PlugIns/*/*

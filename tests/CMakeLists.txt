@@ -155,9 +155,7 @@ maqueta_tests(stories test_base_cluster maqueta_model)
 # display and get the program's resources.
 if(MAQUETA_GUI)
     foreach(folder views session window course)
-        maqueta_tests(${folder} test_base_gui maqueta_window)
-        set_target_properties(${folder}_tests PROPERTIES AUTORCC ON)
-        target_sources(${folder}_tests PRIVATE ${CMAKE_SOURCE_DIR}/resources/resources.qrc)
+        maqueta_tests(${folder} test_base_gui maqueta_window maqueta_resources)
     endforeach()
     # The program's Spanish, which its own target compiles.
     foreach(program window_tests course_tests)

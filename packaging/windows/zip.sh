@@ -20,7 +20,7 @@ done
 # The zip has no DLL, so the program may need only those of Windows itself.
 ! x86_64-w64-mingw32ucrt-objdump -p "$top"/maqueta.* | grep -iE 'DLL Name: (lib|qt|zlib)' || die "Windows lacks these"
 cp README.md CHANGELOG.md LICENSE "$top/doc"
-cp -R resources/examples resources/screenshots "$top/doc/resources"
+cp -R resources/examples resources/manual "$top/doc/resources"
 
 say "collecting the licences"
 cp /opt/windows/licenses/* "$licenses"

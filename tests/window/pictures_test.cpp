@@ -5,8 +5,12 @@
 // with UPDATE_GOLDEN=1, which still fails, so that the new ones are looked at before they are
 // committed. The fonts are pinned: Inter and JetBrains Mono (packaging/setup.sh); without them
 // nothing is compared.
+#include "app/bench/made_cluster.h"
+#include "app/storage/document_file.h"
+#include "dump/import.h"
 #include "test_program.h"
 #include "views/style/fonts.h"
+#include "views/whatif/whatif_panel.h"
 #include "window/window_stage.h"
 
 #include <QApplication>
@@ -159,6 +163,44 @@ class PicturesTest : public QObject {
         QTRY_VERIFY_WITH_TIMEOUT(!now().edits.empty(), waitMs);
         goTo(sim::Time{} + sim::seconds(100));
     }
+    void showTheTerminal() {
+        auto* terminal = stage_.window().findChild<views::TerminalPage*>();
+        stage_.window().dock()->open(terminal);
+        QTest::keyClicks(terminal, "kubectl get pods");
+        QTest::keyClick(terminal, Qt::Key_Return);
+        QTRY_VERIFY_WITH_TIMEOUT(terminal->output().contains("Running"), waitMs);
+    }
+    void showALostZone() {
+        const auto document =
+            dump::importDump({.objects = app::madeCluster(120, 2500)}, {.source = "dump.json"});
+        const QString path = stage_.folder() + "/production.maqueta";
+        QVERIFY(document && app::saveDocument(*document, path.toStdString()));
+        session().open(path);
+        QTRY_VERIFY_WITH_TIMEOUT(now().origin && now().whatIf->spots, waitMs);
+        stage_.trigger("whatIfLost");
+        QTRY_VERIFY_WITH_TIMEOUT(QApplication::activePopupWidget(), waitMs);
+        auto* line = QApplication::activePopupWidget()->findChild<QLineEdit*>();
+        QTest::keyClicks(line, "zone b");
+        QTest::keyClick(line, Qt::Key_Return);
+        QTRY_VERIFY_WITH_TIMEOUT(now().whatIf->afterwards && !now().run && !now().whatIf->fitting &&
+                                     stage_.picture().now == now().whatIf->answer->ended,
+                                 waitMs);
+    }
+    // The numbers that window.md explains.
+    static void number(QImage& window) {
+        QPainter painter(&window);
+        painter.setRenderHint(QPainter::Antialiasing);
+        painter.setFont(views::textFont(20, views::semiBold));
+        painter.setBrush(QColor(0x7a, 0x1f, 0xa2));
+        painter.setPen(QPen(Qt::white, 2));
+        int count = 0;
+        for (const QPoint centre : {QPoint(490, 23), QPoint(165, 72), QPoint(1010, 305),
+                                    QPoint(165, 535), QPoint(900, 692), QPoint(1052, 738)}) {
+            const QRect box(centre - QPoint(17, 17), QSize(34, 34));
+            painter.drawEllipse(box);
+            painter.drawText(box, Qt::AlignCenter, QString::number(++count));
+        }
+    }
     // With UPDATE_GOLDEN set, it writes the file instead.
     static void compare(const QImage& seen, const QString& path) {
         if (qEnvironmentVariableIsSet("UPDATE_GOLDEN")) {
@@ -241,24 +283,31 @@ private Q_SLOTS:
     }
 
     // packaging/screenshots.sh runs this with UPDATE_GOLDEN set.
-    void theReadmeShowsTheWindowAsItIs_data() {
+    void theManualShowsTheWindowAsItIs_data() {
         QTest::addColumn<QString>("name");
-        for (const char* name : {"first-minute", "why", "election-dark", "application", "exercise"})
+        for (const char* name : {"window", "window-es", "why", "election", "application",
+                                 "exercise", "exercise-es", "recording", "terminal", "own-cluster"})
             QTest::newRow(name) << QString::fromLatin1(name);
     }
-    void theReadmeShowsTheWindowAsItIs() {
+    void theManualShowsTheWindowAsItIs() {
         QFETCH(QString, name);
         stage_.close();
-        stage_.open({.motion = app::MotionChoice::Full});
+        qputenv("PATH", "/nonexistent"); // The built-in prompt looks the same on every computer.
+        const QString language = name.endsWith("-es") ? "es" : "en";
+        stage_.open({.language = language, .motion = app::MotionChoice::Full});
         goTo(sim::Time{} + sim::seconds(90));
-        if (name == QLatin1String("why")) showWhyOfAPod();
-        if (name == QLatin1String("election-dark")) showAnElection();
-        if (name == QLatin1String("application")) showTheApplication();
-        if (name == QLatin1String("exercise")) showAnExercise();
-        const QSize size =
-            name == QLatin1String("application") ? QSize(1600, 1000) : QSize(1366, 768);
-        compare(picture(size, QStringLiteral("en"), name.endsWith(QLatin1String("dark"))),
-                tests::sourcePath("resources/screenshots/%1.png").arg(name));
+        if (name == "why") showWhyOfAPod();
+        if (name == "election") showAnElection();
+        if (name == "application") showTheApplication();
+        if (name.startsWith("exercise")) showAnExercise();
+        if (name == "recording") stage_.trigger("record");
+        if (name == "terminal") showTheTerminal();
+        if (name == "own-cluster") showALostZone();
+        const bool large = name == "application" || name == "own-cluster";
+        QImage seen =
+            picture(large ? QSize(1600, 1000) : QSize(1366, 768), language, name == "election");
+        if (name.startsWith("window")) number(seen);
+        compare(seen, tests::sourcePath("resources/manual/pictures/%1.png").arg(name));
     }
 
     // The measure itself: a card that changed its state is noticed, a language too.

@@ -1,8 +1,11 @@
 #include "app/window/dialogs/common.h"
 
+#include "views/style/fonts.h"
+
 #include <QFileDialog>
 #include <QMessageBox>
 #include <QPushButton>
+#include <QScreen>
 
 namespace maqueta::app {
 
@@ -12,8 +15,22 @@ QBoxLayout* setUpDialog(QDialog* dialog, const char* name, int spacing, QMargins
     return views::newColumn(dialog, margins, spacing);
 }
 
-QDialogButtonBox* closeButton(QDialog* dialog) {
+void resizeDialog(QDialog* dialog, int width, int height) {
+    dialog->resize(QSize(views::scaled(width), views::scaled(height))
+                       .boundedTo(dialog->screen()->availableSize() - QSize(40, 80)));
+}
+
+QLineEdit* searchField(const QString& prompt, QDialog* dialog) {
+    auto* field = new QLineEdit(dialog);
+    field->setPlaceholderText(prompt);
+    field->setAccessibleName(prompt);
+    field->setClearButtonEnabled(true);
+    return field;
+}
+
+QDialogButtonBox* closeButton(QDialog* dialog, bool byEnter) {
     auto* buttons = new QDialogButtonBox(QDialogButtonBox::Close, dialog);
+    buttons->button(QDialogButtonBox::Close)->setAutoDefault(byEnter);
     QObject::connect(buttons, &QDialogButtonBox::rejected, dialog, &QDialog::close);
     return buttons;
 }

@@ -5,13 +5,17 @@
 
 #include <QDialog>
 #include <QDialogButtonBox>
+#include <QLineEdit>
 
 namespace maqueta::app {
 
 // Names the dialog, has it deleted when it closes, and returns its layout.
 QBoxLayout* setUpDialog(QDialog* dialog, const char* name, int spacing,
                         QMargins margins = {20, 18, 20, 16});
-QDialogButtonBox* closeButton(QDialog* dialog);
+// The size is scaled with the text, and leaves room for the frame on a small screen.
+void resizeDialog(QDialog* dialog, int width, int height);
+QDialogButtonBox* closeButton(QDialog* dialog, bool byEnter = true);
+QLineEdit* searchField(const QString& prompt, QDialog* dialog);
 
 // Returns whether the person has pressed the button `answer`. Cancel is the default.
 bool confirmLoss(QWidget* parent, const QString& title, const QString& question,

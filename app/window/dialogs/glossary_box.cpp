@@ -5,8 +5,6 @@
 #include "views/style/fonts.h"
 
 #include <QKeyEvent>
-#include <QPushButton>
-#include <QScreen>
 
 #include <limits>
 
@@ -27,25 +25,19 @@ GlossaryBox::GlossaryBox(const cluster::Picture& picture, QWidget* parent)
     : QDialog(parent, Qt::Tool)
     , picture_(picture)
     , terms_(views::glossary())
-    , search_(new QLineEdit(this))
+    , search_(searchField(tr("Search a word"), this))
     , words_(views::newNamed<QTreeWidget>("glossaryWords", this))
     , title_(views::newNamed<QLabel>("sideTitle", this))
     , plain_(views::newNamed<QLabel>("soft", this))
     , says_(views::plainLabel("says", this, true)) {
     setWindowTitle(tr("Glossary"));
-    resize(QSize(views::scaled(460), views::scaled(520)).boundedTo(screen()->availableSize()));
-    auto* buttons = closeButton(this);
-    buttons->button(QDialogButtonBox::Close)->setAutoDefault(false);
+    resizeDialog(this, 460, 520);
     QBoxLayout* rows = setUpDialog(this, "glossary", 4, {16, 14, 16, 14});
     rows->addWidget(search_);
     rows->addSpacing(4);
     rows->addWidget(words_, 1);
     rows->addSpacing(10);
-    for (QLabel* label : {title_, plain_, says_}) rows->addWidget(label);
-    rows->addWidget(buttons);
-    search_->setPlaceholderText(tr("Search a word"));
-    search_->setAccessibleName(search_->placeholderText());
-    search_->setClearButtonEnabled(true);
+    views::addItems(rows, {title_, plain_, says_, closeButton(this, false)});
     words_->setAccessibleName(tr("Words"));
     words_->setColumnCount(2);
     words_->setHeaderHidden(true);

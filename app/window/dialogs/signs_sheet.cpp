@@ -4,9 +4,6 @@
 #include "app/window/dialogs/find_action.h"
 
 #include <QGridLayout>
-#include <QLineEdit>
-#include <QPushButton>
-#include <QScreen>
 
 namespace maqueta::app {
 namespace {
@@ -49,19 +46,13 @@ QLayout* rowOfSign(const views::CanvasSign& sign, views::Theme theme) {
 SignsSheet::SignsSheet(views::Theme theme, QWidget* parent)
     : QDialog(parent), theme_(theme), groups_(views::allSigns()), area_(new QScrollArea(this)) {
     setWindowTitle(tr("All symbols"));
-    resize(QSize(views::scaled(1080), views::scaled(660))
-               .boundedTo(screen()->availableSize() - QSize(40, 80)));
+    resizeDialog(this, 1080, 660);
     if (width() < views::scaled(860)) columns_ = 1;
-    auto* search = new QLineEdit(this);
-    search->setPlaceholderText(tr("Search a symbol"));
-    search->setAccessibleName(search->placeholderText());
-    search->setClearButtonEnabled(true);
+    QLineEdit* search = searchField(tr("Search a symbol"), this);
     area_->setWidgetResizable(true);
     area_->setAccessibleName(windowTitle());
-    auto* buttons = closeButton(this);
-    buttons->button(QDialogButtonBox::Close)->setAutoDefault(false);
     QBoxLayout* rows = setUpDialog(this, "signs", 10, {16, 14, 16, 14});
-    views::addItems(rows, {search, {area_, 1}, buttons});
+    views::addItems(rows, {search, {area_, 1}, closeButton(this, false)});
     connect(search, &QLineEdit::textChanged, this, &SignsSheet::showWhatFits);
     showWhatFits({});
     search->setFocus();

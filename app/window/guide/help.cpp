@@ -3,7 +3,9 @@
 #include "app/window/dialogs/glossary_box.h"
 #include "app/window/dialogs/keys_sheet.h"
 #include "app/window/dialogs/signs_sheet.h"
+#include "app/window/guide/manual_box.h"
 #include "app/window/panels/window_layout.h"
+#include "app/window/preferences/preferences.h"
 #include "views/canvas/canvas_view.h"
 
 #include <QMessageBox>
@@ -13,8 +15,9 @@ namespace maqueta::app {
 std::vector<Action> Help::actions() {
     const Workspace* w = &workspace_;
     return {
+        {"manual", tr("Manual"), {}, [=] { new ManualBox(w->preferences->language(), w->window); }},
         {"keys",
-         tr("Keys"),
+         tr("Keyboard shortcuts"),
          {QKeySequence::HelpContents},
          [=] { (new KeysSheet(*w->registry, w->window))->show(); }},
         {"signs",
