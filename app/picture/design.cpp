@@ -123,7 +123,7 @@ void Design::takeOutUndefined(std::vector<manifest::ManifestObject>& objects,
                             version.find('.') != std::string::npos;
         if (!custom && kind != "CustomResourceDefinition") return false;
         const auto errands =
-            cluster::errandsOf(cluster::ApplyObjects{.objects = {object.json}, .title = {}}, 0);
+            cluster::requestsOf(cluster::ApplyObjects{.objects = {object.json}, .title = {}}, 0);
         const auto refusal = errands ? run.apply(errands->front()) : std::nullopt;
         if (!refusal || !refusal->unknownKind || api::findCustomKind(cluster.table, version, kind))
             return false;

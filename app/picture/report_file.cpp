@@ -9,30 +9,30 @@
 
 namespace maqueta::app {
 
-int writeReportFile(const ReportWish& wish) {
-    const OffscreenApplication application(wish.language);
+int writeReportFile(const ReportRequest& request) {
+    const OffscreenApplication application(request.language);
     const auto pictureOf = [](const cluster::World& world) {
         return std::make_shared<const cluster::Picture>(world.picture({.system = true}));
     };
     views::Report report{.frame = {},
-                         .name = QString::fromStdString(wish.name),
-                         .origin = wish.origin,
-                         .answer = wish.answer,
-                         .weakSpots = wish.weakSpots};
-    const bool changed = wish.answer && !wish.answer->question.changes.empty();
+                         .name = QString::fromStdString(request.name),
+                         .origin = request.origin,
+                         .answer = request.answer,
+                         .weakSpots = request.weakSpots};
+    const bool changed = request.answer && !request.answer->question.changes.empty();
     diagram::WhatIfMarks marks;
-    if (changed) marks.today = pictureOf(*wish.today);
-    if (changed && wish.weakSpots) {
+    if (changed) marks.today = pictureOf(*request.today);
+    if (changed && request.weakSpots) {
         int rank = 0;
-        for (const whatif::WeakSpot& spot : wish.weakSpots->ranked)
-            if (++rank; !nodesHit(spot, *wish.answer).empty())
+        for (const whatif::WeakSpot& spot : request.weakSpots->ranked)
+            if (++rank; !nodesHit(spot, *request.answer).empty())
                 marks.ranks.push_back(
                     {rank, spot.workload.kind, spot.workload.ns, spot.workload.name});
     }
-    report.frame.picture = pictureOf(changed ? *wish.afterwards : *wish.today);
+    report.frame.picture = pictureOf(changed ? *request.afterwards : *request.today);
     report.frame.whatIf = std::make_shared<const diagram::WhatIfMarks>(std::move(marks));
     const views::ExportOutcome outcome =
-        views::saveReport(report, QString::fromStdString(wish.path), platform::replaceFile);
+        views::saveReport(report, QString::fromStdString(request.path), platform::replaceFile);
     if (outcome.kind == views::ExportOutcome::Kind::Done) return success;
     return complain(base::Error{.message = outcome.why.toStdString()}, workFailed);
 }

@@ -1,10 +1,10 @@
 // Draws the report of `maqueta whatif` without a window.
 #pragma once
 
-#include "app/whatif/report_wish.h"
+#include "app/whatif/report_request.h"
 
 namespace maqueta::app {
 
-int writeReportFile(const ReportWish& wish);
+int writeReportFile(const ReportRequest& request);
 
 } // namespace maqueta::app

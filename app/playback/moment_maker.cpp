@@ -43,7 +43,7 @@ views::Caption MomentMaker::caption(const cluster::Picture& picture) const {
     const bool old =
         last && last->rule &&
         (lookahead_.director().isOld(*last, movie_) || isOvertaken(picture, last->beat));
-    if (run_.veil_ && !lesson_) {
+    if (run_.spoilerFilter_ && !lesson_) {
         const bool stands = last && !old && !(run_.hidesCauses() && tellsOfTrouble(last->beat));
         return stands ? said : symptomCaption(picture);
     }
@@ -61,7 +61,7 @@ views::Caption MomentMaker::caption(const cluster::Picture& picture) const {
 views::Caption MomentMaker::captionOf(const diagram::Director::Told* told) const {
     if (!lesson_ || (lesson_->over() && told && told->rule)) {
         views::Caption said = told ? views::captionText(*told) : views::Caption{};
-        if (run_.veil_ && told && told->rule->advises) said.rest.clear();
+        if (run_.spoilerFilter_ && told && told->rule->advises) said.rest.clear();
         return said;
     }
     views::Caption said = lesson_->caption(told);
@@ -101,7 +101,7 @@ std::shared_ptr<Moment> MomentMaker::moment() {
     views::Frame& frame = out->frame;
     frame.application = graphs_.make(history_.world().storeRoot(), picture->scope);
     frame.picture = std::move(picture);
-    if (run_.veil_) run_.veil_->drawOver(frame);
+    if (run_.spoilerFilter_) run_.spoilerFilter_->drawOver(frame);
     frame.transits = std::make_shared<const std::vector<cluster::Transit>>(from, transits.end());
     frame.film = std::make_shared<const diagram::MovieMap>(playhead_.film());
     frame.cast = lookahead_.director().cast();
@@ -145,7 +145,8 @@ std::shared_ptr<Moment> MomentMaker::moment() {
     if (journal.forksAt(history_.now()))
         out->fork = tr("branch %1").arg(journal.branches().size() + 1);
     out->comparison = branches_.beside(*out, trail);
-    if (out->comparison && run_.comparedVeil_) run_.comparedVeil_->drawOver(out->comparison->frame);
+    if (out->comparison && run_.comparedFilter_)
+        run_.comparedFilter_->drawOver(out->comparison->frame);
     out->memoryUsed = branches_.memoryUsed();
     out->recording = editor_.recording();
     out->origin = editor_.document().origin;

@@ -6,7 +6,7 @@
 #include "api/kinds/rbac.h"
 #include "api/treatment.h"
 #include "api/walk.h"
-#include "app/playback/lessons/veil.h"
+#include "app/playback/lessons/spoiler_filter.h"
 #include "app/session/label_facts.h"
 #include "app/session/member_facts.h"
 #include "app/session/pod_facts.h"

@@ -1,7 +1,7 @@
 // `maqueta whatif` asks a question of a copy of a document's cluster.
 #pragma once
 
-#include "app/whatif/report_wish.h"
+#include "app/whatif/report_request.h"
 
 #include <string>
 #include <vector>

@@ -119,7 +119,7 @@ struct Node {
 
 enum class EdgeType : std::uint8_t { Routes, Selects, Calls, Uses, Scales, Protects };
 // Where an edge is declared.
-enum class Origin : std::uint8_t {
+enum class EdgeOrigin : std::uint8_t {
     Spec,
     Annotation, // Only a call of maqueta.dev/calls carries visits.
     Variable,
@@ -137,7 +137,7 @@ struct Edge {
     ObjectId from = {};
     ObjectId to = {};
     std::int32_t port = 0; // The Service's port; for Selects the pods'. 0 = none.
-    Origin origin = Origin::Spec;
+    EdgeOrigin origin = EdgeOrigin::Spec;
     base::Sentence found = {}; // "in the variable CART_ADDR"
     ObjectId refusedBy = {};   // The policy that blocks the call.
 };

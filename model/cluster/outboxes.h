@@ -56,7 +56,7 @@ public:
     void setTimer(sim::Time at, std::uint64_t token) override {
         step_.supervisor().setTimer(self_, at, token);
     }
-    void ended(const ErrandEnd& end) override { step_.reporter().note(self_, end); }
+    void ended(const KubectlRequestEnd& end) override { step_.reporter().note(self_, end); }
     void blocked(const EvictionBlocked& blocked) override { step_.reporter().note(self_, blocked); }
     void repeats(const api::Repeat& repeat) override { step_.reporter().repeatBeat(self_, repeat); }
     void disconnect() override { step_.carrier().disconnect(self_); }

@@ -2,7 +2,7 @@
 // of the API.
 #pragma once
 
-#include "cluster/acts/hands.h"
+#include "cluster/acts/hardware_acts.h"
 #include "cluster/etcd/etcd_operator.h"
 #include "cluster/outboxes.h"
 #include "node/kubelet.h"

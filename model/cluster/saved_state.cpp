@@ -1,7 +1,7 @@
 #include "cluster/saved_state.h"
 
 #include "base/hash.h"
-#include "cluster/acts/hands.h"
+#include "cluster/acts/hardware_acts.h"
 #include "cluster/containers/exchange.h"
 #include "cluster/etcd/etcd_operator.h"
 #include "cluster/load/visits.h"
@@ -112,10 +112,10 @@ World::World(const SavedState& state, Configuration configuration, std::uint64_t
         // A member gets a new log, which has no damaged entry. So a member whose log was damaged
         // starts with a lost disk instead: a person heals both the same way.
         if (info(f.kind).destroysData) f.kind = FaultKind::LostDisk;
-        if (!info(f.kind).appliedAtStart) (void)step.hands().applyFault(f, true);
+        if (!info(f.kind).appliedAtStart) (void)step.hardware().applyFault(f, true);
     }
     restoreMembers(state.store, step);
-    step.hands().troubleWays();
+    step.hardware().troubleWays();
     bool leaving = false;
     for (std::uint32_t i = 0; i < machines_.size(); ++i) {
         leaving = leaving || machines_[i].parting != Parting::None;

@@ -21,7 +21,7 @@ namespace maqueta::cluster {
 
 class Carrier;
 class Supervisor;
-class Hands;
+class HardwareActs;
 class EtcdOperator;
 class Reporter;
 class Visits;
@@ -39,7 +39,7 @@ public:
     // Each is defined in the header of its class.
     Carrier carrier();
     Supervisor supervisor();
-    Hands hands();
+    HardwareActs hardware();
     EtcdOperator etcdOperator();
     Reporter reporter();
     Visits visits();
@@ -71,7 +71,7 @@ public:
 protected:
     Carrier carrier() const;
     Supervisor supervisor() const;
-    Hands hands() const;
+    HardwareActs hardware() const;
     EtcdOperator etcdOperator() const;
     Reporter reporter() const;
 

@@ -299,7 +299,8 @@ store::Root World::storeRoot() const {
     return best;
 }
 
-void World::forEachDrain(const std::function<void(const Errand&, const DrainProgress*)>& f) const {
+void World::forEachDrain(
+    const std::function<void(const KubectlRequest&, const DrainProgress*)>& f) const {
     for (const network::ProcessId id : *terminals_)
         if (process(id).running) persons_[process(id).index]->forEachDrain(f);
 }

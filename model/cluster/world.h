@@ -51,7 +51,7 @@ namespace maqueta::cluster {
 
 struct DrainProgress;
 struct Envelope;
-struct Errand;
+struct KubectlRequest;
 struct ExchangeState;
 struct SavedState;
 struct SavedMachine;
@@ -109,7 +109,8 @@ public:
     RestoreCost restoreCost(std::uint32_t snapshot) const;
     bool personBusy() const;
     // Of every `kubectl drain` that was asked for and has not ended, oldest terminal first.
-    void forEachDrain(const std::function<void(const Errand&, const DrainProgress*)>& f) const;
+    void
+    forEachDrain(const std::function<void(const KubectlRequest&, const DrainProgress*)>& f) const;
     // Only the first terminal of a machine is there when it is switched on; the others are opened
     // while they are needed.
     bool isFurtherTerminal(network::ProcessId id) const {
@@ -220,7 +221,7 @@ private:
     friend class Step;
     friend class Carrier;
     friend class Supervisor;
-    friend class Hands;
+    friend class HardwareActs;
     friend class FaultEffect;
     friend class EtcdOperator;
     friend class Reporter;

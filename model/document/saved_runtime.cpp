@@ -138,14 +138,14 @@ node::PodRecord podIn(const Json& json) {
     return pod;
 }
 
-// The names stand in the order of Habit::Kind.
-constexpr std::array<std::string_view, 5> habitNames{"runs", "not-started", "not-ready", "crashes",
-                                                     "waits"};
+// The names stand in the order of ImportedState::Kind.
+constexpr std::array<std::string_view, 5> importedStateNames{"runs", "not-started", "not-ready",
+                                                             "crashes", "waits"};
 
-node::Habit habitIn(const Json& json) {
-    const auto* kind = std::ranges::find(habitNames, json.at(1).get<std::string>());
-    expect(kind != habitNames.end());
-    return {.kind = static_cast<node::Habit::Kind>(kind - habitNames.begin()),
+node::ImportedState importedStateIn(const Json& json) {
+    const auto* kind = std::ranges::find(importedStateNames, json.at(1).get<std::string>());
+    expect(kind != importedStateNames.end());
+    return {.kind = static_cast<node::ImportedState::Kind>(kind - importedStateNames.begin()),
             .reason = json.at(2).get<std::string>(),
             .message = json.at(3).get<std::string>(),
             .exitCode = numberIn<std::int32_t>(json.at(4)),
@@ -199,9 +199,9 @@ Json importedToJson(const node::Imported& imported) {
     for (const base::Text& image : imported.images) images.push_back(image.str());
     Json habits = Json::array();
     for (const auto& [key, habit] : imported.habits)
-        habits.push_back(Json::array({key, habitNames.at(static_cast<std::size_t>(habit.kind)),
-                                      habit.reason.str(), habit.message.str(), habit.exitCode,
-                                      habit.runsFor.ns}));
+        habits.push_back(Json::array(
+            {key, importedStateNames.at(static_cast<std::size_t>(habit.kind)), habit.reason.str(),
+             habit.message.str(), habit.exitCode, habit.runsFor.ns}));
     return {{"atNs", imported.at.ns},
             {"nodes", std::move(nodes)},
             {"images", std::move(images)},
@@ -220,7 +220,7 @@ std::shared_ptr<const node::Imported> importedIn(const Json& json) {
     }
     for (const Json& each : json.at("images")) imported->images.insert(each.get<std::string>());
     for (const Json& each : json.at("habits"))
-        imported->habits.emplace(each.at(0).get<std::string>(), habitIn(each));
+        imported->habits.emplace(each.at(0).get<std::string>(), importedStateIn(each));
     imported->spare.value = numberIn<std::uint32_t>(json.at("spare"));
     return imported;
 }

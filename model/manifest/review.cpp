@@ -133,10 +133,10 @@ Review review(std::vector<ManifestObject> manifests, const store::Root* cluster,
                                                      object.json["metadata"].value("name", ""));
         out.refused.push_back(object.errorAt(pointer, std::move(why)));
     };
-    std::vector<std::pair<ManifestObject, cluster::Errand>> asked;
+    std::vector<std::pair<ManifestObject, cluster::KubectlRequest>> asked;
     for (ManifestObject& manifest : manifests) {
         auto errands =
-            cluster::errandsOf(cluster::ApplyObjects{.objects = {manifest.json}, .title = {}}, 0);
+            cluster::requestsOf(cluster::ApplyObjects{.objects = {manifest.json}, .title = {}}, 0);
         if (errands)
             asked.emplace_back(std::move(manifest), std::move(errands->front()));
         else

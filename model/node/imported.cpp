@@ -13,7 +13,7 @@ std::string Imported::rangeOfAddedPods() const {
     return network::Ip{spare.value + (1U << (32 - bits))}.text() + "/" + std::to_string(bits);
 }
 
-std::array<std::string, 3> habitKeys(const api::Pod& pod, const api::Container& container) {
+std::array<std::string, 3> importedStateKeys(const api::Pod& pod, const api::Container& container) {
     const std::string its = pod.meta.ns + " " + container.name + " " + container.image;
     const api::OwnerReference* owner = pod.meta.controller();
     const Text* revision = pod.meta.labels.find(api::names::labelRevisionHash);
@@ -23,12 +23,13 @@ std::array<std::string, 3> habitKeys(const api::Pod& pod, const api::Container& 
             its + " workload " + api::workloadName(pod)};
 }
 
-const Habit* habitOf(const api::Pod& pod, const api::Container& container,
-                     const KubeletOptions& options) {
-    if (!options.imported || options.imported->habits.empty()) return nullptr;
-    const auto& habits = options.imported->habits;
-    for (const std::string& key : habitKeys(pod, container))
-        if (const auto found = habits.find(key); found != habits.end()) return &found->second;
+const ImportedState* importedStateOf(const api::Pod& pod, const api::Container& container,
+                                     const KubeletOptions& options) {
+    if (!options.imported || options.imported->importedStates.empty()) return nullptr;
+    const auto& importedStates = options.imported->importedStates;
+    for (const std::string& key : importedStateKeys(pod, container))
+        if (const auto found = importedStates.find(key); found != importedStates.end())
+            return &found->second;
     return nullptr;
 }
 

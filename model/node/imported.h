@@ -14,7 +14,7 @@
 namespace maqueta::node {
 
 // A container's state in the dump, which it keeps in the simulation.
-struct Habit {
+struct ImportedState {
     enum class Kind : std::uint8_t {
         Runs,       // never exits, even where such a container is assumed to
         NotStarted, // runs, but its startup probe never succeeds
@@ -34,7 +34,7 @@ struct Imported {
     // For each Node, what its kubelet reports and what a copy of the node gets.
     std::map<Text, base::Ref<const api::Node>, std::less<>> nodes;
     std::set<Text> images;
-    std::map<std::string, Habit> habits; // habitKeys() makes the keys.
+    std::map<std::string, ImportedState> importedStates; // importedStateKeys() makes the keys.
     // No address of the dump lies in the block of `spareBits` that begins here. Its lower half is
     // for machines, and its upper half for the pods of added nodes.
     network::Ip spare;
@@ -46,10 +46,10 @@ struct Imported {
 
 // An imported state belongs to one pod, to the pods of one template, or to those of a whole
 // workload. The keys come in that order, and another image has other keys.
-std::array<std::string, 3> habitKeys(const api::Pod& pod, const api::Container& container);
+std::array<std::string, 3> importedStateKeys(const api::Pod& pod, const api::Container& container);
 // Returns nullptr for a container that is as the model assumes.
-const Habit* habitOf(const api::Pod& pod, const api::Container& container,
-                     const KubeletOptions& options);
+const ImportedState* importedStateOf(const api::Pod& pod, const api::Container& container,
+                                     const KubeletOptions& options);
 
 // Whether a label or a taint of this name marks a control plane, in any distribution.
 bool marksControlPlane(std::string_view key, std::string_view value);

@@ -68,7 +68,7 @@ struct FateCount {
     std::size_t pods = 0;
     base::Sentence says = {}; // Follows the count: "run again in zones a and c".
     Evidence why = {};
-    std::vector<std::string> names = {}; // Pod names.
+    std::vector<std::string> podNames = {};
 };
 
 struct Move {

@@ -5,7 +5,7 @@
 #include "api/kinds/workloads/batch.h"
 #include "api/walk.h"
 #include "cluster/kubectl/drain_progress.h"
-#include "cluster/kubectl/errand.h"
+#include "cluster/kubectl/kubectl_request.h"
 #include "cluster/world.h"
 #include "expectations/objects.h"
 #include "scheduler/framework/registry.h"
@@ -17,7 +17,7 @@ namespace maqueta::whatif {
 namespace {
 
 using base::Sentence;
-using Seat = Witness::Seat;
+using ReplicaSlot = Tracker::ReplicaSlot;
 using Cause = Outage::Cause;
 
 bool controlPlaneWorks(const cluster::World& world) {
@@ -52,8 +52,8 @@ class Finder {
 public:
     Finder(const Aftermath& run, Answer& answer)
         : run_(run)
-        , witness_(run.witness)
-        , table_(run.witness.table())
+        , tracker_(run.tracker)
+        , table_(run.tracker.table())
         , answer_(answer)
         , nodes_(allNodes(table_))
         , usable_(nodes_) {
@@ -64,21 +64,21 @@ public:
 
     void find() {
         answer_.controlPlaneStops = !run_.plan.lost.empty() && !controlPlaneWorks(run_.after);
-        if (!witness_.hiccup().services.empty()) answer_.hiccup = witness_.hiccup();
-        for (const Seat& seat : witness_.seats()) {
-            verdicts_.push_back(judge(seat));
-            const Verdict& verdict = verdicts_.back();
-            if (const std::string message = refusalOf(seat); !message.empty())
-                answer_.unplaced.push_back({nameOf(*seat.pod), message, seat.workload(),
+        if (!tracker_.hiccup().services.empty()) answer_.hiccup = tracker_.hiccup();
+        for (const ReplicaSlot& slot : tracker_.slots()) {
+            verdicts_.push_back(judge(slot));
+            const PodFate& verdict = verdicts_.back();
+            if (const std::string message = refusalOf(slot); !message.empty())
+                answer_.unplaced.push_back({nameOf(*slot.pod), message, slot.workload(),
                                             verdict.fate == Fate::TiedByDisk});
             else if (!verdict.reason.empty() && verdict.fate != Fate::NoRoom)
-                answer_.stranded.push_back({nameOf(*seat.pod), verdict.reason});
+                answer_.stranded.push_back({nameOf(*slot.pod), verdict.reason});
         }
         listMoves();
         findBlocked();
         findDownDaemonSets(run_, untilBack({}), answer_);
         countFates();
-        for (const auto& [workload, track] : witness_.tracks())
+        for (const auto& [workload, track] : tracker_.tracks())
             // A CronJob has no pod most of the time.
             if (track.firstDown && workload.kind != "CronJob")
                 answer_.down.push_back(outageOf(workload, track));
@@ -90,7 +90,7 @@ public:
 
 private:
     // The last three say why the pod does not run again.
-    struct Verdict {
+    struct PodFate {
         Fate fate = Fate::RunsAgain;
         Cause cause = Cause::OnlyPod;
         Sentence reason = {};
@@ -104,31 +104,31 @@ private:
         return now && now->meta.uid == pod.meta.uid ? now : nullptr;
     }
 
-    Evidence evidenceOf(const Seat& seat) const {
-        const bool atTheEnd = seat.open() && stillThere(*seat.pod);
-        const bool gone = seat.state == Seat::State::Vacant;
-        return {"Pod " + nameOf(*seat.pod), atTheEnd ? answer_.ended
-                                            : gone   ? seat.since - sim::milliseconds(250)
-                                                     : seat.since};
+    Evidence evidenceOf(const ReplicaSlot& slot) const {
+        const bool atTheEnd = slot.open() && stillThere(*slot.pod);
+        const bool gone = slot.state == ReplicaSlot::State::Vacant;
+        return {"Pod " + nameOf(*slot.pod), atTheEnd ? answer_.ended
+                                            : gone   ? slot.since - sim::milliseconds(250)
+                                                     : slot.since};
     }
 
-    static std::string refusalOf(const Seat& seat) {
-        if (seat.state != Seat::State::Filling || !seat.pod->nodeName.empty()) return {};
+    static std::string refusalOf(const ReplicaSlot& slot) {
+        if (slot.state != ReplicaSlot::State::Filling || !slot.pod->nodeName.empty()) return {};
         const api::Condition* tried =
-            api::findCondition(seat.pod->status.conditions, "PodScheduled");
+            api::findCondition(slot.pod->status.conditions, "PodScheduled");
         return tried ? tried->message.str() : std::string();
     }
 
-    Sentence untilBack(const Seat& seat) const {
-        const bool drained = seat.placed && !witness_.onDeadMachine(*seat.placed);
+    Sentence untilBack(const ReplicaSlot& slot) const {
+        const bool drained = slot.placed && !tracker_.onDeadMachine(*slot.placed);
         return {drained                     ? MAQUETA_TEXT("WhatIf", "until the node is uncordoned")
                 : byZone()                  ? MAQUETA_TEXT("WhatIf", "until the zone is back")
                 : run_.plan.lost.size() > 1 ? MAQUETA_TEXT("WhatIf", "until the nodes are back")
                                             : MAQUETA_TEXT("WhatIf", "until the node is back")};
     }
 
-    std::optional<Verdict> tieOf(const Seat& seat) const {
-        const api::Pod& pod = *seat.pod;
+    std::optional<PodFate> tieOf(const ReplicaSlot& slot) const {
+        const api::Pod& pod = *slot.pod;
         if (usable_.empty() || api::claimsOf(pod).empty() ||
             !reachingDisks(table_, pod, usable_).empty())
             return std::nullopt;
@@ -138,21 +138,21 @@ private:
         for (const api::Node* node : reaching) names.insert(node->meta.name.str());
         const base::Ref<api::Node> neighbour = copyOf(*reaching.front(), "neighbour");
         const bool zonal = !reachingDisks(table_, pod, {neighbour.get()}).empty();
-        return Verdict{Fate::TiedByDisk,
+        return PodFate{Fate::TiedByDisk,
                        Cause::Disk,
                        {MAQUETA_TEXT("WhatIf", "Its disk is {where}."),
                         {},
                         {{"where", whereAre(table_, names, zonal)}}},
-                       untilBack(seat)};
+                       untilBack(slot)};
     }
 
-    Verdict judgeDoomed(const Seat& seat) const {
-        Verdict verdict{Fate::Stuck, Cause::NotEvicted, {}, untilBack(seat)};
-        const api::Node* node = nodeNamed(table_, seat.pod->nodeName);
+    PodFate judgeDoomed(const ReplicaSlot& slot) const {
+        PodFate verdict{Fate::Stuck, Cause::NotEvicted, {}, untilBack(slot)};
+        const api::Node* node = nodeNamed(table_, slot.pod->nodeName);
         const bool tainted = node && std::ranges::any_of(*node->taints, [](const api::Taint& t) {
                                  return t.effect == "NoExecute";
                              });
-        const std::optional<sim::Duration> tolerance = witness_.toleranceOf(*seat.pod);
+        const std::optional<sim::Duration> tolerance = tracker_.toleranceOf(*slot.pod);
         verdict.reason = {
             tolerance ? MAQUETA_TEXT("WhatIf", "Its pod tolerates a dead node for {length}.")
             : tainted ? MAQUETA_TEXT("WhatIf", "Its pod tolerates a dead node for ever.")
@@ -164,12 +164,12 @@ private:
         return verdict;
     }
 
-    Verdict judgeVacant(const Seat& seat) const {
-        const Workload& workload = seat.workload();
+    PodFate judgeVacant(const ReplicaSlot& slot) const {
+        const Workload& workload = slot.workload();
         const api::Object* object = objectOf(table_, workload);
-        const api::Pod& pod = *seat.pod;
+        const api::Pod& pod = *slot.pod;
         const api::OwnerReference* owner = pod.meta.controller();
-        Verdict verdict{Fate::Stuck,
+        PodFate verdict{Fate::Stuck,
                         Cause::NoOwner,
                         {},
                         {MAQUETA_TEXT("WhatIf", "until somebody makes it again")}};
@@ -192,32 +192,32 @@ private:
         } else {
             verdict = {Fate::Stuck,
                        Cause::Terminating,
-                       {stillThere(*seat.pod)
+                       {stillThere(*slot.pod)
                             ? MAQUETA_TEXT("WhatIf", "Its pod stays Terminating, and a {kind} "
                                                      "replaces only a pod that has ended.")
                             : MAQUETA_TEXT("WhatIf", "The {kind} waits for another of its pods."),
                         {{"kind", owner->kind.str()}}},
-                       untilBack(seat)};
+                       untilBack(slot)};
         }
         return verdict;
     }
 
-    Verdict judge(const Seat& seat) const {
-        if (seat.state == Seat::State::Settled) return {};
-        const bool vacant = seat.state == Seat::State::Vacant;
-        if (!seat.open() || (vacant && !witness_.wanted(seat))) return {Fate::NotNeeded};
-        const api::Pod& pod = *seat.pod;
-        const bool doomed = seat.state == Seat::State::Doomed;
-        if (doomed && !witness_.onDeadMachine(pod)) return {Fate::Stuck, Cause::NotEvicted};
+    PodFate judge(const ReplicaSlot& slot) const {
+        if (slot.state == ReplicaSlot::State::Settled) return {};
+        const bool vacant = slot.state == ReplicaSlot::State::Vacant;
+        if (!slot.open() || (vacant && !tracker_.wanted(slot))) return {Fate::NotNeeded};
+        const api::Pod& pod = *slot.pod;
+        const bool doomed = slot.state == ReplicaSlot::State::Doomed;
+        if (doomed && !tracker_.onDeadMachine(pod)) return {Fate::Stuck, Cause::NotEvicted};
         if (answer_.controlPlaneStops)
             return {Fate::Stuck,
                     Cause::NotEvicted,
                     {MAQUETA_TEXT("WhatIf", "Without a control plane no pod is replaced.")},
                     {MAQUETA_TEXT("WhatIf", "until the control plane is back")}};
-        if (std::optional<Verdict> tie = tieOf(seat)) return *std::move(tie);
-        if (doomed) return judgeDoomed(seat);
-        if (vacant) return judgeVacant(seat);
-        if (!refusalOf(seat).empty())
+        if (std::optional<PodFate> tie = tieOf(slot)) return *std::move(tie);
+        if (doomed) return judgeDoomed(slot);
+        if (vacant) return judgeVacant(slot);
+        if (!refusalOf(slot).empty())
             return {Fate::NoRoom,
                     Cause::NoRoom,
                     {MAQUETA_TEXT("WhatIf", "No node takes its pods.")},
@@ -226,7 +226,7 @@ private:
                 Cause::NotReady,
                 {!scheduler::profileOf(pod)
                      ? MAQUETA_TEXT("WhatIf", "Its scheduler {name} is not modelled.")
-                 : seat.first
+                 : slot.first
                      ? MAQUETA_TEXT("WhatIf", "The pod that replaces it does not get ready.")
                      : MAQUETA_TEXT("WhatIf", "It has a node, and does not get ready."),
                  {{"name", pod.spec->schedulerName.str()}}},
@@ -237,10 +237,10 @@ private:
     void listMoves() {
         std::set<std::string> needless;
         for (std::size_t i = 0; i < verdicts_.size(); ++i)
-            if (const Seat& seat = witness_.seats()[i];
-                seat.placed && verdicts_[i].fate == Fate::NotNeeded)
-                needless.insert(nameOf(*seat.placed));
-        for (auto move = witness_.moves().rbegin(); move != witness_.moves().rend(); ++move) {
+            if (const ReplicaSlot& slot = tracker_.slots()[i];
+                slot.placed && verdicts_[i].fate == Fate::NotNeeded)
+                needless.insert(nameOf(*slot.placed));
+        for (auto move = tracker_.moves().rbegin(); move != tracker_.moves().rend(); ++move) {
             if (needless.contains(move->successor))
                 needless.insert(move->pod);
             else
@@ -249,9 +249,9 @@ private:
         std::reverse(answer_.moves.begin(), answer_.moves.end());
     }
 
-    std::size_t timesMoved(const Seat& seat) const {
+    std::size_t timesMoved(const ReplicaSlot& slot) const {
         std::size_t times = 0;
-        std::string name = nameOf(*seat.first);
+        std::string name = nameOf(*slot.first);
         for (const Move& move : answer_.moves) {
             if (move.pod != name) continue;
             name = move.successor;
@@ -264,13 +264,14 @@ private:
         std::set<std::string> stuck; // The drains of these nodes have failed, or still wait.
         for (const auto& [node, error] : run_.drains)
             if (!error.empty()) stuck.insert(node);
-        run_.after.forEachDrain([&](const cluster::Errand& errand, const cluster::DrainProgress*) {
-            if (run_.drains.contains(errand.name.str())) stuck.insert(errand.name.str());
-        });
+        run_.after.forEachDrain(
+            [&](const cluster::KubectlRequest& errand, const cluster::DrainProgress*) {
+                if (run_.drains.contains(errand.name.str())) stuck.insert(errand.name.str());
+            });
         if (stuck.empty()) return;
         std::set<api::Text> doomed;
-        for (const Seat& seat : witness_.seats())
-            if (seat.state == Seat::State::Doomed) doomed.insert(seat.pod->meta.uid);
+        for (const ReplicaSlot& slot : tracker_.slots())
+            if (slot.state == ReplicaSlot::State::Doomed) doomed.insert(slot.pod->meta.uid);
         api::forEachObject(table_, api::Kind::Pod, {}, [&](const api::Object& object) {
             const auto& pod = api::objectAs<api::Pod>(object);
             if (!stuck.contains(pod.nodeName.str()) || belongsToItsNode(pod) ||
@@ -294,7 +295,7 @@ private:
                            });
         if (pod.meta.terminating()) {
             blocked.reason = {
-                witness_.onDeadMachine(pod)
+                tracker_.onDeadMachine(pod)
                     ? MAQUETA_TEXT("WhatIf", "It stays Terminating, because its node is dead.")
                     : MAQUETA_TEXT("WhatIf", "It stays Terminating.")};
         } else if (error.find("declare no controller") != std::string::npos) {
@@ -324,20 +325,20 @@ private:
             FateCount& entry = counts[fate];
             if (entry.pods++ == 0) entry.why = std::move(why);
             entry.fate = fate;
-            entry.names.push_back(nameOf(pod));
+            entry.podNames.push_back(nameOf(pod));
             ++answer_.lostPods;
         };
         std::set<std::string> homes, origins;
         const bool filled = !run_.plan.fills.empty();
         for (std::size_t i = 0; i < verdicts_.size(); ++i) {
-            const Seat& seat = witness_.seats()[i];
-            if (!seat.lost && !(filled && seat.first)) continue;
-            count(verdicts_[i].fate, *seat.first, evidenceOf(seat));
-            if (verdicts_[i].fate == Fate::RunsAgain) homes.insert(seat.pod->nodeName.str());
-            if (verdicts_[i].fate == Fate::TiedByDisk) origins.insert(seat.first->nodeName.str());
+            const ReplicaSlot& slot = tracker_.slots()[i];
+            if (!slot.lost && !(filled && slot.first)) continue;
+            count(verdicts_[i].fate, *slot.first, evidenceOf(slot));
+            if (verdicts_[i].fate == Fate::RunsAgain) homes.insert(slot.pod->nodeName.str());
+            if (verdicts_[i].fate == Fate::TiedByDisk) origins.insert(slot.first->nodeName.str());
         }
         bool daemons = !counts.contains(Fate::NotNeeded);
-        for (const PodRef& pod : witness_.leftWithNodes()) {
+        for (const PodRef& pod : tracker_.leftWithNodes()) {
             const api::OwnerReference* owner = pod->meta.controller();
             const bool daemon = owner && owner->kind == "DaemonSet";
             // The control plane consists of mirror pods.
@@ -369,30 +370,30 @@ private:
         }
     }
 
-    Outage outageOf(const Workload& workload, const Witness::Track& track) const {
+    Outage outageOf(const Workload& workload, const Tracker::Track& track) const {
         Outage outage{workload, *track.firstDown};
         std::set<std::string> nodes;
         std::optional<std::size_t> telling; // This seat came back first, or says why none does.
         std::size_t served = 0;
         bool lost = false;
         const auto rank = [&](std::size_t i) {
-            const Seat& seat = witness_.seats()[i];
-            const bool fits = track.downSince ? !verdicts_[i].reason.empty() : !seat.open();
-            return std::tuple(!fits, !seat.served, verdicts_[i].cause, seat.since);
+            const ReplicaSlot& slot = tracker_.slots()[i];
+            const bool fits = track.downSince ? !verdicts_[i].reason.empty() : !slot.open();
+            return std::tuple(!fits, !slot.served, verdicts_[i].cause, slot.since);
         };
-        for (const std::size_t i : track.seats) {
-            const Seat& seat = witness_.seats()[i];
-            if (!seat.first) continue;
+        for (const std::size_t i : track.slots) {
+            const ReplicaSlot& slot = tracker_.slots()[i];
+            if (!slot.first) continue;
             if (!telling || rank(i) < rank(*telling)) telling = i;
-            if (!seat.served) continue;
+            if (!slot.served) continue;
             ++served;
-            lost = lost || seat.lost;
-            nodes.insert(seat.first->nodeName.str());
+            lost = lost || slot.lost;
+            nodes.insert(slot.first->nodeName.str());
         }
-        const Seat& seat = witness_.seats()[*telling];
+        const ReplicaSlot& slot = tracker_.slots()[*telling];
         outage.nodes.assign(nodes.begin(), nodes.end());
-        outage.why = evidenceOf(seat);
-        if (const Verdict& verdict = verdicts_[*telling];
+        outage.why = evidenceOf(slot);
+        if (const PodFate& verdict = verdicts_[*telling];
             track.downSince && !verdict.reason.empty()) {
             outage.cause = verdict.cause;
             outage.reason = verdict.reason;
@@ -402,8 +403,8 @@ private:
         outage.length = track.downFor + (answer_.ended - track.downSince.value_or(answer_.ended));
         outage.cause = !lost ? Cause::Preempted : served == 1 ? Cause::OnlyPod : Cause::AllPods;
         const bool only = outage.cause == Cause::OnlyPod;
-        if (only) nodes = {seat.placed->nodeName.str()};
-        const std::size_t moves = only ? timesMoved(seat) : 0;
+        if (only) nodes = {slot.placed->nodeName.str()};
+        const std::size_t moves = only ? timesMoved(slot) : 0;
         outage.reason = {
             !lost ? MAQUETA_TEXT("WhatIf", "It has to make room for other pods.")
             : moves > 1
@@ -415,7 +416,7 @@ private:
                           : MAQUETA_TEXT("WhatIf", "All {n} pods were {where}."),
             {{"n", std::to_string(served)}, {"moves", std::to_string(moves)}},
             {{"where", whereAre(table_, nodes, byZone())}}};
-        if (seat.heldByQuota)
+        if (slot.heldByQuota)
             outage.reason =
                 inARow({outage.reason,
                         {MAQUETA_TEXT("WhatIf", "A quota refuses the replacement at first, and the "
@@ -424,13 +425,13 @@ private:
     }
 
     void listMilestones() {
-        const auto add = [&](const Witness::Span& span, sim::Time to, Sentence says) {
+        const auto add = [&](const Tracker::Span& span, sim::Time to, Sentence says) {
             if (!span.nodes.empty())
                 answer_.milestones.push_back(
                     {span.from, to, std::move(says), {span.about, span.from}});
         };
-        add(witness_.notReady(), witness_.notReady().from, base::verbatim("NotReady"));
-        const Witness::Span& evictions = witness_.evictions();
+        add(tracker_.notReady(), tracker_.notReady().from, base::verbatim("NotReady"));
+        const Tracker::Span& evictions = tracker_.evictions();
         const std::int64_t gaps = std::max<std::int64_t>(1, std::ssize(evictions.nodes) - 1);
         const std::int64_t pace =
             ((evictions.to - evictions.from) / gaps + sim::milliseconds(500)).wholeSeconds();
@@ -443,10 +444,10 @@ private:
                  ? MAQUETA_TEXT("WhatIf", "pods are evicted, one node every {length}")
                  : MAQUETA_TEXT("WhatIf", "pods are evicted"),
              {{"length", lengthText(sim::seconds(pace))}}});
-        const Seat* last = nullptr;
-        for (const Seat& seat : witness_.seats())
-            if (seat.state == Seat::State::Settled && (!last || seat.since > last->since))
-                last = &seat;
+        const ReplicaSlot* last = nullptr;
+        for (const ReplicaSlot& slot : tracker_.slots())
+            if (slot.state == ReplicaSlot::State::Settled && (!last || slot.since > last->since))
+                last = &slot;
         if (last)
             answer_.milestones.push_back({last->since,
                                           last->since,
@@ -456,12 +457,12 @@ private:
     }
 
     const Aftermath& run_;
-    const Witness& witness_;
+    const Tracker& tracker_;
     const store::Table& table_;
     Answer& answer_;
     const std::vector<const api::Node*> nodes_;
     std::vector<const api::Node*> usable_; // These are on and not cordoned.
-    std::vector<Verdict> verdicts_;        // Each seat has one.
+    std::vector<PodFate> verdicts_;        // Each seat has one.
 };
 
 } // namespace

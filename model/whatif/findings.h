@@ -2,7 +2,7 @@
 #pragma once
 
 #include "whatif/plan.h"
-#include "whatif/witness.h"
+#include "whatif/tracker.h"
 
 namespace maqueta::whatif {
 
@@ -10,7 +10,7 @@ struct Aftermath {
     const cluster::World& before; // The world in which the question was asked.
     const cluster::World& after;
     const Plan& plan;
-    const Witness& witness;
+    const Tracker& tracker;
     // Nodes whose drain was started, with kubectl's error or an empty text.
     const std::map<std::string, std::string>& drains;
 };

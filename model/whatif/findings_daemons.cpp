@@ -19,14 +19,14 @@ bool hasService(const store::Table& table, const api::Pod& pod) {
 } // namespace
 
 void findDownDaemonSets(const Aftermath& run, const base::Sentence& until, Answer& answer) {
-    const store::Table& table = run.witness.table();
+    const store::Table& table = run.tracker.table();
     std::map<Workload, std::vector<PodRef>> lost;
-    for (const PodRef& pod : run.witness.leftWithNodes())
+    for (const PodRef& pod : run.tracker.leftWithNodes())
         if (run.plan.lost.contains(pod->nodeName.str()))
             lost[workloadOf(table, *pod)].push_back(pod);
     for (const auto& [workload, pods] : lost) {
-        const auto track = run.witness.tracks().find(workload);
-        if (workload.kind != "DaemonSet" || track == run.witness.tracks().end() ||
+        const auto track = run.tracker.tracks().find(workload);
+        if (workload.kind != "DaemonSet" || track == run.tracker.tracks().end() ||
             !track->second.served || track->second.serving > 0 || !hasService(table, *pods.front()))
             continue;
         Outage outage{workload, answer.struck};

@@ -37,7 +37,7 @@ std::vector<NodeLoad> nodeLoads(const Aftermath& run) {
     using enum NodeLoad::State;
     const store::Table before = run.before.storeRoot().table;
     std::vector<NodeLoad> nodes;
-    for (const api::Node* node : allNodes(run.witness.table())) {
+    for (const api::Node* node : allNodes(run.tracker.table())) {
         const std::string name = node->meta.name.str();
         nodes.push_back({name, zoneOf(*node), api::poolNameOf(*node),
                          run.plan.lost.contains(name)            ? Lost
@@ -48,7 +48,7 @@ std::vector<NodeLoad> nodeLoads(const Aftermath& run) {
                          loadOf(node->allocatable)});
     }
     sumRequests(before, nodes, &NodeLoad::before);
-    sumRequests(run.witness.table(), nodes, &NodeLoad::after);
+    sumRequests(run.tracker.table(), nodes, &NodeLoad::after);
     return nodes;
 }
 
@@ -130,7 +130,7 @@ void describe(Shortage& shortage, const api::Pod& pod, const Placer::Refusal& re
 }
 
 void findUnscheduled(const Aftermath& run, Answer& answer) {
-    const store::Table& table = run.witness.table();
+    const store::Table& table = run.tracker.table();
     std::map<Workload, std::vector<const api::Pod*>> waiting;
     for (const Unplaced& unplaced : answer.unplaced)
         if (!unplaced.tiedByDisk)
@@ -193,12 +193,12 @@ std::int64_t unmadePods(const store::Table& table, const Workload& workload) {
 // The scheduler never hears of a pod that a quota refuses, or that waits for its StatefulSet.
 void findUnmade(const Aftermath& run, Answer& answer) {
     const store::Table before = run.before.storeRoot().table;
-    for (const auto& [workload, track] : run.witness.tracks()) {
+    for (const auto& [workload, track] : run.tracker.tracks()) {
         if (!track.edited && (track.vacant.empty() || workload.kind == "StatefulSet")) continue;
         // What was missing before is not the question's fault, unless it asks for another number.
         const bool scaled =
-            replicasOf(before, workload) != replicasOf(run.witness.table(), workload);
-        const std::int64_t missing = unmadePods(run.witness.table(), workload) -
+            replicasOf(before, workload) != replicasOf(run.tracker.table(), workload);
+        const std::int64_t missing = unmadePods(run.tracker.table(), workload) -
                                      (scaled && track.edited ? 0 : unmadePods(before, workload));
         if (missing <= 0) continue;
         Fitting fitting(run.after, workload);

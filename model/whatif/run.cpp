@@ -4,7 +4,7 @@
 #include "api/selectors/node_place.h"
 #include "api/walk.h"
 #include "cluster/kubectl/drain_progress.h"
-#include "cluster/kubectl/errand.h"
+#include "cluster/kubectl/kubectl_request.h"
 #include "cluster/world.h"
 #include "whatif/findings.h"
 #include "whatif/fitting.h"
@@ -76,11 +76,11 @@ struct Run::State final : cluster::Observer {
 
     void onBeat(const cluster::Beat& beat) override {
         using cluster::BeatKind;
-        if (!witness) return;
-        if (beat.kind == BeatKind::MachineAdded) witness->expectNews();
+        if (!tracker) return;
+        if (beat.kind == BeatKind::MachineAdded) tracker->expectNews();
         if (beat.kind == BeatKind::PodPreempted || beat.kind == BeatKind::PodEvicted) {
             const std::string_view name = std::string_view(beat.object).substr(sizeof "Pod");
-            witness->displace(name);
+            tracker->displace(name);
         }
         if (beat.kind != BeatKind::RequestAnswered || beat.get(cluster::field::ok)) return;
         const auto number = static_cast<std::uint64_t>(beat.get(cluster::field::act).value_or(0));
@@ -101,7 +101,7 @@ struct Run::State final : cluster::Observer {
         answer.acts.push_back({world.now(), act});
         const base::Status status =
             world.apply(act, firstActNumber + answer.acts.size() - 1, *this);
-        witness->expectNews();
+        tracker->expectNews();
         if (status) return;
         answer.acts.pop_back();
         fail(act, status.error().message);
@@ -116,29 +116,30 @@ struct Run::State final : cluster::Observer {
 
     bool draining() const {
         bool any = false;
-        world.forEachDrain([&](const cluster::Errand& errand, const cluster::DrainProgress*) {
-            any = any || errand.act >= firstActNumber;
-        });
+        world.forEachDrain(
+            [&](const cluster::KubectlRequest& errand, const cluster::DrainProgress*) {
+                any = any || errand.act >= firstActNumber;
+            });
         return any;
     }
 
     bool settled(sim::Duration calm) {
         if (world.now() < nextVerdict) return false;
         nextVerdict = world.now() + betweenVerdicts;
-        const Witness::Patience patience =
-            witness->patience(draining() ? calmAfterRequest : calm, world.now() + farthestDue);
+        const Tracker::Patience patience =
+            tracker->patience(draining() ? calmAfterRequest : calm, world.now() + farthestDue);
         if (world.now() < patience.until && !lasted(longestSettling)) return false;
         if (patience.beyond || world.now() < patience.until) answer.settled = false;
         return true;
     }
 
     bool isReady(const std::string& name) const {
-        const api::Node* node = nodeNamed(witness->table(), name);
+        const api::Node* node = nodeNamed(tracker->table(), name);
         return node && node->ready();
     }
 
     void look() {
-        if (witness) witness->look();
+        if (tracker) tracker->look();
         if (!answer.refused.empty()) return end();
         switch (stage) {
         case Stage::Waking:
@@ -163,7 +164,7 @@ struct Run::State final : cluster::Observer {
     }
 
     void addNodes() {
-        witness.emplace(world);
+        tracker.emplace(world);
         answer.struck = world.now();
         enter(Stage::Joining);
         for (const Plan::Addition& addition : plan.added)
@@ -174,12 +175,12 @@ struct Run::State final : cluster::Observer {
     void edit() {
         enter(Stage::Editing);
         for (const Plan::Addition& addition : plan.added)
-            if (const api::Node* node = nodeNamed(witness->table(), addition.machine.name))
+            if (const api::Node* node = nodeNamed(tracker->table(), addition.machine.name))
                 if (const auto act = editToMatch(*node, *addition.node)) perform(*act);
         for (const Workload& workload : plan.edited) {
-            witness->follow(workload);
+            tracker->follow(workload);
             // A rollout rests for this long between two of its steps.
-            if (const api::Object* object = objectOf(witness->table(), workload))
+            if (const api::Object* object = objectOf(tracker->table(), workload))
                 calmAfterEdit = std::max(
                     calmAfterEdit,
                     calmAfterRequest + sim::seconds(api::readWorkload(*object).minReadySeconds));
@@ -205,7 +206,7 @@ struct Run::State final : cluster::Observer {
         for (const cluster::Intervention& act : plan.fills) perform(act);
         std::set<std::string> struck = plan.lost;
         struck.insert(plan.drained.begin(), plan.drained.end());
-        witness->strike(struck);
+        tracker->strike(struck);
         if (struck.empty() && plan.fills.empty()) upgradeNext();
     }
 
@@ -213,11 +214,11 @@ struct Run::State final : cluster::Observer {
         if (plan.upgraded.empty()) return end();
         if (upgraded == plan.upgraded.size()) return enter(Stage::Settling);
         const std::string& name = plan.upgraded[upgraded];
-        const api::Node* node = nodeNamed(witness->table(), name);
+        const api::Node* node = nodeNamed(tracker->table(), name);
         wasCordoned = node && node->unschedulable;
         enter(Stage::Draining);
         drain(name);
-        witness->strike({name});
+        tracker->strike({name});
     }
 
     void upgrade(const std::string& node) {
@@ -242,8 +243,8 @@ struct Run::State final : cluster::Observer {
 
     void end() {
         answer.ended = world.now();
-        if (!witness) witness.emplace(world);
-        const Aftermath run{before, world, plan, *witness, drains};
+        if (!tracker) tracker.emplace(world);
+        const Aftermath run{before, world, plan, *tracker, drains};
         findOutcomes(run, answer);
         if (force) return enter(Stage::Done);
         findShortages(run, answer);
@@ -365,7 +366,7 @@ struct Run::State final : cluster::Observer {
     Stage stage = Stage::Waking;
     sim::Time since, nextLook, nextVerdict;
     sim::Duration calmAfterEdit = sim::seconds(10);
-    std::optional<Witness> witness;
+    std::optional<Tracker> tracker;
     std::map<std::string, std::string> drains;
     std::size_t joined = 0;
     std::size_t upgraded = 0;

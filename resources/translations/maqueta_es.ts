@@ -19922,7 +19922,7 @@ GPL-3.0-or-later</translation>
     </message>
 </context>
 <context>
-    <name>maqueta::views::DeedList</name>
+    <name>maqueta::views::StudentActionList</name>
     <message>
         <source>Answered “%1”</source>
         <translation>Respondió «%1»</translation>

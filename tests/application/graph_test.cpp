@@ -214,7 +214,7 @@ private Q_SLOTS:
         const Graph graph = *application::graphOf(manifests);
         QCOMPARE(edgesOf(graph, EdgeType::Calls), "web>db:5432");
         QCOMPARE(std::ranges::find(graph.edges, EdgeType::Calls, &application::Edge::type)->origin,
-                 application::Origin::Annotation);
+                 application::EdgeOrigin::Annotation);
     }
 
     void whatWorksIsNoProblem() {

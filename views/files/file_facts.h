@@ -10,7 +10,7 @@
 
 namespace maqueta::views {
 
-struct FilesWish {
+struct FilesRequest {
     ObjectReference pod = {}; // An empty name means no request.
     QString container = {};   // Empty means kubectl's default container.
     QStringList openFolders = {};

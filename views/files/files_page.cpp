@@ -95,13 +95,13 @@ FilesPage::FilesPage(QWidget* parent)
     connect(tree_, &QTreeWidget::itemExpanded, this, &FilesPage::ask);
     connect(tree_, &QTreeWidget::itemCollapsed, this, &FilesPage::ask);
     connect(tree_, &QTreeWidget::currentItemChanged, this, [this](const QTreeWidgetItem* item) {
-        wish_.chosen = pathOfItem(item);
-        wish_.revealed = false;
+        request_.chosen = pathOfItem(item);
+        request_.revealed = false;
         ask();
     });
     connect(container_, &QComboBox::textActivated, this, &FilesPage::begin);
     connect(reveal_, &QToolButton::clicked, this, [this] {
-        wish_.revealed = !wish_.revealed;
+        request_.revealed = !request_.revealed;
         ask();
     });
     retranslate();
@@ -137,11 +137,11 @@ void FilesPage::retranslate() {
 }
 
 void FilesPage::setPod(const ObjectReference& pod) {
-    if (std::exchange(wish_.pod, pod) != pod) begin({});
+    if (std::exchange(request_.pod, pod) != pod) begin({});
 }
 
 void FilesPage::begin(const QString& container) {
-    wish_ = {.pod = wish_.pod, .container = container};
+    request_ = {.pod = request_.pod, .container = container};
     setFacts({});
     ask();
 }
@@ -149,11 +149,11 @@ void FilesPage::begin(const QString& container) {
 void FilesPage::ask() {
     if (!isVisible()) return;
     // The folders stay open through a moment at which the pod does not exist.
-    if (tree_->topLevelItemCount() > 0) wish_.openFolders.clear();
+    if (tree_->topLevelItemCount() > 0) request_.openFolders.clear();
     for (QTreeWidgetItemIterator item(tree_); *item; ++item)
-        if ((*item)->isExpanded()) wish_.openFolders << pathOfItem(*item);
-    if (wish_.openFolders.isEmpty() && facts_.roots.empty()) wish_.openFolders << "/";
-    Q_EMIT wished(wish_);
+        if ((*item)->isExpanded()) request_.openFolders << pathOfItem(*item);
+    if (request_.openFolders.isEmpty() && facts_.roots.empty()) request_.openFolders << "/";
+    Q_EMIT wished(request_);
 }
 
 void FilesPage::setFacts(const FileFacts& facts) {
@@ -181,7 +181,7 @@ void FilesPage::showFacts() {
         label->setHidden(words.isEmpty());
     }
     reveal_->setText(facts_.hidden ? tr("Show the value") : tr("Hide the value"));
-    reveal_->setVisible(facts_.hidden || (chosen && wish_.revealed));
+    reveal_->setVisible(facts_.hidden || (chosen && request_.revealed));
     text_->setHidden(facts_.text.isEmpty());
     if (text_->toPlainText() == facts_.text) return;
     const int at = text_->verticalScrollBar()->value();
@@ -250,7 +250,7 @@ void FilesPage::showEvent(QShowEvent* event) {
 
 void FilesPage::hideEvent(QHideEvent* event) {
     QWidget::hideEvent(event);
-    wish_.revealed = false;
+    request_.revealed = false;
     Q_EMIT wished({});
 }
 

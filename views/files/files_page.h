@@ -21,12 +21,12 @@ public:
     explicit FilesPage(QWidget* parent = nullptr);
 
     void setPod(const ObjectReference& pod);
-    const ObjectReference& pod() const { return wish_.pod; }
+    const ObjectReference& pod() const { return request_.pod; }
     void setFacts(const FileFacts& facts);
 
 Q_SIGNALS:
     // A hidden page requests nothing.
-    void wished(const maqueta::views::FilesWish& wish);
+    void wished(const maqueta::views::FilesRequest& request);
 
 protected:
     void showEvent(QShowEvent* event) override;
@@ -42,7 +42,7 @@ private:
     void fill(QTreeWidgetItem& parent, const std::vector<FileRow>& rows);
     void dress(QTreeWidgetItem& item, const FileRow& row) const;
 
-    FilesWish wish_;
+    FilesRequest request_;
     FileFacts facts_;
     QSplitter* halves_;
     QTreeWidget* tree_;

@@ -226,7 +226,7 @@ void AnswerSheet::addFates() {
                                    .value = groupedText(std::int64_t(count.pods)),
                                    .tone = toneOfFate(count.fate),
                                    .column = widest},
-                                  count.why, textsOfNames(count.names)));
+                                  count.why, textsOfNames(count.podNames)));
 }
 
 void AnswerSheet::addShortages() {

@@ -2,7 +2,7 @@
 
 #include "api/codec/parts.h"
 #include "cluster/acts/edit_summary.h"
-#include "cluster/kubectl/errand.h"
+#include "cluster/kubectl/kubectl_request.h"
 #include "manifest/manifest.h"
 #include "views/style/trace_words.h"
 

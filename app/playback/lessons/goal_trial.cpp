@@ -68,8 +68,8 @@ bool GoalTrial::work(const history::History& history, bool rests) {
         if (std::chrono::steady_clock::now() >= until)
             return begins || running_->survived() != survived;
     const bool same = verdict_ && verdict_->failure.has_value() == running_->failure().has_value();
-    verdict_ = Verdict{begun_, running_->losses(), running_->failure(),
-                       same ? verdict_->since : begun_.at};
+    verdict_ = TrialResult{begun_, running_->losses(), running_->failure(),
+                           same ? verdict_->since : begun_.at};
     running_.reset();
     return true;
 }

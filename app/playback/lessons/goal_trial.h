@@ -12,7 +12,7 @@ namespace maqueta::app {
 
 class GoalTrial {
 public:
-    struct Verdict {
+    struct TrialResult {
         PathMoment of; // The copies were made at this moment.
         std::size_t losses = 0;
         std::optional<expectations::Trial::Failure> failure = {};
@@ -28,7 +28,7 @@ public:
     void forget();
 
     // The last verdict, kept while the next trial runs so that the check mark does not flicker.
-    const std::optional<Verdict>& verdict() const { return verdict_; }
+    const std::optional<TrialResult>& verdict() const { return verdict_; }
     const std::optional<expectations::Trial>& running() const { return running_; }
 
 private:
@@ -37,7 +37,7 @@ private:
     expectations::Expectation expected_;
     std::optional<expectations::Trial> running_;
     PathMoment begun_;
-    std::optional<Verdict> verdict_;
+    std::optional<TrialResult> verdict_;
 };
 
 } // namespace maqueta::app

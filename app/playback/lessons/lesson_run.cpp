@@ -7,14 +7,14 @@ namespace maqueta::app {
 LessonRun::LessonRun(Playhead& playhead, DocumentEditor& editor, Branches& branches)
     : playhead_(playhead), editor_(editor), branches_(branches) {
     if (const auto handIn = lessons::handInOf(editor.document()); handIn && handIn->lesson.exercise)
-        comparedVeil_ = veil_.emplace(handIn->lesson.exercise->tools);
+        comparedFilter_ = spoilerFilter_.emplace(handIn->lesson.exercise->tools);
 }
 
 void LessonRun::start(lessons::Lesson lesson, lessons::Performance performance) {
     playhead_.setBuilding(false);
     const bool nothingToWatch = lesson.beats.empty() && lesson.acts.empty();
     if (lesson.exercise) {
-        comparedVeil_ = veil_.emplace(lesson.exercise->tools);
+        comparedFilter_ = spoilerFilter_.emplace(lesson.exercise->tools);
         exercise_ = std::make_unique<ExerciseWork>(lessons::HandIn{
             .name = {}, .lesson = lessons::forClass(lesson), .turn = performance.turn});
         playhead_.turn_ = performance.turn;

@@ -7,7 +7,7 @@
 
 #include "app/playback/branches.h"
 #include "app/playback/lessons/exercise_work.h"
-#include "app/playback/lessons/veil.h"
+#include "app/playback/lessons/spoiler_filter.h"
 
 namespace maqueta::app {
 
@@ -27,7 +27,7 @@ public:
     // The player must begin at the hand-in's turn. Returns false when `progress` cancels.
     bool resumeExercise(lessons::HandIn handIn, const document::Progress& progress = {});
     ExerciseWork* exercise() const { return exercise_.get(); } // May be null.
-    bool hidesCauses() const { return veil_ && veil_->hidesCauses(); }
+    bool hidesCauses() const { return spoilerFilter_ && spoilerFilter_->hidesCauses(); }
     // Checks every action beforehand. Only an exercise refuses any.
     base::Status permits(const cluster::Intervention& what) const;
     void openHint();
@@ -49,7 +49,7 @@ private:
     std::optional<LessonShow>& lesson_ = playhead_.lesson_;
     std::unique_ptr<ExerciseWork> exercise_;
     // Set for an exercise, and for a student's work that is only replayed.
-    std::optional<Veil> veil_, comparedVeil_;
+    std::optional<SpoilerFilter> spoilerFilter_, comparedFilter_;
 };
 
 } // namespace maqueta::app

@@ -26,23 +26,23 @@ BrowserService::BrowserService(ClusterThread& thread) : SessionService(thread) {
 
 BrowserService::~BrowserService() = default;
 
-void BrowserService::openPort(const BrowserWish& wish) {
-    thread_.change([this, wish](Player&) {
-        if (!ports_.contains(wish.key())) {
+void BrowserService::openPort(const BrowserRequest& request) {
+    thread_.change([this, request](Player&) {
+        if (!ports_.contains(request.key())) {
             auto port = BrowserPort::open(
-                {.to = wish.to.toStdString(),
-                 .port = wish.port,
+                {.to = request.to.toStdString(),
+                 .port = request.port,
                  .session = QUuid::createUuid().toString(QUuid::Id128).left(12).toStdString()},
                 views::modelText, [this] { thread_.post([] {}); });
             if (!port) return thread_.refuse(port.error());
-            ports_[wish.key()] = *std::move(port);
+            ports_[request.key()] = *std::move(port);
         }
-        Q_EMIT portOpened(wish, ports_[wish.key()]->port());
+        Q_EMIT portOpened(request, ports_[request.key()]->port());
     });
 }
 
-void BrowserService::closePort(const BrowserWish& wish) {
-    thread_.change([this, wish](Player&) { ports_.erase(wish.key()); });
+void BrowserService::closePort(const BrowserRequest& request) {
+    thread_.change([this, request](Player&) { ports_.erase(request.key()); });
 }
 
 void BrowserService::attend(Player& player) {

@@ -1,7 +1,7 @@
 // Keeps the ports that lead a person's browser into the cluster.
 #pragma once
 
-#include "app/session/clients/browser_wish.h"
+#include "app/session/clients/browser_request.h"
 #include "app/session/cluster_thread.h"
 
 namespace maqueta::app {
@@ -16,11 +16,11 @@ public:
     ~BrowserService() override;
 
     // portOpened() answers, also when the port is open already.
-    void openPort(const BrowserWish& wish);
-    void closePort(const BrowserWish& wish);
+    void openPort(const BrowserRequest& request);
+    void closePort(const BrowserRequest& request);
 
 Q_SIGNALS:
-    void portOpened(const maqueta::app::BrowserWish& wish, int port);
+    void portOpened(const maqueta::app::BrowserRequest& request, int port);
 
 private:
     void attend(Player& player) override;

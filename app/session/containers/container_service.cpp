@@ -4,8 +4,9 @@
 
 namespace maqueta::app {
 
-void ContainerService::openShell(const ShellWish& wish) {
-    thread_.change([this, wish](Player& player) { shells_.try_emplace(wish.id, player, wish); });
+void ContainerService::openShell(const ShellRequest& request) {
+    thread_.change(
+        [this, request](Player& player) { shells_.try_emplace(request.id, player, request); });
 }
 
 void ContainerService::typeInShell(const QString& id, const QByteArray& keys) {
@@ -30,9 +31,9 @@ void ContainerService::closeShell(const QString& id) {
     });
 }
 
-void ContainerService::lookAtFiles(const views::FilesWish& wish) {
-    thread_.post([this, wish] {
-        filesWish_ = wish;
+void ContainerService::lookAtFiles(const views::FilesRequest& request) {
+    thread_.post([this, request] {
+        filesRequest_ = request;
         files_.reset();
         if (thread_.player()) refresh(*thread_.player());
     });
@@ -44,11 +45,11 @@ void ContainerService::beforeMoment(Player& player) {
 }
 
 void ContainerService::refresh(Player& player) {
-    if (filesWish_.pod.name.isEmpty()) return;
+    if (filesRequest_.pod.name.isEmpty()) return;
     const history::History& history = player.history();
     const std::pair at(history.world().events(), history.actsDone());
     if (std::exchange(filesAt_, at) == at && files_) return;
-    views::FileFacts facts = readFiles(history.world(), filesWish_);
+    views::FileFacts facts = readFiles(history.world(), filesRequest_);
     if (files_ != facts) Q_EMIT filesRead(files_.emplace(std::move(facts)));
 }
 

@@ -14,12 +14,12 @@ public:
     using SessionService::SessionService;
 
     // shellShown() tells the screen of a shell whenever it changes, until the shell is closed.
-    void openShell(const ShellWish& wish);
+    void openShell(const ShellRequest& request);
     void typeInShell(const QString& id, const QByteArray& keys);
     void resizeShell(const QString& id, int columns);
     void closeShell(const QString& id);
     // filesRead() answers, and again whenever they change.
-    void lookAtFiles(const views::FilesWish& wish);
+    void lookAtFiles(const views::FilesRequest& request);
 
 Q_SIGNALS:
     void shellShown(const maqueta::app::ShellScreen& screen);
@@ -31,10 +31,10 @@ private:
     bool needsClock() const override;
     void clusterGoes() override;
     void languageChanged() override { clusterGoes(); }
-    void abort() override { filesWish_ = {}; }
+    void abort() override { filesRequest_ = {}; }
 
     std::map<QString, ContainerShell> shells_;
-    views::FilesWish filesWish_;
+    views::FilesRequest filesRequest_;
     std::optional<views::FileFacts> files_; // The last facts sent to the window.
     // The world had this many events and acts when the files were read.
     std::pair<std::uint64_t, std::size_t> filesAt_;

@@ -27,9 +27,10 @@ bool hasHappened(const history::History& history, std::uint64_t act) {
 
 } // namespace
 
-ContainerShell::ContainerShell(Player& player, ShellWish wish) : wish_(std::move(wish)) {
-    const ContainerLook look(player.history().world(), wish_.pod, wish_.container);
-    wish_.container = views::toQString(look.name());
+ContainerShell::ContainerShell(Player& player, ShellRequest request)
+    : request_(std::move(request)) {
+    const ContainerLook look(player.history().world(), request_.pod, request_.container);
+    request_.container = views::toQString(look.name());
     if (!look.runs() || !look.files()) {
         screen_.notice = tr("No shell can be opened.") + ' ' + look.whyNotRunning();
         return;
@@ -41,13 +42,13 @@ ContainerShell::ContainerShell(Player& player, ShellWish wish) : wish_(std::move
                              .arg(views::toQString(look.state()->config->image));
         return;
     }
-    const cluster::ExecInContainer exec{.ns = wish_.pod.ns.toStdString(),
-                                        .pod = wish_.pod.name.toStdString(),
+    const cluster::ExecInContainer exec{.ns = request_.pod.ns.toStdString(),
+                                        .pod = request_.pod.name.toStdString(),
                                         .container = look.name(),
                                         .command = {program},
                                         .opensStdin = true,
                                         .tty = true,
-                                        .session = wish_.id.toStdString()};
+                                        .session = request_.id.toStdString()};
     command_ = "kubectl exec -it " + exec.pod;
     if (exec.ns != "default") command_ += " -n " + exec.ns;
     if (look.spec() != look.pod()->spec->containers.data()) command_ += " -c " + exec.container;
@@ -64,20 +65,20 @@ ContainerShell::ContainerShell(Player& player, ShellWish wish) : wish_(std::move
 }
 
 cluster::PodPlace ContainerShell::placeIn(const cluster::World& world) const {
-    return cluster::findPod(world, wish_.pod.ns.toStdString(), wish_.pod.name.toStdString());
+    return cluster::findPod(world, request_.pod.ns.toStdString(), request_.pod.name.toStdString());
 }
 
 const shell::Session* ContainerShell::sessionIn(const cluster::World& world) const {
     const shell::Sandbox* sandbox = placeIn(world).sandbox;
-    return sandbox ? sandbox->session(cluster::sessionIdOf(wish_.id.toStdString())) : nullptr;
+    return sandbox ? sandbox->session(cluster::sessionIdOf(request_.id.toStdString())) : nullptr;
 }
 
 base::Status ContainerShell::send(Player& player, std::string bytes,
                                   cluster::WriteToContainer::Then then) {
     return player.actions().actForClient(
-        cluster::WriteToContainer{.ns = wish_.pod.ns.toStdString(),
-                                  .pod = wish_.pod.name.toStdString(),
-                                  .session = wish_.id.toStdString(),
+        cluster::WriteToContainer{.ns = request_.pod.ns.toStdString(),
+                                  .pod = request_.pod.name.toStdString(),
+                                  .session = request_.id.toStdString(),
                                   .bytes = std::move(bytes),
                                   .then = then});
 }
@@ -88,7 +89,7 @@ Reply ContainerShell::type(Player& player, std::string_view keys) {
     const history::History& history = player.history();
     const auto complete = [&](std::string_view word, bool isCommand) {
         return cluster::completionsOf(history.world(), placeIn(history.world()),
-                                      cluster::sessionIdOf(wish_.id.toStdString()), word,
+                                      cluster::sessionIdOf(request_.id.toStdString()), word,
                                       isCommand);
     };
     read(history, true);
@@ -125,7 +126,7 @@ void ContainerShell::hangUp(Player& player) {
 QString ContainerShell::whyOver(const cluster::World& world) const {
     const cluster::PodPlace place = placeIn(world);
     const node::ContainerRecord* record =
-        place.record ? place.record->find(wish_.container.toStdString()) : nullptr;
+        place.record ? place.record->find(request_.container.toStdString()) : nullptr;
     if (!record) return tr("The pod is gone, and its shell with it.");
     if (!world.machine(place.machine).on) return tr("The pod's machine is off.");
     if (record->current.id != run_ || !record->current.running(world.localTime(place.machine)))
@@ -168,7 +169,7 @@ std::optional<ShellScreen> ContainerShell::takeScreen(const history::History& hi
     if (std::exchange(toldNotice_, screen_.notice) == screen_.notice && !screen_.clears &&
         screen_.bytes.isEmpty())
         return std::nullopt;
-    screen_.id = wish_.id;
+    screen_.id = request_.id;
     return std::exchange(screen_, {.notice = toldNotice_});
 }
 

@@ -21,7 +21,7 @@ class ContainerShell {
 
 public:
     // A shell that cannot be opened says why on its screen.
-    ContainerShell(Player& player, ShellWish wish);
+    ContainerShell(Player& player, ShellRequest request);
 
     Reply type(Player& player, std::string_view keys);
     void setColumns(int columns);
@@ -41,7 +41,7 @@ private:
     // replayed.
     void read(const history::History& history, bool withEcho);
 
-    ShellWish wish_;
+    ShellRequest request_;
     std::string command_;   // The equivalent kubectl command.
     std::uint64_t act_ = 0; // The action that opened the shell, or 0.
     std::uint64_t run_ = 0; // The container's run at that time.

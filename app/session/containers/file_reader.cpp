@@ -57,16 +57,16 @@ public:
                 users_.try_emplace(fields[2].toUInt(), fields[0]);
     }
 
-    void addTo(views::FileFacts& facts, const views::FilesWish& wish) const {
+    void addTo(views::FileFacts& facts, const views::FilesRequest& request) const {
         for (const bool account : {false, true})
             for (const auto& [path, source] : mounts_)
                 if (source.account == account && path != "/")
                     facts.roots.push_back(row(path, path));
         facts.roots.push_back(row("/", "/"));
         facts.roots.back().source = tr("image %1").arg(views::toQString(state_.config->image));
-        for (const QString& folder : wish.openFolders)
+        for (const QString& folder : request.openFolders)
             facts.folders[folder] = rowsIn(folder.toStdString());
-        if (!wish.chosen.isEmpty()) addChosen(facts, wish);
+        if (!request.chosen.isEmpty()) addChosen(facts, request);
     }
 
 private:
@@ -234,9 +234,9 @@ private:
                    : tr("The node puts it there when the container starts.");
     }
 
-    void addChosen(views::FileFacts& facts, const views::FilesWish& wish) const {
-        const std::string path = files_.plainPath(wish.chosen.toStdString());
-        facts.chosen = wish.chosen;
+    void addChosen(views::FileFacts& facts, const views::FilesRequest& request) const {
+        const std::string path = files_.plainPath(request.chosen.toStdString());
+        facts.chosen = request.chosen;
         const auto file = files_.stat(path);
         if (file || changeOf(path) == Change::Removed)
             facts.lifetime = lifetimeOf(path);
@@ -244,7 +244,7 @@ private:
             facts.remark = tr("There is no such file at this moment.");
         if (!file || file->type != shell::FileType::Regular) return;
         const Source* source = sourceOver(path);
-        facts.hidden = !wish.revealed && source && source->secret &&
+        facts.hidden = !request.revealed && source && source->secret &&
                        (!source->account || shell::baseName(path) == "token");
         if (facts.hidden) return void(facts.remark = tr("Its value is a secret, so it is hidden."));
         const std::string bytes = *files_.read(path, 0, mostShownBytes);
@@ -272,15 +272,15 @@ private:
 
 } // namespace
 
-views::FileFacts readFiles(const cluster::World& world, const views::FilesWish& wish) {
-    const ContainerLook look(world, wish.pod, wish.container);
+views::FileFacts readFiles(const cluster::World& world, const views::FilesRequest& request) {
+    const ContainerLook look(world, request.pod, request.container);
     views::FileFacts facts{.container = views::toQString(look.name())};
     if (const api::Pod* pod = look.pod())
         for (const auto* list : {&pod->spec->initContainers, &pod->spec->containers})
             for (const api::Container& each : *list)
                 facts.containers << views::toQString(each.name);
     if (look.files())
-        FileReader(look).addTo(facts, wish);
+        FileReader(look).addTo(facts, request);
     else
         facts.notice = look.whyNotRunning();
     return facts;

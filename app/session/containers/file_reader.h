@@ -6,6 +6,6 @@
 
 namespace maqueta::app {
 
-views::FileFacts readFiles(const cluster::World& world, const views::FilesWish& wish);
+views::FileFacts readFiles(const cluster::World& world, const views::FilesRequest& request);
 
 } // namespace maqueta::app

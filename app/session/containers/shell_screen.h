@@ -7,7 +7,7 @@
 
 namespace maqueta::app {
 
-struct ShellWish {
+struct ShellRequest {
     QString id = {}; // The window chooses it, and no other shell of any document has it.
     views::ObjectReference pod = {};
     QString container = {}; // Empty means kubectl's default container.

@@ -135,7 +135,7 @@ void Recorder::activate(std::optional<lessons::Draft> draft) {
     // No pin is called lost before the run is known.
     for (auto& place : outline_.places) place.state = lessons::Outline::Place::State::Held;
     if (active_ && builtIn_.empty()) builtIn_ = builtInLessonIds();
-    session_.thread_.post([desk = desk_] { desk->footage = nullptr; });
+    session_.thread_.post([thread = threadState_] { thread->footage = nullptr; });
     check_.ask(std::nullopt, {});
     readRun();
     Q_EMIT activeChanged();
@@ -144,8 +144,8 @@ void Recorder::activate(std::optional<lessons::Draft> draft) {
 
 void Recorder::sessionOpened() {
     if (trying_)
-        session_.thread_.post([&session = session_, desk = desk_] {
-            if (std::exchange(desk->player, nullptr)) session.files_.copy = desk->files.copy;
+        session_.thread_.post([&session = session_, thread = threadState_] {
+            if (std::exchange(thread->player, nullptr)) session.files_.copy = thread->files.copy;
         });
     const auto moment = session_.latest();
     if (!moment || !moment->recording) return activate(std::nullopt);
@@ -169,18 +169,18 @@ void Recorder::sessionOpened() {
 
 void Recorder::readRun() {
     if (!active_ || trying_) return;
-    const auto read = [desk = desk_](Player& player) {
+    const auto read = [thread = threadState_](Player& player) {
         const history::History& history = player.history();
         const std::tuple key(player.editor().changes(), history.journal().current(),
                              history.journal().pathLength());
-        if (!desk->footage || std::exchange(desk->footageOf, key) != key) {
+        if (!thread->footage || std::exchange(thread->footageOf, key) != key) {
             lessons::Footage footage = lessons::footageOf(player.document());
             footage.isRoutine = renewsLease;
-            if (!desk->footage || desk->footage->acts != footage.acts ||
-                desk->footage->cluster != footage.cluster)
-                desk->footage = std::make_shared<const lessons::Footage>(std::move(footage));
+            if (!thread->footage || thread->footage->acts != footage.acts ||
+                thread->footage->cluster != footage.cluster)
+                thread->footage = std::make_shared<const lessons::Footage>(std::move(footage));
         }
-        return std::pair(desk->footage, history.lastMoment());
+        return std::pair(thread->footage, history.lastMoment());
     };
     session_.ask(read, this, [this, generation = generation_](const auto& run) {
         if (generation == generation_) follow(run.first, run.second);
@@ -313,15 +313,15 @@ void Recorder::tryAsStudent() {
     const auto made = lesson();
     if (!made) return Q_EMIT failed(views::errorText(made.error()));
     trying_ = true;
-    const auto swap = [&session = session_, desk = desk_,
+    const auto swap = [&session = session_, thread = threadState_,
                        copy = lessons::forClass(*made)](Player& recorded) -> base::Status {
         auto player = lessonPlayer(copy, {[](sim::Duration, sim::Duration) { return true; }});
         if (!player) return player.error();
         // The recording's copy must outlast the try, so the session forgets where that is.
         if (recorded.editor().changed()) static_cast<void>(session.files_.writeCopy(recorded));
-        desk->files = std::exchange(session.files_, {});
-        desk->player = session.take(*std::move(player));
-        desk->player->pause();
+        thread->files = std::exchange(session.files_, {});
+        thread->player = session.take(*std::move(player));
+        thread->player->pause();
         session.thread_.publish();
         return {};
     };
@@ -335,10 +335,10 @@ void Recorder::tryAsStudent() {
 
 void Recorder::backToRecording() {
     if (!std::exchange(trying_, false)) return;
-    session_.thread_.post([&session = session_, desk = desk_] {
-        if (!desk->player) return;
-        session.take(std::move(desk->player));
-        session.files_ = desk->files;
+    session_.thread_.post([&session = session_, thread = threadState_] {
+        if (!thread->player) return;
+        session.take(std::move(thread->player));
+        session.files_ = thread->files;
         session.thread_.player()->moments().languageChanged();
         session.thread_.publish();
     });

@@ -75,7 +75,7 @@ Q_SIGNALS:
 
 private:
     // Only the session's thread uses it. Its commands may outlive the recorder, so they share it.
-    struct Desk {
+    struct ThreadState {
         std::shared_ptr<const lessons::Footage> footage;
         std::tuple<std::uint64_t, std::uint32_t, std::size_t> footageOf; // Detects changes.
         // Set aside while the teacher tries the lesson as a student.
@@ -102,7 +102,7 @@ private:
     lessons::Spot turnOrUsual() const;
 
     Session& session_;
-    std::shared_ptr<Desk> desk_ = std::make_shared<Desk>();
+    std::shared_ptr<ThreadState> threadState_ = std::make_shared<ThreadState>();
     bool active_ = false;
     bool trying_ = false;
     int generation_ = 0; // Incremented for each opened run, so that late answers are dropped.

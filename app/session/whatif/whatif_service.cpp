@@ -2,19 +2,19 @@
 
 namespace maqueta::app {
 
-void WhatIfService::post(std::function<void(WhatIfDesk&)> request) {
+void WhatIfService::post(std::function<void(WhatIfEngine&)> request) {
     thread_.change([this, request = std::move(request)](Player&) {
-        request(desk());
+        request(engine());
         thread_.showAtOnce();
     });
 }
 
 void WhatIfService::beforeTick() {
-    if (desk().work()) thread_.markDirty();
+    if (engine().work()) thread_.markDirty();
 }
 
 void WhatIfService::abort() {
-    if (desk_) desk_->cancelAll();
+    if (engine_) engine_->cancelAll();
 }
 
 } // namespace maqueta::app

@@ -1,9 +1,9 @@
-// Gives each open cluster a WhatIfDesk, and lets it work in the ticks. Moment::whatIf tells what it
-// knows.
+// Gives each open cluster a WhatIfEngine, and lets it work in the ticks. Moment::whatIf tells what
+// it knows.
 #pragma once
 
 #include "app/session/cluster_thread.h"
-#include "app/session/whatif/whatif_desk.h"
+#include "app/session/whatif/whatif_engine.h"
 
 namespace maqueta::app {
 
@@ -11,21 +11,21 @@ class WhatIfService final : public SessionService {
 public:
     using SessionService::SessionService;
 
-    void post(std::function<void(WhatIfDesk&)> request);
+    void post(std::function<void(WhatIfEngine&)> request);
     // Only work on the cluster's thread, such as that of Session::ask(), may call it.
-    WhatIfDesk& desk() { return desk_ ? *desk_ : desk_.emplace(*thread_.player()); }
+    WhatIfEngine& engine() { return engine_ ? *engine_ : engine_.emplace(*thread_.player()); }
 
 private:
     void beforeTick() override;
-    void addTo(Moment& moment) override { desk().addTo(moment); }
+    void addTo(Moment& moment) override { engine().addTo(moment); }
     Activity activity() const override {
-        return desk_ && desk_->working() ? Activity::Work : Activity::None;
+        return engine_ && engine_->working() ? Activity::Work : Activity::None;
     }
-    bool holdsPictureBack() const override { return desk_ && desk_->holdsPictureBack(); }
-    void clusterGoes() override { desk_.reset(); }
+    bool holdsPictureBack() const override { return engine_ && engine_->holdsPictureBack(); }
+    void clusterGoes() override { engine_.reset(); }
     void abort() override;
 
-    std::optional<WhatIfDesk> desk_;
+    std::optional<WhatIfEngine> engine_;
 };
 
 } // namespace maqueta::app

@@ -63,7 +63,7 @@ bool TrafficActs::remove(const Part& part, QPoint) {
 std::string TrafficActs::aimOf(const Part& sign) const {
     const std::string ns = sign.object.ns.toStdString(), name = sign.object.name.toStdString();
     if (!sign.object.isRouter()) return "service/" + ns + "/" + name;
-    const QVector<BrowserWish> places = browserWishes(picture().get(), sign);
+    const QVector<BrowserRequest> places = browserRequests(picture().get(), sign);
     return places.isEmpty() ? "ingress/*" : (places.first().to + places.first().path).toStdString();
 }
 

@@ -18,44 +18,45 @@ using views::Part;
 namespace {
 
 void addWishesOf(const cluster::Picture& now, const cluster::RouterPicture& router,
-                 QVector<BrowserWish>& wishes) {
+                 QVector<BrowserRequest>& requests) {
     for (const auto& [host, path] : now.placesBehind(router))
-        wishes.append({.name = views::toQString(host + path),
-                       .to = views::toQString("ingress/" + host),
-                       .path = views::toQString(path)});
-    if (wishes.isEmpty()) wishes.append({.name = views::toQString(router.name), .to = "ingress/*"});
+        requests.append({.name = views::toQString(host + path),
+                         .to = views::toQString("ingress/" + host),
+                         .path = views::toQString(path)});
+    if (requests.isEmpty())
+        requests.append({.name = views::toQString(router.name), .to = "ingress/*"});
 }
 
-void addWishesOf(const cluster::ServicePicture& service, QVector<BrowserWish>& wishes) {
+void addWishesOf(const cluster::ServicePicture& service, QVector<BrowserRequest>& requests) {
     const QString name = views::toQString(service.name);
     for (const std::string& port : service.ports) {
         if (!port.ends_with("/TCP")) continue;
         const QString number = views::toQString(port).section('/', 0, 0);
-        wishes.append({.name = service.ports.size() > 1 ? name + ':' + number : name,
-                       .to = "service/" + views::toQString(service.ns) + '/' + name,
-                       .port = number.toInt()});
+        requests.append({.name = service.ports.size() > 1 ? name + ':' + number : name,
+                         .to = "service/" + views::toQString(service.ns) + '/' + name,
+                         .port = number.toInt()});
     }
 }
 
 } // namespace
 
-QVector<BrowserWish> browserWishes(const cluster::Picture* now, const Part& part) {
-    QVector<BrowserWish> wishes;
-    if (!now) return wishes;
+QVector<BrowserRequest> browserRequests(const cluster::Picture* now, const Part& part) {
+    QVector<BrowserRequest> requests;
+    if (!now) return requests;
     const std::string ns = part.object.ns.toStdString();
     std::string name = part.object.name.toStdString();
     if (part.object.isRouter()) {
         if (const auto* router = now->router(part.object.kind.toStdString(), ns, name))
-            addWishesOf(*now, *router, wishes);
+            addWishesOf(*now, *router, requests);
     } else if (part.object.is(api::Kind::Service)) {
-        if (const auto* service = now->service(ns, name)) addWishesOf(*service, wishes);
+        if (const auto* service = now->service(ns, name)) addWishesOf(*service, requests);
     } else {
         if (part.kind == views::Part::Kind::Pod)
             if (const cluster::PodPicture* pod = now->pod(ns, name)) name = pod->workload;
         for (const cluster::ServicePicture& service : now->services)
-            if (service.leadsTo(ns, name)) addWishesOf(service, wishes);
+            if (service.leadsTo(ns, name)) addWishesOf(service, requests);
     }
-    return wishes;
+    return requests;
 }
 
 ClientCommands::ClientCommands(Workspace& workspace) : ActFeature(workspace) {
@@ -80,21 +81,21 @@ std::vector<Action> ClientCommands::actions() {
 
 void ClientCommands::fillPartMenu(QMenu& menu, const Part& part, QPoint) {
     if (part.kind != Part::Kind::Object) return;
-    const QVector<BrowserWish> wishes = browserWishes(picture().get(), part);
+    const QVector<BrowserRequest> requests = browserRequests(picture().get(), part);
     const QString text = hands(tr("Open in my browser"), std::nullopt);
-    QMenu* below = wishes.size() > 1 ? menu.addMenu(text) : nullptr;
-    for (const BrowserWish& wish : wishes)
+    QMenu* below = requests.size() > 1 ? menu.addMenu(text) : nullptr;
+    for (const BrowserRequest& request : requests)
         (below ? below : &menu)
-            ->addAction(below ? views::menuAsIs(wish.name) : text, this,
-                        [this, wish] { service_.openPort(wish); });
+            ->addAction(below ? views::menuAsIs(request.name) : text, this,
+                        [this, request] { service_.openPort(request); });
 }
 
 void ClientCommands::openInBrowser(const views::Part& part) {
-    const QVector<BrowserWish> wishes = browserWishes(picture().get(), part);
-    if (wishes.isEmpty())
+    const QVector<BrowserRequest> requests = browserRequests(picture().get(), part);
+    if (requests.isEmpty())
         refuse(tr("Select a Service, an Ingress, or a workload that has a Service first."));
     else
-        service_.openPort(wishes.first());
+        service_.openPort(requests.first());
 }
 
 void ClientCommands::letClientsIn() {
@@ -105,39 +106,39 @@ void ClientCommands::letClientsIn() {
     box->activateWindow();
 }
 
-void ClientCommands::opened(const BrowserWish& wish, int number) {
+void ClientCommands::opened(const BrowserRequest& request, int number) {
     QUrl address(QStringLiteral("http://127.0.0.1:%1").arg(number));
-    address.setPath(wish.path.startsWith('/') ? wish.path : '/' + wish.path);
-    ports_[wish.key()] = {wish, address};
+    address.setPath(request.path.startsWith('/') ? request.path : '/' + request.path);
+    ports_[request.key()] = {request, address};
     retranslate();
     notify((QDesktopServices::openUrl(address)
                 ? tr("%1 is at %2, for this computer alone. Its button beside the timeline "
                      "closes the port.")
                 : tr("No browser has opened. %1 is at %2, which its button beside the "
                      "timeline copies."))
-               .arg(wish.name, address.toString()));
+               .arg(request.name, address.toString()));
 }
 
-void ClientCommands::closePort(const BrowserWish& wish) {
-    service_.closePort(wish);
-    ports_.remove(wish.key());
+void ClientCommands::closePort(const BrowserRequest& request) {
+    service_.closePort(request);
+    ports_.remove(request.key());
     retranslate();
 }
 
 void ClientCommands::closePorts() {
-    for (const Port& port : std::exchange(ports_, {})) closePort(port.wish);
+    for (const Port& port : std::exchange(ports_, {})) closePort(port.request);
 }
 
 void ClientCommands::fillPortsMenu() {
     menu_->clear();
     for (const Port& port : std::as_const(ports_)) {
-        views::addHeading(*menu_, port.wish.name + " · " + port.address.toString());
+        views::addHeading(*menu_, port.request.name + " · " + port.address.toString());
         menu_->addAction(tr("Open in my browser"), this,
-                         [this, port] { service_.openPort(port.wish); });
+                         [this, port] { service_.openPort(port.request); });
         menu_->addAction(tr("Copy the address"), this, [port] {
             QGuiApplication::clipboard()->setText(port.address.toString());
         });
-        menu_->addAction(tr("Close the port"), this, [this, port] { closePort(port.wish); });
+        menu_->addAction(tr("Close the port"), this, [this, port] { closePort(port.request); });
     }
 }
 

@@ -10,7 +10,7 @@
 namespace maqueta::app {
 
 // Where a browser can go for a Service, a router, or a part that has a Service.
-QVector<BrowserWish> browserWishes(const cluster::Picture* now, const views::Part& part);
+QVector<BrowserRequest> browserRequests(const cluster::Picture* now, const views::Part& part);
 
 class ClientCommands final : public ActFeature {
     Q_OBJECT
@@ -25,15 +25,15 @@ public:
 
 private:
     struct Port {
-        BrowserWish wish;
+        BrowserRequest request;
         QUrl address;
     };
 
     void letClientsIn();
     void openInBrowser(const views::Part& part);
 
-    void opened(const BrowserWish& wish, int number);
-    void closePort(const BrowserWish& wish);
+    void opened(const BrowserRequest& request, int number);
+    void closePort(const BrowserRequest& request);
     void closePorts();
     void fillPortsMenu();
 

@@ -138,7 +138,7 @@ void ContainerCommands::addShell(const cluster::PodPicture& pod, const QString& 
     auto* page = new ContainerShellPage(session(), dock_);
     const views::Part owner = views::objectPart(pod.workloadKind, pod.ns, pod.workload);
     connect(page, &ContainerShellPage::anotherWanted, this, [this, page, owner] {
-        const ShellWish before = page->wish();
+        const ShellRequest before = page->request();
         const auto now = picture();
         const cluster::PodPicture* same =
             now ? now->pod(before.pod.ns.toStdString(), before.pod.name.toStdString()) : nullptr;
@@ -179,7 +179,7 @@ void ContainerCommands::closePage(QWidget* page) {
     dock_->removePage(page);
     if (!shell) return files_->setPod({});
     shells_.removeOne(shell);
-    service_.closeShell(shell->wish().id);
+    service_.closeShell(shell->request().id);
     shell->deleteLater();
 }
 
@@ -191,7 +191,7 @@ void ContainerCommands::closeAll() {
 void ContainerCommands::retranslate() {
     dock_->setName(files_, tr("Files · %1").arg(nameForTab(files_->pod().name)));
     for (const ContainerShellPage* shell : std::as_const(shells_))
-        dock_->setName(shell, tr("Shell · %1").arg(nameForTab(shell->wish().pod.name)));
+        dock_->setName(shell, tr("Shell · %1").arg(nameForTab(shell->request().pod.name)));
 }
 
 } // namespace maqueta::app

@@ -18,21 +18,21 @@ ContainerShellPage::ContainerShellPage(Session& session, QWidget* parent)
     connect(bar_, &views::MessageBar::accepted, this, &ContainerShellPage::anotherWanted);
     connect(view_, &views::ShellView::answered, this, &ContainerShellPage::type);
     connect(view_, &views::ShellView::resized, this,
-            [this](int columns) { service_.resizeShell(wish_.id, columns); });
+            [this](int columns) { service_.resizeShell(request_.id, columns); });
     connect(&service_, &ContainerService::shellShown, this, &ContainerShellPage::showScreen);
 }
 
 void ContainerShellPage::open(const views::ObjectReference& pod, const QString& container) {
-    service_.closeShell(wish_.id);
-    wish_ = {QUuid::createUuid().toString(QUuid::Id128).left(12), pod, container};
-    showScreen({.id = wish_.id, .clears = true});
-    service_.openShell(wish_);
-    service_.resizeShell(wish_.id, view_->cells().width());
+    service_.closeShell(request_.id);
+    request_ = {QUuid::createUuid().toString(QUuid::Id128).left(12), pod, container};
+    showScreen({.id = request_.id, .clears = true});
+    service_.openShell(request_);
+    service_.resizeShell(request_.id, view_->cells().width());
     view_->setFocus();
 }
 
 void ContainerShellPage::showScreen(const ShellScreen& screen) {
-    if (screen.id != wish_.id) return;
+    if (screen.id != request_.id) return;
     {
         // What a terminal answers to a file that is printed would be typed at each replay.
         const QSignalBlocker quiet(view_);
@@ -54,7 +54,7 @@ void ContainerShellPage::type(const QByteArray& keys) {
     } else if (keys == "\x16") {
         view_->paste();
     } else if (bar_->isHidden()) {
-        service_.typeInShell(wish_.id, keys);
+        service_.typeInShell(request_.id, keys);
     } else if (keys == "\r") {
         Q_EMIT anotherWanted();
     }

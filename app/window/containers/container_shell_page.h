@@ -19,7 +19,7 @@ public:
 
     // Ends the current shell, and opens one in that container.
     void open(const views::ObjectReference& pod, const QString& container);
-    const ShellWish& wish() const { return wish_; }
+    const ShellRequest& request() const { return request_; }
 
 Q_SIGNALS:
     void anotherWanted();
@@ -29,7 +29,7 @@ private:
     void type(const QByteArray& keys);
 
     ContainerService& service_;
-    ShellWish wish_;
+    ShellRequest request_;
     QBoxLayout* rows_;
     views::ShellView* view_;
     views::MessageBar* bar_;

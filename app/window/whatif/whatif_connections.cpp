@@ -91,21 +91,22 @@ void WhatIfConnections::connectPanel() {
         });
     });
     connect(panel_, &WhatIfPanel::questionWanted, this, &WhatIfConnections::ask);
-    connect(panel_, &WhatIfPanel::askAgainWanted, this, [this] { tell(&WhatIfDesk::askAgain); });
+    connect(panel_, &WhatIfPanel::askAgainWanted, this, [this] { tell(&WhatIfEngine::askAgain); });
     connect(panel_, &WhatIfPanel::cancelWanted, this,
-            [this] { tell(&WhatIfDesk::cancelQuestion); });
+            [this] { tell(&WhatIfEngine::cancelQuestion); });
     connect(panel_, &WhatIfPanel::cancelWindingWanted, workspace_.session,
             session().slot(&Playhead::cancelRun));
     connect(panel_, &WhatIfPanel::fitChoiceWanted, this, &WhatIfConnections::chooseFit);
     connect(panel_, &WhatIfPanel::fitWanted, this, &WhatIfConnections::askFit);
-    connect(panel_, &WhatIfPanel::cancelFitWanted, this, [this] { tell(&WhatIfDesk::cancelFit); });
+    connect(panel_, &WhatIfPanel::cancelFitWanted, this,
+            [this] { tell(&WhatIfEngine::cancelFit); });
     connect(panel_, &WhatIfPanel::sideWanted, this, [this](bool afterwards) {
-        tell(afterwards ? &WhatIfDesk::showAfterwards : &WhatIfDesk::showToday);
+        tell(afterwards ? &WhatIfEngine::showAfterwards : &WhatIfEngine::showToday);
     });
     connect(panel_, &WhatIfPanel::whyWanted, this, [this](const whatif::Evidence& evidence) {
         const views::Part part = views::partOfEvidence(evidence);
         if (!part) return;
-        service_.post([at = evidence.at](WhatIfDesk& desk) { desk.showAt(at); });
+        service_.post([at = evidence.at](WhatIfEngine& desk) { desk.showAt(at); });
         workspace_.selection->showWhy(part);
     });
     connect(panel_, &WhatIfPanel::yamlWanted, this, [this] {
@@ -126,24 +127,25 @@ void WhatIfConnections::connectPage() {
             [this] { workspace_.dock->setName(page_, page_->title()); });
     connect(workspace_.dock, &views::Dock::closeWanted, this, [this](const QWidget* page) {
         if (page != page_) return;
-        tell(&WhatIfDesk::cancelSearch);
+        tell(&WhatIfEngine::cancelSearch);
         workspace_.dock->removePage(page_);
     });
-    connect(page_, &WeakSpotsPage::searchWanted, this, [this] { tell(&WhatIfDesk::search); });
-    connect(page_, &WeakSpotsPage::cancelWanted, this, [this] { tell(&WhatIfDesk::cancelSearch); });
+    connect(page_, &WeakSpotsPage::searchWanted, this, [this] { tell(&WhatIfEngine::search); });
+    connect(page_, &WeakSpotsPage::cancelWanted, this,
+            [this] { tell(&WhatIfEngine::cancelSearch); });
     connect(page_, &WeakSpotsPage::partWanted, workspace_.selection, &Selection::showDetails);
     connect(page_, &WeakSpotsPage::questionWanted, this, &WhatIfConnections::ask);
     connect(page_, &WeakSpotsPage::remedyWanted, this, [this](const whatif::WeakSpot& spot) {
         if (!open()) return;
         showWorkloads();
-        service_.post([spot](WhatIfDesk& desk) { desk.tryRemedy(spot); });
+        service_.post([spot](WhatIfEngine& desk) { desk.tryRemedy(spot); });
     });
     connect(page_, &WeakSpotsPage::remediesWanted, this, [this] {
         if (state_->spots) showYaml(tr("Fixes"), whatif::remediesAsYaml(state_->spots->ranked), {});
     });
 }
 
-void WhatIfConnections::tell(void (WhatIfDesk::*wish)()) {
+void WhatIfConnections::tell(void (WhatIfEngine::*wish)()) {
     notify({}); // A notice would hide the answer.
     service_.post(wish);
 }
@@ -221,7 +223,7 @@ bool WhatIfConnections::open() {
 void WhatIfConnections::close() {
     if (panel_->isAncestorOf(workspace_.window->focusWidget())) workspace_.canvas->setFocus();
     panel_->hide();
-    tell(&WhatIfDesk::close);
+    tell(&WhatIfEngine::close);
 }
 
 void WhatIfConnections::togglePanel() {
@@ -234,7 +236,7 @@ void WhatIfConnections::showWeakSpots() {
     workspace_.dock->addPassingPage(page_);
     workspace_.dock->setName(page_, page_->title());
     workspace_.dock->open(page_);
-    if (!state_->spots && !state_->searching) service_.post(&WhatIfDesk::search);
+    if (!state_->spots && !state_->searching) service_.post(&WhatIfEngine::search);
 }
 
 // --- questions
@@ -243,7 +245,7 @@ void WhatIfConnections::ask(const whatif::Question& question) {
     if (!open()) return;
     notify({});
     showWorkloads();
-    service_.post([question](WhatIfDesk& desk) { desk.ask(question); });
+    service_.post([question](WhatIfEngine& desk) { desk.ask(question); });
 }
 
 void WhatIfConnections::askAlso(const whatif::Change& change) {
@@ -255,7 +257,7 @@ void WhatIfConnections::askAlso(const whatif::Change& change) {
 
 void WhatIfConnections::askFit(const whatif::Workload& workload) {
     notify({});
-    service_.post([workload](WhatIfDesk& desk) { desk.askFit(workload); });
+    service_.post([workload](WhatIfEngine& desk) { desk.askFit(workload); });
 }
 
 void WhatIfConnections::choose(const std::vector<QuestionMenu::Kind>& kinds,
@@ -309,11 +311,11 @@ bool WhatIfConnections::needsAnswer() {
 }
 
 void WhatIfConnections::toggleSide() {
-    if (!needsAnswer()) tell(&WhatIfDesk::toggle);
+    if (!needsAnswer()) tell(&WhatIfEngine::toggle);
 }
 
 void WhatIfConnections::watch() {
-    if (!needsAnswer()) tell(&WhatIfDesk::watch);
+    if (!needsAnswer()) tell(&WhatIfEngine::watch);
 }
 
 // --- files

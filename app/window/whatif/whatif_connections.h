@@ -52,7 +52,7 @@ private:
     void askAlso(const whatif::Change& change);
     void askFit(const whatif::Workload& workload);
     void loseColumn(const QString& label, const QString& value, const QStringList& machines);
-    void tell(void (WhatIfDesk::*wish)());
+    void tell(void (WhatIfEngine::*wish)());
     void withChoices(std::function<void(const whatif::Choices&)> then);
     void showYaml(const QString& title, const std::string& yaml, const QString& caveat);
     QString askPath(const QString& title, const QString& filter, const QString& name);

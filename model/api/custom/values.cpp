@@ -62,13 +62,13 @@ struct Earlier {
     }
 };
 
-struct Finding {
+struct SchemaError {
     FieldErrors errors;
     // Counts the checks that were made. When no alternative fits, the one that came furthest tells
     // its errors.
     int checks = 0;
 
-    void add(Finding other) {
+    void add(SchemaError other) {
         checks += other.checks;
         append(errors, std::move(other.errors));
     }
@@ -80,7 +80,7 @@ struct Subject {
     const Json& schema;
     const std::string& path;
     Earlier earlier = {};
-    Finding found = {};
+    SchemaError found = {};
 
     void fail(Wrong type, const Json& shown, const std::string& why) {
         found.errors.push_back({type, path, shownValue(shown), path + " in body " + why});
@@ -184,15 +184,15 @@ void checkSizeOf(Subject& s, const char* leastKey, const char* mostKey, const ch
 
 class ValueJudge {
 public:
-    Finding ratcheted(const Json& value, const Json& schema, const std::string& path,
-                      Earlier earlier) {
-        Finding found = judged({value, schema, path, earlier});
+    SchemaError ratcheted(const Json& value, const Json& schema, const std::string& path,
+                          Earlier earlier) {
+        SchemaError found = judged({value, schema, path, earlier});
         if (!found.errors.empty() && earlier.equals(value)) found.errors.clear();
         return found;
     }
 
 private:
-    Finding judged(Subject s) {
+    SchemaError judged(Subject s) {
         if (!s.schema.is_object()) return {};
         checkTypeOf(s);
         if (!s.value.is_null()) {
@@ -255,10 +255,10 @@ private:
 
     // Returns how many of the alternatives fit. `best` becomes the first that does, or else the one
     // that came furthest.
-    std::size_t countFitting(const Subject& s, const char* keyword, Finding& best) {
+    std::size_t countFitting(const Subject& s, const char* keyword, SchemaError& best) {
         std::size_t fitting = 0;
         for (const Json& alternative : elementsOf(at(s.schema, keyword))) {
-            Finding one = judged({s.value, alternative, s.path, s.earlier});
+            SchemaError one = judged({s.value, alternative, s.path, s.earlier});
             const bool fits = one.errors.empty();
             if (fitting == 0 && (fits || one.checks > best.checks)) best = std::move(one);
             if (fits) ++fitting;
@@ -267,7 +267,7 @@ private:
     }
 
     void checkAlternatives(Subject& s) {
-        Finding any, one;
+        SchemaError any, one;
         if (!at(s.schema, "anyOf").empty() && countFitting(s, "anyOf", any) == 0)
             s.failTogether("validate at least one schema (anyOf)");
         s.found.add(std::move(any));
@@ -279,7 +279,7 @@ private:
         const Json::array_t& all = elementsOf(at(s.schema, "allOf"));
         std::size_t failed = 0;
         for (const Json& part : all) {
-            Finding found = judged({s.value, part, s.path, s.earlier});
+            SchemaError found = judged({s.value, part, s.path, s.earlier});
             if (!found.errors.empty()) ++failed;
             s.found.add(std::move(found));
         }

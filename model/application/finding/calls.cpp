@@ -218,7 +218,8 @@ private:
     }
 
     static bool namesItself(const Entry& caller, const Mention& mention) {
-        return mention.origin != Origin::Annotation && mention.address.host == caller.node.id.name;
+        return mention.origin != EdgeOrigin::Annotation &&
+               mention.address.host == caller.node.id.name;
     }
 
     void call(const Entry& caller, const Mention& mention, const Entry& called) {
@@ -226,7 +227,8 @@ private:
         const Address& address = mention.address;
         const std::vector<const Entry*>& behind = findings_.selectedBy(called);
         // A program is told its own address so that it can give it to others.
-        if (mention.origin != Origin::Annotation && std::ranges::count(behind, &caller) > 0) return;
+        if (mention.origin != EdgeOrigin::Annotation && std::ranges::count(behind, &caller) > 0)
+            return;
         const ServicePort* port = portOf(service, std::to_string(address.port));
         const bool anyPort = service.headless || service.type == "ExternalName";
         const bool web = address.port == 80 || address.port == 443;

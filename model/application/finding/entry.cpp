@@ -50,7 +50,7 @@ Written writtenAt(const Json& tree, const std::string& pointer) {
 
 // `source` points to such a map as {name, optional, key} or {secretName, items}.
 void addReference(Entry& entry, const char* kind, const std::string& source, const char* nameField,
-                  Origin origin) {
+                  EdgeOrigin origin) {
     const Json& tree = *entry.node.manifest;
     const Json& fields = valueAt(tree, source);
     if (textAt(fields, nameField).empty()) return;
@@ -69,14 +69,15 @@ void readPodReferences(Entry& entry, const Workload& workload) {
     const Json& tree = *entry.node.manifest;
     for (const std::string& container : containersOf(entry)) {
         for (const std::string& source : elementsAt(tree, container + "/envFrom")) {
-            addReference(entry, "ConfigMap", source + "/configMapRef", "name", Origin::Environment);
-            addReference(entry, "Secret", source + "/secretRef", "name", Origin::Environment);
+            addReference(entry, "ConfigMap", source + "/configMapRef", "name",
+                         EdgeOrigin::Environment);
+            addReference(entry, "Secret", source + "/secretRef", "name", EdgeOrigin::Environment);
         }
         for (const std::string& variable : elementsAt(tree, container + "/env")) {
             const std::string from = variable + "/valueFrom";
             addReference(entry, "ConfigMap", from + "/configMapKeyRef", "name",
-                         Origin::Environment);
-            addReference(entry, "Secret", from + "/secretKeyRef", "name", Origin::Environment);
+                         EdgeOrigin::Environment);
+            addReference(entry, "Secret", from + "/secretKeyRef", "name", EdgeOrigin::Environment);
         }
     }
     for (const std::string& volume : elementsAt(tree, entry.podPointer + "/spec/volumes")) {
@@ -84,17 +85,17 @@ void readPodReferences(Entry& entry, const Workload& workload) {
         if (std::ranges::count(workload.claimTemplates, writtenAt(tree, volume + "/name").text,
                                &ClaimTemplate::name) > 0)
             continue;
-        addReference(entry, "ConfigMap", volume + "/configMap", "name", Origin::Files);
-        addReference(entry, "Secret", volume + "/secret", "secretName", Origin::Files);
+        addReference(entry, "ConfigMap", volume + "/configMap", "name", EdgeOrigin::Files);
+        addReference(entry, "Secret", volume + "/secret", "secretName", EdgeOrigin::Files);
         addReference(entry, "PersistentVolumeClaim", volume + "/persistentVolumeClaim", "claimName",
-                     Origin::Files);
+                     EdgeOrigin::Files);
         for (const std::string& source : elementsAt(tree, volume + "/projected/sources")) {
-            addReference(entry, "ConfigMap", source + "/configMap", "name", Origin::Files);
-            addReference(entry, "Secret", source + "/secret", "name", Origin::Files);
+            addReference(entry, "ConfigMap", source + "/configMap", "name", EdgeOrigin::Files);
+            addReference(entry, "Secret", source + "/secret", "name", EdgeOrigin::Files);
         }
     }
     for (const std::string& secret : elementsAt(tree, entry.podPointer + "/spec/imagePullSecrets"))
-        addReference(entry, "Secret", secret, "name", Origin::PullSecret);
+        addReference(entry, "Secret", secret, "name", EdgeOrigin::PullSecret);
 }
 
 std::int64_t requestedBytes(const Json& claim) {
@@ -160,12 +161,12 @@ Router readRouterFacts(Entry& entry) {
     Router router{traffic::outlineOf(*entry.object)};
     for (const std::string& tls : elementsAt(tree, "/spec/tls")) {
         router.tls = true;
-        addReference(entry, "Secret", tls, "secretName", Origin::Tls);
+        addReference(entry, "Secret", tls, "secretName", EdgeOrigin::Tls);
     }
     for (const std::string& listener : elementsAt(tree, "/spec/listeners"))
         for (const std::string& secret : elementsAt(tree, listener + "/tls/certificateRefs"))
             if (!valueAt(tree, secret).contains("namespace"))
-                addReference(entry, "Secret", secret, "name", Origin::Tls);
+                addReference(entry, "Secret", secret, "name", EdgeOrigin::Tls);
     return router;
 }
 

@@ -18,7 +18,7 @@ struct Reference {
     std::string kind = {};
     Written name = {};
     std::vector<Written> keys = {}; // Empty: all keys.
-    Origin origin = Origin::Spec;
+    EdgeOrigin origin = EdgeOrigin::Spec;
     bool optional = false;
 };
 

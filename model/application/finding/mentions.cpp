@@ -88,7 +88,7 @@ public:
             readArguments(container, variables);
         }
         for (const Reference& reference : workload_.references)
-            if (reference.kind == "ConfigMap" && reference.origin == Origin::Files)
+            if (reference.kind == "ConfigMap" && reference.origin == EdgeOrigin::Files)
                 readFiles(reference);
         return std::move(mentions_);
     }
@@ -110,7 +110,7 @@ private:
     Variable keyOfConfigMap(const std::string& name, const std::string& key) const {
         return {textAt(dataOf(name), key.c_str()).str(),
                 {{},
-                 Origin::ConfigMap,
+                 EdgeOrigin::ConfigMap,
                  {MAQUETA_TEXT("Application", "in the key {key} of the ConfigMap {name}"),
                   {{"key", key}, {"name", name}}},
                  {"ConfigMap", workload_.node.id.ns, name},
@@ -123,7 +123,7 @@ private:
         if (!calls) return;
         const Mention source{
             {},
-            Origin::Annotation,
+            EdgeOrigin::Annotation,
             {MAQUETA_TEXT("Application", "in the annotation {name}"), {{"name", note}}},
             workload_.node.id,
             workload_.podPointer + "/metadata/annotations" + pointerToken(note)};
@@ -154,11 +154,11 @@ private:
         if (const Json& key = at(from, "configMapKeyRef"); key.is_object())
             return keyOfConfigMap(textAt(key, "name").str(), textAt(key, "key").str());
         if (textAt(at(from, "fieldRef"), "fieldPath") == "metadata.namespace")
-            return {workload_.node.id.ns, {{}, Origin::Spec}};
+            return {workload_.node.id.ns, {{}, EdgeOrigin::Spec}};
         if (from.is_object()) return {"$", {}};
         return {expanded(textAt(variable, "value"), before),
                 {{},
-                 Origin::Variable,
+                 EdgeOrigin::Variable,
                  {MAQUETA_TEXT("Application", "in the variable {name}"),
                   {{"name", textAt(variable, "name").str()}}},
                  workload_.node.id,
@@ -194,7 +194,7 @@ private:
                 pointers.push_back(std::move(pointer));
             }
         Mention source{{},
-                       Origin::Argument,
+                       EdgeOrigin::Argument,
                        {MAQUETA_TEXT("Application", "in the command of the container {name}"),
                         {{"name", textAt(valueAt(tree_, container), "name").str()}}},
                        workload_.node.id};

@@ -10,7 +10,7 @@ namespace maqueta::application::finding {
 
 struct Mention {
     Address address = {};
-    Origin origin = Origin::Variable;
+    EdgeOrigin origin = EdgeOrigin::Variable;
     base::Sentence found = {};
     // The object and JSON pointer of the text, which may still hold references there.
     ObjectId holder = {};

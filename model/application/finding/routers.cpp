@@ -95,7 +95,7 @@ void checkGateway(Findings& findings, const Entry& gateway, const api::gateway::
 void checkRoute(Findings& findings, const Entry& route, const api::gateway::Objects& objects) {
     const api::gateway::HttpRoute& read = api::gateway::readHttpRoute(*route.object);
     for (const api::gateway::ParentReference& parent : read.parentRefs) {
-        const api::gateway::Verdict verdict = objects.judge(*route.object, parent);
+        const api::gateway::RouteAcceptance verdict = objects.judge(*route.object, parent);
         if (!verdict.gateway || !verdict.attachments.empty()) continue;
         const char* why =
             verdict.reason == "NoMatchingParent"

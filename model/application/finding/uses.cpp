@@ -20,10 +20,10 @@ void addKeys(Json& made, const Entry& user, const Reference& wanted) {
     for (const Reference& reference : user.references)
         if (namesTheSame(reference, wanted))
             for (const Written& key : reference.keys) data[key.text] = "";
-    if (wanted.origin == Origin::Tls) {
+    if (wanted.origin == EdgeOrigin::Tls) {
         made["type"] = "kubernetes.io/tls";
         data = {{"tls.crt", ""}, {"tls.key", ""}};
-    } else if (wanted.origin == Origin::PullSecret) {
+    } else if (wanted.origin == EdgeOrigin::PullSecret) {
         made["type"] = "kubernetes.io/dockerconfigjson";
         data[".dockerconfigjson"] = base::encodeBase64(R"({"auths": {}})");
     }

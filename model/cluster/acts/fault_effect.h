@@ -1,5 +1,6 @@
 // FaultEffect has one function for each fault of a machine or a process. The function makes the
-// world match the fault, or undoes that when the fault is healed. Only Hands::applyFault calls it.
+// world match the fault, or undoes that when the fault is healed. Only HardwareActs::applyFault
+// calls it.
 //
 // After a saved state is loaded, an effect runs again: before any process runs, or when its
 // process starts if the row says appliedAtStart.

@@ -40,7 +40,7 @@ public:
                             {{"machine", spec.like}}});
         if (spec.cpuMilli <= 0 || spec.memoryBytes <= 0)
             return refusal({MAQUETA_TEXT("Refusals", "a machine needs CPU and memory")});
-        step_.hands().addMachine(spec);
+        step_.hardware().addMachine(spec);
         return {};
     }
     Status operator()(const RemoveMachine& act) {
@@ -63,7 +63,7 @@ public:
                                  "{machine} cannot be removed: the cluster needs its {what}"),
                     text(role));
             if (member && !act.byForce) return step_.etcdOperator().beginLeaving(id);
-            step_.hands().removeMachine(id);
+            step_.hardware().removeMachine(id);
             return {};
         });
     }
@@ -145,21 +145,21 @@ public:
         for (const CutNetwork& cut : w_.cuts())
             if (cut == act)
                 return refusal({MAQUETA_TEXT("Refusals", "the network is cut there already")});
-        step_.hands().cut(act);
+        step_.hardware().cut(act);
         return {};
     }
     Status operator()(const HealNetwork&) {
-        if (!step_.hands().networkBroken())
+        if (!step_.hardware().networkBroken())
             return refusal({MAQUETA_TEXT("Refusals", "the network is not cut: nothing to repair")});
-        step_.hands().healNetwork();
+        step_.hardware().healNetwork();
         return {};
     }
-    Status operator()(const HealCut& act) { return step_.hands().healCut(act.cut); }
-    Status operator()(const InjectFault& act) { return step_.hands().injectFault(act.fault); }
-    Status operator()(const HealFault& act) { return step_.hands().healFault(act.fault); }
-    Status operator()(const HealEverything&) { return step_.hands().healEverything(); }
-    Status operator()(const SetUsage& act) { return step_.hands().setUsage(act); }
-    Status operator()(const Misbehave& act) { return step_.hands().misbehave(act); }
+    Status operator()(const HealCut& act) { return step_.hardware().healCut(act.cut); }
+    Status operator()(const InjectFault& act) { return step_.hardware().injectFault(act.fault); }
+    Status operator()(const HealFault& act) { return step_.hardware().healFault(act.fault); }
+    Status operator()(const HealEverything&) { return step_.hardware().healEverything(); }
+    Status operator()(const SetUsage& act) { return step_.hardware().setUsage(act); }
+    Status operator()(const Misbehave& act) { return step_.hardware().misbehave(act); }
     Status operator()(const SetVisitors& act) { return step_.visits().set(act); }
     Status operator()(const SendRequest& act) { return step_.visits().follow(act); }
     Status operator()(const SaveSnapshot& act) {
@@ -191,21 +191,21 @@ public:
     }
     Status operator()(const ChangeMachine& act) {
         return onMachine(act.machine, [&](network::MachineId id) -> Status {
-            step_.hands().changeMachine(id, act);
+            step_.hardware().changeMachine(id, act);
             if (!w_.machine(id).on) return {};
             if (Status off = (*this)(PowerOff{act.machine}); !off) return off;
             return (*this)(PowerOn{act.machine});
         });
     }
     Status operator()(const ClientRequest& request) {
-        auto errands = errandsOf(request, number_, w_.storeRoot().table);
-        if (!errands) return errands.error();
-        return step_.hands().ask(*std::move(errands));
+        auto requests = requestsOf(request, number_, w_.storeRoot().table);
+        if (!requests) return requests.error();
+        return step_.hardware().ask(*std::move(requests));
     }
     Status operator()(const auto& request) {
-        auto errands = errandsOf(Intervention(request), number_);
-        if (!errands) return errands.error();
-        return step_.hands().ask(*std::move(errands));
+        auto requests = requestsOf(Intervention(request), number_);
+        if (!requests) return requests.error();
+        return step_.hardware().ask(*std::move(requests));
     }
 
 private:
@@ -232,12 +232,12 @@ private:
     }
     Status cable(const std::string& name, bool plugged) {
         return onMachine(name, [&](network::MachineId id) -> Status {
-            if (step_.hands().plugged(id) == plugged)
+            if (step_.hardware().plugged(id) == plugged)
                 return about(
                     name,
                     plugged ? MAQUETA_TEXT("Refusals", "the cable of {machine} is plugged already")
                             : MAQUETA_TEXT("Refusals", "the cable of {machine} is out already"));
-            step_.hands().plug(id, plugged);
+            step_.hardware().plug(id, plugged);
             Beat b = machineBeat(id, plugged ? BeatKind::CablePlugged : BeatKind::CablePulled,
                                  plugged ? "is plugged in again" : "has its cable pulled");
             if (!plugged)
@@ -296,8 +296,8 @@ private:
 // ask.
 bool canBeAsked(const World& w, const Intervention& act) {
     const auto* ofClient = std::get_if<ClientRequest>(&act);
-    if (ofClient ? !errandsOf(*ofClient, 0, w.storeRoot().table)
-                 : !isRequest(act) || !errandsOf(act, 0))
+    if (ofClient ? !requestsOf(*ofClient, 0, w.storeRoot().table)
+                 : !isRequest(act) || !requestsOf(act, 0))
         return false;
     for (std::uint32_t i = 0; i < w.processCount(); ++i) {
         const World::Process& p = w.process(network::ProcessId{i});

@@ -1,5 +1,5 @@
 // This file sends an exchange on its way: from a program in a pod, or from a person's computer.
-#include "cluster/acts/hands.h"
+#include "cluster/acts/hardware_acts.h"
 #include "cluster/containers/api_calls.h"
 #include "cluster/containers/exchanges.h"
 #include "cluster/load/dns_service.h"
@@ -206,7 +206,7 @@ base::Status Exchanges::connect(const ConnectToPod& act) {
     using Way = ConnectToPod::Way;
     const bool toPod = act.way == Way::PortForward || (act.way == Way::Proxy && act.to.empty());
     const PodPlace place = toPod ? findPod(w_, act.ns, act.pod) : PodPlace();
-    if (toPod && !place.record) return hands().refuseTarget(act.ns, act.pod, {});
+    if (toPod && !place.record) return hardware().refuseTarget(act.ns, act.pod, {});
     if (!toPod)
         if (base::Status known = checkAim(act.to); !known) return known;
     const auto port = static_cast<std::uint16_t>(std::clamp<std::int32_t>(act.port, 0, UINT16_MAX));

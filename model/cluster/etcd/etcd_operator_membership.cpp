@@ -149,7 +149,7 @@ void EtcdOperator::afterParting(const store::ConfState& conf) {
             const std::vector<network::ProcessId> processes = m.processes;
             for (const network::ProcessId p : processes)
                 supervisor().stopProcess(p, Supervisor::Ending::Crash);
-            hands().removeMachine(network::MachineId{i});
+            hardware().removeMachine(network::MachineId{i});
         } else
             startEmptyMember(network::MachineId{i});
     }
@@ -189,7 +189,7 @@ base::Status EtcdOperator::beginLeaving(network::MachineId id) {
     if (auto stays = whyItStays(w_.quorum(electorate), member, m.spec.name))
         return base::refusal(*std::move(stays));
     if (member.membership == Membership::None) {
-        hands().removeMachine(id);
+        hardware().removeMachine(id);
         return {};
     }
     w_.machines_.write(id.value).parting = World::Parting::MachineGoes;

@@ -39,8 +39,8 @@ void Reporter::note(network::ProcessId self, const EvictionBlocked& blocked) {
 
 std::vector<DrainPicture> drainsOf(const World& world) {
     std::vector<DrainPicture> drains;
-    world.forEachDrain([&](const Errand& errand, const DrainProgress* progress) {
-        DrainPicture drain{.act = errand.act, .node = errand.name.str(), .blocked = {}};
+    world.forEachDrain([&](const KubectlRequest& request, const DrainProgress* progress) {
+        DrainPicture drain{.act = request.act, .node = request.name.str(), .blocked = {}};
         if (progress) {
             drain.left = progress->left;
             const store::Root root = world.storeRoot();

@@ -47,24 +47,24 @@ Versioned DryRun::find(Kind kind, std::string_view ns, std::string_view name) co
     return {api::ObjectRef(object), found->modRevision};
 }
 
-std::optional<Refusal> DryRun::apply(const Errand& errand) {
-    const Json& body = errand.json->value;
+std::optional<Refusal> DryRun::apply(const KubectlRequest& request) {
+    const Json& body = request.json->value;
     std::optional<api::CustomKind> custom;
-    if (errand.kind == Kind::Other) {
-        custom = api::findCustomKind(table_, errand.apiVersion, errand.kindName);
+    if (request.kind == Kind::Other) {
+        custom = api::findCustomKind(table_, request.apiVersion, request.kindName);
         if (!custom)
             return Refusal{
-                "kind", api::unknownKind(errand.apiVersion, errand.kindName).message.str(), true};
+                "kind", api::unknownKind(request.apiVersion, request.kindName).message.str(), true};
     }
     // Kubernetes says only in Go's words which field of a body it cannot read.
     std::vector<std::string> unknown;
     std::string wrong;
     const auto read = api::decode(
-        body, {.expected = errand.kind, .unknownFields = &unknown, .wrongField = &wrong});
+        body, {.expected = request.kind, .unknownFields = &unknown, .wrongField = &wrong});
     if (!read) return Refusal{wrong, (wrong.empty() ? "" : wrong + ": ") + read.error().message};
 
-    const bool namespaced = custom ? custom->namespaced : api::info(errand.kind).namespaced;
-    const base::Text ns = namespaced ? errand.ns : base::Text();
+    const bool namespaced = custom ? custom->namespaced : api::info(request.kind).namespaced;
+    const base::Text ns = namespaced ? request.ns : base::Text();
     const bool ownsNamespaces =
         std::find(everyClustersNamespaces.begin(), everyClustersNamespaces.end(), ns.view()) !=
         everyClustersNamespaces.end();
@@ -75,16 +75,16 @@ std::optional<Refusal> DryRun::apply(const Errand& errand) {
     api::RequestContext context;
     context.rng = &rng;
     context.ns = ns;
-    context.fieldValidation = errand.validation;
+    context.fieldValidation = request.validation;
     if (custom) context.plural = custom->plural;
-    if (custom) api::custom::describeKind(context, table_, errand.apiVersion, errand.kindName);
+    if (custom) api::custom::describeKind(context, table_, request.apiVersion, request.kindName);
     if (runs_) context.source = this;
-    const Versioned before = custom ? Versioned{} : find(errand.kind, ns, errand.name);
-    if (before) context.name = errand.name;
+    const Versioned before = custom ? Versioned{} : find(request.kind, ns, request.name);
+    if (before) context.name = request.name;
     const api::Outcome outcome =
         before ? api::preparePatch(context, before, api::PatchType::Merge,
-                                   patchFor(errand, api::encode(before)), api::Subresource::None)
-               : api::prepareCreate(context, errand.kind, body);
+                                   patchFor(request, api::encode(before)), api::Subresource::None)
+               : api::prepareCreate(context, request.kind, body);
     if (!outcome)
         return Refusal{unknown.empty() ? fieldOf(outcome.failure()) : unknown.front(),
                        outcome.failure().message.str()};

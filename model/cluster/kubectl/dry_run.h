@@ -6,7 +6,7 @@
 #pragma once
 
 #include "api/registry/registry.h"
-#include "cluster/kubectl/errand.h"
+#include "cluster/kubectl/kubectl_request.h"
 #include "store/value.h"
 
 #include <optional>
@@ -26,8 +26,8 @@ public:
     // Without a cluster, all that an object refers to counts as found, but for definitions.
     explicit DryRun(const store::Root* cluster);
 
-    // `errand` applies an object. Nothing when the object is accepted.
-    std::optional<Refusal> apply(const Errand& errand);
+    // `request` applies an object. Nothing when the object is accepted.
+    std::optional<Refusal> apply(const KubectlRequest& request);
 
     api::Versioned find(api::Kind kind, std::string_view ns, std::string_view name) const override;
 

@@ -5,7 +5,7 @@
 #include "api/patching/changes.h"
 #include "api/patching/patch.h"
 #include "base/bytes/base64.h"
-#include "cluster/kubectl/errand.h"
+#include "cluster/kubectl/kubectl_request.h"
 
 namespace maqueta::cluster {
 namespace {
@@ -112,17 +112,17 @@ Json asStored(api::Kind kind, const Json& manifest) {
 
 } // namespace
 
-Json editPatch(const Errand& errand, const Json& live) {
-    const Json before = asStored(errand.kind, errand.before->value);
-    const Json after = asStored(errand.kind, errand.json->value);
+Json editPatch(const KubectlRequest& request, const Json& live) {
+    const Json before = asStored(request.kind, request.before->value);
+    const Json after = asStored(request.kind, request.json->value);
     const Json last = api::lastAppliedOf(live);
     const Json whole = withoutStatus(live);
     // The server fills the defaults in again. One that stayed might contradict the change, as
     // `rollingUpdate` does when the strategy becomes Recreate.
-    const Json bare = api::withoutDefaults(errand.kind, whole, last);
-    Json changed = api::withChanges(errand.kind, bare, before, after);
-    const Json old = last.is_null() ? last : asStored(errand.kind, last);
-    const Json noted = last.is_null() ? last : api::withChanges(errand.kind, old, before, after);
+    const Json bare = api::withoutDefaults(request.kind, whole, last);
+    Json changed = api::withChanges(request.kind, bare, before, after);
+    const Json old = last.is_null() ? last : asStored(request.kind, last);
+    const Json noted = last.is_null() ? last : api::withChanges(request.kind, old, before, after);
     if (changed == bare && noted == old) return Json::object();
     const auto hasNotes = [](const Json& object) {
         return api::codec::at(api::codec::at(object, "metadata"), "annotations").is_object();
@@ -182,15 +182,15 @@ Json applyPatch(const Json& live, const Json& manifest) {
     return patch;
 }
 
-Json patchFor(const Errand& errand, const Json& live) {
-    const Json& manifest = errand.json->value;
+Json patchFor(const KubectlRequest& request, const Json& live) {
+    const Json& manifest = request.json->value;
     // kubectl cannot note what it applied there. The API server says what is wrong with it.
     const Json& given = api::codec::at(api::codec::at(manifest, "metadata"), "annotations");
     if (!given.is_null() && !given.is_object()) return manifest;
     const bool plain =
-        errand.kind == api::Kind::Other || errand.validation == api::FieldValidation::AsBefore;
+        request.kind == api::Kind::Other || request.validation == api::FieldValidation::AsBefore;
     if (plain) return applyPatch(live, manifest);
-    Json merged = api::applyManifest(errand.kind, live, withoutStatus(lastApplied(live)),
+    Json merged = api::applyManifest(request.kind, live, withoutStatus(lastApplied(live)),
                                      withoutStatus(manifest));
     // The same text as when the object was created, or none.
     const Json annotated = withLastApplied(manifest);

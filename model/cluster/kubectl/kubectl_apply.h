@@ -6,7 +6,7 @@
 
 namespace maqueta::cluster {
 
-struct Errand;
+struct KubectlRequest;
 
 // What `kubectl get -o yaml` printed holds fields that the server writes: resourceVersion, uid,
 // creationTimestamp, generation, managedFields, and the annotation of the last apply. Without them
@@ -28,12 +28,12 @@ base::Json withLastApplied(const base::Json& manifest);
 
 // What is sent to change `live`: a strategic merge of three sides for kinds that the API has a
 // schema of, so that lists merge by their keys; a plain one for custom resources.
-base::Json patchFor(const Errand& errand, const base::Json& live);
+base::Json patchFor(const KubectlRequest& request, const base::Json& live);
 
 // Returns the merge patch that makes an edit's changes in `live`, or an empty one. They are made in
 // the annotation of the last apply, too: so a later apply of a file that lacks a field which the
 // edit added removes that field.
-base::Json editPatch(const Errand& errand, const base::Json& live);
+base::Json editPatch(const KubectlRequest& request, const base::Json& live);
 
 // A JSON merge patch (RFC 7386) that makes `live` what the manifest wants: wanted fields that
 // differ are set, fields that were applied last time and are no longer wanted are removed, all

@@ -51,20 +51,20 @@ Person::Person(PersonOptions options, sim::Rng rng)
     : options_(options)
     , client_(api::ClientOptions{.userAgent = "kubectl", .timeout = options.requestTimeout}, rng) {}
 
-void Person::ask(std::vector<Errand> errands, PersonOutbox& out) {
+void Person::ask(std::vector<KubectlRequest> requests, PersonOutbox& out) {
     const bool idle = queue_.empty();
     lastAsked_ = out.now();
-    for (Errand& e : errands) queue_.set(nextErrand_++, std::move(e));
+    for (KubectlRequest& e : requests) queue_.set(nextRequest_++, std::move(e));
     if (idle && !queue_.empty()) begin(out);
 }
 
 bool Person::followed(sim::Time now) const {
-    return busy() && stage_ != Stage::Draining && front().type != Errand::Type::Client &&
+    return busy() && stage_ != Stage::Draining && front().type != KubectlRequest::Type::Client &&
            now < lastAsked_ + options_.patience;
 }
 
-std::vector<Errand> Person::takeBehindDrain() {
-    std::vector<Errand> behind;
+std::vector<KubectlRequest> Person::takeBehindDrain() {
+    std::vector<KubectlRequest> behind;
     if (stage_ != Stage::Draining) return behind;
     while (queue_.size() > 1) {
         auto second = queue_.begin();
@@ -76,8 +76,8 @@ std::vector<Errand> Person::takeBehindDrain() {
 }
 
 void Person::send(base::Ref<api::Request> request, PersonOutbox& out) {
-    const Errand& e = front();
-    if (e.type == Errand::Type::Drain) { // asks for the pods of its node
+    const KubectlRequest& e = front();
+    if (e.type == KubectlRequest::Type::Drain) { // asks for the pods of its node
         request->kind = api::Kind::Pod;
     } else if (stage_ == Stage::Listing) {
         request->kind = api::Kind::ReplicaSet;
@@ -88,7 +88,8 @@ void Person::send(base::Ref<api::Request> request, PersonOutbox& out) {
         request->kindName = e.kindName;
         request->ns = e.ns;
         request->name = e.name;
-        if (e.type == Errand::Type::Apply || e.ofEdit) request->fieldValidation = e.validation;
+        if (e.type == KubectlRequest::Type::Apply || e.ofEdit)
+            request->fieldValidation = e.validation;
     }
     request->userAgent = "kubectl";
     awaited_ = ++lastTicket_;
@@ -96,52 +97,52 @@ void Person::send(base::Ref<api::Request> request, PersonOutbox& out) {
 }
 
 void Person::begin(PersonOutbox& out) {
-    const Errand& e = front();
+    const KubectlRequest& e = front();
     auto request = base::makeRef<api::Request>();
     stage_ = Stage::Writing;
-    if (e.type == Errand::Type::Client) {
+    if (e.type == KubectlRequest::Type::Client) {
         awaited_ = ++lastTicket_;
         return client_.callOnce(e.request, awaited_, out);
     }
     switch (e.type) {
-    case Errand::Type::Create:
+    case KubectlRequest::Type::Create:
         request->verb = api::Verb::Create;
         request->json = base::shareJson(withLastApplied(e.json->value));
         break;
-    case Errand::Type::Apply:
-    case Errand::Type::Edit:
-    case Errand::Type::SetImage:
-    case Errand::Type::UndoRollout:
+    case KubectlRequest::Type::Apply:
+    case KubectlRequest::Type::Edit:
+    case KubectlRequest::Type::SetImage:
+    case KubectlRequest::Type::UndoRollout:
         // kubectl apply reads first, and then creates or patches; kubectl set image looks for the
         // container; kubectl rollout undo for the ReplicaSets.
         stage_ = Stage::Reading;
         request->verb = api::Verb::Get;
         request->resourceVersion = -1;
         break;
-    case Errand::Type::Patch:
+    case KubectlRequest::Type::Patch:
         request->verb = api::Verb::Patch;
         request->sub = e.sub;
         request->json = e.json;
         request->patchType = e.patchType;
         break;
-    case Errand::Type::Delete:
+    case KubectlRequest::Type::Delete:
         request->verb = api::Verb::Delete;
         request->remove.graceSeconds = e.graceSeconds;
         request->remove.propagation = api::Propagation::Background;
         break;
-    case Errand::Type::Drain:
+    case KubectlRequest::Type::Drain:
         stage_ = Stage::Reading;
         request->verb = api::Verb::List;
         request->resourceVersion = -1;
         request->list.fieldSelector = {{.path = "spec.nodeName", .equal = true, .value = e.name}};
         break;
-    case Errand::Type::Client: break;
+    case KubectlRequest::Type::Client: break;
     }
     send(std::move(request), out);
 }
 
 void Person::onReply(const api::Response& response, PersonOutbox& out) {
-    if (front().type == Errand::Type::Client)
+    if (front().type == KubectlRequest::Type::Client)
         return finish(response, clientVerb(*front().request), out);
     const bool repeated = stage_ == Stage::Reading && response.failure.reason == "ConnectionReset";
     // A finalizer keeps a replaced object for a moment.
@@ -149,11 +150,11 @@ void Person::onReply(const api::Response& response, PersonOutbox& out) {
     const bool unreachable = lingers || (response.code == 0 && !repeated) || response.code == 503 ||
                              awaitsDefinition(front(), response);
     if (unreachable && ++attempt_ < options_.attempts) return pause(options_.retryEvery, out);
-    const Errand& e = front();
-    if (e.type == Errand::Type::Drain && response.ok()) return drain(response, out);
+    const KubectlRequest& e = front();
+    if (e.type == KubectlRequest::Type::Drain && response.ok()) return drain(response, out);
     if (stage_ == Stage::Listing && response.ok()) return undoRollout(response, out);
     const bool read = stage_ == Stage::Reading && response.ok();
-    if (read && e.type == Errand::Type::UndoRollout) {
+    if (read && e.type == KubectlRequest::Type::UndoRollout) {
         deployment_ = response.object;
         auto request = base::makeRef<api::Request>();
         request->verb = api::Verb::List;
@@ -162,7 +163,7 @@ void Person::onReply(const api::Response& response, PersonOutbox& out) {
         stage_ = Stage::Listing;
         return send(std::move(request), out);
     }
-    if (read && e.type == Errand::Type::SetImage) return setImage(response, out);
+    if (read && e.type == KubectlRequest::Type::SetImage) return setImage(response, out);
     if (read) {
         const Json live = api::encode(response.object);
         const Json patch = e.ofEdit ? editPatch(e, live) : patchFor(e, live);
@@ -174,19 +175,19 @@ void Person::onReply(const api::Response& response, PersonOutbox& out) {
         stage_ = Stage::Writing;
         return send(std::move(request), out);
     }
-    if (stage_ == Stage::Reading && response.code == 404 && e.type == Errand::Type::Apply) {
+    if (stage_ == Stage::Reading && response.code == 404 && e.type == KubectlRequest::Type::Apply) {
         auto request = base::makeRef<api::Request>();
         request->verb = api::Verb::Create;
         request->json = base::shareJson(withLastApplied(e.json->value));
         stage_ = Stage::Writing;
         return send(std::move(request), out);
     }
-    const std::string_view verb = e.type == Errand::Type::Delete        ? "deleted"
-                                  : e.type == Errand::Type::Patch       ? "patched"
-                                  : e.type == Errand::Type::SetImage    ? "image updated"
-                                  : e.type == Errand::Type::UndoRollout ? "rolled back"
-                                  : response.code == 201                ? "created"
-                                                                        : "configured";
+    const std::string_view verb = e.type == KubectlRequest::Type::Delete        ? "deleted"
+                                  : e.type == KubectlRequest::Type::Patch       ? "patched"
+                                  : e.type == KubectlRequest::Type::SetImage    ? "image updated"
+                                  : e.type == KubectlRequest::Type::UndoRollout ? "rolled back"
+                                  : response.code == 201                        ? "created"
+                                                                                : "configured";
     finish(response, verb, out);
 }
 
@@ -222,7 +223,7 @@ void Person::refuse(int code, std::string_view reason, const std::string& messag
 
 // kubectl/pkg/cmd/set/set_image.go: the container must be there.
 void Person::setImage(const api::Response& read, PersonOutbox& out) {
-    const Errand& e = front();
+    const KubectlRequest& e = front();
     const Json object = api::encode(read.object);
     const Json::json_pointer path(e.kind == api::Kind::Pod ? "/spec/containers"
                                   : e.kind == api::Kind::CronJob
@@ -250,17 +251,17 @@ void Person::setImage(const api::Response& read, PersonOutbox& out) {
 }
 
 void Person::finish(const api::Response& response, std::string_view verb, PersonOutbox& out) {
-    const Errand e = front();
-    ErrandEnd end{.act = e.act,
-                  .title = e.title,
-                  .verb = verb,
-                  .ok = response.ok(),
-                  .code = response.code,
-                  .reason = response.failure.reason,
-                  .message = response.ok() ? e.remark : response.failure.message,
-                  .object = response.object,
-                  .warnings = response.warnings};
-    if (e.type == Errand::Type::Client) {
+    const KubectlRequest e = front();
+    KubectlRequestEnd end{.act = e.act,
+                          .title = e.title,
+                          .verb = verb,
+                          .ok = response.ok(),
+                          .code = response.code,
+                          .reason = response.failure.reason,
+                          .message = response.ok() ? e.remark : response.failure.message,
+                          .object = response.object,
+                          .warnings = response.warnings};
+    if (e.type == KubectlRequest::Type::Client) {
         end.client = e.request->userAgent;
         end.answer = base::makeRef<api::Response>(response);
     }

@@ -2,15 +2,15 @@
 // balancer, one after another, as kubectl does, and reports how each ended.
 //
 // Owned by the cluster. Each terminal is a process of the client's machine with a connection of its
-// own; the cluster opens as many as there are commands at a time (hands_terminals.cpp), so that
-// none holds up another. A command that loses its connection before an answer came tries again for
-// a while when repeating it is harmless (apply, get, scale to a number, set image, delete by name,
-// undo of a rollout), as a person would: unless its client has done so already.
+// own; the cluster opens as many as there are commands at a time (hardware_acts_terminals.cpp), so
+// that none holds up another. A command that loses its connection before an answer came tries again
+// for a while when repeating it is harmless (apply, get, scale to a number, set image, delete by
+// name, undo of a rollout), as a person would: unless its client has done so already.
 #pragma once
 
 #include "api/client/client.h"
 #include "cluster/kubectl/drain_progress.h"
-#include "cluster/kubectl/errand.h"
+#include "cluster/kubectl/kubectl_request.h"
 #include "cluster/kubectl/options.h"
 #include "sim/persistent_map.h"
 
@@ -19,7 +19,7 @@
 namespace maqueta::cluster {
 
 // How an errand ended.
-struct ErrandEnd {
+struct KubectlRequestEnd {
     std::uint64_t act = 0;
     base::Text title{};
     base::Text verb{}; // "created", "configured", "unchanged", "deleted", "patched"
@@ -37,7 +37,7 @@ struct ErrandEnd {
 
 class PersonOutbox : public api::Outbox {
 public:
-    virtual void ended(const ErrandEnd& end) = 0;
+    virtual void ended(const KubectlRequestEnd& end) = 0;
     // Told once for each pod, when its budget first forbids that it goes.
     virtual void blocked(const EvictionBlocked& blocked) = 0;
 };
@@ -47,7 +47,7 @@ public:
     Person() = default;
     Person(PersonOptions options, sim::Rng rng);
 
-    void ask(std::vector<Errand> errands, PersonOutbox& out);
+    void ask(std::vector<KubectlRequest> requests, PersonOutbox& out);
     void onMessage(const api::ToClient& message, PersonOutbox& out);
     void onConnectionLost(api::ConnectionEnd how, PersonOutbox& out);
     void onTimer(std::uint64_t token, PersonOutbox& out);
@@ -60,13 +60,13 @@ public:
     bool edits() const { return busy() && front().ofEdit; }
     // What was to follow a drain: nobody waits for the end of one. It is forgotten here.
     bool hasMoreBehindDrain() const { return stage_ == Stage::Draining && queue_.size() > 1; }
-    std::vector<Errand> takeBehindDrain();
+    std::vector<KubectlRequest> takeBehindDrain();
     // Of every drain that was asked for here and has not ended; without progress it has not begun.
     template <class F>
     void forEachDrain(F&& f) const {
         const DrainProgress* progress = stage_ == Stage::Draining ? &drain_ : nullptr;
-        for (const auto& [number, errand] : queue_) {
-            if (errand.type == Errand::Type::Drain) f(errand, progress);
+        for (const auto& [number, request] : queue_) {
+            if (request.type == KubectlRequest::Type::Drain) f(request, progress);
             progress = nullptr;
         }
     }
@@ -75,7 +75,7 @@ private:
     class Ear;
     enum class Stage : std::uint8_t { Idle, Reading, Listing, Writing, Pausing, Draining };
 
-    const Errand& front() const { return queue_.begin().value(); }
+    const KubectlRequest& front() const { return queue_.begin().value(); }
     void begin(PersonOutbox& out);
     void onReply(const api::Response& response, PersonOutbox& out);
     void setImage(const api::Response& read, PersonOutbox& out);
@@ -96,8 +96,8 @@ private:
 
     PersonOptions options_;
     api::Client client_;
-    sim::PersistentMap<std::uint64_t, Errand> queue_; // in order; the first is under way
-    std::uint64_t nextErrand_ = 1;
+    sim::PersistentMap<std::uint64_t, KubectlRequest> queue_; // in order; the first is under way
+    std::uint64_t nextRequest_ = 1;
     sim::Time lastAsked_;
     Stage stage_ = Stage::Idle;
     api::Versioned deployment_; // UndoRollout: as it was read, while its ReplicaSets are listed

@@ -37,7 +37,7 @@ std::string quoted(const DrainProgress::Pod& pod) {
 } // namespace
 
 void Person::drain(const api::Response& listed, PersonOutbox& out) {
-    const Errand& e = front();
+    const KubectlRequest& e = front();
     std::string alone;
     drain_ = {};
     for (const api::Versioned& item : listed.items) {
@@ -150,7 +150,7 @@ void Person::leave(std::uint32_t pod, std::string error, PersonOutbox& out) {
     p.gone = true;
     --drain_.left;
     if (error.empty()) {
-        const Errand of = errandFor(front().act, "Pod", p.ns, p.name);
+        const KubectlRequest of = requestFor(front().act, "Pod", p.ns, p.name);
         out.ended({.act = of.act, .title = of.title, .verb = "evicted", .ok = true, .code = 200});
     } else {
         drain_.errors.write().push_back(std::move(error));

@@ -132,8 +132,8 @@ struct PodWork {
     network::MachineId machine;
     sim::Time freeAt;        // When its queued work is done.
     std::int64_t lately = 0; // Requests since the last charge.
-    sim::Duration spent;     // CPU time of those requests.
-    base::Text container;    // The container that is charged.
+    sim::Duration cpuSinceCharge;
+    base::Text container; // The container that is charged.
 };
 
 // `kubectl logs` shows a pod's requests from here. A line is added whenever the pod is charged.

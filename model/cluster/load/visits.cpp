@@ -274,7 +274,7 @@ void Visits::charge() {
     std::map<base::Text, PodWork>& all = state().work;
     for (auto it = all.begin(); it != all.end();) {
         PodWork& work = it->second;
-        const auto used = static_cast<std::int32_t>(work.spent.ns * 1000 / passed.ns);
+        const auto used = static_cast<std::int32_t>(work.cpuSinceCharge.ns * 1000 / passed.ns);
         const node::PodRecord* record = w_.runtimes_[work.machine.value]->find(it->first);
         const node::ContainerRecord* server = record ? record->find(work.container) : nullptr;
         const bool runs = server && w_.machine(work.machine).on;
@@ -284,7 +284,7 @@ void Visits::charge() {
                 .setVisitsUse(it->first, work.container, used);
         const bool over = !runs || (used == 0 && work.freeAt < now());
         work.lately = 0;
-        work.spent = {};
+        work.cpuSinceCharge = {};
         it = over ? all.erase(it) : std::next(it);
     }
 }

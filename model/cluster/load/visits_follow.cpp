@@ -3,7 +3,7 @@
 // it then. For all other visits these functions do nothing.
 #include "api/codec/codec.h"
 #include "api/kinds/pod.h"
-#include "cluster/acts/hands.h"
+#include "cluster/acts/hardware_acts.h"
 #include "cluster/load/visits.h"
 #include "cluster/load/world_dataplane.h"
 #include "traffic/http/router_outline.h"
@@ -42,15 +42,15 @@ base::Status Visits::follow(const SendRequest& wish) {
         enter(std::move(visit), entranceOf(wish.to, 0));
         return {};
     }
-    const auto pods = hands().runningPods(wish.ns, wish.pod, wish.workload);
-    if (pods.empty()) return hands().refuseTarget(wish.ns, wish.pod, wish.workload);
+    const auto pods = hardware().runningPods(wish.ns, wish.pod, wish.workload);
+    if (pods.empty()) return hardware().refuseTarget(wish.ns, wish.pod, wish.workload);
     begin();
     readRules();
     const network::MachineId from = pods.front().machine;
     const node::PodRecord& record = *w_.runtime(from).find(pods.front().uid);
     const api::Pod* pod = WorldDataplane(w_).podNamed(record.ns, record.name);
     if (!pod || pod->meta.uid != record.uid)
-        return hands().refuseTarget(wish.ns, wish.pod, wish.workload);
+        return hardware().refuseTarget(wish.ns, wish.pod, wish.workload);
     followAnew(visit);
     visit.entry = from;
     ask(std::move(visit), ServingPod(*pod, from), from, readCall(wish.to));

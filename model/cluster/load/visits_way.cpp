@@ -221,7 +221,7 @@ std::optional<sim::Time> Visits::workOff(const Visit& visit, const node::PodReco
     work.machine = pod.machine;
     work.freeAt = std::max(now(), work.freeAt) + spent * 1000 / limit;
     work.lately += visit.stands;
-    work.spent = work.spent + spent;
+    work.cpuSinceCharge = work.cpuSinceCharge + spent;
     const sim::Duration alone = cost * 1000 / std::min<std::int64_t>(limit, 1000);
     return std::max(now() + alone, work.freeAt) + latenessOf(record, now());
 }

@@ -101,7 +101,7 @@ void Supervisor::startProcess(network::ProcessId id) {
     case ProcessKind::Kubelet:
     case ProcessKind::Client: clientPart(id, [](auto& part, auto& out) { part.start(out); }); break;
     }
-    hands().applyFaultsAtStart(id);
+    hardware().applyFaultsAtStart(id);
     tellStaticPods(w_.process(id).machine);
     if (isOfWrites(id)) reporter().watchWrites();
 }
@@ -189,11 +189,11 @@ void Supervisor::afterMember(network::ProcessId id) {
 void Supervisor::afterPart(network::ProcessId id) {
     const World::Process& p = w_.process(id);
     if (!p.running) return;
-    if (p.kind == ProcessKind::Client) return hands().goOnBehindDrain(id);
+    if (p.kind == ProcessKind::Client) return hardware().goOnBehindDrain(id);
     if (p.kind == ProcessKind::ControllerManager && w_.controllerManagers_[p.index]->asksCloud())
         for (const controllers::CloudRequest& request :
              w_.controllerManagers_.write(p.index).write().takeCloudRequests())
-            hands().serve(request);
+            hardware().serve(request);
     const bool exits =
         (p.kind == ProcessKind::Scheduler && w_.schedulers_[p.index]->wantsExit()) ||
         (p.kind == ProcessKind::ControllerManager && w_.controllerManagers_[p.index]->wantsExit());

@@ -118,7 +118,7 @@ bool isBookkeeping(const Beat& b) {
                                    *client, b.get(field::sentence) == "{client}: change {object}");
 }
 // A refusal is told. A conflict is not: the client reads the object again, and goes on.
-bool isBookkeeping(const ErrandEnd& end) {
+bool isBookkeeping(const KubectlRequestEnd& end) {
     const std::string_view title = end.title.view(); // "lease.coordination.k8s.io/name"
     return end.answer && (end.ok || end.code == 409) &&
            isBookkeeping(api::findKindByWord(title.substr(0, title.find_first_of("./"))),
@@ -216,7 +216,7 @@ void Reporter::note(network::ProcessId self, const store::Note& note) {
 
 // Why nobody could serve the request: what the person at the keyboard cannot see, and the window
 // can. Empty when a server answered and meant it.
-std::string Reporter::whyUnserved(network::ProcessId client, const ErrandEnd& end,
+std::string Reporter::whyUnserved(network::ProcessId client, const KubectlRequestEnd& end,
                                   const Quorum& quorum) const {
     if (end.message.view().find(store::errorText(store::ErrorCode::NoSpace)) !=
         std::string_view::npos)
@@ -260,7 +260,7 @@ void Reporter::rejoined(network::ProcessId self, std::uint64_t leaderId, std::ui
     beat(std::move(b));
 }
 
-void Reporter::note(network::ProcessId self, const ErrandEnd& end) {
+void Reporter::note(network::ProcessId self, const KubectlRequestEnd& end) {
     if (end.answer) observer().onAnswer(end.act, end.answer);
     if (isBookkeeping(end)) return;
     const std::string who = end.client.empty() ? "kubectl" : end.client.str();

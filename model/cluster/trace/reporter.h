@@ -22,7 +22,7 @@ public:
     void note(network::ProcessId self, const scheduler::Note& note);
     void note(network::ProcessId self, const controllers::Note& note);
     void note(network::ProcessId self, const node::Note& note);
-    void note(network::ProcessId self, const ErrandEnd& end);
+    void note(network::ProcessId self, const KubectlRequestEnd& end);
     void note(network::ProcessId self, const EvictionBlocked& blocked); // drains.cpp
     void repeatBeat(network::ProcessId self, const api::Repeat& repeat);
     // Tells when nothing can be changed any more, and when it can again: after each act, and after
@@ -38,7 +38,7 @@ private:
                                            const base::Text& deployment) const;
     std::optional<std::int64_t> deadlineOf(const node::PodName& pod) const;
     void rejoined(network::ProcessId self, std::uint64_t leaderId, std::uint64_t term);
-    std::string whyUnserved(network::ProcessId client, const ErrandEnd& end,
+    std::string whyUnserved(network::ProcessId client, const KubectlRequestEnd& end,
                             const Quorum& quorum) const;
     std::optional<sim::Duration> sinceRenewal(std::string_view node) const;
     Names silentNodes() const;

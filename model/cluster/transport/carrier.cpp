@@ -300,7 +300,7 @@ void Carrier::deliverToMember(Envelope& envelope) {
 void Carrier::deliverToClient(Envelope& envelope) {
     const network::ProcessId self = envelope.to.process();
     if (auto* scrape = std::get_if<api::MetricsScrape>(&envelope.body)) {
-        hands().shareLoads();
+        hardware().shareLoads();
         const World::Process& p = w_.process(self);
         const sim::Time now = w_.localTime(p.machine);
         const node::Runtime& runtime = w_.runtime(p.machine);

@@ -170,7 +170,7 @@ private:
         for (const base::Json& reference : written) {
             gateway::ParentReference parent;
             api::codec::readStruct(reference, parent);
-            const gateway::Verdict verdict = objects_.judge(route, parent);
+            const gateway::RouteAcceptance verdict = objects_.judge(route, parent);
             if (!verdict.gateway) continue;
             const base::Json& was =
                 entryWith(api::codec::at(storedStatusOf(route), "parents"), "parentRef", reference);

@@ -38,7 +38,7 @@ DaemonNodes::DaemonNodes(const api::PodTemplate& podTemplate) : template_(podTem
     template_.spec = sim::Cow<api::PodSpec>(std::move(spec));
 }
 
-Wish DaemonNodes::wishFor(const api::Node& node) const {
+ShouldRun DaemonNodes::shouldRunOn(const api::Node& node) const {
     if (!template_.nodeName.empty() && template_.nodeName != node.meta.name) return {};
     const api::PodSpec& spec = *template_.spec;
     if (!api::matchesRequiredNodeAffinity(spec, node)) return {};

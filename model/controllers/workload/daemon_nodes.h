@@ -7,10 +7,10 @@
 
 namespace maqueta::controllers {
 
-struct Wish {
+struct ShouldRun {
     bool run = false;  // a pod should be there
     bool stay = false; // one that is there may stay
-    friend bool operator==(const Wish&, const Wish&) = default;
+    friend bool operator==(const ShouldRun&, const ShouldRun&) = default;
 };
 
 class DaemonNodes {
@@ -18,7 +18,7 @@ public:
     // Adds tolerations for node conditions, because a DaemonSet's pod cannot move elsewhere.
     explicit DaemonNodes(const api::PodTemplate& podTemplate);
 
-    Wish wishFor(const api::Node& node) const;
+    ShouldRun shouldRunOn(const api::Node& node) const;
     // The template with the node that the pod is for.
     api::PodTemplate templateFor(const api::Text& node) const;
 

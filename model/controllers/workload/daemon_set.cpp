@@ -52,7 +52,7 @@ void sortByAge(std::vector<const Owned*>& pods) {
 struct DaemonPlace {
     Text node;
     bool exists = true;
-    Wish wish = {};
+    ShouldRun should = {};
     std::vector<const Owned*> pods = {}; // The oldest comes first.
 };
 
@@ -76,7 +76,7 @@ public:
         , before_(set.status)
         , awaited_(awaitedKey(Kind::DaemonSet, sync.key()))
         , generation_(set_.meta.annotations.find(api::names::templateGeneration))
-        , wishes_(wishesOf(set_))
+        , shouldRun_(wishesOf(set_))
         , history_(sync, object, spec_.podTemplate, before_.collisionCount,
                    api::names::labelRevisionHash) {}
 
@@ -130,7 +130,7 @@ private:
         places_.reserve(claimed_.all().size());
         sync_.seen().forEach(Kind::Node, {}, [&](const Versioned& node) {
             places_.push_back(
-                {.node = node->meta.name, .wish = wishes_.wishFor(node.as<api::Node>())});
+                {.node = node->meta.name, .should = shouldRun_.shouldRunOn(node.as<api::Node>())});
         });
         std::map<Text, std::vector<const Owned*>> lost;
         for (const Owned* owned : claimed_.all()) {
@@ -156,7 +156,7 @@ private:
         std::vector<const Owned*> gone;
         std::vector<Text> empty;
         for (const DaemonPlace& place : places_) {
-            if (!place.wish.stay) {
+            if (!place.should.stay) {
                 // The pod garbage collector takes the pods that are bound to a missing node.
                 for (const Owned* pod : place.pods)
                     if (!pod->terminating && (place.exists || pod->node.empty()))
@@ -165,7 +165,7 @@ private:
             }
             const std::vector<const Owned*> running = removeEnded(place.node, place.pods, gone);
             // A set that surges does not wait until the pods that leave a node are gone.
-            if (place.wish.run && (surges ? running : place.pods).empty())
+            if (place.should.run && (surges ? running : place.pods).empty())
                 empty.push_back(place.node);
             if (running.size() <= 1) continue;
             if (surges)
@@ -259,7 +259,7 @@ private:
     }
 
     base::Ref<Pod> podFor(const Text& node) const {
-        base::Ref<Pod> pod = podFromTemplate(wishes_.templateFor(node), set_);
+        base::Ref<Pod> pod = podFromTemplate(shouldRun_.templateFor(node), set_);
         pod->meta.labels.set(api::names::labelRevisionHash, hash_);
         if (generation_) pod->meta.labels.set(templateGenerationLabel, *generation_);
         return pod;
@@ -285,7 +285,7 @@ private:
     Outcome rollOut() {
         if (!isRolling()) return Outcome::Done;
         std::int32_t wanted = 0;
-        for (const DaemonPlace& place : places_) wanted += place.wish.run;
+        for (const DaemonPlace& place : places_) wanted += place.should.run;
         const std::int32_t above = spec_.maxSurge.scaled(wanted, true);
         std::int32_t missing = spec_.maxUnavailable.scaled(wanted, true);
         if (above == 0 && missing == 0) missing = 1;
@@ -297,7 +297,7 @@ private:
         std::int32_t unavailable = 0;
         std::vector<const Owned*> gone, candidates;
         for (const DaemonPlace& place : places_) {
-            if (!place.wish.run && place.pods.empty()) continue;
+            if (!place.should.run && place.pods.empty()) continue;
             const Pair pair = pairOf(place.pods);
             if (!pair.clear || !pair.fresh == !pair.old) {
                 ++unavailable;
@@ -333,7 +333,7 @@ private:
                     ++surging;
             } else if (!place.exists) {
                 return Outcome::Failed; // The update waits for the pod garbage collector.
-            } else if (!place.wish.run) {
+            } else if (!place.should.run) {
                 (available(*pair.old) ? unwanted : gone).push_back(pair.old);
             } else {
                 (available(*pair.old) ? candidates : fresh).push_back(place.node);
@@ -366,7 +366,7 @@ private:
         status.conditions = before_.conditions;
         for (const DaemonPlace& place : places_) {
             const bool has = place.exists && !place.pods.empty();
-            if (!place.wish.run) {
+            if (!place.should.run) {
                 status.numberMisscheduled += has;
                 continue;
             }
@@ -395,7 +395,7 @@ private:
     const api::DaemonSetStatus& before_;
     const Key awaited_;
     const Text* generation_; // It counts the changes of the template.
-    const DaemonNodes& wishes_;
+    const DaemonNodes& shouldRun_;
     RevisionHistory history_;
     Text hash_;
     Claimed claimed_;
@@ -409,8 +409,8 @@ void onDaemonNode(Step& step, const api::Node* before, const api::Node& now) {
     if (before && before->meta.labels == now.meta.labels && *before->taints == *now.taints) return;
     step.seen().forEach(Kind::DaemonSet, {}, [&](const Versioned& set) {
         const DaemonNodes& wishes = wishesOf(*set.object);
-        const Wish wish = wishes.wishFor(now);
-        if (before ? wishes.wishFor(*before) != wish : wish.run)
+        const ShouldRun should = wishes.shouldRunOn(now);
+        if (before ? wishes.shouldRunOn(*before) != should : should.run)
             step.add(Loop::DaemonSet, {set->meta.ns, set->meta.name});
     });
 }

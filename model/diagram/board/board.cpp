@@ -1,8 +1,8 @@
 #include "diagram/board/board.h"
 
 #include "diagram/board/arrangement.h"
-#include "diagram/board/scribe.h"
 #include "diagram/board/survey.h"
+#include "diagram/board/text_layout.h"
 
 namespace maqueta::diagram {
 namespace {

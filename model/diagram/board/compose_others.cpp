@@ -57,18 +57,18 @@ void Composer::router() {
         const std::size_t people =
             add(Form::Visitors, {"Visitors", node.id.ns, node.id.name}, {0, 0, width_, 20});
         at(people).name = say(MAQUETA_TEXT("Board", "Visitors"));
-        scribe(people, 12, 0, 18).icon("Visitors", 18).put(at(people).name, {14, 600});
+        textLayout(people, 12, 0, 18).icon("Visitors", 18).put(at(people).name, {14, 600});
         y_ = 37;
         connect(people, people + 1, {{21, 20}, {21, y_}});
     }
     const std::size_t arch = add(Form::Ingress, node.id, {0, y_, paper_ ? width_ - 8 : width_, 0});
     const double row = paper_ ? 34 : roomy ? 42 : 26;
-    Scribe title = scribe(arch, 11, 14, row);
+    TextLayout title = textLayout(arch, 11, 14, row);
     title.icon(node.id.kind, roomy ? 19 : 16)
         .put(node.id.name, m_.name)
         .tryRight(node.id.kind, m_.soft);
     double h = row + title.grown();
-    Scribe hosts(at(arch), shortfall_, {11, h + 9}, at(arch).box.w - 8, m_.line);
+    TextLayout hosts(at(arch), shortfall_, {11, h + 9}, at(arch).box.w - 8, m_.line);
     at(arch).detail = hostsOfRouter(facts);
     if (!at(arch).detail.empty() && !gaveWay(UnitFold::Pods))
         h += (roomy ? 19 : 16) + hosts.put(at(arch).detail, m_.code).grown();
@@ -103,7 +103,7 @@ void Composer::rules(std::size_t arch) {
         const std::string path = wordsOfLine(facts, rule);
         const std::string share = rule.percent ? std::to_string(*rule.percent) + " %" : "";
         const double top = host.box.h;
-        Scribe words(host, shortfall_, {11, top + row / 2 + 4.7}, host.box.w - 11, m_.line);
+        TextLayout words(host, shortfall_, {11, top + row / 2 + 4.7}, host.box.w - 11, m_.line);
         // On a page the only rule stands beside its arrow, unless it says more than "every path".
         const bool plain = paper_ && facts.lines.size() == 1 && path.size() < 2 && share.empty();
         if (i == most)
@@ -138,7 +138,7 @@ void Composer::rules(std::size_t arch) {
     }
 }
 
-void Composer::visitsOf(const application::RouterLine& line, Scribe& words) const {
+void Composer::visitsOf(const application::RouterLine& line, TextLayout& words) const {
     std::int64_t rate = 0;
     bool failing = false;
     for (const Plan& other : survey_.plans()) {
@@ -195,7 +195,7 @@ void Composer::loneRule() {
         for (const application::QuotaLimit& limit : limited->limits)
             says += (says.empty() ? "" : ", ") + limit.resource + ' ' + limit.hard;
     at(body).detail = node.id.kind + " · " + says;
-    Scribe words = scribe(body, 9, 9, m_.signHeight);
+    TextLayout words = textLayout(body, 9, 9, m_.signHeight);
     words.icon(node.id.kind).put(node.id.name, m_.signName);
     if (!gaveWay(UnitFold::Units) && !says.empty()) words.newLine().sentence(says, m_.soft);
     y_ = at(body).box.h = m_.signHeight + words.grown();
@@ -216,7 +216,7 @@ void Composer::quota(const Node& node, double x) {
     for (const application::QuotaLimit& limit : limits)
         reserve = std::max(reserve, labelWidth(textOf(limit, "000000m"), m_.soft));
     const std::size_t told = add(Form::Line, node.id, {x, y_, width_ - x - 12, 22});
-    Scribe words = scribe(told, 2, quotaBarWidth + 8, 22);
+    TextLayout words = textLayout(told, 2, quotaBarWidth + 8, 22);
     words.icon(node.id.kind).put(node.id.name, m_.plain);
     const auto nearest = std::ranges::max_element(limits, {}, &application::QuotaLimit::share);
     if (nearest != limits.end()) {
@@ -236,7 +236,7 @@ Piece Composer::frame(const GroupPlan& group) {
         group.id.empty() ? survey_.options().groupBy : say(MAQUETA_TEXT("Board", "namespace"));
     const std::string count = survey_.count(group.workloads, MAQUETA_TEXT("Board", "{n} workload"),
                                             MAQUETA_TEXT("Board", "{n} workloads"));
-    Scribe words = scribe(head, 14, 12, y_);
+    TextLayout words = textLayout(head, 14, 12, y_);
     if (!group.id.empty()) words.icon(group.id.kind, 18);
     words.put(group.name, {14, 600});
     if (paper_ || !gaveWay(UnitFold::Uses))
@@ -273,7 +273,7 @@ Piece Composer::overview(const GroupPlan& group) {
     at(body).detail = survey_.count(workloads, MAQUETA_TEXT("Board", "{n} workload"),
                                     MAQUETA_TEXT("Board", "{n} workloads"));
     at(body).broken = troubles > 0;
-    Scribe words = scribe(body, 10, 8, 30);
+    TextLayout words = textLayout(body, 10, 8, 30);
     words.icon("Namespace").put(group.name, m_.name).newLine().put(at(body).detail, m_.soft);
     words.newLine().put(survey_.count(services, MAQUETA_TEXT("Board", "{n} Service"),
                                       MAQUETA_TEXT("Board", "{n} Services")),

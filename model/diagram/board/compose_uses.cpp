@@ -27,12 +27,12 @@ std::string capacityText(std::int64_t bytes) {
            units[unit];
 }
 
-const char* wordOn(application::Origin origin) {
+const char* wordOn(application::EdgeOrigin origin) {
     switch (origin) {
-    case application::Origin::Environment: return MAQUETA_TEXT("Board", "env");
-    case application::Origin::Files: return MAQUETA_TEXT("Board", "files");
-    case application::Origin::PullSecret: return MAQUETA_TEXT("Board", "pull");
-    case application::Origin::Tls: return "TLS";
+    case application::EdgeOrigin::Environment: return MAQUETA_TEXT("Board", "env");
+    case application::EdgeOrigin::Files: return MAQUETA_TEXT("Board", "files");
+    case application::EdgeOrigin::PullSecret: return MAQUETA_TEXT("Board", "pull");
+    case application::EdgeOrigin::Tls: return "TLS";
     default: return "";
     }
 }
@@ -91,7 +91,7 @@ std::size_t Composer::line(std::size_t body, Point& cursor, const ObjectId& id,
     const std::size_t told =
         add(Form::Line, id, {host.box.x + cursor.x, host.box.y + cursor.y, wide, 0});
     at(told).detail = text;
-    Scribe words = scribe(told, 2, 0, row);
+    TextLayout words = textLayout(told, 2, 0, row);
     words.icon(icon);
     icon == "NetworkPolicy" ? words.sentence(text, m_.plain) : words.put(text, m_.plain);
     at(told).box.h = row + words.grown();
@@ -111,7 +111,7 @@ std::size_t Composer::tag(const Use& use, const Box& box, const std::string& tex
     at(made).name = use.name;
     at(made).detail = capacityText(use.bytes);
     const double row = m_.signHeight - 2;
-    Scribe words = scribe(made, ticket ? ticketMargins / 2 : 7, ticket ? 7 : 10, row);
+    TextLayout words = textLayout(made, ticket ? ticketMargins / 2 : 7, ticket ? 7 : 10, row);
     if (!ticket) words.icon(use.kind);
     at(made).box.h =
         row + words.put(text, {ticket ? m_.plain.px : std::min(13.0, m_.strong.px), 500}).grown();
@@ -241,7 +241,7 @@ void Composer::loneUse() {
         constexpr double drum = 64;
         y_ = volume(&node, 0, {0, 0, drum, 0});
         at(0).box.w = width_;
-        Scribe words = scribe(0, drum, 0, 26);
+        TextLayout words = textLayout(0, drum, 0, 26);
         y_ = at(0).box.h = std::max(y_, 26 + words.put(node.id.name, m_.signName).grown());
     } else {
         const auto* claim = node.as<application::Claim>();

@@ -74,7 +74,7 @@ void Composer::workload() {
             const Node& policy = *graph_.find(graph_.edges[edge].from);
             const std::size_t told = add(Form::Line, policy.id, {42, y_, right - 42, 0});
             at(told).detail = survey_.say(policy.as<application::Policy>()->says);
-            Scribe words = scribe(told, 2, 0, 20);
+            TextLayout words = textLayout(told, 2, 0, 20);
             words.icon(policy.id.kind).put(policy.id.name + ' ' + at(told).detail, m_.plain);
             y_ += at(told).box.h = 20 + words.grown();
         }
@@ -124,7 +124,7 @@ void Composer::workloadInOneLine() {
     const std::size_t first =
         x > 0 ? add(Form::Sign, tabbed.back()->id, {0, top, tab, m_.signHeight}) : 0;
     const std::size_t body = add(Form::Card, node.id, {x, top, width_ - x, 0});
-    Scribe words = scribe(body, 20, 9, m_.signHeight);
+    TextLayout words = textLayout(body, 20, 9, m_.signHeight);
     const std::string count = tallyText(true);
     const double reserve = labelWidth("00/00", m_.plain);
     words.put(node.id.name, m_.name)
@@ -164,7 +164,7 @@ std::size_t Composer::sign(const Node& node, double width, bool withTarget) {
     at(board).detail = portsText(facts, true) + (ports.empty() || type.empty() ? "" : " · ") + type;
     at(board).broken = hasProblem(node);
     at(board).hollow = !paper_ && facts.endpoints == 0 && facts.externalName.empty();
-    Scribe words = scribe(board, unitInset - 1, boardSignTip + 5, m_.signHeight);
+    TextLayout words = textLayout(board, unitInset - 1, boardSignTip + 5, m_.signHeight);
     words.put(node.id.name, m_.signName);
     if (paper_) {
         const bool written = words.tryRight(ports, m_.code);
@@ -189,7 +189,8 @@ std::size_t Composer::sign(const Node& node, double width, bool withTarget) {
     return board;
 }
 
-void Composer::endpoints(Scribe& words, std::size_t element, const application::Service& service) {
+void Composer::endpoints(TextLayout& words, std::size_t element,
+                         const application::Service& service) {
     constexpr double noEntry = 18;
     const std::string type = typeText(survey_, service);
     if (!service.externalName.empty()) {
@@ -266,7 +267,7 @@ std::size_t Composer::card(const Box& box, bool named, const std::vector<std::si
     CardLines lines;
     if (named) {
         const double row = roomy ? 35 : paper_ ? 30 : 24;
-        Scribe words = scribe(body, unitInset + (roomy ? 1 : -1), unitInset, row);
+        TextLayout words = textLayout(body, unitInset + (roomy ? 1 : -1), unitInset, row);
         words.put(node.id.name, m_.name);
         if (roomy)
             words.putRight(node.id.kind, m_.soft);
@@ -289,7 +290,7 @@ std::size_t Composer::card(const Box& box, bool named, const std::vector<std::si
             {{box.w - 9, h + row / 2 + 4.7}, node.id.kind, m_.soft, Label::Align::Right});
     h += row;
     if (paper_) {
-        Scribe words(at(body), shortfall_, {unitInset - 1, h + 9}, box.w - 9, m_.line);
+        TextLayout words(at(body), shortfall_, {unitInset - 1, h + 9}, box.w - 9, m_.line);
         lines.image = words.at().y;
         h += 18 + words.sentence(image, m_.soft)
                       .putRight(besidePods ? "" : node.id.kind, m_.soft)
@@ -301,7 +302,7 @@ std::size_t Composer::card(const Box& box, bool named, const std::vector<std::si
         const bool unreached =
             !facts.ports.empty() && survey_.to(node.id, EdgeType::Selects).empty();
         at(body).rules.push_back(h);
-        Scribe words(at(body), shortfall_, {unitInset + 1, h + 17.5}, box.w - 9, m_.line);
+        TextLayout words(at(body), shortfall_, {unitInset + 1, h + 17.5}, box.w - 9, m_.line);
         lines.image = words.at().y;
         words.sentence(unreached ? say(MAQUETA_TEXT("Board", "No Service leads here")) : image,
                        m_.soft);

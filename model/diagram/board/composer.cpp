@@ -100,7 +100,7 @@ std::size_t Composer::add(Form form, const ObjectId& id, const Box& box) {
     return piece_.elements.size() - 1;
 }
 
-Scribe Composer::scribe(std::size_t element, double left, double right, double row) {
+TextLayout Composer::textLayout(std::size_t element, double left, double right, double row) {
     constexpr double belowMiddle = 4.7;
     return {
         at(element), shortfall_, {left, row / 2 + belowMiddle}, at(element).box.w - right, m_.line};
@@ -142,7 +142,7 @@ void Composer::problem(std::size_t index, double x) {
     const std::size_t reason = add(Form::Dangling, told.object, {x, y_, width_ - x, 0});
     at(reason).problem = index;
     at(reason).name = survey_.say(told.title);
-    Scribe words = scribe(reason, 0, 0, ring);
+    TextLayout words = textLayout(reason, 0, 0, ring);
     words.icon(told.kind == application::Problem::Kind::Policy ? "Refused" : "Problem", ring);
     words.sentence(at(reason).name, m_.signName);
     y_ += ring + words.grown();
@@ -156,8 +156,8 @@ void Composer::problem(std::size_t index, double x) {
         const std::string text = survey_.say(detail);
         at(reason).detail += (at(reason).detail.empty() ? "" : " ") + text;
         if (!paper_ && !named && !selected && gaveWay(UnitFold::Arrow)) continue;
-        Scribe more(at(reason), shortfall_, {left, y_ - at(reason).box.y + m_.line - 5}, width_ - x,
-                    m_.line);
+        TextLayout more(at(reason), shortfall_, {left, y_ - at(reason).box.y + m_.line - 5},
+                        width_ - x, m_.line);
         y_ += m_.line +
               more.sentence(text, {.px = m_.line > 16 ? 13.0 : 12.0, .soft = !paper_}).grown();
     }
@@ -169,7 +169,8 @@ void Composer::problem(std::size_t index, double x) {
     const std::size_t button = add(Form::Button, told.object, {x + left, y_ + 5, wide, 0});
     at(button).problem = index;
     at(button).name = label;
-    const double grown = scribe(button, 12, 8, m_.signHeight - 2).sentence(label, style).grown();
+    const double grown =
+        textLayout(button, 12, 8, m_.signHeight - 2).sentence(label, style).grown();
     at(button).box.h = m_.signHeight - 2 + grown;
     y_ = at(button).box.bottom();
 }

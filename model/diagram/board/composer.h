@@ -7,8 +7,8 @@
 #pragma once
 
 #include "diagram/board/piece.h"
-#include "diagram/board/scribe.h"
 #include "diagram/board/survey.h"
+#include "diagram/board/text_layout.h"
 
 #include <functional>
 
@@ -55,7 +55,7 @@ private:
     std::size_t add(Form form, const ObjectId& id, const Box& box);
     Element& at(std::size_t element) { return piece_.elements[element]; }
     // The first line is centred in a row of that height.
-    Scribe scribe(std::size_t element, double left, double right, double row);
+    TextLayout textLayout(std::size_t element, double left, double right, double row);
     Connector& connect(std::size_t from, std::size_t to, std::vector<Point> points);
     // Lines may end at the upper part of the element, which has that height.
     void enter(const std::string& key, std::size_t element, double height);
@@ -71,7 +71,7 @@ private:
     void workloadInOneLine();
     bool hasProblem(const Node& service) const;
     std::size_t sign(const Node& node, double width, bool withTarget);
-    void endpoints(Scribe& words, std::size_t element, const application::Service& service);
+    void endpoints(TextLayout& words, std::size_t element, const application::Service& service);
     std::vector<std::size_t> signs(bool joined, bool fenced);
     void posts(const std::vector<std::size_t>& above, std::size_t card, bool withPort);
     std::size_t card(const Box& box, bool named, const std::vector<std::size_t>& policies);
@@ -106,7 +106,7 @@ private:
     void service();
     void router();
     void rules(std::size_t arch);
-    void visitsOf(const application::RouterLine& line, Scribe& words) const;
+    void visitsOf(const application::RouterLine& line, TextLayout& words) const;
     void visitors();
     void loneRule();
     void quota(const Node& node, double x);

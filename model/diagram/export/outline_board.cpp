@@ -1,5 +1,5 @@
 // The outline of a board has a shape for each element, in its unit and its frame.
-#include "diagram/board/scribe.h"
+#include "diagram/board/text_layout.h"
 #include "diagram/export/outline_draft.h"
 
 #include <algorithm>

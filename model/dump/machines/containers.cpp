@@ -11,7 +11,7 @@
 namespace maqueta::dump {
 namespace {
 
-using node::Habit;
+using node::ImportedState;
 using StateType = api::ContainerState::Type;
 
 // A container that is still being created after this time is stuck.
@@ -66,13 +66,13 @@ bool isJustStarting(const api::Container& container, const api::ContainerStatus&
            now - sim::seconds(std::int64_t{probe.initialDelaySeconds} + probe.periodSeconds);
 }
 
-Habit crashingAs(const api::ContainerState& end) {
+ImportedState crashingAs(const api::ContainerState& end) {
     constexpr sim::Duration shortest = sim::seconds(1), longest = sim::minutes(1);
     const sim::Duration ran =
         end.startedAt && end.finishedAt && *end.startedAt > sim::Time() - sim::longestRun
             ? *end.finishedAt - *end.startedAt
             : shortest;
-    return {.kind = Habit::Kind::Crashes,
+    return {.kind = ImportedState::Kind::Crashes,
             .reason = end.reason,
             .exitCode = end.exitCode,
             .runsFor = std::clamp(ran, shortest, longest)};
@@ -81,19 +81,20 @@ Habit crashingAs(const api::ContainerState& end) {
 } // namespace
 
 // `isNext` says that the container does not wait for an init container.
-std::optional<Habit> ContainerReader::habitIn(const api::Pod& pod, std::size_t index,
-                                              const api::ContainerStatus& status,
-                                              bool isNext) const {
+std::optional<ImportedState> ContainerReader::importedStateIn(const api::Pod& pod,
+                                                              std::size_t index,
+                                                              const api::ContainerStatus& status,
+                                                              bool isNext) const {
     const api::PodSpec& spec = *pod.spec;
     const api::ContainerState& state = status.state;
     switch (state.type) {
     case StateType::Running:
-        if (isPlainInit(spec, index)) return Habit();
+        if (isPlainInit(spec, index)) return ImportedState();
         if (status.ready || isJustStarting(node::containerAt(spec, index), status, now_))
-            return isMeantToEnd(spec) ? std::optional(Habit()) : std::nullopt;
-        return Habit{.kind = !status.started && node::containerAt(spec, index).startupProbe
-                                 ? Habit::Kind::NotStarted
-                                 : Habit::Kind::NotReady};
+            return isMeantToEnd(spec) ? std::optional(ImportedState()) : std::nullopt;
+        return ImportedState{.kind = !status.started && node::containerAt(spec, index).startupProbe
+                                         ? ImportedState::Kind::NotStarted
+                                         : ImportedState::Kind::NotReady};
     case StateType::Terminated:
         if (!node::startsAgain(spec, index, state.exitCode)) break;
         return crashingAs(state);
@@ -105,7 +106,8 @@ std::optional<Habit> ContainerReader::habitIn(const api::Pod& pod, std::size_t i
             if (!isNext || hasRun(status) ||
                 pod.status.startTime.value_or(pod.meta.creationTime) > now_ - longestCreation)
                 break;
-        return Habit{.kind = Habit::Kind::Waits, .reason = state.reason, .message = state.message};
+        return ImportedState{
+            .kind = ImportedState::Kind::Waits, .reason = state.reason, .message = state.message};
     case StateType::None: break;
     }
     return std::nullopt;
@@ -113,20 +115,21 @@ std::optional<Habit> ContainerReader::habitIn(const api::Pod& pod, std::size_t i
 
 // A template or a workload gets the mildest habit of its pods, and none if one pod has none.
 void ContainerReader::vote(const api::Pod& pod, const api::Container& container,
-                           const std::optional<Habit>& habit, bool forOthers) {
-    const auto keys = node::habitKeys(pod, container);
-    if (habit) mildest_[keys.front()] = habit;
+                           const std::optional<ImportedState>& importedState, bool forOthers) {
+    const auto keys = node::importedStateKeys(pod, container);
+    if (importedState) mildest_[keys.front()] = importedState;
     if (!forOthers || !pod.meta.controller()) return;
     for (std::size_t i = 1; i < keys.size(); ++i) {
-        std::optional<Habit>& known = mildest_.try_emplace(keys[i], habit).first->second;
-        if (known && (!habit || habit->kind < known->kind)) known = habit;
+        std::optional<ImportedState>& known =
+            mildest_.try_emplace(keys[i], importedState).first->second;
+        if (known && (!importedState || importedState->kind < known->kind)) known = importedState;
     }
 }
 
-std::map<std::string, Habit> ContainerReader::habits() const {
-    std::map<std::string, Habit> out;
-    for (const auto& [key, habit] : mildest_)
-        if (habit) out.emplace_hint(out.end(), key, *habit);
+std::map<std::string, ImportedState> ContainerReader::importedStates() const {
+    std::map<std::string, ImportedState> out;
+    for (const auto& [key, importedState] : mildest_)
+        if (importedState) out.emplace_hint(out.end(), key, *importedState);
     return out;
 }
 
@@ -183,11 +186,14 @@ std::optional<node::PodRecord> ContainerReader::read(const api::Pod& pod, const 
         const bool passed = initialized && isPlainInit(spec, i);
         // What a pod shows on a node that is not ready may be the node's fault.
         if (!node::isEphemeral(spec, i) && !pod.meta.terminating() && !isDead(itsNode)) {
-            const auto habit = passed ? std::nullopt : habitIn(pod, i, status, !blocked);
-            if (habit || passed || hasRun(status)) vote(pod, container, habit, itsNode.ready());
-            const bool well = habit && habit->kind == Habit::Kind::Runs && !isPlainInit(spec, i);
+            const auto importedState =
+                passed ? std::nullopt : importedStateIn(pod, i, status, !blocked);
+            if (importedState || passed || hasRun(status))
+                vote(pod, container, importedState, itsNode.ready());
+            const bool well = importedState && importedState->kind == ImportedState::Kind::Runs &&
+                              !isPlainInit(spec, i);
             endless = endless || well;
-            ill = ill || (habit && !well);
+            ill = ill || (importedState && !well);
         }
         if (node::isInit(spec, i) && !initialized)
             blocked =

@@ -28,20 +28,21 @@ public:
     std::optional<node::PodRecord> read(const api::Pod& pod, const api::Node& itsNode,
                                         std::uint64_t& nextId);
     // Behaviour of the pods read so far, and of templates and workloads whose pods all agree.
-    std::map<std::string, node::Habit> habits() const;
+    std::map<std::string, node::ImportedState> importedStates() const;
     std::int64_t illPods() const { return illPods_; }
     std::int64_t endlessPods() const { return endlessPods_; }
 
 private:
-    std::optional<node::Habit> habitIn(const api::Pod& pod, std::size_t index,
-                                       const api::ContainerStatus& status, bool isNext) const;
+    std::optional<node::ImportedState> importedStateIn(const api::Pod& pod, std::size_t index,
+                                                       const api::ContainerStatus& status,
+                                                       bool isNext) const;
     void vote(const api::Pod& pod, const api::Container& container,
-              const std::optional<node::Habit>& habit, bool forOthers);
+              const std::optional<node::ImportedState>& importedState, bool forOthers);
     node::Run runOf(const api::ContainerState& state, std::uint64_t& nextId) const;
 
     sim::Time now_;
     node::KubeletOptions options_;
-    std::map<std::string, std::optional<node::Habit>> mildest_;
+    std::map<std::string, std::optional<node::ImportedState>> mildest_;
     std::int64_t illPods_ = 0;
     std::int64_t endlessPods_ = 0;
 };

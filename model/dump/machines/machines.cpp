@@ -74,7 +74,7 @@ public:
         for (const bool controlPlanes : {true, false})
             for (std::size_t i = 0; i < sites_.size(); ++i)
                 if (sites_[i].controlPlane == controlPlanes) addNode(i);
-        imported_->habits = containers_.habits();
+        imported_->importedStates = containers_.importedStates();
         state_.imported = imported_;
         return sentences();
     }

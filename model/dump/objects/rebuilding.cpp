@@ -94,7 +94,7 @@ void completeDaemonSet(const Objects& objects, const Pods& pods, Json& made) {
     const controllers::DaemonNodes wishes(anywhere);
     Json term;
     for (const api::Node* node : objects.all<api::Node>())
-        if (!covered.contains(node->meta.name) && wishes.wishFor(*node).run)
+        if (!covered.contains(node->meta.name) && wishes.shouldRunOn(*node).run)
             term["matchFields"].push_back({{"key", "metadata.name"},
                                            {"operator", "NotIn"},
                                            {"values", Json::array({node->meta.name.view()})}});

@@ -244,7 +244,7 @@ std::unique_ptr<shell::Program> databaseStarted() {
 }
 
 // pg_isready and "mysqladmin ping" only look whether the server listens.
-class Knock final : public shell::Copyable<Knock> {
+class ReadinessClient final : public shell::Copyable<ReadinessClient> {
 public:
     Next step(System& system) override {
         const bool ofPostgres = shell::baseName(system.args()[0]) == "pg_isready";
@@ -304,8 +304,8 @@ constexpr shell::Applet databaseRows[] = {
     {"mariadbd", nullptr, databaseStarted<mariadb>},
     {"mongod", nullptr, databaseStarted<mongo>},
     {"memcached", nullptr, databaseStarted<memcached>},
-    {"pg_isready", nullptr, shell::started<Knock>},
-    {"mysqladmin", nullptr, shell::started<Knock>},
+    {"pg_isready", nullptr, shell::started<ReadinessClient>},
+    {"mysqladmin", nullptr, shell::started<ReadinessClient>},
 };
 
 } // namespace

@@ -46,7 +46,7 @@ struct Pin {
     std::map<std::string, std::string> written = {};
 };
 
-struct Origin;
+struct OpenedLesson;
 
 struct Draft {
     Words title;
@@ -65,8 +65,8 @@ struct Draft {
     std::vector<Hint> hints;
     // When the first hints were added. The others are shown at the end.
     std::vector<sim::Time> hintTimes;
-    std::optional<Tools> tools;           // Until the teacher chooses, they follow the solution.
-    std::shared_ptr<const Origin> origin; // Set when an existing lesson is edited.
+    std::optional<Tools> tools; // Until the teacher chooses, they follow the solution.
+    std::shared_ptr<const OpenedLesson> origin; // Set when an existing lesson is edited.
     std::vector<Words> pairs; // Texts that came in both languages at once (translations.h).
     // Hand-ins name their exercise by its id, so it is fixed once a file has it.
     std::string id;
@@ -81,7 +81,7 @@ struct Draft {
 };
 
 // What the teacher cannot edit of an opened lesson, and how that lesson was performed.
-struct Origin {
+struct OpenedLesson {
     struct Act {
         sim::Time at;
         ActRole role = ActRole::Hidden;

@@ -41,7 +41,7 @@ Json drafted(const Spot& spot) {
     return {{"atNs", spot.at.ns}, {"record", spot.seq}};
 }
 
-Json drafted(const Origin::Act& act) {
+Json drafted(const OpenedLesson::Act& act) {
     return {{"atNs", act.at.ns},
             {"role", nameIn(actRoleNames, act.role)},
             {"done", act.done},
@@ -109,8 +109,9 @@ public:
             for (const auto& [name, tool] : toolNames)
                 tools.*tool = t.flag(std::string(name).c_str(), false);
         });
-        reader_.object(f, "origin",
-                       [&](Fields& o) { out.origin = std::make_shared<const Origin>(origin(o)); });
+        reader_.object(f, "origin", [&](Fields& o) {
+            out.origin = std::make_shared<const OpenedLesson>(origin(o));
+        });
         each(f, "pairs", [&](Fields& w) { out.pairs.push_back({w.text("en"), w.text("es")}); });
         out.id = f.text("id");
         if (const Json* lesson = f.find("handedOut"))
@@ -184,8 +185,8 @@ private:
         return out;
     }
 
-    Origin origin(Fields& f) {
-        Origin out;
+    OpenedLesson origin(Fields& f) {
+        OpenedLesson out;
         out.lesson = valueOr(lessonFromJson(tree(f, "lesson"), {}), f);
         out.introBold = words(f, "introBold");
         out.introRest = words(f, "introRest");
@@ -226,7 +227,7 @@ Json toJson(const Draft& draft) {
     if (draft.tools)
         for (const auto& [name, tool] : toolNames)
             json["tools"][std::string(name)] = *draft.tools.*tool;
-    if (const Origin* origin = draft.origin.get())
+    if (const OpenedLesson* origin = draft.origin.get())
         json["origin"] = {{"lesson", toJson(origin->lesson)},
                           {"introBold", drafted(origin->introBold)},
                           {"introRest", drafted(origin->introRest)},

@@ -50,7 +50,7 @@ std::vector<Place> placesInOrder(const Draft& draft, const Take& take) {
 
 std::vector<ActRole> rolesOf(const Draft& draft, const Take& take, const Outline& outline,
                              bool watched) {
-    const Origin* origin = draft.origin.get();
+    const OpenedLesson* origin = draft.origin.get();
     std::vector<ActRole> out;
     for (const auto& act : take.acts) {
         const Spot& spot = act->spot;
@@ -147,7 +147,7 @@ Outline outlineOf(const Draft& draft, const Take& take) {
     }
 
     // A file may let the class watch acts without a sentence, and that stays as it is.
-    const Origin* origin = draft.origin.get();
+    const OpenedLesson* origin = draft.origin.get();
     const bool watched =
         firstTold || !out.turn || (origin && origin->beats.empty() && origin->turn == out.turn->at);
     out.begin = watched ? draft.begin : out.turn->at;

@@ -22,14 +22,14 @@ std::vector<ScriptAct> scriptInOrder(const Lesson& lesson, const Performance& pe
     return out;
 }
 
-Origin originOf(const Lesson& lesson, const Performance& performance) {
-    Origin out{.lesson = lesson,
-               .introBold = performance.introBold,
-               .introRest = performance.introRest,
-               .begin = performance.begin,
-               .turn = performance.turn,
-               .beats = {},
-               .acts = {}};
+OpenedLesson originOf(const Lesson& lesson, const Performance& performance) {
+    OpenedLesson out{.lesson = lesson,
+                     .introBold = performance.introBold,
+                     .introRest = performance.introRest,
+                     .begin = performance.begin,
+                     .turn = performance.turn,
+                     .beats = {},
+                     .acts = {}};
     for (const PerformedBeat& beat : performance.beats) out.beats.push_back({beat.at, beat.seq});
     const std::vector<ScriptAct> script = scriptInOrder(lesson, performance);
     for (const PerformedAct& act : performance.acts) {
@@ -42,7 +42,8 @@ Origin originOf(const Lesson& lesson, const Performance& performance) {
 }
 
 // An act that is refused is left out, so that the teacher can open the lesson and mend it.
-void playSolution(const Solution& solution, Start& start, Origin& origin, document::Document& run) {
+void playSolution(const Solution& solution, Start& start, OpenedLesson& origin,
+                  document::Document& run) {
     cluster::BlindObserver nobody;
     for (const ScriptAct& act : solution.acts) {
         const sim::Time at = origin.turn + act.at.after;
@@ -113,7 +114,7 @@ base::Result<Recording> draftOf(const Lesson& lesson, Stop stop) {
     const Performance& performance = start->performance;
     Recording out{documentOf(lesson, performance), wordsAsDraft(lesson, performance),
                   start->world.now()};
-    Origin origin = originOf(lesson, performance);
+    OpenedLesson origin = originOf(lesson, performance);
     const bool solved = lesson.exercise && lesson.exercise->solution;
     if (solved) {
         playSolution(*lesson.exercise->solution, *start, origin, out.run);
@@ -127,7 +128,7 @@ base::Result<Recording> draftOf(const Lesson& lesson, Stop stop) {
     Draft& draft = out.draft;
     for (std::size_t i = 0; i < lesson.beats.size(); ++i)
         draft.pins.push_back(pinOfBeat(lesson.beats[i], performance.beats[i], take));
-    draft.origin = std::make_shared<const Origin>(std::move(origin));
+    draft.origin = std::make_shared<const OpenedLesson>(std::move(origin));
     const auto addPin = [&](Pin::Kind kind, sim::Time at) {
         draft.pins.push_back(
             {.id = draft.freePinId(), .kind = kind, .anchor = anchorAt({at}, take)});

@@ -42,7 +42,7 @@ std::string idOfDraft(const Draft& draft, const std::vector<std::string>& builtI
         return std::ranges::find(builtIn, id) != builtIn.end();
     };
     // Hand-ins name their exercise by its id, so a better title must not orphan them.
-    if (const Origin* origin = draft.origin.get())
+    if (const OpenedLesson* origin = draft.origin.get())
         if (!taken(origin->lesson.id) || origin->lesson.title == draft.title)
             return origin->lesson.id;
     const std::string stem = idFromTitle(draft.title.in(Language::English));
@@ -132,9 +132,9 @@ private:
     }
 
     // Returns the origin's act if this one is still the same.
-    const Origin::Act* originalAct(std::size_t index) const {
+    const OpenedLesson::Act* originalAct(std::size_t index) const {
         if (!origin_ || index >= origin_->acts.size()) return nullptr;
-        const Origin::Act& old = origin_->acts[index];
+        const OpenedLesson::Act& old = origin_->acts[index];
         const Take::Act& act = *take_.acts[index];
         const bool same = old.at == act.spot.at && old.role == outline_.roles[index] &&
                           old.done == document::toJson(act.done);
@@ -353,7 +353,7 @@ private:
 
     // An act's other braces belong to its scripts, so only the fields of beats can be missing.
     base::Json actAsWritten(std::size_t index) const {
-        const Origin::Act* old = originalAct(index);
+        const OpenedLesson::Act* old = originalAct(index);
         if (!old) return take_.acts[index]->portable;
         const std::string text = base::jsonText(old->written.what);
         for (const ScriptBeat& beat : origin_->lesson.beats)
@@ -365,7 +365,7 @@ private:
     void makeScript() {
         for (std::size_t i = 0; i < take_.acts.size(); ++i) {
             if (outline_.roles[i] != ActRole::Watched) continue;
-            const Origin::Act* old = originalAct(i);
+            const OpenedLesson::Act* old = originalAct(i);
             out_.acts.push_back({old && stillHolds(old->written.at) ? old->written.at
                                                                     : timingOf(take_.acts[i]->spot),
                                  actAsWritten(i)});
@@ -422,7 +422,7 @@ private:
 
     const Draft& draft_;
     const Take& take_;
-    const Origin* origin_;
+    const OpenedLesson* origin_;
     const Outline outline_;
     std::vector<Told> told_;
     Lesson out_;

@@ -55,12 +55,12 @@ bool Kubelet::startNext(std::uint32_t number, PodState& p, Work& s) {
 // Whether the dump shows that the container cannot be created. Publishing its image mends a pull.
 bool Kubelet::waitsAsInDump(PodState& p, std::size_t index) {
     const api::Container& c = containerAt(*p.object().spec, index);
-    const Habit* habit = habitOf(p.object(), c, *options_);
-    if (!habit || habit->kind != Habit::Kind::Waits) return false;
-    if (habit->reason.view().find("Image") != std::string_view::npos &&
+    const ImportedState* importedState = importedStateOf(p.object(), c, *options_);
+    if (!importedState || importedState->kind != ImportedState::Kind::Waits) return false;
+    if (importedState->reason.view().find("Image") != std::string_view::npos &&
         std::ranges::count(options_->images.published(), Text(fullImageName(c.image))) > 0)
         return false;
-    fail(p, index, habit->reason, habit->message.str());
+    fail(p, index, importedState->reason, importedState->message.str());
     return true;
 }
 
@@ -73,7 +73,7 @@ void Kubelet::resumeTrouble(PodState& p, const PodRecord& record) const {
         const api::Container& c = containerAt(*pod.spec, i);
         const api::ContainerStatus* status = statusOf(pod.status, c.name);
         if (!status || status->state.type != api::ContainerState::Type::Waiting ||
-            !habitOf(pod, c, *options_))
+            !importedStateOf(pod, c, *options_))
             continue;
         Trouble& trouble = p.containers[i].trouble.write();
         trouble.reason = status->state.reason;
@@ -274,12 +274,12 @@ ProgramEnd Kubelet::programEnd(const api::Pod& pod, std::size_t index, sim::Time
     const api::Container& c = containerAt(spec, index);
     const Image& image = options_->images.find(c.image);
     if (image.runsFor) return {.at = now + *image.runsFor, .exitCode = image.exitCode};
-    if (const Habit* habit = habitOf(pod, c, *options_);
-        habit && habit->kind != Habit::Kind::Waits) {
-        if (habit->kind != Habit::Kind::Crashes) return {};
-        return {.at = now + habit->runsFor,
-                .exitCode = habit->exitCode,
-                .outOfMemory = habit->reason == text(ExitReason::OomKilled)};
+    if (const ImportedState* importedState = importedStateOf(pod, c, *options_);
+        importedState && importedState->kind != ImportedState::Kind::Waits) {
+        if (importedState->kind != ImportedState::Kind::Crashes) return {};
+        return {.at = now + importedState->runsFor,
+                .exitCode = importedState->exitCode,
+                .outOfMemory = importedState->reason == text(ExitReason::OomKilled)};
     }
     if (isSidecar(c) || isEphemeral(spec, index)) return {};
     const bool job = spec.restartPolicy == "OnFailure" || spec.restartPolicy == "Never";

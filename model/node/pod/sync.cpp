@@ -43,11 +43,12 @@ bool mayLastLong(PodOperation operation) {
 // An ill container does not become ready, and one that was ready in the dump need not prove it.
 void probeAsInDump(ProbeTimes& probes, const api::Pod& pod, const api::Container& container,
                    const ContainerRecord& record, sim::Time seen, const KubeletOptions& options) {
-    const Habit* habit = habitOf(pod, container, options);
-    const Habit::Kind kind = habit ? habit->kind : Habit::Kind::Runs;
-    if (kind == Habit::Kind::NotStarted)
+    const ImportedState* importedState = importedStateOf(pod, container, options);
+    const ImportedState::Kind kind =
+        importedState ? importedState->kind : ImportedState::Kind::Runs;
+    if (kind == ImportedState::Kind::NotStarted)
         probes = {};
-    else if (kind == Habit::Kind::NotReady || kind == Habit::Kind::Crashes)
+    else if (kind == ImportedState::Kind::NotReady || kind == ImportedState::Kind::Crashes)
         probes = {.startedAt = seen};
     else if (record.current.startedAt <= options.imported->at && record.silence == Silence())
         probes = {.startedAt = seen, .readyAt = seen};

@@ -22,32 +22,33 @@ public:
         , struck_(trial.nodes.begin(), trial.nodes.end())
         , ofZone_(trial.does == Trial::Does::LoseZone) {}
 
-    std::optional<Finding> of(const Suspect& suspect, const store::Table& afterwards) const {
-        const auto outage = std::ranges::find(answer_.down, suspect.workload, &Outage::workload);
+    std::optional<Weakness> of(const Candidate& candidate, const store::Table& afterwards) const {
+        const auto outage = std::ranges::find(answer_.down, candidate.workload, &Outage::workload);
         const Outage* down = outage == answer_.down.end() ? nullptr : &*outage;
-        if (trial_.does == Trial::Does::DrainNodes) return ofDrain(suspect);
-        if (trial_.does == Trial::Does::FillNodes) return ofFill(suspect, down, afterwards);
-        if (!suspect.serves) return {};
-        if (down) return ofOutage(suspect, *down);
-        if (auto tied = ofTies(suspect)) return tied;
-        return ofShortage(suspect);
+        if (trial_.does == Trial::Does::DrainNodes) return ofDrain(candidate);
+        if (trial_.does == Trial::Does::FillNodes) return ofFill(candidate, down, afterwards);
+        if (!candidate.serves) return {};
+        if (down) return ofOutage(candidate, *down);
+        if (auto tied = ofTies(candidate)) return tied;
+        return ofShortage(candidate);
     }
 
 private:
     // What nodes lack when they only share a trial says nothing of the loss of one.
     bool isOneLoss() const { return ofZone_ || trial_.nodes.size() == 1; }
 
-    base::Sentence place(const Suspect& suspect) const {
-        return sentenceOf(ofZone_ ? Nodes{"zone", trial_.zone} : Nodes{"node", firstHit(suspect)});
+    base::Sentence place(const Candidate& candidate) const {
+        return sentenceOf(ofZone_ ? Nodes{"zone", trial_.zone}
+                                  : Nodes{"node", firstHit(candidate)});
     }
 
-    std::string firstHit(const Suspect& suspect) const {
-        for (const auto& [node, pods] : suspect.nodes)
+    std::string firstHit(const Candidate& candidate) const {
+        for (const auto& [node, pods] : candidate.nodes)
             if (struck_.contains(node)) return node;
         return trial_.nodes.front();
     }
 
-    base::Sentence seeing(const Suspect& suspect) const {
+    base::Sentence seeing(const Candidate& candidate) const {
         const base::SentenceFields count{{"count", std::to_string(trial_.nodes.size())}};
         const bool one = trial_.nodes.size() == 1;
         if (trial_.does == Trial::Does::DrainNodes)
@@ -60,32 +61,32 @@ private:
                     count};
         if (ofZone_) return sentenceOf(answer_.question);
         if (!one) return {MAQUETA_TEXT("WhatIf", "Lose {count} nodes"), count};
-        return {suspect.nodes.size() == 1 && struck_.contains(suspect.nodes.begin()->first)
+        return {candidate.nodes.size() == 1 && struck_.contains(candidate.nodes.begin()->first)
                     ? MAQUETA_TEXT("WhatIf", "Lose its node")
                     : MAQUETA_TEXT("WhatIf", "Lose a node")};
     }
 
-    Finding begin(const Suspect& suspect, SpotKind kind, Harm harm) const {
-        Finding finding{.ofZone = ofZone_};
-        finding.spot = {.workload = suspect.workload,
+    Weakness begin(const Candidate& candidate, SpotKind kind, Harm harm) const {
+        Weakness finding{.ofZone = ofZone_};
+        finding.spot = {.workload = candidate.workload,
                         .kind = kind,
                         .harm = harm,
                         .question = answer_.question,
-                        .see = seeing(suspect)};
-        for (const auto& [node, pods] : suspect.nodes)
+                        .see = seeing(candidate)};
+        for (const auto& [node, pods] : candidate.nodes)
             if (struck_.contains(node)) finding.spot.nodes.push_back(node);
         return finding;
     }
 
-    const Shortage* shortageFor(const Suspect& suspect) const {
+    const Shortage* shortageFor(const Candidate& candidate) const {
         const auto found =
-            std::ranges::find(answer_.shortages, suspect.workload, &Shortage::workload);
+            std::ranges::find(answer_.shortages, candidate.workload, &Shortage::workload);
         return found == answer_.shortages.end() ? nullptr : &*found;
     }
 
     // The other workloads that wait in the same pool would take the new nodes as well.
-    std::optional<AddNodes> nodesFor(const Suspect& suspect) const {
-        const Shortage* own = shortageFor(suspect);
+    std::optional<AddNodes> nodesFor(const Candidate& candidate) const {
+        const Shortage* own = shortageFor(candidate);
         if (!own || !own->remedy) return {};
         AddNodes more = *own->remedy;
         for (const Shortage& other : answer_.shortages)
@@ -102,23 +103,23 @@ private:
         return more;
     }
 
-    bool canRunElsewhere(const Suspect& suspect) const {
+    bool canRunElsewhere(const Candidate& candidate) const {
         return std::ranges::any_of(
-            survey_.sitesFor(*suspect.pods.front()->spec),
+            survey_.sitesFor(*candidate.pods.front()->spec),
             [&](const Site* site) { return !struck_.contains(site->node->meta.name.str()); });
     }
 
-    static std::pair<SpotKind, base::Sentence> concentration(const Suspect& suspect) {
-        const base::SentenceFields fields{{"count", std::to_string(suspect.pods.size())},
-                                          {"wanted", std::to_string(suspect.wanted)},
-                                          {"node", suspect.nodes.begin()->first},
-                                          {"zone", suspect.zones.begin()->first}};
-        if (suspect.pods.size() == 1)
+    static std::pair<SpotKind, base::Sentence> concentration(const Candidate& candidate) {
+        const base::SentenceFields fields{{"count", std::to_string(candidate.pods.size())},
+                                          {"wanted", std::to_string(candidate.wanted)},
+                                          {"node", candidate.nodes.begin()->first},
+                                          {"zone", candidate.zones.begin()->first}};
+        if (candidate.pods.size() == 1)
             return {SpotKind::SinglePod,
-                    {suspect.wanted > 1 ? MAQUETA_TEXT("WhatIf", "One ready pod of {wanted}")
-                                        : MAQUETA_TEXT("WhatIf", "One pod"),
+                    {candidate.wanted > 1 ? MAQUETA_TEXT("WhatIf", "One ready pod of {wanted}")
+                                          : MAQUETA_TEXT("WhatIf", "One pod"),
                      fields}};
-        if (suspect.nodes.size() == 1)
+        if (candidate.nodes.size() == 1)
             return {SpotKind::OneNode,
                     {MAQUETA_TEXT("WhatIf", "All {count} pods are on {node}"), fields}};
         return {SpotKind::OneZone,
@@ -126,25 +127,25 @@ private:
     }
 
     // It says what keeps the workload from coming back, and returns null when it cannot tell.
-    const char* obstacle(const Suspect& suspect, const Outage& outage, SpotKind& kind) const {
+    const char* obstacle(const Candidate& candidate, const Outage& outage, SpotKind& kind) const {
         const auto because = [&](SpotKind graver, const char* pattern) {
             kind = graver;
             return pattern;
         };
-        if (suspect.workload.kind == "Pod")
+        if (candidate.workload.kind == "Pod")
             return because(SpotKind::NoOwner,
                            MAQUETA_TEXT("WhatIf", "{pods}, and nobody replaces it"));
-        if (!suspect.tiedToNode.empty())
+        if (!candidate.tiedToNode.empty())
             return because(SpotKind::Disk,
                            MAQUETA_TEXT("WhatIf", "{pods}, and its disk is on {node}"));
-        if (ofZone_ && !suspect.tiedToZone.empty())
+        if (ofZone_ && !candidate.tiedToZone.empty())
             return because(SpotKind::Disk,
                            MAQUETA_TEXT("WhatIf", "{pods}, and its disk is in zone {zone}"));
         if (survey_.sites.size() == 1)
             return MAQUETA_TEXT("WhatIf", "{pods}, and there is no other node");
         if (answer_.controlPlaneStops)
             return MAQUETA_TEXT("WhatIf", "{pods}, and the control plane is lost with {place}");
-        if (!canRunElsewhere(suspect))
+        if (!canRunElsewhere(candidate))
             return MAQUETA_TEXT("WhatIf", "{pods}, and only {place} takes its pods");
         if (outage.cause == Outage::Cause::NoRoom)
             return because(SpotKind::NoRoom,
@@ -156,14 +157,14 @@ private:
         return nullptr;
     }
 
-    std::optional<Finding> ofOutage(const Suspect& suspect, const Outage& outage) const {
+    std::optional<Weakness> ofOutage(const Candidate& candidate, const Outage& outage) const {
         const bool preempted = outage.cause == Outage::Cause::Preempted;
-        if (preempted ? !isOneLoss() : !ofZone_ && suspect.nodes.size() > 1) return {};
-        const auto [kind, pods] = concentration(suspect);
-        Finding finding =
-            begin(suspect, kind, outage.length ? Harm::DownForATime : Harm::DownForGood);
+        if (preempted ? !isOneLoss() : !ofZone_ && candidate.nodes.size() > 1) return {};
+        const auto [kind, pods] = concentration(candidate);
+        Weakness finding =
+            begin(candidate, kind, outage.length ? Harm::DownForATime : Harm::DownForGood);
         WeakSpot& spot = finding.spot;
-        if (!preempted && spot.nodes.size() < suspect.nodes.size()) return {};
+        if (!preempted && spot.nodes.size() < candidate.nodes.size()) return {};
         spot.weakness = pods;
         spot.reason = outage.reason;
         spot.length = outage.length.value_or(sim::Duration());
@@ -171,107 +172,107 @@ private:
                                    : MAQUETA_TEXT("WhatIf", "down {until}"),
                      {{"length", lengthText(spot.length)}},
                      {{"until", outage.until}}};
-        finding.moreNodes = nodesFor(suspect);
+        finding.moreNodes = nodesFor(candidate);
         if (preempted) {
             finding.preempted = true;
             spot.kind = SpotKind::NoRoom;
             spot.nodes = outage.nodes;
             spot.weakness = {MAQUETA_TEXT("WhatIf", "Without {place}, other pods take its room"),
                              {},
-                             {{"place", place(suspect)}}};
-        } else if (!outage.length && !suspect.object) {
+                             {{"place", place(candidate)}}};
+        } else if (!outage.length && !candidate.object) {
             // On the real cluster its operator may well bring it back.
             spot.harm = Harm::DownForATime;
             spot.cost = {
                 MAQUETA_TEXT("WhatIf", "down until its {kind} acts, which is not modelled"),
-                {{"kind", suspect.workload.kind}}};
+                {{"kind", candidate.workload.kind}}};
         } else if (const char* why =
-                       outage.length ? nullptr : obstacle(suspect, outage, spot.kind)) {
-            spot.weakness = {why, pods.fields, {{"pods", pods}, {"place", place(suspect)}}};
+                       outage.length ? nullptr : obstacle(candidate, outage, spot.kind)) {
+            spot.weakness = {why, pods.fields, {{"pods", pods}, {"place", place(candidate)}}};
         }
         return finding;
     }
 
     // A workload whose disks are spread evenly has done what it can, so it takes a majority.
-    std::optional<Finding> ofTies(const Suspect& suspect) const {
-        const Tally& ties = ofZone_ ? suspect.tiedToZone : suspect.tiedToNode;
-        const auto tied = ties.find(ofZone_ ? trial_.zone : firstHit(suspect));
-        if (tied == ties.end() || 2 * tied->second <= suspect.pods.size()) return {};
-        const auto moved = std::ranges::count(answer_.moves, suspect.workload, &Move::workload);
+    std::optional<Weakness> ofTies(const Candidate& candidate) const {
+        const Tally& ties = ofZone_ ? candidate.tiedToZone : candidate.tiedToNode;
+        const auto tied = ties.find(ofZone_ ? trial_.zone : firstHit(candidate));
+        if (tied == ties.end() || 2 * tied->second <= candidate.pods.size()) return {};
+        const auto moved = std::ranges::count(answer_.moves, candidate.workload, &Move::workload);
         if (static_cast<std::size_t>(moved) >= tied->second) return {};
-        Finding finding = begin(suspect, SpotKind::Disk, Harm::LacksPods);
+        Weakness finding = begin(candidate, SpotKind::Disk, Harm::LacksPods);
         const base::SentenceFields fields{
             {"tied", std::to_string(tied->second)},
             {"missing", std::to_string(tied->second - static_cast<std::size_t>(moved))},
-            {"count", std::to_string(suspect.pods.size())}};
+            {"count", std::to_string(candidate.pods.size())}};
         finding.spot.weakness = {
             MAQUETA_TEXT("WhatIf", "Disks tie {tied} of {count} pods to {place}"),
             fields,
-            {{"place", place(suspect)}}};
+            {{"place", place(candidate)}}};
         finding.spot.cost = {MAQUETA_TEXT("WhatIf", "{missing} of {count} pods stay away"), fields};
         return finding;
     }
 
-    std::optional<Finding> ofShortage(const Suspect& suspect) const {
-        const Shortage* shortage = shortageFor(suspect);
+    std::optional<Weakness> ofShortage(const Candidate& candidate) const {
+        const Shortage* shortage = shortageFor(candidate);
         if (!shortage || !isOneLoss()) return {};
-        Finding finding = begin(suspect, SpotKind::NoRoom, Harm::LacksPods);
-        finding.moreNodes = nodesFor(suspect);
+        Weakness finding = begin(candidate, SpotKind::NoRoom, Harm::LacksPods);
+        finding.moreNodes = nodesFor(candidate);
         finding.spot.weakness = {
             shortage->remedy
                 ? MAQUETA_TEXT("WhatIf", "No room is left without {place}")
                 : MAQUETA_TEXT("WhatIf", "Its own rules leave no room without {place}"),
             {},
-            {{"place", place(suspect)}}};
+            {{"place", place(candidate)}}};
         finding.spot.cost = {
             MAQUETA_TEXT("WhatIf", "{waiting} of {count} pods {waiting|finds|find} no node"),
             {{"waiting", std::to_string(shortage->pods)},
-             {"count", std::to_string(std::max(suspect.pods.size(), shortage->pods))}}};
+             {"count", std::to_string(std::max(candidate.pods.size(), shortage->pods))}}};
         finding.spot.reason = base::verbatim(shortage->message);
         return finding;
     }
 
-    std::optional<Finding> ofDrain(const Suspect& suspect) const {
+    std::optional<Weakness> ofDrain(const Candidate& candidate) const {
         const auto blocked = std::ranges::find_if(answer_.blocked, [&](const Blocked& each) {
-            return each.workload == suspect.workload && suspect.guarded.contains(each.node);
+            return each.workload == candidate.workload && candidate.guarded.contains(each.node);
         });
         if (blocked == answer_.blocked.end()) return {};
-        Finding finding = begin(suspect, SpotKind::Budget, Harm::BlocksDrain);
+        Weakness finding = begin(candidate, SpotKind::Budget, Harm::BlocksDrain);
         finding.spot.cost = {MAQUETA_TEXT("WhatIf", "blocks the drain of {node}"),
                              {{"node", blocked->node}}};
         finding.spot.reason = blocked->reason;
-        if (suspect.guards.empty()) {
+        if (candidate.budgets.empty()) {
             finding.spot.kind = SpotKind::NoOwner;
             finding.spot.weakness = {
                 MAQUETA_TEXT("WhatIf", "Without a controller, only --force evicts it")};
             return finding;
         }
-        const Guard& guard = suspect.guards.front();
+        const DisruptionBudget& disruptionBudget = candidate.budgets.front();
         finding.spot.weakness = {
-            suspect.guards.size() > 1 ? MAQUETA_TEXT("WhatIf", "{budgets} budgets cover one pod")
-            : guard.ready < guard.pods
+            candidate.budgets.size() > 1 ? MAQUETA_TEXT("WhatIf", "{budgets} budgets cover one pod")
+            : disruptionBudget.ready < disruptionBudget.pods
                 ? MAQUETA_TEXT("WhatIf", "Its budget keeps {keeps}, with {ready} of {count} ready")
                 : MAQUETA_TEXT("WhatIf", "Its budget keeps {keeps} of {count}"),
-            {{"budgets", std::to_string(suspect.guards.size())},
-             {"keeps", std::to_string(guard.keeps)},
-             {"ready", std::to_string(guard.ready)},
-             {"count", std::to_string(guard.pods)}}};
+            {{"budgets", std::to_string(candidate.budgets.size())},
+             {"keeps", std::to_string(disruptionBudget.keeps)},
+             {"ready", std::to_string(disruptionBudget.ready)},
+             {"count", std::to_string(disruptionBudget.pods)}}};
         return finding;
     }
 
-    std::optional<Finding> ofFill(const Suspect& suspect, const Outage* outage,
-                                  const store::Table& afterwards) const {
+    std::optional<Weakness> ofFill(const Candidate& candidate, const Outage* outage,
+                                   const store::Table& afterwards) const {
         const auto wasEvicted = [&](const api::Pod* pod) {
             if (!struck_.contains(pod->nodeName.str()) || !growsUnasked(*pod)) return false;
             const store::KeyValue* entry = afterwards.find(pod->key());
             const auto& later = api::objectAs<api::Pod>(entry ? entry->value.get() : nullptr);
             return later.meta.uid != pod->meta.uid || later.finished();
         };
-        if (suspect.unrequested.empty() || std::ranges::none_of(suspect.pods, wasEvicted))
+        if (candidate.unrequested.empty() || std::ranges::none_of(candidate.pods, wasEvicted))
             return {};
-        Finding finding = begin(suspect, SpotKind::NoRequests, Harm::Evicted);
-        const auto count =
-            std::ranges::count_if(suspect.pods, [](const auto* pod) { return growsUnasked(*pod); });
+        Weakness finding = begin(candidate, SpotKind::NoRequests, Harm::Evicted);
+        const auto count = std::ranges::count_if(
+            candidate.pods, [](const auto* pod) { return growsUnasked(*pod); });
         finding.spot.weakness = {
             MAQUETA_TEXT("WhatIf", "{count} {count|pod requests|pods request} no memory"),
             {{"count", std::to_string(count)}}};
@@ -334,16 +335,16 @@ Concern concernOf(const WeakSpot& spot) {
                                                                          : Concern::Placement;
 }
 
-void Findings::read(const Survey& survey, const Trial& trial, const Answer& answer,
-                    const store::Table& afterwards) {
+void Weaknesses::read(const Survey& survey, const Trial& trial, const Answer& answer,
+                      const store::Table& afterwards) {
     // Of two equal harms, the one that a smaller loss does is the weaker spot.
-    const auto order = [](const Finding& finding) {
+    const auto order = [](const Weakness& finding) {
         return std::tuple(finding.spot.harm, finding.spot.kind != SpotKind::Disk, finding.ofZone,
                           sim::Duration() - finding.spot.length);
     };
     const TrialReader reader(survey, trial, answer);
-    for (const auto& [workload, suspect] : survey.suspects)
-        if (const std::optional<Finding> finding = reader.of(suspect, afterwards)) {
+    for (const auto& [workload, candidate] : survey.candidates)
+        if (const std::optional<Weakness> finding = reader.of(candidate, afterwards)) {
             const auto [at, first] =
                 costliest_.try_emplace({workload, concernOf(finding->spot)}, *finding);
             if (first) continue;
@@ -357,15 +358,15 @@ void Findings::read(const Survey& survey, const Trial& trial, const Answer& answ
         }
 }
 
-std::vector<Finding> Findings::ranked(const Survey& survey) const {
-    std::vector<Finding> all;
+std::vector<Weakness> Weaknesses::ranked(const Survey& survey) const {
+    std::vector<Weakness> all;
     if (costliest_.empty()) return all;
     const CallerCounter callers(survey.root);
     for (const auto& [key, finding] : costliest_) {
         all.push_back(finding);
         all.back().spot.callers = callers.of(key.first);
     }
-    std::ranges::stable_sort(all, [](const Finding& a, const Finding& b) {
+    std::ranges::stable_sort(all, [](const Weakness& a, const Weakness& b) {
         return std::tie(a.spot.harm, b.spot.callers, b.spot.length) <
                std::tie(b.spot.harm, a.spot.callers, a.spot.length);
     });

@@ -14,22 +14,22 @@ namespace maqueta::whatif {
 enum class Concern : std::uint8_t { Placement, Room, Drains, Memory };
 Concern concernOf(const WeakSpot& spot);
 
-struct Finding {
+struct Weakness {
     WeakSpot spot = {};
     bool ofZone = false;
     bool preempted = false;
     std::optional<AddNodes> moreNodes = {}; // Enough for the pods that found no room.
 };
 
-class Findings {
+class Weaknesses {
 public:
     void read(const Survey& survey, const Trial& trial, const Answer& answer,
               const store::Table& afterwards);
     // Sorted by harm, then by most callers, then by longest downtime.
-    std::vector<Finding> ranked(const Survey& survey) const;
+    std::vector<Weakness> ranked(const Survey& survey) const;
 
 private:
-    std::map<std::pair<Workload, Concern>, Finding> costliest_;
+    std::map<std::pair<Workload, Concern>, Weakness> costliest_;
 };
 
 // "9 single pods · 5 in one zone · 9 others"

@@ -26,9 +26,11 @@ constexpr long firstMinorWithSpreadPolicies = 27;
 
 class RemedyDraft {
 public:
-    RemedyDraft(const Survey& survey, const Finding& finding)
-        : survey_(survey), finding_(finding), suspect_(survey.suspects.at(finding.spot.workload)) {
-        remedy_.workload = suspect_.workload;
+    RemedyDraft(const Survey& survey, const Weakness& finding)
+        : survey_(survey)
+        , finding_(finding)
+        , candidate_(survey.candidates.at(finding.spot.workload)) {
+        remedy_.workload = candidate_.workload;
     }
 
     std::optional<Remedy> make() {
@@ -67,14 +69,14 @@ private:
 
     const api::Object* stored(api::Kind kind, std::string_view name) const {
         const store::KeyValue* entry =
-            survey_.root.table.find(api::keyOf(kind, suspect_.workload.ns, name));
+            survey_.root.table.find(api::keyOf(kind, candidate_.workload.ns, name));
         return entry ? static_cast<const api::Object*>(entry->value.get()) : nullptr;
     }
 
-    bool is(api::Kind kind) const { return suspect_.object && suspect_.object->kind == kind; }
+    bool is(api::Kind kind) const { return candidate_.object && candidate_.object->kind == kind; }
 
     bool hasSpreadPolicies() const {
-        const api::Node& node = *survey_.sites.at(suspect_.nodes.begin()->first).node;
+        const api::Node& node = *survey_.sites.at(candidate_.nodes.begin()->first).node;
         const std::string version =
             node.statusRest ? trees::textAt(node.statusRest->value, "nodeInfo.kubeletVersion") : "";
         return !version.starts_with("v1.") ||
@@ -83,7 +85,7 @@ private:
 
     // It gives the volumes of a pod's spec whose claim a second pod could not use elsewhere.
     std::vector<std::pair<std::string, const api::Object*>> sharedDisks(const Json& spec) const {
-        const bool tied = !suspect_.tiedToNode.empty() || !suspect_.tiedToZone.empty();
+        const bool tied = !candidate_.tiedToNode.empty() || !candidate_.tiedToZone.empty();
         std::vector<std::pair<std::string, const api::Object*>> disks;
         for (const Json& volume : trees::itemsAt(spec, "volumes")) {
             const api::Object* object =
@@ -112,7 +114,7 @@ private:
 
     // The old workload stays as it is, because deleting it could lose data.
     Json& succeed(const char* kind, Json podTemplate) {
-        const Workload& old = suspect_.workload;
+        const Workload& old = candidate_.workload;
         std::string name = old.name;
         while (objectOf(survey_.root.table, {kind, old.ns, name})) name += "-2";
         remedy_.workload = {kind, old.ns, name};
@@ -130,12 +132,12 @@ private:
 
     // It gives the manifest of a workload that can run several pods apart, or null.
     Json* scalable() {
-        if (!suspect_.object) return nullptr;
-        Json podTemplate = writtenTemplateOf(*suspect_.object);
+        if (!candidate_.object) return nullptr;
+        Json podTemplate = writtenTemplateOf(*candidate_.object);
         const auto disks = sharedDisks(trees::treeAt(podTemplate, "spec"));
         if (disks.empty())
             return is(api::Kind::Pod) ? &succeed("Deployment", podTemplate)
-                                      : &edit(*suspect_.object);
+                                      : &edit(*candidate_.object);
         Json claims = Json::array();
         for (const auto& disk : disks) {
             Json claim = manifest::asManifest(*disk.second);
@@ -147,7 +149,7 @@ private:
                 return trees::textAt(volume, "name") == disk.first;
             });
         }
-        const Json old = manifest::asManifest(*suspect_.object);
+        const Json old = manifest::asManifest(*candidate_.object);
         for (const Json& own : trees::itemsAt(old, "spec.volumeClaimTemplates"))
             claims.push_back(own);
         Json& made = succeed("StatefulSet", podTemplate);
@@ -158,7 +160,7 @@ private:
 
     void raiseAutoscalers(std::int32_t pods) {
         api::forEachObject(
-            survey_.root.table, api::Kind::HorizontalPodAutoscaler, suspect_.workload.ns,
+            survey_.root.table, api::Kind::HorizontalPodAutoscaler, candidate_.workload.ns,
             [&](const api::Object& object) {
                 const api::HpaSpec spec = api::readHorizontalPodAutoscaler(object).spec;
                 if (spec.scaleTargetRef.kind != remedy_.workload.kind ||
@@ -177,9 +179,9 @@ private:
             return key == api::names::labelHostname || namesZone({std::string(key)});
         };
         const Json before = workload;
-        api::PodSpec spec = *suspect_.pods.front()->spec;
+        api::PodSpec spec = *candidate_.pods.front()->spec;
         trees::eraseAt(workload, "spec.template.spec.nodeName");
-        for (const auto& [key, value] : suspect_.pods.front()->spec->nodeSelector) {
+        for (const auto& [key, value] : candidate_.pods.front()->spec->nodeSelector) {
             if (!pins(key)) continue;
             spec.nodeSelector.erase(key);
             Json& selector = trees::fieldAt(workload, "spec.template.spec.nodeSelector");
@@ -246,16 +248,16 @@ private:
     }
 
     void spread() {
-        const auto ready = static_cast<std::int32_t>(suspect_.pods.size());
+        const auto ready = static_cast<std::int32_t>(candidate_.pods.size());
         if (finding_.preempted) return makeRoom();
         Json* workload = scalable();
         if (!workload) return;
-        const bool made = remedy_.workload != suspect_.workload;
+        const bool made = remedy_.workload != candidate_.workload;
         const bool ownDisks = !trees::itemsAt(*workload, "spec.volumeClaimTemplates").empty();
-        std::int32_t pods = std::max(2, suspect_.wanted);
+        std::int32_t pods = std::max(2, candidate_.wanted);
         // Pods stay where their disks are, so only further pods can stand elsewhere.
         const bool stay =
-            !made && ownDisks && !(suspect_.tiedToNode.empty() && suspect_.tiedToZone.empty());
+            !made && ownDisks && !(candidate_.tiedToNode.empty() && candidate_.tiedToZone.empty());
         if (stay) pods = std::max(pods, 2 * static_cast<std::int32_t>(mostTied()));
         (*workload)["spec"]["replicas"] = pods;
         raiseAutoscalers(2);
@@ -274,21 +276,21 @@ private:
         if (ownDisks)
             warn(MAQUETA_TEXT("WhatIf", "Each further pod begins with an empty disk. The "
                                         "application itself must copy its data."));
-        else if (suspect_.wanted < 2)
+        else if (candidate_.wanted < 2)
             warn(MAQUETA_TEXT("WhatIf", "The application must be able to run twice."));
         if (finding_.ofZone && !byZone)
             warn(MAQUETA_TEXT("WhatIf", "Only one zone has nodes that take its pods."));
         const char* title =
-            pods == suspect_.wanted && !made ? (byZone ? MAQUETA_TEXT("WhatIf", "Spread by zone")
-                                                       : MAQUETA_TEXT("WhatIf", "Spread by node"))
-            : made                           ? MAQUETA_TEXT("WhatIf", "Run {count} in a {kind}")
+            pods == candidate_.wanted && !made ? (byZone ? MAQUETA_TEXT("WhatIf", "Spread by zone")
+                                                         : MAQUETA_TEXT("WhatIf", "Spread by node"))
+            : made                             ? MAQUETA_TEXT("WhatIf", "Run {count} in a {kind}")
             : byZone ? (pods == 2 ? MAQUETA_TEXT("WhatIf", "Run 2, in two zones")
                                   : MAQUETA_TEXT("WhatIf", "Run {count}, spread by zone"))
                      : MAQUETA_TEXT("WhatIf", "Run {count} pods");
         remedy_.title = {title, {{"count", std::to_string(pods)}, {"kind", remedy_.workload.kind}}};
         if (!finding_.moreNodes && sites.size() > 1) return;
         const std::int32_t added = addNodes(
-            finding_.moreNodes.value_or(AddNodes{{"node", suspect_.nodes.begin()->first}}));
+            finding_.moreNodes.value_or(AddNodes{{"node", candidate_.nodes.begin()->first}}));
         remedy_.title = {MAQUETA_TEXT("WhatIf", "{remedy}, with {count} more {count|node|nodes}"),
                          {{"count", std::to_string(added)}},
                          {{"remedy", remedy_.title}}};
@@ -296,7 +298,7 @@ private:
 
     std::size_t mostTied() const {
         std::size_t most = 0;
-        for (const Tally* ties : {&suspect_.tiedToNode, &suspect_.tiedToZone})
+        for (const Tally* ties : {&candidate_.tiedToNode, &candidate_.tiedToZone})
             for (const auto& [place, pods] : *ties) most = std::max(most, pods);
         return most;
     }
@@ -307,8 +309,8 @@ private:
                              {{"count", std::to_string(addNodes(*finding_.moreNodes))}}};
             return;
         }
-        if (!suspect_.object || is(api::Kind::Pod)) return;
-        Json& workload = edit(*suspect_.object);
+        if (!candidate_.object || is(api::Kind::Pod)) return;
+        Json& workload = edit(*candidate_.object);
         remedy_.title = {MAQUETA_TEXT("WhatIf", "Loosen its rules")};
         trees::changeEach(workload, spreadPath, [&](Json& rule) {
             if (trees::textAt(rule, "whenUnsatisfiable") != "DoNotSchedule") return;
@@ -328,16 +330,16 @@ private:
     // It gives the label of all its pods that the fewest other pods have.
     Json ruleThatLeavesOut() const {
         std::pair<std::size_t, Json> best(SIZE_MAX, nullptr);
-        for (const api::StringMap::Entry& label : suspect_.sample->meta.labels) {
+        for (const api::StringMap::Entry& label : candidate_.sample->meta.labels) {
             const auto has = [&](const api::Object* pod) {
                 const api::Text* value = pod->meta.labels.find(label.first);
                 return value && *value == label.second;
             };
             // A hash changes with the next rollout.
-            if (label.first.view().ends_with("-hash") || !std::ranges::all_of(suspect_.pods, has))
+            if (label.first.view().ends_with("-hash") || !std::ranges::all_of(candidate_.pods, has))
                 continue;
             std::size_t bearers = 0;
-            api::forEachObject(survey_.root.table, api::Kind::Pod, suspect_.workload.ns,
+            api::forEachObject(survey_.root.table, api::Kind::Pod, candidate_.workload.ns,
                                [&](const api::Object& pod) { bearers += has(&pod) ? 1U : 0U; });
             if (bearers < best.first)
                 best = {bearers,
@@ -349,19 +351,19 @@ private:
     }
 
     void loosenBudgets() {
-        if (suspect_.guards.empty()) return spread();
-        const Guard& kept = suspect_.guards.front();
-        if (suspect_.guards.size() > 1) {
+        if (candidate_.budgets.empty()) return spread();
+        const DisruptionBudget& kept = candidate_.budgets.front();
+        if (candidate_.budgets.size() > 1) {
             const Json rule = ruleThatLeavesOut();
             if (rule.is_null()) return;
-            for (std::size_t i = 1; i < suspect_.guards.size(); ++i)
-                trees::listAt(edit(*suspect_.guards[i].budget), "spec.selector.matchExpressions")
+            for (std::size_t i = 1; i < candidate_.budgets.size(); ++i)
+                trees::listAt(edit(*candidate_.budgets[i].budget), "spec.selector.matchExpressions")
                     .push_back(rule);
             remedy_.title = {MAQUETA_TEXT("WhatIf", "Leave it one budget")};
             if (!kept.blocks()) return;
         } else if (kept.pods == 1 && kept.keeps == 1 && kept.budget->minAvailable &&
                    !kept.budget->minAvailable->percent && is(api::Kind::Deployment) &&
-                   api::claimsOf(*suspect_.sample).empty()) {
+                   api::claimsOf(*candidate_.sample).empty()) {
             return spread();
         }
         // The budget keeps its own field, because `kubectl apply` might not remove the other.
@@ -379,10 +381,10 @@ private:
     }
 
     void requestMemory() {
-        if (!suspect_.object || is(api::Kind::Pod)) return;
-        trees::changeEach(edit(*suspect_.object), "spec.template.spec.containers", [](Json& each) {
-            trees::fieldAt(each, "resources.requests.memory") = firstRequest;
-        });
+        if (!candidate_.object || is(api::Kind::Pod)) return;
+        trees::changeEach(
+            edit(*candidate_.object), "spec.template.spec.containers",
+            [](Json& each) { trees::fieldAt(each, "resources.requests.memory") = firstRequest; });
         remedy_.title = {MAQUETA_TEXT("WhatIf", "Set requests")};
         warn(MAQUETA_TEXT("WhatIf", "{amount} is a guess. Put in what its pods really use."),
              {{"amount", firstRequest}});
@@ -391,15 +393,15 @@ private:
     static constexpr std::string_view assumedAnnotation = "maqueta.dev/assumed";
 
     const Survey& survey_;
-    const Finding& finding_;
-    const Suspect& suspect_;
+    const Weakness& finding_;
+    const Candidate& candidate_;
     Remedy remedy_;
     std::list<cluster::ObjectEdit> edits_; // References to them stay valid.
 };
 
 } // namespace
 
-std::optional<Remedy> remedyFor(const Survey& survey, const Finding& finding) {
+std::optional<Remedy> remedyFor(const Survey& survey, const Weakness& finding) {
     return RemedyDraft(survey, finding).make();
 }
 

@@ -11,6 +11,6 @@
 namespace maqueta::whatif {
 
 // No value if changing the objects that the model runs cannot help.
-std::optional<Remedy> remedyFor(const Survey& survey, const Finding& finding);
+std::optional<Remedy> remedyFor(const Survey& survey, const Weakness& finding);
 
 } // namespace maqueta::whatif

@@ -59,7 +59,7 @@ struct TrialSeries {
     std::string refusal;
     base::Sentence stopsControlPlane;
     std::optional<Run> run;
-    Findings findings;
+    Weaknesses findings;
     std::vector<base::Sentence> assumed;
 };
 
@@ -71,7 +71,7 @@ struct WeakSpotSearch::State {
     }
 
     void finish() {
-        for (const Finding& finding : series.findings.ranked(series.survey)) {
+        for (const Weakness& finding : series.findings.ranked(series.survey)) {
             found.ranked.push_back(finding.spot);
             found.ranked.back().remedy = remedyFor(series.survey, finding);
         }
@@ -168,19 +168,19 @@ struct RemedyTrial::State {
                         {{"pod", waits->pod}, {"why", waits->reason}}},
                        {});
         series.emplace(applied.afterwards());
-        const auto suspect = series->survey.suspects.find(remedy.workload);
-        if (suspect == series->survey.suspects.end())
+        const auto candidate = series->survey.candidates.find(remedy.workload);
+        if (candidate == series->survey.candidates.end())
             return end(
                 false,
                 {MAQUETA_TEXT("WhatIf", "The fix does not help, because no pod gets ready.")}, {});
-        series->trials = trialsAgainst(series->survey, suspect->second, spot);
+        series->trials = trialsAgainst(series->survey, candidate->second, spot);
     }
 
     void judge(const TrialSeries& over) {
         if (over.refused > 0) return endRefused(over.refusal);
         const auto* loss = std::get_if<Lose>(&spot.question.changes.front());
         const bool ofZone = loss && loss->nodes.key == "zone";
-        for (const Finding& finding : over.findings.ranked(over.survey)) {
+        for (const Weakness& finding : over.findings.ranked(over.survey)) {
             const WeakSpot& left = finding.spot;
             // More nodes are not meant to end a weakness of placement.
             if (left.workload != remedy.workload ||

@@ -28,33 +28,36 @@ void surveySites(Survey& survey, const cluster::World& world) {
     if (survey.zones.size() < 2) survey.zones.clear();
 }
 
-using GuardsOfPods = std::map<const api::Pod*, std::vector<Guard>>;
+using BudgetsOfPods = std::map<const api::Pod*, std::vector<DisruptionBudget>>;
 
 // The status of a budget may be missing from a dump, so its numbers are counted here.
-GuardsOfPods surveyGuards(const store::Table& table) {
-    GuardsOfPods guards;
+BudgetsOfPods surveyBudgets(const store::Table& table) {
+    BudgetsOfPods budgets;
     api::forEachObject(table, api::Kind::PodDisruptionBudget, "", [&](const api::Object& object) {
         const auto& budget = api::objectAs<api::PodDisruptionBudget>(object);
-        Guard guard{.budget = &budget};
+        DisruptionBudget disruptionBudget{.budget = &budget};
         std::vector<const api::Pod*> covered;
         api::forEachObject(table, api::Kind::Pod, budget.meta.ns, [&](const api::Object& each) {
             const auto& pod = api::objectAs<api::Pod>(each);
             if (pod.finished() || pod.meta.terminating() || !budget.covers(pod.meta.labels)) return;
             covered.push_back(&pod);
-            ++guard.pods;
-            if (pod.ready()) ++guard.ready;
+            ++disruptionBudget.pods;
+            if (pod.ready()) ++disruptionBudget.ready;
         });
         if (budget.maxUnavailable)
-            guard.keeps = guard.pods - budget.maxUnavailable->scaled(guard.pods, true);
+            disruptionBudget.keeps =
+                disruptionBudget.pods - budget.maxUnavailable->scaled(disruptionBudget.pods, true);
         else if (budget.minAvailable)
-            guard.keeps = budget.minAvailable->scaled(guard.pods, true);
-        if (budget.status) guard.keeps = std::max(guard.keeps, budget.status->desiredHealthy);
-        for (const api::Pod* pod : covered) guards[pod].push_back(guard);
+            disruptionBudget.keeps = budget.minAvailable->scaled(disruptionBudget.pods, true);
+        if (budget.status)
+            disruptionBudget.keeps =
+                std::max(disruptionBudget.keeps, budget.status->desiredHealthy);
+        for (const api::Pod* pod : covered) budgets[pod].push_back(disruptionBudget);
     });
-    return guards;
+    return budgets;
 }
 
-void noteTies(const Survey& survey, Suspect& suspect, const api::Pod& pod, const Site& site) {
+void noteTies(const Survey& survey, Candidate& candidate, const api::Pod& pod, const Site& site) {
     if (api::claimsOf(pod).empty()) return;
     std::vector<const api::Node*> near, far;
     for (const auto& [name, other] : survey.sites)
@@ -65,18 +68,19 @@ void noteTies(const Survey& survey, Suspect& suspect, const api::Pod& pod, const
     };
     if (!far.empty() && !outOfReach(far)) return;
     if (!near.empty() && outOfReach(near))
-        ++suspect.tiedToNode[pod.nodeName.str()];
+        ++candidate.tiedToNode[pod.nodeName.str()];
     else if (!far.empty() && !site.zone.empty())
-        ++suspect.tiedToZone[site.zone];
+        ++candidate.tiedToZone[site.zone];
 }
 
-void noteGuards(Suspect& suspect, const api::Pod& pod, const std::vector<Guard>& guards) {
-    if (guards.size() == 1 && !guards.front().blocks()) return;
-    ++suspect.guarded[pod.nodeName.str()];
-    if (suspect.sample) return;
-    suspect.sample = &pod;
-    suspect.guards = guards;
-    std::ranges::stable_sort(suspect.guards, {}, &Guard::pods);
+void noteBudgets(Candidate& candidate, const api::Pod& pod,
+                 const std::vector<DisruptionBudget>& budgets) {
+    if (budgets.size() == 1 && !budgets.front().blocks()) return;
+    ++candidate.guarded[pod.nodeName.str()];
+    if (candidate.sample) return;
+    candidate.sample = &pod;
+    candidate.budgets = budgets;
+    std::ranges::stable_sort(candidate.budgets, {}, &DisruptionBudget::pods);
 }
 
 void noteLoad(Site& site, const Load& load) {
@@ -87,39 +91,39 @@ void noteLoad(Site& site, const Load& load) {
     site.largest.memoryBytes = std::max(site.largest.memoryBytes, load.memoryBytes);
 }
 
-Suspect& suspectOf(Survey& survey, const Workload& workload, const api::Pod& pod) {
-    const auto [at, fresh] = survey.suspects.try_emplace(workload);
-    Suspect& suspect = at->second;
-    if (!fresh) return suspect;
-    suspect.workload = workload;
-    suspect.object = objectOf(survey.root.table, workload);
+Candidate& candidateOf(Survey& survey, const Workload& workload, const api::Pod& pod) {
+    const auto [at, fresh] = survey.candidates.try_emplace(workload);
+    Candidate& candidate = at->second;
+    if (!fresh) return candidate;
+    candidate.workload = workload;
+    candidate.object = objectOf(survey.root.table, workload);
     if (workload.kind == "Pod" && pod.meta.name == workload.name)
-        suspect.object = &pod;
-    else if (suspect.object)
-        suspect.wanted = static_cast<std::int32_t>(api::readWorkload(*suspect.object).replicas);
-    return suspect;
+        candidate.object = &pod;
+    else if (candidate.object)
+        candidate.wanted = static_cast<std::int32_t>(api::readWorkload(*candidate.object).replicas);
+    return candidate;
 }
 
 // An operator that keeps an object with one pod on every node does the work of a DaemonSet.
 void excuseNodeAgents(Survey& survey) {
     std::map<Workload, std::set<std::string>> nodesOfKind;
-    const auto isAgent = [](const Suspect& suspect) {
-        return !suspect.object && suspect.pods.size() == 1;
+    const auto isAgent = [](const Candidate& candidate) {
+        return !candidate.object && candidate.pods.size() == 1;
     };
-    for (const auto& [workload, suspect] : survey.suspects)
-        if (isAgent(suspect))
-            nodesOfKind[{workload.kind, workload.ns}].insert(suspect.nodes.begin()->first);
-    for (auto& [workload, suspect] : survey.suspects)
-        if (isAgent(suspect) && survey.sites.size() > 1 &&
+    for (const auto& [workload, candidate] : survey.candidates)
+        if (isAgent(candidate))
+            nodesOfKind[{workload.kind, workload.ns}].insert(candidate.nodes.begin()->first);
+    for (auto& [workload, candidate] : survey.candidates)
+        if (isAgent(candidate) && survey.sites.size() > 1 &&
             nodesOfKind[{workload.kind, workload.ns}].size() == survey.sites.size())
-            suspect.serves = false;
+            candidate.serves = false;
 }
 
 } // namespace
 
 Survey::Survey(const cluster::World& world) : root(world.storeRoot()) {
     surveySites(*this, world);
-    const GuardsOfPods guards = surveyGuards(root.table);
+    const BudgetsOfPods budgets = surveyBudgets(root.table);
     api::forEachObject(root.table, api::Kind::Pod, "", [&](const api::Object& object) {
         const auto& pod = api::objectAs<api::Pod>(object);
         const Workload workload = workloadOf(root.table, pod);
@@ -131,20 +135,20 @@ Survey::Survey(const cluster::World& world) : root(world.storeRoot()) {
             if (serves) alreadyDown.insert(workload);
             return;
         }
-        Suspect& suspect = suspectOf(*this, workload, pod);
-        suspect.serves = serves;
-        suspect.pods.push_back(&pod);
-        ++suspect.nodes[site->first];
-        ++suspect.zones[site->second.zone];
-        if (!ends && growsUnasked(pod)) ++suspect.unrequested[site->first];
+        Candidate& candidate = candidateOf(*this, workload, pod);
+        candidate.serves = serves;
+        candidate.pods.push_back(&pod);
+        ++candidate.nodes[site->first];
+        ++candidate.zones[site->second.zone];
+        if (!ends && growsUnasked(pod)) ++candidate.unrequested[site->first];
         if (belongsToItsNode(pod)) return;
         noteLoad(site->second, loadOf(api::podRequests(*pod.spec)));
-        noteTies(*this, suspect, pod, site->second);
-        if (const auto found = guards.find(&pod); found != guards.end())
-            noteGuards(suspect, pod, found->second);
-        if (!pod.meta.controller()) ++suspect.guarded[site->first];
+        noteTies(*this, candidate, pod, site->second);
+        if (const auto found = budgets.find(&pod); found != budgets.end())
+            noteBudgets(candidate, pod, found->second);
+        if (!pod.meta.controller()) ++candidate.guarded[site->first];
     });
-    std::erase_if(alreadyDown, [&](const Workload& each) { return suspects.contains(each); });
+    std::erase_if(alreadyDown, [&](const Workload& each) { return candidates.contains(each); });
     excuseNodeAgents(*this);
 }
 

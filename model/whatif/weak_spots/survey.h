@@ -26,7 +26,7 @@ struct Site {
     Load largest = {}; // Upper bound of the requests of any one of them.
 };
 
-struct Guard {
+struct DisruptionBudget {
     const api::PodDisruptionBudget* budget = nullptr;
     std::int32_t pods = 0;
     std::int32_t ready = 0;
@@ -38,7 +38,7 @@ struct Guard {
 // Pod counts by node or zone name.
 using Tally = std::map<std::string, std::size_t>;
 
-struct Suspect {
+struct Candidate {
     Workload workload = {};
     const api::Object* object = nullptr;    // Null for an owner of a foreign kind.
     std::vector<const api::Pod*> pods = {}; // The ready pods; never empty.
@@ -48,10 +48,10 @@ struct Suspect {
     Tally zones = {};
     Tally tiedToNode = {};
     Tally tiedToZone = {};
-    Tally unrequested = {};           // Pods without a memory request.
-    Tally guarded = {};               // Pods whose eviction may be refused.
-    std::vector<Guard> guards = {};   // Budgets of `sample`, narrowest first.
-    const api::Pod* sample = nullptr; // The first pod counted in `guarded`.
+    Tally unrequested = {};                     // Pods without a memory request.
+    Tally guarded = {};                         // Pods whose eviction may be refused.
+    std::vector<DisruptionBudget> budgets = {}; // Budgets of `sample`, narrowest first.
+    const api::Pod* sample = nullptr;           // The first pod counted in `guarded`.
 };
 
 struct Survey {
@@ -63,7 +63,7 @@ struct Survey {
     store::Root root;
     std::map<std::string, Site> sites;
     std::set<std::string> zones; // Empty unless there are several.
-    std::map<Workload, Suspect> suspects;
+    std::map<Workload, Candidate> candidates;
     std::set<Workload> alreadyDown; // Workloads that should serve but have no ready pod.
 };
 

@@ -89,13 +89,13 @@ void addNodeLosses(Trials& trials, const Survey& survey) {
     for (const auto& [name, site] : survey.sites)
         if (small && site.movable.pods > 0) alone.insert(name);
     std::set<std::string> others;
-    for (const auto& [workload, suspect] : survey.suspects) {
+    for (const auto& [workload, candidate] : survey.candidates) {
         // The loss of its zone costs more than that of its node.
-        if (!suspect.serves || !suspect.tiedToZone.empty()) continue;
-        for (const auto& [node, pods] : suspect.nodes) {
+        if (!candidate.serves || !candidate.tiedToZone.empty()) continue;
+        for (const auto& [node, pods] : candidate.nodes) {
             const bool tiedMost =
-                suspect.tiedToNode.contains(node) && 2 * pods > suspect.pods.size();
-            if (suspect.nodes.size() > 1 && !tiedMost) continue;
+                candidate.tiedToNode.contains(node) && 2 * pods > candidate.pods.size();
+            if (candidate.nodes.size() > 1 && !tiedMost) continue;
             // Two control planes in one trial could stop the cluster.
             if (survey.sites.at(node).controlPlane) alone.insert(node);
             if (!alone.contains(node)) others.insert(node);
@@ -133,9 +133,9 @@ Trials trialsFor(const Survey& survey) {
     addNodeLosses(trials, survey);
 
     std::vector<const Tally*> guarded, unrequested;
-    for (const auto& [workload, suspect] : survey.suspects) {
-        guarded.push_back(&suspect.guarded);
-        unrequested.push_back(&suspect.unrequested);
+    for (const auto& [workload, candidate] : survey.candidates) {
+        guarded.push_back(&candidate.guarded);
+        unrequested.push_back(&candidate.unrequested);
     }
     dealOut(trials.list, Does::DrainNodes, coverOf(guarded), mostOtherTrials);
     if (dealOut(trials.list, Does::FillNodes, coverOf(unrequested), mostOtherTrials) > 0)
@@ -144,19 +144,19 @@ Trials trialsFor(const Survey& survey) {
     return trials;
 }
 
-std::vector<Trial> trialsAgainst(const Survey& survey, const Suspect& suspect,
+std::vector<Trial> trialsAgainst(const Survey& survey, const Candidate& candidate,
                                  const WeakSpot& spot) {
     const Does does = spot.harm == WeakSpot::Harm::BlocksDrain  ? Does::DrainNodes
                       : spot.kind == WeakSpot::Kind::NoRequests ? Does::FillNodes
                                                                 : Does::LoseNodes;
     // The nodes on which it suffered are tried first.
-    Tally nodes = suspect.nodes;
+    Tally nodes = candidate.nodes;
     for (const std::string& node : spot.nodes)
-        if (nodes.contains(node)) nodes[node] += suspect.pods.size();
+        if (nodes.contains(node)) nodes[node] += candidate.pods.size();
     std::vector<Trial> trials;
     for (const std::string& node : mostUsedOf(nodes, mostRepeatedTrials))
-        trials.push_back({.does = does, .nodes = {node}, .spared = suspect.workload});
-    for (const std::string& zone : mostUsedOf(suspect.zones, mostRepeatedTrials))
+        trials.push_back({.does = does, .nodes = {node}, .spared = candidate.workload});
+    for (const std::string& zone : mostUsedOf(candidate.zones, mostRepeatedTrials))
         if (does == Does::LoseNodes && survey.zones.contains(zone))
             trials.push_back(zoneTrial(survey, zone));
     return trials;

@@ -30,7 +30,7 @@ struct Trials {
 
 Trials trialsFor(const Survey& survey);
 // Trials that could show the spot again, wherever the workload's pods run by now.
-std::vector<Trial> trialsAgainst(const Survey& survey, const Suspect& suspect,
+std::vector<Trial> trialsAgainst(const Survey& survey, const Candidate& candidate,
                                  const WeakSpot& spot);
 
 Question questionOf(const Trial& trial, const cluster::World& world);

@@ -208,7 +208,7 @@ private Q_SLOTS:
     void thePodsThatFitReallyStartInABranch() {
         const whatif::Workload workload{"Deployment", "shop", "checkout"};
         stage_.session().service<app::WhatIfService>().post(
-            [&](app::WhatIfDesk& desk) { desk.askFit(workload); });
+            [&](app::WhatIfEngine& desk) { desk.askFit(workload); });
         QTRY_VERIFY_WITH_TIMEOUT(state().fit && state().fit->workload == workload, tests::waitMs);
         const whatif::Fit fit = *state().fit;
         QVERIFY(fit.today.fits > 10);

@@ -23,7 +23,7 @@ HandInPanel::HandInPanel(QWidget* replay, QWidget* parent)
     , body_(new QWidget(this))
     , heading_(new ElidedLabel({}, this, "heading"))
     , howTo_(new ElidedLabel({}, this, "soft"))
-    , deeds_(new DeedList(this))
+    , studentActions_(new StudentActionList(this))
     , firstError_(newNamed<QPushButton>("firstError", this))
     , compare_(newNamed<QPushButton>("compareSolution", this))
     , open_(newNamed<QPushButton>("openOnBoard", this))
@@ -40,7 +40,7 @@ HandInPanel::HandInPanel(QWidget* replay, QWidget* parent)
     auto* above = newRow({{heading_, 1}, howTo_});
     // With large letters on a low screen, replay and list scroll between head and buttons.
     auto* middle = new QWidget;
-    newColumn(middle, {}, 4, {{replay, 5}, above, {deeds_, 2}});
+    newColumn(middle, {}, 4, {{replay, 5}, above, {studentActions_, 2}});
     auto* scroll = new QScrollArea(body_);
     scroll->setWidget(middle);
     scroll->setWidgetResizable(true);
@@ -55,7 +55,7 @@ HandInPanel::HandInPanel(QWidget* replay, QWidget* parent)
     rows->setSpacing(10);
     addItems(rows, {head, {words_, 1}, {body_, 1}});
 
-    connect(deeds_, &DeedList::momentWanted, this, &HandInPanel::momentWanted);
+    connect(studentActions_, &StudentActionList::momentWanted, this, &HandInPanel::momentWanted);
     connect(firstError_, &QPushButton::clicked, this, [this] { Q_EMIT momentWanted(errorAt_); });
     connect(open_, &QPushButton::clicked, this, &HandInPanel::openWanted);
     connect(close_, &QToolButton::clicked, this, &HandInPanel::closeWanted);
@@ -69,8 +69,8 @@ void HandInPanel::showGrade(const QString& name, const lessons::Lesson& lesson,
                             const lessons::Grade& grade) {
     name_->setText(name);
     standing_->setText(standingOf(grade));
-    deeds_->setGrade(lesson, grade);
-    deeds_->setNow(now_);
+    studentActions_->setGrade(lesson, grade);
+    studentActions_->setNow(now_);
     idle_ = grade.steps.empty();
     errorAt_ = lessons::momentToShow(grade);
     firstError_->setVisible(!grade.breaches.empty());
@@ -92,7 +92,7 @@ void HandInPanel::showWords(const QString& title, const QString& words) {
 void HandInPanel::setNow(sim::Time now) {
     now_ = now;
     clock_->setText(clockLabel(now, 1));
-    deeds_->setNow(now);
+    studentActions_->setNow(now);
 }
 
 void HandInPanel::setClosable(bool closable) {
@@ -104,8 +104,8 @@ void HandInPanel::retranslate() {
     heading_->setText(compare_->isChecked() ? tr("What your solution does")
                       : idle_               ? tr("This student changed nothing")
                                             : tr("What this student did"));
-    deeds_->setAccessibleName(heading_->text());
-    howTo_->setText(deeds_->count() > 0 ? tr("a click goes there") : QString());
+    studentActions_->setAccessibleName(heading_->text());
+    howTo_->setText(studentActions_->count() > 0 ? tr("a click goes there") : QString());
     close_->setToolTip(tr("Close the replay"));
     close_->setAccessibleName(close_->toolTip());
     firstError_->setText(tr("Go to the first error"));

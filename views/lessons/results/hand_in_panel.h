@@ -2,7 +2,7 @@
 #pragma once
 
 #include "views/chrome/elided_label.h"
-#include "views/lessons/results/deed_list.h"
+#include "views/lessons/results/student_action_list.h"
 
 class QBoxLayout;
 class QPushButton;
@@ -45,7 +45,7 @@ private:
     QWidget* body_;
     ElidedLabel* heading_;
     ElidedLabel* howTo_;
-    DeedList* deeds_;
+    StudentActionList* studentActions_;
     QPushButton* firstError_;
     QPushButton* compare_;
     QPushButton* open_;

@@ -5,20 +5,20 @@
 
 namespace maqueta::views {
 
-void drawVerdict(QPainter& painter, QPointF centre, Verdict verdict) {
+void drawVerdict(QPainter& painter, QPointF centre, GoalStatus verdict) {
     painter.save();
     painter.setRenderHint(QPainter::Antialiasing);
     painter.translate(centre);
     painter.scale(scaled(20) / 20.0, scaled(20) / 20.0);
     Drawing d(painter, panelLook());
     switch (verdict) {
-    case Verdict::Met: d.stroke(tickGlyph(5.5), d(Tone::Running), 2.4); break;
-    case Verdict::NotMet: d.pill({-5, -1, 10, 2}, d(Tone::InkFaint)); break;
-    case Verdict::Broken:
+    case GoalStatus::Met: d.stroke(tickGlyph(5.5), d(Tone::Running), 2.4); break;
+    case GoalStatus::NotMet: d.pill({-5, -1, 10, 2}, d(Tone::InkFaint)); break;
+    case GoalStatus::Broken:
         d.dot({}, 8.5, d(Tone::Panel), d(Tone::Failed), 2);
         d.stroke(crossGlyph(3.2), d(Tone::Failed), 2);
         break;
-    case Verdict::None: break;
+    case GoalStatus::None: break;
     }
     painter.restore();
 }

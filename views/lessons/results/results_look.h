@@ -8,10 +8,10 @@
 
 namespace maqueta::views {
 
-enum class Verdict : quint8 { None, Met, NotMet, Broken };
+enum class GoalStatus : quint8 { None, Met, NotMet, Broken };
 
 // The sign fills a square of scaled(20).
-void drawVerdict(QPainter& painter, QPointF centre, Verdict verdict);
+void drawVerdict(QPainter& painter, QPointF centre, GoalStatus verdict);
 // Draws one line of plain text, which is cut at the end of the box. It returns its width.
 int drawTextLine(QPainter& painter, const QRect& box, const QString& text, const QFont& letters,
                  Tone tone = Tone::Ink, Qt::Alignment align = Qt::AlignLeft);

@@ -75,7 +75,7 @@ void ResultsModel::count() {
         ++judged_;
         longest_ = std::max(longest_, grade(row).end - grade(row).turn);
         for (int at = 0; at < columnCount(); ++at)
-            if (verdictOf(row, at) == Verdict::Met) ++ticks_[std::size_t(at)];
+            if (verdictOf(row, at) == GoalStatus::Met) ++ticks_[std::size_t(at)];
     }
 }
 
@@ -106,16 +106,16 @@ QString ResultsModel::twinOf(int row) const {
     return twin ? nameOf(int(*twin)) : QString();
 }
 
-Verdict ResultsModel::verdictOf(int row, int at) const {
+GoalStatus ResultsModel::verdictOf(int row, int at) const {
     const lessons::Grade& one = grade(row);
     const auto [kind, index] = column(at);
-    if (one.error || !column(at).hasVerdicts()) return Verdict::None;
+    if (one.error || !column(at).hasVerdicts()) return GoalStatus::None;
     if (kind == ResultsColumn::Kind::Rule)
-        return lessons::brokeRule(one, index) ? Verdict::Broken : Verdict::Met;
+        return lessons::brokeRule(one, index) ? GoalStatus::Broken : GoalStatus::Met;
     const bool met = kind == ResultsColumn::Kind::Goal
                          ? one.goals[index].met
                          : lessons::rightAnswers(one) == one.answers.size();
-    return met ? Verdict::Met : Verdict::NotMet;
+    return met ? GoalStatus::Met : GoalStatus::NotMet;
 }
 
 qint64 ResultsModel::valueOf(int row, int at) const {
@@ -125,7 +125,7 @@ qint64 ResultsModel::valueOf(int row, int at) const {
     case ResultsColumn::Kind::Hints: return std::ssize(one.hints);
     case ResultsColumn::Kind::Minutes: return (one.end - one.turn).ns;
     case ResultsColumn::Kind::Run: return std::ssize(one.steps);
-    default: return verdictOf(row, at) == Verdict::Met ? 1 : 0;
+    default: return verdictOf(row, at) == GoalStatus::Met ? 1 : 0;
     }
 }
 
@@ -178,13 +178,13 @@ QString ResultsModel::spoken(int row, int at) const {
         return text;
     }
     if (one.error) return reasonOf(row);
-    const Verdict verdict = verdictOf(row, at);
+    const GoalStatus verdict = verdictOf(row, at);
     switch (kind) {
     case Kind::Goal:
-        if (verdict == Verdict::Met) return tr("met");
+        if (verdict == GoalStatus::Met) return tr("met");
         if (one.goals[index].now.empty()) return tr("not met");
         return tr("not met") + ": " + sentenceText(one.goals[index].now);
-    case Kind::Rule: return verdict == Verdict::Met ? tr("kept") : tr("broken");
+    case Kind::Rule: return verdict == GoalStatus::Met ? tr("kept") : tr("broken");
     case Kind::Questions:
         return tr("%1 of %2 right").arg(lessons::rightAnswers(one)).arg(one.answers.size());
     case Kind::Minutes: return tr("%1 min on the cluster's clock").arg(shown(row, at));

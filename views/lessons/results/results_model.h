@@ -49,7 +49,7 @@ public:
     QString fileOf(int row) const; // Empty while names are hidden.
     QString reasonOf(int row) const;
     QString twinOf(int row) const; // The student with the same actions at the same moments, if any.
-    Verdict verdictOf(int row, int column) const;
+    GoalStatus verdictOf(int row, int column) const;
     // The rows of a column are sorted by this number.
     qint64 valueOf(int row, int column) const;
     QString titleOf(int column) const; // The heading without its number and count.

@@ -243,9 +243,9 @@ void ResultsPage::showTotals() {
 }
 
 void ResultsPage::showLegend() {
-    const std::array<std::pair<Verdict, QString>, 3> signs{{{Verdict::Met, tr("met")},
-                                                            {Verdict::NotMet, tr("not met")},
-                                                            {Verdict::Broken, tr("broken")}}};
+    const std::array<std::pair<GoalStatus, QString>, 3> signs{{{GoalStatus::Met, tr("met")},
+                                                               {GoalStatus::NotMet, tr("not met")},
+                                                               {GoalStatus::Broken, tr("broken")}}};
     for (std::size_t i = 0; i < signs.size(); ++i) {
         const int side = scaled(20);
         QPixmap sign(QSize(side, side) * devicePixelRatio());

@@ -61,11 +61,11 @@ bool Objects::allows(const Object& gateway, const Listener& listener, const Obje
            listener.namespaces->matches(static_cast<const Object&>(*home->value).meta.labels);
 }
 
-Verdict Objects::judge(const Object& route, const ParentReference& parent) const {
+RouteAcceptance Objects::judge(const Object& route, const ParentReference& parent) const {
     const Object* gateway =
         find(Kind::Gateway, parent.ns.empty() ? route.meta.ns : parent.ns, parent.name);
     if (parent.kind != "Gateway" || !gateway || !isServed(*gateway)) return {};
-    Verdict verdict{gateway};
+    RouteAcceptance verdict{gateway};
     bool named = false, allowed = false;
     for (const Listener& listener : readGateway(*gateway).listeners) {
         if (!parent.sectionName.empty() && parent.sectionName != listener.name) continue;

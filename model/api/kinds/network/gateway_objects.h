@@ -20,7 +20,7 @@ struct Attachment {
 };
 
 // A Gateway's decision about a route that names it.
-struct Verdict {
+struct RouteAcceptance {
     const Object* gateway = nullptr; // Null if it is missing or no controller serves it.
     std::vector<Attachment> attachments = {};
     std::string_view reason = {}; // Reason of the condition Accepted.
@@ -40,7 +40,7 @@ public:
     const Object* find(Kind kind, std::string_view ns, std::string_view name) const;
     // A Gateway needs its class only in a cluster that has the definition of classes.
     bool isServed(const Object& gateway) const;
-    Verdict judge(const Object& route, const ParentReference& parent) const;
+    RouteAcceptance judge(const Object& route, const ParentReference& parent) const;
     // A Service of another namespace needs a ReferenceGrant there.
     bool permits(const Object& route, const BackendReference& backend) const;
 

@@ -81,9 +81,9 @@ private:
     std::size_t decimals_ = 0, width_ = 0;
 };
 
-class Reckoner {
+class ExprEvaluator {
 public:
-    explicit Reckoner(System& system) : system_(system), words_(system.args()) {}
+    explicit ExprEvaluator(System& system) : system_(system), words_(system.args()) {}
 
     int run() {
         // The bound on the words also bounds the recursion.
@@ -189,7 +189,7 @@ Started seq() {
     return started<Seq>();
 }
 int expr(System& system) {
-    return Reckoner(system).run();
+    return ExprEvaluator(system).run();
 }
 
 } // namespace maqueta::shell::tools

@@ -1,4 +1,4 @@
-#include "whatif/witness.h"
+#include "whatif/tracker.h"
 
 #include "api/kinds/network/service.h"
 #include "api/kinds/replica_set.h"
@@ -14,10 +14,10 @@
 namespace maqueta::whatif {
 namespace {
 
-using SeatState = Witness::Seat::State;
+using SlotState = Tracker::ReplicaSlot::State;
 
 // The scheduler backs off for 10 s at most, and a drain asks again after 5 s.
-constexpr sim::Duration calmOfOpenSeat = sim::seconds(30);
+constexpr sim::Duration calmOfOpenSlot = sim::seconds(30);
 // A disk is taken from a dead node after 6 minutes, and a Job backs off for as long.
 constexpr sim::Duration longestStart = sim::minutes(11);
 // A leader may have to wait for a dead connection before it even begins to miss the node.
@@ -30,7 +30,7 @@ bool evictsPods(const api::Node* node) {
            });
 }
 
-void extend(Witness::Span& span, sim::Time now, std::string about, std::string node) {
+void extend(Tracker::Span& span, sim::Time now, std::string about, std::string node) {
     if (span.nodes.empty()) span = {now, now, std::move(about)};
     span.to = now;
     span.nodes.insert(std::move(node));
@@ -55,22 +55,22 @@ bool wasRefusedByQuota(const store::Table& table, const api::Pod& pod) {
 
 } // namespace
 
-Witness::Witness(const cluster::World& world)
+Tracker::Tracker(const cluster::World& world)
     : world_(world), table_(world.storeRoot().table), news_(world.now()), nodeNews_(world.now()) {
     api::forEachObject(table_, api::Kind::Pod, {},
                        [&](const api::Object& pod) { meet(api::objectAs<api::Pod>(pod)); });
     for (auto& [workload, track] : tracks_) track.served = track.serving > 0;
 }
 
-bool Witness::onDeadMachine(const api::Pod& pod) const {
+bool Tracker::onDeadMachine(const api::Pod& pod) const {
     return !pod.nodeName.empty() && !expectations::isOn(world_, pod.nodeName);
 }
 
-bool Witness::serves(const api::Pod& pod) const {
+bool Tracker::serves(const api::Pod& pod) const {
     return pod.ready() && !pod.meta.terminating() && !pod.finished() && !onDeadMachine(pod);
 }
 
-Witness::Known& Witness::meet(const api::Pod& pod) {
+Tracker::Known& Tracker::meet(const api::Pod& pod) {
     Known& known = pods_[nameOf(pod)];
     known = {.pod = PodRef(&pod),
              .track = &*tracks_.try_emplace(workloadOf(table_, pod)).first,
@@ -79,48 +79,48 @@ Witness::Known& Witness::meet(const api::Pod& pod) {
     return known;
 }
 
-void Witness::follow(const Workload& workload) {
+void Tracker::follow(const Workload& workload) {
     tracks_[workload].edited = true;
 }
 
-void Witness::expectNews() {
+void Tracker::expectNews() {
     news_ = world_.now();
 }
 
-void Witness::enter(Seat& seat, SeatState state) {
-    Track& track = seat.track->second;
-    const bool wasOpen = seat.open();
-    seat.state = state;
-    seat.since = news_ = world_.now();
-    if (seat.first && wasOpen != seat.open())
+void Tracker::enter(ReplicaSlot& slot, SlotState state) {
+    Track& track = slot.track->second;
+    const bool wasOpen = slot.open();
+    slot.state = state;
+    slot.since = news_ = world_.now();
+    if (slot.first && wasOpen != slot.open())
         track.owed = wasOpen ? track.owed - 1 : track.owed + 1;
     changed_.push_back(&track);
 }
 
-Witness::Seat& Witness::seatOf(Known& known) {
-    if (!known.seat) {
-        known.seat = seats_.size();
-        known.track->second.seats.push_back(seats_.size());
-        seats_.push_back({known.track, {}, known.pod, {}});
+Tracker::ReplicaSlot& Tracker::slotOf(Known& known) {
+    if (!known.slot) {
+        known.slot = slots_.size();
+        known.track->second.slots.push_back(slots_.size());
+        slots_.push_back({known.track, {}, known.pod, {}});
     }
-    return seats_[*known.seat];
+    return slots_[*known.slot];
 }
 
-void Witness::doom(Known& known) {
+void Tracker::doom(Known& known) {
     Track& track = known.track->second;
-    Seat& seat = seatOf(known);
-    if (!seat.first) {
-        seat.first = known.pod;
-        seat.placed = known.pod;
-        if (seat.open()) ++track.owed;
+    ReplicaSlot& slot = slotOf(known);
+    if (!slot.first) {
+        slot.first = known.pod;
+        slot.placed = known.pod;
+        if (slot.open()) ++track.owed;
     }
-    seat.served = seat.served || known.serves;
+    slot.served = slot.served || known.serves;
     track.served = track.served || known.serves;
 
-    enter(seat, SeatState::Doomed);
+    enter(slot, SlotState::Doomed);
 }
 
-void Witness::strike(const std::set<std::string>& nodes) {
+void Tracker::strike(const std::set<std::string>& nodes) {
     expectNews();
     std::vector<const api::Pod*> ghosts;
     for (auto& [name, known] : pods_) {
@@ -133,7 +133,7 @@ void Witness::strike(const std::set<std::string>& nodes) {
                 ending_[name] = *pod.meta.deletionTime;
         } else {
             doom(known);
-            seats_[*known.seat].lost = true;
+            slots_[*known.slot].lost = true;
         }
         if (!known.serves || !onDeadMachine(pod)) continue;
         known.serves = false;
@@ -151,7 +151,7 @@ void Witness::strike(const std::set<std::string>& nodes) {
     countOutages();
 }
 
-void Witness::findHiccup(const std::vector<const api::Pod*>& ghosts) {
+void Tracker::findHiccup(const std::vector<const api::Pod*>& ghosts) {
     if (ghosts.empty()) return;
     ghosts_ += ghosts.size();
     // Each Service looks only at the pods that have the first label of its selector.
@@ -184,14 +184,14 @@ void Witness::findHiccup(const std::vector<const api::Pod*>& ghosts) {
     });
 }
 
-void Witness::displace(std::string_view name) {
+void Tracker::displace(std::string_view name) {
     const auto it = pods_.find(name);
     if (it == pods_.end()) return;
     const api::Pod& pod = *it->second.pod;
     if (!pod.meta.terminating() && !onDeadMachine(pod) && !belongsToItsNode(pod)) doom(it->second);
 }
 
-void Witness::look() {
+void Tracker::look() {
     const store::Table before = std::exchange(table_, world_.storeRoot().table);
     if (ghosts_ > 0) {
         hiccup_.length = world_.now() - lostAt_;
@@ -215,7 +215,7 @@ void Witness::look() {
     countOutages();
 }
 
-void Witness::lookAtNode(const api::Node* was, const api::Node* is) {
+void Tracker::lookAtNode(const api::Node* was, const api::Node* is) {
     const sim::Time now = world_.now();
     const std::string name = (is ? is : was)->meta.name.str();
     if (!was || (is && is->ready() && !was->ready())) news_ = now;
@@ -226,26 +226,26 @@ void Witness::lookAtNode(const api::Node* was, const api::Node* is) {
     if (evictsPods(is) && !evictsPods(was)) tainted_[name] = nodeNews_ = now;
 }
 
-void Witness::welcome(const api::Pod& pod, const store::Table& before) {
+void Tracker::welcome(const api::Pod& pod, const store::Table& before) {
     Known& known = meet(pod);
     Track& track = known.track->second;
     if (pod.meta.terminating()) return;
     const auto vacant = std::ranges::find_if(
-        track.vacant, [&](std::size_t seat) { return inheritsFrom(pod, *seats_[seat].pod); });
+        track.vacant, [&](std::size_t slot) { return inheritsFrom(pod, *slots_[slot].pod); });
     if (vacant != track.vacant.end()) {
-        known.seat = *vacant;
-        Seat& seat = seats_[*vacant];
-        if (world_.now() - seat.since > calmOfOpenSeat && wasRefusedByQuota(before, pod))
-            seat.heldByQuota = true;
+        known.slot = *vacant;
+        ReplicaSlot& slot = slots_[*vacant];
+        if (world_.now() - slot.since > calmOfOpenSlot && wasRefusedByQuota(before, pod))
+            slot.heldByQuota = true;
         track.vacant.erase(vacant);
     } else if (!track.edited) {
         return; // This pod would come without the question, too.
     }
-    enter(seatOf(known), SeatState::Filling);
+    enter(slotOf(known), SlotState::Filling);
     advance(known);
 }
 
-void Witness::update(Known& known, const api::Pod* pod) {
+void Tracker::update(Known& known, const api::Pod* pod) {
     Track& track = known.track->second;
     if (const bool now = pod && serves(*pod); now != known.serves) {
         known.serves = now;
@@ -259,42 +259,42 @@ void Witness::update(Known& known, const api::Pod* pod) {
     if (pod) known.pod = PodRef(pod);
     const api::Pod& last = *known.pod;
     if (!pod && ending_.erase(nameOf(last)) > 0) news_ = world_.now();
-    if (!track.edited && !known.seat) return;
+    if (!track.edited && !known.slot) return;
     const bool dead = onDeadMachine(last);
     if (pod && last.meta.terminating() && !dead) ending_[nameOf(last)] = *last.meta.deletionTime;
-    if (!known.seat) return;
+    if (!known.slot) return;
     if (pod && !last.meta.terminating() && last.status.phase != api::PodPhase::Failed)
         return advance(known);
-    const std::size_t number = *std::exchange(known.seat, std::nullopt);
-    Seat& seat = seats_[number];
-    if (!seat.open()) return;
-    if (!seat.first) return enter(seat, SeatState::Dropped);
+    const std::size_t number = *std::exchange(known.slot, std::nullopt);
+    ReplicaSlot& slot = slots_[number];
+    if (!slot.open()) return;
+    if (!slot.first) return enter(slot, SlotState::Dropped);
     if (dead) extend(evictions_, world_.now(), "Pod " + nameOf(last), last.nodeName.str());
-    seat.pod = known.pod;
-    enter(seat, SeatState::Vacant);
+    slot.pod = known.pod;
+    enter(slot, SlotState::Vacant);
     track.vacant.push_back(number);
 }
 
-void Witness::advance(Known& known) {
-    Seat& seat = seats_[*known.seat];
+void Tracker::advance(Known& known) {
+    ReplicaSlot& slot = slots_[*known.slot];
     const api::Pod& pod = *known.pod;
-    seat.pod = known.pod;
-    if (pod.finished() && seat.state == SeatState::Doomed) return enter(seat, SeatState::Dropped);
-    if (seat.state != SeatState::Filling || pod.nodeName.empty()) return;
-    if (onDeadMachine(pod)) return enter(seat, SeatState::Doomed);
-    if (!seat.placed || seat.placed->meta.uid != pod.meta.uid) {
-        if (seat.placed && seat.placed->nodeName != pod.nodeName)
-            moves_.push_back({nameOf(*seat.placed), seat.placed->nodeName.str(), pod.nodeName.str(),
-                              nameOf(pod), seat.workload()});
-        seat.placed = known.pod;
-        enter(seat, SeatState::Filling);
+    slot.pod = known.pod;
+    if (pod.finished() && slot.state == SlotState::Doomed) return enter(slot, SlotState::Dropped);
+    if (slot.state != SlotState::Filling || pod.nodeName.empty()) return;
+    if (onDeadMachine(pod)) return enter(slot, SlotState::Doomed);
+    if (!slot.placed || slot.placed->meta.uid != pod.meta.uid) {
+        if (slot.placed && slot.placed->nodeName != pod.nodeName)
+            moves_.push_back({nameOf(*slot.placed), slot.placed->nodeName.str(), pod.nodeName.str(),
+                              nameOf(pod), slot.workload()});
+        slot.placed = known.pod;
+        enter(slot, SlotState::Filling);
     }
     // Nobody waits for the successor of a pod that was not ready either.
-    if (known.serves || pod.finished() || (seat.first && !seat.served))
-        enter(seat, SeatState::Settled);
+    if (known.serves || pod.finished() || (slot.first && !slot.served))
+        enter(slot, SlotState::Settled);
 }
 
-void Witness::countOutages() {
+void Tracker::countOutages() {
     const sim::Time now = world_.now();
     for (Track* track : changed_) {
         const bool down = track->served && track->serving == 0 && track->owed > 0;
@@ -306,18 +306,18 @@ void Witness::countOutages() {
     changed_.clear();
 }
 
-bool Witness::wanted(const Seat& seat) const {
-    const api::OwnerReference* owner = seat.pod->meta.controller();
+bool Tracker::wanted(const ReplicaSlot& slot) const {
+    const api::OwnerReference* owner = slot.pod->meta.controller();
     if (owner && owner->kind == "Job") {
-        const api::Object* job = objectOf(table_, {"Job", seat.workload().ns, owner->name.str()});
+        const api::Object* job = objectOf(table_, {"Job", slot.workload().ns, owner->name.str()});
         return !job || !api::readJob(*job).status.condition("Complete");
     }
-    const api::Object* object = objectOf(table_, seat.workload());
-    return !object || static_cast<std::int64_t>(seat.track->second.serving) <
+    const api::Object* object = objectOf(table_, slot.workload());
+    return !object || static_cast<std::int64_t>(slot.track->second.serving) <
                           api::readWorkload(*object).replicas;
 }
 
-std::optional<sim::Duration> Witness::toleranceOf(const api::Pod& pod) const {
+std::optional<sim::Duration> Tracker::toleranceOf(const api::Pod& pod) const {
     const api::Node* node = nodeNamed(table_, pod.nodeName);
     if (!evictsPods(node)) return std::nullopt;
     std::optional<sim::Duration> least;
@@ -333,21 +333,21 @@ std::optional<sim::Duration> Witness::toleranceOf(const api::Pod& pod) const {
     return least;
 }
 
-sim::Time Witness::patienceFor(const Seat& seat) const {
-    const api::Pod& pod = *seat.pod;
-    if (seat.state == SeatState::Filling)
-        return pod.nodeName.empty() ? seat.since : seat.since + longestStart;
-    if (seat.state == SeatState::Vacant) {
+sim::Time Tracker::patienceFor(const ReplicaSlot& slot) const {
+    const api::Pod& pod = *slot.pod;
+    if (slot.state == SlotState::Filling)
+        return pod.nodeName.empty() ? slot.since : slot.since + longestStart;
+    if (slot.state == SlotState::Vacant) {
         const api::OwnerReference* owner = pod.meta.controller();
-        const bool backsOff = owner && owner->kind != "StatefulSet" && wanted(seat) &&
-                              objectOf(table_, seat.workload());
-        return backsOff ? seat.since + longestStart : seat.since;
+        const bool backsOff = owner && owner->kind != "StatefulSet" && wanted(slot) &&
+                              objectOf(table_, slot.workload());
+        return backsOff ? slot.since + longestStart : slot.since;
     }
-    if (!onDeadMachine(pod)) return seat.since;
+    if (!onDeadMachine(pod)) return slot.since;
     if (evictsPods(nodeNamed(table_, pod.nodeName))) {
         const auto tainted = tainted_.find(pod.nodeName.str());
-        const sim::Time from = tainted == tainted_.end() ? seat.since : tainted->second;
-        return std::max(from, seat.since) + toleranceOf(pod).value_or(sim::Duration{});
+        const sim::Time from = tainted == tainted_.end() ? slot.since : tainted->second;
+        return std::max(from, slot.since) + toleranceOf(pod).value_or(sim::Duration{});
     }
     // The nodes of a zone are tainted one by one. When even the slow rate brings none, it is 0.
     const controllers::NodeLifecycleOptions& options =
@@ -356,16 +356,16 @@ sim::Time Witness::patienceFor(const Seat& seat) const {
     if (options.secondaryEvictionRate > 0)
         slowest = std::min(slowest, options.secondaryEvictionRate);
     const double pause = slowest > 0 ? std::min(1 / slowest, 1e6) : 0;
-    return std::max(nodeNews_, seat.since) + sim::seconds(static_cast<std::int64_t>(pause));
+    return std::max(nodeNews_, slot.since) + sim::seconds(static_cast<std::int64_t>(pause));
 }
 
-Witness::Patience Witness::patience(sim::Duration leastCalm, sim::Time horizon) const {
+Tracker::Patience Tracker::patience(sim::Duration leastCalm, sim::Time horizon) const {
     Patience patience{news_ + leastCalm};
     const auto await = [&](sim::Time due) {
         if (due > horizon)
             patience.beyond = true;
         else
-            patience.until = std::max(patience.until, std::max(due, news_) + calmOfOpenSeat);
+            patience.until = std::max(patience.until, std::max(due, news_) + calmOfOpenSlot);
     };
     if (!unnoticed_.empty()) {
         const cluster::Timeouts timeouts = world_.timeouts();
@@ -373,8 +373,8 @@ Witness::Patience Witness::patience(sim::Duration leastCalm, sim::Time horizon) 
     }
     if (ghosts_ > 0) await(nodeNews_);
     for (const auto& [name, due] : ending_) await(due);
-    for (auto seat = seats_.begin(); seat != seats_.end() && patience.until <= world_.now(); ++seat)
-        if (seat->open()) await(patienceFor(*seat));
+    for (auto slot = slots_.begin(); slot != slots_.end() && patience.until <= world_.now(); ++slot)
+        if (slot->open()) await(patienceFor(*slot));
     return patience;
 }
 

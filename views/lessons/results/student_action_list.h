@@ -1,22 +1,22 @@
 // Lists one student's actions, and marks the one that the replay has reached.
 #pragma once
 
-#include "lessons/results/deeds.h"
+#include "lessons/results/student_actions.h"
 #include "views/lessons/results/results_look.h"
 
 #include <QListWidget>
 
 namespace maqueta::views {
 
-class DeedList final : public QListWidget {
+class StudentActionList final : public QListWidget {
     Q_OBJECT
 
 public:
-    explicit DeedList(QWidget* parent);
+    explicit StudentActionList(QWidget* parent);
 
     void setGrade(const lessons::Lesson& lesson, const lessons::Grade& grade);
     void setNow(sim::Time now);
-    void paintDeed(QPainter& painter, const QRect& box, int row) const;
+    void paintAction(QPainter& painter, const QRect& box, int row) const;
     int rowHeight() const { return scaled(30); }
 
 Q_SIGNALS:
@@ -27,17 +27,17 @@ protected:
 
 private:
     struct Outcome {
-        Verdict verdict;
+        GoalStatus verdict;
         QString text;
         QString brief = {}; // A shorter text for when room is short.
     };
     struct Line {
-        lessons::Deed::Kind kind;
+        lessons::StudentAction::Kind kind;
         sim::Time at;
         QString what = {};
         QList<Outcome> outcomes = {};
     };
-    static Line lineOf(const lessons::Deed& deed, const lessons::Lesson& lesson,
+    static Line lineOf(const lessons::StudentAction& action, const lessons::Lesson& lesson,
                        const lessons::Grade& grade);
 
     std::vector<Line> lines_;

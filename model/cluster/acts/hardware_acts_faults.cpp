@@ -7,7 +7,7 @@ namespace maqueta::cluster {
 
 using base::Status;
 
-Status Hands::checkFault(const Fault& f) const {
+Status HardwareActs::checkFault(const Fault& f) const {
     const FaultInfo& row = info(f.kind);
     const auto refuse = [&](const char* pattern, base::SentenceFields more = {}) {
         more.emplace_back("machine", f.machine);
@@ -56,7 +56,7 @@ Status Hands::checkFault(const Fault& f) const {
     return {};
 }
 
-Status Hands::injectFault(Fault f) {
+Status HardwareActs::injectFault(Fault f) {
     if (f.amount == 0) f.amount = info(f.kind).usual;
     if (Status status = checkFault(f); !status) return status;
     std::vector<Fault>& list = w_.faults_.write();
@@ -73,7 +73,7 @@ Status Hands::injectFault(Fault f) {
     return applyFault(f, true);
 }
 
-Status Hands::applyFault(const Fault& f, bool active) {
+Status HardwareActs::applyFault(const Fault& f, bool active) {
     const auto effect = info(f.kind).effect;
     const network::MachineId machine = w_.findMachine(f.machine);
     // A saved state comes from a file, so it may name a machine or a process that is not there.
@@ -84,7 +84,7 @@ Status Hands::applyFault(const Fault& f, bool active) {
     return (FaultEffect(step_, machine, p, f.amount, active).*effect)();
 }
 
-void Hands::applyFaultsAtStart(network::ProcessId id) {
+void HardwareActs::applyFaultsAtStart(network::ProcessId id) {
     const ProcessKind kind = w_.process(id).kind;
     const network::MachineId machine = w_.process(id).machine;
     const std::vector<Fault> present = *w_.faults_; // An effect may change the list.
@@ -94,7 +94,7 @@ void Hands::applyFaultsAtStart(network::ProcessId id) {
             (void)applyFault(f, true);
 }
 
-Status Hands::healFault(const Fault& wanted) {
+Status HardwareActs::healFault(const Fault& wanted) {
     const std::vector<Fault>& list = *w_.faults_;
     const auto found = std::find_if(list.begin(), list.end(),
                                     [&](const Fault& f) { return samePlace(f, wanted); });
@@ -118,7 +118,7 @@ Status Hands::healFault(const Fault& wanted) {
     return {};
 }
 
-Status Hands::healCut(const CutNetwork& wanted) {
+Status HardwareActs::healCut(const CutNetwork& wanted) {
     std::vector<CutNetwork>& cuts = w_.cuts_.write();
     if (std::erase(cuts, wanted) == 0)
         return base::refusal({MAQUETA_TEXT("Refusals", "the network is not cut there")});
@@ -132,7 +132,7 @@ Status Hands::healCut(const CutNetwork& wanted) {
     return {};
 }
 
-Status Hands::healEverything() {
+Status HardwareActs::healEverything() {
     bool healed = networkBroken();
     if (healed) healNetwork();
     Status left = base::refusal({MAQUETA_TEXT("Refusals", "nothing is broken")});
@@ -168,7 +168,7 @@ Status Hands::healEverything() {
     return healed ? Status() : left;
 }
 
-void Hands::forgetFaultsOf(std::string_view machine) {
+void HardwareActs::forgetFaultsOf(std::string_view machine) {
     const auto concerns = [&](const Fault& f) {
         return f.machine == machine || f.other == machine;
     };
@@ -182,7 +182,7 @@ void Hands::forgetFaultsOf(std::string_view machine) {
     troubleWays();
 }
 
-void Hands::troubleWays() {
+void HardwareActs::troubleWays() {
     w_.fabric_.healCuts();
     w_.fabric_.healTroubles();
     for (const CutNetwork& cut : *w_.cuts_)

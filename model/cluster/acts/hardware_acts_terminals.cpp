@@ -1,7 +1,7 @@
 // The person's terminals. A command runs in one of them, as a kubectl process with a connection of
 // its own, so that a drain that a budget blocks holds up nothing else. What is typed at once after
 // a command is meant to follow it (apply, then scale) and waits for its end in the same terminal.
-#include "cluster/acts/hands.h"
+#include "cluster/acts/hardware_acts.h"
 #include "cluster/machines/supervisor.h"
 #include "cluster/parts.h"
 
@@ -9,7 +9,7 @@
 
 namespace maqueta::cluster {
 
-base::Status Hands::ask(std::vector<Errand> errands) {
+base::Status HardwareActs::ask(std::vector<KubectlRequest> requests) {
     network::ProcessId first, idle, last, editing;
     for (const network::ProcessId id : *w_.terminals_) {
         const World::Process& p = w_.process(id);
@@ -27,10 +27,11 @@ base::Status Hands::ask(std::vector<Errand> errands) {
         return base::refusal({MAQUETA_TEXT(
             "Refusals", "the client's machine has no power: nobody can ask the cluster anything")});
     // A real client waits for its answers by itself: no request of it follows another.
-    const bool ofClient = !errands.empty() && errands.front().type == Errand::Type::Client;
+    const bool ofClient =
+        !requests.empty() && requests.front().type == KubectlRequest::Type::Client;
     network::ProcessId terminal = last;
     // An edit builds on the one before it, however long that one waits for its answer.
-    if (editing.valid() && !errands.empty() && errands.front().ofEdit) {
+    if (editing.valid() && !requests.empty() && requests.front().ofEdit) {
         terminal = editing;
     } else if (ofClient || !w_.persons_[w_.process(last).index]->followed(step_.localNow(last))) {
         terminal = idle.valid() ? idle : openTerminal(w_.process(first).machine);
@@ -38,11 +39,11 @@ base::Status Hands::ask(std::vector<Errand> errands) {
             false; // each command dials anew
     }
     PersonPartOutbox out(step_, terminal);
-    w_.persons_.write(w_.process(terminal).index).write().ask(std::move(errands), out);
+    w_.persons_.write(w_.process(terminal).index).write().ask(std::move(requests), out);
     return {};
 }
 
-network::ProcessId Hands::openTerminal(network::MachineId machine) {
+network::ProcessId HardwareActs::openTerminal(network::MachineId machine) {
     network::ProcessId id;
     for (const network::ProcessId known : w_.machine(machine).processes) // of an earlier power-on
         if (!id.valid() && w_.isFurtherTerminal(known) && !w_.process(known).running) id = known;
@@ -58,10 +59,10 @@ network::ProcessId Hands::openTerminal(network::MachineId machine) {
 }
 
 // Nobody waits at the prompt until a drain has ended: what was typed behind it goes on elsewhere.
-void Hands::goOnBehindDrain(network::ProcessId terminal) {
+void HardwareActs::goOnBehindDrain(network::ProcessId terminal) {
     const std::uint32_t index = w_.process(terminal).index;
     if (!w_.persons_[index]->hasMoreBehindDrain()) return;
-    std::vector<Errand> behind = w_.persons_.write(index).write().takeBehindDrain();
+    std::vector<KubectlRequest> behind = w_.persons_.write(index).write().takeBehindDrain();
     const base::Status status = ask(std::move(behind));
     assert(status.ok()); // this terminal runs, so another can be opened
     static_cast<void>(status);

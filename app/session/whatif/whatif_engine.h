@@ -17,9 +17,9 @@
 
 namespace maqueta::app {
 
-class WhatIfDesk {
+class WhatIfEngine {
 public:
-    explicit WhatIfDesk(Player& player) : player_(player), branch_(player) {}
+    explicit WhatIfEngine(Player& player) : player_(player), branch_(player) {}
 
     // Both begin at today's moment, and take the place of the question before.
     void ask(whatif::Question question);

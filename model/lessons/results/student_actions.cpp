@@ -1,4 +1,4 @@
-#include "lessons/results/deeds.h"
+#include "lessons/results/student_actions.h"
 
 #include "lessons/results/class_results.h"
 
@@ -6,27 +6,29 @@
 
 namespace maqueta::lessons {
 
-std::vector<Deed> deedsOf(const Exercise& exercise, const Grade& grade) {
+std::vector<StudentAction> studentActionsOf(const Exercise& exercise, const Grade& grade) {
     // A goal that is met later than this after a step stands on a line of its own.
     constexpr sim::Duration soonAfter = sim::seconds(30);
-    std::vector<Deed> out;
+    std::vector<StudentAction> out;
     // The steps come first, so a step and its deed have the same index.
     for (std::size_t i = 0; i < grade.steps.size(); ++i)
-        out.push_back({Deed::Kind::Step, i, grade.steps[i].at});
+        out.push_back({StudentAction::Kind::Step, i, grade.steps[i].at});
     for (std::size_t i = 0; i < grade.answers.size(); ++i)
-        if (grade.answers[i].given) out.push_back({Deed::Kind::Answer, i, grade.answers[i].at});
+        if (grade.answers[i].given)
+            out.push_back({StudentAction::Kind::Answer, i, grade.answers[i].at});
     for (std::size_t i = 0; i < grade.hints.size(); ++i)
-        out.push_back({Deed::Kind::Hint, i, grade.hints[i]});
+        out.push_back({StudentAction::Kind::Hint, i, grade.hints[i]});
     for (const Breach& breach : grade.breaches) {
         const Grade::Step* step = stepOf(grade, breach.act);
-        Deed& deed = step ? out[std::size_t(step - grade.steps.data())]
-                          : out.emplace_back(Deed{Deed::Kind::Rule, breach.rule, breach.from});
-        deed.broke = true;
-        deed.failures += breach.failures;
+        StudentAction& action = step ? out[std::size_t(step - grade.steps.data())]
+                                     : out.emplace_back(StudentAction{StudentAction::Kind::Rule,
+                                                                      breach.rule, breach.from});
+        action.broke = true;
+        action.failures += breach.failures;
     }
     for (std::size_t i = 0; i < grade.goals.size(); ++i) {
         if (!grade.goals[i].met) {
-            out.push_back({Deed::Kind::OpenGoal, i, grade.end});
+            out.push_back({StudentAction::Kind::OpenGoal, i, grade.end});
             continue;
         }
         const sim::Time since = grade.goals[i].since;
@@ -37,10 +39,10 @@ std::vector<Deed> deedsOf(const Exercise& exercise, const Grade& grade) {
             !expected.lose)
             out[before - 1].goals.push_back(i);
         else
-            out.push_back({Deed::Kind::Goal, i, since, {i}});
+            out.push_back({StudentAction::Kind::Goal, i, since, {i}});
     }
     std::stable_sort(out.begin(), out.end(),
-                     [](const Deed& a, const Deed& b) { return a.at < b.at; });
+                     [](const StudentAction& a, const StudentAction& b) { return a.at < b.at; });
     return out;
 }
 

@@ -1,4 +1,4 @@
-#include "app/playback/lessons/veil.h"
+#include "app/playback/lessons/spoiler_filter.h"
 
 #include "application/graph.h"
 #include "lessons/exercise/tools.h"
@@ -44,7 +44,7 @@ void keepSymptoms(cluster::Picture& picture) {
     });
 }
 
-void Veil::drawOver(views::Frame& frame) {
+void SpoilerFilter::drawOver(views::Frame& frame) {
     frame.switches = lessons::allowed(cluster::PowerOff{}, tools_).ok();
     frame.machines = tools_.machines;
     if (hidesCauses()) {
@@ -60,9 +60,9 @@ void Veil::drawOver(views::Frame& frame) {
             graph->problems.clear();
             for (application::Edge& edge : graph->edges) edge.refusedBy = {};
         }
-        veiled_ = std::move(graph);
+        filtered_ = std::move(graph);
     }
-    frame.application = veiled_;
+    frame.application = filtered_;
 }
 
 } // namespace maqueta::app

@@ -16,7 +16,7 @@ namespace maqueta::whatif {
 
 using PodRef = base::Ref<const api::Pod>;
 
-class Witness {
+class Tracker {
 public:
     // The serving pods and the downtime of one workload.
     struct Track {
@@ -24,7 +24,7 @@ public:
         bool served = false;  // Had a serving pod when the question first affected it.
         bool edited = false;  // The question scales or edits it, so all its pods are followed.
         std::size_t owed = 0; // Disturbed pods that are not yet running again.
-        std::vector<std::size_t> seats = {};
+        std::vector<std::size_t> slots = {};
         std::vector<std::size_t> vacant = {};
         std::optional<sim::Time> firstDown = {};
         std::optional<sim::Time> downSince = {};
@@ -33,7 +33,7 @@ public:
     using Tracks = std::map<Workload, Track>;
 
     // A replica slot: the place of one pod in its workload, which its replacements inherit.
-    struct Seat {
+    struct ReplicaSlot {
         enum class State : std::uint8_t {
             Doomed,  // The pod is about to be lost or evicted, and still exists.
             Vacant,  // Its pod has gone, or is ending.
@@ -63,9 +63,9 @@ public:
         std::set<std::string> nodes = {};
     };
 
-    explicit Witness(const cluster::World& world);
-    Witness(const Witness&) = delete;
-    Witness& operator=(const Witness&) = delete;
+    explicit Tracker(const cluster::World& world);
+    Tracker(const Tracker&) = delete;
+    Tracker& operator=(const Tracker&) = delete;
 
     void follow(const Workload& workload);
     // Marks the pods on these nodes as disturbed. Those on powered-off machines stop serving.
@@ -91,14 +91,14 @@ public:
     // Stops at the first reason to wait, so while `until` lies ahead the true end may be later.
     Patience patience(sim::Duration leastCalm, sim::Time horizon) const;
     // False if the workload has all its desired pods without this one.
-    bool wanted(const Seat& seat) const;
+    bool wanted(const ReplicaSlot& slot) const;
     // Time until the node's taints evict the pod. No value if they never do.
     std::optional<sim::Duration> toleranceOf(const api::Pod& pod) const;
     bool onDeadMachine(const api::Pod& pod) const;
 
     const store::Table& table() const { return table_; }
     const Tracks& tracks() const { return tracks_; }
-    const std::vector<Seat>& seats() const { return seats_; }
+    const std::vector<ReplicaSlot>& slots() const { return slots_; }
     const std::vector<Move>& moves() const { return moves_; }
     const std::vector<PodRef>& leftWithNodes() const { return leftWithNodes_; }
     const Span& notReady() const { return notReady_; }
@@ -109,7 +109,7 @@ private:
     struct Known {
         PodRef pod;
         Tracks::value_type* track = nullptr;
-        std::optional<std::size_t> seat = {};
+        std::optional<std::size_t> slot = {};
         bool serves = false;
         bool ghost = false; // The API calls it ready, and its machine is dead.
     };
@@ -118,19 +118,19 @@ private:
     void welcome(const api::Pod& pod, const store::Table& before);
     void update(Known& known, const api::Pod* pod);
     void advance(Known& known);
-    Seat& seatOf(Known& known);
+    ReplicaSlot& slotOf(Known& known);
     void doom(Known& known);
-    void enter(Seat& seat, Seat::State state);
+    void enter(ReplicaSlot& slot, ReplicaSlot::State state);
     void lookAtNode(const api::Node* was, const api::Node* is);
     void findHiccup(const std::vector<const api::Pod*>& ghosts);
     void countOutages();
-    sim::Time patienceFor(const Seat& seat) const;
+    sim::Time patienceFor(const ReplicaSlot& slot) const;
 
     const cluster::World& world_;
     store::Table table_;
     Tracks tracks_;
     std::map<api::Text, Known> pods_; // The key is "namespace/name".
-    std::vector<Seat> seats_;
+    std::vector<ReplicaSlot> slots_;
     std::vector<Track*> changed_;
     std::map<api::Text, sim::Time> ending_; // Terminating pods on running machines.
     std::set<std::string> unnoticed_;       // Dead nodes that are still Ready.

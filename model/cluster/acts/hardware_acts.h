@@ -7,7 +7,7 @@
 
 namespace maqueta::cluster {
 
-class Hands final : public StepPart {
+class HardwareActs final : public StepPart {
 public:
     using StepPart::StepPart;
 
@@ -21,7 +21,7 @@ public:
     void cut(const CutNetwork& cut);
     bool networkBroken() const; // a cut, a pulled cable or a faulty link
     void healNetwork();
-    // hands_applications.cpp
+    // hardware_acts_applications.cpp
     struct RunningPod {
         network::MachineId machine;
         base::Text uid;
@@ -33,7 +33,8 @@ public:
     base::Status setUsage(const SetUsage& act);
     base::Status misbehave(const Misbehave& act);
     void shareLoads();
-    base::Status ask(std::vector<Errand> errands); // in a terminal (hands_terminals.cpp)
+    base::Status
+    ask(std::vector<KubectlRequest> requests); // in a terminal (hardware_acts_terminals.cpp)
     void goOnBehindDrain(network::ProcessId terminal);
     base::Status injectFault(Fault fault);
     base::Status healFault(const Fault& fault);
@@ -53,11 +54,11 @@ private:
     base::Status checkFault(const Fault& fault) const;
 };
 
-inline Hands Step::hands() {
-    return Hands(*this);
+inline HardwareActs Step::hardware() {
+    return HardwareActs(*this);
 }
-inline Hands StepPart::hands() const {
-    return Hands(step_);
+inline HardwareActs StepPart::hardware() const {
+    return HardwareActs(step_);
 }
 
 } // namespace maqueta::cluster

@@ -13,7 +13,7 @@ struct Origin;
 namespace maqueta::app {
 
 // What was not asked for is null.
-struct ReportWish {
+struct ReportRequest {
     std::string path;
     std::string language;
     std::string name;
@@ -25,6 +25,6 @@ struct ReportWish {
 };
 
 // Returns the exit status.
-using WriteReport = int (*)(const ReportWish& wish);
+using WriteReport = int (*)(const ReportRequest& wish);
 
 } // namespace maqueta::app

@@ -18,22 +18,23 @@ struct Shortfall {
     double wanted = 0; // With this much, no name or number goes to a second line.
 };
 
-class Scribe {
+class TextLayout {
 public:
     // The lines run from `start`, which lies on the first baseline, to the x `right`.
-    Scribe(Element& element, Shortfall& shortfall, Point start, double right, double lineHeight);
+    TextLayout(Element& element, Shortfall& shortfall, Point start, double right,
+               double lineHeight);
 
-    Scribe& put(std::string_view text, const Label::Style& style);
+    TextLayout& put(std::string_view text, const Label::Style& style);
     // A sentence may wrap. Its words of the form key=value stand out.
-    Scribe& sentence(std::string_view text, const Label::Style& style);
+    TextLayout& sentence(std::string_view text, const Label::Style& style);
     // Right-aligned. Takes at least the width `reserve`, so that a number can change without
     // resizing the element.
-    Scribe& putRight(std::string_view text, const Label::Style& style, double reserve = 0);
+    TextLayout& putRight(std::string_view text, const Label::Style& style, double reserve = 0);
     // Writes the text at the right if the line has room for it.
     bool tryRight(std::string_view text, const Label::Style& style);
     // Further lines begin behind the icon.
-    Scribe& icon(std::string sign, double size = 16);
-    Scribe& newLine();
+    TextLayout& icon(std::string sign, double size = 16);
+    TextLayout& newLine();
 
     Point at() const { return at_; }
     double room() const { return right_ - at_.x; }

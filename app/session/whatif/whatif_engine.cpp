@@ -1,4 +1,4 @@
-#include "app/session/whatif/whatif_desk.h"
+#include "app/session/whatif/whatif_engine.h"
 
 #include "app/playback/player.h"
 #include "diagram/layout/fleet/what_if_marks.h"
@@ -52,16 +52,16 @@ std::optional<whatif::Workload> largestDeployment(const whatif::Choices& choices
 
 } // namespace
 
-bool WhatIfDesk::outdated() const {
+bool WhatIfEngine::outdated() const {
     return today_ && (branch_.actsOfToday() != askedAfter_ ||
                       (known_.answer != nullptr && branch_.isSpoiled()));
 }
 
-const cluster::World& WhatIfDesk::worldOfToday() const {
+const cluster::World& WhatIfEngine::worldOfToday() const {
     return today_ && branch_.leadsThroughIt() ? *today_ : player_.history().world();
 }
 
-bool WhatIfDesk::forget() {
+bool WhatIfEngine::forget() {
     cancelQuestion();
     cancelFit();
     known_ = {.fitOf = known_.fitOf, .spots = known_.spots};
@@ -72,31 +72,31 @@ bool WhatIfDesk::forget() {
     return !player_.lesson().exercise();
 }
 
-void WhatIfDesk::takeToday() {
+void WhatIfEngine::takeToday() {
     branch_.drop();
     player_.actions().hold();
     today_ = player_.history().world();
     askedAfter_ = branch_.actsOfToday();
 }
 
-void WhatIfDesk::ask(whatif::Question question) {
+void WhatIfEngine::ask(whatif::Question question) {
     if (!forget()) return;
     takeToday();
     start(std::move(question));
 }
 
-void WhatIfDesk::tryRemedy(whatif::WeakSpot spot) {
+void WhatIfEngine::tryRemedy(whatif::WeakSpot spot) {
     if (!forget()) return;
     takeToday();
     trial_.emplace(*today_, spot);
     known_.remedy = std::make_shared<const views::RemedyState>(views::RemedyState{std::move(spot)});
 }
 
-void WhatIfDesk::askAgain() {
+void WhatIfEngine::askAgain() {
     known_.remedy ? tryRemedy(known_.remedy->spot) : ask(known_.question);
 }
 
-void WhatIfDesk::start(whatif::Question question) {
+void WhatIfEngine::start(whatif::Question question) {
     known_.question = question;
     if (question.changes.empty()) return startFit(*today_);
     base::Result<whatif::Run> run = whatif::Run::start(*today_, std::move(question));
@@ -106,14 +106,14 @@ void WhatIfDesk::start(whatif::Question question) {
         known_.refusal = std::make_shared<const base::Error>(run.error());
 }
 
-void WhatIfDesk::askFit(whatif::Workload workload) {
+void WhatIfEngine::askFit(whatif::Workload workload) {
     known_.fitOf = std::move(workload);
     if (!known_.asked() || outdated()) return askAgain();
     cancelFit();
     if (!run_ && !trial_) startFit(*today_); // Otherwise the answer starts it.
 }
 
-void WhatIfDesk::startFit(const cluster::World& world) {
+void WhatIfEngine::startFit(const cluster::World& world) {
     if (!known_.fitOf) return;
     base::Result<whatif::Run> run = whatif::Run::start(world, {.fit = known_.fitOf});
     if (run)
@@ -122,7 +122,7 @@ void WhatIfDesk::startFit(const cluster::World& world) {
         known_.fitRefusal = std::make_shared<const base::Error>(run.error());
 }
 
-void WhatIfDesk::search() {
+void WhatIfEngine::search() {
     if (player_.lesson().exercise()) return;
     if (!answered()) branch_.showToday();
     known_.spots.reset();
@@ -130,47 +130,47 @@ void WhatIfDesk::search() {
     search_.emplace(worldOfToday());
 }
 
-void WhatIfDesk::cancelQuestion() {
+void WhatIfEngine::cancelQuestion() {
     trial_.reset();
     run_.reset();
 }
 
-void WhatIfDesk::cancelFit() {
+void WhatIfEngine::cancelFit() {
     fitRun_.reset();
     fitToday_.reset();
     known_.fit.reset();
     known_.fitRefusal.reset();
 }
 
-void WhatIfDesk::close() {
+void WhatIfEngine::close() {
     branch_.leave();
     forget();
     known_.fitOf.reset();
 }
 
-void WhatIfDesk::showAfterwards() {
+void WhatIfEngine::showAfterwards() {
     if (!answered() || (windsToEnd_ && branch_.isShown() && player_.runsToGoal())) return;
     windsToEnd_ = true;
     branch_.showAt(known_.answer->ended);
 }
 
-void WhatIfDesk::showAt(sim::Time at) {
+void WhatIfEngine::showAt(sim::Time at) {
     if (answered() && at >= known_.answer->ended) return showAfterwards();
     windsToEnd_ = false;
     if (answered()) branch_.showAt(std::clamp(at, known_.answer->began, known_.answer->ended));
 }
 
-void WhatIfDesk::watch() {
+void WhatIfEngine::watch() {
     if (answered()) branch_.watch(*known_.answer);
 }
 
-whatif::Choices WhatIfDesk::choices() const {
+whatif::Choices WhatIfEngine::choices() const {
     return whatif::choicesIn(worldOfToday());
 }
 
 // --- the work
 
-bool WhatIfDesk::work() {
+bool WhatIfEngine::work() {
     // The film stops at the end of the run, also after a pause or at another speed.
     if (player_.playing() && answered() && branch_.isShown() &&
         player_.history().now() + filmRounding < known_.answer->ended)
@@ -193,7 +193,7 @@ bool WhatIfDesk::work() {
     return !told_ || next != *told_;
 }
 
-void WhatIfDesk::workUntil(Deadline deadline) {
+void WhatIfEngine::workUntil(Deadline deadline) {
     if (trial_) {
         if (!finishes(*trial_, deadline)) return;
         known_.remedy = std::make_shared<const views::RemedyState>(
@@ -211,14 +211,14 @@ void WhatIfDesk::workUntil(Deadline deadline) {
     }
 }
 
-QString WhatIfDesk::nameOfQuestion() const {
+QString WhatIfEngine::nameOfQuestion() const {
     if (!known_.remedy) return views::sentenceText(whatif::sentenceOf(known_.question));
     const whatif::WeakSpot& spot = known_.remedy->spot;
     return QString::fromStdString(spot.workload.name + " · ") +
            views::sentenceText(spot.remedy->title);
 }
 
-void WhatIfDesk::takeAnswer() {
+void WhatIfEngine::takeAnswer() {
     if (const whatif::Answer& answer = run_->answer(); !answer.refused.empty()) {
         known_.refusal = std::make_shared<const base::Error>(
             base::refusal(whatif::inARow({answer.headline, answer.rest})));
@@ -233,7 +233,7 @@ void WhatIfDesk::takeAnswer() {
     startFit(*today_);
 }
 
-void WhatIfDesk::takeFit() {
+void WhatIfEngine::takeFit() {
     whatif::Answer answer = fitRun_->answer();
     fitRun_.reset();
     if (!answer.fit) return;
@@ -248,7 +248,7 @@ void WhatIfDesk::takeFit() {
 
 // --- what there is to see
 
-views::WhatIfState WhatIfDesk::state() const {
+views::WhatIfState WhatIfEngine::state() const {
     views::WhatIfState out = known_;
     out.outdated = outdated();
     if (out.outdated) {
@@ -269,7 +269,7 @@ views::WhatIfState WhatIfDesk::state() const {
 }
 
 std::shared_ptr<const diagram::WhatIfMarks>
-WhatIfDesk::marksFor(const views::WhatIfState& state, const cluster::PictureScope& scope) {
+WhatIfEngine::marksFor(const views::WhatIfState& state, const cluster::PictureScope& scope) {
     if (!state.asked() || state.outdated) return {};
     if (!state.afterwards) {
         if (!marksOfToday_) marksOfToday_ = std::make_shared<const diagram::WhatIfMarks>();
@@ -286,7 +286,7 @@ WhatIfDesk::marksFor(const views::WhatIfState& state, const cluster::PictureScop
 }
 
 // The answer stands at both ends of the branch. Between them the film tells how far it has come.
-std::optional<views::Caption> WhatIfDesk::captionFor(const views::WhatIfState& state) const {
+std::optional<views::Caption> WhatIfEngine::captionFor(const views::WhatIfState& state) const {
     if (state.asking)
         return views::Caption{nameOfQuestion() + ':',
                               QCoreApplication::translate("Player", "a copy tries it out…")};
@@ -312,11 +312,11 @@ std::optional<views::Caption> WhatIfDesk::captionFor(const views::WhatIfState& s
     return told;
 }
 
-bool WhatIfDesk::holdsPictureBack() const {
+bool WhatIfEngine::holdsPictureBack() const {
     return windsToEnd_ && player_.runsToGoal() && std::chrono::steady_clock::now() < nextPicture_;
 }
 
-void WhatIfDesk::addTo(Moment& moment) {
+void WhatIfEngine::addTo(Moment& moment) {
     views::WhatIfState next = state();
     moment.frame.whatIf = marksFor(next, moment.frame.picture->scope);
     // A fast film ends while its last pods still travel, unless only states change in it.
@@ -338,7 +338,7 @@ void WhatIfDesk::addTo(Moment& moment) {
     moment.whatIf = told_;
 }
 
-views::Frame WhatIfDesk::frameForReport() {
+views::Frame WhatIfEngine::frameForReport() {
     const views::Frame shown = player_.moment()->frame;
     const cluster::PictureScope& scope = shown.picture->scope;
     views::WhatIfState told = state();

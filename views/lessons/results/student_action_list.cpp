@@ -1,5 +1,5 @@
-#include "views/lessons/results/deed_list.h"
 #include "lessons/values.h"
+#include "views/lessons/results/student_action_list.h"
 
 #include "lessons/results/class_results.h"
 #include "views/chrome/chrome.h"
@@ -17,15 +17,15 @@
 namespace maqueta::views {
 namespace {
 
-using DeedKind = lessons::Deed::Kind;
+using StudentActionKind = lessons::StudentAction::Kind;
 
-class DeedRows final : public QStyledItemDelegate {
+class StudentActionRows final : public QStyledItemDelegate {
 public:
-    explicit DeedRows(DeedList* list) : QStyledItemDelegate(list), list_(list) {}
+    explicit StudentActionRows(StudentActionList* list) : QStyledItemDelegate(list), list_(list) {}
     void paint(QPainter* painter, const QStyleOptionViewItem& option,
                const QModelIndex& index) const override {
         painter->save();
-        list_->paintDeed(*painter, option.rect, index.row());
+        list_->paintAction(*painter, option.rect, index.row());
         painter->restore();
     }
     QSize sizeHint(const QStyleOptionViewItem&, const QModelIndex&) const override {
@@ -33,19 +33,19 @@ public:
     }
 
 private:
-    const DeedList* list_;
+    const StudentActionList* list_;
 };
 
-QPainterPath deedGlyph(DeedKind kind) {
-    if (kind == DeedKind::Step) return promptGlyph();
+QPainterPath actionGlyph(StudentActionKind kind) {
+    if (kind == StudentActionKind::Step) return promptGlyph();
     QPainterPath path;
-    if (kind == DeedKind::Hint) {
+    if (kind == StudentActionKind::Hint) {
         path.addEllipse(QPointF(0, -2), 4.5, 4.5);
         path.addPolygon(QPolygonF({{-2, 2.5}, {-2, 6}, {2, 6}, {2, 2.5}}));
         return path;
     }
     path.addEllipse(QPointF(), 6.5, 6.5);
-    if (kind != DeedKind::Answer) {
+    if (kind != StudentActionKind::Answer) {
         path.addEllipse(QPointF(), 2.8, 2.8);
         return path;
     }
@@ -57,8 +57,8 @@ QPainterPath deedGlyph(DeedKind kind) {
 
 } // namespace
 
-DeedList::DeedList(QWidget* parent) : QListWidget(parent) {
-    setItemDelegate(new DeedRows(this));
+StudentActionList::StudentActionList(QWidget* parent) : QListWidget(parent) {
+    setItemDelegate(new StudentActionRows(this));
     setUniformItemSizes(true);
     setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
     setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Ignored);
@@ -70,66 +70,68 @@ DeedList::DeedList(QWidget* parent) : QListWidget(parent) {
     onStyleChange(this, [this] { setMinimumHeight(2 * rowHeight()); });
 }
 
-DeedList::Line DeedList::lineOf(const lessons::Deed& deed, const lessons::Lesson& lesson,
-                                const lessons::Grade& grade) {
+StudentActionList::Line StudentActionList::lineOf(const lessons::StudentAction& action,
+                                                  const lessons::Lesson& lesson,
+                                                  const lessons::Grade& grade) {
     const lessons::Exercise& exercise = *lesson.exercise;
-    const std::size_t index = deed.index;
-    Line line{deed.kind, deed.at};
-    switch (deed.kind) {
-    case DeedKind::Answer: {
+    const std::size_t index = action.index;
+    Line line{action.kind, action.at};
+    switch (action.kind) {
+    case StudentActionKind::Answer: {
         const lessons::Grade::Answer& answer = grade.answers[index];
         const auto& answers = lessons::questionsOf(lesson)[index]->answers;
         line.what =
             tr("Answered “%1”")
                 .arg(inLanguage(lessons::unfilled(answers.at(answer.given.value_or(0)).text)));
-        line.outcomes.append(answer.right ? Outcome{Verdict::Met, tr("right")}
-                                          : Outcome{Verdict::NotMet, tr("not right")});
+        line.outcomes.append(answer.right ? Outcome{GoalStatus::Met, tr("right")}
+                                          : Outcome{GoalStatus::NotMet, tr("not right")});
         break;
     }
-    case DeedKind::Step:
+    case StudentActionKind::Step:
         line.what = sentenceText(grade.steps[index].what);
         if (!line.what.startsWith(QLatin1String("kubectl")))
             line.what = line.what.left(1).toUpper() + line.what.mid(1);
         break;
-    case DeedKind::Hint: {
+    case StudentActionKind::Hint: {
         const std::size_t goal = index < exercise.hints.size() ? exercise.hints[index].goal : 0;
         line.what = goal > 0 ? tr("Opened hint %1 for goal %2").arg(index + 1).arg(goal)
                              : tr("Opened hint %1").arg(index + 1);
         break;
     }
-    case DeedKind::Goal: line.what = goalText(exercise.goals[index]); break;
-    case DeedKind::Rule: line.what = goalText(exercise.rules[index]); break;
-    case DeedKind::OpenGoal:
+    case StudentActionKind::Goal: line.what = goalText(exercise.goals[index]); break;
+    case StudentActionKind::Rule: line.what = goalText(exercise.rules[index]); break;
+    case StudentActionKind::OpenGoal:
         line.what = goalText(exercise.goals[index]);
         if (const base::Sentence& now = grade.goals[index].now; !now.empty())
             line.what += " · " + sentenceText(now);
         line.outcomes.append(
-            {Verdict::NotMet, tr("goal %1").arg(index + 1), QString::number(index + 1)});
+            {GoalStatus::NotMet, tr("goal %1").arg(index + 1), QString::number(index + 1)});
         break;
     }
     QStringList goals;
-    for (const std::size_t goal : deed.goals) goals << QString::number(goal + 1);
+    for (const std::size_t goal : action.goals) goals << QString::number(goal + 1);
     if (!goals.isEmpty())
         line.outcomes.append(
-            {Verdict::Met,
+            {GoalStatus::Met,
              (goals.size() == 1 ? tr("goal %1") : tr("goals %1")).arg(goals.join(", ")),
              goals.join(',')});
-    if (deed.broke)
-        line.outcomes.append({Verdict::Broken,
-                              deed.failures == 0   ? tr("rule broken")
-                              : deed.failures == 1 ? tr("1 error")
-                                                   : tr("%1 errors").arg(deed.failures),
-                              deed.failures == 0 ? QString() : QString::number(deed.failures)});
+    if (action.broke)
+        line.outcomes.append({GoalStatus::Broken,
+                              action.failures == 0   ? tr("rule broken")
+                              : action.failures == 1 ? tr("1 error")
+                                                     : tr("%1 errors").arg(action.failures),
+                              action.failures == 0 ? QString() : QString::number(action.failures)});
     return line;
 }
 
-void DeedList::setGrade(const lessons::Lesson& lesson, const lessons::Grade& grade) {
+void StudentActionList::setGrade(const lessons::Lesson& lesson, const lessons::Grade& grade) {
     const QScopedValueRollback following(following_, true);
     clear();
     lines_.clear();
     begin_ = grade.turn;
-    for (const lessons::Deed& deed : lessons::deedsOf(*lesson.exercise, grade)) {
-        const Line& line = lines_.emplace_back(lineOf(deed, lesson, grade));
+    for (const lessons::StudentAction& action :
+         lessons::studentActionsOf(*lesson.exercise, grade)) {
+        const Line& line = lines_.emplace_back(lineOf(action, lesson, grade));
         QStringList said{clockLabel(line.at), line.what};
         for (const Outcome& outcome : line.outcomes) said << outcome.text;
         auto* item = new QListWidgetItem(said.join(" · "), this);
@@ -137,7 +139,7 @@ void DeedList::setGrade(const lessons::Lesson& lesson, const lessons::Grade& gra
     }
 }
 
-void DeedList::setNow(sim::Time now) {
+void StudentActionList::setNow(sim::Time now) {
     const QScopedValueRollback following(following_, true);
     const auto momentOf = [this](int at) { return std::max(begin_, lines_[std::size_t(at)].at); };
     int reached = -1;
@@ -147,14 +149,14 @@ void DeedList::setNow(sim::Time now) {
         setCurrentRow(reached);
 }
 
-void DeedList::keyPressEvent(QKeyEvent* event) {
+void StudentActionList::keyPressEvent(QKeyEvent* event) {
     if (event->key() == Qt::Key_Space || event->key() == Qt::Key_Left ||
         event->key() == Qt::Key_Right)
         return event->ignore();
     QListWidget::keyPressEvent(event);
 }
 
-void DeedList::paintDeed(QPainter& p, const QRect& box, int at) const {
+void StudentActionList::paintAction(QPainter& p, const QRect& box, int at) const {
     const Line& line = lines_[std::size_t(at)];
     Drawing d(p, panelLook());
     p.setRenderHint(QPainter::Antialiasing);
@@ -164,7 +166,7 @@ void DeedList::paintDeed(QPainter& p, const QRect& box, int at) const {
     const double y = QRectF(box).center().y();
     rest.setLeft(rest.left() + scaled(30) +
                  drawTextLine(p, rest, clockLabel(line.at), panelMono(12), Tone::InkSoft));
-    d.strokeAt(QPointF(rest.left() - scaled(15), y), deedGlyph(line.kind), d(Tone::Ink), 1.5,
+    d.strokeAt(QPointF(rest.left() - scaled(15), y), actionGlyph(line.kind), d(Tone::Ink), 1.5,
                scaled(20) / 20.0);
     const QFont font = panelFont(13, on ? semiBold : regular);
     int wanted = QFontMetrics(font).horizontalAdvance(line.what);

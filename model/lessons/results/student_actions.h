@@ -5,7 +5,7 @@
 
 namespace maqueta::lessons {
 
-struct Deed {
+struct StudentAction {
     // `index` refers to the grade's answers, steps or hints, or the exercise's goals or rules. A
     // goal or rule gets its own entry when no step explains it. Open goals come last.
     enum class Kind : std::uint8_t { Answer, Step, Hint, Goal, Rule, OpenGoal } kind = Kind::Step;
@@ -16,7 +16,7 @@ struct Deed {
     std::int64_t failures = 0;
 };
 
-std::vector<Deed> deedsOf(const Exercise& exercise, const Grade& grade);
+std::vector<StudentAction> studentActionsOf(const Exercise& exercise, const Grade& grade);
 
 // Returns the moment just after the first error, or else the end.
 sim::Time momentToShow(const Grade& grade);

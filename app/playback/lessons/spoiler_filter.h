@@ -11,9 +11,9 @@ namespace maqueta::app {
 // Reduces each problem to its Kubernetes reason and its symptom.
 void keepSymptoms(cluster::Picture& picture);
 
-class Veil {
+class SpoilerFilter {
 public:
-    explicit Veil(const lessons::Tools& tools) : tools_(tools) {}
+    explicit SpoilerFilter(const lessons::Tools& tools) : tools_(tools) {}
 
     bool hidesCauses() const { return !tools_.diagnoses; }
     void drawOver(views::Frame& frame);
@@ -21,7 +21,7 @@ public:
 private:
     lessons::Tools tools_;
     // A frame's graph must stay the same pointer while nothing in it changes.
-    std::shared_ptr<const application::Graph> given_, veiled_;
+    std::shared_ptr<const application::Graph> given_, filtered_;
 };
 
 } // namespace maqueta::app

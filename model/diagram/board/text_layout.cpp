@@ -1,4 +1,4 @@
-#include "diagram/board/scribe.h"
+#include "diagram/board/text_layout.h"
 
 #include <array>
 
@@ -51,7 +51,8 @@ double labelWidth(std::string_view text, const Label::Style& style) {
     return sum * style.px / 100;
 }
 
-Scribe::Scribe(Element& element, Shortfall& shortfall, Point start, double right, double lineHeight)
+TextLayout::TextLayout(Element& element, Shortfall& shortfall, Point start, double right,
+                       double lineHeight)
     : element_(element)
     , shortfall_(shortfall)
     , at_(start)
@@ -60,14 +61,14 @@ Scribe::Scribe(Element& element, Shortfall& shortfall, Point start, double right
     , first_(start.y)
     , lineHeight_(lineHeight) {}
 
-void Scribe::write(std::string_view text, const Label::Style& style) {
+void TextLayout::write(std::string_view text, const Label::Style& style) {
     const double width = labelWidth(text, style);
     shortfall_.needed = std::max(shortfall_.needed, width - room());
     element_.labels.push_back({at_, std::string(text), style});
     at_.x += width + betweenLabels;
 }
 
-void Scribe::flow(std::string_view text, const Label::Style& style) {
+void TextLayout::flow(std::string_view text, const Label::Style& style) {
     while (!text.empty()) {
         const auto fits = [&](std::size_t length) {
             return labelWidth(withoutLastSpace(text.substr(0, length)), style) <= room();
@@ -85,7 +86,7 @@ void Scribe::flow(std::string_view text, const Label::Style& style) {
     }
 }
 
-Scribe& Scribe::put(std::string_view text, const Label::Style& style) {
+TextLayout& TextLayout::put(std::string_view text, const Label::Style& style) {
     if (text.empty()) return *this;
     const double width = labelWidth(text, style);
     shortfall_.wanted = std::max(shortfall_.wanted, width - room());
@@ -94,7 +95,7 @@ Scribe& Scribe::put(std::string_view text, const Label::Style& style) {
     return *this;
 }
 
-Scribe& Scribe::sentence(std::string_view text, const Label::Style& style) {
+TextLayout& TextLayout::sentence(std::string_view text, const Label::Style& style) {
     for (std::size_t equals = text.find('='); equals != std::string_view::npos;
          equals = text.find('=')) {
         const std::size_t space = text.rfind(' ', equals);
@@ -111,7 +112,7 @@ Scribe& Scribe::sentence(std::string_view text, const Label::Style& style) {
     return *this;
 }
 
-Scribe& Scribe::putRight(std::string_view text, const Label::Style& style, double reserve) {
+TextLayout& TextLayout::putRight(std::string_view text, const Label::Style& style, double reserve) {
     const double width = std::max(reserve, labelWidth(text, style));
     if (width == 0) return *this;
     if (reserve == 0 && width > right_ - left_) return put(text, style);
@@ -124,13 +125,13 @@ Scribe& Scribe::putRight(std::string_view text, const Label::Style& style, doubl
     return *this;
 }
 
-bool Scribe::tryRight(std::string_view text, const Label::Style& style) {
+bool TextLayout::tryRight(std::string_view text, const Label::Style& style) {
     if (labelWidth(text, style) + betweenLabels > room()) return false;
     putRight(text, style);
     return true;
 }
 
-Scribe& Scribe::icon(std::string sign, double size) {
+TextLayout& TextLayout::icon(std::string sign, double size) {
     constexpr double aboveBaseline = 4.5;
     element_.icons.push_back({std::move(sign), {at_.x + size / 2, at_.y - aboveBaseline}, size});
     at_.x += size + betweenLabels;
@@ -138,7 +139,7 @@ Scribe& Scribe::icon(std::string sign, double size) {
     return *this;
 }
 
-Scribe& Scribe::newLine() {
+TextLayout& TextLayout::newLine() {
     at_ = {left_, at_.y + lineHeight_};
     return *this;
 }

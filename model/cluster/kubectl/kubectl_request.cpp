@@ -1,4 +1,4 @@
-#include "cluster/kubectl/errand.h"
+#include "cluster/kubectl/kubectl_request.h"
 
 #include "api/authorization/rbac.h"
 #include "api/codec/parts.h"
@@ -17,9 +17,9 @@ namespace maqueta::cluster {
 
 using base::Json;
 
-Errand errandFor(std::uint64_t act, std::string_view kindWord, std::string_view ns,
-                 std::string_view name) {
-    Errand e{.act = act, .name = name, .title = {}};
+KubectlRequest requestFor(std::uint64_t act, std::string_view kindWord, std::string_view ns,
+                          std::string_view name) {
+    KubectlRequest e{.act = act, .name = name, .title = {}};
     e.kind = api::findKindByWord(kindWord);
     const api::KindInfo& k = api::info(e.kind);
     if (k.namespaced) e.ns = ns;
@@ -31,16 +31,16 @@ Errand errandFor(std::uint64_t act, std::string_view kindWord, std::string_view 
 
 namespace {
 
-Errand patchErrand(std::uint64_t act, std::string_view kindWord, std::string_view ns,
-                   std::string_view name, Json patch, api::PatchType type) {
-    Errand e = errandFor(act, kindWord, ns, name);
-    e.type = Errand::Type::Patch;
+KubectlRequest patchRequest(std::uint64_t act, std::string_view kindWord, std::string_view ns,
+                            std::string_view name, Json patch, api::PatchType type) {
+    KubectlRequest e = requestFor(act, kindWord, ns, name);
+    e.type = KubectlRequest::Type::Patch;
     e.patchType = type;
     e.json = base::shareJson(std::move(patch));
     return e;
 }
 
-base::Result<Errand> applyErrand(std::uint64_t act, const Json& manifest, bool strict) {
+base::Result<KubectlRequest> applyRequest(std::uint64_t act, const Json& manifest, bool strict) {
     const auto text = [&](const Json& at, const char* key) {
         const auto it = at.find(key);
         return it != at.end() && it->is_string() ? it->get<std::string>() : std::string();
@@ -51,7 +51,7 @@ base::Result<Errand> applyErrand(std::uint64_t act, const Json& manifest, bool s
     if (kind.empty() || apiVersion.empty() || meta == manifest.end() || !meta->is_object())
         return base::refusal(
             {MAQUETA_TEXT("Refusals", "the object to apply lacks apiVersion, kind or metadata")});
-    Errand e{.act = act};
+    KubectlRequest e{.act = act};
     e.kind = strict ? api::servedKind(apiVersion, kind) : api::findKind(apiVersion, kind);
     e.validation = strict ? api::FieldValidation::Strict : api::FieldValidation::AsBefore;
     e.apiVersion = apiVersion;
@@ -70,9 +70,9 @@ base::Result<Errand> applyErrand(std::uint64_t act, const Json& manifest, bool s
 
 } // namespace
 
-bool awaitsDefinition(const Errand& errand, const api::Response& response) {
-    return errand.definedBeside && response.code == 404 &&
-           response.failure.message == api::noMatches(errand.apiVersion, errand.kindName);
+bool awaitsDefinition(const KubectlRequest& request, const api::Response& response) {
+    return request.definedBeside && response.code == 404 &&
+           response.failure.message == api::noMatches(request.apiVersion, request.kindName);
 }
 
 base::Status withinModel(const Json& object) {
@@ -90,7 +90,7 @@ base::Status withinModel(const Json& object) {
          {{"pods", replicas->dump()}, {"most", std::to_string(api::mostReplicas)}}});
 }
 
-bool comesFirst(const Errand& e) {
+bool comesFirst(const KubectlRequest& e) {
     return e.kind == api::Kind::Namespace || e.kind == api::Kind::CustomResourceDefinition;
 }
 
@@ -105,11 +105,11 @@ std::vector<api::CustomKind> kindsDefinedIn(const std::vector<Json>& objects) {
 }
 
 // Says beside what an older document applied what would become of it today.
-void compareWithToday(const std::vector<Json>& objects, std::vector<Errand>& errands) {
-    std::vector<std::pair<Errand, Errand*>> today;
+void compareWithToday(const std::vector<Json>& objects, std::vector<KubectlRequest>& requests) {
+    std::vector<std::pair<KubectlRequest, KubectlRequest*>> today;
     for (std::size_t i = 0; i < objects.size(); ++i)
-        if (auto strict = applyErrand(errands[i].act, objects[i], true))
-            today.emplace_back(*std::move(strict), &errands[i]);
+        if (auto strict = applyRequest(requests[i].act, objects[i], true))
+            today.emplace_back(*std::move(strict), &requests[i]);
     std::stable_partition(today.begin(), today.end(),
                           [](const auto& pair) { return comesFirst(pair.first); });
     DryRun run(nullptr);
@@ -119,64 +119,67 @@ void compareWithToday(const std::vector<Json>& objects, std::vector<Errand>& err
                                refusal->message;
 }
 
-base::Result<std::vector<Errand>> applyErrands(const ApplyObjects& apply, std::uint64_t number) {
+base::Result<std::vector<KubectlRequest>> applyRequests(const ApplyObjects& apply,
+                                                        std::uint64_t number) {
     const bool strict = apply.validation == ApplyObjects::Validation::Strict;
     const std::vector<api::CustomKind> defined = kindsDefinedIn(apply.objects);
-    std::vector<Errand> errands;
+    std::vector<KubectlRequest> requests;
     for (const Json& object : apply.objects) {
         if (base::Status fits = withinModel(object); !fits) return fits.error();
-        auto errand = applyErrand(number, object, strict);
-        if (!errand) return errand.error();
-        errand->definedBeside = std::any_of(defined.begin(), defined.end(), [&](const auto& kind) {
-            return kind.serves(errand->apiVersion, errand->kindName);
+        auto request = applyRequest(number, object, strict);
+        if (!request) return request.error();
+        request->definedBeside = std::any_of(defined.begin(), defined.end(), [&](const auto& kind) {
+            return kind.serves(request->apiVersion, request->kindName);
         });
-        errands.push_back(*std::move(errand));
+        requests.push_back(*std::move(request));
     }
     if (strict)
-        std::stable_partition(errands.begin(), errands.end(), comesFirst);
+        std::stable_partition(requests.begin(), requests.end(), comesFirst);
     else
-        compareWithToday(apply.objects, errands);
-    return errands;
+        compareWithToday(apply.objects, requests);
+    return requests;
 }
 
-base::Result<Errand> editErrand(const ObjectEdit& edit, std::uint64_t number) {
+base::Result<KubectlRequest> editRequest(const ObjectEdit& edit, std::uint64_t number) {
     if (const std::string pointer = changedIdentity(edit); !pointer.empty())
         return base::refusal(
             {MAQUETA_TEXT("Refusals", "an edit cannot change the {field} of an object"),
              {{"field", pointer.substr(pointer.rfind('/') + 1)}}});
     if (base::Status fits = withinModel(edit.after); !fits) return fits.error();
     const bool creates = edit.before.is_null();
-    auto errand = applyErrand(number, creates ? edit.after : edit.before, true);
-    if (!errand) return errand;
-    if (!creates && errand->name.empty())
+    auto request = applyRequest(number, creates ? edit.after : edit.before, true);
+    if (!request) return request;
+    if (!creates && request->name.empty())
         return base::refusal(
             {MAQUETA_TEXT("Refusals", "manifest without {name}"), {{"name", "metadata.name"}}});
-    errand->ofEdit = true;
-    errand->type = creates ? Errand::Type::Create : Errand::Type::Delete;
-    if (creates || edit.after.is_null()) return errand;
-    errand->type = Errand::Type::Edit;
-    errand->before = std::exchange(errand->json, base::shareJson(withoutServersFields(edit.after)));
-    return errand;
+    request->ofEdit = true;
+    request->type = creates ? KubectlRequest::Type::Create : KubectlRequest::Type::Delete;
+    if (creates || edit.after.is_null()) return request;
+    request->type = KubectlRequest::Type::Edit;
+    request->before =
+        std::exchange(request->json, base::shareJson(withoutServersFields(edit.after)));
+    return request;
 }
 
-base::Result<std::vector<Errand>> editErrands(const EditObjects& act, std::uint64_t number) {
+base::Result<std::vector<KubectlRequest>> editRequests(const EditObjects& act,
+                                                       std::uint64_t number) {
     if (act.edits.empty())
         return base::refusal({MAQUETA_TEXT("Refusals", "the edit names no object")});
-    std::vector<Errand> errands;
+    std::vector<KubectlRequest> requests;
     for (const ObjectEdit& edit : act.edits) {
-        auto errand = editErrand(edit, number);
-        if (!errand) return errand.error();
+        auto request = editRequest(edit, number);
+        if (!request) return request.error();
         // An object that is deleted and created again is replaced, as by `kubectl replace --force`.
-        for (Errand& earlier : errands) {
-            if (earlier.type != Errand::Type::Delete || earlier.title != errand->title ||
-                earlier.ns != errand->ns)
+        for (KubectlRequest& earlier : requests) {
+            if (earlier.type != KubectlRequest::Type::Delete || earlier.title != request->title ||
+                earlier.ns != request->ns)
                 continue;
-            errand->force = true;
+            request->force = true;
             if (earlier.kind == api::Kind::Pod) earlier.graceSeconds = 0;
         }
-        errands.push_back(*std::move(errand));
+        requests.push_back(*std::move(request));
     }
-    return errands;
+    return requests;
 }
 
 base::Error refusedRequest(const api::Failure& failure) {
@@ -194,8 +197,8 @@ std::string titleOf(const api::Request& request, const api::http::Resource& reso
 
 } // namespace
 
-base::Result<std::vector<Errand>> errandsOf(const ClientRequest& act, std::uint64_t number,
-                                            const store::Table& definitions) {
+base::Result<std::vector<KubectlRequest>> requestsOf(const ClientRequest& act, std::uint64_t number,
+                                                     const store::Table& definitions) {
     const api::http::Url url = api::http::parseUrl(act.path);
     const auto route = api::http::routeOf(url);
     const auto resource = route ? api::http::findResource(definitions, *route) : std::nullopt;
@@ -206,7 +209,7 @@ base::Result<std::vector<Errand>> errandsOf(const ClientRequest& act, std::uint6
                                .body = act.body ? base::shareJson(*act.body) : base::JsonRef()};
     auto made = api::http::requestOf(call, url, *route, *resource);
     if (const auto* failure = std::get_if<api::Failure>(&made)) return refusedRequest(*failure);
-    Errand e{.act = number, .type = Errand::Type::Client};
+    KubectlRequest e{.act = number, .type = KubectlRequest::Type::Client};
     auto& request = std::get<base::Ref<api::Request>>(made);
     if (!act.groups.empty())
         request->user = std::make_shared<const api::authorization::UserInfo>(
@@ -216,60 +219,61 @@ base::Result<std::vector<Errand>> errandsOf(const ClientRequest& act, std::uint6
     e.ns = route->ns;
     e.name = route->name;
     e.title = titleOf(*e.request, *resource, route->group);
-    return std::vector<Errand>{std::move(e)};
+    return std::vector<KubectlRequest>{std::move(e)};
 }
 
-base::Result<std::vector<Errand>> errandsOf(const Intervention& act, std::uint64_t number) {
-    if (const auto* edits = std::get_if<EditObjects>(&act)) return editErrands(*edits, number);
-    std::vector<Errand> errands;
+base::Result<std::vector<KubectlRequest>> requestsOf(const Intervention& act,
+                                                     std::uint64_t number) {
+    if (const auto* edits = std::get_if<EditObjects>(&act)) return editRequests(*edits, number);
+    std::vector<KubectlRequest> requests;
     if (const auto* apply = std::get_if<ApplyObjects>(&act)) {
-        auto made = applyErrands(*apply, number);
+        auto made = applyRequests(*apply, number);
         if (!made) return made.error();
-        errands = *std::move(made);
+        requests = *std::move(made);
     } else if (const auto* scale = std::get_if<ScaleObject>(&act)) {
         if (base::Status fits = withinModel({{"spec", {{"replicas", scale->replicas}}}}); !fits)
             return fits.error();
-        Errand e =
-            patchErrand(number, scale->kind, scale->ns, scale->name,
-                        Json{{"spec", {{"replicas", scale->replicas}}}}, api::PatchType::Merge);
+        KubectlRequest e =
+            patchRequest(number, scale->kind, scale->ns, scale->name,
+                         Json{{"spec", {{"replicas", scale->replicas}}}}, api::PatchType::Merge);
         e.sub = api::Subresource::Scale;
-        errands.push_back(std::move(e));
+        requests.push_back(std::move(e));
     } else if (const auto* image = std::get_if<SetImage>(&act)) {
-        Errand e = errandFor(number, image->kind, image->ns, image->name);
-        e.type = Errand::Type::SetImage;
+        KubectlRequest e = requestFor(number, image->kind, image->ns, image->name);
+        e.type = KubectlRequest::Type::SetImage;
         e.container = image->container;
         e.image = image->image;
-        errands.push_back(std::move(e));
+        requests.push_back(std::move(e));
     } else if (const auto* undo = std::get_if<UndoRollout>(&act)) {
-        Errand e = errandFor(number, "Deployment", undo->ns, undo->name);
-        e.type = Errand::Type::UndoRollout;
+        KubectlRequest e = requestFor(number, "Deployment", undo->ns, undo->name);
+        e.type = KubectlRequest::Type::UndoRollout;
         e.toRevision = undo->toRevision;
-        errands.push_back(std::move(e));
+        requests.push_back(std::move(e));
     } else if (const auto* cordon = std::get_if<Cordon>(&act)) {
-        errands.push_back(patchErrand(number, "Node", "", cordon->node,
-                                      Json{{"spec", {{"unschedulable", cordon->unschedulable}}}},
-                                      api::PatchType::StrategicMerge));
+        requests.push_back(patchRequest(number, "Node", "", cordon->node,
+                                        Json{{"spec", {{"unschedulable", cordon->unschedulable}}}},
+                                        api::PatchType::StrategicMerge));
     } else if (const auto* drain = std::get_if<Drain>(&act)) {
-        errands.push_back(patchErrand(number, "Node", "", drain->node,
-                                      Json{{"spec", {{"unschedulable", true}}}},
-                                      api::PatchType::StrategicMerge));
-        Errand e = errandFor(number, "Node", "", drain->node);
-        e.type = Errand::Type::Drain;
+        requests.push_back(patchRequest(number, "Node", "", drain->node,
+                                        Json{{"spec", {{"unschedulable", true}}}},
+                                        api::PatchType::StrategicMerge));
+        KubectlRequest e = requestFor(number, "Node", "", drain->node);
+        e.type = KubectlRequest::Type::Drain;
         e.timeoutSeconds = drain->timeoutSeconds;
         e.force = drain->force;
-        errands.push_back(std::move(e));
+        requests.push_back(std::move(e));
     } else if (const auto* remove = std::get_if<DeleteObject>(&act)) {
-        Errand e = errandFor(number, remove->kind, remove->ns, remove->name);
-        e.type = Errand::Type::Delete;
+        KubectlRequest e = requestFor(number, remove->kind, remove->ns, remove->name);
+        e.type = KubectlRequest::Type::Delete;
         e.graceSeconds = remove->graceSeconds;
-        errands.push_back(std::move(e));
+        requests.push_back(std::move(e));
     }
-    for (const Errand& e : errands)
-        if (e.kind == api::Kind::Other && e.type != Errand::Type::Apply)
+    for (const KubectlRequest& e : requests)
+        if (e.kind == api::Kind::Other && e.type != KubectlRequest::Type::Apply)
             return base::refusal(
                 {MAQUETA_TEXT("Refusals", "there is no kind of object called that: {what}"),
                  {{"what", e.title.str()}}});
-    return errands;
+    return requests;
 }
 
 } // namespace maqueta::cluster

@@ -10,7 +10,7 @@
 namespace maqueta::cluster {
 
 // The request for one object.
-struct Errand {
+struct KubectlRequest {
     std::uint64_t act = 0; // the journal number of the intervention that it belongs to
     // Drain: the pods of a node that is cordoned already.
     enum class Type : std::uint8_t {
@@ -50,20 +50,20 @@ struct Errand {
 };
 
 // An errand for an object that is named as kubectl takes it: "deploy", "pods", "Deployment".
-Errand errandFor(std::uint64_t act, std::string_view kindWord, std::string_view ns,
-                 std::string_view name);
+KubectlRequest requestFor(std::uint64_t act, std::string_view kindWord, std::string_view ns,
+                          std::string_view name);
 // Whether a custom resource was refused because the server has not heard yet of its definition,
 // which the same input brought: a moment later it will.
-bool awaitsDefinition(const Errand& errand, const api::Response& response);
+bool awaitsDefinition(const KubectlRequest& request, const api::Response& response);
 // Refuses at once what the API server would refuse for its number of replicas.
 base::Status withinModel(const base::Json& object);
 // Namespaces and definitions come before what needs them, as people expect of a folder of files;
 // kubectl itself would have to be called twice.
-bool comesFirst(const Errand& errand);
+bool comesFirst(const KubectlRequest& request);
 // The errands of a request; an error when a field makes no sense.
-base::Result<std::vector<Errand>> errandsOf(const Intervention& act, std::uint64_t number);
+base::Result<std::vector<KubectlRequest>> requestsOf(const Intervention& act, std::uint64_t number);
 // Of a real client's request; `definitions` are those of custom resources.
-base::Result<std::vector<Errand>> errandsOf(const ClientRequest& act, std::uint64_t number,
-                                            const store::Table& definitions);
+base::Result<std::vector<KubectlRequest>> requestsOf(const ClientRequest& act, std::uint64_t number,
+                                                     const store::Table& definitions);
 
 } // namespace maqueta::cluster

@@ -1,5 +1,5 @@
 // What a person does to programs in containers: their load, and how they misbehave.
-#include "cluster/acts/hands.h"
+#include "cluster/acts/hardware_acts.h"
 #include "cluster/outboxes.h"
 #include "cluster/parts.h"
 
@@ -19,8 +19,9 @@ bool runsAny(const node::PodRecord& pod, sim::Time now) {
 } // namespace
 
 // The pods of that name, or of that workload, that have running containers.
-std::vector<Hands::RunningPod> Hands::runningPods(const std::string& ns, const std::string& pod,
-                                                  const std::string& workload) const {
+std::vector<HardwareActs::RunningPod> HardwareActs::runningPods(const std::string& ns,
+                                                                const std::string& pod,
+                                                                const std::string& workload) const {
     std::vector<RunningPod> found;
     for (std::uint32_t i = 0; i < w_.machines_.size(); ++i) {
         const network::MachineId machine{i};
@@ -35,7 +36,7 @@ std::vector<Hands::RunningPod> Hands::runningPods(const std::string& ns, const s
 }
 
 // Does something to one container of a pod, "" = the first that runs, and lets the kubelet notice.
-bool Hands::changeContainer(
+bool HardwareActs::changeContainer(
     const RunningPod& pod, const std::string& container,
     const std::function<void(node::Runtime&, const base::Text&, sim::Time)>& change) {
     const std::uint32_t i = pod.machine.value;
@@ -55,8 +56,8 @@ bool Hands::changeContainer(
     return true;
 }
 
-base::Status Hands::refuseTarget(const std::string& ns, const std::string& pod,
-                                 const std::string& workload) const {
+base::Status HardwareActs::refuseTarget(const std::string& ns, const std::string& pod,
+                                        const std::string& workload) const {
     if (pod.empty() == workload.empty())
         return base::refusal({MAQUETA_TEXT("Refusals", "name either a pod or a workload")});
     if (workload.empty())
@@ -66,7 +67,7 @@ base::Status Hands::refuseTarget(const std::string& ns, const std::string& pod,
                           {{"workload", ns + "/" + workload}}});
 }
 
-base::Status Hands::setUsage(const SetUsage& act) {
+base::Status HardwareActs::setUsage(const SetUsage& act) {
     const std::vector<RunningPod> pods = runningPods(act.ns, act.pod, act.workload);
     if (act.pod.empty() == act.workload.empty() || (pods.empty() && act.workload.empty()))
         return refuseTarget(act.ns, act.pod, act.workload);
@@ -94,7 +95,7 @@ base::Status Hands::setUsage(const SetUsage& act) {
 
 // The load of a workload falls on all of its pods that run now. Whoever measures asks for this
 // first, so that new pods carry their share.
-void Hands::shareLoads() {
+void HardwareActs::shareLoads() {
     if (w_.loads_->empty()) return;
     if (w_.loadsSharedAt_ != sim::Time() && now() - w_.loadsSharedAt_ < shareEvery) return;
     w_.loadsSharedAt_ = now();
@@ -115,7 +116,7 @@ void Hands::shareLoads() {
     }
 }
 
-base::Status Hands::misbehave(const Misbehave& act) {
+base::Status HardwareActs::misbehave(const Misbehave& act) {
     const std::vector<RunningPod> pods = runningPods(act.ns, act.pod, act.workload);
     if (act.pod.empty() == act.workload.empty() || pods.empty())
         return refuseTarget(act.ns, act.pod, act.workload);

@@ -6,7 +6,7 @@
 
 namespace maqueta::cluster {
 
-network::MachineId Hands::addMachine(const MachineSpec& spec, std::string_view who) {
+network::MachineId HardwareActs::addMachine(const MachineSpec& spec, std::string_view who) {
     const network::MachineId id = w_.addMachine(spec);
     Beat b;
     b.kind = BeatKind::MachineAdded;
@@ -23,7 +23,7 @@ network::MachineId Hands::addMachine(const MachineSpec& spec, std::string_view w
     return id;
 }
 
-void Hands::removeMachine(network::MachineId id, std::string_view who) {
+void HardwareActs::removeMachine(network::MachineId id, std::string_view who) {
     Beat b;
     b.kind = BeatKind::MachineRemoved;
     b.machine = id;
@@ -53,7 +53,7 @@ void Hands::removeMachine(network::MachineId id, std::string_view who) {
 }
 
 // A name that a person has used meanwhile is left to that machine.
-void Hands::serve(const controllers::CloudRequest& request) {
+void HardwareActs::serve(const controllers::CloudRequest& request) {
     constexpr std::string_view autoscaler = "cluster-autoscaler";
     const network::MachineId there = w_.findMachine(request.machine);
     if (request.takesBack && there.valid()) removeMachine(there, autoscaler);
@@ -65,12 +65,12 @@ void Hands::serve(const controllers::CloudRequest& request) {
                    autoscaler);
 }
 
-void Hands::plug(network::MachineId machine, bool plugged) {
+void HardwareActs::plug(network::MachineId machine, bool plugged) {
     w_.fabric_.plug(machine, plugged);
     if (!plugged) carrier().watchBrokenConnections();
 }
 
-void Hands::cut(const CutNetwork& cut) {
+void HardwareActs::cut(const CutNetwork& cut) {
     w_.cuts_.write().push_back(cut);
     const Names silent = reporter().silencedBy(cut);
     Names leases;
@@ -94,7 +94,7 @@ void Hands::cut(const CutNetwork& cut) {
     carrier().watchBrokenConnections();
 }
 
-bool Hands::networkBroken() const {
+bool HardwareActs::networkBroken() const {
     bool broken = !w_.cuts_->empty();
     for (const Fault& f : *w_.faults_) broken = broken || info(f.kind).place == FaultPlace::Link;
     for (std::uint32_t i = 0; i < w_.machines_.size(); ++i)
@@ -102,7 +102,7 @@ bool Hands::networkBroken() const {
     return broken;
 }
 
-void Hands::healNetwork() {
+void HardwareActs::healNetwork() {
     w_.cuts_.write().clear();
     std::erase_if(w_.faults_.write(),
                   [](const Fault& f) { return info(f.kind).place == FaultPlace::Link; });
@@ -116,7 +116,7 @@ void Hands::healNetwork() {
     beat(std::move(b));
 }
 
-void Hands::changeMachine(network::MachineId id, const ChangeMachine& act) {
+void HardwareActs::changeMachine(network::MachineId id, const ChangeMachine& act) {
     MachineSpec& spec = w_.machines_.write(id.value).spec;
     if (!act.zone.empty()) spec.zone = act.zone;
     if (act.cpuMilli > 0) spec.cpuMilli = act.cpuMilli;

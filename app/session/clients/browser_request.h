@@ -5,7 +5,7 @@
 
 namespace maqueta::app {
 
-struct BrowserWish {
+struct BrowserRequest {
     QString name;      // The name shown in the window.
     QString to;        // The destination, as cluster::readAim() takes it.
     int port = 0;      // 0 means a Service's first port.
