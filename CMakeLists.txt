@@ -1,7 +1,7 @@
 cmake_minimum_required(VERSION 3.25)
 include(packaging/conda.cmake)
 include(packaging/compiler.cmake)
-project(maqueta VERSION 0.1.0 LANGUAGES CXX DESCRIPTION "A working scale model of a Kubernetes cluster")
+project(maqueta VERSION 0.1.0 LANGUAGES CXX DESCRIPTION "A visual simulator of a Kubernetes cluster")
 
 option(MAQUETA_GUI "Build the window (needs Qt Widgets and Svg)" ON)
 # Each of these four requires what it needs. With one of them off, the program says so at that place.

@@ -1,5 +1,5 @@
 # The program. Its headless commands need no GUI module; the window and the pictures join in when MAQUETA_GUI is on.
-# Everything that needs the operating system is in platform: see platform/README.md.
+# Everything that needs the operating system is in platform: see README.md.
 if(WIN32)
     set(system platform/windows desktop/windows)
     set(system_libraries advapi32 ole32 shell32 user32 uuid ws2_32 mswsock)

@@ -1,4 +1,4 @@
-// These commands change objects that exist: scale, set image, label, cordon, uncordon and drain.
+// Commands that change existing objects: scale, set image, label, cordon, uncordon and drain.
 #include "api/validation/name_rules.h"
 #include "app/kubectl/builder.h"
 #include "app/kubectl/commands.h"

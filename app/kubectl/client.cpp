@@ -144,7 +144,7 @@ void Client::type(const QString& typed) {
 
 bool Client::takeStep() {
     if (!step_ || !streams_.empty() || waits()) return false;
-    auto step = std::exchange(step_, {}); // It may name the next one.
+    auto step = std::exchange(step_, {}); // A step may set the next one.
     if (step()) return true;
     step_ = std::move(step);
     return false;

@@ -9,7 +9,7 @@
 namespace maqueta::app::kubectl {
 namespace {
 
-// These are the flags that kubectl knows, as NAME[/SHORTHAND]. "=" marks one that takes a text, and
+// The flags that kubectl knows, as NAME[/SHORTHAND]. "=" marks one that takes a text, and
 // "#" one that takes a number. commands.cpp says which of them a command carries out.
 constexpr const char* knownFlags =
     "all all-containers all-namespaces/A as= attach cascade chunk-size# cluster= cluster-ip= "

@@ -1,4 +1,4 @@
-// These commands reach into a container: logs, exec and attach.
+// Commands that reach into a container: logs, exec and attach.
 #include "api/codec/parts.h"
 #include "app/kubectl/builder.h"
 #include "app/kubectl/commands.h"

@@ -1,4 +1,4 @@
-// These commands make objects and take them away: create, run, expose, apply and delete.
+// Commands that create and delete objects: create, run, expose, apply and delete.
 #include "app/kubectl/builder.h"
 #include "app/kubectl/commands.h"
 #include "base/hash.h"

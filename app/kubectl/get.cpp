@@ -1,4 +1,4 @@
-// These commands print what the server holds: get, describe and top.
+// Commands that print what the server holds: get, describe and top.
 #include "api/printing/print.h"
 #include "api/treatment.h"
 #include "app/kubectl/builder.h"

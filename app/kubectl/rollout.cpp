@@ -1,4 +1,4 @@
-// These commands follow a rollout and take it back. The status of each kind is worded as in
+// Commands that follow and undo a rollout. The status of each kind is worded as in
 // kubectl/pkg/polymorphichelpers/rollout_status.go.
 #include "app/kubectl/builder.h"
 #include "app/kubectl/commands.h"

@@ -1,4 +1,4 @@
-// This table lists what kubectl or its shell has and the prompt lacks, and what to do instead.
+// What kubectl or its shell has and the prompt lacks, and what to do instead.
 #include "app/kubectl/commands.h"
 
 namespace maqueta::app::kubectl {

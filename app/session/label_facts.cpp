@@ -78,7 +78,7 @@ public:
 
 private:
     struct Labelled {
-        cluster::PodRun pods; // These have the same labels.
+        cluster::PodRun pods; // Pods with the same labels.
         api::StringMap labels;
     };
 

@@ -79,7 +79,7 @@ std::vector<std::shared_ptr<CopyLock>> abandonedCopies(const std::string& folder
     return out;
 }
 
-// It need not outlive a power cut: waiting for the disk would hold up the cluster.
+// The copy need not outlive a power cut: waiting for the disk would hold up the cluster.
 base::Status writeRecoveryCopy(const std::string& copy, const document::Document& document) {
     return platform::replaceFile(copy, document::fileText(document),
                                  {.sync = false, .secret = true});

@@ -18,7 +18,7 @@ struct FullWindowFigures {
     std::string error = {};
 };
 
-// It has the settings of FullCluster.
+// With the settings of FullCluster.
 document::Document fullDocument() {
     document::Document document =
         loadedCluster(FullCluster::nodes - 3, FullCluster::deployments, FullCluster::pods);

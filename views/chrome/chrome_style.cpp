@@ -15,7 +15,7 @@
 namespace maqueta::views {
 namespace {
 
-// It strokes a path that lies in a square of 20 units. It asks for the colour each time, because
+// Strokes a path that lies in a square of 20 units. It asks for the colour each time, because
 // Qt keeps these icons while the theme changes.
 class LineIconEngine final : public QIconEngine {
 public:

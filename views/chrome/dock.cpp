@@ -22,7 +22,7 @@ constexpr int gripKeyStep = 24;
 
 // The icon is a window in which the place that the dock would go to is filled.
 QIcon dockPlaceIcon(bool beside, const QColor& ink) {
-    QPixmap pixmap(80, 64); // It keeps a gap to the words.
+    QPixmap pixmap(80, 64); // Wider than high, for a gap before the label.
     pixmap.fill(Qt::transparent);
     SmoothPainter p(&pixmap);
     p.scale(4, 4);

@@ -21,7 +21,7 @@ constexpr QChar mayBreak(0x200B);
 constexpr int pageMargin = 4; // The ring of the keyboard's focus runs there.
 constexpr int boxPadding = 7; // A table with this padding is a box.
 
-// It writes the HTML of a page, and notes its links and boxes.
+// Writes the HTML of a page, and notes its links and boxes.
 class FactWriter {
 public:
     explicit FactWriter(int letters) : letters_(letters) {}

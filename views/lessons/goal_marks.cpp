@@ -75,7 +75,7 @@ QRectF GoalMarks::boxOf(int id) const {
     return {row.x() + before, row.y(), 2 * radius, 2 * radius};
 }
 
-// It takes the first place that covers nothing, or else the one that covers least. The upper edge
+// The first place that covers nothing, or else the one that covers least. The upper edge
 // comes first, from the right; then come the sides and the lower edge.
 QRectF GoalMarks::placeOfRow(const QRectF& card, QSizeF size) const {
     const double radius = size.height() / 2;

@@ -25,11 +25,11 @@ constexpr Qt::KeyboardModifiers clipboardKeys =
 
 // The window's own keys work here, too; all others are the program's.
 bool isOfWindow(const QKeyEvent& event) {
-    if (onMac && event.modifiers().testFlag(Qt::ControlModifier)) return true; // It is Command.
+    if (onMac && event.modifiers().testFlag(Qt::ControlModifier)) return true; // The Command key.
     const Qt::KeyboardModifiers held =
         event.modifiers() & (controlKey | Qt::ShiftModifier | Qt::AltModifier);
     const bool control = held & controlKey;
-    // These list the keys, go to the next panel or problem, and present.
+    // The window keeps its keys for help, the next panel or problem, and presenting.
     const bool function = event.key() == Qt::Key_F1 || event.key() == Qt::Key_F6 ||
                           event.key() == Qt::Key_F8 || event.key() == Qt::Key_F11;
     const bool subject = held == subjectKey && event.key() >= Qt::Key_1 && event.key() <= Qt::Key_4;

@@ -133,7 +133,7 @@ void VtScreen::take(const QByteArray& bytes) {
 }
 
 void VtScreen::clear() {
-    take("\x18\x1b[?1049l"); // It ends an unfinished escape sequence, and leaves a pager's screen.
+    take("\x18\x1b[?1049l"); // Ends an unfinished escape sequence, and leaves a pager's screen.
     vterm_screen_reset(screen_, 1);
     above_.clear();
     mayReturn_ = 0;

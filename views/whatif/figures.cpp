@@ -19,7 +19,7 @@ constexpr int figureBarHeight = 8;
 constexpr int figureWraps = Qt::TextWordWrap | Qt::AlignLeft | Qt::AlignTop;
 constexpr int figureOneLine = Qt::TextSingleLine | Qt::AlignLeft | Qt::AlignVCenter;
 
-// It returns the width that the words took.
+// Returns the width that the words took.
 int drawElided(QPainter& p, const QRect& room, const QString& text, const QFont& font,
                const QColor& ink) {
     const QFontMetrics metrics(font);

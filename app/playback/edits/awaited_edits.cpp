@@ -18,7 +18,7 @@ constexpr sim::Duration editMoment = sim::seconds(2);
 // A terminal gives up after ten attempts of 30 s. One whose machine lost its power never answers.
 constexpr sim::Duration longestEditWait = sim::minutes(6);
 
-// It runs a world up to the answer to one act.
+// Runs a world up to the answer to one act.
 class AnswerListener final : public cluster::Observer {
 public:
     explicit AnswerListener(std::uint64_t number) : number_(number) {}

@@ -191,7 +191,7 @@ private:
         return out;
     }
 
-    // It follows the links on the way to the file, and not the file itself.
+    // Follows the links on the way to the file, and not the file itself.
     std::string plainFolderAnd(const std::string& path) const {
         if (path == "/") return path;
         return shell::pathIn(files_.plainPath(shell::folderOf(path)), shell::baseName(path));

@@ -41,7 +41,7 @@ bool samePlaces(const lessons::Outline& one, const lessons::Outline& other) {
 
 using lessons::Pin;
 
-// These are movie times.
+// Milliseconds of playback.
 constexpr double reachOfSentence = 2000;
 constexpr double reachOfTurn = 300;
 constexpr double reachOfCaption = 10'000;

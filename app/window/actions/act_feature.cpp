@@ -86,7 +86,7 @@ bool ActFeature::hasPods(const Part& part) {
 }
 
 void ActFeature::act(cluster::Intervention what) const {
-    notify({}); // It spoke of the act before.
+    notify({}); // Clears the message about the previous action.
     session().act(std::move(what));
 }
 

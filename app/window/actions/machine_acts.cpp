@@ -206,7 +206,8 @@ void MachineActs::askWorker(QPoint at) {
     form->openAt(at);
 }
 
-// Its Deployment is the switch: a person with kubectl turns it on and off in the same way.
+// The autoscaler runs while its Deployment does: a person with kubectl turns it on and off in the
+// same way.
 void MachineActs::askAutoscaler(QPoint at) {
     auto* form = new Popover(tr("When pods fit nowhere"), tr("Apply"), workspace_.window);
     auto* most = form->addNumber(tr("Order at most so many workers"), 0, 1000, 3);

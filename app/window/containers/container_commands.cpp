@@ -72,7 +72,7 @@ bool ContainerCommands::readsCommands() const {
     return !moment || moment->readsCommands;
 }
 
-// It costs the way back in time, so the person is asked.
+// The past cannot be played after this change, so the user is asked.
 void ContainerCommands::askAboutCommands() {
     const bool reads = !readsCommands();
     auto* form = new Popover(tr("Run container commands"),

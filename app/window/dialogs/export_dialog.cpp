@@ -269,7 +269,7 @@ views::FigureOptions ExportDialog::figure() const {
     return chosen;
 }
 
-// It offers what there is, and what the format can say.
+// Offers only what exists and what the format can hold.
 void ExportDialog::offerWhat() {
     const QSignalBlocker quiet(what_), quietSubject(subject_);
     if (format() == views::PictureFormat::Json)

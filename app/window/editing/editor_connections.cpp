@@ -47,7 +47,7 @@ EditorConnections::EditorConnections(Workspace& workspace, ObjectActs& objects)
 void EditorConnections::connectEdits() {
     CanvasView* canvas = workspace_.canvas;
     const auto send = [this](const cluster::EditObjects& act) {
-        notify({}); // This was said of the edit before.
+        notify({}); // Clears the message about the previous edit.
         session().edit(act);
     };
     connect(canvas, &CanvasView::editWanted, this, send);

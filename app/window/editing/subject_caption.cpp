@@ -16,7 +16,7 @@ struct SubjectText {
     Q_DECLARE_TR_FUNCTIONS(SubjectText)
 };
 
-// It tells the selected problem, else the first of the selected object, else the first of all.
+// The selected problem, else the first of the selected object, else the first of all.
 views::Caption problemCaption(const std::vector<application::Problem>& problems,
                               const views::Part& selected) {
     const application::ObjectId object = views::idOf(selected.object),

@@ -30,7 +30,7 @@ ClusterSource sourceOfPaths(const QStringList& paths) {
 
 } // namespace
 
-// It has no document when the files are no dump.
+// Without a document when the files are not a dump.
 struct ClusterOpener::Outcome {
     // The counts inside a document are not atomic, so it is only ever moved out of here.
     std::shared_ptr<document::Document> document = {};

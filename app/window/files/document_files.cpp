@@ -224,7 +224,7 @@ void DocumentFiles::askAboutReadOnly(const QString& path) {
     QPushButton* other = question.offer(tr("Save &as…"));
     question.setDefaultButton(other);
     const QAbstractButton* answer = question.ask();
-    // That others changed it was asked before this.
+    // The user has already agreed to overwrite changes by others.
     if (answer == replace) return session_.save(path, {.overOthers = true, .overReadOnly = true});
     if (answer == other) return saveAs();
     onceSaved_ = nullptr;

@@ -160,7 +160,7 @@ void PictureSaver::ask(std::shared_ptr<const views::ExportSource> source) {
                                      .title = title_,
                                      .hasLesson = lesson.has_value()},
                                     workspace_.window);
-    // It goes when all that it asked for is done: the boxes that follow have loops of their own.
+    // The dialog is deleted last, because the boxes that follow run their own event loops.
     connect(dialog, &QDialog::finished, this, [this, dialog, source, lesson](int result) {
         if (result == QDialog::Accepted)
             lesson && dialog->wantsLesson() ? exportLesson(*lesson) : write(*source, *dialog);

@@ -335,7 +335,7 @@ void TimeControls::fillBranch(QMenu& menu, std::uint32_t id) {
     remove->setEnabled(why.isEmpty());
 }
 
-// It cannot be taken back: what was done there is gone with it.
+// Deleting a branch cannot be undone.
 void TimeControls::askRemoval(std::uint32_t branch) {
     const auto moment = session().latest();
     if (!moment || branch >= moment->branches.size()) return;

@@ -171,7 +171,7 @@ void ViewCommands::arrange(views::Arrangement how, const QString& label) {
 }
 
 void ViewCommands::moveCards(std::vector<CardPlace> places) {
-    notify({}); // It spoke of an earlier move.
+    notify({}); // Clears the message about an earlier move.
     session().change(&DocumentEditor::moveCards, std::move(places));
 }
 

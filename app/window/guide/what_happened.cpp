@@ -5,7 +5,7 @@
 namespace maqueta::app {
 namespace {
 
-// It would give the causes away.
+// In an exercise, a conclusion would give the causes away.
 bool isExercise(const Moment& moment) {
     return moment.exercise || moment.lesson.isExercise;
 }

@@ -13,9 +13,9 @@ namespace {
 constexpr QSize leastCanvas(560, 280);
 constexpr QSize leastBoard(420, leastCanvas.height());
 constexpr QSize leastPresentedCanvas(760, 420);
-constexpr int usualDockHeight = 264; // It holds twelve lines of a terminal.
-constexpr int usualFormHeight = 224; // It holds a head and three rows of fields.
-constexpr int lowPageHeight = 174;   // It holds a head, three rows of a table and a foot.
+constexpr int usualDockHeight = 264; // Twelve lines of a terminal.
+constexpr int usualFormHeight = 224; // A heading and three rows of fields.
+constexpr int lowPageHeight = 174;   // A heading, three table rows and a footer.
 constexpr int usefulDockHeight = 140;
 constexpr int usefulDockWidth = 320;
 constexpr int highWindow = 780;

@@ -49,7 +49,7 @@ void ShellPage::begin() {
     server_.open();
 }
 
-// Its lines are short enough for a terminal that stands at the side.
+// Short lines, for a terminal at the side.
 void ShellPage::greet() {
     const QStringList lines{tr("kubectl talks to the cluster in this window."),
                             tr("Try: %1").arg("\x1b[1mkubectl get pods -o wide\x1b[0m"),

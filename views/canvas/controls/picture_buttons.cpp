@@ -222,7 +222,7 @@ void PictureButtons::drawScene(Drawing& d) const {
     }
 }
 
-// It stands above its button, in as many columns as the height asks for and the width allows.
+// Above its button, in as many columns as the height asks for and the width allows.
 void PictureButtons::drawLegend(Drawing& d) const {
     constexpr double margin = 12;
     const std::vector<CanvasSign> signs = signsSeen(scene(), d.look());

@@ -14,7 +14,7 @@ namespace maqueta::views {
 namespace {
 
 constexpr double sampleTile = 14;
-constexpr double toBaseline = 0.36; // It is this part of their size from the middle of words.
+constexpr double toBaseline = 0.36; // From the middle of a text, in font sizes.
 
 // Words and signs grow only a little when a person zooms in, so that the room goes to the tiles. In
 // a picture that is a little too small they keep their size on screen.

@@ -15,11 +15,11 @@ using diagram::FleetCount;
 using diagram::TileState;
 using TileFlag = bool TileState::*;
 
-// These stand in the middle of a tile, the most urgent first.
+// Marks in the middle of a tile, the most urgent first.
 constexpr TileFlag tileMarks[] = {&TileState::off,    &TileState::cutOff,   &TileState::silent,
                                   &TileState::faulty, &TileState::troubled, &TileState::cordoned};
 
-// It is a shape, because a letter would be under 12 px in a small tile.
+// A shape, because a letter would be under 12 px in a small tile.
 QPainterPath questionGlyph() {
     QPainterPath path({-2.4, -2.2});
     path.cubicTo(-2.4, -5.2, 2.6, -5.2, 2.6, -2.2);
@@ -150,7 +150,7 @@ void drawTileAnew(Drawing& d, const QRectF& box, const TileState& state, double 
 } // namespace
 
 void drawTile(Drawing& d, const QRectF& box, const TileState& state, double head) {
-    constexpr qint64 ofTile = -100; // It tells this shape from others in the stock.
+    constexpr qint64 ofTile = -100; // The key of this shape in the pixmap cache.
     // Whole pixels keep the shapes few, and the least load is still seen.
     const QRectF gauge = gaugeOfTile(box, head);
     const double length = fillsFromLeft(gauge) ? gauge.width() : gauge.height();

@@ -171,7 +171,7 @@ bool SelectTool::key(const QKeyEvent& event) {
         view().selectAll();
         return true;
     case Qt::Key_Escape:
-        // It ends a presentation, whatever is selected.
+        // Escape ends a presentation, whatever is selected.
         if (!part || scene().look().presenting) return false;
         view().select({});
         view().setFocusedPart({});

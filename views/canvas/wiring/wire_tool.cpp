@@ -17,7 +17,7 @@
 namespace maqueta::views {
 namespace {
 
-// These are pixels.
+// Pixels.
 constexpr double handleRadius = 5.5, handleReach = 12, wireBend = 16;
 constexpr int scrollingEdge = 24;
 

@@ -1,4 +1,4 @@
-// These are the pages of a Gateway and an HTTPRoute.
+// The form pages of a Gateway and an HTTPRoute.
 #include "views/editor/fields/forms.h"
 #include "views/editor/fields/lenses.h"
 #include "views/editor/fields/offers.h"

@@ -1,4 +1,4 @@
-// These lenses show labels and selectors as kubectl spells them.
+// Lenses that show labels and selectors as kubectl spells them.
 #include "api/codec/parts.h"
 #include "views/editor/fields/lenses.h"
 #include "views/style/texts.h"

@@ -1,4 +1,4 @@
-// These are the pages of a Service, an Ingress and a NetworkPolicy.
+// The form pages of a Service, an Ingress and a NetworkPolicy.
 #include "views/editor/fields/forms.h"
 #include "views/editor/fields/lenses.h"
 #include "views/editor/fields/offers.h"

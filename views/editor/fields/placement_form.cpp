@@ -1,4 +1,4 @@
-// This page has what the scheduler reads in a pod.
+// The form page with the fields that the scheduler reads.
 #include "api/names.h"
 #include "views/editor/fields/forms.h"
 #include "views/editor/fields/lenses.h"

@@ -1,4 +1,4 @@
-// These are the pages of pods and of the kinds that make pods.
+// The form pages of pods and of the kinds that make pods.
 #include "views/editor/fields/forms.h"
 #include "views/editor/fields/lenses.h"
 #include "views/editor/fields/offers.h"
@@ -345,7 +345,7 @@ private:
 
     std::string kind_;
     std::string pod_;
-    std::string in_; // This is the path of the container.
+    std::string in_; // The path of the container.
 };
 // clang-format on
 

@@ -36,7 +36,7 @@ struct RowsEditor::Row : QFrame {
     const Json& shown() const { return draft.is_null() ? stored : draft; }
     bool holdsFocus() const { return isAncestorOf(window()->focusWidget()); }
 
-    Json stored; // It is null for a row that the manifest does not have.
+    Json stored; // Null for a row that the manifest does not have.
     Json draft;
     std::vector<FieldEditor*> cells;
     ElidedLabel* aboveCross = nullptr;

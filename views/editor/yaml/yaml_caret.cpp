@@ -9,7 +9,7 @@
 namespace maqueta::views {
 namespace {
 
-// It follows the tokens of a text, and keeps the keys and dashes that are open.
+// Follows the tokens of a text, and keeps the keys and dashes that are open.
 class YamlPathWalk {
 public:
     // Returns false when the caret's document has ended. `column` is -1 in other lines.
@@ -117,7 +117,7 @@ private:
 
     YamlScanState state_;
     QVector<Step> open_;
-    QMultiHash<int, QString> keys_; // They are listed by the number of the step that holds them.
+    QMultiHash<int, QString> keys_; // By the number of the step that holds them.
     YamlCaret caret_;
     int steps_ = 0;
     int flows_ = 0;

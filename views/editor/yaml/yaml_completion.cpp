@@ -9,7 +9,7 @@ namespace maqueta::views {
 namespace {
 
 struct KnownWords {
-    std::string_view of; // This is the name of a type, or else of a field.
+    std::string_view of; // The name of a type, or else of a field.
     const char* words;
 };
 
@@ -79,7 +79,7 @@ constexpr KnownWords knownValues[] = {
     {"topologyKey", "kubernetes.io/hostname topology.kubernetes.io/zone"},
     {"verbs", "create delete deletecollection get list patch update watch"}};
 
-// These maps take any key, and people mostly want one of these.
+// The usual keys of maps that take any key.
 constexpr KnownWords knownKeys[] = {
     {"annotations", "maqueta.dev/calls"},
     {"capacity", "storage"},

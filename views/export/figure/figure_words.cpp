@@ -49,7 +49,7 @@ application::ObjectId workloadOf(const cluster::PodPicture& pod) {
 
 // Counts the pods that are meant to stay, of all workloads or of those in a graph.
 QString readyPodsText(const cluster::Picture& picture, const application::Graph* graph) {
-    std::map<application::ObjectId, std::pair<int, int>> counts; // They are ready and wanted.
+    std::map<application::ObjectId, std::pair<int, int>> counts; // Ready and wanted pods.
     for (const cluster::PodPicture& pod : picture.pods) {
         if (pod.look == cluster::PodLook::Succeeded) continue;
         auto& [ready, wanted] = counts[workloadOf(pod)];

@@ -334,7 +334,7 @@ private:
                              13, regular, Tone::InkSoft);
     }
 
-    // It returns the page on which they begin.
+    // Returns the page on which they begin.
     int writeAssumptions() {
         const auto writeList = [&](const QStringList& texts) {
             std::vector<Row> rows;

@@ -25,8 +25,8 @@ using SvgAttributes = QMap<QString, QString>;
 // Qt repeats its whole state in a group around each shape. A shape here has only what it needs.
 struct SvgShape {
     QString name;
-    SvgAttributes place; // These say where it is.
-    SvgAttributes paint; // These say how it looks, and neighbours often share them.
+    SvgAttributes place; // Geometry.
+    SvgAttributes paint; // Style, which neighbours often share.
     QString text;
 };
 

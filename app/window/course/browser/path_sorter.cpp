@@ -22,7 +22,7 @@ enum class PathsHold : std::uint8_t { Others, Lesson, Course, HandIns };
 // So many documents are looked into before they count as no hand-ins.
 constexpr std::size_t handInSamples = 20;
 
-// It counts up to two. The grader says what is wrong with each, so the member's name is enough.
+// Counts up to two. The grader says what is wrong with each, so the member's name is enough.
 int handInsAmong(const std::vector<std::string>& files) {
     int found = 0;
     for (std::size_t i = 0; i < std::min(files.size(), handInSamples) && found < 2; ++i)

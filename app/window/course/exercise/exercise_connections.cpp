@@ -40,7 +40,7 @@ QVector<views::GoalMark> boardMarksOf(const views::ExerciseState& state, int cho
     return marks;
 }
 
-// It keeps letters and digits alone, so that a teacher can type the name.
+// Only letters and digits, so that a teacher can type the name.
 QString handInFileName(const QString& exercise, const QString& student) {
     static const QRegularExpression other(QStringLiteral("[^\\p{L}\\p{M}\\p{N}]+"));
     return views::portableFileName(

@@ -17,7 +17,7 @@ constexpr double betweenTaints = 4;
 struct TaintChip {
     QStringList spellings; // The longest comes first.
     std::optional<bool> tolerated;
-    bool soft = false; // It only asks the scheduler to prefer other nodes.
+    bool soft = false; // PreferNoSchedule.
     QRectF box = {};
 };
 

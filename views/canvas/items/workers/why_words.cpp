@@ -10,7 +10,7 @@
 namespace maqueta::views {
 namespace {
 
-// These words have one weight and stand in one line.
+// Words of one weight in one line.
 struct WhyRun {
     QString text;
     int weight = regular;

@@ -10,7 +10,7 @@
 namespace maqueta::views {
 namespace {
 
-// They say the same, from the longest way on.
+// Wordings of the same fact, longest first.
 QStringList quotaWays(const cluster::QuotaPicture& quota) {
     const QString amount =
         CanvasText::tr("%1 of %2").arg(toQString(quota.used), toQString(quota.hard));

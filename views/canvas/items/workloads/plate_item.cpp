@@ -18,7 +18,7 @@ namespace {
 using diagram::Fold;
 namespace plate_em = diagram::plate_em;
 
-// It draws what is on one plate. All its measures are multiples of the size of small words.
+// Draws a workload's box. All measures are multiples of the small font size.
 class PlatePainter {
 public:
     PlatePainter(Drawing& d, const CanvasScene& scene, const diagram::WorkloadPlate& plate,

@@ -76,7 +76,7 @@ public:
         return key;
     }
 
-    // It draws around the origin.
+    // Centred on the origin.
     void drawShape(Drawing& d) const {
         d.painter().save();
         if (style_.dim) d.painter().setOpacity(d.painter().opacity() * dimmedPod(d.look().theme));
@@ -173,7 +173,7 @@ private:
             if (style_.added && !troubled()) return drawPlus(d, {}, r_, hue_);
             fillCore(d, tint(troubled() ? 0.35 : 0.75), !troubled());
             return troubled() ? mark('!', Tone::Ink) : sign(Tone::Panel);
-        case PodLook::Running: // It runs and does not count yet, so it is hollow.
+        case PodLook::Running: // Not ready yet, so hollow.
             d.stroke(hexagon({}, r_ * 0.66), hue_, line_);
             return troubled() ? mark('!', Tone::Ink) : sign(Tone::Ink);
         case PodLook::Ready: fillCore(d, hue_, true); return sign(Tone::Panel);

@@ -55,7 +55,7 @@ QStringList typeWays(const cluster::ServicePicture& service) {
     return {type + ' ' + QString::number(service.nodePorts.front()), type};
 }
 
-// This is the third line. A page tells no address, because that is chance.
+// The third line. A print layout omits the address, which is random.
 QStringList addressWays(const cluster::ServicePicture& service, bool onPaper) {
     QStringList ways = typeWays(service);
     if (service.address == "None")
