@@ -1,4 +1,4 @@
-// This is the catalogue's table. To add an image, add a row; see README.md.
+// The table of known images. To add an image, add a row; see model/node/README.md.
 #include "images/programs/programs.h"
 #include "images/repository.h"
 

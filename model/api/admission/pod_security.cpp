@@ -80,7 +80,7 @@ std::string nameOfStandard(LevelVersion standard) {
                     (latest ? "latest" : "v1." + std::to_string(standard.minor)));
 }
 
-// It returns `PodSecurity "baseline:latest": why (where), ...`, or nothing for a pod that passes.
+// Returns `PodSecurity "baseline:latest": why (where), ...`, or nothing for a pod that passes.
 std::string violated(LevelVersion standard, const base::Json& pod) {
     Complaints all;
     for (const Violation& one : evaluatePod(standard, pod))
@@ -159,7 +159,7 @@ bool isSignificantPodUpdate(const Pod& before, const Pod& now) {
            ephemeral(before) != ephemeral(now);
 }
 
-// It returns where the kind has a pod or the template of one, or nullptr.
+// Returns where the kind has a pod or the template of one, or nullptr.
 const char* placeOfPod(Kind kind) {
     switch (kind) {
     case Kind::Pod: return "";

@@ -30,7 +30,7 @@ std::string pluralOf(const char* word, std::size_t count) {
     return std::string(word) + (count == 1 ? "" : "s");
 }
 
-// It returns `container "a"` or `containers "a", "b"`.
+// Returns `container "a"` or `containers "a", "b"`.
 std::string naming(const char* word, const Names& names) {
     return pluralOf(word, names.size()) + " " + joinQuote(names);
 }
@@ -96,7 +96,7 @@ private:
     }
     const Json& ofPod(const char* field) const { return at(at(spec_, "securityContext"), field); }
 
-    // It returns `pod and container "a"`, or nothing when neither of them offends.
+    // Returns `pod and container "a"`, or nothing when neither violates the rule.
     template <class F>
     std::string settersOf(const char* field, F offends) const {
         Names setters;
@@ -113,7 +113,7 @@ private:
             return true;
         });
     }
-    // It returns the containers that leave the field to the pod, unless the pod sets it.
+    // Returns the containers that leave the field to the pod, unless the pod sets it.
     Names containersWithout(const char* field) const {
         if (!ofPod(field).is_null()) return {};
         return containersWith(field, [](const Json& value) { return value.is_null(); });
@@ -137,7 +137,7 @@ private:
                setters + " must not set AppArmor profile type to " + joinQuote(all));
     }
 
-    // It returns what is wrong with the capabilities that containers add, or nothing.
+    // Returns what is wrong with the capabilities that containers add, or nothing.
     std::string addedBeyond(std::initializer_list<std::string_view> allowed) const {
         Values added;
         const Names names = containersWith("capabilities", [&](const Json& capabilities) {
@@ -176,7 +176,7 @@ private:
     }
 
     void hostPorts() {
-        Values ports; // They are sorted as texts.
+        Values ports; // Sorted as strings, not as numbers.
         const Names names = containersThat([&](const Json& container) {
             bool offends = false;
             for (const Json& port : at(container, "ports"))
@@ -252,7 +252,7 @@ private:
                                      joined(Names(notes.begin(), notes.end()), ", "));
     }
 
-    // It returns whether it has found something.
+    // Returns whether a violation was found.
     bool seccompProfileBaseline() {
         Values types;
         const std::string setters = settersOfProfile("seccompProfile", types);

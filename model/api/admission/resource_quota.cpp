@@ -1,7 +1,6 @@
-// ResourceQuota lets each quota of the namespace pay before an object is created, or before a
-// claim or a Service grows. The status of a quota says how much is used, and of two writes at one
-// moment only one finds it as it was
-// (apiserver/pkg/admission/plugin/resourcequota).
+// ResourceQuota charges each quota of the namespace before an object is created, or before a claim
+// or a Service grows. Usage is kept in the quota's status, so of two concurrent writes one gets a
+// conflict (apiserver/pkg/admission/plugin/resourcequota).
 #include "api/admission/plugins.h"
 #include "api/admission/quota_evaluator.h"
 #include "api/names.h"

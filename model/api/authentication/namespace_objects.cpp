@@ -50,7 +50,7 @@ bool isUntouched(const Object& object) {
     const ObjectMeta& meta = object.meta;
     if (!isInEveryNamespace(object.kind, meta.name))
         return authorization::isBootstrapPolicy(object);
-    // Its controller takes back whatever a person writes into the data of the ConfigMap.
+    // The ConfigMap's controller reverts any edit of its data.
     if (object.kind == Kind::ConfigMap) return true;
     return meta.labels.empty() && meta.annotations.empty() && meta.finalizers->empty() &&
            codec::valueOf(object.rest).empty();

@@ -28,7 +28,7 @@ constexpr const char* aggregatePrefix = "rbac.authorization.k8s.io/aggregate-";
 struct Usual {
     Kind kind = Kind::Other;
     std::string ns, name;
-    std::string aggregatedTo; // It is "to-view", or empty.
+    std::string aggregatedTo; // "to-view", for example, or empty.
     Json content = Json::object();
 };
 using Policy = std::map<std::string, Usual, std::less<>>; // by the key in the store
@@ -105,7 +105,8 @@ Policy readPolicy() {
         else if (!line.starts_with('#'))
             role = &addRole(policy, split(line, ' '));
     }
-    // They begin with what their controller would write, so that a start costs no more writes.
+    // Aggregated roles start with the rules that their controller would write, which saves writes
+    // at startup.
     for (const std::string name : {"view", "edit", "admin"}) {
         Json& rules = policy.at(keyOf(Kind::ClusterRole, {}, name).str()).content["rules"];
         for (const auto& [key, part] : policy)
@@ -129,7 +130,7 @@ void addMarks(ObjectMeta& meta, const Usual& usual) {
     add(meta.annotations, autoUpdate, "true");
 }
 
-// Its uid draws nothing from the server's chance, on which the names of pods depend.
+// The uid does not use the server's random numbers, on which the names of pods depend.
 ObjectRef created(const Usual& usual, sim::Time now) {
     const auto object = base::makeRef<Kept>(usual.kind);
     object->meta.ns = usual.ns;

@@ -65,7 +65,7 @@ void setDefinitionCondition(Json& status, const char* type, bool holds, const st
 // (pkg/controller/status/naming_controller.go).
 class Naming {
 public:
-    std::string reason, message; // They are empty while no name is in conflict.
+    std::string reason, message; // Empty while no name is in conflict.
 
     void noteTaken(const Json& names) {
         for (const char* field : {"plural", "singular", "shortNames"})

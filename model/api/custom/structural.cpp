@@ -20,7 +20,7 @@ void forEachAlternative(const Json& schema, const Path& path, F&& visit) {
     if (at(schema, "not").is_object()) visit(schema["not"], path.child("not"));
 }
 
-// This is the one place where an alternative may name a type.
+// The only case in which an `anyOf` alternative may name a type.
 bool spellsIntOrString(const Json& anyOf) {
     return anyOf == Json::array({{{"type", "integer"}}, {{"type", "string"}}});
 }

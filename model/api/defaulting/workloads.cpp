@@ -1,4 +1,4 @@
-// These are the defaults of pods and of the kinds that hold a template.
+// Defaults of pods and of the kinds that hold a pod template.
 #include "api/codec/parts.h"
 #include "api/defaulting/defaults.h"
 #include "api/defaulting/pod_spec.h"

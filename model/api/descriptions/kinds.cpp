@@ -1,4 +1,4 @@
-// These sentences explain each kind, and what all objects have.
+// Descriptions of each kind, and of the fields that all objects have.
 #include "api/descriptions/descriptions.h"
 
 #include "base/sentence.h"

@@ -1,4 +1,4 @@
-// These sentences explain the kinds for the network, settings, storage, nodes and roles.
+// Descriptions of the kinds for networking, configuration, storage, nodes and roles.
 #include "api/descriptions/descriptions.h"
 
 #include "base/sentence.h"

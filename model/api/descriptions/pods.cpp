@@ -1,4 +1,4 @@
-// These sentences explain the spec of a pod.
+// Descriptions of the fields of a pod's spec.
 #include "api/descriptions/descriptions.h"
 
 #include "base/sentence.h"

@@ -1,4 +1,4 @@
-// These sentences explain the kinds that make, scale and protect pods.
+// Descriptions of the kinds that create, scale and protect pods.
 #include "api/descriptions/descriptions.h"
 
 #include "base/sentence.h"

@@ -82,7 +82,7 @@ Json discoveredResources(const ServedGroup& group, const ServedVersion& version)
     for (const ServedResource& resource : version.resources) {
         const Json kind = responseKind(group, version, resource);
         if (const std::size_t slash = resource.name.find('/'); slash != std::string::npos) {
-            // Its parent stands before it in the order of names.
+            // Names are sorted, so a subresource follows its parent.
             list.back()["subresources"].push_back({{"subresource", resource.name.substr(slash + 1)},
                                                    {"responseKind", kind},
                                                    {"verbs", resource.verbs}});

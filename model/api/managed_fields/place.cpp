@@ -35,7 +35,7 @@ constexpr std::string_view atomicStructs[] = {"ConfigMapKeySelector",
                                               "TypedLocalObjectReference",
                                               "Variable"};
 
-// These lists merge otherwise than in a strategic merge patch. "." is a set, and "" is atomic.
+// Lists that merge differently than in a strategic merge patch. "." is a set, and "" is atomic.
 struct ListRule {
     std::string_view owner, field, keys;
 };

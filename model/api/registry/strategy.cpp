@@ -131,7 +131,8 @@ Json localApiStatus(sim::Time since) {
 void prepare(Namespace& ns) {
     ns.terminatingPhase = false;
     ns.conditions = {};
-    ns.meta.labels.set("kubernetes.io/metadata.name", ns.meta.name); // It may have been generated.
+    ns.meta.labels.set("kubernetes.io/metadata.name",
+                       ns.meta.name); // The name may have been generated.
     const auto& finalizers = *ns.specFinalizers;
     if (std::find(finalizers.begin(), finalizers.end(), names::finalizerKubernetes) ==
         finalizers.end())
@@ -267,7 +268,7 @@ void prepareChanged(const Object& before, base::Ref<Object>& now, Subresource su
         as<Namespace>(*now).specFinalizers = as<Namespace>(before).specFinalizers;
     if (now->kind == Kind::DaemonSet) countTemplateAgain(before, *now);
     // A driver counts from 0, and the labels of a slice say whose it is.
-    if (now->kind == Kind::PriorityClass) return; // It stays in its first generation.
+    if (now->kind == Kind::PriorityClass) return; // Stays at its first generation.
     const bool counts = info(now->kind).has(Trait::Generations) || now->kind == Kind::CSIDriver;
     const bool moved = now->kind == Kind::EndpointSlice && now->meta.labels != before.meta.labels;
     if (moved || (counts && !sameSpecs(before, *now))) ++now->meta.generation;

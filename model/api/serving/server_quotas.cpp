@@ -1,5 +1,5 @@
-// Admission can ask that a quota is written before an object (admission::charge). The writes
-// of one namespace then pay one after the other, so that they do not try again and again.
+// Admission can require a quota to be written before an object (admission::charge). Such writes are
+// queued per namespace, so that they do not keep conflicting and retrying.
 #include "api/serving/server.h"
 
 namespace maqueta::api {

@@ -1,4 +1,4 @@
-// Go's decoder tells where a text stops being JSON (encoding/json/scanner.go).
+// Finds JSON syntax errors as Go's decoder does (encoding/json/scanner.go).
 #include "api/validation/checks.h"
 
 namespace maqueta::api::validation {
@@ -106,7 +106,7 @@ private:
     }
 
     std::string_view rest_;
-    std::string open_; // It has the brackets that are still to come.
+    std::string open_; // The closing brackets still expected.
     std::string error_;
 };
 

@@ -11,7 +11,7 @@ struct JsonParts {
     Json::value_t type = Json::value_t::array;
     std::vector<JsonRef> items = {};
     std::vector<std::string> names = {}; // A map has one for each item, in order.
-    mutable JsonRef whole = {};          // It is made when the tree is first read.
+    mutable JsonRef whole = {};          // Built when the tree is first read.
 };
 
 JsonRef JsonRef::joined(JsonParts parts) {

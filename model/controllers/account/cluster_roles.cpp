@@ -37,7 +37,7 @@ Outcome reconcileAggregation(Sync& sync) {
                 api::authorization::addMissing(rules, storedRules(other));
         });
     if (rules == storedRules(role)) return Outcome::Done;
-    // It applies the rules, so those of a person stay until some role is selected.
+    // Server-side apply: rules written by a user stay until some role is selected.
     const Answer* answer = sync.ask([&] {
         base::Json wanted = {{"apiVersion", api::info(kind).apiVersion()},
                              {"kind", api::info(kind).name},

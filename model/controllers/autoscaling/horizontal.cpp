@@ -225,7 +225,7 @@ private:
         return true;
     }
 
-    // It returns false while an answer is missing.
+    // Returns false while a response is pending.
     bool measure(const Text& text, ScaleMemory& memory) {
         const Text& ns = object_->meta.ns;
         if (text.empty()) return noSelector("SelectorRequired", "selector is required");

@@ -41,7 +41,7 @@ bool belongsToNode(const Pod& pod) {
 }
 
 NodeRoom::NodeRoom(const api::Node& node) : node_(node), free_(node.allocatable) {
-    // They say how the machine is now: it is ready when pods come.
+    // These taints describe a passing state; the node will be ready when pods arrive.
     std::erase_if(node_.taints.write(), [](const api::Taint& taint) {
         return taint.key.view().starts_with("node.kubernetes.io/");
     });
@@ -57,7 +57,7 @@ NodeRoom::NodeRoom(const Seen& seen, const api::Node& node) : NodeRoom(node) {
 NodeRoom NodeRoom::like(const Seen& seen, const api::Node& node, const Text& name) {
     NodeRoom room(node);
     room.node_.meta.name = name;
-    // Those that its kubelet will give it; what a person has added is of the other one alone.
+    // Copy only the labels that a kubelet sets, not those that a user added to the existing node.
     api::StringMap labels;
     for (const auto& [key, value] : node.meta.labels)
         if (key.view().find("kubernetes.io/") != std::string_view::npos)

@@ -201,7 +201,7 @@ private:
             if (isWithinTolerance(ratio)) return target_.replicas;
             return static_cast<std::int64_t>(std::ceil(ratio * static_cast<double>(counted_)));
         }
-        // Those that say nothing are taken to speak against the change.
+        // Pods without metrics are assumed to count against the change.
         for (const Text& pod : missing_)
             if (ratio != 1.0) measured_[pod] = ratio < 1.0 ? assumed(pod) : 0;
         if (growsWithUnready)
@@ -224,7 +224,7 @@ private:
     const HorizontalOptions& options_;
     const sim::Time now_;
     const Text& resource_ = metric_.name;
-    const Text& container_ = metric_.container; // It is empty for the whole pod.
+    const Text& container_ = metric_.container; // Empty for the whole pod.
     std::optional<std::int64_t> averageValue_;
     std::optional<std::int64_t> utilization_;
 

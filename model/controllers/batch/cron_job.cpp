@@ -201,7 +201,7 @@ private:
 
     Sync& sync_;
     Versioned object_;
-    api::CronJob cron_; // It points into object_.
+    api::CronJob cron_; // Points into object_.
     api::CronJobStatus status_;
     std::optional<sim::Time> again_;
 };

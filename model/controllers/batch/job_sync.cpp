@@ -1,4 +1,4 @@
-// This is one reconcile of one Job (pkg/controller/job/job_controller.go, syncJob).
+// One reconcile of one Job (pkg/controller/job/job_controller.go, syncJob).
 #include "api/codec/parts.h"
 #include "controllers/batch/job.h"
 #include "controllers/batch/job_failures.h"
@@ -404,7 +404,7 @@ private:
     api::UncountedTerminatedPods& uncounted_ = status_.uncountedTerminatedPods;
     const Key awaited_;
     const JobPods pods_;
-    std::int64_t active_, ready_, terminating_; // They follow what this reconcile does.
+    std::int64_t active_, ready_, terminating_; // Updated as this reconcile acts.
     JobBackoff backoff_;
     bool flushed_ = false;            // The status knows the pods that backoff_ has counted.
     std::set<Text> finalizerRemoved_; // The picture still shows the pods of these uids with it.

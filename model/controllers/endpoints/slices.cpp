@@ -39,7 +39,7 @@ std::uint64_t identityOf(const Json& endpoint) {
                                              : std::string_view());
 }
 
-// These endpoints share their ports: all that are wanted, or those that one slice is to hold.
+// Endpoints with the same ports: all that are wanted, or those that one slice is to hold.
 struct EndpointGroup {
     JsonRef ports = base::shareJson(Json::array());
     std::vector<const EndpointRow*> endpoints = {};
@@ -94,7 +94,7 @@ bool holdsAlready(const Versioned& slice, const EndpointGroup& plan) {
                               &EndpointRow::content);
 }
 
-// It hands out each endpoint once, by its identity and the earliest first.
+// Hands out each endpoint once, by identity, earliest first.
 class UnplacedEndpoints {
 public:
     explicit UnplacedEndpoints(const std::vector<const EndpointRow*>& endpoints)
@@ -111,7 +111,7 @@ public:
                 return std::exchange(row, nullptr);
         return nullptr;
     }
-    // Those that were taken are null.
+    // Entries already taken are null.
     const std::vector<const EndpointRow*>& left() const { return left_; }
 
 private:

@@ -8,7 +8,7 @@
 namespace maqueta::controllers {
 namespace {
 
-// It looks this often whether the objects have gone, as the real one does.
+// How often to check whether the custom objects are gone, as in the real controller.
 constexpr sim::Duration instancePoll = sim::seconds(5);
 
 bool awaitsCleanup(const api::Versioned& definition) {

@@ -69,7 +69,8 @@ public:
     }
 
 private:
-    // It is true when its reason is its type. `was` holds the conditions as they are stored.
+    // The status is "True" when `reason` is empty or equals `type`. `was` holds the stored
+    // conditions.
     base::Json condition(const api::Object& object, const base::Json& was, const char* type,
                          std::string_view reason = {}, const std::string& message = {}) const {
         if (reason.empty()) reason = type;

@@ -48,7 +48,7 @@ void sortByAge(std::vector<const Owned*>& pods) {
     });
 }
 
-// This is a node, or the name of one that pods were made for and that does not exist.
+// A node, or the name of a missing node that pods were created for.
 struct DaemonPlace {
     Text node;
     bool exists = true;
@@ -394,7 +394,7 @@ private:
     const api::DaemonSetSpec& spec_;
     const api::DaemonSetStatus& before_;
     const Key awaited_;
-    const Text* generation_; // It counts the changes of the template.
+    const Text* generation_; // The template's generation, or null.
     const DaemonNodes& shouldRun_;
     RevisionHistory history_;
     Text hash_;

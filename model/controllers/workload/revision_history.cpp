@@ -27,7 +27,7 @@ const Json& dataOf(const Versioned& revision) {
     return data ? *data : nothing;
 }
 
-// It returns true only if the revision holds that template, and copies nothing to find out. After
+// Returns true only if the revision holds that template, and copies nothing to find out. After
 // false, the caller must still compare the two in full.
 bool surelyHolds(const Versioned& revision, api::UnparsedTemplate podTemplate) {
     struct Held {

@@ -401,10 +401,10 @@ private:
     Versioned current_;
     const bool ordered_;
     StatefulClaims claims_;
-    std::uint64_t identity_ = 0; // It is the digest of all that isIdentified() reads from the set.
+    std::uint64_t identity_ = 0; // Digest of all that isIdentified() reads from the set.
     Claimed claimed_;
     std::vector<Replica> wanted_;    // by ordinal
-    std::size_t tended_ = 0;         // This many of them are looked after.
+    std::size_t tended_ = 0;         // How many of wanted_ have been handled.
     std::vector<Replica> condemned_; // the highest ordinal first
     const Owned* firstUnhealthy_ = nullptr;
     const Owned* deleted_ = nullptr; // by this reconcile, for its template

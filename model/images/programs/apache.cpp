@@ -1,4 +1,4 @@
-// This file has Apache's httpd, alone and with a PHP application whose pages the model lacks.
+// Apache httpd, alone and with a PHP application whose pages are not simulated.
 #include "images/catalogue.h"
 #include "images/programs/programs.h"
 #include "images/programs/site.h"

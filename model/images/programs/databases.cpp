@@ -1,4 +1,4 @@
-// These databases start, listen and stop as the real ones do. They understand no query.
+// Databases that start, listen and stop as the real ones do, but understand no query.
 #include "images/catalogue.h"
 #include "images/programs/programs.h"
 #include "images/programs/server.h"
@@ -7,7 +7,7 @@
 namespace maqueta::images {
 namespace {
 
-// Its texts are patterns for filledIn().
+// The texts are patterns for filledIn().
 struct Engine {
     std::string_view commands; // The first is the usual name of its server.
     std::uint16_t port = 0;
@@ -22,7 +22,7 @@ struct Engine {
     std::string_view starting = {};
     std::string_view ready = {};
     std::string_view stopped = {};
-    std::string_view answer = {}; // It says this to whatever it is sent.
+    std::string_view answer = {}; // The reply to any request.
 };
 
 constexpr Engine postgres{

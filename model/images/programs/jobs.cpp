@@ -1,4 +1,4 @@
-// This file has the programs that serve nobody: hello-world, pause and kube-webhook-certgen.
+// Programs that are not servers: hello-world, pause and kube-webhook-certgen.
 #include "base/bytes/base64.h"
 #include "base/json.h"
 #include "images/programs/programs.h"

@@ -32,7 +32,7 @@ private:
     std::string_view pattern_;
 };
 
-// It uses Machin's formula, pi = 16 atan(1/5) - 4 atan(1/239), with nine digits in each place.
+// Uses Machin's formula, pi = 16 atan(1/5) - 4 atan(1/239), with nine digits in each place.
 std::string digitsOfPi(std::size_t count) {
     constexpr std::int64_t radix = 1'000'000'000;
     const std::size_t places = count / 9 + 4;

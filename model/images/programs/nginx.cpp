@@ -1,4 +1,4 @@
-// This file has the process of nginx: its options, its start, its signals and its image's files.
+// The nginx process: its options, startup, signals and the files of its image.
 #include "images/programs/nginx_request.h"
 #include "images/programs/programs.h"
 #include "images/roots.h"
@@ -37,7 +37,7 @@ private:
     std::optional<Next> prepare(System& system) override {
         if (!config_.identity()) {
             if (const std::optional<int> status = begin(system)) return Next::exit(*status);
-            // It finds this out before it leaves its caller, and before it writes its number.
+            // A port in use is detected before nginx becomes a daemon and writes its pid file.
             ports_ = portsOfConfig();
             for (const Port& port : ports_)
                 if (std::ranges::count(system.openPorts(), port.number) > 0)

@@ -7,12 +7,12 @@ namespace {
 
 constexpr int deepestConfig = 12;
 constexpr std::size_t mostDirectives = 1000;
-constexpr std::size_t longestConfig = 64 << 10; // It holds for all its files together.
+constexpr std::size_t longestConfig = 64 << 10; // For all files together.
 constexpr std::size_t many = 99;
 
 struct DirectiveRule {
     std::string_view names;
-    std::string_view within; // These blocks may hold it.
+    std::string_view within; // The blocks that may contain the directive.
     std::size_t fewest = 1;
     std::size_t most = 1;
     bool opensBlock = false;

@@ -1,5 +1,4 @@
-// This file has the package managers. They install the tools that the model has, without a
-// download.
+// Package managers. They install the simulated tools without a download.
 #include "images/programs/programs.h"
 #include "images/words.h"
 #include "shell/applets/table.h"

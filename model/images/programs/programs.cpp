@@ -1,4 +1,4 @@
-// This file joins the table of programs, and has the entrypoints that only choose a command.
+// The table of all programs, and the entrypoints that only choose a command.
 #include "images/programs/programs.h"
 
 namespace maqueta::images {

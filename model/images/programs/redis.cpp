@@ -1,4 +1,4 @@
-// This file has redis-server and redis-cli. They speak RESP, and know the commands for strings.
+// redis-server and redis-cli, with the RESP protocol and the commands for strings.
 #include "base/terminal/shell_words.h"
 #include "images/programs/programs.h"
 #include "images/programs/server.h"
@@ -67,7 +67,7 @@ std::string takeBulk(std::string_view& bytes, std::string_view head) {
     takeRedisLine(bytes);
     return text;
 }
-// It takes an array, or a line of words as people type it into nc.
+// Parses a RESP array, or an inline command as typed into nc.
 Words takeWords(std::string_view& bytes) {
     const std::string_view line = takeRedisLine(bytes);
     if (!line.starts_with('*')) return base::splitShellLine(line).words;
@@ -180,7 +180,7 @@ class RedisServer final : public Cloned<RedisServer> {
                               [&](const std::string& key) { return values_->contains(key); }));
         if (name == "CONFIG") {
             const std::string value = setting(words[2]);
-            // It tells a size in bytes, and "2mb" is 2 MiB.
+            // Sizes are reported in bytes; "2mb" is 2 MiB.
             const auto size = words[2] == "maxmemory"
                                   ? shell::tools::sizeInBytes(
                                         inCapitals(value.substr(0, value.find_first_of("bB"))))

@@ -1,4 +1,4 @@
-// These small servers were made for tutorials and tests. Each is a row that says what it answers.
+// Small servers from tutorials and tests. Each is a table row that defines its responses.
 #include "images/catalogue.h"
 #include "images/programs/programs.h"
 #include "images/programs/site.h"
@@ -41,10 +41,10 @@ struct Asked {
 struct Sample {
     std::uint16_t port = 0;
     http::Response (*answer)(const Asked& asked) = nullptr;
-    std::string_view greeting = {}; // It is a pattern for filledIn(), where {port} is the port.
+    std::string_view greeting = {}; // A pattern for filledIn(), where {port} is the port.
     std::string_view flags = {};    // The one called "port" may also have an address.
     std::string_view portVariable = {};
-    std::string_view script = {}; // It is the one argument of the interpreter.
+    std::string_view script = {}; // The interpreter's only argument.
     // Without one it has no handler for SIGTERM, so as process 1 it goes on until it is killed.
     std::optional<int> stopStatus = {};
     std::int64_t memoryBytes = 2 * mebibyte;

@@ -1,4 +1,4 @@
-// Two different programs are called stress. They claim processor time and memory, and use none.
+// The two programs called stress. Their CPU and memory use is only simulated.
 #include "base/quantity.h"
 #include "images/programs/programs.h"
 #include "images/programs/server.h"
@@ -62,7 +62,7 @@ private:
     bool quiet_ = false;
 };
 
-// It takes its memory piece by piece, so it runs for a while before it passes a limit.
+// Allocates memory gradually, so it runs for a while before it exceeds a limit.
 class GradualStress final : public shell::Copyable<GradualStress> {
 public:
     Next step(System& system) override {

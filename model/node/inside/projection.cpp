@@ -23,7 +23,7 @@ public:
     }
 
     bool complete() const { return complete_; }
-    // It ends the name of the files' folder, so that name tells whether they have changed.
+    // The suffix of the files' folder name, which therefore shows whether they have changed.
     std::string digits() const;
     shell::Tree tree() const;
 

@@ -58,7 +58,7 @@ std::string shortHostname(const api::Pod& pod) {
     return name.substr(0, name.find_last_not_of("-.") + 1);
 }
 
-// It is empty for a pod without a subdomain.
+// Empty for a pod without a subdomain.
 std::string fullHostname(const api::Pod& pod) {
     const Text& subdomain = api::readRest(*pod.spec).subdomain;
     if (subdomain.empty()) return {};

@@ -1,4 +1,4 @@
-// This file hears what a sandbox tells, and does what has become due.
+// Handles a sandbox's notifications, and the work that has become due.
 #include "node/inside/worker.h"
 
 #include "base/hash.h"

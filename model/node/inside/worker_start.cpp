@@ -1,4 +1,4 @@
-// This file starts containers in their sandbox (pkg/kubelet/kuberuntime/kuberuntime_container.go,
+// Starts containers in their sandbox (pkg/kubelet/kuberuntime/kuberuntime_container.go,
 // startContainer).
 #include "node/inside/volumes.h"
 #include "node/inside/worker.h"

@@ -1,4 +1,4 @@
-// This file stops containers (pkg/kubelet/kuberuntime/kuberuntime_container.go, killContainer).
+// Stops containers (pkg/kubelet/kuberuntime/kuberuntime_container.go, killContainer).
 #include "node/inside/worker.h"
 
 #include "node/pod/hooks.h"

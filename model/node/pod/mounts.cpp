@@ -1,4 +1,4 @@
-// What a pod needs from the API before it can start: asked for once, and again after each failure.
+// What a pod needs from the API before it can start. Requested once, and again after each failure.
 #include "node/kubelet.h"
 
 #include "api/kinds/attachments.h"

@@ -1,4 +1,4 @@
-// Dates are written by hand, because strftime() asks the host for its locale and its zone.
+// Dates are formatted without strftime(), which depends on the host's locale and time zone.
 #include "shell/applets/words.h"
 
 #include <charconv>
@@ -91,7 +91,7 @@ void appendDate(std::string& out, const Moment& at, std::string_view format) {
     }
 }
 
-// It reads "3 days ago" and "+1 hour".
+// Parses "3 days ago" and "+1 hour".
 std::optional<std::int64_t> readDistance(const Pieces& words) {
     constexpr std::pair<std::string_view, std::int64_t> units[] = {
         {"sec", 1}, {"min", 60}, {"hour", 3600}, {"day", secondsOfDay}, {"week", 7 * secondsOfDay}};

@@ -11,7 +11,7 @@ std::string literally(char c) {
     return isAmong(c, "\\.+*?()|[]{}^$") ? std::string{'\\', c} : std::string{c};
 }
 
-// It takes what follows a "[". In POSIX a backslash is an ordinary member, and so is a first "]".
+// Consumes what follows a "[". In POSIX a backslash is an ordinary member, and so is a first "]".
 std::string takeBracket(std::string_view& rest, bool ofGlob) {
     std::string spelled = "[";
     std::size_t i = 0;

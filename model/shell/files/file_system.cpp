@@ -117,7 +117,7 @@ Errno FileSystem::create(const Node& node, FileType type, std::uint16_t mode,
     if (const Errno why = mayChangeEntry(node); why != Errno::None) return why;
     File file{{type, mode, p_.user.uid, p_.user.gid, p_.now}, Bytes(content)};
     if (type != FileType::Link) file.mode = static_cast<std::uint16_t>(mode & ~p_.umask);
-    // That is how fsGroup reaches the files which a pod makes.
+    // New files inherit the group of a setgid folder, which is how fsGroup reaches them.
     if (const Attributes folder = *nodeAt(std::string(folderOf(node.path))).attributes;
         folder.mode & setGidBit) {
         file.gid = folder.gid;

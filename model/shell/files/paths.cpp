@@ -1,4 +1,4 @@
-// This file finds what a path names: through mounts, links and the image below a container.
+// Path resolution through mounts, links and the container's image.
 #include "shell/files/node.h"
 #include "shell/limits.h"
 

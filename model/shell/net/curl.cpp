@@ -1,4 +1,4 @@
-// This is curl, with the messages and exit codes of version 8.
+// curl, with the messages and exit codes of version 8.
 #include "shell/applets/options.h"
 #include "shell/applets/words.h"
 #include "shell/limits.h"
@@ -379,10 +379,10 @@ private:
     std::string output_;
     Call call_;
     http::Response response_;
-    std::string heads_; // It has those of the redirects, too.
+    std::string heads_; // Response headers, including those of redirects.
     std::int64_t redirects_ = 0;
     std::int64_t retries_ = 0;
-    sim::Time began_; // This try began then, or will.
+    sim::Time began_; // When the current attempt began, or will begin.
     sim::Time firstBegan_;
     int status_ = 0;
 };

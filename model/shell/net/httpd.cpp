@@ -1,4 +1,4 @@
-// This is the web server of BusyBox. It serves the files of one folder.
+// The web server of BusyBox, which serves the files of one folder.
 #include "shell/applets/options.h"
 #include "shell/applets/words.h"
 #include "shell/net/call.h"
@@ -77,7 +77,7 @@ private:
                 system.fail("can't change directory to '" + home + "': " + std::string(text(why))));
         if (options.has("f") || std::ranges::count(system.openPorts(), port_) > 0)
             return Next::go();
-        // It goes on as a daemon, so a container whose command it is ends at once.
+        // httpd becomes a daemon, so a container that has it as its command exits at once.
         const Redirect detached[] = {{0}, {1}, {2}};
         const Expected<Pid> daemon = system.fork(clone(), detached);
         if (!daemon) return Next::exit(system.fail("can't fork"));

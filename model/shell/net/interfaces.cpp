@@ -1,4 +1,4 @@
-// These programs show the pod's own side of the network: its address and its open ports.
+// Programs that show the pod's own side of the network: its address and its open ports.
 #include "shell/applets/options.h"
 #include "shell/applets/words.h"
 #include "shell/net/programs.h"

@@ -1,5 +1,4 @@
-// These programs ask for a name: nslookup, dig and host ask DNS alone, and getent asks as any
-// program does.
+// Name lookup: nslookup, dig and host query only DNS; getent resolves as any program does.
 #include "shell/applets/options.h"
 #include "shell/applets/words.h"
 #include "shell/net/call.h"

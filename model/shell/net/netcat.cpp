@@ -1,5 +1,5 @@
-// These are nc and telnet. A connection of the model is one exchange, so they send their input when
-// it has ended. From a terminal each line, or each request of HTTP, gets a connection of its own.
+// nc and telnet. A simulated connection is one exchange, so they send their input when it has
+// ended. From a terminal, each line or HTTP request gets a connection of its own.
 #include "shell/applets/options.h"
 #include "shell/limits.h"
 #include "shell/net/call.h"

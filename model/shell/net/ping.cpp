@@ -1,4 +1,4 @@
-// This is ping, in the words of BusyBox or of iputils.
+// ping, with the messages of BusyBox or of iputils.
 #include "shell/applets/options.h"
 #include "shell/net/call.h"
 #include "shell/net/programs.h"

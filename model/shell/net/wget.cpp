@@ -1,4 +1,4 @@
-// This is wget. BusyBox's and GNU's do the same, and differ in their words and exit codes.
+// wget. The BusyBox and GNU versions differ only in their messages and exit codes.
 #include "shell/applets/options.h"
 #include "shell/applets/words.h"
 #include "shell/net/programs.h"
@@ -20,7 +20,7 @@ public:
 
 private:
     using Fate = DialResult::Fate;
-    // These are GNU's exit codes. BusyBox has 1 for all.
+    // GNU's exit codes. BusyBox has 1 for all.
     enum Trouble : std::uint8_t {
         Other = 1,
         Disk = 3,

@@ -1,4 +1,4 @@
-// These system calls open, read and write files, pipes and a session's streams.
+// System calls that open, read and write files, pipes and a session's streams.
 #include "shell/process/kernel.h"
 
 #include <algorithm>

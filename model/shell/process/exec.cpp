@@ -1,4 +1,4 @@
-// This file finds programs and makes processes of them.
+// Finds programs and starts them as processes.
 #include "shell/applets/table.h"
 #include "shell/process/kernel.h"
 
@@ -54,7 +54,7 @@ Words interpreterOf(std::string_view head) {
     return words;
 }
 
-// These are the words of runc.
+// The error messages of runc.
 std::string startErrorOf(const std::string& name, Errno why) {
     const std::string head = "exec: \"" + name + "\": ";
     if (why == Errno::ExecFormat) return "exec " + name + ": exec format error";

@@ -1,4 +1,4 @@
-// This file ends processes, sessions and containers, and delivers signals.
+// Ends processes, sessions and containers, and delivers signals.
 #include "shell/process/state.h"
 
 namespace maqueta::shell {

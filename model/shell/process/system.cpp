@@ -1,4 +1,4 @@
-// These system calls concern the process itself, other processes and the network.
+// System calls for the process itself, other processes and the network.
 #include "shell/process/kernel.h"
 
 #include <algorithm>

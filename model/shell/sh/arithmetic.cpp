@@ -1,4 +1,4 @@
-// This file evaluates the expressions of $((...)). They have 64 bits, and wrap around.
+// Evaluates $((...)), in 64-bit integers that wrap around.
 #include "shell/sh/interpreter.h"
 #include "shell/sh/syntax/escapes.h"
 
@@ -251,7 +251,7 @@ private:
     std::string_view rest_;
     std::string_view token_; // An error shows the text from the last token on.
     int depth_;
-    bool counts_ = true; // It is false in a branch that is only read.
+    bool counts_ = true; // False in a branch that is parsed but not evaluated.
 };
 
 } // namespace

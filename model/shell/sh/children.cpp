@@ -1,4 +1,4 @@
-// This file starts subshells, pipelines, substitutions and jobs, and waits for them.
+// Starts subshells, pipelines, substitutions and jobs, and waits for them.
 #include "shell/sh/interpreter.h"
 
 namespace maqueta::shell::sh {
@@ -6,7 +6,7 @@ namespace {
 
 constexpr std::int64_t stepsOfFork = 2;
 
-// It closes a descriptor also when a fork fails.
+// Closes a descriptor even when a fork fails.
 class Closing {
 public:
     Closing(System& system, int descriptor) : system_(system), descriptor_(descriptor) {}
@@ -63,7 +63,7 @@ Pipe Interpreter::openPipe() {
     return *made;
 }
 
-// It closes `input` unless that is the shell's own.
+// Closes `input` unless that is the shell's own.
 void Interpreter::startStages(const Node& node, bool tested, int input) {
     const std::span<const NodeRef> stages =
         node.kind == Node::Kind::Pipeline ? std::span(node.children)

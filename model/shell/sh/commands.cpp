@@ -1,4 +1,4 @@
-// This file runs compound commands. A frame may move when another is pushed, so a push comes last.
+// Runs compound commands. A frame may move when another is pushed, so a push comes last.
 #include "shell/sh/builtins/builtins.h"
 #include "shell/sh/wildcard.h"
 

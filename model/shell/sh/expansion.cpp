@@ -1,4 +1,4 @@
-// This file turns a word into fields: it expands the parts, splits the result, and matches paths.
+// Turns a word into fields: it expands the parts, splits the result, and matches paths.
 #include "shell/sh/builtins/builtins.h"
 #include "shell/sh/wildcard.h"
 

@@ -1,4 +1,4 @@
-// This file starts a shell, and reads its commands from an argument, a file or a person.
+// Starts a shell, and reads its commands from an argument, a file or a terminal.
 #include "shell/sh/builtins/builtins.h"
 #include "shell/sh/syntax/escapes.h"
 
@@ -8,7 +8,7 @@ namespace {
 // The parser wants a line that has not come yet.
 struct LineAwaited {};
 
-constexpr std::size_t workOfParsing = 8; // It is counted for each byte.
+constexpr std::size_t workOfParsing = 8; // Per byte.
 constexpr std::size_t longestPrompt = 1024;
 
 } // namespace
@@ -162,7 +162,7 @@ void Interpreter::endSource() {
     if (exits) exit(context.status);
 }
 
-// It reads no further than the line, so that a command gets the rest of the input.
+// Reads no further than the line, so that a command gets the rest of the input.
 bool Interpreter::fetchLine(Script& source) {
     if (context.settings.interactive && !std::exchange(source.prompted, true))
         system.err(prompt(!source.script->empty()));

@@ -1,4 +1,4 @@
-// This file holds the step, the stack, and the ways out of a command: errors, traps and exits.
+// The interpreter's step and stack, and the ways out of a command: errors, traps and exits.
 #include "shell/sh/interpreter.h"
 
 #include "shell/limits.h"
@@ -185,7 +185,7 @@ void Interpreter::conclude() {
         exit(context.status);
 }
 
-// It keeps the memory of the vectors, so that the next command allocates none.
+// Keeps the vectors' capacity, so that the next command does not allocate.
 void Interpreter::resetWork() {
     work.blocked = false;
     work.index = work.valueIndex = work.bytes = 0;

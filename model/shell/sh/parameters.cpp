@@ -1,4 +1,4 @@
-// This file reads and assigns parameters, and applies the operations of ${...}.
+// Reads and assigns parameters, and applies the operations of ${...}.
 #include "shell/applets/words.h"
 #include "shell/sh/builtins/builtins.h"
 #include "shell/sh/wildcard.h"

@@ -41,7 +41,7 @@ bool Interpreter::expandWords(const Node& node) {
     return true;
 }
 
-// It returns false when it has to wait, or has failed and ended the command.
+// Returns false when it has to wait, or has failed and ended the command.
 bool Interpreter::redirect(Frame& frame, const Node& node) {
     for (; work.index < node.redirections.size(); ++work.index) {
         const Redirection& one = node.redirections[work.index];
@@ -105,7 +105,7 @@ void Interpreter::applyRedirection(Frame& frame, const Redirection& redirection,
         throw Failure{std::string(ash() ? "can't " : "cannot ") + (reads ? "open " : "create ") +
                       target + ": " + why};
     }
-    frame.undo.push_back({*opened, -1}); // It must not stay open if the change fails.
+    frame.undo.push_back({*opened, -1}); // Closes the file if change() fails.
     change(frame, {descriptor, *opened});
     if (redirection.withErrors || duplicates) change(frame, {2, descriptor});
     std::erase_if(frame.undo, [&](Redirect undo) { return undo.descriptor == *opened; });

@@ -75,8 +75,7 @@ Wildcard::Wildcard(std::string_view pattern, Meter& meter) : meter_(meter) {
                        pattern[at] == '[' ? takeSet(pattern, next, meter) : std::nullopt) {
             item.bytes = *set;
         } else {
-            const bool dangles =
-                pattern.substr(at) == "\\"; // It has nothing to quote, and never matches.
+            const bool dangles = pattern.substr(at) == "\\"; // A trailing backslash never matches.
             item.bytes.set(static_cast<unsigned char>(takeByte(pattern, at)), !dangles);
             continue;
         }

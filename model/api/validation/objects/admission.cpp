@@ -1,4 +1,4 @@
-// These are the rules of webhook configurations, admission policies and their bindings
+// Validation of webhook configurations, admission policies and their bindings
 // (pkg/apis/admissionregistration/validation). An expression in CEL must be there, but is not read.
 #include "api/validation/objects/rules.h"
 

@@ -1,4 +1,4 @@
-// These are the rules of APIServices (kube-aggregator/pkg/apis/apiregistration/validation).
+// Validation of APIServices (kube-aggregator/pkg/apis/apiregistration/validation).
 #include "api/validation/objects/rules.h"
 
 namespace maqueta::api::validation::objects {

@@ -1,4 +1,4 @@
-// These are the rules of CertificateSigningRequests (pkg/apis/certificates/validation).
+// Validation of CertificateSigningRequests (pkg/apis/certificates/validation).
 #include "api/validation/objects/rules.h"
 #include "api/validation/pem.h"
 

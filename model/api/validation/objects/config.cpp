@@ -1,4 +1,4 @@
-// These are the rules of ConfigMaps, Secrets, PriorityClasses, RuntimeClasses and Leases
+// Validation of ConfigMaps, Secrets, PriorityClasses, RuntimeClasses and Leases
 // (pkg/apis/{core,scheduling,node,coordination}/validation).
 #include "api/validation/objects/rules.h"
 

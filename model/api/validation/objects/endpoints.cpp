@@ -1,4 +1,4 @@
-// These are the rules of Endpoints (pkg/apis/core/validation) and of EndpointSlices
+// Validation of Endpoints (pkg/apis/core/validation) and of EndpointSlices
 // (pkg/apis/discovery/validation).
 #include "api/validation/addresses.h"
 #include "api/validation/objects/rules.h"

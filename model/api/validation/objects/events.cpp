@@ -1,5 +1,5 @@
-// These are the rules of Events (pkg/apis/core/validation/events.go). An error names a field as the
-// core group does, whichever group the client used.
+// Validation of Events (pkg/apis/core/validation/events.go). An error names a field as the core
+// group does, whichever group the client used.
 #include "api/validation/objects/rules.h"
 
 namespace maqueta::api::validation {

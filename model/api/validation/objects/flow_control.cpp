@@ -1,4 +1,4 @@
-// These are the rules of FlowSchemas and priority levels (pkg/apis/flowcontrol/validation).
+// Validation of FlowSchemas and priority levels (pkg/apis/flowcontrol/validation).
 #include "api/validation/objects/rules.h"
 
 #include <algorithm>

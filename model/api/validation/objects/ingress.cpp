@@ -1,4 +1,4 @@
-// These are the rules of Ingresses and their classes (pkg/apis/networking/validation).
+// Validation of Ingresses and their classes (pkg/apis/networking/validation).
 #include "api/validation/addresses.h"
 #include "api/validation/objects/rules.h"
 

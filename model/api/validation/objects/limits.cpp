@@ -1,4 +1,4 @@
-// These are the rules of LimitRanges and ResourceQuotas (pkg/apis/core/validation/validation.go).
+// Validation of LimitRanges and ResourceQuotas (pkg/apis/core/validation/validation.go).
 #include "api/validation/objects/rules.h"
 
 #include <algorithm>

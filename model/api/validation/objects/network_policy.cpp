@@ -1,4 +1,4 @@
-// These are the rules of NetworkPolicies (pkg/apis/networking/validation).
+// Validation of NetworkPolicies (pkg/apis/networking/validation).
 #include "api/validation/addresses.h"
 #include "api/validation/objects/rules.h"
 

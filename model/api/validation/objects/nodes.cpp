@@ -1,4 +1,4 @@
-// These are the rules of Nodes and Namespaces (pkg/apis/core/validation/validation.go).
+// Validation of Nodes and Namespaces (pkg/apis/core/validation/validation.go).
 #include "api/validation/addresses.h"
 #include "api/validation/objects/rules.h"
 #include "base/json.h"

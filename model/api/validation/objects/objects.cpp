@@ -78,7 +78,7 @@ void checkNewObject(Checks& checks, const Object& object, const Json& tree,
     if (kind == Kind::Ingress) objects::newIngress(root);
     if (kind == Kind::VolumeAttachment) objects::newAttachment(root);
     if (kind == Kind::Event && apiVersion == strictEventVersion) {
-        // It has the metadata of most other kinds.
+        // Such an Event follows the usual metadata rules; ConfigMap stands in for them.
         checkMeta(checks, Kind::ConfigMap, object.meta);
         objects::newStrictEvent(root);
     }

@@ -1,4 +1,4 @@
-// Several kinds share these parts.
+// Validation of the parts that several kinds share.
 #include "api/validation/objects/rules.h"
 #include "base/bytes/base64.h"
 

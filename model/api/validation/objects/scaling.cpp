@@ -1,5 +1,4 @@
-// These are the rules of autoscalers and of disruption budgets
-// (pkg/apis/{autoscaling,policy}/validation).
+// Validation of autoscalers and of disruption budgets (pkg/apis/{autoscaling,policy}/validation).
 #include "api/validation/objects/rules.h"
 
 namespace maqueta::api::validation::objects {

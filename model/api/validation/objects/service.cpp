@@ -1,4 +1,4 @@
-// These are the rules of Services (pkg/apis/core/validation/validation.go).
+// Validation of Services (pkg/apis/core/validation/validation.go).
 #include "api/registry/node_ports.h"
 #include "api/validation/addresses.h"
 #include "api/validation/objects/rules.h"

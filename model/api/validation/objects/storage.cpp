@@ -1,4 +1,4 @@
-// These are the rules of the group storage.k8s.io (pkg/apis/storage/validation).
+// Validation of the group storage.k8s.io (pkg/apis/storage/validation).
 #include "api/kinds/volumes.h"
 #include "api/validation/objects/rules.h"
 

@@ -1,4 +1,4 @@
-// These are the rules of PersistentVolumes and their claims (pkg/apis/core/validation).
+// Validation of PersistentVolumes and their claims (pkg/apis/core/validation).
 #include "api/validation/objects/rules.h"
 
 #include <algorithm>

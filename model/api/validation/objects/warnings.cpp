@@ -1,4 +1,4 @@
-// These are the warnings that the strategies add to a write (pkg/api/*/warnings.go).
+// Warnings that the strategies add to a write (pkg/api/*/warnings.go).
 #include "api/validation/warnings.h"
 #include "api/validation/addresses.h"
 #include "api/validation/objects/rules.h"

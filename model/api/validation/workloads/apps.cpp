@@ -1,4 +1,4 @@
-// These check the workloads whose pods run until they are deleted (pkg/apis/apps/validation).
+// Validation of the workloads whose pods run until they are deleted (pkg/apis/apps/validation).
 #include "api/codec/parts.h"
 #include "api/validation/kind_checks.h"
 #include "api/validation/workloads/kind_rules.h"

@@ -1,4 +1,4 @@
-// These check the numbers that a controller writes into the status of its workload.
+// Validation of the numbers that a controller writes into the status of its workload.
 #include "api/codec/parts.h"
 #include "api/validation/workloads/kind_rules.h"
 

@@ -30,7 +30,7 @@ void takeHostPorts(const Field& container, NameSet& taken) {
     }
 }
 
-// It maps the name of each volume to the place where the container has it last.
+// For each volume's name, the last path at which the container uses it.
 using Places = std::map<std::string, std::string>;
 
 Places placesIn(const Field& list, const char* place) {
@@ -139,7 +139,8 @@ void checkInitContainers(const Field& list, const SoundVolumes& volumes, std::in
         const Field policy = container["restartPolicy"];
         if (policy) policy.oneOf({"Always"});
         if (container["name"] || names.contains("")) takeContainerName(container, names);
-        // They run one after the other, so Kubernetes looks at each as a list of its own.
+        // Init containers run one at a time, so Kubernetes checks the host ports of each
+        // separately.
         NameSet hostPorts;
         takeHostPorts(container.under(list.path().index(0)), hostPorts);
         if (policy.is("Always")) {

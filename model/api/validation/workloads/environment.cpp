@@ -1,4 +1,4 @@
-// These check a container's variables, and what they and the files of a volume may refer to.
+// Validation of a container's variables, and what they and the files of a volume may refer to.
 #include "api/validation/workloads/pod_checks.h"
 
 namespace maqueta::api::validation {

@@ -1,4 +1,5 @@
-// These check the status of a Job. Most rules hold only when something that they read has changed.
+// Validation of the status of a Job. Most rules hold only when something that they read has
+// changed.
 #include "api/codec/parts.h"
 #include "api/validation/workloads/kind_rules.h"
 
@@ -8,7 +9,7 @@
 namespace maqueta::api::validation {
 namespace {
 
-// It says which conditions of a status are true.
+// Which conditions of a Job's status are true.
 struct JobMarks {
     bool complete = false, failed = false, failureTarget = false, successMet = false,
          suspended = false;

@@ -1,4 +1,4 @@
-// These check Jobs and CronJobs (pkg/apis/batch/validation).
+// Validation of Jobs and CronJobs (pkg/apis/batch/validation).
 #include "api/codec/parts.h"
 #include "api/schedule.h"
 #include "api/validation/workloads/kind_rules.h"

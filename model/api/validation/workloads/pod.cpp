@@ -1,4 +1,4 @@
-// These check a whole pod, and what an update may change of it.
+// Validation of a whole pod, and of what an update may change.
 #include "api/codec/parts.h"
 #include "api/kinds/workloads/pod_annotations.h"
 #include "api/validation/addresses.h"

@@ -1,4 +1,4 @@
-// These check selectors, and what a pod says about where it may run.
+// Validation of selectors, and what a pod says about where it may run.
 #include "api/validation/workloads/pod_checks.h"
 
 namespace maqueta::api::validation {

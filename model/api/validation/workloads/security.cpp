@@ -1,4 +1,4 @@
-// These check the security contexts of a pod and of its containers.
+// Validation of the security contexts of a pod and of its containers.
 #include "api/validation/workloads/pod_checks.h"
 
 #include <algorithm>

@@ -1,4 +1,4 @@
-// These are the sources that a pod's volume and a PersistentVolume have in common.
+// Validation of the volume sources that pods and PersistentVolumes have in common.
 #include "api/validation/workloads/pod_checks.h"
 
 #include <algorithm>
@@ -27,7 +27,7 @@ void checkPartition(const Field& disk) {
         part.invalid(rangeError(1, 255));
 }
 
-// It looks like "iqn.2001-04.com.example:storage".
+// An iSCSI qualified name, such as "iqn.2001-04.com.example:storage".
 bool isIqn(std::string_view name) {
     constexpr std::string_view date = "iqn.0000-00.";
     const std::size_t colon = name.find(':');

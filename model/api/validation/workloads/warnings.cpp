@@ -1,4 +1,4 @@
-// Kubernetes takes these pods and templates, and warns of them (pkg/api/pod/warnings.go).
+// Warnings about pods and templates that Kubernetes still accepts (pkg/api/pod/warnings.go).
 #include "api/validation/warnings.h"
 #include "api/codec/parts.h"
 #include "api/kinds/workloads/pod_annotations.h"

@@ -1,4 +1,4 @@
-// These check what a pod may say about Windows, and what its operating system rules out.
+// Validation of what a pod may say about Windows, and what its operating system rules out.
 #include "api/validation/workloads/pod_checks.h"
 
 #include <algorithm>

@@ -13,7 +13,7 @@ std::int64_t wholePart(double number) {
 }
 
 std::string withDecimals(double number, std::chars_format format, int decimals) {
-    // Its sign depends on the processor, and its spelling on the standard library.
+    // The sign of NaN depends on the processor, and its spelling on the standard library.
     if (std::isnan(number)) return "-nan";
     char digits[400];
     return {digits, std::to_chars(digits, std::end(digits), number, format, decimals).ptr};
@@ -22,7 +22,7 @@ std::string withDecimals(double number, std::chars_format format, int decimals) 
 struct AwkValue {
     std::string text;
     double number = 0;
-    bool numeric = true; // It compares as a number.
+    bool numeric = true; // Compares as a number.
 
     static AwkValue of(double number) {
         const std::int64_t whole = wholePart(number);
@@ -95,7 +95,7 @@ private:
         return {};
     }
 
-    // It pays for a piece of work that makes so many bytes. Kept bytes add up.
+    // Charges for work that produces `bytes` bytes. Kept bytes accumulate.
     void spend(System& system, std::size_t bytes, bool kept = false) {
         constexpr std::size_t mostWork = 1'000'000, perStep = 16;
         const std::size_t before = std::exchange(work_, work_ + 1 + bytes / 64);
@@ -355,7 +355,7 @@ private:
         return made;
     }
 
-    std::shared_ptr<const AwkScript> script_; // It never changes, so copies share it.
+    std::shared_ptr<const AwkScript> script_; // Immutable, so copies share it.
     std::map<std::string, Value> variables_;
     std::string record_, lastExpression_;
     Words fields_;

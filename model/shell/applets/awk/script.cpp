@@ -34,7 +34,7 @@ private:
         return isDigit(c) || c == '_' || (upperCase(c) >= 'A' && upperCase(c) <= 'Z');
     }
 
-    // It ends the text, so every loop ends.
+    // Skips to the end of the text, so that every parsing loop ends.
     AwkNode refuse() {
         wrong_ = true;
         token_ = rest_ = {};

@@ -1,11 +1,11 @@
-// These tools make, copy, move and remove files, and change their rights.
+// Tools that create, copy, move and remove files, and change their permissions.
 #include "shell/applets/tools.h"
 #include "shell/limits.h"
 
 namespace maqueta::shell::tools {
 namespace {
 
-// It applies "644" or "u+x,go-w" to a file's mode.
+// Applies "644" or "u+x,go-w" to a file's mode.
 std::optional<std::uint16_t> changedMode(std::string_view change, const Attributes& file,
                                          unsigned umask) {
     if (const auto octal =
@@ -224,7 +224,7 @@ int linkOne(System& system, const Options& options, const std::string& source) {
                     files.makeLink(source, *target));
 }
 
-// It changes a file, and with -R all that is below it but links.
+// Changes a file and, with -R, everything below it except links.
 int changeAll(System& system, const Options& options, const std::string& path, Wording wording,
               const std::function<Errno(const Found&)>& change) {
     const Expected<Stat> top = system.files().stat(path);

@@ -1,4 +1,4 @@
-// These tools tell about files, their names and their disks.
+// Tools that report on files, their names and their disks.
 #include "base/hash.h"
 #include "shell/applets/tools.h"
 #include "shell/limits.h"

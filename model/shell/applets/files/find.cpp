@@ -26,7 +26,7 @@ private:
         std::string name;
         Words words = {};
         Pattern pattern = {};
-        std::int64_t number = 0; // It is what a test compares with, or where a jump leads.
+        std::int64_t number = 0; // A test's operand, or a jump's target.
         std::int64_t unit = 1;
         Words batch = {}; // `-exec ... +` collects its files here.
     };

@@ -7,7 +7,7 @@ namespace {
 
 constexpr std::size_t terminalColumns = 80;
 
-// It lists one folder in each step.
+// Lists one folder in each step.
 class Ls final : public Cloned<Ls, Tool> {
 public:
     Ls()

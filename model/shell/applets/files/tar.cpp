@@ -71,7 +71,7 @@ void addMember(std::string& archive, const Member& member, char type, std::strin
     archive.resize(inBlocks(archive.size()));
 }
 
-// It packs or unpacks the format of gzip. It stops a little beyond limits::textBytes.
+// Compresses or decompresses gzip. Stops a little beyond limits::textBytes.
 std::optional<std::string> throughZlib(std::string_view bytes, bool packs) {
     constexpr int gzipWindow = 15 + 16;
     z_stream stream{};
@@ -213,7 +213,7 @@ private:
         holds(system, archive_.size());
     }
 
-    // It takes one member in each step.
+    // Handles one archive member per step.
     Next finish(System& system) override {
         if (status_ != 0 && at_ == 0) return Next::exit(failure(system));
         const std::string_view rest =

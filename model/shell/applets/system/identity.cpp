@@ -1,4 +1,4 @@
-// These tools tell who and where a process is.
+// Tools that report a process's user and host.
 #include "shell/applets/tools.h"
 
 namespace maqueta::shell::tools {

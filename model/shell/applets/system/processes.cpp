@@ -1,4 +1,4 @@
-// These tools list processes, and find and signal them by name.
+// Tools that list processes, and find and signal them by name.
 #include "shell/applets/pattern.h"
 #include "shell/applets/tools.h"
 #include "shell/sh/builtins/builtins.h"
@@ -52,7 +52,7 @@ std::string cellOf(System& system, const Accounts& users, const ProcessInfo& pro
                               : "0.0";
 }
 
-// It takes "-9", "-HUP" or "-SIGHUP" out of the arguments.
+// Takes "-9", "-HUP" or "-SIGHUP" out of the arguments.
 Signal takeSignal(Words& args) {
     const std::optional<int> named = args.size() > 1 && args[1].starts_with('-')
                                          ? sh::signalIn(args[1].substr(1))

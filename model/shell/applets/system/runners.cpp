@@ -1,4 +1,4 @@
-// These tools run other programs.
+// Tools that run other programs.
 #include "shell/applets/table.h"
 #include "shell/applets/tools.h"
 #include "shell/limits.h"
@@ -155,7 +155,7 @@ private:
     }
 
     Child child_;
-    sim::MaybeTime due_ = sim::Time{}; // It is empty while the command runs.
+    sim::MaybeTime due_ = sim::Time{}; // Empty while the command runs.
 };
 
 class Stopwatch final : public Cloned<Stopwatch, Tool> {

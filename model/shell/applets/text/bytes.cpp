@@ -1,4 +1,4 @@
-// These tools treat their input as bytes: they encode, sum, show and copy it.
+// Tools that encode, checksum, dump and copy bytes.
 #include "base/bytes/base64.h"
 #include "base/bytes/sha256.h"
 #include "shell/applets/tools.h"
@@ -75,7 +75,7 @@ int printSums(System& system, const Options& /*options*/, const Sources& sources
     return 0;
 }
 
-// It prints rows of 16 bytes, and a star for those that repeat.
+// Prints rows of 16 bytes, and a star for those that repeat.
 int dump(System& system, const Options& options, const Sources& sources,
          const std::function<std::string(std::size_t, std::string_view)>& rowOf) {
     constexpr std::size_t perRow = 16;

@@ -8,7 +8,7 @@ namespace {
 constexpr int compareTrouble = 2;
 
 struct Edit {
-    char mark = ' '; // It is ' ', '-' or '+'.
+    char mark = ' '; // ' ', '-' or '+'.
     std::string_view line;
     std::size_t left = 0, right = 0; // So many lines of each file precede it.
 };

@@ -1,4 +1,4 @@
-// These tools count, repeat and reckon.
+// Tools that count, repeat and calculate.
 #include "shell/applets/pattern.h"
 #include "shell/applets/tools.h"
 
@@ -18,7 +18,7 @@ public:
     }
 };
 
-// It counts in units of the last decimal place, so no rounding creeps in.
+// Counts in units of the last decimal place, to avoid rounding errors.
 class Seq final : public Cloned<Seq, Tool> {
 public:
     Seq() : Cloned("+w|equal-width s|separator:") {}

@@ -1,4 +1,4 @@
-// These tools put lines into another order.
+// Tools that reorder lines.
 #include "shell/applets/tools.h"
 
 namespace maqueta::shell::tools {

@@ -15,15 +15,15 @@ struct SedCommand {
     SedAddress from, to;
     bool negated = false;
     char letter = 0;
-    std::string text;     // It is what the command inserts, its label, or its replacement.
+    std::string text;     // The text to insert, the label, or the replacement.
     std::string replaced; // The command y replaces these characters.
     Pattern pattern;
-    std::size_t number = 0; // It is the occurrence, the status, or the command to go to.
+    std::size_t number = 0; // The occurrence, the exit status, or the command to go to.
     bool global = false, prints = false;
-    std::int64_t since = 0; // Its range began on this line and is still open.
+    std::int64_t since = 0; // The line on which the open range began.
 };
 
-// It cannot tell a wrong script from one that it does not know, so it only says whether it read it.
+// Cannot tell an invalid script from an unsupported one, so it only reports success or failure.
 class SedReader {
 public:
     SedReader(System& system, std::string_view script, Syntax syntax)
@@ -321,7 +321,7 @@ private:
         endCycle(true);
     }
 
-    // It runs a command, and returns false when the script needs another line.
+    // Runs a command. Returns false when the script needs another line.
     bool goesOn(System& system, const SedCommand& command) {
         switch (command.letter) {
         case 's': substitute(system, command); break;
@@ -373,7 +373,7 @@ private:
         return true;
     }
 
-    static constexpr std::int64_t mostWork = 500'000; // It holds for one piece of input.
+    static constexpr std::int64_t mostWork = 500'000; // Per piece of input.
 
     std::vector<SedCommand> commands_;
     bool inPlace_ = false, looksAhead_ = false;

@@ -1,4 +1,4 @@
-// These filters pass their input on as it comes.
+// Filters that pass their input on as it arrives.
 #include "shell/applets/tools.h"
 
 #include <array>

@@ -1,4 +1,4 @@
-// These builtins decide what runs next, or tell what a name would run.
+// Builtins that decide what runs next, or tell what a name would run.
 #include "shell/applets/words.h"
 #include "shell/sh/builtins/builtins.h"
 #include "shell/sh/syntax/escapes.h"
@@ -13,7 +13,7 @@ int statusIn(const Invocation& call, int usual) {
 }
 
 struct Meaning {
-    std::string_view kind = {}; // It is empty when the name means nothing.
+    std::string_view kind = {}; // Empty for an unknown name.
     std::string brief = {};
     std::string sentence = {};
 };
@@ -138,7 +138,7 @@ int runExec(Invocation& call) {
     return shell.context.status;
 }
 
-// It also is `hash`, and `command` with -v or -V.
+// Also implements `hash`, and `command` with -v or -V.
 int runType(Invocation& call) {
     const bool type = call.args[0] == "type", hash = call.args[0] == "hash";
     const Flags flags(call, hash ? "r" : !type ? "pvV" : call.bash() ? "tpP" : "p");

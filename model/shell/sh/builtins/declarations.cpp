@@ -1,4 +1,4 @@
-// These builtins change variables, arguments and settings.
+// Builtins that change variables, arguments and settings.
 #include "shell/sh/builtins/builtins.h"
 #include "shell/sh/syntax/escapes.h"
 
@@ -171,7 +171,7 @@ int runShift(Invocation& call) {
     return 0;
 }
 
-// It is `export`, `readonly`, `local` and `declare`.
+// Implements `export`, `readonly`, `local` and `declare`.
 int runDeclare(Invocation& call) {
     Interpreter& shell = *call.shell;
     Variables& variables = shell.context.variables;

@@ -1,4 +1,4 @@
-// This file holds echo and printf.
+// echo and printf.
 #include "shell/sh/builtins/builtins.h"
 #include "shell/sh/syntax/escapes.h"
 

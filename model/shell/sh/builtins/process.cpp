@@ -1,4 +1,4 @@
-// These builtins concern the shell's process: its folder, its signals and its jobs.
+// Builtins for the shell's process: its working directory, signals and jobs.
 #include "shell/sh/builtins/builtins.h"
 #include "shell/sh/syntax/escapes.h"
 

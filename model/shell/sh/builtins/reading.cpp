@@ -1,4 +1,4 @@
-// These builtins read input or arguments into variables.
+// Builtins that read input or arguments into variables.
 #include "shell/applets/options.h"
 #include "shell/sh/builtins/builtins.h"
 
@@ -49,7 +49,7 @@ private:
     std::size_t at_ = 0;
 };
 
-// It reads on into work.partial. Returns the status of `read`, or nothing while it has to wait.
+// Appends to work.partial. Returns the status of `read`, or nothing while it has to wait.
 std::optional<int> readRecord(Invocation& call, const Flags& flags) {
     Work& work = call.shell->work;
     const char delimiter = flags.value('d').value_or("\n")[0];

@@ -1,4 +1,4 @@
-// This file holds test and [, and the [[ of ash, which is a command like any other.
+// test, [ and the [[ of ash, which is a command like any other.
 #include "shell/applets/pattern.h"
 #include "shell/sh/builtins/builtins.h"
 #include "shell/sh/wildcard.h"

@@ -1,4 +1,4 @@
-// This file holds the grammar of commands.
+// The grammar of commands.
 #include "shell/sh/syntax/parser.h"
 
 #include <algorithm>

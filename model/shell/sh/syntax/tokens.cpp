@@ -1,4 +1,4 @@
-// This file cuts a script into tokens, and words the parser's errors.
+// Splits a script into tokens, and formats the parser's errors.
 #include "shell/sh/syntax/parser.h"
 
 #include <algorithm>

@@ -1,4 +1,4 @@
-// This file reads the inside of a word: quotes and all that begins with a dollar.
+// Parses the inside of a word: quotes and `$` expansions.
 #include "shell/sh/syntax/escapes.h"
 #include "shell/sh/syntax/parser.h"
 
@@ -169,7 +169,7 @@ void Parser::readDollar(Word& word, Within within) {
     }
 }
 
-// It stops before one of `stops` that no parenthesis or bracket encloses.
+// Stops before one of `stops` that no parenthesis or bracket encloses.
 Word Parser::readArithmetic(std::string_view stops) {
     const std::string marks = std::string("()[]?").append(stops);
     Word word;
