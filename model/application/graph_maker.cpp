@@ -81,7 +81,7 @@ struct GraphMaker::Memory {
     store::Table table;
     cluster::PictureScope scope;
     traffic::Rules rules;
-    std::set<std::string> withQuota; // These are namespaces.
+    std::set<std::string> withQuota; // Namespace names.
     std::vector<Problem> refusals;
     Graph linked;
     std::shared_ptr<const Graph> graph;
@@ -117,7 +117,7 @@ struct GraphMaker::Memory {
     void take(const api::Object* was, const api::Object* is) {
         if (!counts(was) && !counts(is)) return;
         const ObjectId id = finding::idOf(is ? *is : *was);
-        // These have no sign, and decide who serves a router.
+        // These kinds are not drawn, but decide which controller serves a router.
         if (id.kind == "IngressClass" || id.kind == "ReferenceGrant") manifestsChanged = true;
         if (withQuota.contains(id.ns)) quotasConcerned = true;
         const bool drawn = is && finding::hasSign(*is);

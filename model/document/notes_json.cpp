@@ -14,8 +14,8 @@ using base::Fields;
 using base::Json;
 using diagram::Note;
 
-constexpr double farthestNote = 1e7; // It is measured in units from the origin.
-// They stand in the order of Note::Kind.
+constexpr double farthestNote = 1e7; // Distance from the origin, in scene units.
+// In the order of Note::Kind.
 constexpr std::array<std::string_view, 3> noteKinds{"text", "arrow", "frame"};
 
 Json anchorToJson(const diagram::Anchor& anchor) {

@@ -24,7 +24,7 @@ void leaveOutWhatProgramsWrote(cluster::SavedState& state) {
                 notes.message = notes.lastMessage = {};
                 if (!notes.unknown.empty()) notes.unknown = "a part of its command";
             }
-        machine.runtime = node::Runtime(std::move(records)); // It has no Inside.
+        machine.runtime = node::Runtime(std::move(records)); // The new runtime has no Inside.
     }
 }
 

@@ -17,7 +17,7 @@ using base::Json;
 
 // Only the end of a log is saved, so that a document stays small.
 constexpr shell::Log::Offset savedLogBytes = 16 << 10;
-// They stand in the order of FileType and of Channel.
+// In the order of FileType and of Channel.
 constexpr std::array<std::string_view, 5> fileTypeNames{"file", "folder", "link", "device",
                                                         "removed"};
 constexpr std::array<std::string_view, 3> channelNames{"out", "err", "echo"};

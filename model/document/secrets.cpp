@@ -98,7 +98,7 @@ public:
         for (cluster::ShelfSnapshot& snapshot : savePoint.state.shelf) inStore(snapshot.content);
         leaveOutWhatProgramsWrote(savePoint.state);
         for (cluster::Beat& beat : savePoint.told) inBeat(beat);
-        // It depends on the values, so it would tell whether a guess is right.
+        // The fingerprint depends on the secret values, so it could confirm a guess.
         savePoint.state.fingerprint.clear();
     }
 

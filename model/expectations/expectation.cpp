@@ -1,4 +1,4 @@
-// This file holds the table of all expectations, and reads those that hold others.
+// The table of all expectations, and the readers of those that contain others.
 #include "expectations/expectation.h"
 
 #include "expectations/conditions.h"

@@ -1,4 +1,4 @@
-// These conditions look into containers: at what they have printed, and at their files.
+// Conditions on the output and the files of containers.
 #include "expectations/conditions.h"
 #include "expectations/objects.h"
 
@@ -7,7 +7,7 @@ namespace {
 
 using namespace cluster;
 
-// It never repeats the text that it has read, which may hold a Secret's value.
+// Never quotes the text that it has read, which may hold a Secret's value.
 struct TextInPods : Condition {
     ObjectName object;
     std::string container; // Without a name, any container of the pod will do.

@@ -1,4 +1,4 @@
-// These conditions are about nodes and the control plane.
+// Conditions on nodes and the control plane.
 #include "api/kinds/lease.h"
 #include "cluster/etcd/quorum.h"
 #include "expectations/conditions.h"
@@ -43,7 +43,7 @@ struct NodeIsReady final : Condition {
                 share(found.good, found.all)};
     }
 
-    // It counts every machine that is to be a node, and every Node that has no machine, as a
+    // Counts every machine that is to be a node, and every Node that has no machine, as a
     // summary lists them: a node that has not come yet is not Ready.
     Tally tally(const World& w, const Picture* picture) const {
         const store::Root root = w.storeRoot();

@@ -272,7 +272,7 @@ Ways Probe::enterAt(network::MachineId node, const Address& to) const {
     return connect({nullptr, {}, visitorAddress}, door, ip, tcpPort(port));
 }
 
-// It comes by each worker that the load balancer reaches.
+// A request from outside enters through each worker that the load balancer reaches.
 Ways Probe::fromOutside(const Address& to, bool every) const {
     const network::ProcessId balancer = w_.balancerProcess();
     Ways ways;

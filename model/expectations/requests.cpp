@@ -1,4 +1,4 @@
-// These conditions are about requests: those that would arrive, and those of visitors.
+// Conditions on requests: whether one would arrive, and how those of visitors fare.
 #include "expectations/conditions.h"
 #include "expectations/objects.h"
 #include "expectations/probe.h"

@@ -1,4 +1,4 @@
-// These conditions are about who may do what.
+// Conditions on RBAC permissions.
 #include "api/authorization/rbac.h"
 #include "api/authorization/rules.h"
 #include "api/walk.h"

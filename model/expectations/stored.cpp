@@ -1,4 +1,4 @@
-// These conditions are about what the API has stored: fields and objects.
+// Conditions on stored objects and their fields.
 #include "api/codec/codec.h"
 #include "api/http/custom_columns.h"
 #include "base/quantity.h"

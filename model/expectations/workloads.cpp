@@ -1,4 +1,4 @@
-// These conditions are about workloads and their pods.
+// Conditions on workloads and their pods.
 #include "api/kinds/deployment.h"
 #include "api/kinds/workloads/apps.h"
 #include "expectations/conditions.h"
@@ -311,7 +311,7 @@ struct PodCount final : Condition {
         }
         return list;
     }
-    // It names the first pod that should not be in that state, or the first that is missing there.
+    // Names the first pod that should not be in that state, or the first that should be and is not.
     Mismatch explain(const Observation& seen) const override {
         const World& w = *seen.world;
         const std::int64_t found = countIn(w);

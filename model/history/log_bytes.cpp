@@ -7,7 +7,7 @@
 namespace maqueta::history {
 namespace {
 
-// These follow measurements of a day at rest, with CronJobs, and with Jobs of thousands of pods.
+// Measured on a day at rest, with CronJobs, and with Jobs of thousands of pods.
 constexpr std::size_t bytesPerEntry = 640; // with a small object, such as a Lease
 constexpr std::size_t bytesPerPod = 2048;
 constexpr std::size_t bytesPerJsonValue = 128;

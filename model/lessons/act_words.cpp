@@ -15,7 +15,7 @@ using base::Sentence;
 constexpr std::size_t mostNamedInAct = 3;
 
 struct SetField {
-    std::string name; // It is short: "image", "selector.app".
+    std::string name; // Short form: "image", "selector.app".
     Json value;       // Null removes the field.
 };
 using SetFields = std::vector<SetField>;

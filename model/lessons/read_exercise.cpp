@@ -1,4 +1,4 @@
-// This file reads what makes a lesson an exercise.
+// Reads what makes a lesson an exercise.
 #include "lessons/performance.h"
 #include "lessons/reader.h"
 

@@ -1,4 +1,4 @@
-// This file writes a lesson. What has its usual value is left out.
+// Writes a lesson, leaving out fields that have their default value.
 #include "lessons/write.h"
 
 #include "lessons/reader.h"

@@ -72,7 +72,7 @@ void forgetAccount(Json& spec, const std::optional<Json>& asked) {
 }
 
 // Without what the Scheduler and admission (api/admission/) wrote into a pod's spec and
-// nobody had asked for. Where nobody knows what was asked for, what looks like theirs is.
+// nobody had asked for. Without the applied manifest, values that look injected are removed.
 void forgetAdmission(Json& spec, const std::optional<Json>& asked) {
     const auto wanted = [&](const char* field) { return asked && asked->contains(field); };
     if (!wanted("nodeName")) spec.erase("nodeName");
@@ -184,7 +184,7 @@ Json asManifest(const api::Object& object) {
         if (object.kind == Kind::PersistentVolumeClaim && asked)
             forgetUnasked(spec, asked, {"volumeName", "storageClassName"});
         if (object.kind == Kind::Namespace)
-            out.erase("spec"); // It has only the server's finalizer.
+            out.erase("spec"); // The spec holds only the server's finalizer.
     }
     Json& meta = out["metadata"];
     if (!meta.is_object()) return out;

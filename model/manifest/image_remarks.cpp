@@ -24,7 +24,7 @@ constexpr char imageListensElsewhere[] =
     MAQUETA_TEXT("Treatment", "nothing listens on port {port}: {image} listens on {its}");
 
 struct PodOfObject {
-    const Json* pod = nullptr; // It has metadata and spec.
+    const Json* pod = nullptr; // An object with `metadata` and `spec`.
     std::string field;
 };
 

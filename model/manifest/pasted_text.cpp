@@ -31,7 +31,7 @@ base::Error noBreakSpaceAt(const std::string& file, base::TextPlace place) {
 
 base::Error causeInPastedText(std::string_view text, const base::Error& error,
                               const std::function<base::Status(std::string)>& read) {
-    std::optional<base::TextPlace> nearest; // This no-break space is nearest to the error.
+    std::optional<base::TextPlace> nearest; // The no-break space nearest to the error.
     std::string mended;
     int number = 0;
     for (std::string_view rest = text; !rest.empty();) {

@@ -30,7 +30,7 @@ bool controlPlaneWorks(const cluster::World& world) {
            world.quorum(world.electorate()).holds();
 }
 
-// It gives "in zones a and c" or "on worker-2", or nothing where that would be a long list.
+// "in zones a and c" or "on worker-2"; empty where the list would be long.
 Sentence whereAre(const store::Table& table, const std::set<std::string>& nodes, bool byZone) {
     std::set<std::string> zones;
     for (const std::string& name : nodes) {
@@ -373,7 +373,7 @@ private:
     Outage outageOf(const Workload& workload, const Tracker::Track& track) const {
         Outage outage{workload, *track.firstDown};
         std::set<std::string> nodes;
-        std::optional<std::size_t> telling; // This seat came back first, or says why none does.
+        std::optional<std::size_t> telling; // The slot that recovered first, or says why none does.
         std::size_t served = 0;
         bool lost = false;
         const auto rank = [&](std::size_t i) {
@@ -461,8 +461,8 @@ private:
     const store::Table& table_;
     Answer& answer_;
     const std::vector<const api::Node*> nodes_;
-    std::vector<const api::Node*> usable_; // These are on and not cordoned.
-    std::vector<PodFate> verdicts_;        // Each seat has one.
+    std::vector<const api::Node*> usable_; // Powered on and not cordoned.
+    std::vector<PodFate> verdicts_;        // One per replica slot.
 };
 
 } // namespace

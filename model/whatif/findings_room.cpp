@@ -52,7 +52,7 @@ std::vector<NodeLoad> nodeLoads(const Aftermath& run) {
     return nodes;
 }
 
-// It finds out how many nodes of which pool would hold the pods that are left over. All workloads
+// Finds how many nodes of which pool would hold the pods that are left over. All workloads
 // share the added nodes, as they would in the cluster.
 class Grower {
 public:

@@ -31,7 +31,7 @@ bool makesPods(api::Kind kind) {
            kind == Job || kind == CronJob || kind == ReplicationController;
 }
 
-// It adds the name that was probably meant, or else the names that exist.
+// Adds the name that was probably meant, or else the names that exist.
 base::Error withHint(base::Sentence missing, const std::string& wanted,
                      const std::set<std::string>& known) {
     constexpr std::size_t mostListed = 6;

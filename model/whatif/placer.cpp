@@ -38,7 +38,7 @@ int weightOf(const std::string& limit, const scheduler::Status& status) {
     return never && status.plugin != "NodeResourcesFit" ? 3 : 4;
 }
 
-// It says whether the pod could run on the node, if that were well and had only its own pods.
+// Whether the pod could run on the node, if that were healthy and had only its own pods.
 bool suitsWhenEmpty(const scheduler::NodeInfo& node, const api::Pod& pod,
                     const scheduler::Amounts& wanted) {
     const auto repels = [&](const api::Taint& taint) {
@@ -139,7 +139,7 @@ Placer::Refusal Placer::whyNot(const api::Pod& pod) const {
     struct Tally {
         int weight = 0;
         std::size_t nodes = 0;
-        std::vector<const api::Node*> suiting; // These suit the pod, and take pods.
+        std::vector<const api::Node*> suiting; // Nodes that suit the pod and accept pods.
         bool resource = false;
     };
     std::map<std::string, Tally> tallies;

@@ -77,7 +77,7 @@ public:
         return {};
     }
 
-    // This part depends on what is lost, wherever that stands in the question.
+    // Runs last, because it needs all the losses, wherever the question lists them.
     base::Status finish() {
         std::erase_if(plan_.drained,
                       [&](const std::string& name) { return plan_.lost.contains(name); });

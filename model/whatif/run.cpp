@@ -16,7 +16,7 @@ namespace maqueta::whatif {
 namespace {
 
 constexpr sim::Duration betweenLooks = sim::milliseconds(250);
-// It takes longer to ask whether all has settled than to look.
+// Testing whether the cluster has settled costs more than a look, so it is done less often.
 constexpr sim::Duration betweenVerdicts = sim::seconds(2);
 constexpr sim::Duration longestWaking = sim::seconds(60);
 constexpr sim::Duration longestJoining = sim::minutes(5);
@@ -322,7 +322,7 @@ struct Run::State final : cluster::Observer {
                                       "other pod."));
     }
 
-    // It uses up `events`, and returns true at the end.
+    // Spends the budget `events`. Returns true when done.
     bool work(std::size_t& events) {
         while (stage != Stage::Done && events > 0) {
             if (stage == Stage::Forcing) {

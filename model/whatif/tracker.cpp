@@ -127,7 +127,7 @@ void Tracker::strike(const std::set<std::string>& nodes) {
         const api::Pod& pod = *known.pod;
         if (pod.finished() || !nodes.contains(pod.nodeName.str())) continue;
         if (belongsToItsNode(pod) || pod.meta.terminating()) {
-            // A pod that an earlier drain has evicted is counted with its seat.
+            // A pod that an earlier drain has evicted is counted with its replica slot.
             if (!ending_.contains(name)) leftWithNodes_.push_back(known.pod);
             if (pod.meta.terminating() && !onDeadMachine(pod))
                 ending_[name] = *pod.meta.deletionTime;
@@ -200,7 +200,7 @@ void Tracker::look() {
     api::forEachChanged(before, table_, api::Kind::Node, [&](const auto* was, const auto* is) {
         lookAtNode(api::objectCast<api::Node>(was), api::objectCast<api::Node>(is));
     });
-    // Seats must be vacant before the pods come that inherit them.
+    // Slots must be vacant before the pods come that inherit them.
     std::vector<const api::Pod*> newcomers;
     api::forEachChanged(before, table_, api::Kind::Pod, [&](const auto* old, const auto* now) {
         const api::Pod *was = api::objectCast<api::Pod>(old), *is = api::objectCast<api::Pod>(now);

@@ -16,7 +16,7 @@ constexpr std::size_t longestLabel = 63; // RFC 1123
 struct NewKind {
     std::string_view kind;
     const char* name;
-    // This JSON holds what follows the metadata. "$" stands for the object's name.
+    // JSON of the fields after the metadata. "$" stands for the object's name.
     const char* body;
     const char* container = nullptr; // A workload has this one.
 };

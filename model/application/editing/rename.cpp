@@ -47,7 +47,7 @@ void replaceMember(Json& record, const std::string& key, const std::string& from
     if (at(record, key.c_str()) == from) record[key] = to;
 }
 
-// This is how a text may name a Service.
+// The ways in which a text may name a Service.
 struct HostChange {
     const ObjectId& service;
     const std::string& name;
@@ -244,7 +244,7 @@ private:
     }
 
     const Graph& graph_;
-    std::map<ObjectId, Json> after_; // They stand under their old ids.
+    std::map<ObjectId, Json> after_; // Keyed by the old ids.
     std::vector<ObjectId> renamed_;
 };
 

@@ -160,7 +160,7 @@ public:
             const std::string_view word = line.substr(at, end - at);
             const bool goesOn = gap.find(',') != nowhere;
             whole_ = sort_ == TextSort::Value && word.size() == line.size();
-            const bool query = word.find('?') != nowhere; // It is the start of "URL?a=b".
+            const bool query = word.find('?') != nowhere; // The start of "URL?a=b".
             readWord(word, goesOn, (gap.starts_with('=') && !query) || word.ends_with(':'));
             if (gap.find_first_of(";|&") != nowhere) client_ = false;
             inList_ = goesOn;

@@ -1,4 +1,4 @@
-// This file finds the Services that routers lead to and that workloads call, and asks the
+// Finds the Services that routers lead to and that workloads call, and asks the
 // NetworkPolicies about each call.
 #include "api/codec/parts.h"
 #include "api/kinds/namespace.h"
@@ -344,7 +344,7 @@ private:
     Findings& findings_;
     traffic::Policies policies_;
     std::set<std::pair<ObjectId, ObjectId>> asked_;
-    std::map<std::string, bool> judgedIngresses_; // Its keys are namespaces.
+    std::map<std::string, bool> judgedIngresses_; // Keyed by namespace.
 };
 
 } // namespace

@@ -17,7 +17,7 @@ constexpr std::size_t longestExpansion = 4096;
 
 struct Variable {
     std::string value;
-    Mention source; // It lacks only the address.
+    Mention source; // Complete except for the address.
 };
 using Variables = std::map<std::string, Variable, std::less<>>;
 

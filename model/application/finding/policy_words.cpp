@@ -1,4 +1,4 @@
-// This file says the rule of a NetworkPolicy in a few words.
+// Summarizes a NetworkPolicy rule in a few words.
 #include "api/kinds/network/networking.h"
 #include "application/finding/findings.h"
 

@@ -1,4 +1,4 @@
-// This file finds who takes the rules of a router, and says so where nobody does.
+// Finds the controller that serves a router's rules, and reports routers that have none.
 #include "api/kinds/network/gateway_objects.h"
 #include "api/walk.h"
 #include "application/finding/remedies.h"

@@ -1,4 +1,4 @@
-// This file finds what Services, budgets and policies select, and what autoscalers scale.
+// Finds what Services, budgets and policies select, and what autoscalers scale.
 #include "api/codec/parts.h"
 #include "api/kinds/workloads/autoscaling.h"
 #include "application/finding/remedies.h"

@@ -1,4 +1,4 @@
-// This file finds the ConfigMaps, Secrets and claims that something uses, and the claims' volumes.
+// Finds the ConfigMaps, Secrets and claims that something uses, and the claims' volumes.
 #include "api/kinds/volumes.h"
 #include "application/finding/remedies.h"
 #include "base/bytes/base64.h"

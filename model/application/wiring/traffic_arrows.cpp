@@ -1,4 +1,4 @@
-// These arrows lead requests: through an Ingress, a Service, a call, or the gate of a policy.
+// Arrows for traffic: Ingress rules, Services, calls, and NetworkPolicy rules.
 #include "application/wiring/arrows.h"
 #include "cluster/load/visitors.h"
 

@@ -1,4 +1,4 @@
-// This file takes arrows back: it removes the fields that the others write.
+// Removes an arrow by deleting the fields that wiring it writes.
 #include "application/finding/addresses.h"
 #include "application/wiring/arrows.h"
 

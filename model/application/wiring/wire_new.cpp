@@ -1,4 +1,4 @@
-// This file makes an object that is dropped on another, and wires the two in the same act.
+// Makes an object that is dropped on another, and wires the two in the same act.
 #include "application/editing/expose.h"
 #include "application/editing/new_object.h"
 #include "application/graph_maker.h"

@@ -13,7 +13,7 @@ using api::codec::at;
 using api::codec::textAt;
 using base::Json;
 
-// These only lead to the fields that a person would name.
+// Parent fields that a person would leave out when naming a field.
 bool leadsToFields(std::string_view name) {
     return name == "metadata" || name == "spec" || name == "template" || name == "jobTemplate" ||
            name == "containers";

@@ -1,4 +1,4 @@
-// What hands do to the hardware, and how a request reaches the person's own process.
+// Actions on the hardware, and how a request reaches the person's own process.
 #include "cluster/parts.h"
 #include "cluster/trace/beat_text.h"
 

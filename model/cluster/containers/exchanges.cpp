@@ -1,4 +1,4 @@
-// This file keeps the exchanges that are open, and brings each one's result to its client.
+// Keeps the exchanges that are open, and brings each one's result to its client.
 #include "cluster/containers/exchanges.h"
 
 #include "cluster/load/visits.h"

@@ -1,4 +1,4 @@
-// This file sends an exchange on its way: from a program in a pod, or from a person's computer.
+// Sends an exchange on its way: from a program in a pod, or from a person's computer.
 #include "cluster/acts/hardware_acts.h"
 #include "cluster/containers/api_calls.h"
 #include "cluster/containers/exchanges.h"

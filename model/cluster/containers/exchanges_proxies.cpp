@@ -1,4 +1,4 @@
-// This file takes an exchange through an Ingress controller or a Gateway.
+// Takes an exchange through an Ingress controller or a Gateway.
 #include "cluster/containers/exchanges.h"
 #include "cluster/load/visits.h"
 

@@ -1,4 +1,4 @@
-// This file says who answers an exchange at its end: a program, a page that stands in for one,
+// Decides who answers an exchange: a program, a page that stands in for one,
 // the API, or the internet.
 #include "cluster/containers/exchanges.h"
 #include "cluster/load/visits.h"

@@ -49,7 +49,7 @@ struct KubectlRequest {
     bool ofEdit = false;       // Part of EditObjects, so a refusal ends the whole action.
 };
 
-// An errand for an object that is named as kubectl takes it: "deploy", "pods", "Deployment".
+// A request for an object that is named as kubectl takes it: "deploy", "pods", "Deployment".
 KubectlRequest requestFor(std::uint64_t act, std::string_view kindWord, std::string_view ns,
                           std::string_view name);
 // Whether a custom resource was refused because the server has not heard yet of its definition,
@@ -60,7 +60,7 @@ base::Status withinModel(const base::Json& object);
 // Namespaces and definitions come before what needs them, as people expect of a folder of files;
 // kubectl itself would have to be called twice.
 bool comesFirst(const KubectlRequest& request);
-// The errands of a request; an error when a field makes no sense.
+// The requests of an action; an error when a field makes no sense.
 base::Result<std::vector<KubectlRequest>> requestsOf(const Intervention& act, std::uint64_t number);
 // Of a real client's request; `definitions` are those of custom resources.
 base::Result<std::vector<KubectlRequest>> requestsOf(const ClientRequest& act, std::uint64_t number,

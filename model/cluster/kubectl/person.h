@@ -18,7 +18,7 @@
 
 namespace maqueta::cluster {
 
-// How an errand ended.
+// How a request ended.
 struct KubectlRequestEnd {
     std::uint64_t act = 0;
     base::Text title{};
@@ -29,7 +29,7 @@ struct KubectlRequestEnd {
     base::Text message{};
     api::Versioned object{}; // as answered
     base::Text client{};     // a real client's name: "helm"; empty = the person at the keyboard
-    // A real client's request has its whole answer here, and so has the last errand of an edit.
+    // A real client's request has its whole answer here, and so has the last request of an edit.
     // There `remainingItems` counts the edits that were not sent.
     api::ResponseRef answer{};
     std::vector<base::Text> warnings{}; // From the API server.
@@ -102,7 +102,7 @@ private:
     Stage stage_ = Stage::Idle;
     api::Versioned deployment_; // UndoRollout: as it was read, while its ReplicaSets are listed
     int attempt_ = 0;
-    // Calls and timers are numbered: this one is awaited by the errand, those by pods of a drain.
+    // Calls and timers are numbered: this one is awaited by the request, those by pods of a drain.
     std::uint64_t lastTicket_ = 0;
     std::uint64_t awaited_ = 0;
     sim::PersistentMap<std::uint64_t, std::uint32_t> awaitedByPod_;

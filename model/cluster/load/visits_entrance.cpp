@@ -1,4 +1,4 @@
-// This file brings a visit from outside into the cluster: through an Ingress or a Gateway, and the
+// Brings a visit from outside into the cluster: through an Ingress or a Gateway, and the
 // load balancer, to a node.
 #include "cluster/containers/exchanges.h"
 #include "cluster/load/visits.h"

@@ -14,7 +14,7 @@ namespace maqueta::cluster {
 namespace {
 
 constexpr std::size_t mostLegs = 12;
-// This gap lies between two answers at one place, so that each has a moment of its own.
+// Separates two answers at one place, so that each has a time of its own.
 constexpr sim::Duration betweenSteps = sim::microseconds(10);
 
 std::string numberText(std::int64_t number) {
@@ -346,7 +346,7 @@ void Visits::tellAnswer(const Visit& visit, sim::Time at) {
          at + betweenSteps);
 }
 
-// It is on its way to a machine, or from one, that cannot be reached.
+// For a visit on its way to or from an unreachable machine.
 void Visits::tellLost(const Visit& visit, network::MachineId machine) {
     if (!legOf(visit)) return;
     const sim::Time at = visit.began + visitTimeout;

@@ -1,4 +1,4 @@
-// This file moves one visit from node to node, and from pod to pod.
+// Moves one visit from node to node, and from pod to pod.
 #include "api/kinds/pod.h"
 #include "base/hash.h"
 #include "cluster/containers/api_calls.h"

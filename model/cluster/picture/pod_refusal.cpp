@@ -10,8 +10,8 @@ namespace {
 
 struct RefusalCause {
     std::string_view mark;       // The scheduler's reason has these letters.
-    const char* alone;           // This is said when every node has the one reason.
-    const char* among = nullptr; // It goes on from "every node". A reason of the pod has none.
+    const char* alone;           // The text when all nodes have this one reason.
+    const char* among = nullptr; // Continues "every node". Null for a reason of the pod.
 };
 
 constexpr const char* noNodeReady = MAQUETA_TEXT("Trouble", "no node is ready");

@@ -13,7 +13,7 @@ char inLowerCase(char letter) {
     return letter >= 'A' && letter <= 'Z' ? static_cast<char>(letter - 'A' + 'a') : letter;
 }
 
-// It keeps the first few hits of each grade. The grade 0 is the best.
+// Keeps the first few hits of each grade. Grade 0 is the best.
 class GradedHits {
 public:
     explicit GradedHits(std::size_t most) : most_(most) {}

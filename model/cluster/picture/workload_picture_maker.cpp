@@ -27,7 +27,7 @@ std::int32_t toInt32(std::int64_t number) {
     return static_cast<std::int32_t>(number);
 }
 
-// It returns the last number when the annotation has a list.
+// The last number, if the annotation holds a list.
 std::int64_t numberIn(const api::Object& object, std::string_view note) {
     const api::Text* found = object.meta.annotations.find(note);
     const std::string text = found ? found->str() : std::string();
@@ -215,7 +215,7 @@ private:
         if (underWay || hasPod(set, isOlder)) picture_.rollouts.push_back(std::move(out));
     }
 
-    // These kinds have no condition for a refusal. It holds until a pod is created after it.
+    // For kinds with no condition for a refusal. The event counts until a later pod is created.
     Complaint refusalOf(const api::Object& owner) const {
         const api::Event* refused = nullptr;
         sim::Time created;

@@ -77,7 +77,7 @@ Trouble troubleOfAutoscaler(const AutoscalerPicture* scaler) {
 } // namespace
 
 Trouble troubleAmong(const Picture& picture, PodIndices pods, bool withEnded) {
-    constexpr std::size_t fewPods = 64; // It takes longer to ask for the table than to read these.
+    constexpr std::size_t fewPods = 64; // Reading so few is faster than getting the table.
     const auto table = pods.size() > fewPods ? podTableOf(picture) : nullptr;
     for (const std::uint32_t index : pods) {
         if (table && table->rows()[index].well) continue;

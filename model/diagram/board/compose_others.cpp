@@ -1,4 +1,4 @@
-// These are the units that have no workload, and the heads and cards of groups.
+// Composes the units that have no workload, and the headings and boxes of groups.
 #include "cluster/load/visitors.h"
 #include "diagram/board/composer.h"
 
@@ -158,7 +158,7 @@ void Composer::visitsOf(const application::RouterLine& line, TextLayout& words) 
 void Composer::visitors() {
     const cluster::VisitorsPicture& people = survey_.picture()->visitors[*plan_.visitors];
     const bool roomy = !gaveWay(UnitFold::Volumes);
-    // Their name is only needed to tell several groups apart.
+    // The visitors' name is only needed to tell several groups apart.
     const std::string called = survey_.picture()->visitors.size() > 1 ? people.name : "";
     const double middle = roomy ? 24 : 19, between = called.empty() ? 0 : 15;
     y_ = 2 * middle + between;

@@ -82,7 +82,7 @@ std::size_t Composer::line(std::size_t body, Point& cursor, const ObjectId& id,
     Element& host = at(body);
     const double wide = std::min(besideText + labelWidth(widest.empty() ? text : widest, m_.plain),
                                  host.box.w - 2 * inset);
-    if (cursor.x == 0) { // This is the first line.
+    if (cursor.x == 0) { // The first line.
         if (host.form == Form::Card || !paper_) host.rules.push_back(host.box.h);
         host.box.h += 2 * margin;
     }
@@ -152,7 +152,7 @@ std::vector<Composer::Use> Composer::spread(const Use& claims) const {
         each.push_back(
             {std::erase(left, id) > 0 ? id : ObjectId(), id.kind, id.name, {}, claims.bytes});
     }
-    each.back().claims = std::move(left); // These stayed when the set shrank.
+    each.back().claims = std::move(left); // Claims left over from a scale-down.
     return each;
 }
 

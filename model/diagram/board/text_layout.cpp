@@ -7,7 +7,7 @@ namespace {
 
 constexpr double betweenLabels = 5;
 
-// These are the advances of the printable ASCII letters, in hundredths of the font's size.
+// Advance widths of the printable ASCII characters, in hundredths of the font size.
 using Advances = std::array<std::uint8_t, 95>;
 constexpr Advances interRegular{
     28, 28, 40, 63, 64, 81, 64, 22, 36, 36, 50, 66, 28, 46, 28, 36, 63, 47, 61, 64, 64, 61, 63, 57,
@@ -38,7 +38,7 @@ double labelWidth(std::string_view text, const Label::Style& style) {
     int sum = 0;
     for (const char c : text) {
         const auto byte = static_cast<unsigned char>(c);
-        if (byte >= 0x80 && byte < 0xC0) continue; // This byte continues a letter.
+        if (byte >= 0x80 && byte < 0xC0) continue; // UTF-8 continuation byte.
         if (byte > 0xE2)
             sum += 100; // The scripts of East Asia are square.
         else if (style.mono)

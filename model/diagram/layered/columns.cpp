@@ -64,7 +64,7 @@ std::vector<bool> linkedOf(const Digraph& graph) {
 
 struct Plan {
     Piles piles;
-    std::vector<Arc> arcs; // They have no circle.
+    std::vector<Arc> arcs; // Acyclic.
     std::vector<std::size_t> ranks;
 
     std::size_t columns() const { return 1 + *std::ranges::max_element(ranks); }

@@ -14,7 +14,7 @@ constexpr std::uint8_t wallToRight = 1, wallBelow = 2;
 constexpr std::uint8_t lineAcross = 4, lineUpright = 8; // Another tree passes straight through.
 constexpr std::uint8_t lineToRight = 16;                // Another tree cannot leave this step.
 
-// These costs are lengths: a way is rather so much longer.
+// Costs are lengths: the longest detour that is worth taking to avoid each.
 constexpr double costOfBend = 70;
 constexpr double costOfCrossing = 40;
 constexpr double costOfWall = 1e5;
@@ -88,13 +88,13 @@ double Maze::costOfStep(std::uint32_t from, std::uint32_t to, std::uint32_t dire
            ((flags_[to] & lineUpright) != 0 ? costOfCrossing : 0);
 }
 
-// This is A*, from every point of the tree at once. Returns the fork at which the new way ends.
+// A* from every point of the tree at once. Returns the fork at which the new path ends.
 std::size_t Maze::grow(std::vector<Fork>& forks, Point head) {
     // In a large maze the estimate is a little too high, so that a good way is found soon.
     const double greed = flags_.size() > 20'000 ? 1.2 : 1;
     const auto width = static_cast<std::uint32_t>(xs_.size());
     const State goal = nodeAt(head) * 4 + eastward;
-    using Entry = std::tuple<float, float, State>; // It holds estimate, cost and state.
+    using Entry = std::tuple<float, float, State>; // Estimate, cost, state.
     std::priority_queue<Entry, std::vector<Entry>, std::greater<>> open;
     ++search_;
     const auto reach = [&](State state, double cost, State before) {

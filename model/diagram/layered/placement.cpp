@@ -1,4 +1,4 @@
-// This file places the blocks: each group alone and then the groups, or around the places that are
+// Places the blocks: each group alone and then the groups, or around the places that are
 // given.
 #include "diagram/layered/columns.h"
 
@@ -100,7 +100,7 @@ private:
                 hull.h + party.group.headHeight + framePadding};
     }
 
-    // It is empty while nothing of the party has a place.
+    // Empty while nothing of the party is placed.
     Box boxOf(const Party& party) const {
         return party.empty.value_or(around(party, hullOf(party.blocks)));
     }
@@ -240,7 +240,7 @@ private:
     template <class BoxOf, class Move>
     static void pushApart(Indices all, const BoxOf& boxAt, const Move& moveBy) {
         std::ranges::stable_sort(all, {}, [&](std::size_t i) { return boxAt(i).y; });
-        std::vector<Box> settled; // They are sorted by their tops.
+        std::vector<Box> settled; // Sorted by top edge.
         for (const std::size_t i : all) {
             Box box = boxAt(i);
             if (box.empty()) continue;
@@ -291,7 +291,7 @@ private:
             for (const std::size_t b : piece) hull = united(hull, boxes_[b]);
             move(piece, freePlace(party, piece, hull));
             markPlaced(piece);
-            if (hitsOthers(party, boxOf(party))) pushPartiesApart(); // It was walled in.
+            if (hitsOthers(party, boxOf(party))) pushPartiesApart(); // No free place was left.
         }
     }
 

@@ -17,7 +17,7 @@ std::vector<std::size_t> postOrder(const std::vector<std::vector<std::size_t>>& 
                                    const std::vector<std::size_t>& starts) {
     std::vector<std::size_t> order;
     std::vector<bool> seen(next.size());
-    std::vector<std::pair<std::size_t, std::size_t>> path; // It counts the successors seen.
+    std::vector<std::pair<std::size_t, std::size_t>> path; // Vertex, successors visited.
     for (const std::size_t start : starts) {
         if (seen[start]) continue;
         seen[start] = true;

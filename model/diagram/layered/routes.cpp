@@ -1,4 +1,4 @@
-// This file runs a line for each link: through the maze, then onto a track of its own.
+// Routes a line for each link: through the maze, then onto a track of its own.
 #include "diagram/layered/layered.h"
 #include "diagram/layered/maze.h"
 #include "diagram/layered/tracks.h"

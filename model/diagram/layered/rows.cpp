@@ -1,4 +1,4 @@
-// This file orders the vertices of each column, and gives them their heights.
+// Orders the vertices of each column, and gives them their heights.
 #include "diagram/layered/columns.h"
 
 #include <map>

@@ -17,11 +17,11 @@ struct Run {
     double x = 0;
     double top = 0;
     double bottom = 0;
-    double least = 0; // It may move from here to `most`.
+    double least = 0; // `x` may range from `least` to `most`.
     double most = 0;
-    double leftMargin = 5; // It keeps this much more room to both sides where it can.
+    double leftMargin = 5; // Extra clearance on each side, kept where possible.
     double rightMargin = 5;
-    bool head = false;               // It ends in an arrowhead.
+    bool head = false;               // Ends in an arrowhead.
     std::vector<double> toLeft = {}; // Lines leave it to that side at these heights.
     std::vector<double> toRight = {};
     std::vector<Point*> points = {};
@@ -134,7 +134,7 @@ int costOfOrder(const Run& left, const Run& right) {
     for (const double y : right.toLeft) cost += 2 * int(left.spans(y));
     for (const double y : left.toRight) {
         cost += 2 * int(right.spans(y));
-        // These two would lie on each other.
+        // Penalize lines that would overlap.
         for (const double other : right.toLeft) cost += 20 * int(std::abs(y - other) < 5);
     }
     return cost;

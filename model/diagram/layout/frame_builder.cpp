@@ -69,7 +69,7 @@ void FrameBuilder::widenTo(double least) {
 
 double FrameBuilder::legendHeight() const {
     if (asTiles()) return 0; // The fleet has a legend of its own.
-    if (options.room.buttons) return layout.fit.legend ? words + 12 : 0; // They stand in its row.
+    if (options.room.buttons) return layout.fit.legend ? words + 12 : 0; // Buttons share its row.
     // A wide picture has room for its signs in one row.
     constexpr double widthOfOneRow = 76;
     const double rows = width_ >= widthOfOneRow * words && picture.faults.size() < 2 ? 1 : 2;
@@ -295,11 +295,11 @@ void FrameBuilder::finish() {
         return;
     }
     if (hasSignsBelow()) {
-        signsBelow_ = 0; // They get the band in which they were measured.
+        signsBelow_ = 0; // The signs get the band in which they were measured.
         layout.signsBelow = placeSigns(*this, bandAt(all.bottom() + rampHeight));
         all.h = layout.signsBelow->bottom - all.y;
     }
-    // It stands below all that somebody put farther down, too.
+    // The legend also stays below whatever the user has moved down.
     if (!layout.legend.empty())
         layout.legend.y = std::max(layout.legend.y, all.bottom() + belowCards());
     const double bottom =

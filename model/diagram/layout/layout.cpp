@@ -16,7 +16,7 @@ void layOut(FrameBuilder& frame) {
     case cluster::Subject::ControlPlane: layOutControlPlane(frame); break;
     case cluster::Subject::Workloads: layOutWorkloads(frame); break;
     case cluster::Subject::Traffic: layOutTraffic(frame); break;
-    case cluster::Subject::Application: break; // It has no frame of highway and workers.
+    case cluster::Subject::Application: break; // This view has no network or workers to lay out.
     }
 }
 

@@ -53,7 +53,7 @@ Fit fitFor(const Room& room, const std::function<Fitting(const Fit&)>& tryOut) {
         const Fitting best = tryOut(fit);
         if (best == Fitting::TooHigh) continue;
         if (step.workers == Fold::Least)
-            return fit; // They would fit at any scale, with less on them.
+            return fit; // With less detail, the workers would fit at any scale.
         while (low < high) {
             const int middle = (low + high) / 2;
             if (tryOut(at(middle)) >= best)

@@ -34,7 +34,7 @@ constexpr std::size_t pillsInBand = 4;
 constexpr std::size_t mostInBand = 240;
 constexpr std::size_t mostWithoutRoom = 60;
 
-// It estimates how much room the words of signs take, because a layout has no fonts.
+// Estimates the size of the signs' labels, because a layout has no fonts.
 class SignSizes {
 public:
     SignSizes(const FrameBuilder& frame, const SignForm& form)
@@ -126,7 +126,7 @@ double placePolicies(std::vector<PolicySign>& policies, const SignSizes& sizes, 
     return below;
 }
 
-// This is one way to place a list.
+// One way to place a list.
 struct SignPlan {
     SignBand band;
     Box more;

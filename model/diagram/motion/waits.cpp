@@ -63,7 +63,7 @@ void Waits::close(Wait::Kind kind, std::string_view subject, sim::Time at) {
             w.ended = at;
 }
 
-// Its age counts from what was heard last, not from what silenced it.
+// The grace period runs from the node's last heartbeat, not from the failure.
 void Waits::openGrace(std::string_view machine, sim::Time at,
                       std::optional<std::int64_t> sinceRenewal) {
     const sim::Time heard = at - sim::milliseconds(sinceRenewal.value_or(0));

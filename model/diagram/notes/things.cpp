@@ -98,7 +98,7 @@ Things thingsOf(const cluster::Picture& picture, const Layout& layout) {
 Things thingsOf(const Board& board) {
     using Form = Element::Form;
     Things things{.room = board.bounds, .graph = board.graph};
-    std::vector<Thing> lines; // They come last, so an object's own box is found before them.
+    std::vector<Thing> lines; // Added last, so an object's own box is found first.
     for (const Element& element : board.elements) {
         const Box& box = element.box;
         const bool nameless = element.id.empty() || element.form == Form::Dangling ||

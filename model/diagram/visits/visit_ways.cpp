@@ -12,7 +12,7 @@ using cluster::FlowEnd;
 
 struct PodPlace {
     const WorkerCard* card = nullptr;
-    const PodSlot* slot = nullptr; // It is null on a tile, and where the pod is only counted.
+    const PodSlot* slot = nullptr; // Null on a tile, and where the pod is only counted.
 };
 
 PodPlace placeOfPod(const cluster::Picture& picture, const Layout& layout, std::string_view name) {
@@ -71,7 +71,7 @@ Road wayOverRoad(const cluster::Picture& picture, const Layout& layout, const Vi
     constexpr double keepRight = 4;  // Two directions keep apart.
     constexpr double intoRoad = 110; // A visitor that nobody takes gets this far.
     const PodPlace from = placeOfPod(picture, layout, step.from);
-    Road last; // It leads from the highway to the end.
+    Road last; // From the network to the destination.
     PodPlace to;
     if (step.end == FlowEnd::NodeLost) {
         to.card = workerCalled(picture, layout, step.to);
@@ -88,7 +88,7 @@ Road wayOverRoad(const cluster::Picture& picture, const Layout& layout, const Vi
     if (from.card) {
         road = fromHighway(from).reversed();
         if (road.points.empty()) return road;
-        if (from.card == to.card) { // It stays on the node.
+        if (from.card == to.card) { // The request stays on the node.
             if (!from.slot || !to.slot) return {};
             road = roadToPod(*from.card, *from.slot).reversed();
             road.to(roadToPod(*to.card, *to.slot));
@@ -176,7 +176,7 @@ Road wayOf(const cluster::Picture& picture, const Layout& layout,
     const auto* application = layout.as<ApplicationLayout>();
     Road road = application ? wayOverBoard(picture, *application->board, visitors, step)
                             : wayOverRoad(picture, layout, step);
-    // It ends in the sign that stands there, unless that is the caller's or on a tile.
+    // A failed request ends at the symbol of its loss, unless that is the caller's or on a tile.
     const bool callersFault = !step.from.empty() && blamedPod(step) == step.from;
     if (step.end != FlowEnd::Served && !callersFault && !layout.fleet && !road.points.empty())
         if (const auto sign = placeOfLoss(picture, layout, step)) road.to(*sign);

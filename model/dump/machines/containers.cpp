@@ -113,7 +113,8 @@ std::optional<ImportedState> ContainerReader::importedStateIn(const api::Pod& po
     return std::nullopt;
 }
 
-// A template or a workload gets the mildest habit of its pods, and none if one pod has none.
+// A template or a workload gets the mildest imported state of its pods, and none if one pod has
+// none.
 void ContainerReader::vote(const api::Pod& pod, const api::Container& container,
                            const std::optional<ImportedState>& importedState, bool forOthers) {
     const auto keys = node::importedStateKeys(pod, container);
@@ -154,7 +155,7 @@ std::optional<node::PodRecord> ContainerReader::read(const api::Pod& pod, const 
                                                      std::uint64_t& nextId) {
     const api::PodSpec& spec = *pod.spec;
     if (pod.finished()) {
-        // It shows that its like comes to an end.
+        // A pod that succeeded is evidence that pods of the same template also finish.
         if (pod.status.phase == api::PodPhase::Succeeded && isMeantToEnd(spec))
             for (std::size_t i = 0; i < node::containerCount(spec); ++i)
                 vote(pod, node::containerAt(spec, i), std::nullopt, true);

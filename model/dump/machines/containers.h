@@ -1,5 +1,5 @@
 // Derives from a pod's status what the container runtime holds, and how each container behaves
-// after the import (node::Habit):
+// after the import (node::ImportedState):
 // - Crash back-off, or an exit followed by a restart: never ready, and exits with the same code
 //   after as long as it last ran, at most a minute.
 // - Another waiting reason, or a creation that began over 5 minutes ago: keeps waiting for that

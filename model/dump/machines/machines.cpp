@@ -283,7 +283,7 @@ private:
     std::shared_ptr<node::Imported> imported_ = std::make_shared<node::Imported>();
     std::vector<Site> sites_;
     std::map<api::Text, std::size_t, std::less<>>
-        byName_; // Its numbers hold while sites are found.
+        byName_; // Indices, valid while sites are being found.
     AddressBook book_;
     ContainerReader containers_;
     std::size_t controlPlanes_ = 0;

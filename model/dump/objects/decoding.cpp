@@ -82,9 +82,9 @@ private:
     static constexpr std::string_view anyToken = "kube-api-access-";
     struct Shared {
         Json spec;
-        base::Ref<api::Object> pod;  // It has that spec, and nothing else.
+        base::Ref<api::Object> pod;  // Holds only `spec`, decoded.
         api::ObjectMeta meta;        // The pod before had this.
-        bool spellsTokenOut = false; // Its volume is not the one that Kubernetes' admission adds.
+        bool spellsTokenOut = false; // The token volume differs from the one that admission adds.
     };
 
     static Text tokenVolumeIn(const Json& spec) {

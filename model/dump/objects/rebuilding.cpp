@@ -177,7 +177,7 @@ Json deploymentOf(const std::vector<api::ReplicaSet*>& sets) {
     }
     api::ReplicaSet plain = *newest;
     plain.podTemplate.write().labels.erase(api::names::labelPodTemplateHash);
-    // It selects all of its ReplicaSets, whose labels may differ, as by a version.
+    // The selector must match all the ReplicaSets, whose labels may differ (by version, say).
     plain.selector = {plain.podTemplate->labels, {}};
     for (const api::StringMap::Entry& label : plain.podTemplate->labels)
         for (const api::ReplicaSet* set : sets)

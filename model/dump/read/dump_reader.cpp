@@ -42,7 +42,7 @@ base::Error brokenOff(const std::string& file, base::TextPlace place = {}) {
                          place.column);
 }
 
-// It says what a text is that cannot be a dump, and nothing for one that may be a damaged dump.
+// Why the text cannot be a dump; empty if it may be a damaged one.
 base::Sentence whyNoDump(std::string_view text) {
     const std::size_t first = text.find_first_not_of(" \t\r\n");
     if (first == text.npos) return {MAQUETA_TEXT("Import", "the file is empty")};
@@ -88,7 +88,7 @@ base::Result<Json> parseValue(std::string_view text, bool isYaml, const std::str
 
 } // namespace
 
-// It is asked in the order of the text, and so counts each line once.
+// Must be called in text order, so that each line is counted once.
 class LineCounter {
 public:
     explicit LineCounter(std::string_view text) : rest_(text) {}

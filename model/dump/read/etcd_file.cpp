@@ -101,7 +101,7 @@ public:
     }
 
 private:
-    // It gives each page once, so no walk goes in a circle.
+    // Returns each page only once, so that a cycle cannot trap a walk.
     std::string_view page(std::uint64_t id) {
         if (id < 2 || id > file_.size() / pageSize_ || !seen_.insert(id).second) return {};
         return bytesFrom(file_, id * pageSize_);

@@ -41,7 +41,7 @@ base::Result<cluster::Intervention> forThisModel(const cluster::Intervention& ac
 base::Status runAgain(StudentRun& run, const Exercise& exercise, const document::Document& document,
                       const HandIn& handIn) {
     const sim::Duration length = document.cursor - handIn.turn;
-    if (length > longestLesson) return run.runTo(length); // It is refused at once.
+    if (length > longestLesson) return run.runTo(length); // runTo refuses this at once.
     PodReferences standIns;
     for (const history::Act* act : document.journal.path()) {
         if (act->at < handIn.turn || act->at > document.cursor) continue;

@@ -19,7 +19,7 @@ bool onlyAsks(const cluster::Intervention& act) {
                        request->path.starts_with("/apis/authentication.k8s.io/"));
 }
 
-// It is a request, but it takes a machine out of the cluster.
+// Deleting a Node is an API request, but it takes a machine out of the cluster.
 bool deletesNode(const cluster::Intervention& act) {
     if (const auto* removal = std::get_if<cluster::DeleteObject>(&act))
         return api::findKindByWord(removal->kind) == api::Kind::Node;

@@ -1,4 +1,4 @@
-// This file writes and reads a draft. It checks the shape alone, because a draft may be unfinished.
+// Writes and reads a draft. It checks the shape alone, because a draft may be unfinished.
 #include "lessons/performance.h"
 #include "lessons/reader.h"
 #include "lessons/recording/draft.h"

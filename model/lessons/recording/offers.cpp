@@ -1,4 +1,4 @@
-// This file says what might be true of each sort of thing. The list keeps what is.
+// Proposes expectations for each kind of thing. The offer list keeps those that hold.
 #include "api/names.h"
 #include "lessons/recording/offer_list.h"
 

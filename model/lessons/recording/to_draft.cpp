@@ -1,4 +1,4 @@
-// This file opens a lesson to be changed: it performs it, and pins each sentence where it came.
+// Turns a lesson into a draft: runs it, and marks where each sentence appeared.
 #include "lessons/exercise/start.h"
 #include "lessons/recording/anchors.h"
 #include "lessons/recording/conversion.h"

@@ -1,4 +1,5 @@
-// This file makes the lesson of a draft. It looks for each pin's record as a performance will.
+// Turns a draft into a lesson. Each marker's record is looked up as it will be when the lesson
+// runs.
 #include "cluster/trace/beat_object.h"
 #include "lessons/recording/anchors.h"
 #include "lessons/recording/conversion.h"
@@ -14,7 +15,7 @@ namespace {
 constexpr sim::Duration graceOfSolution = sim::seconds(10);
 
 std::string idFromTitle(std::string_view title) {
-    // These stand for U+00C0 to U+00DF, and again for the small letters behind them.
+    // ASCII for U+00C0 to U+00DF, and for the lowercase letters that follow them.
     constexpr std::string_view plainLetters = "aaaaaaaceeeeiiiidnooooo-ouuuuyts";
     constexpr std::size_t longestId = 60;
     std::string out;
@@ -94,7 +95,7 @@ private:
     struct Told {
         std::string id;
         Spot record;
-        std::shared_ptr<const cluster::Beat> beat; // It is null for a message.
+        std::shared_ptr<const cluster::Beat> beat; // Null for a message.
         bool asInOrigin = false;
     };
 

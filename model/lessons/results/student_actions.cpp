@@ -10,7 +10,7 @@ std::vector<StudentAction> studentActionsOf(const Exercise& exercise, const Grad
     // A goal that is met later than this after a step stands on a line of its own.
     constexpr sim::Duration soonAfter = sim::seconds(30);
     std::vector<StudentAction> out;
-    // The steps come first, so a step and its deed have the same index.
+    // The steps come first, so a step and its action have the same index.
     for (std::size_t i = 0; i < grade.steps.size(); ++i)
         out.push_back({StudentAction::Kind::Step, i, grade.steps[i].at});
     for (std::size_t i = 0; i < grade.answers.size(); ++i)

@@ -73,7 +73,7 @@ auto precedenceOfRouteRule(const HttpRule& rule) {
 std::vector<Proxy> gatewayProxiesOf(const store::Table& table) {
     const gateway::Objects objects(table);
     std::vector<Proxy> proxies;
-    std::map<const gateway::Listener*, std::size_t> places; // It is only looked into.
+    std::map<const gateway::Listener*, std::size_t> places; // For lookup only: order is by address.
     for (const api::Versioned& each : objects.all(gateway::Kind::Gateway))
         for (const gateway::Listener& listener : gateway::readGateway(*each.object).listeners) {
             if (!listener.speaksHttp() || !objects.isServed(*each.object)) continue;

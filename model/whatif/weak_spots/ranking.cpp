@@ -12,7 +12,7 @@ namespace {
 using Harm = WeakSpot::Harm;
 using SpotKind = WeakSpot::Kind;
 
-// It turns the answer of one trial into findings.
+// Turns the answer of one trial into weaknesses.
 class TrialReader {
 public:
     TrialReader(const Survey& survey, const Trial& trial, const Answer& answer)
@@ -126,7 +126,7 @@ private:
                 {MAQUETA_TEXT("WhatIf", "All {count} pods are in zone {zone}"), fields}};
     }
 
-    // It says what keeps the workload from coming back, and returns null when it cannot tell.
+    // What keeps the workload from recovering; null if unknown.
     const char* obstacle(const Candidate& candidate, const Outage& outage, SpotKind& kind) const {
         const auto because = [&](SpotKind graver, const char* pattern) {
             kind = graver;
@@ -292,7 +292,7 @@ private:
     bool ofZone_;
 };
 
-// It counts who leads to a workload, directly or through others.
+// Counts the direct and indirect callers of a workload.
 class CallerCounter {
 public:
     explicit CallerCounter(const store::Root& root)

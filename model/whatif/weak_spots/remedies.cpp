@@ -83,7 +83,7 @@ private:
                std::strtol(version.c_str() + 3, nullptr, 10) >= firstMinorWithSpreadPolicies;
     }
 
-    // It gives the volumes of a pod's spec whose claim a second pod could not use elsewhere.
+    // The volumes of a pod spec whose claim a second pod could not use elsewhere.
     std::vector<std::pair<std::string, const api::Object*>> sharedDisks(const Json& spec) const {
         const bool tied = !candidate_.tiedToNode.empty() || !candidate_.tiedToZone.empty();
         std::vector<std::pair<std::string, const api::Object*>> disks;
@@ -130,7 +130,7 @@ private:
         return edits_.emplace_back(cluster::ObjectEdit{nullptr, std::move(made)}).after;
     }
 
-    // It gives the manifest of a workload that can run several pods apart, or null.
+    // The manifest of a workload that can run several pods apart, or null.
     Json* scalable() {
         if (!candidate_.object) return nullptr;
         Json podTemplate = writtenTemplateOf(*candidate_.object);
@@ -172,7 +172,7 @@ private:
             });
     }
 
-    // It takes out what names a node or a zone, and returns the spec as the scheduler then reads
+    // Removes what names a node or a zone, and returns the spec as the scheduler then reads
     // it.
     api::PodSpec unpin(Json& workload) {
         const auto pins = [](std::string_view key) {
@@ -327,7 +327,7 @@ private:
         trees::eraseAt(workload, required);
     }
 
-    // It gives the label of all its pods that the fewest other pods have.
+    // Picks the label, common to all the workload's pods, that the fewest other pods have.
     Json ruleThatLeavesOut() const {
         std::pair<std::size_t, Json> best(SIZE_MAX, nullptr);
         for (const api::StringMap::Entry& label : candidate_.sample->meta.labels) {

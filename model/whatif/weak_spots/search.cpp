@@ -9,7 +9,7 @@
 
 namespace maqueta::whatif {
 
-// It runs trials one after the other, each on a copy of one world.
+// Runs trials one after the other, each on a copy of one world.
 struct TrialSeries {
     explicit TrialSeries(const cluster::World& asked) : world(asked), survey(asked) {}
 

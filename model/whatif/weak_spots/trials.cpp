@@ -17,7 +17,7 @@ constexpr std::size_t mostLossTrials = 16;
 constexpr std::size_t mostOtherTrials = 8;
 constexpr std::size_t mostRepeatedTrials = 4;
 
-// It gives few nodes, among which each tally has one.
+// A small set of nodes that includes one from each tally.
 std::set<std::string> coverOf(std::vector<const Tally*> needs) {
     Tally uses;
     for (const Tally* need : needs)
@@ -51,7 +51,7 @@ Trial zoneTrial(const Survey& survey, const std::string& zone) {
     return trial;
 }
 
-// It gives the names with the highest counts first.
+// The names with the highest counts, highest first.
 std::vector<std::string> mostUsedOf(const Tally& tally, std::size_t most) {
     std::vector<std::string> names;
     for (const auto& [name, count] : tally) names.push_back(name);

@@ -10,7 +10,7 @@
 namespace maqueta::whatif {
 namespace {
 
-// It does to `into` what an edit does. A field that goes becomes null, because `kubectl apply`
+// Applies an edit's changes to `into`. A removed field becomes null, because `kubectl apply`
 // otherwise removes only what an earlier `kubectl apply` has set.
 void carryOver(base::Json& into, const base::Json& before, const base::Json& after) {
     if (before == after) return;

@@ -35,7 +35,7 @@ bool isOwnTaint(std::string_view taint) {
                         [&](std::string_view key) { return taint.starts_with(key); });
 }
 
-// It is the side with fewer control planes, and else the smaller one.
+// The side with fewer control planes, or else the smaller one.
 const std::vector<std::uint32_t>& weakerSideOf(const cluster::FaultPicture& cut,
                                                const cluster::Picture& picture) {
     const auto strength = [&](const std::vector<std::uint32_t>& side) {
@@ -137,7 +137,7 @@ void findShortages(const cluster::Picture& picture, const cluster::Picture& toda
                    const Fleet& fleet, std::span<const WorkerCard> tiles, FleetCensus& census) {
     const auto refused = refusedPodsOf(picture);
     if (refused.empty()) return;
-    // It stays below 0 where no open node of the cell has that resource.
+    // Negative where no ready, schedulable node of the cell has the resource.
     std::vector<std::array<double, nodeResourceCount>> mostLeft(census.cells.size(),
                                                                 {-1, -1, -1, -1, -1});
     for (std::size_t i = 0; i < tiles.size(); ++i) {

@@ -11,17 +11,17 @@ namespace {
 
 using cluster::Role;
 
-// These are the sizes of the target picture, in scene units.
+// Sizes in scene units.
 constexpr double cardsTop = 70;
 constexpr double busY = 58;
 constexpr double wideCard = 352;
-constexpr double narrowCard = 320; // Its chips still have room for their shortest names.
+constexpr double narrowCard = 320; // Leaves room for the chips' shortest names.
 constexpr double innerRoad = 24;   // between the chips of a wide card: a token's width and some
 constexpr double cardPad = 10;     // from a wide card's edge to its chips
 constexpr double widestCard = 450; // above five or six workers: its name has more room
-constexpr double chipsAt = 38;     // They begin so far below the edge of their card.
+constexpr double chipsAt = 38;     // from a card's top edge to its chips
 constexpr double betweenChips = 6;
-constexpr double slimPlane = 300; // Its name has room beside what the API says.
+constexpr double slimPlane = 300; // Fits the name beside the API's status.
 constexpr double slimStore = 260;
 // A card of external etcd is this high: it has one chip on one line.
 constexpr double storeHeight = 46;

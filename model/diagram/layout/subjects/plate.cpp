@@ -187,7 +187,7 @@ PlateCell PlateSizer::cell(Fold fold, double words, double title) const {
     const double trouble = word_ == 0 ? 0 : word_ + space + std::min(plain_, longestTrouble);
     double need = 0, wish = 0, height = head(fold);
     if (isOpen(fold)) {
-        constexpr double besideImage = 16; // It holds the revision, "ReplicaSet" and the count.
+        constexpr double besideImage = 16; // Room for the revision, "ReplicaSet" and the count.
         const double pods = podPitch * std::clamp(plate_.wanted, 1, 8);
         need = std::max({openPlate, counted + keptName, frame + trouble / 1.8,
                          besideImage + std::min(image_, 12.0) + std::min(pods, 4 * podPitch)});

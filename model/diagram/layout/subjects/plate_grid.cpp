@@ -9,7 +9,7 @@ namespace {
 
 constexpr double noHeight = std::numeric_limits<double>::infinity();
 
-// It places blocks on a grid with a given number of columns.
+// Places blocks on a grid with a given number of columns.
 class ColumnPacker {
 public:
     ColumnPacker(const PlateGrid& grid, std::vector<PlateBlock>& blocks, int columns)
@@ -55,7 +55,7 @@ public:
         return y - grid_.at.y - grid_.rowGap;
     }
 
-    // This ranks grids of equal height. Cut names, holes and unequal cells count against one.
+    // A penalty for cut names, holes and unequal cells, to rank grids of equal height.
     double blemishes() const {
         double sum = 0;
         for (const PlateBlock& block : blocks_) {
@@ -75,7 +75,7 @@ private:
     struct Shelf {
         std::vector<int> spans; // Each of its blocks has so many columns.
         double height = noHeight;
-        double unused = 0; // Its blocks leave so much of that height empty, on average.
+        double unused = 0; // Mean height that the blocks leave empty.
     };
 
     static std::size_t at(int span) { return static_cast<std::size_t>(span); }

@@ -15,8 +15,7 @@ constexpr double thinHighway = 30; // No message of the control plane is drawn o
 
 struct PlatesOfNamespace {
     std::string name;
-    bool system =
-        false; // Its plates have one line, because they are seldom what a person is after.
+    bool system = false; // System workloads get one line each: they are seldom of interest.
     std::int32_t quota = -1;
     std::vector<PlateSizer> plates = {};
 };
@@ -26,7 +25,7 @@ struct PlateInLine {
     std::size_t ns = 0, plate = 0;
 };
 
-// This is what all tries of a layout have in common.
+// Input shared by all attempts at a layout.
 struct AllPlates {
     std::vector<PlatesOfNamespace> namespaces = {};
     std::vector<PlateInLine> line = {}; // Those at its end are the first to be left out.
@@ -65,7 +64,7 @@ AllPlates allPlatesOf(const cluster::Picture& picture, const LayoutOptions& opti
     return all;
 }
 
-// It arranges some of the plates in a band, and counts the others.
+// Arranges some of the plates in a band, and counts the others.
 class PlateBand {
 public:
     PlateBand(const AllPlates& all, const Band& band, Fold plates, double title)
@@ -186,7 +185,7 @@ private:
     const double title_;
     PlateGrid grid_;
     std::map<std::size_t, std::vector<std::size_t>> shown_; // A namespace shows these plates.
-    std::vector<PlateBlock> blocks_;                        // They have the same order.
+    std::vector<PlateBlock> blocks_;                        // In the order of `shown_`.
     std::size_t elsewhere_ = 0; // So many plates belong to namespaces that are not shown.
 };
 

@@ -11,7 +11,7 @@
 namespace maqueta::diagram {
 namespace {
 
-using SignOrder = std::vector<std::size_t>; // It holds numbers of Asking.
+using SignOrder = std::vector<std::size_t>; // Indices of Services, then of routers.
 
 Sign signNumbered(const cluster::Picture& picture, std::size_t number) {
     if (const cluster::RouterPicture* router = routerAt(picture, number))
@@ -200,7 +200,7 @@ SignList signListOf(const cluster::Picture& picture, const application::Graph* g
     if (list.signs.empty() && !picture.request.empty() && picture.request.front().pod.empty())
         list.signs.push_back({Sign::Kind::Visitors, {}, {}});
     list.pills = list.signs.size();
-    std::map<std::string, std::size_t> spaces; // They are numbered as they come.
+    std::map<std::string, std::size_t> spaces; // Namespaces, numbered by first appearance.
     for (const std::size_t number : order)
         spaces.try_emplace(list.signs.emplace_back(signNumbered(picture, number)).ns,
                            spaces.size());

@@ -8,7 +8,7 @@ namespace maqueta::diagram {
 namespace {
 
 constexpr double cardInset = 10;
-constexpr double usualPod = 18; // This is a radius.
+constexpr double usualPod = 18; // Radius.
 constexpr double floorInset = 3;
 constexpr double aroundNote = 5;
 
@@ -76,7 +76,7 @@ const PodSet& CardPlan::podsOf(const CardContent& content) const {
 }
 
 double CardPlan::leastRadius() const {
-    return std::max(14.0, 0.9 * like_.words); // It has room for its version.
+    return std::max(14.0, 0.9 * like_.words); // Leaves room for the pod's version.
 }
 
 double CardPlan::largestRadius() const {

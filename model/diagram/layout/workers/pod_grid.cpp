@@ -7,9 +7,9 @@
 namespace maqueta::diagram {
 namespace {
 
-constexpr double visitsWidth = 3.9; // It counts small words, as the next does.
+constexpr double visitsWidth = 3.9; // In units of the small font size, as is the next.
 constexpr double longVisits = 5.8;
-constexpr double shortName = 7; // It stays in one line below a pod.
+constexpr double shortName = 7; // A name this short stays on one line below a pod.
 constexpr double besideLargePod = 8;
 constexpr double beforePodName = 5;
 constexpr double betweenPodColumns = 12; // A request passes there.
@@ -114,7 +114,7 @@ double columnPitch(double width, std::size_t columns) {
 }
 
 std::size_t mostColumns(const PodRows& size, double width) {
-    constexpr double narrowest = 3.5; // This counts small words.
+    constexpr double narrowest = 3.5; // In units of the small font size.
     return std::max<std::size_t>(
         1, timesIn(width + betweenPodColumns, narrowest * size.words + betweenPodColumns));
 }

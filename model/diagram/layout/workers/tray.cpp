@@ -14,8 +14,8 @@ using cluster::PodLook;
 using cluster::PodPicture;
 
 constexpr double trayInset = 14;
-constexpr double trayTitle = 11; // This counts small words.
-constexpr double trayCount = 3;  // So does the room of "+12".
+constexpr double trayTitle = 11; // In units of the small font size.
+constexpr double trayCount = 3;  // Room for "+12", in the same units.
 constexpr std::size_t mostStuckShown = 4;
 constexpr std::size_t mostStuckGroups = 24;
 

@@ -55,7 +55,7 @@ CardGrid workerGridOf(const CardContents& contents, WorkerRows extra, const Band
     const std::size_t n = contents.cards.size();
     if (n == 0) return {};
     if (band.height <= 0) return gridWithoutRoom(contents, extra, band);
-    constexpr double usualWidest = 34, comfortable = 16, edges = 3; // They count small words.
+    constexpr double usualWidest = 34, comfortable = 16, edges = 3; // In small font sizes.
     double widest = std::max(usualWidest, longestRowOf(contents) + edges);
     for (const CardContent& card : contents.cards) {
         widest = std::max(widest, card.name + usualWidest / 3);
