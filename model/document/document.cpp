@@ -324,14 +324,12 @@ base::Result<Document> fromText(std::string_view text, const std::string& path) 
     auto json = base::parseSavedJson(text, path);
     if (!json) return json.error();
     if (json->is_object() && json->contains("apiVersion") && json->contains("items"))
-        return refusal(
-            {MAQUETA_TEXT(
-                 "Refusals",
-                 "this was read out of a cluster and is not a Maqueta simulation file. It becomes "
-                 "one by: maqueta import {file} --out FILE. Where that cluster's scheduler puts a "
-                 "pod is said by: maqueta explain --cluster {file} --pod POD"),
-             {{"file", path}}},
-            path);
+        return refusal({MAQUETA_TEXT("Refusals",
+                                     "this is a dump of a cluster, not a Maqueta simulation file. "
+                                     "To import it: maqueta import {file} --out FILE. To see where "
+                                     "a pod would go: maqueta explain --cluster {file} --pod POD"),
+                        {{"file", path}}},
+                       path);
     return fromJson(*json, path);
 }
 

@@ -53,7 +53,7 @@ GlossaryBox* Help::showGlossary() {
 
 void Help::showAbout() {
     QMessageBox::about(workspace_.window, tr("About Maqueta"),
-                       tr("Maqueta %1\nA working scale model of a Kubernetes cluster.\n"
+                       tr("Maqueta %1\nA visual simulator of a Kubernetes cluster.\n"
                           "GPL-3.0-or-later")
                            .arg(QStringLiteral(MAQUETA_VERSION)));
 }

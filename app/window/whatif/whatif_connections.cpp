@@ -151,7 +151,7 @@ void WhatIfConnections::tell(void (WhatIfEngine::*wish)()) {
 }
 
 void WhatIfConnections::withChoices(std::function<void(const whatif::Choices&)> then) {
-    session().ask([&service = service_](Player&) { return service.desk().choices(); }, this,
+    session().ask([&service = service_](Player&) { return service.engine().choices(); }, this,
                   std::move(then));
 }
 
@@ -359,7 +359,7 @@ void WhatIfConnections::saveReport() {
     const QString path = askPath(tr("Save as a report"), tr("Reports (*.pdf)"),
                                  views::portableFileName(about, QStringLiteral(".pdf")));
     if (path.isEmpty()) return;
-    session().ask([&service = service_](Player&) { return service.desk().frameForReport(); }, this,
+    session().ask([&service = service_](Player&) { return service.engine().frameForReport(); }, this,
                   [this, path](const views::Frame& frame) { writeReport(frame, path); });
 }
 
