@@ -122,9 +122,9 @@ void Design::takeOutUndefined(std::vector<manifest::ManifestObject>& objects,
         const bool custom = api::findKind(version, kind) == api::Kind::Other &&
                             version.find('.') != std::string::npos;
         if (!custom && kind != "CustomResourceDefinition") return false;
-        const auto errands =
+        const auto requests =
             cluster::requestsOf(cluster::ApplyObjects{.objects = {object.json}, .title = {}}, 0);
-        const auto refusal = errands ? run.apply(errands->front()) : std::nullopt;
+        const auto refusal = requests ? run.apply(requests->front()) : std::nullopt;
         if (!refusal || !refusal->unknownKind || api::findCustomKind(cluster.table, version, kind))
             return false;
         kinds.insert(kind + " of " + version);

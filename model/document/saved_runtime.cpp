@@ -197,15 +197,16 @@ Json importedToJson(const node::Imported& imported) {
     for (const auto& [name, node] : imported.nodes) nodes.push_back(api::encode(*node, 0));
     Json images = Json::array();
     for (const base::Text& image : imported.images) images.push_back(image.str());
-    Json habits = Json::array();
-    for (const auto& [key, habit] : imported.habits)
-        habits.push_back(Json::array(
-            {key, importedStateNames.at(static_cast<std::size_t>(habit.kind)), habit.reason.str(),
-             habit.message.str(), habit.exitCode, habit.runsFor.ns}));
+    Json importedStates = Json::array();
+    for (const auto& [key, importedState] : imported.importedStates)
+        importedStates.push_back(
+            Json::array({key, importedStateNames.at(static_cast<std::size_t>(importedState.kind)),
+                         importedState.reason.str(), importedState.message.str(),
+                         importedState.exitCode, importedState.runsFor.ns}));
     return {{"atNs", imported.at.ns},
             {"nodes", std::move(nodes)},
             {"images", std::move(images)},
-            {"habits", std::move(habits)},
+            {"habits", std::move(importedStates)},
             {"spare", imported.spare.value}};
 }
 
@@ -220,7 +221,7 @@ std::shared_ptr<const node::Imported> importedIn(const Json& json) {
     }
     for (const Json& each : json.at("images")) imported->images.insert(each.get<std::string>());
     for (const Json& each : json.at("habits"))
-        imported->habits.emplace(each.at(0).get<std::string>(), importedStateIn(each));
+        imported->importedStates.emplace(each.at(0).get<std::string>(), importedStateIn(each));
     imported->spare.value = numberIn<std::uint32_t>(json.at("spare"));
     return imported;
 }

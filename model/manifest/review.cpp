@@ -135,29 +135,29 @@ Review review(std::vector<ManifestObject> manifests, const store::Root* cluster,
     };
     std::vector<std::pair<ManifestObject, cluster::KubectlRequest>> asked;
     for (ManifestObject& manifest : manifests) {
-        auto errands =
+        auto requests =
             cluster::requestsOf(cluster::ApplyObjects{.objects = {manifest.json}, .title = {}}, 0);
-        if (errands)
-            asked.emplace_back(std::move(manifest), std::move(errands->front()));
+        if (requests)
+            asked.emplace_back(std::move(manifest), std::move(requests->front()));
         else
-            refuse(manifest, "/spec/replicas", errands.error().sentence);
+            refuse(manifest, "/spec/replicas", requests.error().sentence);
     }
     std::stable_partition(asked.begin(), asked.end(),
                           [](const auto& pair) { return cluster::comesFirst(pair.second); });
     cluster::DryRun run(cluster);
-    for (auto& [manifest, errand] : asked) {
-        const auto refusal = run.apply(errand);
+    for (auto& [manifest, request] : asked) {
+        const auto refusal = run.apply(request);
         if (refusal && !(refusal->unknownKind && definitions == Definitions::OthersMayExist)) {
             refuse(manifest, pointerOfField(refusal->field), base::verbatim(refusal->message));
             continue;
         }
-        const base::Text key =
-            errand.kind == Kind::Other
-                ? api::keyOfOther(errand.apiVersion, errand.kindName, {}, errand.ns, errand.name)
-                : api::keyOf(errand.kind, errand.ns, errand.name);
+        const base::Text key = request.kind == Kind::Other
+                                   ? api::keyOfOther(request.apiVersion, request.kindName, {},
+                                                     request.ns, request.name)
+                                   : api::keyOf(request.kind, request.ns, request.name);
         out.accepted.push_back({.manifest = std::move(manifest),
-                                .title = errand.title.str(),
-                                .kind = errand.kind,
+                                .title = request.title.str(),
+                                .kind = request.kind,
                                 .key = key.str(),
                                 .remarks = {}});
     }

@@ -265,8 +265,8 @@ private:
         for (const auto& [node, error] : run_.drains)
             if (!error.empty()) stuck.insert(node);
         run_.after.forEachDrain(
-            [&](const cluster::KubectlRequest& errand, const cluster::DrainProgress*) {
-                if (run_.drains.contains(errand.name.str())) stuck.insert(errand.name.str());
+            [&](const cluster::KubectlRequest& request, const cluster::DrainProgress*) {
+                if (run_.drains.contains(request.name.str())) stuck.insert(request.name.str());
             });
         if (stuck.empty()) return;
         std::set<api::Text> doomed;

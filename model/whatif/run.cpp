@@ -117,8 +117,8 @@ struct Run::State final : cluster::Observer {
     bool draining() const {
         bool any = false;
         world.forEachDrain(
-            [&](const cluster::KubectlRequest& errand, const cluster::DrainProgress*) {
-                any = any || errand.act >= firstActNumber;
+            [&](const cluster::KubectlRequest& request, const cluster::DrainProgress*) {
+                any = any || request.act >= firstActNumber;
             });
         return any;
     }

@@ -359,8 +359,8 @@ void WhatIfConnections::saveReport() {
     const QString path = askPath(tr("Save as a report"), tr("Reports (*.pdf)"),
                                  views::portableFileName(about, QStringLiteral(".pdf")));
     if (path.isEmpty()) return;
-    session().ask([&service = service_](Player&) { return service.engine().frameForReport(); }, this,
-                  [this, path](const views::Frame& frame) { writeReport(frame, path); });
+    session().ask([&service = service_](Player&) { return service.engine().frameForReport(); },
+                  this, [this, path](const views::Frame& frame) { writeReport(frame, path); });
 }
 
 void WhatIfConnections::writeReport(const views::Frame& frame, const QString& path) {

@@ -142,7 +142,7 @@ private Q_SLOTS:
         pull(lowerHandleOf(web_), rectOf(settings_).center(), Qt::ShiftModifier);
         letGo(rectOf(settings_).center(), Qt::ShiftModifier);
         QVERIFY(edge(web_, settings_) &&
-                edge(web_, settings_)->origin == application::Origin::Files);
+                edge(web_, settings_)->origin == application::EdgeOrigin::Files);
 
         selectArrow(web_, settings_);
         key(Qt::Key_Delete);
@@ -157,10 +157,10 @@ private Q_SLOTS:
         key(Qt::Key_Return);
         QVERIFY2(edge(api_, settings_), qPrintable(said()));
 
-        QVERIFY(edge(web_, back_)->origin == application::Origin::Variable);
+        QVERIFY(edge(web_, back_)->origin == application::EdgeOrigin::Variable);
         selectArrow(web_, back_);
         key(Qt::Key_Return);
-        QVERIFY(edge(web_, back_)->origin == application::Origin::Annotation);
+        QVERIFY(edge(web_, back_)->origin == application::EdgeOrigin::Annotation);
     }
 
     void aRemedyIsAppliedByEnterAndByAClick() {

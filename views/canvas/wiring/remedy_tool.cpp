@@ -47,7 +47,7 @@ const application::Edge* RemedyTool::foundCallOf(const Part& part) const {
     for (const application::Edge& edge : scene().board()->graph->edges) {
         if (edge.type != application::EdgeType::Calls || edge.from != from || edge.to != to)
             continue;
-        if (edge.origin == application::Origin::Annotation) return nullptr;
+        if (edge.origin == application::EdgeOrigin::Annotation) return nullptr;
         found = &edge;
     }
     return found;

@@ -20,14 +20,14 @@
 namespace maqueta::views::form {
 namespace {
 
+using application::EdgeOrigin;
 using application::EdgeType;
 using application::ObjectId;
-using application::Origin;
 
 QString remarkOn(const application::Edge& edge) {
     if (!edge.refusedBy.empty()) return FormText::tr("not let in");
-    if (edge.origin == Origin::Environment) return FormText::tr("as environment");
-    if (edge.origin == Origin::Files) return FormText::tr("as files");
+    if (edge.origin == EdgeOrigin::Environment) return FormText::tr("as environment");
+    if (edge.origin == EdgeOrigin::Files) return FormText::tr("as files");
     return sentenceText(edge.found);
 }
 

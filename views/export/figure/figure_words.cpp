@@ -157,7 +157,7 @@ QStringList applicationRemarks(const Frame& frame) {
     QStringList lines;
     if (std::ranges::any_of(graph.edges, [](const application::Edge& edge) {
             return edge.type == application::EdgeType::Calls &&
-                   edge.origin != application::Origin::Annotation;
+                   edge.origin != application::EdgeOrigin::Annotation;
         }))
         lines << ExportText::tr("Calls are read from addresses in the pods’ configuration.");
     if (graph.running && writtenNodes<application::Workload>(graph) > 0)

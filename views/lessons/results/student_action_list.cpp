@@ -1,5 +1,5 @@
-#include "lessons/values.h"
 #include "views/lessons/results/student_action_list.h"
+#include "lessons/values.h"
 
 #include "lessons/results/class_results.h"
 #include "views/chrome/chrome.h"
@@ -144,7 +144,7 @@ void StudentActionList::setNow(sim::Time now) {
     const auto momentOf = [this](int at) { return std::max(begin_, lines_[std::size_t(at)].at); };
     int reached = -1;
     while (reached + 1 < count() && momentOf(reached + 1) <= now + sim::milliseconds(2)) ++reached;
-    // Of several deeds at one moment, the one that a person chose stays marked.
+    // Of several actions at one moment, the one that a person chose stays marked.
     if (reached < 0 || currentRow() < 0 || momentOf(currentRow()) != momentOf(reached))
         setCurrentRow(reached);
 }
