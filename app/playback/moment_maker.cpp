@@ -18,7 +18,7 @@ constexpr double shortCaptionsFrom = 2;                   // times speed
 bool isAboutScheduling(const diagram::Director::Told* told) {
     using enum cluster::BeatKind;
     return told && (told->beat.kind == NodesFiltered || told->beat.kind == NodesScored ||
-                    told->beat.kind == PodScheduled);
+                    told->beat.kind == PodDecided || told->beat.kind == PodScheduled);
 }
 
 bool tellsOfTrouble(const cluster::Beat& beat) {

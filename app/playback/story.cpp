@@ -107,7 +107,16 @@ std::int64_t missingPods(const Picture& now) {
         missing += std::max(0, d.replicas - d.available);
     for (const cluster::WorkloadPicture& w : now.workloads)
         if (w.kind != "Job" && w.kind != "CronJob") missing += std::max(0, w.wanted - w.ready);
-    return missing;
+    // The workloads' counts follow a lost node late.
+    return std::max<std::int64_t>(missing, std::ranges::count(cluster::podTableOf(now)->rows(),
+                                                              cluster::PodLook::Unknown,
+                                                              &cluster::PodRow::look));
+}
+
+// Until the controllers have reacted, the API still looks healthy.
+bool hasJustBroken(const Picture& now, Beats story) {
+    const auto recent = std::ranges::upper_bound(story, now.now - sim::seconds(1), {}, &Beat::at);
+    return std::any_of(recent, story.end(), breaksSomething);
 }
 
 // A pod that loses its power has no beat until the API notices.
@@ -118,10 +127,12 @@ std::size_t interruptedPods(const Picture& now, Beats story) {
         if (isAny(beat, {PodNotReady, PodEvicted, PodPreempted, PodStopping, OrphanEnded}))
             pods.insert(beat.object);
     const auto table = cluster::podTableOf(now);
+    const bool noticed = lastOf(story, {NodeNotReady});
     for (std::size_t i = 0; i < now.machines.size(); ++i)
-        if (!now.machines[i].on && now.machines[i].ready)
+        if (now.machines[i].ready ? !now.machines[i].on : noticed)
             for (const std::uint32_t index : table->on(i))
-                if (const cluster::PodPicture& pod = now.pods[index]; pod.phase == "Running")
+                if (const cluster::PodPicture& pod = now.pods[index];
+                    pod.phase == "Running" && pod.look != cluster::PodLook::Terminating)
                     pods.insert(cluster::objectText("Pod", pod.ns, pod.name));
     return pods.size();
 }
@@ -231,6 +242,9 @@ std::optional<Conclusion> conclusionOf(const Moment& moment) {
             missing == 1
                 ? StoryText::tr("The control plane works, but one pod is missing.")
                 : StoryText::tr("The control plane works, but %1 pods are missing.").arg(missing);
+    } else if (hasJustBroken(now, story)) {
+        out.verdict = StoryText::tr("It is not over yet: the cluster is reacting.");
+        out.nextFailure.clear();
     } else if (now.visits().answeredOfThousand < 1000) {
         out.verdict = StoryText::tr("The control plane works, but some visitors get no answer.");
     } else if (lastOf(story, {PodDeleted}) && !lastOf(story, {PodCreated}) &&

@@ -63,6 +63,52 @@ private Q_SLOTS:
         begins(app::storyOf(*player.moment()).verdict, "It is not over yet");
     }
 
+    // Playback lingers on the milliseconds in which the API's objects disagree with each other.
+    void noStepOfALossClaimsThatAllIsWell() {
+        app::Player player = running();
+        act(player, powerCut());
+        concluded(player, 150);
+        const auto beats = player.moment()->beats;
+        int looked = 0;
+        for (const cluster::Beat& beat : *beats) {
+            if (beat.at <= at(41)) continue;
+            player.seek(beat.at);
+            const views::Story story = app::storyOf(*player.moment());
+            QVERIFY2(!story.verdict.contains("survived"), qPrintable(story.verdict));
+            QVERIFY(!story.findings.contains("No pod stopped."));
+            looked += beat.kind == cluster::BeatKind::NodeNotReady;
+        }
+        QCOMPARE(looked, 1);
+    }
+
+    void aDeletedPodIsNotGivenUpBeforeItsControllerHasSeenIt() {
+        app::Player player = running();
+        const std::string pod = player.moment()->frame.picture->pods[0].name;
+        act(player, cluster::DeleteObject{"Pod", "default", pod, 0});
+        begins(concluded(player, 100), "The cluster survived.");
+        const auto beats = player.moment()->beats;
+        const auto deleted =
+            std::ranges::find(*beats, cluster::BeatKind::PodDeleted, &cluster::Beat::kind);
+        QVERIFY(deleted != beats->end());
+        player.seek(deleted->at);
+        begins(app::storyOf(*player.moment()).verdict, "It is not over yet");
+    }
+
+    void thePointsOnTheNodesAreThoseOfTheCaptionsPod() {
+        app::Player player = running();
+        act(player, scale(5));
+        player.play();
+        for (int i = 0; i < 2000 && !player.moment()->frame.caption.bold.contains("chooses"); ++i)
+            player.tick(50);
+        const auto moment = player.moment();
+        QVERIFY(moment->frame.caption.bold.startsWith("The Scheduler chooses"));
+        const auto told = std::ranges::find_if(*moment->beats, [](const cluster::Beat& beat) {
+            return beat.kind == cluster::BeatKind::PodDecided && beat.at >= at(40);
+        });
+        QVERIFY(told != moment->beats->end());
+        QCOMPARE(moment->frame.toldPod, told->object);
+    }
+
     void visitorsLoseWhatGoesToADeadPod() {
         app::Player player = running();
         act(player, cluster::ApplyObjects{.objects = {base::Json::parse(R"({"apiVersion": "v1",
