@@ -44,6 +44,7 @@ public:
     explicit CanvasView(QWidget* parent = nullptr);
     ~CanvasView() override;
 
+    using QGraphicsView::setViewportMargins;
     void setFrame(const Frame& frame);
     const Frame& currentFrame() const;
     void setTheme(Theme theme);

@@ -30,7 +30,7 @@ ComparePane::ComparePane(views::CanvasView* shown, QWidget* parent)
     views::onLanguageChange(this, [this] { retranslate(); });
 }
 
-// The words lie over the canvas, so that both pictures stand at one height.
+// The words lie in a margin of each canvas, so that both pictures stand at one height.
 void ComparePane::resizeEvent(QResizeEvent* event) {
     QWidget::resizeEvent(event);
     const QSize close = close_->sizeHint();
@@ -50,6 +50,7 @@ void ComparePane::setMoment(const Moment& moment) {
     if (!moment.comparison) {
         if (isHidden()) return;
         shown_->setDifferences({});
+        shown_->setViewportMargins({});
         here_->hide();
         hide();
         return;
@@ -73,6 +74,9 @@ void ComparePane::setMoment(const Moment& moment) {
         here_->move(0, 4);
         here_->adjustSize();
     }
+    if (here_->isHidden())
+        for (views::CanvasView* view : {shown_, canvas_})
+            view->setViewportMargins(0, here_->height(), 0, 0);
     here_->show();
     words_->setText(say(moment.comparison->name, differences_ == 0
                                                      ? tr("no differences")
