@@ -6,12 +6,12 @@
 #include "app/console/commands.h"
 #include "app/platform/folders.h"
 #include "app/platform/process.h"
+#include "app/platform/wall_clock.h"
 #include "app/storage/snapshot_file.h"
 #include "store/member.h"
 
 #include <algorithm>
 #include <array>
-#include <chrono>
 #include <cstdio>
 
 namespace maqueta::app {
@@ -254,10 +254,9 @@ constexpr auto benches = std::to_array<Bench>({
 double secondsOf(const std::function<void()>& f, int times) {
     std::vector<double> taken;
     for (int i = 0; i < times; ++i) {
-        const auto began = std::chrono::steady_clock::now();
+        const auto began = WallClock::now();
         f();
-        taken.push_back(
-            std::chrono::duration<double>(std::chrono::steady_clock::now() - began).count());
+        taken.push_back(std::chrono::duration<double>(WallClock::now() - began).count());
     }
     std::nth_element(taken.begin(), taken.begin() + times / 2, taken.end());
     return taken[static_cast<std::size_t>(times / 2)];

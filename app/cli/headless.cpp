@@ -2,7 +2,6 @@
 
 #include "api/kinds/network/gateway_objects.h"
 #include "api/walk.h"
-#include "app/console/arguments.h"
 #include "app/console/output.h"
 #include "app/console/progress_line.h"
 #include "app/input/manifests.h"
@@ -57,6 +56,20 @@ std::string placesIn(const Script& script, const std::vector<int>& lines) {
 }
 
 } // namespace
+
+base::Result<HeadlessInput> headlessInput(const Arguments& arguments) {
+    const auto& files = arguments.positional();
+    HeadlessInput input{.file = files.empty() ? "" : files[0],
+                        .manifests = arguments.values("--apply"),
+                        .script = arguments.value("--script").value_or(""),
+                        .seed = {}};
+    if (const auto seed = arguments.value("--seed")) {
+        auto number = parseCount(*seed);
+        if (!number) return base::Error{"--seed: " + number.error().message};
+        input.seed = *number;
+    }
+    return input;
+}
 
 base::Result<HeadlessPlan> planHeadless(const HeadlessInput& input) {
     HeadlessPlan plan;

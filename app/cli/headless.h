@@ -2,6 +2,7 @@
 #pragma once
 
 #include "app/cli/script_run.h"
+#include "app/console/arguments.h"
 #include "document/document.h"
 #include "history/history.h"
 #include "manifest/review.h"
@@ -21,6 +22,8 @@ struct HeadlessInput {
     std::optional<std::uint64_t> seed;
     bool partOfWhole = false; // Other files may define the kinds that these manifests use.
 };
+// From the first positional argument, --apply, --script and --seed.
+base::Result<HeadlessInput> headlessInput(const Arguments& arguments);
 
 // Everything that was asked for, read and checked. Nothing has run yet.
 struct HeadlessPlan {

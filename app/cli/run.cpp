@@ -5,8 +5,8 @@
 #include "app/console/arguments.h"
 #include "app/console/commands.h"
 #include "app/console/output.h"
+#include "app/platform/wall_clock.h"
 
-#include <chrono>
 #include <cstdio>
 
 namespace maqueta::app {
@@ -61,32 +61,24 @@ int runCommand(const std::vector<std::string>& words) {
         return complainUsage("run", "--format is text or json, not \"" + format + "\"");
     auto length = sim::parseDuration(arguments->value("--for").value_or("10m"));
     if (!length) return complainUsage("run", "--for: " + length.error().message);
-    HeadlessInput input{.file =
-                            arguments->positional().empty() ? "" : arguments->positional().front(),
-                        .manifests = arguments->values("--apply"),
-                        .script = arguments->value("--script").value_or(""),
-                        .seed = {}};
-    if (const auto seed = arguments->value("--seed")) {
-        auto number = parseCount(*seed);
-        if (!number) return complainUsage("run", "--seed: " + number.error().message);
-        input.seed = *number;
-    }
+    const auto input = headlessInput(*arguments);
+    if (!input) return complainUsage("run", input.error().message);
     const auto out = arguments->value("--out");
     if (out)
         if (base::Status can = canBecomeDocument(*out); !can)
             return complain(can.error(), workFailed);
-    auto plan = planHeadless(input);
+    auto plan = planHeadless(*input);
     if (!plan) return complain(plan.error(), workFailed);
     if (base::Status fits = plan->script.fitsInto(*length, "--for"); !fits)
         return complain(fits.error(), workFailed);
-    const auto began = std::chrono::steady_clock::now();
+    const auto began = WallClock::now();
     history::History history = beginHistory(*plan).value();
     tellReview(plan->review, history.world());
     const sim::Time from = history.now();
     std::vector<RanCommand> commands;
     const auto checks = runPlan(history, *plan, *length, &commands);
     if (!checks) return complain(checks.error(), workFailed);
-    const std::chrono::duration<double> wall = std::chrono::steady_clock::now() - began;
+    const std::chrono::duration<double> wall = WallClock::now() - began;
     const base::Json result = summaryOf(history, {.seed = plan->document.seed,
                                                   .length = *length,
                                                   .wallSeconds = wall.count(),

@@ -1,13 +1,12 @@
 #include "app/cli/served.h"
 
 #include "app/console/arguments.h"
+#include "app/platform/wall_clock.h"
 
 #include <algorithm>
 
 namespace maqueta::app {
 namespace {
-
-using Clock = std::chrono::steady_clock;
 
 // How often the clock moves on: often enough for the eye that follows a watch, and more often while
 // a client waits for the cluster's answer.
@@ -55,9 +54,9 @@ void ServedHistory::run(ApiHandler& handler, RequestQueue& requests, platform::W
         return sim::nanoseconds(static_cast<std::int64_t>(seconds * speed * 1e9));
     };
     sim::Time due = history_.now();
-    Clock::time_point before = Clock::now();
+    WallClock::time_point before = WallClock::now();
     while (!signals.came()) {
-        const Clock::time_point now = Clock::now();
+        const WallClock::time_point now = WallClock::now();
         due = due + length(std::chrono::duration<double>(now - before).count());
         due = std::min({due, history_.now() + length(mostBehindSeconds), last});
         before = now;

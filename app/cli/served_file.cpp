@@ -42,16 +42,15 @@ ServedFile::ServedFile(std::string path, const std::string& opened, document::Do
 }
 
 void ServedFile::keepCopy(const history::History& history) {
-    using Steady = std::chrono::steady_clock;
-    const Steady::time_point began = Steady::now();
+    const WallClock::time_point began = WallClock::now();
     if (began < due_) return;
     document_.journal = history.journal();
     document_.cursor = history.now();
     const base::Status written = writeRecoveryCopy(copy_.path(), document_);
     if (!written && !copyFails_) tellOfFile("no recovery copy is kept: " + written.error().text());
     copyFails_ = !written;
-    due_ = began + std::max<Steady::duration>(recoveryCopyEvery,
-                                              (Steady::now() - began) * servingPerCopying);
+    due_ = began + std::max<WallClock::duration>(recoveryCopyEvery,
+                                                 (WallClock::now() - began) * servingPerCopying);
 }
 
 int ServedFile::save(history::History& history) {

@@ -2,6 +2,7 @@
 // runs, the file at the end, and another place when that file cannot be written.
 #pragma once
 
+#include "app/platform/wall_clock.h"
 #include "app/storage/recovery_copy.h"
 #include "history/history.h"
 
@@ -25,7 +26,7 @@ private:
     document::Document document_;
     RecoveryCopy copy_;
     std::shared_ptr<CopyLock> recovered_; // the copy of an earlier run that this one goes on from
-    std::chrono::steady_clock::time_point due_;
+    WallClock::time_point due_;
     bool copyFails_ = false;
 };
 

@@ -86,23 +86,16 @@ int saveToFile(const std::vector<std::string>& words) {
     const auto at = arguments->value("--at");
     auto length = sim::parseDuration(at.value_or("5m"));
     if (!length) return wrongWay("--at: " + length.error().message);
-    HeadlessInput input{.file = files.empty() ? "" : files[0],
-                        .manifests = arguments->values("--apply"),
-                        .script = arguments->value("--script").value_or(""),
-                        .seed = {}};
-    if (const auto seed = arguments->value("--seed")) {
-        auto number = parseCount(*seed);
-        if (!number) return wrongWay("--seed: " + number.error().message);
-        input.seed = *number;
-    }
-    auto plan = planHeadless(input);
+    const auto input = headlessInput(*arguments);
+    if (!input) return wrongWay(input.error().message);
+    auto plan = planHeadless(*input);
     if (!plan) return complain(plan.error(), workFailed);
     if (base::Status fits = plan->script.fitsInto(*length, "--at"); !fits)
         return complain(fits.error(), workFailed);
     history::History history = beginHistory(*plan).value();
     tellReview(plan->review, history.world());
     const bool ownMoment =
-        !input.file.empty() && input.manifests.empty() && input.script.empty() && !at;
+        !input->file.empty() && input->manifests.empty() && input->script.empty() && !at;
     std::vector<Checked> checks;
     if (!ownMoment) {
         auto run = runPlan(history, *plan, *length);

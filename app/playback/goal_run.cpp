@@ -1,9 +1,9 @@
 #include "app/playback/goal_run.h"
 
+#include "app/platform/wall_clock.h"
 #include "app/playback/until/goal_search.h"
 
 #include <algorithm>
-#include <chrono>
 
 namespace maqueta::app {
 namespace {
@@ -23,8 +23,8 @@ GoalRun::GoalRun(const Goal& goal, const history::History& history)
 
 GoalRun::State GoalRun::search(history::History& history) {
     if (!search_) search_ = std::make_shared<GoalSearch>(*goal_.expected, history, longestWait);
-    const auto until = std::chrono::steady_clock::now() + workATick;
-    while (!search_->over() && std::chrono::steady_clock::now() < until) search_->step(history);
+    const auto until = WallClock::now() + workATick;
+    while (!search_->over() && WallClock::now() < until) search_->step(history);
     if (!search_->over()) return State::Runs;
     if (!search_->met()) return State::Missed;
     limit_ = search_->reached();
@@ -36,8 +36,8 @@ GoalRun::State GoalRun::search(history::History& history) {
 GoalRun::State GoalRun::work(Lookahead& lookahead, history::History& history) {
     if (goal_.expected)
         if (const State state = search(history); state != State::Arrived) return state;
-    const auto until = std::chrono::steady_clock::now() + workATick;
-    const auto inTime = [&] { return std::chrono::steady_clock::now() < until; };
+    const auto until = WallClock::now() + workATick;
+    const auto inTime = [&] { return WallClock::now() < until; };
     const auto look = [this](const cluster::Beat& beat) {
         if (found_ || !sees(beat)) return;
         found_ = beat.at;

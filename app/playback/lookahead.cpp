@@ -1,7 +1,8 @@
 #include "app/playback/lookahead.h"
 
+#include "app/platform/wall_clock.h"
+
 #include <algorithm>
-#include <chrono>
 
 namespace maqueta::app {
 namespace {
@@ -55,10 +56,10 @@ void Lookahead::runTo(history::History& history, sim::Time until, const Seen& se
 }
 
 bool Lookahead::runAhead(history::History& history, double movie) {
-    const auto begin = std::chrono::steady_clock::now();
+    const auto begin = WallClock::now();
     const sim::Time farthest = history.now() + farthestAhead;
     while (film().fixedEnd() < movie && world_.now() < farthest) {
-        if (std::chrono::steady_clock::now() - begin >= workAhead) return false;
+        if (WallClock::now() - begin >= workAhead) return false;
         runTo(history, std::min(farthest, world_.now() + slice));
     }
     return true;

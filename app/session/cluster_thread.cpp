@@ -79,9 +79,9 @@ void ClusterThread::whenIdle(std::function<void()> then, std::optional<std::uint
 }
 
 void ClusterThread::run() {
-    auto last = Clock::now();
+    auto last = WallClock::now();
     auto nextFrame = last;
-    std::optional<Clock::duration> interval;
+    std::optional<WallClock::duration> interval;
     for (;;) {
         std::deque<Command> commands;
         std::optional<double> scrub;
@@ -106,7 +106,7 @@ void ClusterThread::run() {
             if (player_->scrub(*scrub, &newerScrub_)) dirty_ = true;
         });
         if (dirty_) pacer_.noteChange();
-        const auto now = Clock::now();
+        const auto now = WallClock::now();
         const auto before = std::exchange(interval, pacer_.interval(activity()));
         if (!interval) continue;
         // After a rest the film goes on from what was seen last.
@@ -146,7 +146,7 @@ void ClusterThread::tick(double ms) {
     for (SessionService* service : services_) service->afterTick();
     tellEditAnswers();
     if (dirty_ && std::ranges::none_of(services_, &SessionService::holdsPictureBack)) publish();
-    if (Clock::now() - refreshed_ >= betweenRefreshes) refresh();
+    if (WallClock::now() - refreshed_ >= betweenRefreshes) refresh();
 }
 
 std::shared_ptr<Moment> ClusterThread::moment() {
@@ -175,7 +175,7 @@ void ClusterThread::publish() {
 }
 
 void ClusterThread::refresh() {
-    refreshed_ = Clock::now();
+    refreshed_ = WallClock::now();
     for (SessionService* service : services_) service->refresh(*player_);
 }
 

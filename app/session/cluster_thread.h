@@ -54,8 +54,6 @@ public:
     void languageChanged();
 
 private:
-    using Clock = FramePacer::Clock;
-
     void run();
     Activity activity() const;
     // After an exception the film pauses and the person is told. The cluster stays.
@@ -80,7 +78,7 @@ private:
     // Used by the thread alone.
     std::unique_ptr<Player> player_;
     std::vector<SessionService*> services_;
-    Clock::time_point refreshed_;
+    WallClock::time_point refreshed_;
     bool dirty_ = false;
     // How many of History::refusedActs() were reported to the user.
     std::size_t toldRefused_ = 0;

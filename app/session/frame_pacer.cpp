@@ -22,7 +22,7 @@ constexpr std::chrono::minutes restDespiteEventsAfter{2};
 } // namespace
 
 void FramePacer::noteInput() {
-    const Clock::time_point now = Clock::now();
+    const WallClock::time_point now = WallClock::now();
     if (now - input_.exchange(now) >= restAfter) wake_();
 }
 
@@ -32,7 +32,7 @@ bool FramePacer::eventFilter(QObject*, QEvent* event) {
     if (type == QEvent::HoverMove || type == QEvent::ShortcutOverride) noteInput();
     if (type == QEvent::Hide || type == QEvent::Show) hidden_ = type == QEvent::Hide;
     if (type == QEvent::Show) {
-        input_ = Clock::now();
+        input_ = WallClock::now();
         wake_();
     }
     return false;
@@ -44,16 +44,16 @@ void FramePacer::noteFrame() {
     frameSeconds_ += (taken - frameSeconds_) / 16;
 }
 
-std::optional<FramePacer::Clock::duration> FramePacer::interval(Activity activity) const {
-    const Clock::time_point now = Clock::now();
+std::optional<WallClock::duration> FramePacer::interval(Activity activity) const {
+    const WallClock::time_point now = WallClock::now();
     if (activity == Activity::Work || now - changed_ < ticksAfterChange) return frameTime;
     if (activity == Activity::None) return std::nullopt;
     if (hidden_) return hiddenInterval;
-    const Clock::duration untouched = now - std::max(changed_, input_.load());
+    const WallClock::duration untouched = now - std::max(changed_, input_.load());
     if (activity == Activity::Lesson || untouched < restAfter ||
         (activity == Activity::Events && untouched < restDespiteEventsAfter))
         return frameTime;
-    return duration_cast<Clock::duration>(std::chrono::duration<double>(
+    return duration_cast<WallClock::duration>(std::chrono::duration<double>(
         std::clamp(frameSeconds_ / coreShareAtRest, shortestRestSeconds, longestRestSeconds)));
 }
 

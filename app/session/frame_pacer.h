@@ -7,12 +7,12 @@
 // cluster and computer. Playback keeps its speed at every rate.
 #pragma once
 
+#include "app/platform/wall_clock.h"
 #include "app/playback/activity.h"
 
 #include <QObject>
 
 #include <atomic>
-#include <chrono>
 #include <functional>
 #include <optional>
 
@@ -20,7 +20,6 @@ namespace maqueta::app {
 
 class FramePacer final : public QObject {
 public:
-    using Clock = std::chrono::steady_clock;
     static constexpr std::chrono::microseconds frameTime{16'667};
     static constexpr std::chrono::seconds restAfter{10};
 
@@ -31,16 +30,16 @@ public:
     bool eventFilter(QObject* watched, QEvent* event) override;
 
     // Only the cluster's thread calls these.
-    void noteChange() { changed_ = Clock::now(); }
+    void noteChange() { changed_ = WallClock::now(); }
     void noteFrame();
     // Returns nothing when no tick is needed.
-    std::optional<Clock::duration> interval(Activity activity) const;
+    std::optional<WallClock::duration> interval(Activity activity) const;
 
 private:
     std::function<void()> wake_;
     std::atomic<bool> hidden_ = false;
-    std::atomic<Clock::time_point> input_;
-    Clock::time_point changed_;
+    std::atomic<WallClock::time_point> input_;
+    WallClock::time_point changed_;
     double processSeconds_ = 0;
     double frameSeconds_ = 0; // moving average of the processor time of a frame, on all threads
 };

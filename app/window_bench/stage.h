@@ -1,6 +1,7 @@
 // The fixture on which the benchmarks measure the real window.
 #pragma once
 
+#include "app/platform/wall_clock.h"
 #include "app/window/main_window.h"
 #include "app/window/window.h"
 #include "document/document.h"
@@ -11,11 +12,7 @@
 #include <QTimer>
 #include <QWindow>
 
-#include <chrono>
-
 namespace maqueta::app {
-
-using WallClock = std::chrono::steady_clock;
 
 inline constexpr QSize fullHd(1920, 1080);
 inline constexpr int timeoutMs = 30'000;

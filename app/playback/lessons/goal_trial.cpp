@@ -1,9 +1,9 @@
 #include "app/playback/lessons/goal_trial.h"
 
+#include "app/platform/wall_clock.h"
 #include "app/server/handler/leases.h"
 
 #include <algorithm>
-#include <chrono>
 
 namespace maqueta::app {
 namespace {
@@ -62,11 +62,9 @@ bool GoalTrial::work(const history::History& history, bool rests) {
     }
     if (!running_) return false;
     const std::size_t survived = running_->survived();
-    const auto until =
-        std::chrono::steady_clock::now() + (rests ? trialWorkResting : trialWorkPlaying);
+    const auto until = WallClock::now() + (rests ? trialWorkResting : trialWorkPlaying);
     while (!running_->work(trialSlice))
-        if (std::chrono::steady_clock::now() >= until)
-            return begins || running_->survived() != survived;
+        if (WallClock::now() >= until) return begins || running_->survived() != survived;
     const bool same = verdict_ && verdict_->failure.has_value() == running_->failure().has_value();
     verdict_ = TrialResult{begun_, running_->losses(), running_->failure(),
                            same ? verdict_->since : begun_.at};

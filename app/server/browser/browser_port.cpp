@@ -125,7 +125,7 @@ void BrowserPort::ask(ServedCluster& cluster, RequestNumber number, const HttpRe
                                                          : done.error().sentence);
     const std::uint16_t followed = cluster.world().traffic()->followed;
     waiting_[number] = {.began = cluster.history().now(),
-                        .asked = std::chrono::steady_clock::now(),
+                        .asked = WallClock::now(),
                         .followed = followed != before ? followed : std::uint16_t{0},
                         .shownAsPage = headerText(request, "Sec-Fetch-Dest") == "document"};
 }
@@ -134,7 +134,7 @@ std::optional<HttpResponse> BrowserPort::answerFor(const cluster::World& world,
                                                    RequestNumber number,
                                                    const Waiting& waiting) const {
     using Fate = shell::DialResult::Fate;
-    if (std::chrono::steady_clock::now() > waiting.asked + patienceOfPort)
+    if (WallClock::now() > waiting.asked + patienceOfPort)
         return pages_.failure(
             504,
             {MAQUETA_TEXT("Refusals", "playback was stopped while the request was on its way")});

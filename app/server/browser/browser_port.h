@@ -10,6 +10,7 @@
 // 8 MiB, because all requests stay in the document.
 #pragma once
 
+#include "app/platform/wall_clock.h"
 #include "app/server/browser/browser_pages.h"
 #include "app/server/handler/api_handler.h"
 #include "app/server/handler/jump_detector.h"
@@ -35,7 +36,7 @@ public:
 private:
     struct Waiting {
         sim::Time began;
-        std::chrono::steady_clock::time_point asked;
+        WallClock::time_point asked;
         std::uint16_t followed = 0; // 0 for a page's resources.
         bool shownAsPage = false;
     };

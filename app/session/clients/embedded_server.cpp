@@ -51,12 +51,12 @@ void EmbeddedServer::attend(Player& player) {
 }
 
 void EmbeddedServer::pace(Player& player) {
-    const Clock::time_point now = Clock::now();
-    const Clock::duration since = now - std::exchange(paced_, now);
+    const WallClock::time_point now = WallClock::now();
+    const WallClock::duration since = now - std::exchange(paced_, now);
     const bool waits = handler_->waiting() > 0;
-    story_ = waits ? std::max(story_ - since, Clock::duration{})
-                   : std::min<Clock::duration>(story_ + since / calmForStory, longestStory);
-    player.setAwaited(waits && (story_ == Clock::duration{} || !player.playing()));
+    story_ = waits ? std::max(story_ - since, WallClock::duration{})
+                   : std::min<WallClock::duration>(story_ + since / calmForStory, longestStory);
+    player.setAwaited(waits && (story_ == WallClock::duration{} || !player.playing()));
 }
 
 ServedCluster::Time EmbeddedServer::time() const {

@@ -7,6 +7,7 @@
 // requests of a `helm install`, the cluster runs at clock speed until the answer.
 #pragma once
 
+#include "app/platform/wall_clock.h"
 #include "app/playback/player.h"
 #include "app/server/handler/api_handler.h"
 #include "app/server/handler/jump_detector.h"
@@ -14,7 +15,6 @@
 #include "app/server/transport/listener.h"
 #include "app/server/transport/request_queue.h"
 
-#include <chrono>
 #include <functional>
 #include <memory>
 #include <optional>
@@ -43,16 +43,14 @@ public:
     Time time() const override;
 
 private:
-    using Clock = std::chrono::steady_clock;
-
     EmbeddedServer(Player& player, std::function<void()> wake);
     void pace(Player& player);
 
     Player* player_;
     RequestQueue requests_;
     std::optional<JumpDetector> seen_;
-    Clock::time_point paced_ = Clock::now();
-    Clock::duration story_; // how much longer clients wait for playback to show their requests
+    WallClock::time_point paced_ = WallClock::now();
+    WallClock::duration story_; // how much longer clients wait for playback to show their requests
     std::unique_ptr<Listener> listener_;
     std::unique_ptr<ApiHandler> handler_;
     std::optional<Kubeconfig> kubeconfig_;

@@ -20,10 +20,10 @@ constexpr auto workWhilePaused = std::chrono::milliseconds(40);
 constexpr auto betweenPicturesWhileWinding = std::chrono::milliseconds(700);
 
 template <class Work>
-bool finishes(Work& work, std::chrono::steady_clock::time_point deadline) {
+bool finishes(Work& work, WallClock::time_point deadline) {
     do {
         if (work.work(eventsInAStep)) return true;
-    } while (std::chrono::steady_clock::now() < deadline);
+    } while (WallClock::now() < deadline);
     return false;
 }
 
@@ -186,8 +186,7 @@ bool WhatIfEngine::work() {
     if (search_ && branch_.actsOfToday() != searchedAfter_) search();
     // A fit belongs to the answer, but the search gives way to a run that somebody waits for.
     if (!player_.runsToGoal() || trial_ || run_ || fitRun_)
-        workUntil(std::chrono::steady_clock::now() +
-                  (player_.playing() ? workWhilePlaying : workWhilePaused));
+        workUntil(WallClock::now() + (player_.playing() ? workWhilePlaying : workWhilePaused));
     views::WhatIfState next = state();
     next.speaks = told_ && told_->speaks;
     return !told_ || next != *told_;
@@ -313,7 +312,7 @@ std::optional<views::Caption> WhatIfEngine::captionFor(const views::WhatIfState&
 }
 
 bool WhatIfEngine::holdsPictureBack() const {
-    return windsToEnd_ && player_.runsToGoal() && std::chrono::steady_clock::now() < nextPicture_;
+    return windsToEnd_ && player_.runsToGoal() && WallClock::now() < nextPicture_;
 }
 
 void WhatIfEngine::addTo(Moment& moment) {
@@ -327,7 +326,7 @@ void WhatIfEngine::addTo(Moment& moment) {
         if (!end_ || end_->scope != scope) end_ = pictureInScope(*afterwards_, scope);
         next.winding = hundredthsOf(moment.run->part);
         next.end = end_;
-        nextPicture_ = std::chrono::steady_clock::now() + betweenPicturesWhileWinding;
+        nextPicture_ = WallClock::now() + betweenPicturesWhileWinding;
     }
     if (const std::optional<views::Caption> caption = captionFor(next)) {
         moment.frame.caption = *caption;

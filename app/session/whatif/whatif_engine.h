@@ -6,14 +6,13 @@
 // does not repeat the question. An answer is not saved; a document keeps only its branch.
 #pragma once
 
+#include "app/platform/wall_clock.h"
 #include "app/playback/moment.h"
 #include "app/session/whatif/whatif_branch.h"
 #include "cluster/world.h"
 #include "views/whatif/whatif_state.h"
 #include "whatif/run.h"
 #include "whatif/weak_spots/search.h"
-
-#include <chrono>
 
 namespace maqueta::app {
 
@@ -51,7 +50,7 @@ public:
     void addTo(Moment& moment);
 
 private:
-    using Deadline = std::chrono::steady_clock::time_point;
+    using Deadline = WallClock::time_point;
     // Computed from the branch's actions, so Undo brings results back. Time outdates nothing.
     bool outdated() const;
     bool answered() const { return known_.answer && !outdated(); }
