@@ -28,7 +28,7 @@ maqueta_unit(model      lessons     cold   model/lessons model/whatif/weak_spots
                                            model/application/wiring model/diagram/export model/diagram/notes)
 
 maqueta_unit(views      canvas      hot    views/canvas views/style views/canvas/controls/subject_tabs.cpp
-                                           views/canvas/controls/subject_tabs.h)
+                                           views/canvas/controls/subject_tabs.h views/export/gif.cpp)
 maqueta_unit(views      panels      cold   views)
 maqueta_unit(views      editor      cold   views/editor views/export views/left_out views/canvas/drag
                                            views/canvas/wiring views/canvas/controls views/canvas/notes
