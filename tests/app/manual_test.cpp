@@ -107,7 +107,7 @@ private Q_SLOTS:
         const QStringList lines =
             commandsOf("Try:\n\n    maqueta run \\\n      --no-such-flag\n\n```\n\n    no\n```\n");
         QCOMPARE(lines.size(), 1);
-        QVERIFY(ReaderTerminal().failureOf(lines[0]).contains("there is no option --no-such-flag"));
+        QVERIFY(ReaderTerminal().failureOf(lines[0]).contains("unknown option --no-such-flag"));
     }
 };
 

@@ -48,7 +48,9 @@ ManualBox::ManualBox(QString language, QWidget* parent)
     for (const auto& link :
          QRegularExpression(R"(\| \[.*?([\w-]+\.md)\))").globalMatch(markdownOf("README.md")))
         addPage(link.captured(1));
-    connect(search_, &QLineEdit::textChanged, this, &ManualBox::filter);
+    typing_.setSingleShot(true);
+    connect(search_, &QLineEdit::textChanged, this, [this] { typing_.start(250); });
+    connect(&typing_, &QTimer::timeout, this, &ManualBox::filter);
     connect(contents_, &QTreeWidget::currentItemChanged, this, &ManualBox::showSection);
     connect(text_, &QTextBrowser::anchorClicked, this, &ManualBox::follow);
     show(); // The pictures need the width.
@@ -76,16 +78,25 @@ void ManualBox::follow(const QUrl& link) {
     const auto anchorOf = [](const QString& heading) {
         return heading.toLower().replace(' ', '-').remove(QRegularExpression(R"([^\pL\d_-])"));
     };
-    const QVariant page =
-        link.path().isEmpty() ? text_->property("page") : QVariant(link.fileName());
-    search_->clear();
+    const QString page = link.path().isEmpty() ? page_ : link.fileName();
+    if (!search_->text().isEmpty()) {
+        search_->clear();
+        filter();
+    }
     for (QTreeWidgetItemIterator row(contents_); *row; ++row)
         if ((*row)->data(0, PageRole) == page &&
             (!link.hasFragment() || anchorOf((*row)->text(0)) == link.fragment()))
-            return contents_->setCurrentItem(*row);
+            return select(*row);
+}
+
+// Shows the row's section even if it is the current row already.
+void ManualBox::select(QTreeWidgetItem* row) {
+    contents_->setCurrentItem(row);
+    showSection(row);
 }
 
 void ManualBox::filter() {
+    typing_.stop();
     const QString letters = search_->text().trimmed();
     QTreeWidgetItem* best = nullptr;
     for (QTreeWidgetItemIterator rows(contents_); QTreeWidgetItem* row = *rows; ++rows) {
@@ -98,31 +109,35 @@ void ManualBox::filter() {
         if (!best || (fitness(letters, row->text(0)) >= 0 && fitness(letters, best->text(0)) < 0))
             best = row;
     }
-    contents_->setCurrentItem(best);
-    showSection(best);
+    select(best);
+}
+
+void ManualBox::showPage(const QString& page) {
+    if (std::exchange(page_, page) == page) return;
+    text_->setMarkdown(page.isEmpty() ? tr("No page has these words.") : markdownOf(page));
+    // Qt's Markdown leaves no room between paragraphs or in cells.
+    QTextCursor cursor(text_->document());
+    cursor.beginEditBlock();
+    do {
+        QTextBlockFormat format = cursor.blockFormat();
+        if (QTextTable* table = cursor.currentTable()) {
+            QTextTableFormat cells = table->format();
+            cells.setCellPadding(4);
+            cells.setTopMargin(8);
+            cells.setBorderCollapse(true);
+            table->setFormat(cells);
+        } else if (!format.hasProperty(QTextFormat::BlockCodeLanguage)) {
+            format.setTopMargin(format.headingLevel() > 1 ? 22 : 6);
+            format.setBottomMargin(6);
+            cursor.setBlockFormat(format);
+        }
+    } while (cursor.movePosition(QTextCursor::NextBlock));
+    cursor.endEditBlock();
 }
 
 void ManualBox::showSection(const QTreeWidgetItem* row) {
-    if (!row) return text_->setText(tr("No page has these words."));
-    text_->setProperty("page", row->data(0, PageRole));
-    text_->setMarkdown(markdownOf(row->data(0, PageRole).toString()));
-    QTextDocument* page = text_->document();
-    // Markdown brings no room around headings or in cells.
-    QTextCursor wanted(page);
-    for (QTextBlock block = page->begin(); block.isValid(); block = block.next()) {
-        QTextCursor cursor(block);
-        if (QTextTable* table = cursor.currentTable()) {
-            QTextTableFormat format = table->format();
-            format.setCellPadding(4);
-            format.setBorderCollapse(true);
-            if (format != table->format()) table->setFormat(format);
-        }
-        QTextBlockFormat format = block.blockFormat();
-        if (format.headingLevel() < 2) continue;
-        format.setTopMargin(20);
-        cursor.setBlockFormat(format);
-        if (block.text() == row->text(0)) wanted = cursor;
-    }
+    showPage(row ? row->data(0, PageRole).toString() : QString());
+    const QTextDocument* page = text_->document();
     QList<QTextEdit::ExtraSelection> hits;
     QTextCharFormat marked;
     marked.setBackground(Qt::yellow);
@@ -133,7 +148,9 @@ void ManualBox::showSection(const QTreeWidgetItem* row) {
     text_->setExtraSelections(hits);
     // Coming from the end, the heading stops at the top.
     text_->moveCursor(QTextCursor::End);
-    text_->setTextCursor(wanted);
+    for (QTextBlock block = page->begin(); row && block.isValid(); block = block.next())
+        if (block.blockFormat().headingLevel() > 0 && block.text() == row->text(0))
+            return text_->setTextCursor(QTextCursor(block));
 }
 
 } // namespace maqueta::app

@@ -24,6 +24,27 @@ QString asCode(const QString& text) {
     return "```\n" + text.trimmed() + "\n```\n\n";
 }
 
+constexpr const char* referenceOpening = R"(# Reference
+
+This page is generated from the program. [Command line](command-line.md) has examples.
+
+## Names in scripts and flags
+
+Scripts, flags and files use a few names that differ from those in the window.
+
+| Name | Meaning | Example |
+|---|---|---|
+| act | action | `"act": "power-off"`, `--help-acts` |
+| heal | repair | `"act": "heal-everything"` |
+| subject | view | `--subject traffic` |
+| film | animation | `--film 8s` |
+| beat | step of a simulation or lesson | `"beats"` in a lesson file |
+| document | simulation file (`.maqueta`) | `--no-document` |
+| hand-in | submission | `"handIn"` in a submitted file |
+| remedies | suggested fixes | `--remedies fixes.yaml` |
+
+)";
+
 QString referenceOfCommands() {
     const QString overview = printedBy({"--help"});
     QString page = "## Commands\n\n" + asCode(overview);
@@ -88,11 +109,11 @@ class ManualBoxTest : public QObject {
         return unknown;
     }
     QString reference() const {
-        QString page = "# Reference\n\nThis page is generated from the program. [Command "
-                       "line](command-line.md) has examples, and explains the names that scripts "
-                       "and flags use.\n\n## Menus\n\n| Entry | Keys |\n|---|---|\n";
-        for (const QStringList& entry : menuEntries())
-            page += "| " + entry.join(" | ") + " |\n";
+        QString page = referenceOpening + QString("## Menus\n\n| Entry | Keys |\n|---|---|\n");
+        const QList<QStringList> entries = menuEntries();
+        for (qsizetype i = 0; i < entries.size(); ++i)
+            if (!entries.value(i + 1).value(0).startsWith(entries[i][0] + " > ")) // Not a submenu.
+                page += "| " + entries[i].join(" | ") + " |\n";
         page += "\n## Other keys\n\n| Keys | What they do |\n|---|---|\n";
         for (const app::Action& row : stage_.window().registry().table())
             if (row.kind == app::Action::Kind::ViewKeys)
@@ -158,12 +179,12 @@ private Q_SLOTS:
         QTest::keyClicks(search, "grade class");
         QTest::keyClick(search, Qt::Key_Return);
         QVERIFY(box->isVisible());
-        QCOMPARE(heading(box), "Grade a class");
+        QTRY_COMPARE_WITH_TIMEOUT(heading(box), "Grade a class", tests::waitMs);
         QVERIFY(text->viewport()->rect().contains(text->cursorRect()));
         QVERIFY(!text->extraSelections().isEmpty());
 
         QTest::keyClicks(search, " xyzzy");
-        QCOMPARE(text->toPlainText(), "No page has these words.");
+        QTRY_COMPARE_WITH_TIMEOUT(text->toPlainText(), "No page has these words.", tests::waitMs);
 
         Q_EMIT text->anchorClicked(QUrl("window.md#symbols"));
         QCOMPARE(heading(box), "Symbols");
