@@ -53,8 +53,7 @@ int windowCommand(const std::vector<std::string>& words) {
     for (const std::string& word : words) paths << QString::fromStdString(word);
     const bool several = paths.size() > 1;
     if (several && !holdHandIns(paths))
-        return complainUsage("", "one FILE at most, unless they are hand-ins; " + words[1] +
-                                     " is more");
+        return complainUsage("", "give one FILE, or only submissions: unexpected " + words[1]);
     // Qt itself would end the program without a word that helps.
     if (!platform::hasDisplay() && !qEnvironmentVariableIsSet("QT_QPA_PLATFORM"))
         return complain({.message =

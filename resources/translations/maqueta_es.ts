@@ -8522,7 +8522,7 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la reproducci
     </message>
     <message>
         <source>Time</source>
-        <translation>Hora</translation>
+        <translation>Tiempo</translation>
     </message>
     <message>
         <source>Run until</source>
@@ -12183,10 +12183,6 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la reproducci
         <translation>esto es un manifiesto, no un archivo de simulación de Maqueta: aplícalo a un clúster</translation>
     </message>
     <message>
-        <source>this was read out of a cluster and is not a Maqueta simulation file. It becomes one by: maqueta import {file} --out FILE. Where that cluster&apos;s scheduler puts a pod is said by: maqueta explain --cluster {file} --pod POD</source>
-        <translation>esto se leyó de un clúster y no es un archivo de simulación de Maqueta. Se convierte en uno con: maqueta import {file} --out ARCHIVO. Dónde pone un pod el scheduler de ese clúster lo dice: maqueta explain --cluster {file} --pod POD</translation>
-    </message>
-    <message>
         <source>there is no action called &quot;{name}&quot;</source>
         <translation>no hay ninguna acción llamada &quot;{name}&quot;</translation>
     </message>
@@ -12273,6 +12269,10 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la reproducci
     <message>
         <source>playback was stopped while the request was on its way</source>
         <translation>la reproducción se detuvo mientras la petición estaba en camino</translation>
+    </message>
+    <message>
+        <source>this is a dump of a cluster, not a Maqueta simulation file. To import it: maqueta import {file} --out FILE. To see where a pod would go: maqueta explain --cluster {file} --pod POD</source>
+        <translation>esto es un volcado de un clúster, no un archivo de simulación de Maqueta. Para importarlo: maqueta import {file} --out ARCHIVO. Para ver adónde iría un pod: maqueta explain --cluster {file} --pod POD</translation>
     </message>
 </context>
 <context>
@@ -14296,6 +14296,10 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la reproducci
     <message>
         <source>The deleted pods are gone, and nothing replaces them.</source>
         <translation>Los pods borrados ya no están, y nada los sustituye.</translation>
+    </message>
+    <message>
+        <source>It is not over yet: the cluster is reacting.</source>
+        <translation>Aún no ha terminado: el clúster está reaccionando.</translation>
     </message>
 </context>
 <context>
@@ -17499,10 +17503,6 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la reproducci
 <context>
     <name>maqueta::app::Help</name>
     <message>
-        <source>Keys</source>
-        <translation>Teclas</translation>
-    </message>
-    <message>
         <source>All symbols</source>
         <translation>Todos los símbolos</translation>
     </message>
@@ -17515,11 +17515,19 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la reproducci
         <translation>Acerca de Maqueta</translation>
     </message>
     <message>
+        <source>Manual</source>
+        <translation>Manual</translation>
+    </message>
+    <message>
+        <source>Keyboard shortcuts</source>
+        <translation>Atajos de teclado</translation>
+    </message>
+    <message>
         <source>Maqueta %1
-A working scale model of a Kubernetes cluster.
+A visual simulator of a Kubernetes cluster.
 GPL-3.0-or-later</source>
         <translation>Maqueta %1
-Una maqueta que funciona de un clúster de Kubernetes.
+Un simulador visual de un clúster de Kubernetes.
 GPL-3.0-or-later</translation>
     </message>
 </context>
@@ -17793,6 +17801,25 @@ GPL-3.0-or-later</translation>
     <message>
         <source>The cluster</source>
         <translation>El clúster</translation>
+    </message>
+</context>
+<context>
+    <name>maqueta::app::ManualBox</name>
+    <message>
+        <source>Search the manual</source>
+        <translation>Buscar en el manual</translation>
+    </message>
+    <message>
+        <source>Manual</source>
+        <translation>Manual</translation>
+    </message>
+    <message>
+        <source>Contents</source>
+        <translation>Contenido</translation>
+    </message>
+    <message>
+        <source>No page has these words.</source>
+        <translation>Ninguna página tiene estas palabras.</translation>
     </message>
 </context>
 <context>
@@ -19922,49 +19949,6 @@ GPL-3.0-or-later</translation>
     </message>
 </context>
 <context>
-    <name>maqueta::views::StudentActionList</name>
-    <message>
-        <source>Answered “%1”</source>
-        <translation>Respondió «%1»</translation>
-    </message>
-    <message>
-        <source>right</source>
-        <translation>correcto</translation>
-    </message>
-    <message>
-        <source>not right</source>
-        <translation>incorrecto</translation>
-    </message>
-    <message>
-        <source>Opened hint %1 for goal %2</source>
-        <translation>Abrió la pista %1 del objetivo %2</translation>
-    </message>
-    <message>
-        <source>Opened hint %1</source>
-        <translation>Abrió la pista %1</translation>
-    </message>
-    <message>
-        <source>goal %1</source>
-        <translation>objetivo %1</translation>
-    </message>
-    <message>
-        <source>goals %1</source>
-        <translation>objetivos %1</translation>
-    </message>
-    <message>
-        <source>rule broken</source>
-        <translation>regla rota</translation>
-    </message>
-    <message>
-        <source>1 error</source>
-        <translation>1 error</translation>
-    </message>
-    <message>
-        <source>%1 errors</source>
-        <translation>%1 errores</translation>
-    </message>
-</context>
-<context>
     <name>maqueta::views::Dock</name>
     <message>
         <source>Move below</source>
@@ -21715,6 +21699,49 @@ GPL-3.0-or-later</translation>
     <message>
         <source>Paste</source>
         <translation>Pegar</translation>
+    </message>
+</context>
+<context>
+    <name>maqueta::views::StudentActionList</name>
+    <message>
+        <source>Answered “%1”</source>
+        <translation>Respondió «%1»</translation>
+    </message>
+    <message>
+        <source>right</source>
+        <translation>correcto</translation>
+    </message>
+    <message>
+        <source>not right</source>
+        <translation>incorrecto</translation>
+    </message>
+    <message>
+        <source>Opened hint %1 for goal %2</source>
+        <translation>Abrió la pista %1 del objetivo %2</translation>
+    </message>
+    <message>
+        <source>Opened hint %1</source>
+        <translation>Abrió la pista %1</translation>
+    </message>
+    <message>
+        <source>goal %1</source>
+        <translation>objetivo %1</translation>
+    </message>
+    <message>
+        <source>goals %1</source>
+        <translation>objetivos %1</translation>
+    </message>
+    <message>
+        <source>rule broken</source>
+        <translation>regla rota</translation>
+    </message>
+    <message>
+        <source>1 error</source>
+        <translation>1 error</translation>
+    </message>
+    <message>
+        <source>%1 errors</source>
+        <translation>%1 errores</translation>
     </message>
 </context>
 <context>

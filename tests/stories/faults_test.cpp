@@ -318,7 +318,7 @@ private Q_SLOTS:
              "between 1 and 100"},
             {cluster::InjectFault{
                  {.kind = FaultKind::Loss, .machine = "worker-1", .other = "worker-1"}},
-             "another one"},
+             "two different machines"},
             {cluster::HealFault{onMachine(FaultKind::Loss, "worker-1")}, "no such fault"},
             {cluster::HealCut{{{"worker-1"}, {"worker-2"}}}, "not cut there"},
         };
