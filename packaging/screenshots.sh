@@ -1,7 +1,6 @@
 #!/bin/sh
-# sh packaging/screenshots.sh: makes the README's pictures in resources/screenshots from the window as it is. The test
-# window/pictures stages the same scenes, and fails when the window no longer looks like them. Only own-cluster.png is
-# taken by hand: import what `maqueta bench --dump 120,2500` prints, and click the switch of zone b.
+# sh packaging/screenshots.sh: makes the pictures of the README and the manual, in resources/manual/pictures. Those of the
+# window are the scenes of the test window/pictures, which fails when the window no longer looks like them.
 set -eu
 
 cd "$(dirname "$0")/.."
@@ -9,10 +8,21 @@ cd "$(dirname "$0")/.."
 # shellcheck disable=SC2086,SC2154 # lists of words, from setup.sh
 install_missing $build_packages $window_packages
 configure release
-cmake --build --preset release --target window_tests
+cmake --build --preset release --target maqueta window_tests
+
+export QT_QPA_PLATFORM=offscreen LC_ALL=C.UTF-8
+pictures=resources/manual/pictures
 
 # The test fails on purpose for each picture that it writes.
-written=$(UPDATE_GOLDEN=1 QT_QPA_PLATFORM=offscreen LC_ALL=C.UTF-8 \
-    build/release/tests/window_tests pictures theReadmeShowsTheWindowAsItIs | grep -c 'was rewritten') ||
-    die "no picture was written"
-say "$written pictures are in resources/screenshots; look at them before you commit them"
+UPDATE_GOLDEN=1 build/release/tests/window_tests pictures theManualShowsTheWindowAsItIs | grep 'was rewritten' ||
+    die "no picture of the window was written"
+
+build/release/maqueta export --apply example:shop --subject application --no-document --to $pictures/diagram.png
+
+# With the default seed, control-plane-3 leads etcd. The animation begins two seconds before it fails.
+echo '{"at": "90s", "act": "power-off", "machine": "control-plane-3"}' >build/failover.jsonl
+build/release/maqueta run --apply example:shop --script build/failover.jsonl --for 90s --out build/failover.maqueta >/dev/null
+sed -i 's/"cursorNs": *[0-9]*/"cursorNs": 88000000000/' build/failover.maqueta
+build/release/maqueta export build/failover.maqueta --film 22s --fps 8 --size 1040x560 --no-legend --to $pictures/failover.gif
+
+say "the pictures are in $pictures; look at them before you commit them"

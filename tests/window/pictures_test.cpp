@@ -163,6 +163,15 @@ class PicturesTest : public QObject {
         QTRY_VERIFY_WITH_TIMEOUT(!now().edits.empty(), waitMs);
         goTo(sim::Time{} + sim::seconds(100));
     }
+    void showARecording() {
+        stage_.trigger("record");
+        const auto isChecked = [](const QAbstractButton* outcome) {
+            return outcome->text().startsWith("Check: ") && outcome->text() != "Check: running";
+        };
+        QTRY_VERIFY_WITH_TIMEOUT(
+            std::ranges::any_of(stage_.window().findChildren<QAbstractButton*>(), isChecked),
+            waitMs);
+    }
     void showTheTerminal() {
         auto* terminal = stage_.window().findChild<views::TerminalPage*>();
         stage_.window().dock()->open(terminal);
@@ -195,7 +204,7 @@ class PicturesTest : public QObject {
         painter.setPen(QPen(Qt::white, 2));
         int count = 0;
         for (const QPoint centre : {QPoint(490, 23), QPoint(165, 72), QPoint(1010, 305),
-                                    QPoint(165, 535), QPoint(900, 692), QPoint(1052, 738)}) {
+                                    QPoint(165, 535), QPoint(1150, 690), QPoint(1052, 738)}) {
             const QRect box(centre - QPoint(17, 17), QSize(34, 34));
             painter.drawEllipse(box);
             painter.drawText(box, Qt::AlignCenter, QString::number(++count));
@@ -300,7 +309,7 @@ private Q_SLOTS:
         if (name == "election") showAnElection();
         if (name == "application") showTheApplication();
         if (name.startsWith("exercise")) showAnExercise();
-        if (name == "recording") stage_.trigger("record");
+        if (name == "recording") showARecording();
         if (name == "terminal") showTheTerminal();
         if (name == "own-cluster") showALostZone();
         const bool large = name == "application" || name == "own-cluster";
