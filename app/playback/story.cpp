@@ -213,8 +213,11 @@ std::optional<Conclusion> conclusionOf(const Moment& moment) {
     const Picture& now = *moment.frame.picture;
     const Beats soFar = beatsSoFar(moment);
     Beats story = sinceLastAction(soFar);
-    const bool broke = std::ranges::any_of(story, breaksSomething);
-    if (!broke && !lastOf(story, {PowerBack, CablePlugged, NetworkHealed, FaultHealed})) return {};
+    // A node that comes back deletes its evicted pods, which is no new damage.
+    const bool repaired = lastOf(story, {PowerBack, CablePlugged, NetworkHealed, FaultHealed}) &&
+                          !lastOf(story, {RestoreStarted});
+    const bool broke = !repaired && std::ranges::any_of(story, breaksSomething);
+    if (!broke && !repaired) return {};
     // A repair ends the story that its fault began.
     if (const Beat* fault = lastOf(soFar, {PowerLost, CablePulled, NetworkCut, FaultInjected});
         fault && !broke)

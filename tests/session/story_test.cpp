@@ -138,6 +138,16 @@ private Q_SLOTS:
         QVERIFY2(said.section("It took ", 1).section(' ', 0, 0).toInt() > 80, qPrintable(said));
     }
 
+    void soIsARepairAfterThePodsWereEvicted() {
+        app::Player player = running();
+        act(player, powerCut());
+        concluded(player, 500);
+        act(player, cluster::PowerOn{"worker-1"});
+        const QString said = concluded(player, 600);
+        begins(said, "Everything works again.");
+        QVERIFY2(said.contains("It took 7 min"), qPrintable(said));
+    }
+
     void aDeletionIsNothingToSurvive() {
         app::Player player = running();
         act(player, cluster::DeleteObject{"Deployment", "default", "web", {}});

@@ -71,6 +71,7 @@ void FirstSteps::tick(Step step) {
 // An exercise has a task of its own.
 void FirstSteps::setMoment(const Moment& moment) {
     const cluster::Picture& now = *moment.frame.picture;
+    if (!moment.changed) editsAtOpening_.reset(); // A file's first moment comes before opened().
     editsAtOpening_ = std::min(editsAtOpening_.value_or(SIZE_MAX), moment.edits.size());
     card_->setVisible(open_ && !moment.exercise && !moment.lesson.isExercise && !moment.recording);
     const bool ownCluster = moment.lesson.id.isEmpty() && !moment.origin;
@@ -78,7 +79,7 @@ void FirstSteps::setMoment(const Moment& moment) {
             !now.snapshots.empty());
     if (card_->isHidden()) return;
     const auto* leader = now.machine(leader_);
-    if (leader && !leader->on && !moment.edits.empty()) tick(Step::Failover);
+    if (leader && !leader->on && moment.changed) tick(Step::Failover);
     if (now.etcdLeader >= 0)
         leader_ = now.machines[now.processes[std::size_t(now.etcdLeader)].machine].spec.name;
     if (ownCluster && !done_[Step::Restore] && !now.snapshots.empty() &&
