@@ -114,10 +114,10 @@ void ManualBox::filter() {
 
 void ManualBox::showPage(const QString& page) {
     if (std::exchange(page_, page) == page) return;
+    text_->document()->setLayoutEnabled(false); // Or Qt lays the page out again for each line.
     text_->setMarkdown(page.isEmpty() ? tr("No page has these words.") : markdownOf(page));
     // Qt's Markdown leaves no room between paragraphs or in cells.
     QTextCursor cursor(text_->document());
-    cursor.beginEditBlock();
     do {
         QTextBlockFormat format = cursor.blockFormat();
         if (QTextTable* table = cursor.currentTable()) {
@@ -125,14 +125,14 @@ void ManualBox::showPage(const QString& page) {
             cells.setCellPadding(4);
             cells.setTopMargin(8);
             cells.setBorderCollapse(true);
-            table->setFormat(cells);
+            if (cells != table->format()) table->setFormat(cells);
         } else if (!format.hasProperty(QTextFormat::BlockCodeLanguage)) {
             format.setTopMargin(format.headingLevel() > 1 ? 22 : 6);
             format.setBottomMargin(6);
             cursor.setBlockFormat(format);
         }
     } while (cursor.movePosition(QTextCursor::NextBlock));
-    cursor.endEditBlock();
+    text_->document()->setLayoutEnabled(true);
 }
 
 void ManualBox::showSection(const QTreeWidgetItem* row) {
