@@ -32,7 +32,7 @@ struct Display {
 // A palette item, a file or a part that has arrived at a part of the picture.
 struct Drop {
     views::DragItem item;
-    views::Part target;
+    Part target;
     QPoint at;           // global
     bool pinned = false; // Its pods go to the target's node and to no other.
 };
@@ -47,10 +47,10 @@ public:
     virtual std::vector<Action> actions() { return {}; }
     // Further lines of the search.
     virtual std::vector<Findable> findables() { return {}; }
-    virtual void fillPartMenu(QMenu&, const views::Part&, QPoint /*at*/) {}
+    virtual void fillPartMenu(QMenu&, const Part&, QPoint /*at*/) {}
     // Return true when the feature has handled the request.
     virtual bool use(const Drop&) { return false; }
-    virtual bool remove(const views::Part&, QPoint /*at*/) { return false; }
+    virtual bool remove(const Part&, QPoint /*at*/) { return false; }
     // For a feature with edits of its own. The texts are empty when the session's edits are next.
     virtual QString undoText() const { return {}; }
     virtual QString redoText() const { return {}; }

@@ -26,7 +26,7 @@ constexpr int tallScreen = 1100; // leaves room for a title bar around 1600 x 10
 } // namespace
 
 MainWindow::MainWindow(Preferences& preferences, const QString& file) {
-    qRegisterMetaType<views::Part>();
+    qRegisterMetaType<Part>();
     qRegisterMetaType<views::Facts>();
     workspace_.window = this;
     workspace_.session = &session_;

@@ -16,9 +16,12 @@ class QuestionBar;
 class RequestPanel;
 class TimelineBar;
 class TopBar;
+struct Part;
 } // namespace maqueta::views
 
 namespace maqueta::app {
+
+using views::Part; // Every feature acts on parts of the diagram.
 
 class ActionRegistry;
 class Acts;

@@ -12,8 +12,6 @@
 
 namespace maqueta::app {
 
-using views::Part;
-
 namespace {
 
 const QString handSign = QStringLiteral("✋  ");

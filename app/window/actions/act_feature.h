@@ -22,17 +22,17 @@ protected:
     QString kubectl(const QString& text, const Like& like = cluster::DeleteObject{}) const;
     Action::Test allowed(const cluster::Intervention& like) const; // for Action::enabled
     static QString withKey(const QString& text, QKeyCombination key);
-    static bool hasPods(const views::Part& part); // True for a pod, or an object that may own pods.
+    static bool hasPods(const Part& part); // True for a pod, or an object that may own pods.
 
     void act(cluster::Intervention what) const;
     QAction* addAct(QMenu& menu, const QString& text, const cluster::Intervention& what) const;
     // Returns an intervention that names the part's object, or its pods.
     template <class Act>
-    static Act aimedAt(const views::Part& part) {
+    static Act aimedAt(const Part& part) {
         Act what{};
         what.ns = part.object.ns.toStdString();
         if constexpr (requires { what.workload; }) {
-            (part.kind == views::Part::Kind::Object ? what.workload : what.pod) =
+            (part.kind == Part::Kind::Object ? what.workload : what.pod) =
                 part.object.name.toStdString();
         } else {
             what.kind = part.object.kind.toStdString();
@@ -41,7 +41,7 @@ protected:
         return what;
     }
     std::shared_ptr<const cluster::Picture> picture() const; // Null until a cluster is open.
-    views::Part selected() const;
+    Part selected() const;
     QPoint centre() const;
 
 private:

@@ -7,8 +7,6 @@
 
 namespace maqueta::app {
 
-using views::Part;
-
 Acts::Acts(Workspace& workspace) : Feature(workspace) {
     using views::CanvasView;
     using views::PaletteView;

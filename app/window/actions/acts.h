@@ -12,14 +12,14 @@ public:
     explicit Acts(Workspace& workspace);
 
     // Adds what can be done with the part. The background has the Cluster menu.
-    void fillMenu(QMenu& menu, const views::Part& part, QPoint at);
+    void fillMenu(QMenu& menu, const Part& part, QPoint at);
     void drop(const Drop& drop);
     void useOnSelection(const QString& item);
 
     std::vector<Action> actions() override;
 
 private:
-    void deletePart(const views::Part& part);
+    void deletePart(const Part& part);
 };
 
 } // namespace maqueta::app

@@ -12,16 +12,16 @@ public:
     explicit FaultActs(Workspace& workspace);
 
     std::vector<Action> actions() override;
-    void fillPartMenu(QMenu& menu, const views::Part& part, QPoint at) override;
+    void fillPartMenu(QMenu& menu, const Part& part, QPoint at) override;
     bool use(const Drop& drop) override;
 
 private:
-    void fillMachineMenu(QMenu& menu, const views::Part& part, QPoint at);
-    void fillProcessMenu(QMenu& menu, const views::Part& part);
+    void fillMachineMenu(QMenu& menu, const Part& part, QPoint at);
+    void fillProcessMenu(QMenu& menu, const Part& part);
     // An entry for each fault that sits at such a place.
     void fillFaults(QMenu& menu, cluster::FaultPlace place, const cluster::Fault& where);
     void toggleCable(const cluster::MachinePicture& machine);
-    void useFault(cluster::FaultKind kind, const views::Part& target, QPoint at);
+    void useFault(cluster::FaultKind kind, const Part& target, QPoint at);
     void askLink(cluster::FaultKind kind, const QString& from, const QString& to, QPoint at);
     // Offers the processes that run on the machine.
     void askProcess(const QString& title, const std::string& machine, QPoint at,

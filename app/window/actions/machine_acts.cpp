@@ -17,8 +17,6 @@
 
 namespace maqueta::app {
 
-using views::Part;
-
 namespace {
 
 // "key=value:Effect"

@@ -14,9 +14,9 @@ public:
     MachineActs(Workspace& workspace, ObjectActs& objects);
 
     std::vector<Action> actions() override;
-    void fillPartMenu(QMenu& menu, const views::Part& part, QPoint at) override;
+    void fillPartMenu(QMenu& menu, const Part& part, QPoint at) override;
     bool use(const Drop& drop) override;
-    bool remove(const views::Part& part, QPoint at) override;
+    bool remove(const Part& part, QPoint at) override;
 
 private:
     void fillNodeMenu(QMenu& menu, const cluster::MachinePicture& node);

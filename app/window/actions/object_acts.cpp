@@ -20,8 +20,6 @@
 
 namespace maqueta::app {
 
-using views::Part;
-
 namespace {
 
 constexpr int highestPort = 65'535;

@@ -15,16 +15,16 @@ public:
     explicit ObjectActs(Workspace& workspace);
 
     // Makes a new object at once, and joins it to the target where it can. Its pods go to `node`.
-    void create(std::string_view kind, const views::Part& target = {}, const QString& node = {});
+    void create(std::string_view kind, const Part& target = {}, const QString& node = {});
     // Offers a Service for a workload or for that of a pod. For any other part it asks for which.
-    void askExpose(const views::Part& part, QPoint at);
+    void askExpose(const Part& part, QPoint at);
     void askFiles();
     void applyFiles(const QStringList& paths);
 
     std::vector<Action> actions() override;
-    void fillPartMenu(QMenu& menu, const views::Part& part, QPoint at) override;
+    void fillPartMenu(QMenu& menu, const Part& part, QPoint at) override;
     bool use(const Drop& drop) override;
-    bool remove(const views::Part& part, QPoint at) override;
+    bool remove(const Part& part, QPoint at) override;
 
 private:
     void fillKinds(QMenu& menu);

@@ -11,8 +11,6 @@
 
 namespace maqueta::app {
 
-using views::Part;
-
 namespace {
 
 QString snapshotFilter() {

@@ -14,7 +14,7 @@ public:
     explicit SnapshotActs(Workspace& workspace);
 
     std::vector<Action> actions() override;
-    void fillPartMenu(QMenu& menu, const views::Part& part, QPoint at) override;
+    void fillPartMenu(QMenu& menu, const Part& part, QPoint at) override;
     bool use(const Drop& drop) override;
 
 private:

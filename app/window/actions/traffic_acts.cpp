@@ -14,8 +14,6 @@
 
 namespace maqueta::app {
 
-using views::Part;
-
 std::vector<Action> TrafficActs::actions() {
     return {{"whoTalks", tr("Who may talk to whom…"), {}, [this] { showWhoTalks(); }}};
 }

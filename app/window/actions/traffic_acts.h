@@ -12,16 +12,16 @@ public:
     using ActFeature::ActFeature;
 
     std::vector<Action> actions() override;
-    void fillPartMenu(QMenu& menu, const views::Part& part, QPoint at) override;
+    void fillPartMenu(QMenu& menu, const Part& part, QPoint at) override;
     bool use(const Drop& drop) override;
-    bool remove(const views::Part& part, QPoint at) override;
+    bool remove(const Part& part, QPoint at) override;
 
 private:
-    void fillVisitorsMenu(QMenu& menu, const views::Part& part);
-    void fillRequests(QMenu& menu, const views::Part& part);
-    void request(const views::Part& from, const std::string& ns, const std::string& service);
-    void askVisitors(const views::Part& part, QPoint at);
-    std::string aimOf(const views::Part& sign) const;
+    void fillVisitorsMenu(QMenu& menu, const Part& part);
+    void fillRequests(QMenu& menu, const Part& part);
+    void request(const Part& from, const std::string& ns, const std::string& service);
+    void askVisitors(const Part& part, QPoint at);
+    std::string aimOf(const Part& sign) const;
     void showWhoTalks();
 };
 

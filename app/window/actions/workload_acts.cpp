@@ -12,8 +12,6 @@
 
 namespace maqueta::app {
 
-using views::Part;
-
 namespace {
 
 constexpr QKeyCombination undoRolloutKey = Qt::CTRL | Qt::SHIFT | Qt::Key_U;

@@ -12,22 +12,22 @@ public:
     using ActFeature::ActFeature;
 
     std::vector<Action> actions() override;
-    void fillPartMenu(QMenu& menu, const views::Part& part, QPoint at) override;
+    void fillPartMenu(QMenu& menu, const Part& part, QPoint at) override;
     bool use(const Drop& drop) override;
 
 private:
-    void fillPodMenu(QMenu& menu, const views::Part& part, QPoint at);
-    void fillRollouts(QMenu& menu, const views::Part& part, QPoint at);
+    void fillPodMenu(QMenu& menu, const Part& part, QPoint at);
+    void fillRollouts(QMenu& menu, const Part& part, QPoint at);
     // Offers "It exists" for each image of the part's pods that the catalogue considers missing.
-    void fillImages(QMenu& menu, const views::Part& part);
-    void fillTroubles(QMenu& menu, const views::Part& part, QPoint at);
-    void misbehave(const views::Part& part, cluster::Misbehave::How how);
+    void fillImages(QMenu& menu, const Part& part);
+    void fillTroubles(QMenu& menu, const Part& part, QPoint at);
+    void misbehave(const Part& part, cluster::Misbehave::How how);
     // kubectl rollout undo, of the Deployment that the part is or belongs to.
-    void undoRollout(const views::Part& part);
-    void askScale(const views::Part& part, QPoint at);
-    static cluster::SetImage imageChange(const views::Part& part, const std::string& image);
-    void askImage(const views::Part& part, QPoint at);
-    void askUsage(const views::Part& part, QPoint at);
+    void undoRollout(const Part& part);
+    void askScale(const Part& part, QPoint at);
+    static cluster::SetImage imageChange(const Part& part, const std::string& image);
+    void askImage(const Part& part, QPoint at);
+    void askUsage(const Part& part, QPoint at);
 };
 
 } // namespace maqueta::app

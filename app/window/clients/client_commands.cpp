@@ -13,8 +13,6 @@
 
 namespace maqueta::app {
 
-using views::Part;
-
 namespace {
 
 void addWishesOf(const cluster::Picture& now, const cluster::RouterPicture& router,
@@ -51,7 +49,7 @@ QVector<BrowserRequest> browserRequests(const cluster::Picture* now, const Part&
     } else if (part.object.is(api::Kind::Service)) {
         if (const auto* service = now->service(ns, name)) addWishesOf(*service, requests);
     } else {
-        if (part.kind == views::Part::Kind::Pod)
+        if (part.kind == Part::Kind::Pod)
             if (const cluster::PodPicture* pod = now->pod(ns, name)) name = pod->workload;
         for (const cluster::ServicePicture& service : now->services)
             if (service.leadsTo(ns, name)) addWishesOf(service, requests);
@@ -90,7 +88,7 @@ void ClientCommands::fillPartMenu(QMenu& menu, const Part& part, QPoint) {
                         [this, request] { service_.openPort(request); });
 }
 
-void ClientCommands::openInBrowser(const views::Part& part) {
+void ClientCommands::openInBrowser(const Part& part) {
     const QVector<BrowserRequest> requests = browserRequests(picture().get(), part);
     if (requests.isEmpty())
         refuse(tr("Select a Service, an Ingress, or a workload that has a Service first."));

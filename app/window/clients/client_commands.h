@@ -10,7 +10,7 @@
 namespace maqueta::app {
 
 // Where a browser can go for a Service, a router, or a part that has a Service.
-QVector<BrowserRequest> browserRequests(const cluster::Picture* now, const views::Part& part);
+QVector<BrowserRequest> browserRequests(const cluster::Picture* now, const Part& part);
 
 class ClientCommands final : public ActFeature {
     Q_OBJECT
@@ -19,7 +19,7 @@ public:
     explicit ClientCommands(Workspace& workspace);
 
     std::vector<Action> actions() override;
-    void fillPartMenu(QMenu& menu, const views::Part& part, QPoint at) override;
+    void fillPartMenu(QMenu& menu, const Part& part, QPoint at) override;
 
     void retranslate() override;
 
@@ -30,7 +30,7 @@ private:
     };
 
     void letClientsIn();
-    void openInBrowser(const views::Part& part);
+    void openInBrowser(const Part& part);
 
     void opened(const BrowserRequest& request, int number);
     void closePort(const BrowserRequest& request);

@@ -19,7 +19,7 @@ namespace {
 
 constexpr QKeyCombination shellKey = Qt::CTRL | Qt::Key_T;
 
-views::Part partOfPod(const cluster::PodPicture& pod) {
+Part partOfPod(const cluster::PodPicture& pod) {
     return views::objectPart("Pod", pod.ns, pod.name);
 }
 
@@ -59,7 +59,7 @@ std::vector<Action> ContainerCommands::actions() {
     };
 }
 
-void ContainerCommands::fillPartMenu(QMenu& menu, const views::Part& part, QPoint at) {
+void ContainerCommands::fillPartMenu(QMenu& menu, const Part& part, QPoint at) {
     if (!hasPods(part)) return;
     menu.addAction(kubectl(tr("Logs"), std::nullopt), this, [=, this] { openLog(part); });
     menu.addAction(kubectl(withKey(tr("Open a shell"), shellKey), cluster::ExecInContainer{}), this,
@@ -90,7 +90,7 @@ void ContainerCommands::askAboutCommands() {
 }
 
 // A workload gives a pod that is ready, or else one that runs, or else its newest.
-std::optional<cluster::PodPicture> ContainerCommands::podOf(const views::Part& part) {
+std::optional<cluster::PodPicture> ContainerCommands::podOf(const Part& part) {
     const auto now = picture();
     if (!now) return std::nullopt;
     const std::string ns = part.object.ns.toStdString(), name = part.object.name.toStdString();
@@ -114,7 +114,7 @@ std::optional<cluster::PodPicture> ContainerCommands::podOf(const views::Part& p
     return std::nullopt;
 }
 
-void ContainerCommands::openShell(const views::Part& part, QPoint at) {
+void ContainerCommands::openShell(const Part& part, QPoint at) {
     using Container = cluster::ContainerPicture;
     const auto pod = podOf(part);
     if (!pod) return;
@@ -136,7 +136,7 @@ void ContainerCommands::openShell(const views::Part& part, QPoint at) {
 
 void ContainerCommands::addShell(const cluster::PodPicture& pod, const QString& container) {
     auto* page = new ContainerShellPage(session(), dock_);
-    const views::Part owner = views::objectPart(pod.workloadKind, pod.ns, pod.workload);
+    const Part owner = views::objectPart(pod.workloadKind, pod.ns, pod.workload);
     connect(page, &ContainerShellPage::anotherWanted, this, [this, page, owner] {
         const ShellRequest before = page->request();
         const auto now = picture();
@@ -156,7 +156,7 @@ void ContainerCommands::addShell(const cluster::PodPicture& pod, const QString& 
     page->setFocus();
 }
 
-void ContainerCommands::openFiles(const views::Part& part) {
+void ContainerCommands::openFiles(const Part& part) {
     const auto pod = podOf(part);
     if (!pod) return;
     files_->setPod(partOfPod(*pod).object);
@@ -166,7 +166,7 @@ void ContainerCommands::openFiles(const views::Part& part) {
     files_->setFocus();
 }
 
-void ContainerCommands::openLog(const views::Part& part) {
+void ContainerCommands::openLog(const Part& part) {
     if (const auto pod = podOf(part)) {
         workspace_.selection->showDetails(partOfPod(*pod));
         workspace_.inspector->showLogs();

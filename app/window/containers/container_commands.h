@@ -20,7 +20,7 @@ public:
     explicit ContainerCommands(Workspace& workspace);
 
     std::vector<Action> actions() override;
-    void fillPartMenu(QMenu& menu, const views::Part& part, QPoint at) override;
+    void fillPartMenu(QMenu& menu, const Part& part, QPoint at) override;
     void retranslate() override;
 
 private:
@@ -28,10 +28,10 @@ private:
     void askAboutCommands();
 
     // Accept a pod or something that has pods, and refuse any other part.
-    void openShell(const views::Part& part, QPoint at);
-    void openFiles(const views::Part& part);
-    void openLog(const views::Part& part);
-    std::optional<cluster::PodPicture> podOf(const views::Part& part);
+    void openShell(const Part& part, QPoint at);
+    void openFiles(const Part& part);
+    void openLog(const Part& part);
+    std::optional<cluster::PodPicture> podOf(const Part& part);
     void addShell(const cluster::PodPicture& pod, const QString& container);
     void closePage(QWidget* page);
     void closeAll();

@@ -20,7 +20,6 @@ namespace maqueta::app {
 
 using cluster::Subject;
 using views::CanvasView;
-using views::Part;
 
 EditorConnections::EditorConnections(Workspace& workspace, ObjectActs& objects)
     : ActFeature(workspace)

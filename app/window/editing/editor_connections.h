@@ -25,7 +25,7 @@ public:
     EditorConnections(Workspace& workspace, ObjectActs& objects);
 
     std::vector<Action> actions() override;
-    void fillPartMenu(QMenu& menu, const views::Part& part, QPoint at) override;
+    void fillPartMenu(QMenu& menu, const Part& part, QPoint at) override;
     void prepare(const Moment& moment, Display& display) override;
     void setMoment(const Moment& moment) override;
 
@@ -33,14 +33,14 @@ private:
     void connectEdits();
     void connectBoard();
     bool onBoard() const;
-    void setPart(const views::Part& part);
+    void setPart(const Part& part);
     void setFacts(const views::Facts& facts);
     // Opens the Edit panel on the part, and gives the focus to the field at this JSON pointer. An
     // empty pointer names the first field.
-    void edit(const views::Part& part, const QString& pointer = {});
-    void editYaml(const views::Part& part);
-    void editTaints(const views::Part& part);
-    bool bringUp(const views::Part& part);
+    void edit(const Part& part, const QString& pointer = {});
+    void editYaml(const Part& part);
+    void editTaints(const Part& part);
+    bool bringUp(const Part& part);
     void openPanel();
     void addNote(diagram::Note::Kind kind);
     void showAnswer(const views::EditAnswer& answer);
@@ -50,10 +50,10 @@ private:
     views::BoardControls* controls_;
     views::NoteTool* notes_;
     QTimer openSoon_; // Runs until the Edit panel opens.
-    views::Part part_;
-    QVector<views::Part> selects_;
-    QVector<views::Part> ofChip_;
-    QVector<views::Part> lit_;
+    Part part_;
+    QVector<Part> selects_;
+    QVector<Part> ofChip_;
+    QVector<Part> lit_;
 };
 
 } // namespace maqueta::app

@@ -18,12 +18,12 @@ struct SubjectText {
 
 // The selected problem, else the first of the selected object, else the first of all.
 views::Caption problemCaption(const std::vector<application::Problem>& problems,
-                              const views::Part& selected) {
+                              const Part& selected) {
     const application::ObjectId object = views::idOf(selected.object),
                                 to = views::idOf(selected.to);
     auto told = std::ranges::find_if(problems, [&](const auto& problem) {
         return problem.object == object &&
-               (selected.kind == views::Part::Kind::Object || problem.target == to);
+               (selected.kind == Part::Kind::Object || problem.target == to);
     });
     if (told == problems.end()) told = problems.begin();
     // The first clause is the essence.
@@ -73,7 +73,7 @@ bool hasWorkloads(const views::Frame& frame) {
            });
 }
 
-void tellOfSubject(cluster::Subject subject, const Moment& moment, const views::Part& selected,
+void tellOfSubject(cluster::Subject subject, const Moment& moment, const Part& selected,
                    Display& display) {
     const application::Graph* graph = moment.frame.application.get();
     if (subject == cluster::Subject::Traffic) return tellOfTraffic(display);

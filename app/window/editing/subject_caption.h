@@ -6,7 +6,7 @@
 namespace maqueta::app {
 
 bool hasWorkloads(const views::Frame& frame);
-void tellOfSubject(cluster::Subject subject, const Moment& moment, const views::Part& selected,
+void tellOfSubject(cluster::Subject subject, const Moment& moment, const Part& selected,
                    Display& display);
 
 } // namespace maqueta::app

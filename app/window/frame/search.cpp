@@ -13,8 +13,6 @@
 
 namespace maqueta::app {
 
-using views::Part;
-
 std::vector<Action> Search::actions() {
     return {{"find", tr("Search…"), {Qt::CTRL | Qt::Key_K}, [this] { open(); }}};
 }

@@ -19,7 +19,7 @@ private:
     void open();
     void addPaletteItems(std::vector<Findable>& all);
     QSet<QString> addParts(std::vector<Findable>& all); // Returns their findKeyOf().
-    void show(const QVector<views::Part>& parts);
+    void show(const QVector<Part>& parts);
 };
 
 } // namespace maqueta::app

@@ -14,7 +14,6 @@
 namespace maqueta::app {
 
 using views::CanvasView;
-using views::Part;
 
 namespace {
 

@@ -19,14 +19,14 @@ public:
     explicit Selection(Workspace& workspace);
 
     // The first of what is selected. The view need not draw it.
-    views::Part part() const;
+    Part part() const;
     QPoint centreOfCanvas() const; // Forms open there when no pointer has asked for them.
     void clear();
     // Selects the part, and brings it into sight if this view draws it.
-    void goTo(const views::Part& part);
+    void goTo(const Part& part);
     void keepDetailsClosed() { openSoon_.stop(); } // for what was selected just now
-    void showDetails(const views::Part& part);
-    void showWhy(const views::Part& part);
+    void showDetails(const Part& part);
+    void showWhy(const Part& part);
     void closeDetails();
     void closeDetailsUnlessPinned();
 
@@ -39,16 +39,16 @@ Q_SIGNALS:
 
 private:
     void connectPanels();
-    void select(const QVector<views::Part>& parts);
-    void inspect(const views::Part& part);
+    void select(const QVector<Part>& parts);
+    void inspect(const Part& part);
     void openDetails();
     void openWhereRoomIs();
     void showFacts(const Inspection& facts);
-    void showMenu(const views::Part& part, QPoint at);
+    void showMenu(const Part& part, QPoint at);
     void copy();
 
     QTimer openSoon_;
-    views::Part inspected_;
+    Part inspected_;
     QString yaml_;        // of the inspected part; empty when it is no object
     bool pinned_ = false; // Details stays open while nothing is selected.
 };

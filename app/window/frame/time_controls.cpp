@@ -211,8 +211,8 @@ void TimeControls::jumpTo(quint64 seq) {
 
 // Branches have names that people give; whatever is in the cluster has its own, and why it keeps it
 // is said.
-void TimeControls::rename(const views::Part& part) {
-    using Kind = views::Part::Kind;
+void TimeControls::rename(const Part& part) {
+    using Kind = Part::Kind;
     QString why;
     const auto moment = session().latest();
     const auto* machine =
@@ -247,7 +247,7 @@ void TimeControls::rename(const views::Part& part) {
 }
 
 void TimeControls::fillRunUntil(QMenu& menu) {
-    const views::Part selected = workspace_.selection->part();
+    const Part selected = workspace_.selection->part();
     const auto add = [&](Goal goal) {
         QString text = goalText(goal);
         text[0] = text[0].toUpper();
@@ -256,7 +256,7 @@ void TimeControls::fillRunUntil(QMenu& menu) {
     for (const auto kind : {Goal::Kind::PodReady, Goal::Kind::LeaderElected,
                             Goal::Kind::NodeNotReady, Goal::Kind::RolloutDone})
         add({.kind = kind});
-    using Kind = views::Part::Kind;
+    using Kind = Part::Kind;
     const bool changes = selected.kind == Kind::Machine || selected.kind == Kind::Process ||
                          selected.kind == Kind::Pod || selected.kind == Kind::Object;
     if (changes)

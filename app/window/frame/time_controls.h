@@ -24,7 +24,7 @@ private:
     std::vector<Action> undoActions();
     QString nextEdit(bool redo) const; // Empty when there is none.
     void jumpTo(quint64 seq);
-    void rename(const views::Part& part);
+    void rename(const Part& part);
 
     void fillRunUntil(QMenu& menu);
     void fillBranches(QMenu& menu);

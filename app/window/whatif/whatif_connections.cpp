@@ -104,7 +104,7 @@ void WhatIfConnections::connectPanel() {
         tell(afterwards ? &WhatIfEngine::showAfterwards : &WhatIfEngine::showToday);
     });
     connect(panel_, &WhatIfPanel::whyWanted, this, [this](const whatif::Evidence& evidence) {
-        const views::Part part = views::partOfEvidence(evidence);
+        const Part part = views::partOfEvidence(evidence);
         if (!part) return;
         service_.post([at = evidence.at](WhatIfEngine& desk) { desk.showAt(at); });
         workspace_.selection->showWhy(part);
@@ -291,9 +291,9 @@ void WhatIfConnections::loseColumn(const QString& label, const QString& value,
     ask(question);
 }
 
-void WhatIfConnections::fillPartMenu(QMenu& menu, const views::Part& part, QPoint) {
+void WhatIfConnections::fillPartMenu(QMenu& menu, const Part& part, QPoint) {
     const auto moment = session().latest();
-    if (part.kind != views::Part::Kind::Machine || !moment || moment->exercise) return;
+    if (part.kind != Part::Kind::Machine || !moment || moment->exercise) return;
     const whatif::Nodes node{"node", part.machine.toStdString()};
     const cluster::MachinePicture* machine = moment->frame.picture->machine(node.value);
     if (!machine || !machine->registered) return;

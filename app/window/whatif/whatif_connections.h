@@ -28,7 +28,7 @@ public:
     explicit WhatIfConnections(Workspace& workspace);
 
     std::vector<Action> actions() override;
-    void fillPartMenu(QMenu& menu, const views::Part& part, QPoint at) override;
+    void fillPartMenu(QMenu& menu, const Part& part, QPoint at) override;
     void prepare(const Moment& moment, Display& display) override;
     void setMoment(const Moment& moment) override;
 

@@ -171,7 +171,7 @@ void ExerciseConnections::choose(int index) {
     if (chosen_ < 0) return;
     workspace_.timeline->lane()->revealGoal(index);
     const qsizetype rule = index - state_->goals.size();
-    const views::Part part = rule < 0 ? state_->goals[index].part : state_->rules.value(rule).part;
+    const Part part = rule < 0 ? state_->goals[index].part : state_->rules.value(rule).part;
     if (!part) return;
     using enum cluster::Subject;
     const cluster::Subject before = workspace_.canvas->subject();

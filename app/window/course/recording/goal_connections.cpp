@@ -29,14 +29,14 @@ void GoalConnections::setShown(bool shown) {
     showDraft();
 }
 
-void GoalConnections::ask(const views::Part& part) {
+void GoalConnections::ask(const Part& part) {
     asked_ = part;
     session().pause();
     notify({});
     recorder_.askOffers(part);
 }
 
-void GoalConnections::offer(const views::Part& part, const lessons::Offers& offers) {
+void GoalConnections::offer(const Part& part, const lessons::Offers& offers) {
     if (asked_ != part) return;
     const QString thing = views::sentenceText(offers.about);
     if (offers.list.empty()) {

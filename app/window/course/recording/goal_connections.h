@@ -19,10 +19,10 @@ public:
 
     void setShown(bool shown);
     void showDraft();
-    void ask(const views::Part& part); // No part means the whole cluster.
+    void ask(const Part& part); // No part means the whole cluster.
 
 private:
-    void offer(const views::Part& part, const lessons::Offers& offers);
+    void offer(const Part& part, const lessons::Offers& offers);
     const lessons::Offer* offered() const; // Null while the popover has no line chosen.
     lessons::Holding holding() const;
     void take();
@@ -32,7 +32,7 @@ private:
     views::RecordingPanel& panel_;
     views::GoalMarks* marks_;
     QPointer<views::GoalPopover> popover_;
-    std::optional<views::Part> asked_; // Set until the popover closes.
+    std::optional<Part> asked_; // Set until the popover closes.
     lessons::Offers offers_;
     bool shown_ = false;
 };

@@ -42,7 +42,7 @@ PinConnections::PinConnections(Workspace& workspace, Recorder& recorder, DraftEd
     connect(&bar, &views::RecordingBar::addWanted, this, &PinConnections::add);
     connect(workspace.session, &Session::changed, this, &PinConnections::showMoment);
     connect(picker_, &views::BoardPicker::left, this, &PinConnections::leave);
-    connect(picker_, &views::BoardPicker::picked, this, [this](const views::Part& part, bool also) {
+    connect(picker_, &views::BoardPicker::picked, this, [this](const Part& part, bool also) {
         chosen_ == CardId::goals ? Q_EMIT goalWanted(part) : pointAt(part, also);
     });
     connect(field_, &views::WordsEdit::typed, this, [this] {
@@ -129,7 +129,7 @@ void PinConnections::showDraft() {
     picker_->setMode(chosen_ == CardId::goals ? Mode::Choosing
                      : points                 ? Mode::Pointing
                                               : Mode::Off);
-    QVector<views::Part> lit;
+    QVector<Part> lit;
     if (points)
         for (const std::string& part : pin->eye) lit.append(views::partNamed(part));
     if (std::exchange(lit_, lit) != lit) workspace_.canvas->light(lit);
@@ -336,7 +336,7 @@ void PinConnections::removeCard(const QString& id) {
 }
 
 // A second click on the same thing takes it back, and a click on free ground leaves the card.
-void PinConnections::pointAt(const views::Part& part, bool also) {
+void PinConnections::pointAt(const Part& part, bool also) {
     if (!part) return leave();
     Draft draft = recorder_.draft();
     Pin* pin = draft.pin(CardId::pinOf(chosen_));

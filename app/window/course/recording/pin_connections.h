@@ -46,7 +46,7 @@ private:
     void move(const QString& id, double movie);
     std::size_t placeHint(lessons::Draft& draft, lessons::Hint hint, double movie) const;
     void removeCard(const QString& id);
-    void pointAt(const views::Part& part, bool also);
+    void pointAt(const Part& part, bool also);
     void askGoalOfHint(std::size_t index, QPoint at);
 
     Recorder& recorder_;
@@ -60,7 +60,7 @@ private:
     lessons::Language language_ = lessons::Language::English;
     bool shown_ = false;
     QString chosen_;
-    QVector<views::Part> lit_;
+    QVector<Part> lit_;
     double target_ = 0;    // The cursor was sent here for the chosen card.
     bool arrived_ = false; // The cursor has reached target_.
     std::size_t acts_ = 0;
