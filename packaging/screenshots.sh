@@ -17,7 +17,7 @@ pictures=resources/manual/pictures
 UPDATE_GOLDEN=1 build/release/tests/window_tests pictures theManualShowsTheWindowAsItIs | grep 'was rewritten' ||
     die "no picture of the window was written"
 
-build/release/maqueta export --apply example:shop --subject application --no-document --to $pictures/diagram.png
+build/release/maqueta export --apply example:shop --subject application --title "Web shop" --no-document --to $pictures/diagram.png
 
 # With the default seed, control-plane-3 leads etcd. The animation begins two seconds before it fails.
 echo '{"at": "90s", "act": "power-off", "machine": "control-plane-3"}' >build/failover.jsonl
