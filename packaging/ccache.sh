@@ -9,8 +9,8 @@ done
 # The compiler touches much memory, and takes less time when it gets that in huge pages.
 export GLIBC_TUNABLES=glibc.malloc.hugetlb=1
 
-# Without this sloppiness ccache refuses every call that uses a precompiled header. With paths that are relative to the
-# checkout, a second checkout finds what the first one has compiled. In depend mode ccache does not run the
-# preprocessor before each compilation that it has not seen.
+# Without this sloppiness ccache refuses every call that uses a precompiled header. In depend mode it does not run the
+# preprocessor before each compilation that it has not seen. Unity files hold absolute paths, so a second checkout
+# compiles most sources again.
 # ccache ignores the locale, which test.sh and bundle.sh set: it changes only the compiler's messages.
 CCACHE_DEPEND=1 CCACHE_SLOPPINESS=pch_defines,time_macros,locale CCACHE_BASEDIR=${0%/packaging/*} exec ccache "$@"
