@@ -2,6 +2,7 @@
 
 #include "base/bytes/encoding.h"
 #include "base/json_stream.h"
+#include "base/strings.h"
 
 #include <algorithm>
 #include <charconv>
@@ -16,10 +17,6 @@ std::string hexByte(char c) {
     constexpr std::string_view digits = "0123456789abcdef";
     const auto byte = static_cast<unsigned char>(c);
     return {'0', 'x', digits[byte >> 4], digits[byte & 15]};
-}
-
-bool isDigit(char c) {
-    return c >= '0' && c <= '9';
 }
 
 Error errorAt(std::string_view text, std::size_t offset, const std::string& file,

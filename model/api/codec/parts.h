@@ -15,15 +15,22 @@ using base::Json;
 const Json& valueOf(const base::JsonRef& shared);
 
 // A field that is absent, or has another type, gives the default.
-const Json& at(const Json& tree, const char* field); // null when absent
-Text textAt(const Json& tree, const char* field);
-std::int64_t numberAt(const Json& tree, const char* field, std::int64_t absent = 0);
-std::int32_t int32At(const Json& tree, const char* field, std::int32_t absent = 0);
-bool flagAt(const Json& tree, const char* field);
-std::optional<sim::Time> timeAt(const Json& tree, const char* field);
-std::vector<Text> textsAt(const Json& tree, const char* field);
-StringMap stringMapAt(const Json& tree, const char* field);
-LabelSelector selectorAt(const Json& tree, const char* field);
+const Json& at(const Json& tree, std::string_view field); // null when absent
+Text textAt(const Json& tree, std::string_view field);
+std::int64_t numberAt(const Json& tree, std::string_view field, std::int64_t absent = 0);
+std::int32_t int32At(const Json& tree, std::string_view field, std::int32_t absent = 0);
+bool flagAt(const Json& tree, std::string_view field);
+std::optional<sim::Time> timeAt(const Json& tree, std::string_view field);
+std::vector<Text> textsAt(const Json& tree, std::string_view field);
+StringMap stringMapAt(const Json& tree, std::string_view field);
+LabelSelector selectorAt(const Json& tree, std::string_view field);
+// Several fields lead into inner maps: at(pod, "spec", "containers").
+const Json& at(const Json& tree, std::string_view outer, const auto&... inner) {
+    return at(at(tree, outer), inner...);
+}
+Text textAt(const Json& tree, std::string_view outer, const auto&... inner) {
+    return textAt(at(tree, outer), inner...);
+}
 // A Requirement cannot hold an operator that does not exist. Where nothing has refused such a one,
 // this tells whether a list of requirements has only known ones.
 bool hasKnownOperators(const Json& requirements);
