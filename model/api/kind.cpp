@@ -1,5 +1,7 @@
 #include "api/kind.h"
 
+#include "base/strings.h"
+
 #include <array>
 
 namespace maqueta::api {
@@ -24,9 +26,10 @@ constexpr std::array<KindInfo, static_cast<std::size_t>(Kind::Count)> kindInfos{
     {Kind::Node, "", "v1", "Node", "nodes", "no", false, statusTrait},
     {Kind::Pod, "", "v1", "Pod", "pods", "po", true, statusTrait},
     {Kind::ReplicaSet, "apps", "v1", "ReplicaSet", "replicasets", "rs", true,
-     statusTrait | generationsTrait},
+     statusTrait | generationsTrait, WorkloadInfo{Pods::Replicas}},
     {Kind::Deployment, "apps", "v1", "Deployment", "deployments", "deploy", true,
-     statusTrait | generationsTrait},
+     statusTrait | generationsTrait,
+     WorkloadInfo{.pods = Pods::Replicas, .makes = Kind::ReplicaSet, .rollsOut = true}},
     {Kind::Lease, "coordination.k8s.io", "v1", "Lease", "leases", "", true, versionedTrait},
     {Kind::Event, "", "v1", "Event", "events", "ev", true},
     {Kind::Service, "", "v1", "Service", "services", "svc", true, statusTrait},
@@ -42,15 +45,26 @@ constexpr std::array<KindInfo, static_cast<std::size_t>(Kind::Count)> kindInfos{
      "pvc", true, statusTrait},
     {Kind::StorageClass, storageGroup, "v1", "StorageClass", "storageclasses", "sc", false},
     {Kind::StatefulSet, "apps", "v1", "StatefulSet", "statefulsets", "sts", true,
-     statusTrait | generationsTrait},
+     statusTrait | generationsTrait, WorkloadInfo{.pods = Pods::Ordinals, .rollsOut = true}},
     {Kind::DaemonSet, "apps", "v1", "DaemonSet", "daemonsets", "ds", true,
-     statusTrait | generationsTrait},
+     statusTrait | generationsTrait,
+     WorkloadInfo{.pods = Pods::OnePerNode,
+                  .rollsOut = true,
+                  .wanted = "status.desiredNumberScheduled",
+                  .current = "status.currentNumberScheduled",
+                  .ready = "status.numberReady",
+                  .available = "status.numberAvailable",
+                  .updated = "status.updatedNumberScheduled"}},
     {Kind::ReplicationController, "", "v1", "ReplicationController", "replicationcontrollers", "rc",
-     true, statusTrait | generationsTrait},
+     true, statusTrait | generationsTrait, WorkloadInfo{Pods::Replicas}},
     {Kind::ControllerRevision, "apps", "v1", "ControllerRevision", "controllerrevisions", "", true},
-    {Kind::Job, "batch", "v1", "Job", "jobs", "", true, statusTrait | generationsTrait},
+    {Kind::Job, "batch", "v1", "Job", "jobs", "", true, statusTrait | generationsTrait,
+     WorkloadInfo{.pods = Pods::ToCompletion, .wanted = "spec.parallelism"}},
     {Kind::CronJob, "batch", "v1", "CronJob", "cronjobs", "cj", true,
-     statusTrait | generationsTrait},
+     statusTrait | generationsTrait,
+     WorkloadInfo{.pods = Pods::ToCompletion,
+                  .makes = Kind::Job,
+                  .podTemplate = "spec.jobTemplate.spec.template"}},
     {Kind::HorizontalPodAutoscaler, "autoscaling", "v2", "HorizontalPodAutoscaler",
      "horizontalpodautoscalers", "hpa", true, statusTrait},
     {Kind::PodDisruptionBudget, "policy", "v1", "PodDisruptionBudget", "poddisruptionbudgets",
@@ -108,6 +122,10 @@ std::string_view groupOf(std::string_view apiVersion) {
 
 } // namespace
 
+std::string KindInfo::templatePointer() const {
+    return workload ? '/' + base::replaced(workload.podTemplate, ".", "/") : "";
+}
+
 std::string KindInfo::apiVersion() const {
     return group.empty() ? std::string(version) : std::string(group).append("/").append(version);
 }
@@ -122,6 +140,18 @@ std::string KindInfo::qualifiedPlural() const {
 
 const KindInfo& info(Kind kind) {
     return kindInfos[static_cast<std::size_t>(kind)];
+}
+
+const KindInfo& info(std::string_view name) {
+    const KindInfo* found = base::findBy(kindInfos, &KindInfo::name, name);
+    return found ? *found : kindInfos.front();
+}
+
+std::vector<Kind> workloadKinds() {
+    std::vector<Kind> kinds;
+    for (const KindInfo& row : kindInfos)
+        if (row.workload) kinds.push_back(row.kind);
+    return kinds;
 }
 
 std::span<const KindInfo> allKinds() {

@@ -11,6 +11,7 @@
 #include <span>
 #include <string>
 #include <string_view>
+#include <vector>
 
 namespace maqueta::api {
 
@@ -108,6 +109,32 @@ constexpr Trait operator|(Trait a, Trait b) {
     return static_cast<Trait>(static_cast<std::uint8_t>(a) | static_cast<std::uint8_t>(b));
 }
 
+// How a workload keeps its pods.
+enum class Pods : std::uint8_t {
+    None,     // The kind is no workload.
+    Replicas, // A number of pods, any of which replaces any other.
+    Ordinals, // A number of pods, each of which keeps its name and its claims.
+    OnePerNode,
+    ToCompletion,
+};
+
+// All that pictures, what-ifs, imports, expectations and the editor know of a workload kind.
+struct WorkloadInfo {
+    Pods pods = Pods::None;
+    Kind makes = Kind::Pod; // What it controls directly.
+    bool rollsOut = false;  // A new template replaces the running pods.
+    // Paths of fields.
+    std::string_view podTemplate = "spec.template";
+    std::string_view wanted = "spec.replicas";
+    std::string_view current = "status.replicas";
+    std::string_view ready = "status.readyReplicas";
+    std::string_view available = "status.availableReplicas";
+    std::string_view updated = "status.updatedReplicas";
+
+    explicit operator bool() const { return pods != Pods::None; }
+    bool scales() const { return pods == Pods::Replicas || pods == Pods::Ordinals; }
+};
+
 struct KindInfo {
     Kind kind = Kind::Other;
     std::string_view group;     // "" for core
@@ -117,6 +144,11 @@ struct KindInfo {
     std::string_view shortName; // "deploy", may be empty
     bool namespaced = true;
     Trait traits = Trait::None;
+    WorkloadInfo workload = {.podTemplate = ""};
+
+    bool hasPods() const { return workload || kind == Kind::Pod; }
+    // The JSON pointer to the pod template; empty for a Pod.
+    std::string templatePointer() const;
 
     bool has(Trait trait) const {
         return (static_cast<std::uint8_t>(traits) & static_cast<std::uint8_t>(trait)) != 0;
@@ -131,7 +163,10 @@ struct KindInfo {
 };
 
 const KindInfo& info(Kind kind);
+// By the name in a manifest; the row of Kind::Other for any other name.
+const KindInfo& info(std::string_view name);
 std::span<const KindInfo> allKinds();
+std::vector<Kind> workloadKinds();
 // Kind::Other when the table has none. Any version of a known group is taken for the one of the
 // table; whether the API serves it is servedKind()'s business (discovery.h).
 Kind findKind(std::string_view apiVersion, std::string_view kind);
