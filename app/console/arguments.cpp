@@ -1,6 +1,7 @@
 #include "app/console/arguments.h"
 
 #include "app/console/output.h"
+#include "base/strings.h"
 
 #include <algorithm>
 #include <cerrno>
@@ -69,32 +70,14 @@ std::vector<std::string> Arguments::values(std::string_view option) const {
     return out;
 }
 
-// Counts letters to put in, take out, change, or swap with the next one.
 std::string nearestName(std::string_view word, const std::vector<std::string_view>& names) {
-    const auto distance = [&](std::string_view name) {
-        std::vector<std::vector<std::size_t>> d(word.size() + 1,
-                                                std::vector<std::size_t>(name.size() + 1));
-        for (std::size_t i = 0; i <= word.size(); ++i)
-            for (std::size_t j = 0; j <= name.size(); ++j) {
-                if (i == 0 || j == 0) {
-                    d[i][j] = i + j;
-                    continue;
-                }
-                const bool same = word[i - 1] == name[j - 1];
-                d[i][j] =
-                    std::min({d[i - 1][j] + 1, d[i][j - 1] + 1, d[i - 1][j - 1] + (same ? 0 : 1)});
-                const bool swapped =
-                    i > 1 && j > 1 && word[i - 1] == name[j - 2] && word[i - 2] == name[j - 1];
-                if (swapped) d[i][j] = std::min(d[i][j], d[i - 2][j - 2] + 1);
-            }
-        return d[word.size()][name.size()];
-    };
+
     constexpr std::size_t longest = 40; // no name is, and a long word costs time
     if (word.size() > longest) return {};
     std::string_view best;
     std::size_t least = std::max<std::size_t>(1, word.size() / 3) + 1;
     for (const std::string_view name : names)
-        if (const std::size_t n = distance(name); n < least) least = n, best = name;
+        if (const std::size_t n = base::editDistance(word, name); n < least) least = n, best = name;
     return std::string(best);
 }
 

@@ -1,5 +1,6 @@
 // Commands that change existing objects: scale, set image, label, cordon, uncordon and drain.
 #include "api/validation/name_rules.h"
+#include "api/view/manifests.h"
 #include "app/kubectl/builder.h"
 #include "app/kubectl/commands.h"
 
@@ -96,10 +97,7 @@ void setImage(Client& client) {
     for (const QString& pair : pairs)
         if (pair.section('=', 1).isEmpty()) return client.fail("invalid image format: " + pair);
     for (const Object& object : Builder(client).find(client.line.args, Builder::Fetch::Objects)) {
-        const std::string spec = object.type() == "pod" ? "/spec"
-                                 : object.type() == "cronjob.batch"
-                                     ? "/spec/jobTemplate/spec/template/spec"
-                                     : "/spec/template/spec";
+        const std::string spec = api::templateOf(object.json).at("spec").pointer;
         Json patch;
         for (const QString& pair : pairs) {
             const QString name = pair.section('=', 0, 0);

@@ -1,4 +1,5 @@
 // Commands that create and delete objects: create, run, expose, apply and delete.
+#include "api/view/manifests.h"
 #include "app/kubectl/builder.h"
 #include "app/kubectl/commands.h"
 #include "base/hash.h"
@@ -86,10 +87,10 @@ Json servicePorts(const CommandLine& line, const Object& object) {
     };
     for (const Json& port : at(object.json, "/spec/ports"))
         add(port["port"], at(port, "/protocol"));
-    for (const char* list : {"/spec/containers", "/spec/template/spec/containers"})
-        for (const Json& container : at(object.json, list))
-            for (const Json& port : at(container, "/ports"))
-                add(port["containerPort"], at(port, "/protocol"));
+
+    for (const Json& container : api::templateOf(object.json).at("spec.containers").value)
+        for (const Json& port : at(container, "/ports"))
+            add(port["containerPort"], at(port, "/protocol"));
     if (wanted && ports.empty()) add(*wanted, "TCP");
     for (std::size_t i = 0; i < ports.size(); ++i) {
         Json& port = ports[i];

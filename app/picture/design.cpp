@@ -1,6 +1,7 @@
 #include "app/picture/design.h"
 
 #include "api/discovery.h"
+#include "api/view/manifests.h"
 #include "application/graph_maker.h"
 #include "cluster/kubectl/dry_run.h"
 
@@ -22,18 +23,15 @@ std::string designText(const base::Json& object, const std::string& pointer) {
 }
 
 std::string accountOf(const base::Json& workload) {
-    for (const std::string spec :
-         {"/spec", "/spec/template/spec", "/spec/jobTemplate/spec/template/spec"})
-        for (const char* field : {"/serviceAccountName", "/serviceAccount"})
-            if (std::string name = designText(workload, spec + field); !name.empty()) return name;
+    for (const char* field : {"spec.serviceAccountName", "spec.serviceAccount"})
+        if (std::string name = api::templateOf(workload).text(field); !name.empty()) return name;
     return "default";
 }
 
 // Quotas, limits and classes come before the objects they govern; workloads come last.
 auto designOrderOf(const manifest::ManifestObject& object) {
     const std::string kind = designText(object.json, "/kind");
-    const bool makesPods = kind == "Pod" || kind == "CronJob" ||
-                           object.json.contains(base::Json::json_pointer("/spec/template"));
+    const bool makesPods = api::info(kind).hasPods();
     const bool judges = kind == "ResourceQuota" || kind == "LimitRange" || kind.ends_with("Class");
     return std::tuple(!judges, makesPods, kind, designText(object.json, "/metadata/namespace"),
                       designText(object.json, "/metadata/name"),
@@ -56,7 +54,8 @@ bool hasSettled(const cluster::Picture& picture) {
 // Whether the scheduler's message names a problem that another worker would fix. A new worker
 // does not help a DaemonSet's pod, which belongs to one node.
 bool waitsForRoom(const cluster::PodPicture& pod) {
-    if (pod.machine >= 0 || pod.workloadKind == "DaemonSet") return false;
+    if (pod.machine >= 0 || api::info(pod.workloadKind).workload.pods == api::Pods::OnePerNode)
+        return false;
     return std::ranges::any_of(
         std::array{"Insufficient cpu", "Insufficient memory", "Too many pods", "anti-affinity",
                    "free ports"},

@@ -5,6 +5,7 @@
 #include "api/kinds/kept.h"
 #include "api/kinds/rbac.h"
 #include "api/treatment.h"
+#include "api/view/manifests.h"
 #include "api/walk.h"
 #include "app/playback/lessons/spoiler_filter.h"
 #include "app/session/label_facts.h"
@@ -171,10 +172,7 @@ private:
 
     // A pod, and whatever makes pods, has an account. The bindings that name it give it roles.
     void accountRows(const store::Table& table, const std::string& ns) {
-        const base::Json* spec = &api::codec::at(*out_.manifest, "spec");
-        for (const char* around : {"jobTemplate", "template"})
-            if (spec->contains(around))
-                spec = &api::codec::at(api::codec::at(*spec, around), "spec");
+        const base::Json* spec = &api::templateOf(*out_.manifest).at("spec").value;
         if (!spec->contains("containers")) return;
         const api::Text named = api::codec::textAt(*spec, "serviceAccountName");
         const std::string account = named.empty() ? "default" : named.str();

@@ -1,7 +1,7 @@
 #include "app/session/label_facts.h"
 
 #include "api/codec/parts.h"
-#include "application/pod_selector.h"
+#include "api/view/manifests.h"
 #include "cluster/picture/picture.h"
 #include "cluster/picture/pod_table.h"
 #include "views/canvas/object_ids.h"
@@ -55,12 +55,12 @@ public:
 
     void run() {
         using namespace api::codec;
-        const Json& spec = at(*facts_.manifest, "spec");
-        const Json& pods = at(
-            spec.contains("jobTemplate") ? at(at(spec, "jobTemplate"), "spec") : spec, "template");
+
         addLabels(tr("Labels"), at(*facts_.manifest, "metadata"));
-        addLabels(tr("Labels of its pods"), at(pods, "metadata"));
-        const auto selector = selectorOf(spec);
+        if (!facts_.part.object.is(api::Kind::Pod))
+            addLabels(tr("Labels of its pods"),
+                      api::templateOf(*facts_.manifest).at("metadata").value);
+        const auto selector = api::selectorOf(*facts_.manifest);
         if (!selector) return;
         const std::string ns = facts_.part.object.ns.toStdString();
         views::ChipRow row{tr("Selector"), {}};
@@ -81,16 +81,6 @@ private:
         cluster::PodRun pods; // Pods with the same labels.
         api::StringMap labels;
     };
-
-    std::optional<api::LabelSelector> selectorOf(const base::Json& spec) const {
-        const views::ObjectReference& object = facts_.part.object;
-        if (object.is(api::Kind::ReplicationController))
-            return api::LabelSelector{api::codec::stringMapAt(spec, "selector"), {}};
-        if (spec.contains("template") && spec.contains("selector"))
-            return api::codec::selectorAt(spec, "selector");
-        const application::Node* node = graph_ ? graph_->find(views::idOf(object)) : nullptr;
-        return node ? application::PodSelector(*node).selector() : std::nullopt;
-    }
 
     void addLabels(const QString& name, const base::Json& metadata) {
         views::ChipRow row{name, {}};

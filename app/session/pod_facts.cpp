@@ -2,6 +2,8 @@
 
 #include "api/codec/parts.h"
 #include "api/kinds/pod_rest.h"
+#include "api/view/cluster_view.h"
+#include "api/view/references.h"
 #include "app/server/kubelet/logs.h"
 #include "cluster/containers/places.h"
 #include "cluster/picture/pod_trouble.h"
@@ -176,19 +178,15 @@ private:
         const QString title =
             (kind == api::Kind::PersistentVolumeClaim ? tr("Claim") : toQString(called)) + ' ' +
             toQString(name);
-        if (!root_.table.find(api::keyOf(kind, pod_.meta.ns, name)))
+        if (!api::ClusterView(root_).get(kind, pod_.meta.ns, name))
             return {title, how + ", " + tr("is missing"), optional ? Mood::Plain : Mood::Bad};
         return {title, how, Mood::Plain, views::objectPart(called, shown_.ns, name.str())};
     }
 
-    void addConfiguration(std::vector<Entry>& all, const api::ConfigReference& configMap,
-                          const api::ConfigReference& secret, const QString& how) const {
-        for (const api::ConfigReference* each : {&configMap, &secret}) {
-            if (each->name.empty()) continue;
-            const Entry entry = used(each == &secret ? api::Kind::Secret : api::Kind::ConfigMap,
-                                     each->name, each->optional, how);
-            if (std::ranges::count(all, entry) == 0) all.push_back(entry);
-        }
+    void addUse(std::vector<Entry>& all, const api::Reference& use, const QString& how) const {
+        const Entry entry =
+            used(api::info(use.target.kind).kind, use.target.name, use.optional, how);
+        if (std::ranges::count(all, entry) == 0) all.push_back(entry);
     }
 
     // A volume of another sort goes by the field that defines it, such as "emptyDir".
@@ -204,26 +202,26 @@ private:
     std::vector<Entry> uses(const api::Container& c) const {
         using namespace api::codec;
         std::vector<Entry> all;
+        api::PodSpec alone;
+        alone.rest = pod_.spec->rest;
+        alone.containers = {c};
+        const std::vector<api::Reference> references = api::referencesOf(alone, pod_.meta.ns);
         for (const Json& mount : at(valueOf(c.rest), "volumeMounts")) {
             const QString where = tr("at %1").arg(toQString(textAt(mount, "mountPath")));
             for (const api::Volume& volume : api::readRest(*pod_.spec).volumes) {
                 if (volume.name != textAt(mount, "name")) continue;
                 const std::size_t before = all.size();
-                addConfiguration(all, volume.configMap, volume.secret, where);
-                for (const api::VolumeProjection& source : volume.projected)
-                    addConfiguration(all, source.configMap, source.secret, where);
-                if (const auto claim = volume.claimIn(pod_))
+                for (const api::Reference& each : references)
+                    if (each.use == api::Reference::Use::Files && volume.name == each.volume)
+                        addUse(all, each, where);
+                if (const auto claim = volume.claimIn(pod_); claim && volume.ephemeral)
                     all.push_back(used(api::Kind::PersistentVolumeClaim, *claim, false, where));
                 if (all.size() == before)
                     all.push_back({sortOf(volume.name) + ' ' + toQString(volume.name), where});
             }
         }
-        const api::ContainerRest& rest = api::readRest(c);
-        for (const api::EnvFromSource& source : rest.envFrom)
-            addConfiguration(all, source.configMapRef, source.secretRef, tr("as variables"));
-        for (const api::EnvVar& variable : rest.env)
-            addConfiguration(all, variable.configMapKeyRef, variable.secretKeyRef,
-                             tr("as variables"));
+        for (const api::Reference& each : references)
+            if (each.use == api::Reference::Use::Environment) addUse(all, each, tr("as variables"));
         return all;
     }
 

@@ -122,6 +122,10 @@ std::string_view groupOf(std::string_view apiVersion) {
 
 } // namespace
 
+std::string KindInfo::podPath(std::string_view field) const {
+    return std::string(workload.podTemplate).append(workload ? "." : "").append(field);
+}
+
 std::string KindInfo::templatePointer() const {
     return workload ? '/' + base::replaced(workload.podTemplate, ".", "/") : "";
 }

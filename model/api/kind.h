@@ -147,6 +147,8 @@ struct KindInfo {
     WorkloadInfo workload = {.podTemplate = ""};
 
     bool hasPods() const { return workload || kind == Kind::Pod; }
+    // The path of a field of its pods: "spec.template.spec.volumes" for "spec.volumes".
+    std::string podPath(std::string_view field) const;
     // The JSON pointer to the pod template; empty for a Pod.
     std::string templatePointer() const;
 

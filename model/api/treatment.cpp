@@ -9,6 +9,8 @@
 #include "api/kinds/network/networking.h"
 #include "api/kinds/volumes.h"
 #include "api/schema/schema.h"
+#include "api/view/references.h"
+#include "base/strings.h"
 
 #include <algorithm>
 
@@ -25,14 +27,15 @@ constexpr char endlessStorage[] =
 constexpr char noLimits[] = MAQUETA_TEXT("Treatment", "the API server takes all requests alike");
 constexpr char noPolicy[] = MAQUETA_TEXT("Treatment", "no request is judged by it");
 
+// Workloads and the Gateway API.
+constexpr KindTreatment simulated{Kind::Other, Treatment::Runs};
+
 constexpr KindTreatment kindTable[] = {
     // Custom resources.
     {Kind::Other, Treatment::Stored, MAQUETA_TEXT("Treatment", "no operator runs")},
     {Kind::Namespace, Treatment::Runs},
     {Kind::Node, Treatment::Runs},
     {Kind::Pod, Treatment::Runs},
-    {Kind::ReplicaSet, Treatment::Runs},
-    {Kind::Deployment, Treatment::Runs},
     {Kind::Lease, Treatment::Runs},
     {Kind::Event, Treatment::Runs},
     {Kind::Service, Treatment::Decides},
@@ -44,12 +47,7 @@ constexpr KindTreatment kindTable[] = {
     {Kind::PersistentVolume, Treatment::Runs},
     {Kind::PersistentVolumeClaim, Treatment::Runs},
     {Kind::StorageClass, Treatment::Decides},
-    {Kind::StatefulSet, Treatment::Runs},
-    {Kind::DaemonSet, Treatment::Runs},
-    {Kind::ReplicationController, Treatment::Runs},
     {Kind::ControllerRevision, Treatment::Runs},
-    {Kind::Job, Treatment::Runs},
-    {Kind::CronJob, Treatment::Runs},
     {Kind::HorizontalPodAutoscaler, Treatment::Runs},
     {Kind::PodDisruptionBudget, Treatment::Decides},
     {Kind::PriorityClass, Treatment::Decides},
@@ -83,9 +81,6 @@ constexpr KindTreatment kindTable[] = {
     {Kind::ValidatingAdmissionPolicyBinding, Treatment::Stored, noPolicy},
 };
 
-bool isTrue(const Json& value) {
-    return value.is_boolean() && value.get<bool>();
-}
 bool isWindows(const Json& value) {
     return value == "windows";
 }
@@ -170,14 +165,6 @@ constexpr FieldTreatment fieldTable[] = {
      MAQUETA_TEXT("Treatment", "every node runs Linux: a real kubelet refuses this pod"),
      Kind::Other, isWindows},
     {"Volume", "csi nfs iscsi", noServer, Kind::Other, isVolume},
-    {"SecretVolumeSource", "secretName", noVolume, Kind::Secret},
-    {"SecretProjection", "name", noVolume, Kind::Secret},
-    {"ConfigMapVolumeSource", "name", noVolume, Kind::ConfigMap},
-    {"ConfigMapProjection", "name", noVolume, Kind::ConfigMap},
-    {"SecretKeySelector", "name", noVariable, Kind::Secret},
-    {"SecretEnvSource", "name", noVariable, Kind::Secret},
-    {"ConfigMapKeySelector", "name", noVariable, Kind::ConfigMap},
-    {"ConfigMapEnvSource", "name", noVariable, Kind::ConfigMap},
     {"StorageClass", "provisioner",
      MAQUETA_TEXT("Treatment", "unless there is a CSIDriver for it, no provisioner of this name "
                                "runs: a claim of this class waits until "
@@ -281,19 +268,16 @@ constexpr FieldTreatment fieldTable[] = {
     {"CustomResourceConversion", "webhook"},
 };
 
-// The publisher of root certificates gives every namespace this ConfigMap; pods mount it with the
-// token of their account.
-constexpr std::string_view rootCertificates = "kube-root-ca.crt";
-
-std::string stringAt(const Json& tree, const char* field) {
-    const auto at = tree.find(field);
-    return at != tree.end() && at->is_string() ? at->get<std::string>() : std::string();
-}
-
 class RemarkFinder {
 public:
-    RemarkFinder(std::string ns, const OtherObjects* others)
-        : ns_(std::move(ns)), others_(others) {}
+    RemarkFinder(const Json& object, const OtherObjects* others) : others_(others) {
+        for (const Reference& reference : referencesOf(object))
+            if (const ObjectId& id = reference.target;
+                reference.blocksStart() && isMissing(info(id.kind).kind, id.ns, id.name))
+                missing_[&reference.name.value] = {
+                    reference.use == Reference::Use::Files ? noVolume : noVariable,
+                    {{"kind", id.kind}, {"name", id.name}}};
+    }
 
     // `type` may be missing: then only the record's own fields are looked at.
     void read(const Json& tree, std::string_view record, const schema::Struct* type,
@@ -303,7 +287,7 @@ public:
             if (path.empty() && name == "status") continue; // the cluster's own
             const std::string here =
                 path.empty() ? name : std::string(path).append(".").append(name);
-            judge(tree, record, name, value, here);
+            judge(record, name, value, here);
             const schema::Field* field = type ? type->find(name) : nullptr;
             if (!field || !field->record) continue;
             const std::string_view inner = field->record->name;
@@ -323,28 +307,22 @@ public:
     std::vector<Remark> remarks;
 
 private:
-    void judge(const Json& tree, std::string_view record, std::string_view name, const Json& value,
+    void judge(std::string_view record, std::string_view name, const Json& value,
                const std::string& path) {
         if (value.is_null()) return;
+        if (missing_.contains(&value)) remarks.push_back({path, missing_[&value]});
         for (const FieldTreatment& entry : fieldTable) {
             if (!entry.lacks || entry.record != record || !entry.lists(name)) continue;
             if (entry.matters && !entry.matters(value)) continue;
-            base::Sentence says{entry.lacks};
-            if (entry.names != Kind::Other) {
-                if (!value.is_string() || !isMissing(tree, entry.names, value)) continue;
-                says.fields = {{"kind", std::string(info(entry.names).name)},
-                               {"name", value.get<std::string>()}};
-            }
-            remarks.push_back({path, std::move(says)});
+            if (entry.names == Kind::Other || isMissing(entry.names, {}, Located{value}.text()))
+                remarks.push_back({path, {entry.lacks}});
         }
     }
-    bool isMissing(const Json& tree, Kind kind, const std::string& name) const {
-        const auto optional = tree.find("optional");
-        const bool needed = optional == tree.end() || !isTrue(*optional);
-        return needed && others_ && name != rootCertificates && !others_->has(kind, ns_, name);
+    bool isMissing(Kind kind, std::string_view ns, std::string_view name) const {
+        return others_ && !others_->has(kind, ns, name);
     }
 
-    std::string ns_;
+    std::map<const Json*, base::Sentence> missing_; // By the field that names the object.
     const OtherObjects* others_;
 };
 
@@ -365,7 +343,7 @@ std::vector<Remark> remarksOnGatewayApi(const Json& object) {
     };
     const Json& spec = codec::at(object, "spec");
     each(spec, "spec", "listeners", [&](const Json& listener, const std::string& path) {
-        const std::string protocol = stringAt(listener, "protocol");
+        const Text protocol = codec::textAt(listener, "protocol");
         if (protocol != "HTTP")
             remarks.push_back({path, {protocol == "HTTPS" ? noEncryption : passedOver}});
     });
@@ -387,15 +365,14 @@ std::span<const KindTreatment> kindTreatments() {
 }
 
 const KindTreatment& treatmentOf(Kind kind) {
-    const auto* found = std::find_if(std::begin(kindTable), std::end(kindTable),
-                                     [kind](const KindTreatment& t) { return t.kind == kind; });
-    return found == std::end(kindTable) ? kindTable[0] : *found;
+    if (const auto* found = base::findBy(kindTable, &KindTreatment::kind, kind)) return *found;
+    return info(kind).workload ? simulated : kindTable[0];
 }
 
 const KindTreatment& treatmentOf(std::string_view apiVersion, std::string_view kind) {
-    static constexpr KindTreatment gatewayApi{Kind::Other, Treatment::Runs};
+
     return gateway::kindOf(apiVersion, kind) != gateway::Kind::None
-               ? gatewayApi
+               ? simulated
                : treatmentOf(findKind(apiVersion, kind));
 }
 
@@ -409,12 +386,7 @@ base::Sentence remarkOnKind(Kind kind) {
 }
 
 bool FieldTreatment::lists(std::string_view field) const {
-    for (std::size_t at = 0; at < fields.size();) {
-        const std::size_t end = std::min(fields.find(' ', at), fields.size());
-        if (fields.substr(at, end - at) == field) return true;
-        at = end + 1;
-    }
-    return false;
+    return base::isListed(field, fields);
 }
 
 std::span<const FieldTreatment> ignoredFields() {
@@ -431,23 +403,20 @@ bool namesMissingObject(const base::Sentence& remark) {
 
 std::vector<Remark> remarksOn(const Json& object, const OtherObjects* others) {
     if (!object.is_object()) return {};
-    const Kind kind = findKind(stringAt(object, "apiVersion"), stringAt(object, "kind"));
+    const Text version = codec::textAt(object, "apiVersion"), name = codec::textAt(object, "kind");
+    const Kind kind = findKind(version, name);
     std::vector<Remark> remarks;
-    if (gateway::kindOf(stringAt(object, "apiVersion"), stringAt(object, "kind")) !=
-        gateway::Kind::None)
+    if (gateway::kindOf(version, name) != gateway::Kind::None)
         remarks = remarksOnGatewayApi(object);
     else if (base::Sentence says = remarkOnKind(kind); !says.empty())
         remarks.push_back({{}, std::move(says)});
-    if (const std::string version = stringAt(object, "apiVersion"); others && kind == Kind::Other)
-        if (const Json* spec = others->customSpec(version, stringAt(object, "kind"));
+    if (others && kind == Kind::Other)
+        if (const Json* spec = others->customSpec(version, name);
             spec && custom::meetsRules(object, custom::schemaIn(custom::versionIn(*spec, version))))
             remarks.push_back({{}, {noRules}});
     // The fields of what is only stored are ignored with it.
     if (treatmentOf(kind).treatment == Treatment::Stored) return remarks;
-    const auto meta = object.find("metadata");
-    std::string ns;
-    if (meta != object.end() && meta->is_object()) ns = stringAt(*meta, "namespace");
-    RemarkFinder reader(ns.empty() ? "default" : ns, others);
+    RemarkFinder reader(object, others);
     reader.remarks = std::move(remarks);
     reader.read(object, info(kind).name, schema::structOf(kind), {});
     return std::move(reader.remarks);

@@ -4,7 +4,7 @@
 // `describe`, the inspector, reviews of files, summaries and exports. Who simulates something takes
 // its entry out of the table (treatment.cpp), and every mark goes with it.
 //
-// Every kind of allKinds() has one entry, and entries name only kinds and fields that exist;
+// Every kind but a workload has one entry, and entries name only kinds and fields that exist;
 // tests/api/treatment_test.cpp and spec_fields_test.cpp check that. The latter also fails for a
 // field of a spec that is neither read nor listed here.
 #pragma once
@@ -45,7 +45,7 @@ base::Sentence remarkOnKind(Kind kind);
 struct FieldTreatment {
     std::string_view record; // the struct of the schema that has the field: "Lifecycle"
     std::string_view fields; // Spaces part their names: "postStart preStop".
-    // The user gets this remark; {name} is the value, when it names an object. It is null when
+    // The user gets this remark. It is null when
     // nothing that the model shows would differ if the field were acted on.
     const char* lacks = nullptr;
     // The field names an object of this kind, and is remarked on only when there is none.

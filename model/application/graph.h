@@ -13,6 +13,7 @@
 #include <map>
 #include <memory>
 #include <optional>
+#include <set>
 #include <string>
 #include <variant>
 #include <vector>
@@ -39,6 +40,15 @@ struct ServicePort {
     std::string target = {};   // The container's port number if known, else its name.
     std::int32_t nodePort = 0; // 0 unless the user chose one.
 };
+// A range of a text in a manifest.
+struct TextRange {
+    ObjectId holder = {};
+    std::string pointer = {};
+    std::size_t offset = 0;
+    std::size_t size = 0;
+    friend auto operator<=>(const TextRange&, const TextRange&) = default;
+};
+
 struct Service {
     std::string type = "ClusterIP";
     bool headless = false;
@@ -46,14 +56,16 @@ struct Service {
     std::vector<ServicePort> ports = {};
     Labels selector = {};
     std::optional<std::int32_t> endpoints = {}; // state: ready endpoints
+    // Where addresses spell its name. A range is shorter than the name if several variables
+    // make it up.
+    std::set<TextRange> mentions = {};
 };
 
 struct ClaimTemplate {
     std::string name = {};
     std::int64_t bytes = 0;
 };
-// A Deployment, StatefulSet, DaemonSet, Job, CronJob, or a ReplicaSet, ReplicationController or Pod
-// that nobody owns.
+// A workload or a Pod that no workload has made.
 struct Workload {
     std::vector<std::string> images = {};
     std::vector<std::int32_t> ports = {};

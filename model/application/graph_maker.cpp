@@ -3,9 +3,9 @@
 #include "api/kinds/event.h"
 #include "api/kinds/resource_quota.h"
 #include "api/patching/patch.h"
+#include "api/view/cluster_view.h"
 #include "api/walk.h"
 #include "application/finding/findings.h"
-#include "application/finding/objects.h"
 #include "application/finding/quota_refusal.h"
 #include "cluster/picture/picture.h"
 #include "manifest/cluster_objects.h"
@@ -17,6 +17,24 @@ namespace maqueta::application {
 namespace {
 
 using finding::Entry;
+
+struct GraphObjects {
+    finding::Entries entries;
+    std::set<ObjectId> leftOut;
+};
+
+GraphObjects graphObjectsOf(const std::vector<base::Json>& manifests) {
+    GraphObjects objects;
+    const api::ClusterView view(manifests, objects.leftOut);
+    for (const api::Object* object : view.everything())
+        if (const ObjectId id = api::idOf(*object); finding::hasSign(*object)) {
+            objects.entries.emplace(id, finding::readEntry(api::ObjectRef(object)));
+            objects.leftOut.erase(id);
+        } else {
+            objects.leftOut.insert(id);
+        }
+    return objects;
+}
 
 // Keeps the nodes that are shown, and the volumes of their claims. Returns the ids of the others
 // that a person wrote.
@@ -55,7 +73,7 @@ bool isWrittenByPerson(const api::Object& object) {
 } // namespace
 
 std::shared_ptr<const Graph> graphOf(const std::vector<base::Json>& manifests) {
-    const finding::Objects objects = finding::objectsOf(manifests);
+    const GraphObjects objects = graphObjectsOf(manifests);
     finding::MentionCache mentions;
     Graph graph = finding::link(objects.entries, mentions);
     graph.leftOut.assign(objects.leftOut.begin(), objects.leftOut.end());
@@ -75,8 +93,8 @@ Graph restricted(const Graph& graph, const std::vector<std::string>& namespaces)
 // The graph is made in two steps. Edges and problems follow from the manifests alone, so they are
 // found again only when one has changed. The state is then written into a copy.
 struct GraphMaker::Memory {
-    finding::Objects further;
-    finding::Objects objects;
+    GraphObjects further;
+    GraphObjects objects;
     finding::MentionCache mentions;
     store::Table table;
     cluster::PictureScope scope;
@@ -116,7 +134,7 @@ struct GraphMaker::Memory {
 
     void take(const api::Object* was, const api::Object* is) {
         if (!counts(was) && !counts(is)) return;
-        const ObjectId id = finding::idOf(is ? *is : *was);
+        const ObjectId id = api::idOf(is ? *is : *was);
         // These kinds are not drawn, but decide which controller serves a router.
         if (id.kind == "IngressClass" || id.kind == "ReferenceGrant") manifestsChanged = true;
         if (withQuota.contains(id.ns)) quotasConcerned = true;
@@ -245,7 +263,7 @@ struct GraphMaker::Memory {
 
 GraphMaker::GraphMaker(const std::vector<base::Json>& further)
     : memory_(std::make_unique<Memory>()) {
-    memory_->further = finding::objectsOf(further);
+    memory_->further = graphObjectsOf(further);
     memory_->objects = memory_->further;
 }
 GraphMaker::GraphMaker(GraphMaker&&) noexcept = default;

@@ -1,24 +1,11 @@
-// An id names one object of the API. The object need not exist.
+// Ids of the objects that the application's diagram shows.
 #pragma once
 
-#include <compare>
-#include <string>
-#include <utility>
+#include "api/view/object_id.h"
 
 namespace maqueta::application {
 
-struct ObjectId {
-    std::string kind = {}; // As in a manifest: "ConfigMap".
-    std::string ns = {};   // Empty for a cluster-scoped object.
-    std::string name = {};
-    std::string group = {}; // Only a custom object has one.
-
-    bool empty() const { return kind.empty(); }
-    // Returns "Service/shop/web" or "Namespace/shop". Documents and exports use this text.
-    std::string text() const { return kind + '/' + (ns.empty() ? name : ns + '/' + name); }
-
-    friend auto operator<=>(const ObjectId&, const ObjectId&) = default;
-};
+using api::ObjectId;
 
 // The kinds of the Gateway API are the only custom ones that are drawn, so their names are enough.
 inline ObjectId drawnId(std::string kind, std::string ns, std::string name) {

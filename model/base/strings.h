@@ -84,4 +84,9 @@ constexpr bool isAmong(const Value& value, const Range& items) {
 // The list has a space between its words: isListed("b", "a b c").
 bool isListed(std::string_view word, std::string_view list);
 
+// Counts the letters that are added, removed, replaced or swapped with their neighbour.
+std::size_t editDistance(std::string_view a, std::string_view b);
+// Returns the name that `wanted` probably misspells, or an empty one.
+std::string nearestName(const std::string& wanted, const std::vector<std::string>& names);
+
 } // namespace maqueta::base

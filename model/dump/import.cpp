@@ -35,11 +35,9 @@ void makeMachines(Objects& objects, cluster::SavedState& state, document::Origin
 
 std::int64_t countWorkloads(const Objects& objects) {
     std::int64_t count = 0;
-    for (const api::Kind kind : workloadKinds)
-        for (const api::Object* workload : objects.all(kind)) {
-            const api::OwnerReference* owner = workload->meta.controller();
-            count += !owner || (owner->kind != "Deployment" && owner->kind != "CronJob");
-        }
+    for (const api::Kind kind : api::workloadKinds())
+        for (const api::Object* workload : objects.all(kind))
+            count += !api::isMadeByWorkload(*workload);
     return count;
 }
 

@@ -34,8 +34,8 @@ struct TextInPods : Condition {
 
     Found search(const World& w) const {
         Found found;
-        const store::Root root = w.storeRoot();
-        for (const api::Pod* pod : object.pods(root)) {
+        const api::ClusterView view = w.storeRoot();
+        for (const api::Pod* pod : view.podsOf(object.id())) {
             const PodPlace place = placeOf(w, *pod);
             if (!place.record) continue;
             std::optional<bool> matches;

@@ -57,7 +57,8 @@ struct NodeIsReady final : Condition {
         };
         for (std::uint32_t i = 0; i < w.machineCount(); ++i) {
             const World::Machine& m = w.machine(network::MachineId{i});
-            if (m.exists && m.spec.isNode()) add(m.spec.name, storedNode(root, m.spec.name));
+            if (m.exists && m.spec.isNode())
+                add(m.spec.name, api::ClusterView(root).node(m.spec.name));
         }
         eachObject<api::Node>(root, {}, [&](const api::Node& node) {
             if (!w.findMachine(node.meta.name.view()).valid()) add(node.meta.name.str(), &node);
@@ -92,10 +93,10 @@ struct HasLeader final : Condition {
         const std::string_view lease = process == ProcessKind::Scheduler
                                            ? api::names::schedulerLease
                                            : api::names::controllerManagerLease;
-        const auto* kv =
-            root.table.find(api::keyOf(api::Kind::Lease, api::names::systemNamespace, lease));
-        if (!kv) return {};
-        const std::string identity = api::objectAs<api::Lease>(*kv->value).holderIdentity.str();
+        const auto* found =
+            api::ClusterView(root).get<api::Lease>(api::names::systemNamespace, lease);
+        if (!found) return {};
+        const std::string identity = found->holderIdentity.str();
         return identity.substr(0, identity.find('_'));
     }
     bool changesSilently() const override { return true; }

@@ -2,14 +2,14 @@
 
 #include "api/codec/parts.h"
 #include "api/discovery.h"
+#include "base/strings.h"
 
 namespace maqueta::expectations {
 namespace {
 
 std::vector<std::string> partsOfName(std::string_view text) {
-    std::vector<std::string> parts(1);
-    for (const char c : text) c == '/' ? void(parts.emplace_back()) : parts.back().push_back(c);
-    return parts;
+    const auto parts = base::split(text, '/');
+    return {parts.begin(), parts.end()};
 }
 
 // Returns "deployments.apps" for "Deployments.v1.apps".
@@ -37,11 +37,6 @@ bool answersTo(const api::Object& definition, const api::CustomKind& kind, std::
 
 } // namespace
 
-const api::Node* storedNode(const store::Root& root, std::string_view name) {
-    const auto* kv = root.table.find(api::keyOf(api::Kind::Node, {}, name));
-    return kv ? &api::objectAs<api::Node>(*kv->value) : nullptr;
-}
-
 bool isOn(const cluster::World& world, std::string_view machine) {
     const network::MachineId id = world.findMachine(machine);
     return id.valid() && world.machine(id).on;
@@ -50,7 +45,7 @@ bool isOn(const cluster::World& world, std::string_view machine) {
 std::string_view phaseOf(const cluster::World& world, const store::Root& root,
                          const api::Pod& pod) {
     if (pod.status.phase != api::PodPhase::Running) return api::text(pod.status.phase);
-    const api::Node* node = storedNode(root, pod.nodeName.view());
+    const api::Node* node = api::ClusterView(root).node(pod.nodeName.view());
     return isOn(world, pod.nodeName.view()) && node && node->ready() ? "Running" : "Unknown";
 }
 
@@ -108,11 +103,10 @@ ObjectName ObjectName::readWorkload(base::Fields& f, const char* field, std::str
     if (parts.size() > 2 || parts.back().empty()) return read(f, field);
     if (parts.size() == 1) return {KindName(), std::move(ns), parts[0]};
     // A namespace has no capitals, and hardly the name of a kind that has pods.
-    using enum api::Kind;
+
     const KindName kind(parts[0]);
-    for (const api::Kind one : {Pod, Deployment, StatefulSet, DaemonSet, ReplicaSet, Job, CronJob})
-        if (kind.builtIn == one && parts[0] != api::info(one).plural)
-            return {kind, std::move(ns), parts[1]};
+    if (const api::KindInfo& row = api::info(kind.builtIn); row.hasPods() && parts[0] != row.plural)
+        return {kind, std::move(ns), parts[1]};
     return {KindName(), parts[0], parts[1]};
 }
 
@@ -121,32 +115,6 @@ api::Versioned ObjectName::find(const store::Table& table) const {
     const auto* kv = resource ? table.find(resource->key(ns, name)) : nullptr;
     if (!kv) return {};
     return {api::ObjectRef(static_cast<const api::Object*>(kv->value.get())), kv->modRevision};
-}
-
-bool ObjectName::owns(const store::Table& table, const api::Pod& pod) const {
-    const auto is = [&](api::Kind its, const base::Text& called) {
-        return called == name && (kind.word.empty() || kind.builtIn == its);
-    };
-    if (is(api::Kind::Pod, pod.meta.name)) return true;
-    const api::OwnerReference* owner = pod.meta.controller();
-    // What a Deployment or a CronJob makes begins with its name, which saves most look-ups.
-    if (!owner || !owner->name.view().starts_with(name)) return false;
-    const api::Kind ownerKind = api::findKind(owner->apiVersion.view(), owner->kind.view());
-    if (is(ownerKind, owner->name)) return true;
-    if (ownerKind == api::Kind::ReplicaSet)
-        return is(api::Kind::Deployment, api::workloadName(pod));
-    const auto* job = table.find(api::keyOf(api::Kind::Job, pod.meta.ns, owner->name));
-    const api::OwnerReference* above =
-        job ? static_cast<const api::Object&>(*job->value).meta.controller() : nullptr;
-    return ownerKind == api::Kind::Job && above && is(api::Kind::CronJob, above->name);
-}
-
-std::vector<const api::Pod*> ObjectName::pods(const store::Root& root) const {
-    std::vector<const api::Pod*> found;
-    eachObject<api::Pod>(root, ns, [&](const api::Pod& pod) {
-        if (owns(root.table, pod)) found.push_back(&pod);
-    });
-    return found;
 }
 
 std::string ObjectName::shortName() const {

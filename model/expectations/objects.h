@@ -1,10 +1,8 @@
 // Finds the objects and pods that a condition names.
 #pragma once
 
-#include "api/kinds/node.h"
-#include "api/kinds/pod.h"
 #include "api/names.h"
-#include "api/walk.h"
+#include "api/view/cluster_view.h"
 #include "cluster/containers/places.h"
 #include "expectations/terms.h"
 
@@ -20,7 +18,6 @@ void eachObject(const store::Root& root, std::string_view ns, auto&& f) {
     api::forEach(root.table, T::kindOf, ns, [&](const api::Versioned& v) { f(v.as<T>()); });
 }
 
-const api::Node* storedNode(const store::Root& root, std::string_view name);
 bool isOn(const cluster::World& world, std::string_view machine);
 // A pod on a machine that is off or not Ready is "Unknown", as in Picture::phaseOf().
 std::string_view phaseOf(const cluster::World& world, const store::Root& root, const api::Pod& pod);
@@ -61,9 +58,7 @@ struct ObjectName {
     static ObjectName readWorkload(base::Fields& f, const char* field, std::string ns = "default");
 
     api::Versioned find(const store::Table& table) const;
-    // Whether this object is the pod, or controls it directly or through another object.
-    bool owns(const store::Table& table, const api::Pod& pod) const;
-    std::vector<const api::Pod*> pods(const store::Root& root) const;
+    api::ObjectId id() const { return {kind.shown(), ns, name}; }
     std::string shortName() const; // Without the namespace "default".
     std::string shown() const;     // "Deployment shop/web"
 };

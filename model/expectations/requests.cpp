@@ -30,8 +30,8 @@ struct Reaches final : Condition {
         const Probe probe(w);
         if (!asker) return probe.fromOutside(address, every);
         std::optional<Ways> ways;
-        const store::Root root = w.storeRoot();
-        for (const api::Pod* pod : asker->pods(root)) {
+        const api::ClusterView view = w.storeRoot();
+        for (const api::Pod* pod : view.podsOf(asker->id())) {
             const PodPlace place = placeOf(w, *pod);
             if (!place.record || !place.record->anyRunning(w.localTime(place.machine))) continue;
             if (!ways) ways.emplace();

@@ -122,10 +122,10 @@ Trial::Copy Trial::begin() const {
 
 // A Node that was not Ready before tells nothing, and so does a machine that has none.
 bool Trial::knowsOfLoss(const cluster::World& world) const {
-    const store::Root before = world_.storeRoot(), now = world.storeRoot();
+    const api::ClusterView before = world_.storeRoot(), now = world.storeRoot();
     bool any = false;
     for (const std::string& machine : losses_[survived_].machines) {
-        const api::Node *was = storedNode(before, machine), *is = storedNode(now, machine);
+        const api::Node *was = before.node(machine), *is = now.node(machine);
         if (is && is->ready()) return false;
         any = any || (was && was->ready());
     }

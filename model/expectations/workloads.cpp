@@ -1,6 +1,5 @@
 // Conditions on workloads and their pods.
-#include "api/kinds/deployment.h"
-#include "api/kinds/workloads/apps.h"
+#include "api/view/workloads.h"
 #include "expectations/conditions.h"
 #include "expectations/objects.h"
 
@@ -26,11 +25,9 @@ struct WorkloadAvailable final : Condition {
     std::string ns;
     bool afterLoss;
 
-    struct State {
+    struct State : api::PodCounts {
         const api::ObjectMeta& meta;
-        std::int64_t observed, available, wanted;
-
-        bool good() const { return observed >= meta.generation && available >= wanted; }
+        bool good() const { return observedGeneration >= meta.generation && available >= wanted; }
     };
 
     WorkloadAvailable(base::Fields& f, Place place)
@@ -83,31 +80,18 @@ struct WorkloadAvailable final : Condition {
                 1};
     }
 
-    State stateOf(const api::Object& object) const {
-        if (const auto* d = api::objectCast<api::Deployment>(&object))
-            return {d->meta, d->status.observedGeneration, d->status.availableReplicas,
-                    d->replicas};
-        if (kind == api::Kind::StatefulSet) {
-            const api::StatefulSet s = api::readStatefulSet(object);
-            return {object.meta, s.status.observedGeneration, s.status.availableReplicas,
-                    s.spec.replicas};
-        }
-        const api::DaemonSetStatus s = api::readDaemonSet(object).status;
-        return {object.meta, s.observedGeneration, s.numberAvailable, s.desiredNumberScheduled};
-    }
     void each(const World& w, const std::function<void(const State&)>& f) const {
         const store::Root root = w.storeRoot();
         api::forEachObject(root.table, kind, ns, [&](const api::Object& object) {
             const api::ObjectMeta& meta = object.meta;
             if (!inSight(ns, meta.ns.view()) || (name != "*" && meta.name != name)) return;
-            State state = stateOf(object);
+            State state{api::countsOf(object), meta};
             // A cluster that has lost its control plane goes on counting the pods that it lost.
             if (afterLoss && state.good()) {
-                const ObjectName workload{KindName(), meta.ns.str(), meta.name.str()};
+                const auto pods = api::ClusterView(root).podsOf(api::idOf(object));
                 state.available = std::min<std::int64_t>(
-                    state.available, std::ranges::count_if(workload.pods(root), [&](auto* pod) {
-                        return isReady(w, root, *pod);
-                    }));
+                    state.available,
+                    std::ranges::count_if(pods, [&](auto* pod) { return isReady(w, root, *pod); }));
             }
             f(state);
         });
@@ -123,7 +107,7 @@ struct WorkloadAvailable final : Condition {
         return out;
     }
     static Sentence whyNot(const State& s, const Picture& picture) {
-        if (s.observed < s.meta.generation)
+        if (s.observedGeneration < s.meta.generation)
             return {MAQUETA_TEXT("Expectations", "its controller has not seen its newest change")};
         const Sentence count{
             MAQUETA_TEXT("Expectations", "{available} of {replicas} replicas are available"),
@@ -191,7 +175,8 @@ struct PodFilter {
         const api::LabelSelector labels = selector.parsed();
         eachObject<api::Pod>(root, ns, [&](const api::Pod& pod) {
             if (inSight(ns, pod.meta.ns.view()) && (node.empty() || pod.nodeName == node) &&
-                labels.matches(pod.meta.labels) && (!workload || workload->owns(root.table, pod)) &&
+                labels.matches(pod.meta.labels) &&
+                (!workload || api::ClusterView(root).owns(workload->id(), pod)) &&
                 (image.empty() || hasImage(pod)) && restartsFit(pod))
                 f(pod, (phase.empty() || phaseOf(w, root, pod) == phase) &&
                            (!ready || *ready == isReady(w, root, pod)) &&
@@ -301,7 +286,7 @@ struct PodCount final : Condition {
         constexpr std::size_t mostNames = 3;
         std::set<std::string> names;
         filter.each(w, [&](const api::Pod& pod, bool inState) {
-            if (inState) names.insert(api::workloadName(pod).str());
+            if (inState) names.insert(api::ClusterView(w.storeRoot()).workloadOf(pod).name);
         });
         std::string list;
         std::size_t listed = 0;

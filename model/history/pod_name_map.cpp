@@ -1,9 +1,7 @@
 #include "history/pod_name_map.h"
 
-#include "api/kinds/pod.h"
-#include "api/kinds/replica_set.h"
 #include "api/names.h"
-#include "api/walk.h"
+#include "api/view/cluster_view.h"
 
 #include <algorithm>
 
@@ -24,31 +22,14 @@ std::string_view withoutEnd(std::string_view name, std::size_t least, std::size_
     return generated ? name.substr(0, dash) : std::string_view();
 }
 
-const api::Pod* findPod(const store::Root& root, std::string_view ns, std::string_view name) {
-    const store::KeyValue* kv = root.table.find(api::keyOf(api::Kind::Pod, ns, name));
-    return kv ? &api::objectAs<api::Pod>(*kv->value) : nullptr;
-}
-
-// "web" of a pod that a ReplicaSet of the Deployment web made; else the name of who made it.
-std::string workloadOf(const store::Root& root, const api::Pod& pod) {
-    const api::OwnerReference* owner = pod.meta.controller();
-    if (!owner) return {};
-    if (owner->kind != "ReplicaSet") return owner->name.str();
-    const store::KeyValue* kv =
-        root.table.find(api::keyOf(api::Kind::ReplicaSet, pod.meta.ns, owner->name));
-    const api::OwnerReference* above =
-        kv ? api::objectAs<api::ReplicaSet>(*kv->value).meta.controller() : nullptr;
-    return above ? above->name.str() : owner->name.str();
-}
-
 } // namespace
 
 std::string PodNameMap::standInFor(const std::string& ns, const std::string& pod,
                                    const cluster::World& world) {
     const std::string wanted = ns + "/" + pod;
     if (const auto known = standIns_.find(wanted); known != standIns_.end()) return known->second;
-    const store::Root root = world.storeRoot();
-    if (findPod(root, ns, pod)) return pod;
+    const api::ClusterView view = world.storeRoot();
+    if (view.get<api::Pod>(ns, pod)) return pod;
     const std::string_view maker = withoutEnd(pod, podSuffix, podSuffix);
     if (maker.empty()) return pod;
     const std::string_view above = withoutEnd(maker, 1, longestHash);
@@ -58,18 +39,17 @@ std::string PodNameMap::standInFor(const std::string& ns, const std::string& pod
         });
     };
     // The first by name that runs and stands for no other one.
-    std::string best;
-    api::forEachObject(root.table, api::Kind::Pod, ns, [&](const api::Object& object) {
-        const auto& other = api::objectAs<api::Pod>(&object);
-        const std::string workload = workloadOf(root, other);
-        if (workload.empty() || (workload != maker && workload != above)) return;
-        if (other.meta.terminating() || other.finished() || taken(other.meta.name.str())) return;
-        const bool better = best.empty() || (other.ready() && !findPod(root, ns, best)->ready());
-        if (better) best = other.meta.name.str();
-    });
-    if (best.empty()) return pod;
-    standIns_[wanted] = best;
-    return best;
+    const api::Pod* best = nullptr;
+    for (const api::Pod* other : view.all<api::Pod>(ns)) {
+        if (!view.owns({{}, ns, std::string(maker)}, *other) &&
+            !view.owns({{}, ns, std::string(above)}, *other))
+            continue;
+        if (!other->meta.controller() || other->meta.terminating() || other->finished() ||
+            taken(other->meta.name.str()))
+            continue;
+        if (!best || (other->ready() && !best->ready())) best = other;
+    }
+    return best ? standIns_[wanted] = best->meta.name.str() : pod;
 }
 
 cluster::Intervention PodNameMap::fitted(const cluster::Intervention& act,

@@ -3,6 +3,7 @@
 #include "api/kinds/network/service.h"
 #include "api/kinds/pod.h"
 #include "api/names.h"
+#include "api/view/cluster_view.h"
 #include "api/walk.h"
 #include "cluster/picture/workload_picture_maker.h"
 #include "cluster/world.h"
@@ -135,7 +136,7 @@ private:
     void findGroups(const api::Pod& pod) {
         groups_.clear();
         if (const api::OwnerReference* controller = pod.meta.controller()) {
-            const cluster::PodOwner owner = cluster::ownerOf(root_, pod);
+            const api::ObjectId owner = api::ClusterView(root_).workloadOf(pod);
             groups_.push_back(&sums_[trackKey(owner.kind, pod.meta.ns, owner.name)]);
             if (controller->kind != owner.kind)
                 groups_.push_back(

@@ -153,7 +153,10 @@ private:
                std::all_of(picture.deployments.begin(), picture.deployments.end(),
                            [](const auto& d) { return d.available == d.replicas; }) &&
                std::all_of(picture.workloads.begin(), picture.workloads.end(),
-                           [](const auto& w) { return w.ready >= w.wanted || w.kind == "Job"; }) &&
+                           [](const auto& w) {
+                               return w.ready >= w.wanted ||
+                                      api::info(w.kind).workload.pods == api::Pods::ToCompletion;
+                           }) &&
                std::all_of(picture.pods.begin(), picture.pods.end(),
                            [](const auto& p) { return p.look == cluster::PodLook::Ready; });
     }

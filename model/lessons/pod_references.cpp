@@ -1,4 +1,5 @@
 #include "lessons/pod_references.h"
+#include "api/kind.h"
 
 #include <algorithm>
 
@@ -12,8 +13,8 @@ std::string nodeOfPod(const cluster::PodPicture& pod, const cluster::Picture& no
 
 // A StatefulSet numbers its pods, so their names hold in every run.
 bool hasGeneratedName(const cluster::PodPicture& pod) {
-    return pod.workload != pod.name && pod.workloadKind != "StatefulSet" &&
-           pod.workloadKind != "Node";
+    return pod.workload != pod.name &&
+           api::info(pod.workloadKind).workload.pods != api::Pods::Ordinals;
 }
 
 void dropPreconditions(base::Json& object) {

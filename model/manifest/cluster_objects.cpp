@@ -5,8 +5,10 @@
 #include "api/codec/parts.h"
 #include "api/patching/patch.h"
 #include "api/system_objects.h"
-#include "api/walk.h"
+#include "api/view/cluster_view.h"
+#include "api/view/references.h"
 #include "base/bytes/base64.h"
+#include "base/strings.h"
 #include "manifest/as_manifest.h"
 #include "manifest/secret_placeholder.h"
 #include "manifest/write_yaml.h"
@@ -23,9 +25,6 @@ namespace {
 using api::Kind;
 using base::Json;
 
-constexpr std::string_view registry = "/registry/"; // where keys of objects begin
-constexpr std::array<std::string_view, 4> systemsNamespaces = {"default", "kube-system",
-                                                               "kube-public", "kube-node-lease"};
 // clang-format off
 // What others name, or what judges them, comes before them. Other kinds come last.
 constexpr Kind orderOfKinds[] = {
@@ -56,13 +55,9 @@ bool isTheClustersOwn(const api::Object& object) {
 
 // Where a StatefulSet makes its claims, and what they are called up to the pod's number.
 void addClaimNames(const api::Object& set, std::set<std::string>& names) {
-    const Json json = api::encode(set, 0);
-    const Json& claims = api::codec::at(api::codec::at(json, "spec"), "volumeClaimTemplates");
-    if (!claims.is_array()) return;
-    for (const Json& claim : claims)
-        names.insert(set.meta.ns.str() + '/' +
-                     api::codec::textAt(api::codec::at(claim, "metadata"), "name").str() + '-' +
-                     set.meta.name.str() + '-');
+    for (const api::Located& claim :
+         api::Located{api::codec::valueOf(set.rest)}.all("spec.volumeClaimTemplates"))
+        names.insert(set.meta.ns + "/" + claim.text("metadata.name") + "-" + set.meta.name + "-");
 }
 
 bool isMadeBySet(const api::Object& claim, const std::set<std::string>& names) {
@@ -78,15 +73,6 @@ bool hasPlaceholder(const Json& json) {
     if (!json.is_string()) return false;
     const auto& text = json.get_ref<const std::string&>();
     return text == secretPlaceholder || text == encoded;
-}
-
-// Returns the key of the workload that an autoscaler scales.
-std::string scaledKeyOf(const api::Object& autoscaler) {
-    const Json json = api::encode(autoscaler, 0);
-    const Json& target = api::codec::at(api::codec::at(json, "spec"), "scaleTargetRef");
-    return api::keyOf(api::findKindByWord(api::codec::textAt(target, "kind")), autoscaler.meta.ns,
-                      api::codec::textAt(target, "name"))
-        .str();
 }
 
 void forgetAutoscaling(Json& manifest, const api::Object& workload) {
@@ -148,9 +134,7 @@ bool isAskedFor(const api::Object& object) {
     case Kind::EndpointSlice:
     case Kind::Endpoints: return false;
     case Kind::Namespace:
-        if (std::find(systemsNamespaces.begin(), systemsNamespaces.end(), name) !=
-            systemsNamespaces.end())
-            return false;
+        if (base::isAmong(name, api::systemNamespaces)) return false;
         break;
     case Kind::PriorityClass:
         if (name.starts_with("system-")) return false;
@@ -166,14 +150,17 @@ bool isAskedFor(const api::Object& object) {
 
 std::vector<Json> objectsToApply(const store::Root& root) {
     std::vector<const api::Object*> found;
-    std::set<std::string> claimNames, provisioned, scaled;
-    api::forEachKey(root.table, registry, [&](const base::Text&, const store::KeyValue& entry) {
-        const auto* object = static_cast<const api::Object*>(entry.value.get());
-        if (object->kind == Kind::StatefulSet) addClaimNames(*object, claimNames);
-        if (object->kind == Kind::HorizontalPodAutoscaler) scaled.insert(scaledKeyOf(*object));
+    std::set<std::string> claimNames, provisioned;
+    std::set<api::ObjectId> scaled;
+    for (const api::Object* object : api::ClusterView(root).everything()) {
+        if (api::info(object->kind).workload) addClaimNames(*object, claimNames);
+        if (object->kind == Kind::HorizontalPodAutoscaler)
+            for (const Json json = api::encode(*object, 0);
+                 const api::Reference& each : api::referencesOf(json))
+                scaled.insert(each.target);
         if (isProvisioned(*object)) provisioned.insert(object->meta.name.str());
         if (isAskedFor(*object)) found.push_back(object);
-    });
+    }
     std::erase_if(found, [&](const api::Object* object) {
         return object->kind == Kind::PersistentVolumeClaim && isMadeBySet(*object, claimNames);
     });
@@ -183,7 +170,7 @@ std::vector<Json> objectsToApply(const store::Root& root) {
     std::vector<Json> out;
     for (const api::Object* object : found) {
         out.push_back(asManifest(*object));
-        if (scaled.contains(object->key().str())) forgetAutoscaling(out.back(), *object);
+        if (scaled.contains(api::idOf(*object))) forgetAutoscaling(out.back(), *object);
         // Where it is applied, the provisioner makes another volume.
         const Json& spec = api::codec::at(out.back(), "spec");
         if (object->kind == Kind::PersistentVolumeClaim &&

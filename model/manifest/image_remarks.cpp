@@ -1,6 +1,8 @@
 #include "manifest/image_remarks.h"
 
 #include "api/codec/parts.h"
+#include "api/view/manifests.h"
+#include "base/strings.h"
 #include "cluster/world.h"
 #include "images/catalogue.h"
 
@@ -29,12 +31,9 @@ struct PodOfObject {
 };
 
 PodOfObject podOf(const ReviewedObject& object) {
-    PodOfObject found{&object.manifest.json, "spec."};
-    if (object.isStored()) return {};
-    for (const char* inner : {"jobTemplate", "template"})
-        if (const Json& next = at(at(*found.pod, "spec"), inner); next.is_object())
-            found = {&next, found.field + inner + ".spec."};
-    return at(at(*found.pod, "spec"), "containers").is_array() ? found : PodOfObject{};
+    const api::Located pod = api::templateOf(object.manifest.json);
+    if (!at(pod.value, "spec", "containers").is_array()) return {};
+    return {&pod.value, base::replaced(pod.pointer + "/spec/", "/", ".").substr(1)};
 }
 
 bool anyHas(const Json& list, const char* field, std::string_view part) {
@@ -108,15 +107,9 @@ void remarkOnPorts(ReviewedObject& object, const PodOfObject& pod) {
 }
 
 bool selectsPod(const ReviewedObject& service, const ReviewedObject& workload, const Json& pod) {
-    const auto namespaceOf = [](const ReviewedObject& object) {
-        const base::Text given = textAt(at(object.manifest.json, "metadata"), "namespace");
-        return given.empty() ? std::string("default") : given.str();
-    };
-    const Json& selector = at(at(service.manifest.json, "spec"), "selector");
-    if (!selector.is_object() || selector.empty()) return false;
-    for (const auto& [key, value] : selector.items())
-        if (at(at(at(pod, "metadata"), "labels"), key.c_str()) != value) return false;
-    return namespaceOf(service) == namespaceOf(workload);
+    const auto selector = api::selectorOf(service.manifest.json);
+    return selector && selector->matches(api::codec::stringMapAt(at(pod, "metadata"), "labels")) &&
+           api::idOf(service.manifest.json).ns == api::idOf(workload.manifest.json).ns;
 }
 
 void remarkOnService(ReviewedObject& service, const Json& pod) {

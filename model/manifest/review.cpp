@@ -2,6 +2,8 @@
 
 #include "api/codec/parts.h"
 #include "api/discovery.h"
+#include "api/view/manifests.h"
+#include "base/strings.h"
 #include "cluster/kubectl/dry_run.h"
 #include "manifest/image_remarks.h"
 
@@ -17,22 +19,17 @@ using api::Kind;
 using base::Json;
 
 // The Job that comes with ingress-nginx and other webhooks writes the Secret that their pods mount.
-// Returns its key, or nothing for any other object.
-std::string keyOfSecretMadeBy(const Json& object) {
-    using api::codec::at;
-    using api::codec::textAt;
+// Returns its id, or nothing for any other object.
+api::ObjectId secretMadeBy(const Json& object) {
     constexpr std::string_view flag = "--secret-name=";
-    const base::Text ns = textAt(at(object, "metadata"), "namespace");
-    for (const Json& container : at(at(at(at(object, "spec"), "template"), "spec"), "containers")) {
-        const std::vector<base::Text> args = api::codec::textsAt(container, "args");
-        if (textAt(container, "image").view().find("kube-webhook-certgen") == std::string::npos ||
-            args.empty() || args.front() != "create")
+    for (const api::Located& container : api::containersOf(object)) {
+        const std::vector<api::Located> args = container.all("args");
+        if (!base::contains(container.text("image"), "kube-webhook-certgen") || args.empty() ||
+            args.front().value != "create")
             continue;
-        for (const base::Text& arg : args)
-            if (arg.view().starts_with(flag))
-                return api::keyOf(Kind::Secret, ns.empty() ? "default" : ns.view(),
-                                  arg.view().substr(flag.size()))
-                    .str();
+        for (const api::Located& arg : args)
+            if (arg.text().starts_with(flag))
+                return {"Secret", api::idOf(object).ns, arg.text().substr(flag.size())};
     }
     return {};
 }
@@ -43,12 +40,13 @@ public:
     Present(const store::Root& cluster, const std::vector<ReviewedObject>& objects)
         : StoredObjects(cluster.table), objects_(objects) {
         for (const ReviewedObject& object : objects) {
-            keys_.insert(object.key);
-            if (object.kind == Kind::Job) keys_.insert(keyOfSecretMadeBy(object.manifest.json));
+            ids_.insert(api::idOf(object.manifest.json));
+            ids_.insert(secretMadeBy(object.manifest.json));
         }
     }
     bool has(Kind kind, std::string_view ns, std::string_view name) const override {
-        return keys_.contains(api::keyOf(kind, ns, name).str()) ||
+        return ids_.contains(
+                   {std::string(api::info(kind).name), std::string(ns), std::string(name)}) ||
                StoredObjects::has(kind, ns, name);
     }
     const base::Json* customSpec(std::string_view apiVersion,
@@ -64,7 +62,7 @@ public:
 
 private:
     const std::vector<ReviewedObject>& objects_;
-    std::set<std::string> keys_;
+    std::set<api::ObjectId> ids_;
 };
 
 } // namespace
@@ -151,14 +149,11 @@ Review review(std::vector<ManifestObject> manifests, const store::Root* cluster,
             refuse(manifest, pointerOfField(refusal->field), base::verbatim(refusal->message));
             continue;
         }
-        const base::Text key = request.kind == Kind::Other
-                                   ? api::keyOfOther(request.apiVersion, request.kindName, {},
-                                                     request.ns, request.name)
-                                   : api::keyOf(request.kind, request.ns, request.name);
+
         out.accepted.push_back({.manifest = std::move(manifest),
                                 .title = request.title.str(),
                                 .kind = request.kind,
-                                .key = key.str(),
+
                                 .remarks = {}});
     }
     out.remarkFor(cluster ? *cluster : store::Root{});

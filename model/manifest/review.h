@@ -20,7 +20,7 @@ struct ReviewedObject {
     ManifestObject manifest;
     std::string title; // "statefulset.apps/db", as kubectl names it
     api::Kind kind = api::Kind::Other;
-    std::string key; // where the store will keep it
+
     const api::KindTreatment& treatment() const;
     bool isStored() const { return treatment().treatment == api::Treatment::Stored; }
     std::vector<api::Remark> remarks;

@@ -3,7 +3,6 @@
 #include "api/kinds/pod_disruption_budget.h"
 #include "api/kinds/volumes.h"
 #include "api/kinds/workloads/batch.h"
-#include "api/walk.h"
 #include "cluster/kubectl/drain_progress.h"
 #include "cluster/kubectl/kubectl_request.h"
 #include "cluster/world.h"
@@ -31,10 +30,10 @@ bool controlPlaneWorks(const cluster::World& world) {
 }
 
 // "in zones a and c" or "on worker-2"; empty where the list would be long.
-Sentence whereAre(const store::Table& table, const std::set<std::string>& nodes, bool byZone) {
+Sentence whereAre(const api::ClusterView& view, const std::set<std::string>& nodes, bool byZone) {
     std::set<std::string> zones;
     for (const std::string& name : nodes) {
-        const api::Node* node = nodeNamed(table, name);
+        const api::Node* node = view.node(name);
         zones.insert(node ? zoneOf(*node) : std::string());
     }
     if (byZone && !zones.contains("")) {
@@ -53,9 +52,9 @@ public:
     Finder(const Aftermath& run, Answer& answer)
         : run_(run)
         , tracker_(run.tracker)
-        , table_(run.tracker.table())
+        , view_(run.tracker.view())
         , answer_(answer)
-        , nodes_(allNodes(table_))
+        , nodes_(view_.all<api::Node>())
         , usable_(nodes_) {
         std::erase_if(usable_, [&](const api::Node* node) {
             return node->unschedulable || !expectations::isOn(run_.after, node->meta.name);
@@ -80,7 +79,7 @@ public:
         countFates();
         for (const auto& [workload, track] : tracker_.tracks())
             // A CronJob has no pod most of the time.
-            if (track.firstDown && workload.kind != "CronJob")
+            if (track.firstDown && api::info(workload.kind).workload.makes != api::Kind::Job)
                 answer_.down.push_back(outageOf(workload, track));
         std::ranges::stable_sort(answer_.down, std::greater(), [](const Outage& outage) {
             return outage.length.value_or(sim::longestRun);
@@ -100,7 +99,7 @@ private:
     bool byZone() const { return !run_.plan.zonesLeft.empty(); }
 
     const api::Pod* stillThere(const api::Pod& pod) const {
-        const api::Pod* now = podNamed(table_, pod.meta.ns, pod.meta.name);
+        const api::Pod* now = view_.get<api::Pod>(pod.meta.ns, pod.meta.name);
         return now && now->meta.uid == pod.meta.uid ? now : nullptr;
     }
 
@@ -130,25 +129,25 @@ private:
     std::optional<PodFate> tieOf(const ReplicaSlot& slot) const {
         const api::Pod& pod = *slot.pod;
         if (usable_.empty() || api::claimsOf(pod).empty() ||
-            !reachingDisks(table_, pod, usable_).empty())
+            !reachingDisks(view_, pod, usable_).empty())
             return std::nullopt;
-        const std::vector<const api::Node*> reaching = reachingDisks(table_, pod, nodes_);
+        const std::vector<const api::Node*> reaching = reachingDisks(view_, pod, nodes_);
         if (reaching.empty()) return std::nullopt;
         std::set<std::string> names;
         for (const api::Node* node : reaching) names.insert(node->meta.name.str());
         const base::Ref<api::Node> neighbour = copyOf(*reaching.front(), "neighbour");
-        const bool zonal = !reachingDisks(table_, pod, {neighbour.get()}).empty();
+        const bool zonal = !reachingDisks(view_, pod, {neighbour.get()}).empty();
         return PodFate{Fate::TiedByDisk,
                        Cause::Disk,
                        {MAQUETA_TEXT("WhatIf", "Its disk is {where}."),
                         {},
-                        {{"where", whereAre(table_, names, zonal)}}},
+                        {{"where", whereAre(view_, names, zonal)}}},
                        untilBack(slot)};
     }
 
     PodFate judgeDoomed(const ReplicaSlot& slot) const {
         PodFate verdict{Fate::Stuck, Cause::NotEvicted, {}, untilBack(slot)};
-        const api::Node* node = nodeNamed(table_, slot.pod->nodeName);
+        const api::Node* node = view_.node(slot.pod->nodeName);
         const bool tainted = node && std::ranges::any_of(*node->taints, [](const api::Taint& t) {
                                  return t.effect == "NoExecute";
                              });
@@ -166,7 +165,7 @@ private:
 
     PodFate judgeVacant(const ReplicaSlot& slot) const {
         const Workload& workload = slot.workload();
-        const api::Object* object = objectOf(table_, workload);
+        const api::Object* object = objectOf(view_, workload);
         const api::Pod& pod = *slot.pod;
         const api::OwnerReference* owner = pod.meta.controller();
         PodFate verdict{Fate::Stuck,
@@ -184,7 +183,7 @@ private:
             verdict.until = {MAQUETA_TEXT("WhatIf", "until its operator acts")};
         } else if (object->kind == api::Kind::Job && api::readJob(*object).status.finished()) {
             verdict.reason = {MAQUETA_TEXT("WhatIf", "The Job fails with its pod.")};
-        } else if (owner->kind == "ReplicaSet" || owner->kind == "ReplicationController") {
+        } else if (api::info(object->kind).workload.pods == api::Pods::Replicas) {
             verdict = {Fate::NoRoom,
                        Cause::NoRoom,
                        limitSentence("admission", {}),
@@ -272,27 +271,23 @@ private:
         std::set<api::Text> doomed;
         for (const ReplicaSlot& slot : tracker_.slots())
             if (slot.state == ReplicaSlot::State::Doomed) doomed.insert(slot.pod->meta.uid);
-        api::forEachObject(table_, api::Kind::Pod, {}, [&](const api::Object& object) {
-            const auto& pod = api::objectAs<api::Pod>(object);
-            if (!stuck.contains(pod.nodeName.str()) || belongsToItsNode(pod) ||
-                !(pod.meta.terminating() || doomed.contains(pod.meta.uid)))
-                return;
-            if (std::optional<Blocked> blocked = blockOf(pod))
+        for (const api::Pod* pod : view_.all<api::Pod>()) {
+            if (!stuck.contains(pod->nodeName.str()) || belongsToItsNode(*pod) ||
+                !(pod->meta.terminating() || doomed.contains(pod->meta.uid)))
+                continue;
+            if (std::optional<Blocked> blocked = blockOf(*pod))
                 answer_.blocked.push_back(*std::move(blocked));
-        });
+        }
     }
 
     std::optional<Blocked> blockOf(const api::Pod& pod) const {
         const std::string& error = run_.drains.at(pod.nodeName.str());
         Blocked blocked{nameOf(pod), base::verbatim(error), pod.nodeName.str(),
-                        workloadOf(table_, pod)};
+                        view_.workloadOf(pod)};
         blocked.why = {"Pod " + blocked.pod, answer_.ended};
         std::vector<const api::PodDisruptionBudget*> budgets;
-        api::forEachObject(table_, api::Kind::PodDisruptionBudget, pod.meta.ns,
-                           [&](const api::Object& object) {
-                               const auto& budget = api::objectAs<api::PodDisruptionBudget>(object);
-                               if (budget.covers(pod.meta.labels)) budgets.push_back(&budget);
-                           });
+        for (const auto* budget : view_.all<api::PodDisruptionBudget>(pod.meta.ns))
+            if (budget->covers(pod.meta.labels)) budgets.push_back(budget);
         if (pod.meta.terminating()) {
             blocked.reason = {
                 tracker_.onDeadMachine(pod)
@@ -339,10 +334,9 @@ private:
         }
         bool daemons = !counts.contains(Fate::NotNeeded);
         for (const PodRef& pod : tracker_.leftWithNodes()) {
-            const api::OwnerReference* owner = pod->meta.controller();
-            const bool daemon = owner && owner->kind == "DaemonSet";
+            const bool daemon = api::controllerKindOf(*pod).workload.pods == api::Pods::OnePerNode;
             // The control plane consists of mirror pods.
-            const bool missed = daemon ? std::ranges::count(answer_.down, workloadOf(table_, *pod),
+            const bool missed = daemon ? std::ranges::count(answer_.down, view_.workloadOf(*pod),
                                                             &Outage::workload) > 0
                                        : answer_.controlPlaneStops && belongsToItsNode(*pod);
             count(missed ? Fate::Stuck : Fate::NotNeeded, *pod,
@@ -365,7 +359,7 @@ private:
             entry.says = {
                 patterns[static_cast<std::size_t>(fate)],
                 {{"n", std::to_string(entry.pods)}},
-                {{"where", whereAre(table_, fate == Fate::RunsAgain ? homes : origins, byZone())}}};
+                {{"where", whereAre(view_, fate == Fate::RunsAgain ? homes : origins, byZone())}}};
             answer_.fates.push_back(std::move(entry));
         }
     }
@@ -415,7 +409,7 @@ private:
             : served == 2 ? MAQUETA_TEXT("WhatIf", "Both pods were {where}.")
                           : MAQUETA_TEXT("WhatIf", "All {n} pods were {where}."),
             {{"n", std::to_string(served)}, {"moves", std::to_string(moves)}},
-            {{"where", whereAre(table_, nodes, byZone())}}};
+            {{"where", whereAre(view_, nodes, byZone())}}};
         if (slot.heldByQuota)
             outage.reason =
                 inARow({outage.reason,
@@ -438,7 +432,7 @@ private:
         // Each zone has a pace of its own.
         std::set<std::string> zones;
         for (const std::string& name : evictions.nodes)
-            if (const api::Node* node = nodeNamed(table_, name)) zones.insert(zoneOf(*node));
+            if (const api::Node* node = view_.node(name)) zones.insert(zoneOf(*node));
         add(evictions, evictions.to,
             {evictions.nodes.size() > 2 && zones.size() == 1 && pace > 0
                  ? MAQUETA_TEXT("WhatIf", "pods are evicted, one node every {length}")
@@ -458,7 +452,7 @@ private:
 
     const Aftermath& run_;
     const Tracker& tracker_;
-    const store::Table& table_;
+    const api::ClusterView& view_;
     Answer& answer_;
     const std::vector<const api::Node*> nodes_;
     std::vector<const api::Node*> usable_; // Powered on and not cordoned.

@@ -1,6 +1,5 @@
 // Nobody misses an agent whose nodes are gone. But the callers of a Service miss its DaemonSet.
 #include "api/kinds/network/service.h"
-#include "api/walk.h"
 #include "whatif/findings.h"
 
 #include <algorithm>
@@ -8,26 +7,25 @@
 namespace maqueta::whatif {
 namespace {
 
-bool hasService(const store::Table& table, const api::Pod& pod) {
-    bool any = false;
-    api::forEachObject(table, api::Kind::Service, pod.meta.ns, [&](const api::Object& service) {
-        any = any || api::readService(service).selects(pod.meta.labels);
-    });
-    return any;
+bool hasService(const api::ClusterView& view, const api::Pod& pod) {
+    return std::ranges::any_of(view.all(api::Kind::Service, pod.meta.ns),
+                               [&](const api::Object* service) {
+                                   return api::readService(*service).selects(pod.meta.labels);
+                               });
 }
 
 } // namespace
 
 void findDownDaemonSets(const Aftermath& run, const base::Sentence& until, Answer& answer) {
-    const store::Table& table = run.tracker.table();
+    const api::ClusterView& view = run.tracker.view();
     std::map<Workload, std::vector<PodRef>> lost;
     for (const PodRef& pod : run.tracker.leftWithNodes())
-        if (run.plan.lost.contains(pod->nodeName.str()))
-            lost[workloadOf(table, *pod)].push_back(pod);
+        if (run.plan.lost.contains(pod->nodeName.str())) lost[view.workloadOf(*pod)].push_back(pod);
     for (const auto& [workload, pods] : lost) {
         const auto track = run.tracker.tracks().find(workload);
-        if (workload.kind != "DaemonSet" || track == run.tracker.tracks().end() ||
-            !track->second.served || track->second.serving > 0 || !hasService(table, *pods.front()))
+        if (api::info(workload.kind).workload.pods != api::Pods::OnePerNode ||
+            track == run.tracker.tracks().end() || !track->second.served ||
+            track->second.serving > 0 || !hasService(view, *pods.front()))
             continue;
         Outage outage{workload, answer.struck};
         outage.cause = Outage::Cause::NotEvicted;

@@ -1,7 +1,6 @@
 #include "api/kinds/workloads/apps.h"
 #include "api/names.h"
 #include "api/selectors/node_place.h"
-#include "api/walk.h"
 #include "cluster/world.h"
 #include "expectations/objects.h"
 #include "whatif/findings.h"
@@ -18,37 +17,36 @@ NodeLoad* loadNamed(std::vector<NodeLoad>& nodes, std::string_view name) {
     return it != nodes.end() && it->name == name ? &*it : nullptr;
 }
 
-void sumRequests(const store::Table& table, std::vector<NodeLoad>& nodes, Load NodeLoad::*when) {
-    api::forEachObject(table, api::Kind::Pod, {}, [&](const api::Object& object) {
-        const auto& pod = api::objectAs<api::Pod>(object);
-        NodeLoad* node = pod.finished() ? nullptr : loadNamed(nodes, pod.nodeName);
-        if (!node || (when == &NodeLoad::after && node->state == NodeLoad::State::Lost)) return;
+void sumRequests(const api::ClusterView& view, std::vector<NodeLoad>& nodes, Load NodeLoad::*when) {
+    for (const api::Pod* pod : view.all<api::Pod>()) {
+        NodeLoad* node = pod->finished() ? nullptr : loadNamed(nodes, pod->nodeName);
+        if (!node || (when == &NodeLoad::after && node->state == NodeLoad::State::Lost)) continue;
         // No sum of absurd requests may overflow.
         constexpr std::int64_t most = INT64_MAX / 2;
-        const Load asked = loadOf(api::podRequests(*pod.spec));
+        const Load asked = loadOf(api::podRequests(*pod->spec));
         Load& sum = node->*when;
         sum.cpuMilli = std::min(most, sum.cpuMilli + std::min(most, asked.cpuMilli));
         sum.memoryBytes = std::min(most, sum.memoryBytes + std::min(most, asked.memoryBytes));
         ++sum.pods;
-    });
+    }
 }
 
 std::vector<NodeLoad> nodeLoads(const Aftermath& run) {
     using enum NodeLoad::State;
-    const store::Table before = run.before.storeRoot().table;
+    const api::ClusterView before = run.before.storeRoot();
     std::vector<NodeLoad> nodes;
-    for (const api::Node* node : allNodes(run.tracker.table())) {
+    for (const api::Node* node : run.tracker.view().all<api::Node>()) {
         const std::string name = node->meta.name.str();
         nodes.push_back({name, zoneOf(*node), api::poolNameOf(*node),
                          run.plan.lost.contains(name)            ? Lost
-                         : !nodeNamed(before, name)              ? Added
+                         : !before.node(name)                    ? Added
                          : !expectations::isOn(run.before, name) ? WasDown
                          : run.plan.drained.contains(name)       ? Drained
                                                                  : Stays,
                          loadOf(node->allocatable)});
     }
     sumRequests(before, nodes, &NodeLoad::before);
-    sumRequests(run.tracker.table(), nodes, &NodeLoad::after);
+    sumRequests(run.tracker.view(), nodes, &NodeLoad::after);
     return nodes;
 }
 
@@ -57,9 +55,9 @@ std::vector<NodeLoad> nodeLoads(const Aftermath& run) {
 class Grower {
 public:
     Grower(const Aftermath& run, Placer placer)
-        : table_(run.before.storeRoot().table), placer_(std::move(placer)) {
+        : view_(run.before.storeRoot()), placer_(std::move(placer)) {
         std::map<std::string, std::vector<const api::Node*>> pools;
-        for (const api::Node* node : allNodes(table_))
+        for (const api::Node* node : view_.all<api::Node>())
             pools[api::poolNameOf(*node)].push_back(node);
         for (const auto& [name, nodes] : pools)
             pools_[name].models = modelsAmong(run.before, run.plan.zonesLeft, nodes);
@@ -90,7 +88,7 @@ private:
             // A pod that fits on a fresh node in no zone will never fit.
             for (std::size_t tries = 0; !placer.place(*pod); ++tries) {
                 if (tries == pool.models.size()) return false;
-                placer.addCopyOf(*pool.models[added++ % pool.models.size()], table_);
+                placer.addCopyOf(*pool.models[added++ % pool.models.size()], view_);
             }
         if (added == 0) return false;
         placer_ = std::move(placer);
@@ -98,7 +96,7 @@ private:
         return true;
     }
 
-    const store::Table table_;
+    const api::ClusterView view_;
     Placer placer_;
     std::map<std::string, Pool> pools_;
 };
@@ -130,16 +128,16 @@ void describe(Shortage& shortage, const api::Pod& pod, const Placer::Refusal& re
 }
 
 void findUnscheduled(const Aftermath& run, Answer& answer) {
-    const store::Table& table = run.tracker.table();
+    const api::ClusterView& view = run.tracker.view();
     std::map<Workload, std::vector<const api::Pod*>> waiting;
     for (const Unplaced& unplaced : answer.unplaced)
         if (!unplaced.tiedByDisk)
-            waiting[unplaced.workload].push_back(
-                podNamed(table, unplaced.workload.ns,
-                         std::string_view(unplaced.pod).substr(unplaced.workload.ns.size() + 1)));
+            waiting[unplaced.workload].push_back(view.get<api::Pod>(
+                unplaced.workload.ns,
+                std::string_view(unplaced.pod).substr(unplaced.workload.ns.size() + 1)));
     if (waiting.empty()) return;
     const Placer placer(run.after);
-    const bool namesPool = hasSeveralPools(table);
+    const bool namesPool = hasSeveralPools(view);
     Grower grower(run, placer);
     for (const auto& [workload, pods] : waiting) {
         const api::Pod& pod = *pods.front();
@@ -172,33 +170,32 @@ void findUnscheduled(const Aftermath& run, Answer& answer) {
     }
 }
 
-std::int64_t replicasOf(const store::Table& table, const Workload& workload) {
-    const api::Object* object = objectOf(table, workload);
+std::int64_t replicasOf(const api::ClusterView& view, const Workload& workload) {
+    const api::Object* object = objectOf(view, workload);
     return object ? api::readWorkload(*object).replicas : 0;
 }
 
-std::int64_t unmadePods(const store::Table& table, const Workload& workload) {
-    const api::Object* object = objectOf(table, workload);
-    if (!object || !isScalable(workload)) return 0;
+std::int64_t unmadePods(const api::ClusterView& view, const Workload& workload) {
+    const api::Object* object = objectOf(view, workload);
+    if (!object || !api::info(workload.kind).workload.scales()) return 0;
     std::int64_t missing = api::readWorkload(*object).replicas;
-    api::forEachObject(table, api::Kind::Pod, workload.ns, [&](const api::Object& each) {
-        const auto& pod = api::objectAs<api::Pod>(each);
-        const bool holdsPlace =
-            object->kind == api::Kind::StatefulSet || !(pod.finished() || pod.meta.terminating());
-        if (holdsPlace && workloadOf(table, pod) == workload) --missing;
-    });
+    const bool numbered = api::info(object->kind).workload.pods == api::Pods::Ordinals;
+    for (const api::Pod* pod : view.podsOf(workload))
+        if (numbered || !(pod->finished() || pod->meta.terminating())) --missing;
     return std::max<std::int64_t>(0, missing);
 }
 
 // The scheduler never hears of a pod that a quota refuses, or that waits for its StatefulSet.
 void findUnmade(const Aftermath& run, Answer& answer) {
-    const store::Table before = run.before.storeRoot().table;
+    const api::ClusterView before = run.before.storeRoot();
     for (const auto& [workload, track] : run.tracker.tracks()) {
-        if (!track.edited && (track.vacant.empty() || workload.kind == "StatefulSet")) continue;
+        if (!track.edited &&
+            (track.vacant.empty() || api::info(workload.kind).workload.pods == api::Pods::Ordinals))
+            continue;
         // What was missing before is not the question's fault, unless it asks for another number.
         const bool scaled =
-            replicasOf(before, workload) != replicasOf(run.tracker.table(), workload);
-        const std::int64_t missing = unmadePods(run.tracker.table(), workload) -
+            replicasOf(before, workload) != replicasOf(run.tracker.view(), workload);
+        const std::int64_t missing = unmadePods(run.tracker.view(), workload) -
                                      (scaled && track.edited ? 0 : unmadePods(before, workload));
         if (missing <= 0) continue;
         Fitting fitting(run.after, workload);

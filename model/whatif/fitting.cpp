@@ -14,25 +14,6 @@ namespace {
 // Kubernetes supports no more pods in a cluster.
 constexpr std::int64_t mostFitted = 150'000;
 
-class StoredObjects final : public api::ObjectSource {
-public:
-    explicit StoredObjects(const store::Table& table) : table_(table) {}
-
-    api::Versioned find(api::Kind kind, std::string_view ns, std::string_view name) const override {
-        const store::KeyValue* found = table_.find(api::keyOf(kind, ns, name));
-        if (!found) return {};
-        return {api::ObjectRef(static_cast<const api::Object*>(found->value.get())),
-                found->modRevision};
-    }
-    void forEach(api::Kind kind, std::string_view ns,
-                 const std::function<void(const api::Versioned&)>& f) const override {
-        api::forEach(table_, kind, ns, f);
-    }
-
-private:
-    const store::Table& table_;
-};
-
 } // namespace
 
 Fitting::Fitting(const cluster::World& world, const Workload& workload)
@@ -63,7 +44,7 @@ void Fitting::stop(std::string limit, std::string message, const std::string& po
 }
 
 api::ObjectRef Fitting::admit(const api::ObjectRef& pod, const base::Json& claim) {
-    const StoredObjects source(table_);
+    const api::ClusterView source(table_);
     sim::Rng rng(1);
     api::RequestContext context;
     context.rng = &rng;

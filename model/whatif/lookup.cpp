@@ -1,14 +1,11 @@
 #include "whatif/lookup.h"
 
-#include "api/kinds/deployment.h"
 #include "api/kinds/volumes.h"
-#include "api/kinds/workloads/apps.h"
-#include "api/kinds/workloads/batch.h"
 #include "api/names.h"
 #include "api/selectors/node_place.h"
-#include "api/walk.h"
-#include "application/finding/remedies.h"
+#include "base/strings.h"
 #include "controllers/workload/pods.h"
+#include "controllers/workload/rollout.h"
 
 #include <algorithm>
 #include <charconv>
@@ -19,18 +16,6 @@ namespace {
 
 constexpr std::string_view oldZoneLabel = "failure-domain.beta.kubernetes.io/zone";
 
-const api::Object* storedObject(const store::Table& table, api::Kind kind, std::string_view ns,
-                                std::string_view name) {
-    const store::KeyValue* found = table.find(api::keyOf(kind, ns, name));
-    return found ? static_cast<const api::Object*>(found->value.get()) : nullptr;
-}
-
-bool makesPods(api::Kind kind) {
-    using enum api::Kind;
-    return kind == Deployment || kind == ReplicaSet || kind == StatefulSet || kind == DaemonSet ||
-           kind == Job || kind == CronJob || kind == ReplicationController;
-}
-
 // Adds the name that was probably meant, or else the names that exist.
 base::Error withHint(base::Sentence missing, const std::string& wanted,
                      const std::set<std::string>& known) {
@@ -38,7 +23,7 @@ base::Error withHint(base::Sentence missing, const std::string& wanted,
     if (known.empty()) return base::refusal(std::move(missing));
     const std::vector<std::string> names(known.begin(), known.end());
     std::string meant;
-    if (wanted.size() > 2) meant = application::finding::nearestName(wanted, names);
+    if (wanted.size() > 2) meant = base::nearestName(wanted, names);
     const auto holdsIt = [&](const std::string& name) {
         return name.starts_with(wanted) || name.ends_with(wanted);
     };
@@ -48,9 +33,8 @@ base::Error withHint(base::Sentence missing, const std::string& wanted,
         return base::refusal({MAQUETA_TEXT("WhatIf", "{missing}: did you mean {meant}?"),
                               {{"meant", meant}},
                               {{"missing", std::move(missing)}}});
-    std::string list;
-    for (std::size_t i = 0; i < std::min(names.size(), mostListed); ++i)
-        list += (i > 0 ? ", " : "") + names[i];
+    std::string list =
+        base::joined(std::span(names).first(std::min(names.size(), mostListed)), ", ");
     if (names.size() > mostListed) list += ", …";
     return base::refusal({MAQUETA_TEXT("WhatIf", "{missing}; the cluster has {list}"),
                           {{"list", list}},
@@ -67,22 +51,6 @@ std::optional<std::string> valueOn(const api::Node& node, const Nodes& nodes) {
     return label ? std::optional(label->str()) : std::nullopt;
 }
 
-const api::ReplicaSet* newestSetOf(const store::Table& table, const api::Object& deployment) {
-    const api::ReplicaSet* newest = nullptr;
-    std::int64_t highest = -1;
-    api::forEachObject(table, api::Kind::ReplicaSet, deployment.meta.ns, [&](const api::Object& o) {
-        const api::OwnerReference* owner = o.meta.controller();
-        if (!owner || owner->uid != deployment.meta.uid) return;
-        std::int64_t revision = 0;
-        if (const api::Text* text = o.meta.annotations.find("deployment.kubernetes.io/revision"))
-            std::from_chars(text->view().data(), text->view().data() + text->size(), revision);
-        if (revision <= highest) return;
-        highest = revision;
-        newest = &api::objectAs<api::ReplicaSet>(o);
-    });
-    return newest;
-}
-
 // An old volume names its zones in a label, as "a__b".
 bool inZoneOfLabel(const api::PersistentVolume& volume, const api::Node& node) {
     const api::Text* zones = volume.labels.find(api::names::labelZone);
@@ -94,96 +62,48 @@ bool inZoneOfLabel(const api::PersistentVolume& volume, const api::Node& node) {
 
 } // namespace
 
-Workload workloadOf(const store::Table& table, const api::Pod& pod) {
-    const api::OwnerReference* owner = pod.meta.controller();
-    if (!owner) return {"Pod", pod.meta.ns.str(), pod.meta.name.str()};
-    if (owner->kind == "ReplicaSet" || owner->kind == "Job") {
-        const api::Kind kind = owner->kind == "Job" ? api::Kind::Job : api::Kind::ReplicaSet;
-        const api::Object* middle = storedObject(table, kind, pod.meta.ns, owner->name);
-        const api::OwnerReference* top = middle ? middle->meta.controller() : nullptr;
-        if (top && (top->kind == "Deployment" || top->kind == "CronJob")) owner = top;
-    }
-    return {owner->kind.str(), pod.meta.ns.str(), owner->name.str()};
+const api::Object* objectOf(const api::ClusterView& view, const Workload& workload) {
+    return api::info(workload.kind).workload ? view.get(workload) : nullptr;
 }
 
-const api::Object* objectOf(const store::Table& table, const Workload& workload) {
-    for (const api::KindInfo& info : api::allKinds())
-        if (info.name == workload.kind && makesPods(info.kind))
-            return storedObject(table, info.kind, workload.ns, workload.name);
-    return nullptr;
-}
+base::Result<Workload> findWorkload(const api::ClusterView& view, Workload named) {
 
-base::Result<Workload> findWorkload(const store::Table& table, Workload named) {
-    std::string word = named.kind;
-    for (char& c : word) c = c >= 'A' && c <= 'Z' ? static_cast<char>(c - 'A' + 'a') : c;
-    if (const api::Kind kind = api::findKindByWord(word); kind != api::Kind::Other)
+    if (const api::Kind kind = api::findKindByWord(named.kind); kind != api::Kind::Other)
         named.kind = api::info(kind).name;
-    if (objectOf(table, named)) return named;
+    if (objectOf(view, named)) return named;
     std::set<std::string> known, sameName;
     const auto note = [&](const Workload& workload) {
         known.insert(workload.text());
         if (workload.name == named.name) sameName.insert(workload.text());
     };
-    api::forEachObject(table, api::Kind::Pod, {}, [&](const api::Object& pod) {
-        note(workloadOf(table, api::objectAs<api::Pod>(pod)));
-    });
+    for (const api::Pod* pod : view.all<api::Pod>()) note(view.workloadOf(*pod));
     if (known.contains(named.text())) return named;
-    for (const api::Kind kind : {api::Kind::Deployment, api::Kind::StatefulSet})
-        api::forEachObject(table, kind, {}, [&](const api::Object& o) {
-            note({std::string(api::info(kind).name), o.meta.ns.str(), o.meta.name.str()});
-        });
+    for (const api::Kind kind : api::workloadKinds())
+        for (const api::Object* object : view.all(kind))
+            if (!api::isMadeByWorkload(*object)) note(api::idOf(*object));
     return withHint(
         {MAQUETA_TEXT("WhatIf", "there is no workload {name}"), {{"name", named.text()}}},
         named.text(), sameName.empty() ? known : sameName);
-}
-
-bool isScalable(const Workload& workload) {
-    return workload.kind == "Deployment" || workload.kind == "StatefulSet" ||
-           workload.kind == "ReplicaSet" || workload.kind == "ReplicationController";
-}
-
-bool belongsToItsNode(const api::Pod& pod) {
-    const api::OwnerReference* owner = pod.meta.controller();
-    return (owner && owner->kind == "DaemonSet") ||
-           pod.meta.annotations.contains("kubernetes.io/config.mirror");
 }
 
 std::string nameOf(const api::Pod& pod) {
     return pod.meta.ns + "/" + pod.meta.name;
 }
 
-const api::Pod* podNamed(const store::Table& table, std::string_view ns, std::string_view name) {
-    return api::objectCast<api::Pod>(storedObject(table, api::Kind::Pod, ns, name));
-}
-
-sim::Cow<api::PodTemplate> templateOf(const api::Object& object) {
-    switch (object.kind) {
-    case api::Kind::Deployment: return api::objectAs<api::Deployment>(object).podTemplate;
-    case api::Kind::ReplicaSet: return api::objectAs<api::ReplicaSet>(object).podTemplate;
-    case api::Kind::StatefulSet: return api::readStatefulSet(object).spec.podTemplate.parse();
-    case api::Kind::DaemonSet: return api::readDaemonSet(object).spec.podTemplate.parse();
-    case api::Kind::Job: return api::readJob(object).spec.podTemplate.parse();
-    case api::Kind::CronJob:
-        return api::readCronJob(object).spec.jobSpec.parse().podTemplate.parse();
-    default: return api::readReplicationController(object).spec.podTemplate.parse();
+base::Ref<api::Pod> nextPodOf(const api::ClusterView& view, const Workload& workload) {
+    if (const api::Object* owner = objectOf(view, workload)) {
+        if (const auto sets = view.controlledBy(*owner, api::Kind::ReplicaSet); !sets.empty())
+            owner = std::ranges::max(sets, {}, [](const api::Object* set) {
+                return controllers::revisionOf(set->meta);
+            });
+        return controllers::podFromTemplate(api::templateOf(*owner), *owner);
     }
-}
-
-base::Ref<api::Pod> nextPodOf(const store::Table& table, const Workload& workload) {
-    if (const api::Object* owner = objectOf(table, workload)) {
-        if (owner->kind == api::Kind::Deployment)
-            if (const api::ReplicaSet* set = newestSetOf(table, *owner)) owner = set;
-        return controllers::podFromTemplate(*templateOf(*owner), *owner);
-    }
-    base::Ref<api::Pod> next;
-    api::forEachObject(table, api::Kind::Pod, workload.ns, [&](const api::Object& object) {
-        const auto& pod = api::objectAs<api::Pod>(object);
-        if (next || workloadOf(table, pod) != workload) return;
-        next = api::mutableCopy(pod);
-        next->nodeName = {};
-        next->status = {};
-        next->meta.deletionTime.reset();
-    });
+    const auto pods = view.podsOf(workload);
+    if (pods.empty()) return {};
+    const base::Ref<api::Pod> next = api::mutableCopy(*pods.front());
+    next->nodeName = {};
+    next->status = {};
+    next->meta.deletionTime.reset();
     return next;
 }
 
@@ -195,21 +115,9 @@ std::string zoneOf(const api::Node& node) {
     return std::string(api::placeOf(node).zone.name);
 }
 
-const api::Node* nodeNamed(const store::Table& table, std::string_view name) {
-    return api::objectCast<api::Node>(storedObject(table, api::Kind::Node, {}, name));
-}
-
-std::vector<const api::Node*> allNodes(const store::Table& table) {
-    std::vector<const api::Node*> all;
-    api::forEachObject(table, api::Kind::Node, {}, [&](const api::Object& node) {
-        all.push_back(&api::objectAs<api::Node>(node));
-    });
-    return all;
-}
-
-base::Result<std::vector<const api::Node*>> findNodes(const store::Table& table,
+base::Result<std::vector<const api::Node*>> findNodes(const api::ClusterView& view,
                                                       const Nodes& nodes) {
-    const std::vector<const api::Node*> all = allNodes(table);
+    const std::vector<const api::Node*> all = view.all<api::Node>();
     if (all.empty()) return base::refusal({MAQUETA_TEXT("WhatIf", "the cluster has no node")});
     if (nodes.key.empty()) return all;
     std::vector<const api::Node*> found;
@@ -256,14 +164,13 @@ base::Ref<api::Node> copyOf(const api::Node& node, const std::string& name) {
     return copy;
 }
 
-std::vector<const api::Node*> reachingDisks(const store::Table& table, const api::Pod& pod,
+std::vector<const api::Node*> reachingDisks(const api::ClusterView& view, const api::Pod& pod,
                                             std::vector<const api::Node*> nodes) {
     for (const api::Text& name : api::claimsOf(pod)) {
-        const api::Object* claim =
-            storedObject(table, api::Kind::PersistentVolumeClaim, pod.meta.ns, name);
+        const api::Object* claim = view.get(api::Kind::PersistentVolumeClaim, pod.meta.ns, name);
         if (!claim) continue;
         const api::Object* stored =
-            storedObject(table, api::Kind::PersistentVolume, {}, api::readClaim(*claim).volumeName);
+            view.get(api::Kind::PersistentVolume, {}, api::readClaim(*claim).volumeName);
         // The volume of an ephemeral claim goes with its pod.
         const api::OwnerReference* owner = claim->meta.controller();
         if (!stored || (owner && owner->uid == pod.meta.uid)) continue;

@@ -77,9 +77,9 @@ std::string commonestPool(const std::vector<const api::Node*>& nodes) {
 } // namespace
 
 Placer::Placer(const cluster::World& world) {
-    const store::Table table = world.storeRoot().table;
-    for (const api::Kind kind : scheduler::Listers::kinds) listers_.set(kind, table);
-    for (const api::Node* node : allNodes(table)) {
+    const api::ClusterView view = world.storeRoot();
+    for (const api::Kind kind : scheduler::Listers::kinds) listers_.set(kind, view.table());
+    for (const api::Node* node : view.all<api::Node>()) {
         base::Ref<const api::Node> kept(node);
         // No pod fits on a dead machine, whatever the API says and the pod tolerates.
         if (!expectations::isOn(world, node->meta.name)) {
@@ -89,14 +89,14 @@ Placer::Placer(const cluster::World& world) {
         }
         cache_.setNode(kept);
     }
-    api::forEachObject(table, api::Kind::Pod, {}, [&](const api::Object& object) {
-        const base::Ref<const api::Pod> pod(&api::objectAs<api::Pod>(object));
-        if (pod->finished()) return;
+    for (const api::Pod* stored : view.all<api::Pod>()) {
+        const base::Ref<const api::Pod> pod(stored);
+        if (pod->finished()) continue;
         if (!pod->nodeName.empty())
             cache_.addPod(pod);
         else if (!pod->status.nominatedNodeName.empty())
             nominated_.push_back({{pod, cache_.facts(*pod)}, pod->status.nominatedNodeName});
-    });
+    }
 }
 
 bool Placer::place(const api::Pod& pod) {
@@ -169,17 +169,17 @@ Placer::Refusal Placer::whyNot(const api::Pod& pod) const {
     return refusal;
 }
 
-void Placer::addCopyOf(const api::Node& model, const store::Table& table) {
+void Placer::addCopyOf(const api::Node& model, const api::ClusterView& view) {
     const std::string name = "copy " + std::to_string(++copies_);
     cache_.setNode(copyOf(model, name));
-    api::forEachObject(table, api::Kind::Pod, {}, [&](const api::Object& object) {
-        const auto& pod = api::objectAs<api::Pod>(object);
-        if (pod.nodeName != model.meta.name || pod.finished() || !belongsToItsNode(pod)) return;
-        const base::Ref<api::Pod> copy = api::mutableCopy(pod);
-        copy->meta.name = pod.meta.name.str() + name;
+    for (const api::Pod* pod : view.all<api::Pod>()) {
+        if (pod->nodeName != model.meta.name || pod->finished() || !belongsToItsNode(*pod))
+            continue;
+        const base::Ref<api::Pod> copy = api::mutableCopy(*pod);
+        copy->meta.name = pod->meta.name.str() + name;
         copy->nodeName = name;
         cache_.addPod(copy);
-    });
+    }
 }
 
 void Placer::keep(const api::ObjectRef& object) {

@@ -29,8 +29,8 @@ public:
     // their DaemonSets. Only such a node counts as full, and no other pool is named.
     Refusal whyNot(const api::Pod& pod) const;
 
-    // The copy also gets the node-bound pods that `model` has in `table`.
-    void addCopyOf(const api::Node& model, const store::Table& table);
+    // The copy also gets the node-bound pods that `model` has in `view`.
+    void addCopyOf(const api::Node& model, const api::ClusterView& view);
     // A claim that would be bound at once waits for its pod, because nothing makes volumes here.
     void addClaim(const api::ObjectRef& claim);
     bool hasClaim(std::string_view ns, std::string_view name) const;

@@ -1,7 +1,8 @@
 #include "whatif/plan.h"
 
 #include "api/codec/codec.h"
-#include "api/codec/parts.h"
+#include "api/view/manifests.h"
+#include "base/strings.h"
 #include "cluster/world.h"
 #include "expectations/objects.h"
 
@@ -18,7 +19,7 @@ constexpr std::int32_t mostPlannedReplicas = 150'000;
 class Planner {
 public:
     Planner(const cluster::World& world, Plan& plan)
-        : world_(world), table_(world.storeRoot().table), plan_(plan) {}
+        : world_(world), view_(world.storeRoot()), plan_(plan) {}
 
     base::Status operator()(Lose& lose) {
         if (base::Status status = take(lose.nodes, plan_.lost); !status) return status;
@@ -34,7 +35,7 @@ public:
     base::Status operator()(Drain& drain) { return take(drain.nodes, plan_.drained); }
     base::Status operator()(Upgrade& upgrade) {
         spellOutZone(upgrade.nodes);
-        const auto nodes = findNodes(table_, upgrade.nodes);
+        const auto nodes = findNodes(view_, upgrade.nodes);
         if (!nodes) return nodes.error();
         for (const api::Node* node : *nodes)
             if (expectations::isOn(world_, node->meta.name))
@@ -42,10 +43,10 @@ public:
         return {};
     }
     base::Status operator()(Scale& scale) {
-        const auto found = findWorkload(table_, scale.workload);
+        const auto found = findWorkload(view_, scale.workload);
         if (!found) return found.error();
         const Workload& w = scale.workload = *found;
-        if (!isScalable(w) || !objectOf(table_, w))
+        if (!api::info(w.kind).workload.scales() || !objectOf(view_, w))
             return base::refusal(
                 {MAQUETA_TEXT("WhatIf", "{name} cannot be scaled"), {{"name", w.text()}}});
         if (scale.replicas < 0 || scale.replicas > mostPlannedReplicas)
@@ -61,18 +62,14 @@ public:
         return {};
     }
     base::Status operator()(const Edit& edit) {
-        using api::codec::textAt;
+
         plan_.edits.emplace_back(edit.edit);
-        for (const cluster::ObjectEdit& each : edit.edit.edits) {
-            const base::Json& meta = api::codec::at(each.after, "metadata");
-            const api::Text ns = textAt(meta, "namespace");
-            plan_.edited.push_back({textAt(each.after, "kind").str(),
-                                    ns.empty() ? "default" : ns.str(), textAt(meta, "name").str()});
-        }
+        for (const cluster::ObjectEdit& each : edit.edit.edits)
+            plan_.edited.push_back(api::idOf(each.after));
         return {};
     }
     base::Status operator()(const Fill& fill) {
-        if (const auto nodes = findNodes(table_, {"node", fill.node}); !nodes) return nodes.error();
+        if (const auto nodes = findNodes(view_, {"node", fill.node}); !nodes) return nodes.error();
         plan_.fills.insert(plan_.fills.end(), fill.acts.begin(), fill.acts.end());
         return {};
     }
@@ -91,10 +88,11 @@ public:
         for (const AddNodes& add : additions_)
             if (base::Status status = addNodes(add); !status) return status;
         if (!plan_.question.fit) return {};
-        const auto found = findWorkload(table_, *plan_.question.fit);
+        const auto found = findWorkload(view_, *plan_.question.fit);
         if (!found) return found.error();
         plan_.question.fit = *found;
-        if (found->kind != "DaemonSet" && found->kind != "Node") return {};
+        if (const auto next = nextPodOf(view_, *found); !next || !api::belongsToItsNode(*next))
+            return {};
         return base::refusal(
             {MAQUETA_TEXT("WhatIf", "{name} has one pod on each of its nodes, and never more"),
              {{"name", found->text()}}});
@@ -107,29 +105,31 @@ private:
     // "b" stands for europe-west1-b or us-east-1b, where no other zone ends like that.
     void spellOutZone(Nodes& chosen) const {
         const std::string& end = chosen.value;
-        if (!namesZone(chosen) || end.empty() || findNodes(table_, chosen)) return;
-        const auto isDigit = [](char c) { return c >= '0' && c <= '9'; };
+        if (!namesZone(chosen) || end.empty() || findNodes(view_, chosen)) return;
+
         std::set<std::string> meant;
-        for (const api::Node* node : allNodes(table_)) {
+        for (const api::Node* node : view_.all<api::Node>()) {
             const std::string zone = zoneOf(*node);
             if (zone.size() <= end.size() || !zone.ends_with(end)) continue;
             const char before = zone[zone.size() - end.size() - 1];
-            if (before == '-' || (isDigit(before) && !isDigit(end.front()))) meant.insert(zone);
+            if (before == '-' || (base::isDigit(before) && !base::isDigit(end.front())))
+                meant.insert(zone);
         }
         if (meant.size() == 1) chosen.value = *meant.begin();
     }
     base::Status take(Nodes& chosen, std::set<std::string>& names) {
         spellOutZone(chosen);
-        const auto nodes = findNodes(table_, chosen);
+        const auto nodes = findNodes(view_, chosen);
         if (!nodes) return nodes.error();
         for (const api::Node* node : *nodes) names.insert(node->meta.name.str());
         if (namesZone(chosen)) plan_.zonesLeft.insert(chosen.value);
         return {};
     }
     base::Status addNodes(const AddNodes& add) {
-        const auto nodes = findNodes(table_, add.like);
+        const auto nodes = findNodes(view_, add.like);
         if (!nodes) return nodes.error();
-        const auto room = mostPlannedNodes - std::ssize(allNodes(table_)) - std::ssize(plan_.added);
+        const auto room =
+            mostPlannedNodes - std::ssize(view_.all<api::Node>()) - std::ssize(plan_.added);
         if (add.count < 1 || add.count > room)
             return base::refusal(
                 {MAQUETA_TEXT("WhatIf", "add at least one node, and at most {most} in all"),
@@ -146,7 +146,7 @@ private:
             cluster::MachineSpec spec = specOf(model.meta.name);
             spec.role = cluster::Role::Worker;
             do spec.name = "added-" + std::to_string(++lastNumber_);
-            while (world_.findMachine(spec.name).valid() || nodeNamed(table_, spec.name));
+            while (world_.findMachine(spec.name).valid() || view_.node(spec.name));
             plan_.added.push_back({spec, copyOf(model, spec.name)});
             if (plan_.zonesLeft.contains(zoneOf(model)) &&
                 plan_.lost.contains(model.meta.name.str()))
@@ -156,7 +156,7 @@ private:
     }
 
     const cluster::World& world_;
-    const store::Table table_;
+    const api::ClusterView view_;
     Plan& plan_;
     std::set<std::string> upgraded_;
     std::vector<AddNodes> additions_;

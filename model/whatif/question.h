@@ -1,6 +1,7 @@
 // A what-if: changes to apply to a copy of a cluster. Plain data that may cross threads.
 #pragma once
 
+#include "api/view/object_id.h"
 #include "base/sentence.h"
 #include "cluster/acts/intervention.h"
 
@@ -13,17 +14,8 @@
 
 namespace maqueta::whatif {
 
-// Pods belong to their topmost owner that the model runs, such as a Deployment or a CronJob. An
-// owner of a foreign kind keeps its kind, and a pod without an owner has the kind "Pod".
-struct Workload {
-    std::string kind = {};
-    std::string ns = {};
-    std::string name = {};
-
-    std::string text() const { return kind + "/" + ns + "/" + name; }
-    friend bool operator==(const Workload&, const Workload&) = default;
-    friend auto operator<=>(const Workload&, const Workload&) = default;
-};
+// As api::ClusterView::workloadOf() names it.
+using Workload = api::ObjectId;
 
 // Selects nodes. The key is "node", "zone", "pool" or a label key. An empty key selects all.
 struct Nodes {

@@ -2,7 +2,6 @@
 
 #include "api/kinds/workloads/apps.h"
 #include "api/selectors/node_place.h"
-#include "api/walk.h"
 #include "cluster/kubectl/drain_progress.h"
 #include "cluster/kubectl/kubectl_request.h"
 #include "cluster/world.h"
@@ -134,7 +133,7 @@ struct Run::State final : cluster::Observer {
     }
 
     bool isReady(const std::string& name) const {
-        const api::Node* node = nodeNamed(tracker->table(), name);
+        const api::Node* node = tracker->view().node(name);
         return node && node->ready();
     }
 
@@ -175,12 +174,12 @@ struct Run::State final : cluster::Observer {
     void edit() {
         enter(Stage::Editing);
         for (const Plan::Addition& addition : plan.added)
-            if (const api::Node* node = nodeNamed(tracker->table(), addition.machine.name))
+            if (const api::Node* node = tracker->view().node(addition.machine.name))
                 if (const auto act = editToMatch(*node, *addition.node)) perform(*act);
         for (const Workload& workload : plan.edited) {
             tracker->follow(workload);
             // A rollout rests for this long between two of its steps.
-            if (const api::Object* object = objectOf(tracker->table(), workload))
+            if (const api::Object* object = objectOf(tracker->view(), workload))
                 calmAfterEdit = std::max(
                     calmAfterEdit,
                     calmAfterRequest + sim::seconds(api::readWorkload(*object).minReadySeconds));
@@ -214,7 +213,7 @@ struct Run::State final : cluster::Observer {
         if (plan.upgraded.empty()) return end();
         if (upgraded == plan.upgraded.size()) return enter(Stage::Settling);
         const std::string& name = plan.upgraded[upgraded];
-        const api::Node* node = nodeNamed(tracker->table(), name);
+        const api::Node* node = tracker->view().node(name);
         wasCordoned = node && node->unschedulable;
         enter(Stage::Draining);
         drain(name);
@@ -413,10 +412,10 @@ base::Result<Answer> ask(const cluster::World& world, Question question) {
 }
 
 Choices choicesIn(const cluster::World& world) {
-    const store::Table table = world.storeRoot().table;
+    const api::ClusterView view = world.storeRoot();
     Choices choices;
     std::set<std::string> zones, pools;
-    for (const api::Node* node : allNodes(table)) {
+    for (const api::Node* node : view.all<api::Node>()) {
         choices.nodes.push_back(node->meta.name.str());
         zones.insert(zoneOf(*node));
         pools.insert(api::poolNameOf(*node));
@@ -424,18 +423,15 @@ Choices choicesIn(const cluster::World& world) {
     zones.erase("");
     choices.zones.assign(zones.begin(), zones.end());
     choices.pools.assign(pools.begin(), pools.end());
-    for (const api::Kind kind : {api::Kind::Deployment, api::Kind::ReplicaSet,
-                                 api::Kind::ReplicationController, api::Kind::StatefulSet})
-        api::forEachObject(table, kind, {}, [&](const api::Object& object) {
-            const api::OwnerReference* owner = object.meta.controller();
-            if (owner && owner->kind == "Deployment") return;
-            Load each = loadOf(api::podRequests(*templateOf(object)->spec));
+    for (const api::Kind kind : api::workloadKinds())
+        for (const api::Object* object : view.all(kind)) {
+            if (!api::info(kind).workload.scales() || api::isMadeByWorkload(*object)) continue;
+            Load each = loadOf(api::podRequests(*api::templateOf(*object).spec));
             each.pods = 1;
-            choices.workloads.push_back(
-                {{std::string(api::info(kind).name), object.meta.ns.str(), object.meta.name.str()},
-                 static_cast<std::int32_t>(api::readWorkload(object).replicas),
-                 each});
-        });
+            choices.workloads.push_back({api::idOf(*object),
+                                         static_cast<std::int32_t>(api::countsOf(*object).wanted),
+                                         each});
+        }
     std::ranges::stable_sort(choices.workloads, {}, &Choices::Scalable::workload);
     return choices;
 }

@@ -5,7 +5,6 @@
 #include "api/kinds/workloads/apps.h"
 #include "api/kinds/workloads/batch.h"
 #include "api/selectors/matching.h"
-#include "api/walk.h"
 #include "cluster/world.h"
 #include "expectations/objects.h"
 
@@ -39,15 +38,13 @@ void extend(Tracker::Span& span, sim::Time now, std::string about, std::string n
 // A pod of a StatefulSet is replaced under its own name, and one of a Job within that Job.
 bool inheritsFrom(const api::Pod& heir, const api::Pod& gone) {
     const api::OwnerReference *mine = heir.meta.controller(), *its = gone.meta.controller();
-    if (!mine || !its || mine->kind == "StatefulSet") return heir.meta.name == gone.meta.name;
-    return mine->kind == "ReplicaSet" || mine->uid == its->uid;
+    const api::Pods pods = api::controllerKindOf(heir).workload.pods;
+    if (!mine || !its || pods == api::Pods::Ordinals) return heir.meta.name == gone.meta.name;
+    return pods == api::Pods::Replicas || mine->uid == its->uid;
 }
 
-bool wasRefusedByQuota(const store::Table& table, const api::Pod& pod) {
-    const api::OwnerReference* owner = pod.meta.controller();
-    if (!owner) return false;
-    const auto* set = api::objectCast<api::ReplicaSet>(
-        objectOf(table, {owner->kind.str(), pod.meta.ns.str(), owner->name.str()}));
+bool wasRefusedByQuota(const api::ClusterView& view, const api::Pod& pod) {
+    const auto* set = api::objectCast<api::ReplicaSet>(view.controllerOf(pod));
     const api::Condition* failure =
         set ? api::findCondition(set->status.conditions, "ReplicaFailure") : nullptr;
     return failure && failure->message.view().find("exceeded quota") != std::string_view::npos;
@@ -56,9 +53,8 @@ bool wasRefusedByQuota(const store::Table& table, const api::Pod& pod) {
 } // namespace
 
 Tracker::Tracker(const cluster::World& world)
-    : world_(world), table_(world.storeRoot().table), news_(world.now()), nodeNews_(world.now()) {
-    api::forEachObject(table_, api::Kind::Pod, {},
-                       [&](const api::Object& pod) { meet(api::objectAs<api::Pod>(pod)); });
+    : world_(world), view_(world.storeRoot()), news_(world.now()), nodeNews_(world.now()) {
+    for (const api::Pod* pod : view_.all<api::Pod>()) meet(*pod);
     for (auto& [workload, track] : tracks_) track.served = track.serving > 0;
 }
 
@@ -73,7 +69,7 @@ bool Tracker::serves(const api::Pod& pod) const {
 Tracker::Known& Tracker::meet(const api::Pod& pod) {
     Known& known = pods_[nameOf(pod)];
     known = {.pod = PodRef(&pod),
-             .track = &*tracks_.try_emplace(workloadOf(table_, pod)).first,
+             .track = &*tracks_.try_emplace(view_.workloadOf(pod)).first,
              .serves = serves(pod)};
     if (known.serves) ++known.track->second.serving;
     return known;
@@ -144,7 +140,7 @@ void Tracker::strike(const std::set<std::string>& nodes) {
     for (const std::string& name : nodes) {
         if (expectations::isOn(world_, name)) continue;
         lostAt_ = world_.now();
-        if (const api::Node* node = nodeNamed(table_, name); node && node->ready())
+        if (const api::Node* node = view_.node(name); node && node->ready())
             unnoticed_.insert(name);
     }
     findHiccup(ghosts);
@@ -167,21 +163,21 @@ void Tracker::findHiccup(const std::vector<const api::Pod*>& ghosts) {
             if (const auto it = byLabel.find({known.pod->meta.ns, key, value});
                 known.serves && it != byLabel.end())
                 it->second.alive.push_back(known.pod.get());
-    api::forEachObject(table_, api::Kind::Service, {}, [&](const api::Object& object) {
-        const api::Service& service = api::readService(object);
-        if (!service.hasSelector()) return;
+    for (const api::Object* object : view_.all(api::Kind::Service)) {
+        const api::Service& service = api::readService(*object);
+        if (!service.hasSelector()) continue;
         const auto& [key, value] = *service.selector.begin();
-        const auto it = byLabel.find({object.meta.ns, key, value});
-        if (it == byLabel.end()) return;
+        const auto it = byLabel.find({object->meta.ns, key, value});
+        if (it == byLabel.end()) continue;
         const auto selected = [&](const api::Pod* pod) {
             return service.selects(pod->meta.labels);
         };
         const auto dead = std::ranges::find_if(it->second.dead, selected);
         if (dead == it->second.dead.end() || std::ranges::none_of(it->second.alive, selected))
-            return;
+            continue;
         if (hiccup_.services.empty()) hiccup_.why.object = "Node " + (*dead)->nodeName;
-        hiccup_.services.push_back(object.meta.ns + "/" + object.meta.name);
-    });
+        hiccup_.services.push_back(object->meta.ns + "/" + object->meta.name);
+    }
 }
 
 void Tracker::displace(std::string_view name) {
@@ -192,25 +188,28 @@ void Tracker::displace(std::string_view name) {
 }
 
 void Tracker::look() {
-    const store::Table before = std::exchange(table_, world_.storeRoot().table);
+    const api::ClusterView before = std::exchange(view_, world_.storeRoot());
     if (ghosts_ > 0) {
         hiccup_.length = world_.now() - lostAt_;
         hiccup_.why.at = world_.now();
     }
-    api::forEachChanged(before, table_, api::Kind::Node, [&](const auto* was, const auto* is) {
-        lookAtNode(api::objectCast<api::Node>(was), api::objectCast<api::Node>(is));
-    });
+    api::forEachChanged(
+        before.table(), view_.table(), api::Kind::Node, [&](const auto* was, const auto* is) {
+            lookAtNode(api::objectCast<api::Node>(was), api::objectCast<api::Node>(is));
+        });
     // Slots must be vacant before the pods come that inherit them.
     std::vector<const api::Pod*> newcomers;
-    api::forEachChanged(before, table_, api::Kind::Pod, [&](const auto* old, const auto* now) {
-        const api::Pod *was = api::objectCast<api::Pod>(old), *is = api::objectCast<api::Pod>(now);
-        const bool same = was && is && was->meta.uid == is->meta.uid;
-        if (is && !same) newcomers.push_back(is);
-        if (!was) return;
-        const auto it = pods_.find(api::Text(nameOf(*was)));
-        update(it->second, same ? is : nullptr);
-        if (!same) pods_.erase(it);
-    });
+    api::forEachChanged(before.table(), view_.table(), api::Kind::Pod,
+                        [&](const auto* old, const auto* now) {
+                            const api::Pod *was = api::objectCast<api::Pod>(old),
+                                           *is = api::objectCast<api::Pod>(now);
+                            const bool same = was && is && was->meta.uid == is->meta.uid;
+                            if (is && !same) newcomers.push_back(is);
+                            if (!was) return;
+                            const auto it = pods_.find(api::Text(nameOf(*was)));
+                            update(it->second, same ? is : nullptr);
+                            if (!same) pods_.erase(it);
+                        });
     for (const api::Pod* pod : newcomers) welcome(*pod, before);
     countOutages();
 }
@@ -226,7 +225,7 @@ void Tracker::lookAtNode(const api::Node* was, const api::Node* is) {
     if (evictsPods(is) && !evictsPods(was)) tainted_[name] = nodeNews_ = now;
 }
 
-void Tracker::welcome(const api::Pod& pod, const store::Table& before) {
+void Tracker::welcome(const api::Pod& pod, const api::ClusterView& before) {
     Known& known = meet(pod);
     Track& track = known.track->second;
     if (pod.meta.terminating()) return;
@@ -307,18 +306,17 @@ void Tracker::countOutages() {
 }
 
 bool Tracker::wanted(const ReplicaSlot& slot) const {
-    const api::OwnerReference* owner = slot.pod->meta.controller();
-    if (owner && owner->kind == "Job") {
-        const api::Object* job = objectOf(table_, {"Job", slot.workload().ns, owner->name.str()});
+    if (api::controllerKindOf(*slot.pod).kind == api::Kind::Job) {
+        const api::Object* job = view_.controllerOf(*slot.pod);
         return !job || !api::readJob(*job).status.condition("Complete");
     }
-    const api::Object* object = objectOf(table_, slot.workload());
+    const api::Object* object = objectOf(view_, slot.workload());
     return !object || static_cast<std::int64_t>(slot.track->second.serving) <
                           api::readWorkload(*object).replicas;
 }
 
 std::optional<sim::Duration> Tracker::toleranceOf(const api::Pod& pod) const {
-    const api::Node* node = nodeNamed(table_, pod.nodeName);
+    const api::Node* node = view_.node(pod.nodeName);
     if (!evictsPods(node)) return std::nullopt;
     std::optional<sim::Duration> least;
     for (const api::Taint& taint : *node->taints) {
@@ -338,13 +336,12 @@ sim::Time Tracker::patienceFor(const ReplicaSlot& slot) const {
     if (slot.state == SlotState::Filling)
         return pod.nodeName.empty() ? slot.since : slot.since + longestStart;
     if (slot.state == SlotState::Vacant) {
-        const api::OwnerReference* owner = pod.meta.controller();
-        const bool backsOff = owner && owner->kind != "StatefulSet" && wanted(slot) &&
-                              objectOf(table_, slot.workload());
+        const bool backsOff = api::controllerKindOf(pod).workload.pods != api::Pods::Ordinals &&
+                              wanted(slot) && objectOf(view_, slot.workload());
         return backsOff ? slot.since + longestStart : slot.since;
     }
     if (!onDeadMachine(pod)) return slot.since;
-    if (evictsPods(nodeNamed(table_, pod.nodeName))) {
+    if (evictsPods(view_.node(pod.nodeName))) {
         const auto tainted = tainted_.find(pod.nodeName.str());
         const sim::Time from = tainted == tainted_.end() ? slot.since : tainted->second;
         return std::max(from, slot.since) + toleranceOf(pod).value_or(sim::Duration{});

@@ -96,7 +96,7 @@ public:
     std::optional<sim::Duration> toleranceOf(const api::Pod& pod) const;
     bool onDeadMachine(const api::Pod& pod) const;
 
-    const store::Table& table() const { return table_; }
+    const api::ClusterView& view() const { return view_; }
     const Tracks& tracks() const { return tracks_; }
     const std::vector<ReplicaSlot>& slots() const { return slots_; }
     const std::vector<Move>& moves() const { return moves_; }
@@ -115,7 +115,7 @@ private:
     };
     bool serves(const api::Pod& pod) const;
     Known& meet(const api::Pod& pod);
-    void welcome(const api::Pod& pod, const store::Table& before);
+    void welcome(const api::Pod& pod, const api::ClusterView& before);
     void update(Known& known, const api::Pod* pod);
     void advance(Known& known);
     ReplicaSlot& slotOf(Known& known);
@@ -127,7 +127,7 @@ private:
     sim::Time patienceFor(const ReplicaSlot& slot) const;
 
     const cluster::World& world_;
-    store::Table table_;
+    api::ClusterView view_;
     Tracks tracks_;
     std::map<api::Text, Known> pods_; // The key is "namespace/name".
     std::vector<ReplicaSlot> slots_;

@@ -239,8 +239,8 @@ std::string amountText(std::string_view resource, const base::Quantity& amount) 
     return std::to_string(mebibytes) + " MiB";
 }
 
-bool hasSeveralPools(const store::Table& table) {
-    const std::vector<const api::Node*> nodes = allNodes(table);
+bool hasSeveralPools(const api::ClusterView& view) {
+    const std::vector<const api::Node*> nodes = view.all<api::Node>();
     return std::ranges::any_of(nodes, [&](const api::Node* node) {
         return api::poolNameOf(*node) != api::poolNameOf(*nodes.front());
     });

@@ -21,7 +21,7 @@ base::Sentence inARow(const std::vector<base::Sentence>& sentences);
 // "500m CPU", "8 GiB" or "2 nvidia.com/gpu"
 std::string amountText(std::string_view resource, const base::Quantity& amount);
 // A sentence names a pool only where there are others.
-bool hasSeveralPools(const store::Table& table);
+bool hasSeveralPools(const api::ClusterView& view);
 // The sentence for a Room::limit. The pool may be empty.
 base::Sentence limitSentence(const std::string& limit, const std::string& pool);
 // Sets `ok`, `condition`, `headline` and `rest` from the other fields.

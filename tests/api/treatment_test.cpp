@@ -51,6 +51,8 @@ class TreatmentTest : public QObject {
 private Q_SLOTS:
     void everyKindHasOneEntry() {
         std::multiset<Kind> entries;
+        for (const Kind kind : workloadKinds())
+            entries.insert(kind); // Their rows say that they run.
         for (const KindTreatment& entry : kindTreatments()) entries.insert(entry.kind);
         for (const KindInfo& kind : allKinds())
             QVERIFY2(entries.count(kind.kind) == 1,

@@ -1,7 +1,7 @@
 // The graph says how the objects of an application are joined, what leads nowhere, and how to mend
 // it. These stories have plain manifests and no cluster.
+#include "api/view/manifests.h"
 #include "application/graph_stories.h"
-#include "application/pod_selector.h"
 #include "test_program.h"
 
 #include <QTest>
@@ -115,12 +115,11 @@ private Q_SLOTS:
         QCOMPARE(node("PodDisruptionBudget", "keep").as<Budget>()->says.text(), "keep 2");
         QCOMPARE(node("NetworkPolicy", "fence").as<Policy>()->says.text(), "lets in only web");
 
-        const Labels web{{"app", "web"}};
-        QVERIFY(PodSelector(node("Service", "web")).selects("default", web));
-        QVERIFY(PodSelector(node("PodDisruptionBudget", "keep")).selects("default", web));
-        QVERIFY(!PodSelector(node("Service", "web")).selects("other", web));
-        QVERIFY(!PodSelector(node("NetworkPolicy", "fence")).selects("default", web));
-        QVERIFY(!PodSelector(node("Deployment", "web")).selects("default", web));
+        const api::StringMap web{{"app", "web"}};
+        QVERIFY(api::selectorOf(*node("Service", "web").manifest)->matches(web));
+        QVERIFY(api::selectorOf(*node("PodDisruptionBudget", "keep").manifest)->matches(web));
+        QVERIFY(!api::selectorOf(*node("NetworkPolicy", "fence").manifest)->matches(web));
+        QVERIFY(!api::selectorOf(*node("ConfigMap", "pages").manifest));
     }
 
     void theOrderOfTheFilesChangesNothing() {

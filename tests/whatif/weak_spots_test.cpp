@@ -2,6 +2,7 @@
 #include "cluster/defaults.h"
 #include "document/replay.h"
 #include "dump/import.h"
+#include "seeded.h"
 #include "test_program.h"
 #include "whatif/run.h"
 #include "whatif/weak_spots/search.h"
@@ -16,6 +17,8 @@ private Q_SLOTS:
     void eachWeaknessHasOneRowAndItsRemedyIsJudged();
     void ranksFollowTheCostsThatTheirQuestionsShow();
     void manyNodesShareTrialsAndTheSearchSaysSo();
+    void theAdvisedNodesSufficeAndOneFewerDoesNot_data() { tests::addSeeds(6); }
+    void theAdvisedNodesSufficeAndOneFewerDoesNot();
 };
 
 namespace {
@@ -248,6 +251,41 @@ void WeakSpotsTest::manyNodesShareTrialsAndTheSearchSaysSo() {
     const whatif::WeakSpots spots = weakSpotsOf(history.world());
     QCOMPARE(spots.counts.text().c_str(), "24 single pods");
     QVERIFY(spots.assumed.back().text().starts_with("Up to"));
+}
+
+void WeakSpotsTest::theAdvisedNodesSufficeAndOneFewerDoesNot() {
+    sim::Rng rng = tests::rngOfRow();
+    FrailCluster::Names nodes;
+    const FrailCluster::Names zones =
+        rng.below(2) == 0 ? FrailCluster::Names{"a", "b"} : FrailCluster::Names{"a", "b", "c"};
+    for (const std::string& zone : zones)
+        for (auto i = rng.below(3) + 1; i > 0; --i) nodes.push_back(zone + std::to_string(i));
+    // Each workload has a pod on every node, and together they fill it.
+    FrailCluster cluster(nodes);
+    const auto workloads = rng.below(3) + 2;
+    const base::Json size{
+        {"resources", {{"requests", {{"cpu", std::to_string(1900 / workloads) + "m"}}}}}};
+    for (auto i = workloads; i > 0; --i)
+        cluster.runs("Deployment", "app" + std::to_string(i), nodes, size.dump().c_str());
+    const history::History history = cluster.opened();
+    const whatif::WeakSpots spots = weakSpotsOf(history.world());
+    QCOMPARE(spots.ranked.size(), workloads);
+
+    const auto survives = [&](const std::vector<whatif::Change>& changes) {
+        return std::ranges::all_of(zones, [&](const std::string& zone) {
+            whatif::Question question{changes};
+            question.changes.emplace_back(whatif::Lose{{"zone", zone}});
+            return whatif::ask(history.world(), question)->unplaced.empty();
+        });
+    };
+    const whatif::WeakSpot& spot = spots.ranked[rng.below(workloads)];
+    QVERIFY(spot.remedy && survives(spot.remedy->changes));
+    for (std::size_t i = 0; i < spot.remedy->changes.size(); ++i) {
+        std::vector<whatif::Change> fewer = spot.remedy->changes;
+        std::swap(fewer[i], fewer.back());
+        if (--std::get<whatif::AddNodes>(fewer.back()).count == 0) fewer.pop_back();
+        QVERIFY2(!survives(fewer), spot.remedy->caveat.text().c_str());
+    }
 }
 
 MAQUETA_TEST(WeakSpotsTest)

@@ -1,6 +1,7 @@
 #include "app/session/previews/restore_preview.h"
 
 #include "api/authentication/namespace_objects.h"
+#include "api/view/cluster_view.h"
 #include "cluster/world.h"
 
 #include <QCoreApplication>
@@ -47,22 +48,16 @@ QString nameOfObject(const api::Object& object) {
     return QString::fromStdString(std::string(kind) + ' ' + object.meta.name.str()).trimmed();
 }
 
-// Those of `objects` that `others` lacks.
-QStringList onlyIn(const ObjectsByUid& objects, const ObjectsByUid& others) {
-    std::map<const api::Object*, int> pods;
-    for (const auto& [uid, object] : objects) {
-        if (object->kind != api::Kind::Pod || !object->meta.controller()) continue;
-        const api::Object* top = object;
-        for (int depth = 0; depth < 3 && top->meta.controller(); ++depth) // Owners may form a ring.
-            if (const auto owner = objects.find(top->meta.controller()->uid.view());
-                owner != objects.end())
-                top = owner->second;
-        ++pods[top];
-    }
+// The objects of `root` that `others` lacks.
+QStringList onlyIn(const store::Root& root, const ObjectsByUid& others) {
+    const api::ClusterView view(root);
+    std::map<std::string, int> pods;
+    for (const api::Pod* pod : view.all<api::Pod>())
+        if (pod->meta.controller()) ++pods[view.workloadOf(*pod).text()];
     QStringList names;
-    for (const auto& [uid, object] : objects) {
+    for (const auto& [uid, object] : objectsIn(root)) {
         if (others.contains(uid) || !isPeoples(*object)) continue;
-        const int own = pods[object];
+        const int own = pods[api::idOf(*object).text()];
         names << (own == 0 ? nameOfObject(*object)
                   : own == 1
                       ? RestoreText::tr("%1 and its pod").arg(nameOfObject(*object))
@@ -93,8 +88,8 @@ RestorePreview previewRestore(const cluster::World& world, std::uint32_t snapsho
             twin != now.end() && isPeoples(*object) && wasEdited(*object, *twin->second))
             edited << nameOfObject(*object);
     const std::pair<QString, QStringList> lists[] = {
-        {RestoreText::tr("Comes back: %1."), onlyIn(then, now)},
-        {RestoreText::tr("Is lost: %1."), onlyIn(now, then)},
+        {RestoreText::tr("Comes back: %1."), onlyIn(world.shelf()[snapshot - 1].content.root, now)},
+        {RestoreText::tr("Is lost: %1."), onlyIn(present, then)},
         {RestoreText::tr("Loses its later changes: %1."), edited}};
     for (const auto& [pattern, names] : lists)
         if (!names.isEmpty()) out.sentences << pattern.arg(shortList(names));

@@ -1,5 +1,6 @@
 #include "app/window/actions/object_acts.h"
 
+#include "api/view/manifests.h"
 #include "app/input/built_in_files.h"
 #include "app/session/previews/drop_preview.h"
 #include "app/window/dialogs/import_review.h"
@@ -26,10 +27,8 @@ constexpr int highestPort = 65'535;
 
 // A pod that names its node passes the Scheduler by.
 void pinToNode(base::Json& workload, const std::string& node) {
-    base::Json* spec = &workload["spec"];
-    for (const char* around : {"jobTemplate", "template"})
-        if (spec->contains(around)) spec = &(*spec)[around]["spec"];
-    (*spec)["nodeName"] = node;
+    workload[base::Json::json_pointer(api::templateOf(workload).pointer)]["spec"]["nodeName"] =
+        node;
 }
 
 QComboBox* serviceTypes(QWidget* parent) {

@@ -17,7 +17,7 @@ namespace {
 constexpr QKeyCombination undoRolloutKey = Qt::CTRL | Qt::SHIFT | Qt::Key_U;
 
 bool hasRollouts(const Part& part) {
-    return QStringList{"Deployment", "StatefulSet", "DaemonSet"}.contains(part.object.kind);
+    return api::info(part.object.apiKind()).workload.rollsOut;
 }
 
 // The copies and the image that a workload has now.
@@ -73,8 +73,7 @@ void WorkloadActs::fillPodMenu(QMenu& menu, const Part& part, QPoint at) {
 }
 
 void WorkloadActs::fillRollouts(QMenu& menu, const Part& part, QPoint at) {
-    if (QStringList{"Deployment", "StatefulSet", "ReplicaSet", "ReplicationController"}.contains(
-            part.object.kind))
+    if (api::info(part.object.apiKind()).workload.scales())
         menu.addAction(kubectl(tr("Scale…")), this, [=, this] { askScale(part, at); })
             ->setPriority(QAction::HighPriority);
     if (hasRollouts(part))

@@ -100,11 +100,12 @@ std::optional<cluster::PodPicture> ContainerCommands::podOf(const Part& part) {
     };
     const cluster::PodPicture* best = nullptr;
     for (const cluster::PodPicture& pod : now->pods) {
-        const bool meant = kind == "Pod"              ? pod.name == name
-                           : kind == pod.workloadKind ? pod.workload == name
-                                                      : (kind == "ReplicaSet" || kind == "Job") &&
-                                                            name.starts_with(pod.workload + '-') &&
-                                                            pod.name.starts_with(name + '-');
+        const bool meant =
+            kind == "Pod" ? pod.name == name
+            : kind == pod.workloadKind
+                ? pod.workload == name
+                : api::info(pod.workloadKind).workload.makes == part.object.apiKind() &&
+                      pod.name.starts_with(name + '-');
         if (meant && pod.ns == ns && (!best || rank(pod) > rank(*best))) best = &pod;
     }
     if (best) return *best;

@@ -1,6 +1,7 @@
 #include "application/editing/expose.h"
 
 #include "api/codec/parts.h"
+#include "api/view/manifests.h"
 #include "application/editing/new_object.h"
 #include "images/catalogue.h"
 
@@ -29,20 +30,17 @@ std::string serviceNameFor(std::string name) {
 } // namespace
 
 std::vector<std::pair<std::int32_t, std::string>> portsToExpose(const Json& manifest) {
-    const Json* pod = &api::codec::at(manifest, "spec");
-    for (const char* inner : {"jobTemplate", "template"})
-        if (pod->contains(inner)) pod = &api::codec::at((*pod)[inner], "spec");
+    const api::Located pod = api::templateOf(manifest);
     std::vector<std::pair<std::int32_t, std::string>> ports;
-    for (const Json& container : api::codec::at(*pod, "containers"))
-        for (const Json& declared : api::codec::at(container, "ports")) {
-            std::pair port{api::codec::int32At(declared, "containerPort"),
-                           api::codec::textAt(declared, "protocol").str()};
-            if (port.second.empty()) port.second = "TCP";
-            if (std::ranges::count(ports, port) == 0) ports.push_back(std::move(port));
-        }
+    for (const api::Located& declared : pod.all("spec.containers.ports")) {
+        std::pair port{api::codec::int32At(declared.value, "containerPort"),
+                       declared.text("protocol")};
+        if (port.second.empty()) port.second = "TCP";
+        if (std::ranges::count(ports, port) == 0) ports.push_back(std::move(port));
+    }
     if (!ports.empty()) return ports;
-    for (const Json& container : api::codec::at(*pod, "containers")) {
-        const images::ImageConfig image = images::configOf(api::codec::textAt(container, "image"));
+    for (const api::Located& name : pod.all("spec.containers.image")) {
+        const images::ImageConfig image = images::configOf(name.text());
         std::pair<std::int32_t, std::string> port{image.port, "TCP"};
         if (image.known && image.port != 0 && std::ranges::count(ports, port) == 0)
             ports.push_back(std::move(port));

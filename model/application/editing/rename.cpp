@@ -1,7 +1,9 @@
 #include "application/editing/rename.h"
 
 #include "api/codec/parts.h"
+#include "api/view/references.h"
 #include "application/editing/new_object.h"
+#include "application/finding/expanded_text.h"
 
 #include <algorithm>
 
@@ -10,29 +12,6 @@ namespace {
 
 using api::codec::at;
 using base::Json;
-
-// A member `field` of an object that stands under the key `parent` names an object of `kind`.
-struct NameField {
-    std::string_view kind;
-    std::string_view parent;
-    const char* field;
-};
-constexpr NameField nameFields[] = {{"ConfigMap", "configMapRef", "name"},
-                                    {"ConfigMap", "configMapKeyRef", "name"},
-                                    {"ConfigMap", "configMap", "name"},
-                                    {"Secret", "secretRef", "name"},
-                                    {"Secret", "secretKeyRef", "name"},
-                                    {"Secret", "secret", "name"},
-                                    {"Secret", "secret", "secretName"},
-                                    {"Secret", "imagePullSecrets", "name"},
-                                    {"Secret", "tls", "secretName"},
-                                    {"PersistentVolumeClaim", "persistentVolumeClaim", "claimName"},
-                                    {"PersistentVolume", "spec", "volumeName"},
-                                    {"Service", "service", "name"},
-                                    {"Service", "backendRefs", "name"},
-                                    {"Service", "spec", "serviceName"},
-                                    {"Secret", "certificateRefs", "name"},
-                                    {"Gateway", "parentRefs", "name"}};
 
 // Calls f with each object in the tree, and with the key under which it or its list stands.
 void forEachRecord(Json& tree, std::string_view parent, const auto& f) {
@@ -44,52 +23,7 @@ void forEachRecord(Json& tree, std::string_view parent, const auto& f) {
 
 void replaceMember(Json& record, const std::string& key, const std::string& from,
                    const std::string& to) {
-    if (at(record, key.c_str()) == from) record[key] = to;
-}
-
-// The ways in which a text may name a Service.
-struct HostChange {
-    const ObjectId& service;
-    const std::string& name;
-    bool sameNamespace;
-    bool alone; // The bare name counts, also without a scheme before it or a port behind it.
-};
-
-void replaceHosts(Json& value, const HostChange& change) {
-    if (!value.is_string()) return;
-    auto& text = value.get_ref<std::string&>();
-    const auto inLabel = [&](std::size_t i) {
-        const char c = i < text.size() ? text[i] : ' ';
-        return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9') ||
-               c == '-' || c == '_';
-    };
-    const std::string& old = change.service.name;
-    const std::string domain = '.' + change.service.ns;
-    for (std::size_t i = text.find(old); i != std::string::npos; i = text.find(old, i + 1)) {
-        const std::string_view before = std::string_view(text).substr(0, i);
-        const std::size_t end = i + old.size();
-        const std::string_view after = std::string_view(text).substr(end);
-        const bool afterScheme = before.ends_with("//") || before.ends_with('@');
-        if (inLabel(i - 1) || inLabel(end) || after.starts_with("://")) continue;
-        if (before.ends_with('/') && !afterScheme) continue; // It is part of a path.
-        // In "//db:secret@host" it is a user.
-        const std::size_t stop = after.find_first_of("@/ ,\n");
-        if (stop != std::string_view::npos && after[stop] == '@') continue;
-        const bool port = after.size() > 1 && after[0] == ':' && after[1] >= '0' && after[1] <= '9';
-        const bool qualified = after.starts_with(domain) && !inLabel(end + domain.size());
-        const bool bare = change.sameNamespace && !after.starts_with('.') &&
-                          (change.alone || afterScheme || port);
-        if (!qualified && !bare) continue;
-        text.replace(i, old.size(), change.name);
-        i += change.name.size();
-    }
-}
-
-// DB_HOST=db names a Service, and DB_USER=db does not.
-bool namesHost(const std::string& variable) {
-    const std::string lower = api::lowerCase(variable);
-    return std::ranges::any_of(std::array{"host", "addr", "server", "service", "endpoint", "url"},
-                               [&](const char* word) { return lower.find(word) != lower.npos; });
+    if (at(record, key) == from) record[key] = to;
 }
 
 class Renaming {
@@ -103,11 +37,12 @@ public:
         renamed_.push_back(node.id);
         after_[node.id]["metadata"]["name"] = name;
         pointAt(node.id, name);
-        if (node.as<Service>()) callByName(node.id, name);
+        if (node.as<Service>()) rewriteAddresses(node, name);
         if (node.as<Workload>()) renameInWorkload(node, name);
     }
 
     base::Result<cluster::EditObjects> act() const {
+        if (!refusal_.empty()) return base::refusal(refusal_);
         cluster::EditObjects out;
         std::vector<cluster::ObjectEdit> last;
         for (const ObjectId& id : renamed_) {
@@ -127,10 +62,7 @@ public:
                          {{"kind", id.kind},
                           {"other", id.name},
                           {"field", std::string("spec.") + field}}});
-            if (isFixed(id, before, after))
-                return base::refusal(
-                    {MAQUETA_TEXT("Refusals", "{kind} {other} names it, and that cannot change"),
-                     {{"kind", id.kind}, {"other", id.name}}});
+            if (isFixed(id, before, after)) return base::refusal(cannotChange(id));
             out.edits.push_back({before, after});
         }
         out.edits.insert(out.edits.end(), last.begin(), last.end());
@@ -152,44 +84,27 @@ private:
     }
 
     void pointAt(const ObjectId& id, const std::string& name) {
-        for (auto& [other, manifest] : after_) {
-            if (!id.ns.empty() && other.ns != id.ns) continue;
-            forEachRecord(manifest, {}, [&](Json& record, std::string_view parent) {
-                for (const NameField& one : nameFields)
-                    if (one.kind == id.kind && one.parent == parent)
-                        replaceMember(record, one.field, id.name, name);
-                if (parent == "scaleTargetRef" && at(record, "kind") == id.kind)
-                    replaceMember(record, "name", id.name, name);
-            });
-        }
+        for (auto& [other, manifest] : after_)
+            for (const api::Reference& reference : api::referencesOf(*graph_.find(other)->manifest))
+                if (reference.target.text() == id.text())
+                    manifest[Json::json_pointer(reference.name.pointer)] = name;
     }
 
-    // Only those who are known to call the Service change, with the ConfigMaps that they read.
-    void callByName(const ObjectId& id, const std::string& name) {
-        for (const Edge& call : graph_.edges) {
-            if (call.type != EdgeType::Calls || call.to != id) continue;
-            replaceAddresses(call.from, id, name);
-            for (const Edge& use : graph_.edges)
-                if (use.from == call.from && use.to.kind == "ConfigMap")
-                    replaceAddresses(use.to, id, name);
-        }
+    void rewriteAddresses(const Node& service, const std::string& name) {
+        const std::set<TextRange>& ranges = service.as<Service>()->mentions;
+        for (const TextRange& range : ranges)
+            if (range.holder.empty() || range.size != service.id.name.size())
+                refusal_ = {MAQUETA_TEXT("Refusals", "a caller puts the name {name} together from "
+                                                     "variables: write it out there first"),
+                            {{"name", service.id.name}}};
+            else if (!after_.contains(range.holder))
+                refusal_ = cannotChange(range.holder);
+        if (refusal_.empty()) finding::replaceRanges(after_, ranges, name);
     }
 
-    void replaceAddresses(const ObjectId& in, const ObjectId& id, const std::string& name) {
-        if (!after_.contains(in)) return;
-        const auto replace = [&](Json& text, bool alone) {
-            replaceHosts(text, {id, name, in.ns == id.ns, alone});
-        };
-        forEachRecord(after_[in], {}, [&](Json& record, std::string_view parent) {
-            for (auto it = record.begin(); it != record.end(); ++it) {
-                if (parent == "annotations" && it.key() == "maqueta.dev/calls") replace(*it, true);
-                if (parent == "data") replace(*it, namesHost(it.key()));
-                if (parent == "env" && it.key() == "value")
-                    replace(*it, namesHost(api::codec::textAt(record, "name").str()));
-                if ((it.key() == "args" || it.key() == "command") && it->is_array())
-                    for (Json& word : *it) replace(word, false);
-            }
-        });
+    static base::Sentence cannotChange(const ObjectId& id) {
+        return {MAQUETA_TEXT("Refusals", "{kind} {other} names it, and that cannot change"),
+                {{"kind", id.kind}, {"other", id.name}}};
     }
 
     void renameInWorkload(const Node& node, const std::string& name) {
@@ -246,6 +161,7 @@ private:
     const Graph& graph_;
     std::map<ObjectId, Json> after_; // Keyed by the old ids.
     std::vector<ObjectId> renamed_;
+    base::Sentence refusal_;
 };
 
 // Returns null when nothing would be lost.

@@ -1,8 +1,8 @@
 // Kubernetes cannot rename an object. So one action creates it under the new name, updates the
 // references to it, and deletes the old one.
 //
-// Addresses are rewritten only in the workloads that the graph knows as callers, and in their
-// ConfigMaps. Addresses in Secrets, and references in objects outside the graph, stay as they are.
+// An address is rewritten exactly where the graph has found it. Addresses in Secrets, and
+// references in objects outside the graph, stay as they are.
 #pragma once
 
 #include "application/graph.h"

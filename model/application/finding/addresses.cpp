@@ -1,6 +1,6 @@
 #include "application/finding/addresses.h"
 
-#include "api/kind.h"
+#include "base/strings.h"
 
 #include <algorithm>
 #include <charconv>
@@ -10,7 +10,8 @@
 namespace maqueta::application::finding {
 namespace {
 
-using Words = std::span<const std::string_view>;
+using base::isAmong;
+using base::isLetter;
 constexpr std::size_t nowhere = std::string_view::npos;
 
 // A key that ends in one of these names a server, so even a bare name counts.
@@ -41,16 +42,6 @@ constexpr std::pair<std::string_view, std::int32_t> schemePorts[] = {
 constexpr std::int32_t usualPorts[] = {80,   443,  2181, 2379, 3306, 4317,  5432,  5672, 6379,
                                        8080, 8443, 9090, 9092, 9200, 11211, 27017, 50051};
 
-bool isLetter(char c) {
-    return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z');
-}
-bool isDigit(char c) {
-    return c >= '0' && c <= '9';
-}
-bool isAmong(std::string_view word, Words words) {
-    return std::ranges::find(words, word) != words.end();
-}
-
 // "DB_HOST", "--db-host" and "dbHost" all give "db" and "host".
 std::vector<std::string> wordsOfKey(std::string_view key) {
     std::vector<std::string> words;
@@ -61,7 +52,7 @@ std::vector<std::string> wordsOfKey(std::string_view key) {
         if (isLetter(c)) words.back() += c;
         before = c;
     }
-    for (std::string& word : words) word = api::lowerCase(word);
+    for (std::string& word : words) word = base::lowerCase(word);
     return words;
 }
 
@@ -71,7 +62,7 @@ Hint hintOf(std::string_view key) {
     if (key == "-h") return Hint::Server;
     const std::vector<std::string> words = wordsOfKey(key);
     if (words.empty()) return Hint::None;
-    const std::string lower = api::lowerCase(key);
+    const std::string lower = base::lowerCase(key);
     if (lower.ends_with("no_proxy") || isAmong(words.back(), otherWords) ||
         std::ranges::any_of(words, [](const auto& word) { return isAmong(word, inwardWords); }))
         return Hint::NoServer;
@@ -83,20 +74,23 @@ Hint hintOf(std::string_view key) {
 
 bool isHostName(std::string_view host) {
     const auto fits = [](char c) {
-        return (c >= 'a' && c <= 'z') || isDigit(c) || c == '-' || c == '.';
+        return base::isLower(c) || base::isDigit(c) || c == '-' || c == '.';
     };
     return !host.empty() && host.size() <= 253 && isLetter(host.front()) && host.back() != '-' &&
            std::ranges::all_of(host, fits) && host.find("..") == nowhere && host != "localhost";
 }
 
-// A password may hold any sign, so the user's part of each URL goes before the line is split.
-std::string withoutUsers(std::string_view line) {
+// A password may hold any sign, so the user's part of each URL is masked before the line is split.
+// Offsets stay.
+std::string withUsersMasked(std::string_view line) {
     std::string out;
     for (std::size_t at = line.find("://"); at != nowhere; at = line.find("://")) {
         out += line.substr(0, at + 3);
         line.remove_prefix(at + 3);
         const std::size_t user = line.substr(0, line.find_first_of("/ \t\"")).rfind('@');
-        if (user != nowhere) line.remove_prefix(user + 1);
+        if (user == nowhere) continue;
+        out.append(user, 'u');
+        line.remove_prefix(user);
     }
     return out.append(line);
 }
@@ -109,12 +103,13 @@ struct Spelling {
 };
 
 // Reads "db", "db:5432", "user@db:5432/x" or "jdbc:postgresql://db/x".
-std::optional<Spelling> readSpelling(std::string_view word) {
+std::optional<Spelling> readSpelling(std::string_view word, std::size_t offset) {
     Spelling read;
+    const char* const begin = word.data();
     std::string scheme;
     if (const std::size_t at = word.find("://"); at != nowhere) {
         read.url = true;
-        scheme = api::lowerCase(word.substr(0, at));
+        scheme = base::lowerCase(word.substr(0, at));
         scheme.erase(0, scheme.rfind(':') + 1);
         scheme = scheme.substr(0, scheme.find('+'));
         if (isAmong(scheme, hostlessSchemes)) return std::nullopt;
@@ -132,7 +127,9 @@ std::optional<Spelling> readSpelling(std::string_view word) {
     std::string_view host = word.substr(0, colon);
     if (host.ends_with('.')) host.remove_suffix(1);
     read.address.host = host;
-    if (!isHostName(host) || (user != nowhere && colon == nowhere)) return std::nullopt;
+    read.address.offset = offset + static_cast<std::size_t>(host.data() - begin);
+    if (!isHostName(host) || (user != nowhere && colon == nowhere && !read.url))
+        return std::nullopt;
     if (colon != nowhere) {
         std::string_view port = word.substr(colon + 1);
         if (user != nowhere) port = port.substr(0, port.find(':'));
@@ -142,7 +139,8 @@ std::optional<Spelling> readSpelling(std::string_view word) {
         return read;
     }
     for (const auto& [name, port] : schemePorts)
-        if (name == scheme) read.address = {read.address.host, port, true};
+        if (name == scheme) read.address.port = port;
+    read.address.portImplied = read.address.port != 0;
     return read;
 }
 
@@ -151,7 +149,7 @@ public:
     LineReader(TextSort sort, Hint ofKey, std::vector<Address>& found)
         : sort_(sort), hint_(ofKey), found_(found) {}
 
-    void read(std::string_view line) {
+    void read(std::string_view line, std::size_t offset) {
         constexpr std::string_view separators = " \t\r\"'`,;=&|<>()[]{}\\";
         for (std::size_t at = line.find_first_not_of(separators); at != nowhere;) {
             const std::size_t end = std::min(line.find_first_of(separators, at), line.size());
@@ -161,7 +159,8 @@ public:
             const bool goesOn = gap.find(',') != nowhere;
             whole_ = sort_ == TextSort::Value && word.size() == line.size();
             const bool query = word.find('?') != nowhere; // The start of "URL?a=b".
-            readWord(word, goesOn, (gap.starts_with('=') && !query) || word.ends_with(':'));
+            readWord(word, offset + at, goesOn,
+                     (gap.starts_with('=') && !query) || word.ends_with(':'));
             if (gap.find_first_of(";|&") != nowhere) client_ = false;
             inList_ = goesOn;
             at = next;
@@ -169,9 +168,9 @@ public:
     }
 
 private:
-    void readWord(std::string_view word, bool goesOn, bool isKey) {
+    void readWord(std::string_view word, std::size_t offset, bool goesOn, bool isKey) {
         if (word == ":" || word == "-") return;
-        const std::optional<Spelling> spelling = isKey ? std::nullopt : readSpelling(word);
+        const std::optional<Spelling> spelling = isKey ? std::nullopt : readSpelling(word, offset);
         if (spelling && hint_ != Hint::NoServer) judge(*spelling, goesOn || inList_);
         client_ = client_ || (sort_ != TextSort::Value && isAmong(word, clientPrograms));
         // A key holds for a whole list, and for addresses that follow one another.
@@ -213,22 +212,20 @@ std::vector<Address> addressesIn(std::string_view text, std::string_view key, Te
     std::vector<Address> found;
     Hint hint = hintOf(key);
     if (hint == Hint::NoServer) return found;
-    while (!text.empty()) {
-        std::string_view line = text.substr(0, text.find('\n'));
-        text.remove_prefix(std::min(line.size() + 1, text.size()));
+    for (std::string_view line : base::split(text, '\n')) {
         line.remove_prefix(std::min(line.find_first_not_of(" \t"), line.size()));
         if (line.starts_with('#') || line.starts_with("//") || line.starts_with(';')) continue;
-        LineReader(sort, hint, found).read(withoutUsers(line.substr(0, line.find(" # "))));
+        LineReader(sort, hint, found)
+            .read(withUsersMasked(line.substr(0, line.find(" # "))),
+                  static_cast<std::size_t>(line.data() - text.data()));
         hint = Hint::None;
     }
     return found;
 }
 
 std::int32_t portNumberOf(std::string_view text) {
-    std::int32_t port = 0;
-    const char* end = text.data() + text.size();
-    const bool number = std::from_chars(text.data(), end, port).ptr == end;
-    return number && port > 0 && port <= 65535 ? port : 0;
+    const std::int32_t port = base::wholeNumber<std::int32_t>(text).value_or(0);
+    return port > 0 && port <= 65535 ? port : 0;
 }
 
 } // namespace maqueta::application::finding

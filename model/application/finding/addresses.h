@@ -26,6 +26,7 @@ struct Address {
     // The text can only be an address, so a missing Service is a problem. Any other text counts
     // only when a Service has this name and port.
     bool sure = false;
+    std::size_t offset = 0; // Where the host begins in the text.
 };
 
 enum class TextSort : std::uint8_t { Value, Command, File };

@@ -5,6 +5,7 @@
 #include "api/kinds/network/networking.h"
 #include "api/system_objects.h"
 #include "application/finding/remedies.h"
+#include "base/strings.h"
 #include "traffic/http/ingress_controller.h"
 #include "traffic/policies.h"
 
@@ -58,8 +59,8 @@ const ServicePort* portOf(const Service& service, const std::string& port) {
 std::int32_t meantPort(const Service& service, const std::string& wanted) {
     const auto best = std::ranges::min_element(service.ports, {}, [&](const ServicePort& port) {
         if (port.target == wanted) return std::size_t{0};
-        return std::min(editDistance(wanted, std::to_string(port.port)),
-                        editDistance(wanted, port.name));
+        return std::min(base::editDistance(wanted, std::to_string(port.port)),
+                        base::editDistance(wanted, port.name));
     });
     return best == service.ports.end() ? 0 : best->port;
 }
@@ -87,20 +88,16 @@ Findings::RemedyMaker creatingService(const Findings& findings, const ObjectId& 
 // Changes each backend of a router that leads where this line does. `value` is a name or a port.
 Findings::RemedyMaker editingBackends(base::Sentence label, const Entry& router,
                                       const RouterLine& line, Json value) {
-    return editing(std::move(label), router, [&line, to = std::move(value)](Json& tree) {
+    return editing(std::move(label), router, [&router, &line, to = std::move(value)](Json& tree) {
         const bool ingress = tree["kind"] == "Ingress";
-        std::vector<std::string> backends{"/spec/defaultBackend/service"};
-        for (const std::string& rule : elementsAt(tree, "/spec/rules"))
-            for (const auto& one :
-                 elementsAt(tree, rule + (ingress ? "/http/paths" : "/backendRefs")))
-                backends.push_back(ingress ? one + "/backend/service" : one);
-        for (const std::string& pointer : backends) {
-            const Json& port = valueAt(tree, pointer + "/port");
-            if (valueAt(tree, pointer + "/name") != line.service) continue;
-            if (!port.is_null() && port != line.port && valueAt(port, "/number") != line.port &&
-                valueAt(port, "/name") != line.portName)
+        for (const api::Reference& backend : router.references) {
+            if (backend.target != serviceOf(line)) continue;
+            const Json& port = api::codec::at(backend.source.value, "port");
+            if (!port.is_null() && port != line.port &&
+                api::codec::at(port, "number") != line.port &&
+                api::codec::at(port, "name") != line.portName)
                 continue;
-            tree[Json::json_pointer(pointer)][to.is_string() ? "name" : "port"] =
+            tree[Json::json_pointer(backend.source.pointer)][to.is_string() ? "name" : "port"] =
                 ingress && !to.is_string() ? Json{{"number", to}} : to;
         }
     });
@@ -123,9 +120,9 @@ store::Table policyTableOf(const Findings& findings) {
 // The controller of an Ingress runs in this namespace, or a policy admits others where it may run.
 bool mayAdmitController(const Findings& findings, const std::string& ns) {
     store::Table table;
-    for (const char* kind : {"Deployment", "DaemonSet", "Service"})
-        forEachIn(findings.entries(), kind, ns,
-                  [&](const Entry& entry) { table.set(entry.object->key(), {entry.object}); });
+    const auto put = [&](const Entry& entry) { table.set(entry.object->key(), {entry.object}); };
+    forEachIn(findings.entries(), "Service", ns, put);
+    for (const Entry* workload : findings.workloadsIn(ns)) put(*workload);
     bool may = !traffic::ingressControllersOf(table).empty();
     forEachIn(findings.entries(), "NetworkPolicy", ns, [&](const Entry& policy) {
         for (const api::NetworkPolicyRule& rule : api::readNetworkPolicy(*policy.object).ingress)
@@ -135,10 +132,19 @@ bool mayAdmitController(const Findings& findings, const std::string& ns) {
     return may;
 }
 
+// The Service's part of a host such as POD.SERVICE.NAMESPACE.svc.
+ExpandedText nameIn(const Mention& mention, const ObjectId& service) {
+    const std::string host = '.' + mention.address.host + '.';
+    const std::size_t qualified = host.rfind('.' + service.name + '.' + service.ns + '.');
+    return mention.host.substr(qualified != host.npos ? qualified
+                                                      : host.rfind('.' + service.name + '.'),
+                               service.name.size());
+}
+
 class CallFinder {
 public:
-    explicit CallFinder(Findings& findings)
-        : findings_(findings), policies_(policyTableOf(findings)) {}
+    CallFinder(Findings& findings, MentionCache& mentions)
+        : findings_(findings), mentions_(mentions), policies_(policyTableOf(findings)) {}
 
     void follow(const Entry& caller, const Mention& mention) {
         const std::optional<ObjectId> id = serviceOf(caller, mention.address.host);
@@ -179,11 +185,9 @@ public:
 private:
     // Returns the Service that a host's name means, or nothing for a host outside the cluster.
     std::optional<ObjectId> serviceOf(const Entry& caller, std::string_view host) const {
-        const Json& aliases =
-            valueAt(*caller.node.manifest, caller.podPointer + "/spec/hostAliases");
-        for (const Json& alias : aliases)
-            if (std::ranges::count(api::codec::textsAt(alias, "hostnames"), api::Text(host)) > 0)
-                return std::nullopt;
+        for (const api::Located& alias :
+             api::templateOf(caller.manifest()).all("spec.hostAliases.hostnames"))
+            if (alias.text() == host) return std::nullopt;
         if (host.empty() || host == "localhost") return std::nullopt;
         const std::size_t whole = host.size();
         for (const std::string_view end : {".svc.cluster.local", ".svc.cluster", ".svc"})
@@ -226,18 +230,17 @@ private:
         const Service& service = *called.node.as<Service>();
         const Address& address = mention.address;
         const std::vector<const Entry*>& behind = findings_.selectedBy(called);
-        // A program is told its own address so that it can give it to others.
-        if (mention.origin != EdgeOrigin::Annotation && std::ranges::count(behind, &caller) > 0)
-            return;
         const ServicePort* port = portOf(service, std::to_string(address.port));
         const bool anyPort = service.headless || service.type == "ExternalName";
         const bool web = address.port == 80 || address.port == 443;
         const bool open = address.port == 0 || (address.portImplied && !web);
         if (!port && open && !service.ports.empty()) port = &service.ports.front();
-        if (!port && !open && !(anyPort && address.sure)) {
-            if (address.sure) addMissingPort(caller, mention, called);
-            return;
-        }
+        if (!port && !open && !address.sure) return;
+        findings_.factsOf<Service>(called).mentions.insert(
+            nameIn(mention, called.node.id).firstRange());
+        // A program is told its own address so that it can give it to others.
+        if (mention.origin != EdgeOrigin::Annotation && base::isAmong(&caller, behind)) return;
+        if (!port && !open && !anyPort) return addMissingPort(caller, mention, called);
         Edge edge{EdgeType::Calls, caller.node.id, called.node.id, port ? port->port : address.port,
                   mention.origin,  mention.found};
         // A bare name adds nothing to a call that is known with its port.
@@ -288,28 +291,29 @@ private:
         findings_.add(std::move(problem), wiringUp(label, edge.from, edge.refusedBy));
     }
 
-    // The remedy replaces a part of the address where it is written out, and not put together.
-    Findings::RemedyMaker rewriting(base::Sentence label, const Mention& mention,
-                                    const std::string& was, const std::string& is) const {
-        const Entry& holder = *findings_.find(mention.holder);
-        const Json& written = valueAt(*holder.node.manifest, mention.pointer);
-        if (!written.is_string()) return {};
-        std::string text = written.get<std::string>();
-        const auto inName = [&](std::size_t at) {
-            constexpr std::string_view signs = "abcdefghijklmnopqrstuvwxyz0123456789-_";
-            return at < text.size() && signs.find(text[at]) != std::string_view::npos;
-        };
-        for (std::size_t at = text.find(was); at != std::string::npos;
-             at = text.find(was, at + 1)) {
-            const std::size_t end = at + was.size();
-            if (inName(at - 1) || inName(end) || text.compare(end, 3, "://") == 0) continue;
-            // A user may have the name of the host.
-            if (text.find('@', end) < text.find_first_of("/ \n,", end)) continue;
-            text.replace(at, was.size(), is);
-            at += is.size() - 1;
+    // The fix replaces a part of the address wherever the caller has it written in one piece.
+    Findings::RemedyMaker rewriting(base::Sentence label, const Entry& caller,
+                                    const Address& address,
+                                    const std::function<ExpandedText(const Mention&)>& partOf,
+                                    const std::string& text) const {
+        if (!findings_.advises()) return {};
+        std::set<TextRange> ranges;
+        std::map<ObjectId, Json> after;
+        for (const Mention& mention : mentions_.of(caller, findings_.entries())) {
+            if (mention.address.host != address.host || mention.address.port != address.port)
+                continue;
+            const ExpandedText part = partOf(mention);
+            const TextRange range = part.firstRange();
+            if (range.holder.empty() || range.size != part.text().size()) continue;
+            ranges.insert(range);
+            after.try_emplace(range.holder, findings_.find(range.holder)->manifest());
         }
-        if (written == text) return {};
-        return writing(std::move(label), holder, mention.pointer, text);
+        if (ranges.empty()) return {};
+        replaceRanges(after, ranges, text);
+        Remedy remedy{std::move(label), {}};
+        for (const auto& [id, manifest] : after)
+            remedy.act.edits.push_back({findings_.find(id)->manifest(), manifest});
+        return [remedy](const Graph&) { return remedy; };
     }
 
     void addMissingService(const Entry& caller, const Mention& mention, const ObjectId& id) {
@@ -320,7 +324,10 @@ private:
                 if (meant.empty() && findings_.find({"Service", ns, id.name}))
                     meant = id.name + '.' + ns;
         Findings::RemedyMaker remedy;
-        if (!meant.empty()) remedy = rewriting(pointItAt(meant), mention, id.name, meant);
+        if (!meant.empty())
+            remedy = rewriting(
+                pointItAt(meant), caller, address,
+                [&](const Mention& each) { return nameIn(each, id); }, meant);
         if (!remedy && findings_.advises())
             remedy = creatingService(findings_, id, std::to_string(address.port));
         findings_.add(missingService(caller.node.id, id, address.port), std::move(remedy));
@@ -331,17 +338,16 @@ private:
         const std::string asked = std::to_string(address.port);
         const std::string meant = std::to_string(meantPort(*called.node.as<Service>(), asked));
         Findings::RemedyMaker remedy =
-            rewriting(usePort(meant), mention,
-                      address.portImplied ? address.host : address.host + ':' + asked,
-                      address.host + ':' + meant);
-        if (!remedy && !mention.portPointer.empty())
-            remedy = writing(usePort(meant), *findings_.find(mention.portHolder),
-                             mention.portPointer, meant);
+            rewriting(usePort(meant), caller, address, &Mention::port, meant);
+        if (!remedy && mention.port.text().empty())
+            remedy = rewriting(usePort(meant), caller, address, &Mention::host,
+                               address.host + ':' + meant);
         findings_.add(missingPort(caller.node.id, called, asked),
                       meant == "0" ? nullptr : std::move(remedy));
     }
 
     Findings& findings_;
+    MentionCache& mentions_;
     traffic::Policies policies_;
     std::set<std::pair<ObjectId, ObjectId>> asked_;
     std::map<std::string, bool> judgedIngresses_; // Keyed by namespace.
@@ -350,7 +356,7 @@ private:
 } // namespace
 
 void findCalls(Findings& findings, MentionCache& mentions) {
-    CallFinder finder(findings);
+    CallFinder finder(findings, mentions);
     for (const auto& [id, entry] : findings.entries()) {
         if (const auto* router = entry.node.as<Router>())
             for (const RouterLine& line : router->lines)

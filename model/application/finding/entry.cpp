@@ -10,6 +10,9 @@
 #include "api/kinds/volumes.h"
 #include "api/kinds/workloads/autoscaling.h"
 #include "api/names.h"
+#include "api/view/cluster_view.h"
+#include "api/view/workloads.h"
+#include "base/strings.h"
 #include "manifest/as_manifest.h"
 
 #include <algorithm>
@@ -23,119 +26,38 @@ using api::codec::at;
 using api::codec::textAt;
 using base::Json;
 
-std::optional<std::string> templatePointerOf(Kind kind) {
-    switch (kind) {
-    case Kind::Pod: return "";
-    case Kind::CronJob: return "/spec/jobTemplate/spec/template";
-    case Kind::Deployment:
-    case Kind::StatefulSet:
-    case Kind::DaemonSet:
-    case Kind::ReplicaSet:
-    case Kind::ReplicationController:
-    case Kind::Job: return "/spec/template";
-    default: return std::nullopt;
-    }
-}
-
 Labels plainLabels(const api::StringMap& map) {
     Labels labels;
     for (const auto& [key, value] : map) labels.emplace(key.str(), value.str());
     return labels;
 }
 
-Written writtenAt(const Json& tree, const std::string& pointer) {
-    const Json& value = valueAt(tree, pointer);
-    return {value.is_string() ? value.get<std::string>() : std::string(), pointer};
-}
-
-// `source` points to such a map as {name, optional, key} or {secretName, items}.
-void addReference(Entry& entry, const char* kind, const std::string& source, const char* nameField,
-                  EdgeOrigin origin) {
-    const Json& tree = *entry.node.manifest;
-    const Json& fields = valueAt(tree, source);
-    if (textAt(fields, nameField).empty()) return;
-    Reference reference{kind, writtenAt(tree, source + '/' + nameField)};
-    // Every namespace has this one, and nobody is shown it.
-    if (reference.name.text == api::authentication::rootCertificateMap) return;
-    reference.origin = origin;
-    reference.optional = api::codec::flagAt(fields, "optional");
-    if (fields.contains("key")) reference.keys.push_back(writtenAt(tree, source + "/key"));
-    for (const std::string& item : elementsAt(tree, source + "/items"))
-        reference.keys.push_back(writtenAt(tree, item + "/key"));
-    entry.references.push_back(std::move(reference));
-}
-
-void readPodReferences(Entry& entry, const Workload& workload) {
-    const Json& tree = *entry.node.manifest;
-    for (const std::string& container : containersOf(entry)) {
-        for (const std::string& source : elementsAt(tree, container + "/envFrom")) {
-            addReference(entry, "ConfigMap", source + "/configMapRef", "name",
-                         EdgeOrigin::Environment);
-            addReference(entry, "Secret", source + "/secretRef", "name", EdgeOrigin::Environment);
-        }
-        for (const std::string& variable : elementsAt(tree, container + "/env")) {
-            const std::string from = variable + "/valueFrom";
-            addReference(entry, "ConfigMap", from + "/configMapKeyRef", "name",
-                         EdgeOrigin::Environment);
-            addReference(entry, "Secret", from + "/secretKeyRef", "name", EdgeOrigin::Environment);
-        }
-    }
-    for (const std::string& volume : elementsAt(tree, entry.podPointer + "/spec/volumes")) {
-        // A claim template takes the place of a volume of its name.
-        if (std::ranges::count(workload.claimTemplates, writtenAt(tree, volume + "/name").text,
-                               &ClaimTemplate::name) > 0)
-            continue;
-        addReference(entry, "ConfigMap", volume + "/configMap", "name", EdgeOrigin::Files);
-        addReference(entry, "Secret", volume + "/secret", "secretName", EdgeOrigin::Files);
-        addReference(entry, "PersistentVolumeClaim", volume + "/persistentVolumeClaim", "claimName",
-                     EdgeOrigin::Files);
-        for (const std::string& source : elementsAt(tree, volume + "/projected/sources")) {
-            addReference(entry, "ConfigMap", source + "/configMap", "name", EdgeOrigin::Files);
-            addReference(entry, "Secret", source + "/secret", "name", EdgeOrigin::Files);
-        }
-    }
-    for (const std::string& secret : elementsAt(tree, entry.podPointer + "/spec/imagePullSecrets"))
-        addReference(entry, "Secret", secret, "name", EdgeOrigin::PullSecret);
-}
-
-std::int64_t requestedBytes(const Json& claim) {
-    const auto size =
-        base::Quantity::parse(textAt(valueAt(claim, "/spec/resources/requests"), "storage"));
+std::int64_t requestedBytes(const api::Located& claim) {
+    const auto size = base::Quantity::parse(claim.text("spec.resources.requests.storage"));
     return size ? size->value() : 0;
 }
 
-std::vector<ClaimTemplate> claimTemplatesOf(const Entry& entry) {
-    const Json& tree = *entry.node.manifest;
+std::vector<ClaimTemplate> claimTemplatesOf(const Json& tree) {
     std::vector<ClaimTemplate> templates;
-    if (entry.object->kind == Kind::StatefulSet)
-        for (const std::string& claim : elementsAt(tree, "/spec/volumeClaimTemplates"))
-            templates.push_back({writtenAt(tree, claim + "/metadata/name").text,
-                                 requestedBytes(valueAt(tree, claim))});
-    for (const std::string& volume : elementsAt(tree, entry.podPointer + "/spec/volumes"))
-        if (const Json& claim = valueAt(tree, volume + "/ephemeral/volumeClaimTemplate");
-            claim.is_object())
-            templates.push_back({writtenAt(tree, volume + "/name").text, requestedBytes(claim)});
+    for (const api::Located& claim : api::Located{tree}.all("spec.volumeClaimTemplates"))
+        templates.push_back({claim.text("metadata.name"), requestedBytes(claim)});
+    for (const api::Located& volume : api::templateOf(tree).all("spec.volumes"))
+        for (const api::Located& claim : volume.all("ephemeral.volumeClaimTemplate"))
+            templates.push_back({volume.text("name"), requestedBytes(claim)});
     return templates;
-}
-
-std::optional<std::int32_t> replicasOf(Kind kind, const Json& spec) {
-    if (kind == Kind::DaemonSet || kind == Kind::CronJob) return std::nullopt;
-    if (kind == Kind::Pod) return 1;
-    return api::codec::int32At(spec, kind == Kind::Job ? "parallelism" : "replicas", 1);
 }
 
 Workload readWorkloadFacts(Entry& entry) {
     const Json& tree = *entry.node.manifest;
     const Kind kind = entry.object->kind;
-    sim::Cow<api::PodTemplate> podTemplate;
-    if (const Json& json = valueAt(tree, entry.podPointer); json.is_object())
-        api::codec::readInto(json, podTemplate);
+    api::PodTemplate podTemplate;
+    api::codec::readInto(api::templateOf(tree).value, podTemplate);
     const base::Ref<api::Pod> pod(new api::Pod);
     pod->meta.ns = entry.object->meta.ns;
     pod->meta.name = entry.object->meta.name;
-    pod->meta.labels = podTemplate->labels;
-    pod->meta.annotations = podTemplate->annotations;
-    pod->spec = podTemplate->spec;
+    pod->meta.labels = podTemplate.labels;
+    pod->meta.annotations = podTemplate.annotations;
+    pod->spec = podTemplate.spec;
     if (kind == Kind::Job)
         for (const char* label : {"job-name", "batch.kubernetes.io/job-name"})
             pod->meta.labels.set(label, pod->meta.name);
@@ -148,26 +70,13 @@ Workload readWorkloadFacts(Entry& entry) {
             if (std::ranges::count(workload.ports, port.containerPort) == 0)
                 workload.ports.push_back(port.containerPort);
     }
-    workload.podLabels = plainLabels(podTemplate->labels);
-    workload.replicas = replicasOf(kind, at(tree, "spec"));
-    if (kind == Kind::CronJob) workload.schedule = writtenAt(tree, "/spec/schedule").text;
-    workload.claimTemplates = claimTemplatesOf(entry);
-    readPodReferences(entry, workload);
+    workload.podLabels = plainLabels(podTemplate.labels);
+    if (const api::WorkloadInfo& row = api::info(kind).workload;
+        row.pods != api::Pods::OnePerNode && row.makes != Kind::Job)
+        api::codec::readInto(api::codec::follow(tree, row.wanted), workload.replicas.emplace(1));
+    workload.schedule = textAt(tree, "spec", "schedule");
+    workload.claimTemplates = claimTemplatesOf(tree);
     return workload;
-}
-
-Router readRouterFacts(Entry& entry) {
-    const Json& tree = *entry.node.manifest;
-    Router router{traffic::outlineOf(*entry.object)};
-    for (const std::string& tls : elementsAt(tree, "/spec/tls")) {
-        router.tls = true;
-        addReference(entry, "Secret", tls, "secretName", EdgeOrigin::Tls);
-    }
-    for (const std::string& listener : elementsAt(tree, "/spec/listeners"))
-        for (const std::string& secret : elementsAt(tree, listener + "/tls/certificateRefs"))
-            if (!valueAt(tree, secret).contains("namespace"))
-                addReference(entry, "Secret", secret, "name", EdgeOrigin::Tls);
-    return router;
 }
 
 Service readServiceFacts(const Entry& entry) {
@@ -177,8 +86,7 @@ Service readServiceFacts(const Entry& entry) {
     for (const api::ServicePort& port : read.ports) {
         const api::IntOrString target = port.targetPort.value_or(api::IntOrString());
         // The manifest keeps only a node port that a person chose.
-        const Json& written =
-            valueAt(*entry.node.manifest, "/spec/ports/" + std::to_string(service.ports.size()));
+        const Json& written = at(entry.manifest(), "spec", "ports").at(service.ports.size());
         service.ports.push_back({port.name.str(), port.protocol.str(), port.port,
                                  target.strVal.empty()
                                      ? std::to_string(target.intVal ? target.intVal : port.port)
@@ -246,7 +154,9 @@ void readFacts(Entry& entry) {
     switch (object.kind) {
     case Kind::Namespace: break;
     case Kind::Ingress:
-    case Kind::Other: facts = readRouterFacts(entry); break;
+    case Kind::Other:
+        facts = Router{traffic::outlineOf(object), !at(entry.manifest(), "spec", "tls").empty()};
+        break;
     case Kind::Service: facts = readServiceFacts(entry); break;
     case Kind::ConfigMap:
     case Kind::Secret: facts = readDataFacts(*entry.node.manifest); break;
@@ -262,32 +172,21 @@ void readFacts(Entry& entry) {
         break;
     }
     case Kind::ResourceQuota: facts = readQuotaFacts(object); break;
-    default:
-        entry.podPointer = templatePointerOf(object.kind).value_or("");
-        facts = readWorkloadFacts(entry);
+    default: facts = readWorkloadFacts(entry);
     }
 }
 
 } // namespace
 
-ObjectId idOf(const api::Object& object) {
-    ObjectId id{api::kindNameOf(object), object.meta.ns.str(), object.meta.name.str()};
-    if (object.kind == Kind::Other) {
-        const std::string version = api::apiVersionOf(object);
-        id.group = version.substr(0, version.find('/'));
-    }
-    return id;
-}
-
 bool hasSign(const api::Object& object) {
     // An operator's object has no sign, so what runs for it has one of its own.
     const api::OwnerReference* owner = object.meta.controller();
-    const bool ofOperator = owner && api::findKind(owner->apiVersion, owner->kind) == Kind::Other;
+    const bool ofOperator = owner && api::controllerKindOf(object).kind == Kind::Other;
     switch (object.kind) {
     case Kind::Pod: return !owner || (ofOperator && !api::objectAs<api::Pod>(object).finished());
     case Kind::ReplicaSet:
         return !owner || (ofOperator && api::objectAs<api::ReplicaSet>(object).replicas > 0);
-    case Kind::Job: return !owner || owner->kind != "CronJob";
+
     case Kind::ConfigMap: return !api::authentication::isUntouched(object);
     case Kind::Other: return traffic::isRouter(object);
     case Kind::Namespace:
@@ -300,7 +199,7 @@ bool hasSign(const api::Object& object) {
     case Kind::PodDisruptionBudget:
     case Kind::NetworkPolicy:
     case Kind::ResourceQuota: return true;
-    default: return templatePointerOf(object.kind).has_value();
+    default: return api::info(object.kind).workload && !api::isMadeByWorkload(object);
     }
 }
 
@@ -310,30 +209,9 @@ Entry readEntry(const api::ObjectRef& object) {
     entry.node.labels = plainLabels(object->meta.labels);
     entry.node.generated = object->meta.controller() != nullptr ||
                            object->meta.annotations.contains("pv.kubernetes.io/provisioned-by");
+    entry.references = api::referencesOf(entry.manifest());
     readFacts(entry);
     return entry;
-}
-
-const Json& valueAt(const Json& tree, std::string_view pointer) {
-    static const Json nothing;
-    const Json::json_pointer path{std::string(pointer)};
-    return tree.contains(path) ? tree[path] : nothing;
-}
-
-std::vector<std::string> elementsAt(const Json& tree, const std::string& pointer) {
-    std::vector<std::string> pointers;
-    if (const Json& list = valueAt(tree, pointer); list.is_array())
-        for (std::size_t i = 0; i < list.size(); ++i)
-            pointers.push_back(pointer + '/' + std::to_string(i));
-    return pointers;
-}
-
-std::vector<std::string> containersOf(const Entry& workload) {
-    const Json& tree = *workload.node.manifest;
-    std::vector<std::string> all = elementsAt(tree, workload.podPointer + "/spec/containers");
-    for (std::string& init : elementsAt(tree, workload.podPointer + "/spec/initContainers"))
-        all.push_back(std::move(init));
-    return all;
 }
 
 } // namespace maqueta::application::finding

@@ -1,7 +1,5 @@
 #include "application/finding/findings.h"
 
-#include "application/pod_selector.h"
-
 #include <algorithm>
 
 namespace maqueta::application::finding {
@@ -13,7 +11,7 @@ constexpr std::string_view podIndexLabel = "apps.kubernetes.io/pod-index";
 
 bool selectsPodsOf(const api::LabelSelector& selector, const Entry& workload) {
     api::StringMap labels = workload.pod->meta.labels;
-    if (workload.object->kind == api::Kind::StatefulSet) {
+    if (api::info(workload.object->kind).workload.pods == api::Pods::Ordinals) {
         const api::Text* name = selector.matchLabels.find(podNameLabel);
         if (name && name->view().substr(0, name->view().rfind('-')) == workload.node.id.name)
             labels.set(podNameLabel, *name);
@@ -71,8 +69,8 @@ std::vector<const Entry*> Findings::selected(const std::string& ns,
 const std::vector<const Entry*>& Findings::selectedBy(const Entry& entry) {
     const auto [known, fresh] = selections_.try_emplace(&entry);
     if (!fresh) return known->second;
-    if (const PodSelector pods(entry.node); pods.selector())
-        known->second = selected(entry.node.id.ns, *pods.selector());
+    if (const auto selector = api::selectorOf(entry.manifest()))
+        known->second = selected(entry.node.id.ns, *selector);
     return known->second;
 }
 

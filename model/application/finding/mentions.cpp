@@ -1,6 +1,7 @@
 #include "application/finding/mentions.h"
 
 #include "api/codec/parts.h"
+#include "base/strings.h"
 #include "cluster/load/visitors.h"
 
 #include <algorithm>
@@ -8,6 +9,7 @@
 namespace maqueta::application::finding {
 namespace {
 
+using api::Located;
 using api::codec::at;
 using api::codec::textAt;
 using base::Json;
@@ -16,8 +18,8 @@ using base::Json;
 constexpr std::size_t longestExpansion = 4096;
 
 struct Variable {
-    std::string value;
-    Mention source; // Complete except for the address.
+    ExpandedText value;
+    Mention source = {}; // Only `origin` and `found`.
 };
 using Variables = std::map<std::string, Variable, std::less<>>;
 
@@ -27,24 +29,26 @@ std::string pointerToken(const std::string& key) {
 
 // Expands $(NAME) as the kubelet does, and ${NAME} and $NAME as a shell does. An unknown one
 // becomes a lone "$", which no host's name has.
-std::string expanded(std::string_view text, const Variables& variables) {
+ExpandedText expanded(const ExpandedText& written, const Variables& variables) {
     constexpr std::string_view nameSigns =
         "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789_";
+    std::string_view text = written.text();
     const std::size_t longest = text.size() + longestExpansion;
-    std::string out;
+    ExpandedText out;
     for (std::size_t sign = text.find('$'); sign != std::string_view::npos; sign = text.find('$')) {
-        out += text.substr(0, sign);
+        out.append(written.substr(written.text().size() - text.size(), sign));
         text.remove_prefix(sign + 1);
         const std::size_t open = text.starts_with('(') || text.starts_with('{') ? 1 : 0;
         const std::size_t end = std::min(text.find_first_not_of(nameSigns, open), text.size());
         const bool closed = !open || (end < text.size() && (text[end] == ')' || text[end] == '}'));
         const auto known = variables.find(text.substr(open, end - open));
         const bool fits = closed && known != variables.end() &&
-                          out.size() + known->second.value.size() <= longest;
-        out += fits ? known->second.value : "$";
+                          out.text().size() + known->second.value.text().size() <= longest;
+        out.append(fits ? known->second.value : ExpandedText("$"));
         if (closed) text.remove_prefix(end + open);
     }
-    return out.append(text);
+    out.append(written.substr(written.text().size() - text.size()));
+    return out;
 }
 
 constexpr std::string_view hostVariableEnds[] = {"HOST", "HOSTNAME", "ADDR", "ADDRESS", "SERVER"};
@@ -78,25 +82,35 @@ const Variable* portBeside(const std::string& name, const Variables& variables) 
 class MentionReader {
 public:
     MentionReader(const Entry& workload, const Entries& entries)
-        : workload_(workload), tree_(*workload.node.manifest), entries_(entries) {}
+        : workload_(workload), entries_(entries) {}
 
     std::vector<Mention> read() {
         readAnnotation();
-        for (const std::string& container : containersOf(workload_)) {
+        for (const Located& container : api::containersOf(workload_.manifest())) {
             const Variables variables = variablesOf(container);
             readVariables(variables);
             readArguments(container, variables);
         }
-        for (const Reference& reference : workload_.references)
-            if (reference.kind == "ConfigMap" && reference.origin == EdgeOrigin::Files)
+        for (const api::Reference& reference : workload_.references)
+            if (reference.target.kind == "ConfigMap" && reference.use == api::Reference::Use::Files)
                 readFiles(reference);
         return std::move(mentions_);
     }
 
 private:
-    void add(Mention source, Address address) {
-        source.address = std::move(address);
-        mentions_.push_back(std::move(source));
+    Mention& add(const Variable& text, const Address& address) {
+        Mention& mention = mentions_.emplace_back(text.source);
+        mention.address = address;
+        mention.host = text.value.substr(address.offset, address.host.size());
+        const std::size_t end = address.offset + address.host.size();
+        if (const std::string port = ':' + std::to_string(address.port);
+            text.value.text().compare(end, port.size(), port) == 0)
+            mention.port = text.value.substr(end + 1, port.size() - 1);
+        return mention;
+    }
+
+    ExpandedText written(const Located& text) const {
+        return ExpandedText(text.text(), workload_.node.id, text.pointer);
     }
 
     const Json& dataOf(const std::string& configMap) const {
@@ -108,123 +122,111 @@ private:
     }
 
     Variable keyOfConfigMap(const std::string& name, const std::string& key) const {
-        return {textAt(dataOf(name), key.c_str()).str(),
+        return {ExpandedText(textAt(dataOf(name), key).str(),
+                             {"ConfigMap", workload_.node.id.ns, name},
+                             "/data" + pointerToken(key)),
                 {{},
                  EdgeOrigin::ConfigMap,
                  {MAQUETA_TEXT("Application", "in the key {key} of the ConfigMap {name}"),
-                  {{"key", key}, {"name", name}}},
-                 {"ConfigMap", workload_.node.id.ns, name},
-                 "/data" + pointerToken(key)}};
+                  {{"key", key}, {"name", name}}}}};
     }
 
     void readAnnotation() {
         const std::string note(cluster::callsNote);
-        const api::Text* calls = workload_.pod->meta.annotations.find(note);
-        if (!calls) return;
-        const Mention source{
-            {},
-            EdgeOrigin::Annotation,
-            {MAQUETA_TEXT("Application", "in the annotation {name}"), {{"name", note}}},
-            workload_.node.id,
-            workload_.podPointer + "/metadata/annotations" + pointerToken(note)};
-        for (const std::string_view call : cluster::splitCalls(*calls)) {
+        const Located notes = api::templateOf(workload_.manifest()).at("metadata.annotations");
+        const Variable calls{
+            written({at(notes.value, note), notes.pointer + pointerToken(note)}),
+            {{},
+             EdgeOrigin::Annotation,
+             {MAQUETA_TEXT("Application", "in the annotation {name}"), {{"name", note}}}}};
+        for (const std::string_view call : cluster::splitCalls(calls.value.text())) {
             const cluster::CallAim aim = cluster::readCall(call);
-            add(source, {aim.host, aim.port, false, true});
+            const std::size_t host = call.starts_with("http://") || call.starts_with("https://")
+                                         ? call.find('/') + 2
+                                         : 0;
+            add(calls, {aim.host, aim.port, false, true,
+                        host + static_cast<std::size_t>(call.data() - calls.value.text().data())});
         }
     }
 
-    Variables variablesOf(const std::string& container) const {
+    Variables variablesOf(const Located& container) const {
         Variables variables;
-        for (const std::string& pointer : elementsAt(tree_, container + "/envFrom")) {
-            const Json& source = valueAt(tree_, pointer);
-            const std::string name = textAt(at(source, "configMapRef"), "name").str();
+        for (const Located& source : container.all("envFrom")) {
+            const std::string name = source.text("configMapRef.name");
             for (const auto& item : dataOf(name).items())
-                variables[textAt(source, "prefix").str() + item.key()] =
-                    keyOfConfigMap(name, item.key());
+                variables[source.text("prefix") + item.key()] = keyOfConfigMap(name, item.key());
         }
-        for (const std::string& pointer : elementsAt(tree_, container + "/env"))
-            variables[textAt(valueAt(tree_, pointer), "name").str()] =
-                variableAt(pointer, variables);
+        for (const Located& variable : container.all("env"))
+            variables[variable.text("name")] = variableAt(variable, variables);
         return variables;
     }
 
-    Variable variableAt(const std::string& pointer, const Variables& before) const {
-        const Json& variable = valueAt(tree_, pointer);
-        const Json& from = at(variable, "valueFrom");
-        if (const Json& key = at(from, "configMapKeyRef"); key.is_object())
-            return keyOfConfigMap(textAt(key, "name").str(), textAt(key, "key").str());
-        if (textAt(at(from, "fieldRef"), "fieldPath") == "metadata.namespace")
-            return {workload_.node.id.ns, {{}, EdgeOrigin::Spec}};
-        if (from.is_object()) return {"$", {}};
-        return {expanded(textAt(variable, "value"), before),
+    Variable variableAt(const Located& variable, const Variables& before) const {
+        const Located from = variable.at("valueFrom");
+        if (const Located key = from.at("configMapKeyRef"); key.value.is_object())
+            return keyOfConfigMap(key.text("name"), key.text("key"));
+        if (from.text("fieldRef.fieldPath") == "metadata.namespace")
+            return {ExpandedText(workload_.node.id.ns)};
+        if (from.value.is_object()) return {ExpandedText("$")};
+        return {expanded(written(variable.at("value")), before),
                 {{},
                  EdgeOrigin::Variable,
                  {MAQUETA_TEXT("Application", "in the variable {name}"),
-                  {{"name", textAt(variable, "name").str()}}},
-                 workload_.node.id,
-                 pointer + "/value"}};
+                  {{"name", variable.text("name")}}}}};
     }
 
     void readVariables(const Variables& variables) {
         for (const auto& [name, variable] : variables) {
-            if (variable.source.holder.empty()) continue;
-            for (Address& address : addressesIn(variable.value, name, TextSort::Value)) {
-                Mention source = variable.source;
-                if (holdsOnlyHost(name, variable.value, address)) address.sure = true;
+            if (variable.source.found.empty()) continue;
+            for (const Address& address :
+                 addressesIn(variable.value.text(), name, TextSort::Value)) {
+                Mention& mention = add(variable, address);
+                if (holdsOnlyHost(name, variable.value.text(), address))
+                    mention.address.sure = true;
                 const Variable* beside = portBeside(name, variables);
-                const std::int32_t port = beside ? portNumberOf(beside->value) : 0;
+                const std::int32_t port = beside ? portNumberOf(beside->value.text()) : 0;
                 if (port != 0 && (address.port == 0 || address.portImplied)) {
-                    address = {address.host, port, false, true};
-                    source.portHolder = beside->source.holder;
-                    source.portPointer = beside->source.pointer;
+                    mention.address = {address.host, port, false, true};
+                    mention.port = beside->value;
                 }
-                add(std::move(source), std::move(address));
             }
         }
     }
 
-    void readArguments(const std::string& container, const Variables& variables) {
-        std::string line;
-        std::vector<std::string> pointers;
-        for (const char* list : {"/command", "/args"})
-            for (std::string& pointer : elementsAt(tree_, container + list)) {
-                if (!valueAt(tree_, pointer).is_string()) continue;
-                const auto& word = valueAt(tree_, pointer).get_ref<const std::string&>();
-                line.append(expanded(word, variables)).append(" ");
-                pointers.push_back(std::move(pointer));
-            }
-        Mention source{{},
+    void readArguments(const Located& container, const Variables& variables) {
+        Variable line{{},
+                      {{},
                        EdgeOrigin::Argument,
                        {MAQUETA_TEXT("Application", "in the command of the container {name}"),
-                        {{"name", textAt(valueAt(tree_, container), "name").str()}}},
-                       workload_.node.id};
-        for (Address& address : addressesIn(line, {}, TextSort::Command)) {
-            const auto holds = std::ranges::find_if(pointers, [&](const std::string& pointer) {
-                return valueAt(tree_, pointer).get_ref<const std::string&>().find(address.host) !=
-                       std::string::npos;
-            });
-            source.pointer = holds == pointers.end() ? pointers.front() : *holds;
-            add(source, std::move(address));
-        }
+                        {{"name", container.text("name")}}}}};
+        for (const char* list : {"command", "args"})
+            for (const Located& word : container.all(list)) {
+                line.value.append(expanded(written(word), variables));
+                line.value.append(ExpandedText(" "));
+            }
+        for (const Address& address : addressesIn(line.value.text(), {}, TextSort::Command))
+            add(line, address);
     }
 
-    void readFiles(const Reference& reference) {
-        for (const auto& item : dataOf(reference.name.text).items()) {
+    void readFiles(const api::Reference& reference) {
+        for (const auto& item : dataOf(reference.target.name).items()) {
             if (!reference.keys.empty() &&
-                std::ranges::count(reference.keys, item.key(), &Written::text) == 0)
+                !base::findBy(
+                    reference.keys, [](const Located& key) { return key.text(); }, item.key()))
                 continue;
-            const Variable file = keyOfConfigMap(reference.name.text, item.key());
+            Variable file = keyOfConfigMap(reference.target.name, item.key());
             // A key with one word is a setting, and its name says what the word means.
-            const bool setting = file.value.find_first_of(" \n") == std::string::npos;
-            for (Address& address :
-                 addressesIn(expanded(file.value, {}), setting ? item.key() : std::string(),
+            const bool setting = file.value.text().find_first_of(" \n") == std::string::npos;
+            file.value = expanded(file.value, {});
+            for (const Address& address :
+                 addressesIn(file.value.text(), setting ? item.key() : std::string(),
                              setting ? TextSort::Value : TextSort::File))
-                add(file.source, std::move(address));
+                add(file, address);
         }
     }
 
     const Entry& workload_;
-    const Json& tree_;
+
     const Entries& entries_;
     std::vector<Mention> mentions_;
 };
@@ -233,10 +235,9 @@ private:
 
 const std::vector<Mention>& MentionCache::of(const Entry& workload, const Entries& entries) {
     std::vector<std::shared_ptr<const Json>> sources{workload.node.manifest};
-    for (const Reference& reference : workload.references)
-        if (reference.kind == "ConfigMap") {
-            const auto map =
-                entries.find({reference.kind, workload.node.id.ns, reference.name.text});
+    for (const api::Reference& reference : workload.references)
+        if (reference.target.kind == "ConfigMap") {
+            const auto map = entries.find(reference.target);
             if (map != entries.end()) sources.push_back(map->second.node.manifest);
         }
     Known& known = known_[workload.node.id];

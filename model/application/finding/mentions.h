@@ -5,6 +5,7 @@
 
 #include "application/finding/addresses.h"
 #include "application/finding/entry.h"
+#include "application/finding/expanded_text.h"
 
 namespace maqueta::application::finding {
 
@@ -12,12 +13,8 @@ struct Mention {
     Address address = {};
     EdgeOrigin origin = EdgeOrigin::Variable;
     base::Sentence found = {};
-    // The object and JSON pointer of the text, which may still hold references there.
-    ObjectId holder = {};
-    std::string pointer = {};
-    // The same for a port that has a variable of its own.
-    ObjectId portHolder = {};
-    std::string portPointer = {};
+    ExpandedText host = {};
+    ExpandedText port = {}; // Empty unless the port is written.
 };
 
 // The cache reads a workload again only when it or one of its ConfigMaps has changed.

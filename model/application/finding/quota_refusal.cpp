@@ -1,12 +1,10 @@
 #include "application/finding/quota_refusal.h"
 
 #include "api/admission/quota_evaluator.h"
-#include "api/kinds/event.h"
-#include "api/kinds/replica_set.h"
+#include "api/kinds/deployment.h"
 #include "api/kinds/resource_quota.h"
-#include "api/kinds/workloads/apps.h"
-#include "api/kinds/workloads/batch.h"
-#include "api/walk.h"
+#include "api/view/cluster_view.h"
+#include "api/view/workloads.h"
 
 #include <algorithm>
 
@@ -21,54 +19,20 @@ struct Want {
     std::string answer = {};
 };
 
-std::string failureIn(const api::Conditions& conditions) {
-    const api::Condition* failure = api::findCondition(conditions, "ReplicaFailure");
-    return failure ? failure->message.str() : std::string();
-}
-
-std::string lastFailedCreate(const api::Object& owner, const store::Table& table) {
-    const api::Event* last = nullptr;
-    const api::Text prefix = api::keyOf(Kind::Event, owner.meta.ns, owner.meta.name + ".");
-    api::forEachKey(table, prefix, [&](const api::Text&, const store::KeyValue& stored) {
-        const auto& event = api::objectAs<api::Event>(*stored.value);
-        if (event.reason == "FailedCreate" && event.involvedObject.uid == owner.meta.uid &&
-            (!last || last->lastTimestamp <= event.lastTimestamp))
-            last = &event;
-    });
-    return last ? last->message.str() : std::string();
-}
-
-Want wantOf(const api::Object& object, const store::Table& table) {
-    std::int64_t pods = 0;
-    if (const auto* deployment = api::objectCast<api::Deployment>(&object))
-        return {std::max(1, deployment->replicas - deployment->status.replicas),
-                failureIn(deployment->status.conditions)};
-    if (const auto* set = api::objectCast<api::ReplicaSet>(&object)) {
-        pods = set->replicas - set->status.replicas;
-    } else if (object.kind == Kind::ReplicationController) {
-        const api::ReplicationController controller = api::readReplicationController(object);
-        pods = controller.spec.replicas - controller.status.replicas;
-    } else if (object.kind == Kind::StatefulSet) {
-        const api::StatefulSet stateful = api::readStatefulSet(object);
-        pods = stateful.spec.replicas - stateful.status.replicas;
-    } else if (object.kind == Kind::DaemonSet) {
-        const api::DaemonSetStatus status = api::readDaemonSet(object).status;
-        pods = status.desiredNumberScheduled - status.currentNumberScheduled;
-    } else if (object.kind == Kind::Job) {
-        const api::Job job = api::readJob(object);
-        const std::int64_t left = job.spec.completions
-                                      ? *job.spec.completions - job.status.succeeded
-                                      : job.spec.parallelism;
-        if (!job.status.finished() && !job.spec.suspend)
-            pods = std::min(left, job.spec.parallelism) - job.status.active;
-    } else if (object.kind == Kind::CronJob) {
-        const std::vector<api::ObjectReference> jobs = api::readCronJob(object).status.active;
-        if (!jobs.empty())
-            if (const auto* job =
-                    table.find(api::keyOf(Kind::Job, object.meta.ns, jobs.back().name)))
-                return wantOf(static_cast<const api::Object&>(*job->value), table);
+Want wantOf(const api::Object& object, const api::ClusterView& view) {
+    const api::PodCounts counts = api::countsOf(object);
+    const std::int64_t pods = counts.wanted - counts.current;
+    if (const auto* deployment = api::objectCast<api::Deployment>(&object)) {
+        const api::Condition* failure =
+            api::findCondition(deployment->status.conditions, "ReplicaFailure");
+        return {std::max<std::int64_t>(1, pods), failure ? failure->message.str() : ""};
     }
-    return pods > 0 ? Want{pods, lastFailedCreate(object, table)} : Want{};
+    if (const Kind made = api::info(object.kind).workload.makes; made != Kind::Pod) {
+        const auto owned = view.controlledBy(object, made);
+        return owned.empty() ? Want{} : wantOf(*owned.back(), view);
+    }
+    const api::Event* failed = pods > 0 ? view.failedCreateOf(object) : nullptr;
+    return failed ? Want{pods, failed->message.str()} : Want{};
 }
 
 // Returns what stands behind a mark, up to the next of some signs.

@@ -8,36 +8,6 @@
 
 namespace maqueta::application::finding {
 
-std::size_t editDistance(std::string_view a, std::string_view b) {
-    std::vector<std::size_t> older, above, row(b.size() + 1);
-    std::iota(row.begin(), row.end(), std::size_t{0});
-    for (std::size_t i = 1; i <= a.size(); ++i) {
-        older = std::exchange(above, row);
-        row[0] = i;
-        for (std::size_t j = 1; j <= b.size(); ++j) {
-            row[j] =
-                std::min({above[j] + 1, row[j - 1] + 1, above[j - 1] + (a[i - 1] != b[j - 1])});
-            if (i > 1 && j > 1 && a[i - 1] == b[j - 2] && a[i - 2] == b[j - 1])
-                row[j] = std::min(row[j], older[j - 2] + 1);
-        }
-    }
-    return row.back();
-}
-
-std::string nearestName(const std::string& wanted, const std::vector<std::string>& names) {
-    std::string nearest;
-    std::size_t least = std::clamp<std::size_t>(wanted.size() / 4, 1, 2) + 1;
-    for (const std::string& name : names) {
-        if (std::max(name.size(), wanted.size()) - std::min(name.size(), wanted.size()) >= least)
-            continue;
-        if (const std::size_t distance = editDistance(wanted, name); distance < least) {
-            least = distance;
-            nearest = name;
-        }
-    }
-    return nearest;
-}
-
 Problem missing(Problem::Kind kind, const ObjectId& object, const ObjectId& target) {
     const std::string name = target.ns == object.ns ? target.name : target.name + '.' + target.ns;
     const base::SentenceFields fields{

@@ -1,15 +1,12 @@
-// Parts that several kinds of problems share: the search for the name that was meant, and the edits
-// of a fix (`Remedy`).
+// Parts that several kinds of problems share: the edits of a fix (`Remedy`).
 #pragma once
 
 #include "application/finding/findings.h"
+#include "base/strings.h"
 
 namespace maqueta::application::finding {
 
-// Counts the letters that are added, removed, replaced or swapped with their neighbour.
-std::size_t editDistance(std::string_view a, std::string_view b);
-// Returns the name that `wanted` probably misspells, or an empty one.
-std::string nearestName(const std::string& wanted, const std::vector<std::string>& names);
+using base::nearestName;
 
 // The problem that `object` refers to a `target` that does not exist.
 Problem missing(Problem::Kind kind, const ObjectId& object, const ObjectId& target);

@@ -1,8 +1,7 @@
 // Finds what Services, budgets and policies select, and what autoscalers scale.
 #include "api/codec/parts.h"
-#include "api/kinds/workloads/autoscaling.h"
 #include "application/finding/remedies.h"
-#include "application/pod_selector.h"
+#include "base/strings.h"
 
 #include <algorithm>
 
@@ -98,19 +97,9 @@ std::vector<api::ContainerPort> declaredPorts(const api::Pod& pod) {
     return ports;
 }
 
-bool holdsNumber(const Json& tree, const std::string& number) {
-    if (tree.is_structured())
-        return std::any_of(tree.begin(), tree.end(),
-                           [&](const Json& part) { return holdsNumber(part, number); });
-    if (!tree.is_string()) return false;
-    const auto& text = tree.get_ref<const std::string&>();
-    const auto isDigit = [&](std::size_t at) {
-        return at < text.size() && text[at] >= '0' && text[at] <= '9';
-    };
-    for (std::size_t at = text.find(number); at != std::string::npos;
-         at = text.find(number, at + 1))
-        if (!isDigit(at - 1) && !isDigit(at + number.size())) return true;
-    return false;
+bool holdsNumber(std::string text, std::int32_t number) {
+    std::ranges::replace_if(text, std::not_fn(base::isDigit), ' ');
+    return base::isListed(std::to_string(number), text);
 }
 
 // A container need not declare its ports. So only one that declares others, and that neither probes
@@ -119,20 +108,18 @@ bool mayListen(const Entry& workload, std::int32_t number) {
     const std::vector<api::ContainerPort> ports = declaredPorts(*workload.pod);
     if (ports.empty() || std::ranges::count(ports, number, &api::ContainerPort::containerPort) > 0)
         return true;
-    for (const std::string& pointer : containersOf(workload)) {
-        const Json& container = valueAt(*workload.node.manifest, pointer);
-        for (const char* probe : {"/livenessProbe", "/readinessProbe", "/startupProbe"})
-            for (const char* port : {"/httpGet/port", "/tcpSocket/port", "/grpc/port"})
-                if (valueAt(container, std::string(probe) + port) == number) return true;
+    for (const api::Located& container : api::containersOf(workload.manifest())) {
+        for (const char* probe : {"livenessProbe", "readinessProbe", "startupProbe"})
+            for (const char* way : {"httpGet", "tcpSocket", "grpc"})
+                if (api::codec::at(container.value, probe, way, "port") == number) return true;
         for (const char* told : {"command", "args"})
-            if (holdsNumber(api::codec::at(container, told), std::to_string(number))) return true;
-        for (const std::string& variable : elementsAt(container, "/env")) {
-            const std::string name = api::codec::textAt(valueAt(container, variable), "name").str();
-            if ((name.find("PORT") != std::string::npos ||
-                 name.find("LISTEN") != std::string::npos) &&
-                holdsNumber(valueAt(container, variable + "/value"), std::to_string(number)))
+            for (const api::Located& word : container.all(told))
+                if (holdsNumber(word.text(), number)) return true;
+        for (const api::Located& variable : container.all("env"))
+            if (const std::string name = variable.text("name");
+                (base::contains(name, "PORT") || base::contains(name, "LISTEN")) &&
+                holdsNumber(variable.text("value"), number))
                 return true;
-        }
     }
     return false;
 }
@@ -169,7 +156,8 @@ void addMissingTargetPort(Findings& findings, const Entry& owner, std::size_t in
                          "/spec/ports/" + std::to_string(index) + "/targetPort", free);
     } else if (!workload.pod->spec->containers.empty()) {
         const Json added = containerPortFor(port);
-        const std::string list = workload.podPointer + "/spec/containers/0/ports/";
+        const std::string list =
+            api::templateOf(workload.manifest()).pointer + "/spec/containers/0/ports/";
         remedy =
             editing({MAQUETA_TEXT("Application", "Add port {port} to {name}"), fields}, workload,
                     [list, added](Json& tree) { tree[Json::json_pointer(list + '-')] = added; });
@@ -213,9 +201,8 @@ std::int32_t targetPortOf(const ServicePort& port, const api::Pod& pod) {
 void findSelected(Findings& findings, const Entry& owner) {
     const std::vector<const Entry*>& workloads = findings.selectedBy(owner);
     if (workloads.empty()) {
-        const PodSelector pods(owner.node);
-        if (pods.selector() && !pods.selector()->empty())
-            addEmptySelection(findings, owner, *pods.selector());
+        const auto selector = api::selectorOf(owner.manifest());
+        if (selector && !selector->empty()) addEmptySelection(findings, owner, *selector);
     } else if (owner.node.as<Service>()) {
         findServed(findings, owner, workloads);
     } else {
@@ -226,23 +213,22 @@ void findSelected(Findings& findings, const Entry& owner) {
 
 void findScaled(Findings& findings, const Entry& autoscaler) {
     const ObjectId& id = autoscaler.node.id;
-    const api::ObjectReference aim =
-        api::readHorizontalPodAutoscaler(*autoscaler.object).spec.scaleTargetRef;
-    const ObjectId target{aim.kind.str(), id.ns, aim.name.str()};
+    if (autoscaler.references.empty()) return;
+    const ObjectId& target = autoscaler.references.front().target;
     if (const Entry* found = findings.find(target); found && found->pod)
         return findings.add(Edge{EdgeType::Scales, id, target});
     // A custom object may be scaled, too, and the picture has no sign for it.
-    const Json& version = valueAt(*autoscaler.node.manifest, "/spec/scaleTargetRef/apiVersion");
-    if (version.is_string() && version.get<std::string>().find('.') != std::string::npos) return;
-    if (target.empty() || target.name.empty()) return;
+    if (target.empty() ||
+        base::contains(autoscaler.references.front().source.text("apiVersion"), '.'))
+        return;
 
     std::vector<std::string> names;
     std::map<std::string, ObjectId> scalable;
     if (findings.advises())
-        for (const char* kind : {"Deployment", "StatefulSet"})
-            for (const std::string& name : findings.namesOf(kind, id.ns))
-                if (scalable.try_emplace(name, ObjectId{kind, id.ns, name}).second)
-                    names.push_back(name);
+        for (const Entry* workload : findings.workloadsIn(id.ns))
+            if (const ObjectId& its = workload->node.id;
+                api::info(its.kind).workload.scales() && scalable.try_emplace(its.name, its).second)
+                names.push_back(its.name);
     std::string meant = names.size() == 1 ? names.front() : nearestName(target.name, names);
     if (meant.empty()) meant = nearestName(id.name, names);
     findings.add(missing(Problem::Kind::Target, id, target),

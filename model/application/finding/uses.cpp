@@ -8,22 +8,19 @@
 namespace maqueta::application::finding {
 namespace {
 
+using api::Reference;
 using base::Json;
-
-bool namesTheSame(const Reference& a, const Reference& b) {
-    return a.kind == b.kind && a.name.text == b.name.text;
-}
 
 // The new object has the keys that its user needs. An empty value is valid base64, too.
 void addKeys(Json& made, const Entry& user, const Reference& wanted) {
     Json data;
     for (const Reference& reference : user.references)
-        if (namesTheSame(reference, wanted))
-            for (const Written& key : reference.keys) data[key.text] = "";
-    if (wanted.origin == EdgeOrigin::Tls) {
+        if (reference.target == wanted.target)
+            for (const api::Located& key : reference.keys) data[key.text()] = "";
+    if (wanted.use == Reference::Use::Tls) {
         made["type"] = "kubernetes.io/tls";
         data = {{"tls.crt", ""}, {"tls.key", ""}};
-    } else if (wanted.origin == EdgeOrigin::PullSecret) {
+    } else if (wanted.use == Reference::Use::PullSecret) {
         made["type"] = "kubernetes.io/dockerconfigjson";
         data[".dockerconfigjson"] = base::encodeBase64(R"({"auths": {}})");
     }
@@ -33,14 +30,14 @@ void addKeys(Json& made, const Entry& user, const Reference& wanted) {
 }
 
 void addMissingObject(Findings& findings, const Entry& user, const Reference& wanted) {
-    const ObjectId target{wanted.kind, user.node.id.ns, wanted.name.text};
-    const bool claim = wanted.kind == "PersistentVolumeClaim";
+    const ObjectId& target = wanted.target;
+    const bool claim = target.kind == "PersistentVolumeClaim";
     Problem problem =
         missing(claim ? Problem::Kind::Claim : Problem::Kind::Data, user.node.id, target);
     std::vector<std::string> names = findings.namesOf(target.kind, target.ns);
     // What it uses already is not what it meant here.
     for (const Reference& reference : user.references)
-        if (reference.kind == wanted.kind) std::erase(names, reference.name.text);
+        if (reference.target.kind == target.kind) std::erase(names, reference.target.name);
     const std::string meant = nearestName(target.name, names);
     if (meant.empty())
         return findings.add(std::move(problem), creating(target, [&user, &wanted](Json& made) {
@@ -49,19 +46,20 @@ void addMissingObject(Findings& findings, const Entry& user, const Reference& wa
     findings.add(std::move(problem),
                  editing(pointItAt(meant), user, [&user, &wanted, meant](Json& tree) {
                      for (const Reference& reference : user.references)
-                         if (namesTheSame(reference, wanted))
+                         if (reference.target == wanted.target)
                              tree[Json::json_pointer(reference.name.pointer)] = meant;
                  }));
 }
 
-void addMissingKey(Findings& findings, const Entry& user, const Entry& data, const Written& key) {
+void addMissingKey(Findings& findings, const Entry& user, const Entry& data,
+                   const api::Located& key) {
     const ObjectId& id = data.node.id;
-    const std::string meant = nearestName(key.text, data.node.as<Data>()->keys);
+    const std::string meant = nearestName(key.text(), data.node.as<Data>()->keys);
     const base::SentenceFields fields{{"ownKind", user.node.id.kind},
                                       {"own", user.node.id.name},
                                       {"kind", id.kind},
                                       {"name", id.name},
-                                      {"key", key.text},
+                                      {"key", key.text()},
                                       {"meant", meant}};
     Problem problem{Problem::Kind::Data, user.node.id, id};
     problem.title = {MAQUETA_TEXT("Application", "No key {key}"), fields};
@@ -72,7 +70,7 @@ void addMissingKey(Findings& findings, const Entry& user, const Entry& data, con
     findings.add(std::move(problem),
                  meant.empty()
                      ? editing({MAQUETA_TEXT("Application", "Add the key")}, data,
-                               [&key](Json& tree) { tree["data"][key.text] = ""; })
+                               [&key](Json& tree) { tree["data"][key.text()] = ""; })
                      : writing({MAQUETA_TEXT("Application", "Use the key {meant}"), fields}, user,
                                key.pointer, meant));
 }
@@ -94,7 +92,7 @@ void findMadeClaims(Findings& findings, const Entry& workload) {
         }
     };
     for (const ClaimTemplate& claim : workload.node.as<Workload>()->claimTemplates) {
-        if (workload.object->kind == api::Kind::StatefulSet)
+        if (api::info(id.kind).workload.pods == api::Pods::Ordinals)
             collect(claim.name + '-' + id.name + '-', [](const Entry&, std::string_view rest) {
                 return !rest.empty() && rest.find_first_not_of("0123456789") == rest.npos;
             });
@@ -107,16 +105,22 @@ void findMadeClaims(Findings& findings, const Entry& workload) {
 } // namespace
 
 void findUsed(Findings& findings, const Entry& user) {
+    // In the order of Reference::Use.
+    constexpr EdgeOrigin origins[] = {EdgeOrigin::Spec, EdgeOrigin::Environment, EdgeOrigin::Files,
+                                      EdgeOrigin::PullSecret, EdgeOrigin::Tls};
     for (const Reference& reference : user.references) {
-        const Entry* used = findings.find({reference.kind, user.node.id.ns, reference.name.text});
+        if (reference.use == Reference::Use::Other || reference.target.ns != user.node.id.ns)
+            continue;
+        const Entry* used = findings.find(reference.target);
         if (used)
-            findings.add(Edge{EdgeType::Uses, user.node.id, used->node.id, 0, reference.origin});
+            findings.add(Edge{EdgeType::Uses, user.node.id, used->node.id, 0,
+                              origins[static_cast<std::size_t>(reference.use)]});
         if (reference.optional) continue;
         if (!used) {
             addMissingObject(findings, user, reference);
         } else if (const auto* data = used->node.as<Data>()) {
-            for (const Written& key : reference.keys)
-                if (!std::ranges::binary_search(data->keys, key.text))
+            for (const api::Located& key : reference.keys)
+                if (!std::ranges::binary_search(data->keys, key.text()))
                     addMissingKey(findings, user, *used, key);
         }
     }

@@ -46,12 +46,13 @@ Sentence rolloutOf(const Node& node) {
     const Json& spec = treeAt(*node.manifest, "spec");
     const std::int64_t pods = std::max(0, node.as<Workload>()->replicas.value_or(1));
     const Json& rolling = treeAt(spec, "updateStrategy.rollingUpdate");
-    const std::string& kind = node.id.kind;
-    if (kind == "Deployment") return rolloutOfDeployment(spec, pods);
-    if (kind == "CronJob") return {MAQUETA_TEXT("Interventions", "Only the next Jobs get it.")};
-    if (kind.starts_with("Replica") || textAt(spec, "updateStrategy.type") == "OnDelete")
+    const api::WorkloadInfo& row = api::info(node.id.kind).workload;
+    if (row.makes == api::Kind::ReplicaSet) return rolloutOfDeployment(spec, pods);
+    if (row.makes == api::Kind::Job)
+        return {MAQUETA_TEXT("Interventions", "Only the next Jobs get it.")};
+    if (!row.rollsOut || textAt(spec, "updateStrategy.type") == "OnDelete")
         return {MAQUETA_TEXT("Interventions", "The pods stay as they are until they are deleted.")};
-    if (kind == "StatefulSet")
+    if (row.scales())
         return replaced(pods - std::clamp<std::int64_t>(numberAt(rolling, "partition"), 0, pods),
                         1);
     const auto several = [&](const char* field) {
@@ -129,11 +130,7 @@ std::vector<const Node*> endsOf(const Graph& graph, EdgeType type, const ObjectI
 } // namespace
 
 std::string podPath(const Node& workload, std::string_view field) {
-    const std::string& kind = workload.id.kind;
-    return std::string(kind == "Pod"       ? ""
-                       : kind == "CronJob" ? "spec.jobTemplate.spec.template."
-                                           : "spec.template.")
-        .append(field);
+    return api::info(workload.id.kind).podPath(field);
 }
 
 std::vector<const Node*> Draft::targets(const ObjectId& from, EdgeType type) const {

@@ -6,6 +6,7 @@
 // refused.
 #pragma once
 
+#include "api/kind.h"
 #include "application/wiring/trees.h"
 #include "application/wiring/wire.h"
 

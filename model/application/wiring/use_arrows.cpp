@@ -91,7 +91,7 @@ Wire mountClaim(Draft& draft, const Node& workload, const Node& claim, Use use) 
     if (hasItem(itemsAt(*workload.manifest, volumes), source, claim.id.name) ||
         std::count(facts.madeClaims.begin(), facts.madeClaims.end(), claim.id) > 0)
         return draft.refuse(MAQUETA_TEXT("Refusals", "{from} is wired to {to} already"));
-    if (workload.id.kind == "StatefulSet" && use != Use::Files) {
+    if (api::info(workload.id.kind).workload.pods == api::Pods::Ordinals && use != Use::Files) {
         Wire wire = addClaimTemplate(draft, workload, claim);
         wire.withFiles = {MAQUETA_TEXT("Interventions", "one claim for all pods")};
         return wire;

@@ -31,7 +31,7 @@ void requestCpu(Draft& draft, const Node& workload) {
 
 Wire scale(Draft& draft, const Node& autoscaler, const Node& workload) {
     const std::string& kind = workload.id.kind;
-    if (kind != "Deployment" && kind != "StatefulSet" && !kind.starts_with("Replica"))
+    if (!api::info(kind).workload.scales())
         return draft.refuse(MAQUETA_TEXT("Refusals", "A {kind} has no replicas to scale"),
                             {{"kind", kind}});
     for (const Node* other : draft.sources(workload.id, EdgeType::Scales))

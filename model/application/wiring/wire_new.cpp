@@ -102,7 +102,9 @@ Wire joinNew(const Graph& graph, const Node& made, const Node& onto, Use use,
     const Node &from = *starts ? made : onto, &to = *starts ? onto : made;
     Draft draft(graph, from.id, to.id);
     // A claim that becomes a template is no object of its own.
-    if (!made.as<Claim>() || onto.id.kind != "StatefulSet" || use == Use::Files) draft.change(made);
+    if (!made.as<Claim>() || api::info(onto.id.kind).workload.pods != api::Pods::Ordinals ||
+        use == Use::Files)
+        draft.change(made);
     if (made.as<Policy>()) return fenceIn(draft, made, onto, visited);
     // A new StatefulSet takes the claim that it is dropped on, and no template.
     return join(draft, from, to, onto.as<Claim>() ? Use::Files : use);

@@ -44,8 +44,8 @@ std::set<api::Text> imagesIn(const std::vector<api::ObjectRef>& objects) {
     for (const api::ObjectRef& object : objects) {
         if (const auto* pod = api::objectCast<api::Pod>(object))
             add(*pod->spec);
-        else if (const auto podTemplate = podTemplateOf(*object))
-            add(*(*podTemplate)->spec);
+        else
+            add(*api::templateOf(*object).spec);
     }
     return images;
 }

@@ -129,8 +129,8 @@ void handToDefaultScheduler(std::vector<Json>& dumped, document::Origin& origin)
             others.insert(name.str());
     if (others.empty()) return;
     for (Json& object : dumped)
-        for (const char* path : {"spec", "spec.template.spec", "data.spec.template.spec",
-                                 "spec.jobTemplate.spec.template.spec"})
+        for (const std::string& path : {api::info(textAt(object, "kind")).podPath("spec"),
+                                        std::string("data.spec.template.spec")})
             if (Json* spec = partOf(object, path);
                 spec && others.contains(textAt(*spec, "schedulerName").str()) &&
                 (at(object, "kind") != "Pod" || !textAt(*spec, "nodeName").empty()))

@@ -34,10 +34,10 @@ void listNotModelled(Objects& objects, document::Origin& origin) {
         if (api::treatmentOf(group + "/v1", kind).treatment == api::Treatment::Stored)
             operators.insert(group.str());
     }
-    for (const Kind kind : {Kind::Deployment, Kind::StatefulSet, Kind::DaemonSet})
+    for (const Kind kind : api::workloadKinds())
         for (const api::Object* workload : objects.all(kind))
-            if (const auto podTemplate = podTemplateOf(*workload);
-                podTemplate && !api::readRest(*(*podTemplate)->spec).readinessGates.empty())
+            if (!api::isMadeByWorkload(*workload) &&
+                !api::readRest(*api::templateOf(*workload).spec).readinessGates.empty())
                 gated.insert(qualifiedName(*workload));
 
     if (!objects.hasAny(Kind::PodDisruptionBudget))

@@ -32,7 +32,7 @@ api::Object& Objects::standIn(api::Kind kind, const base::Text& ns, const base::
 }
 
 api::Object* Objects::find(api::Kind kind, std::string_view ns, std::string_view name) const {
-    const auto found = byKey_.find(api::keyOf(kind, api::info(kind).namespaced ? ns : "", name));
+    const auto found = byKey_.find(api::keyOf(kind, ns, name));
     return found == byKey_.end() ? nullptr : found->second.get();
 }
 
@@ -64,17 +64,6 @@ void editContent(api::Object& object, const std::function<void(base::Json&)>& ed
     base::Json content = object.rest ? object.rest->value : base::Json::object();
     edit(content);
     object.rest = base::shareJson(std::move(content));
-}
-
-std::optional<sim::Cow<api::PodTemplate>> podTemplateOf(const api::Object& object) {
-    if (const auto* set = api::objectCast<api::ReplicaSet>(&object)) return set->podTemplate;
-    if (const auto* deployment = api::objectCast<api::Deployment>(&object))
-        return deployment->podTemplate;
-    const base::Json& json =
-        contentAt(object, object.kind == api::Kind::CronJob ? "spec.jobTemplate.spec.template"
-                                                            : "spec.template");
-    if (object.kind == api::Kind::Other || !json.is_object()) return std::nullopt;
-    return api::UnparsedTemplate{{&json}}.parse();
 }
 
 std::string qualifiedName(const api::Object& object) {

@@ -2,7 +2,7 @@
 // in place.
 #pragma once
 
-#include "api/kinds/pod.h"
+#include "api/view/workloads.h"
 #include "document/origin.h"
 
 #include <functional>
@@ -42,15 +42,6 @@ base::Text uidFor(const base::Text& key, std::uint64_t attempt = 0);
 // For kinds that are stored as JSON. An edit invalidates earlier references into the object.
 const base::Json& contentAt(const api::Object& object, std::string_view path);
 void editContent(api::Object& object, const std::function<void(base::Json&)>& edit);
-// Returns the template of a workload's pods, also of a CronJob's, or nothing for another kind.
-std::optional<sim::Cow<api::PodTemplate>> podTemplateOf(const api::Object& object);
-inline constexpr api::Kind workloadKinds[] = {api::Kind::Deployment,
-                                              api::Kind::ReplicaSet,
-                                              api::Kind::StatefulSet,
-                                              api::Kind::DaemonSet,
-                                              api::Kind::CronJob,
-                                              api::Kind::Job,
-                                              api::Kind::ReplicationController};
 
 // "shop/web"
 std::string qualifiedName(const api::Object& object);

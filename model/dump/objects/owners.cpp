@@ -106,7 +106,7 @@ void linkOwners(Objects& objects, document::Origin& origin) {
             }
             const auto* pod = api::objectCast<api::Pod>(object.get());
             if (pod && !pod->finished() && ref.controller && kind != Kind::Node &&
-                (!owner || std::ranges::count(workloadKinds, kind) == 0))
+                (!owner || !api::info(kind).workload))
                 ++unreplaced[ref.kind.str()];
         }
         if (owners != *object->meta.owners) object->meta.owners.write() = std::move(owners);

@@ -123,13 +123,10 @@ public:
 
     void settle() {
         const Json& status = contentAt(set_, "status");
-        if (isBehind(set_, api::codec::numberAt(status, "observedGeneration"))) return;
-        const std::int64_t updated =
-            api::codec::numberAt(status, stateful() ? "updatedReplicas" : "updatedNumberScheduled");
-        const std::int64_t all =
-            api::codec::numberAt(status, stateful() ? "replicas" : "currentNumberScheduled");
+        const api::PodCounts counts = api::countsOf(set_);
+        if (isBehind(set_, counts.observedGeneration)) return;
         Text newest = api::codec::textAt(status, "updateRevision");
-        if (newest.empty()) newest = guessNewest(updated > 0 || all == 0);
+        if (newest.empty()) newest = guessNewest(counts.updated > 0 || counts.current == 0);
         // A pod without the label would be rolled, although the real controller has let it be.
         for (Pod* pod : pods_)
             if (labelOf(*pod).empty()) pod->meta.labels.set(api::names::labelRevisionHash, newest);
@@ -141,11 +138,11 @@ public:
             const Json podTemplate = templateOfPods(set_.kind, old);
             write(current, podTemplate);
         }
-        write(newest, contentAt(set_, "spec.template"));
+        write(newest, contentAt(set_, api::info(set_.kind).workload.podTemplate));
     }
 
 private:
-    bool stateful() const { return set_.kind == Kind::StatefulSet; }
+    bool stateful() const { return api::info(set_.kind).workload.pods == api::Pods::Ordinals; }
     static Text labelOf(const api::Object& object) {
         const Text* hash = object.meta.labels.find(api::names::labelRevisionHash);
         return hash ? *hash : Text();
@@ -219,21 +216,16 @@ void completeCounts(api::Object& workload, const std::vector<Pod*>& pods) {
             status = {all, all, ready, ready, workload.meta.generation, status.conditions};
         return;
     }
-    const bool daemon = workload.kind == Kind::DaemonSet;
-    if (api::codec::numberAt(contentAt(workload, "status"),
-                             daemon ? "numberReady" : "readyReplicas") > 0)
-        return;
+    const api::WorkloadInfo& row = api::info(workload.kind).workload;
+    const api::PodCounts counts = api::countsOf(workload);
+    if (counts.ready > 0) return;
     editContent(workload, [&](Json& content) {
-        Json& status = content["status"];
-        const auto fill = [&](const char* field) {
-            if (api::codec::numberAt(status, field) == 0) status[field] = all;
-        };
-        fill(daemon ? "desiredNumberScheduled" : "replicas");
-        status[daemon ? "numberReady" : "readyReplicas"] = ready;
-        status[daemon ? "numberAvailable" : "availableReplicas"] = ready;
-        if (daemon) fill("currentNumberScheduled");
-        if (workload.kind != Kind::ReplicationController)
-            fill(daemon ? "updatedNumberScheduled" : "updatedReplicas");
+        using api::codec::make;
+        make(content, row.ready) = ready;
+        make(content, row.available) = ready;
+        if (counts.current == 0) make(content, row.current) = all;
+        if (counts.wanted == 0 && !row.scales()) make(content, row.wanted) = all;
+        if (counts.updated == 0 && row.rollsOut) make(content, row.updated) = all;
     });
 }
 
@@ -275,17 +267,11 @@ void keepFromCatchingUp(api::Object& object) {
                 [](Json& content) { content["status"]["lastScheduleTime"] = sim::rfc3339({}); });
 }
 
-std::int64_t podsWantedBy(const api::Object& workload) {
-    return workload.kind == Kind::DaemonSet
-               ? api::readDaemonSet(workload).status.desiredNumberScheduled
-               : api::readWorkload(workload).replicas;
-}
-
 // A controller that begins anew retries many times a second. It would take what the next evicted
 // pod frees of a quota, which in the real cluster goes to that pod's replacement.
 bool markIfBackedOff(api::Object& workload, const std::vector<Pod*>& pods) {
     const auto isActive = [](const Pod* pod) { return controllers::isActive(*pod); };
-    if (std::ranges::count_if(pods, isActive) >= podsWantedBy(workload)) return false;
+    if (std::ranges::count_if(pods, isActive) >= api::countsOf(workload).wanted) return false;
     workload.meta.annotations.set(api::backedOffMark, "true");
     return true;
 }
@@ -312,11 +298,17 @@ void settleWorkloads(Objects& objects, document::Origin& origin) {
     for (api::Object* revision : objects.all(Kind::ControllerRevision))
         if (const api::OwnerReference* owner = revision->meta.controller())
             revisions[{kindOfOwner(*owner), revision->meta.ns, owner->name}].push_back(revision);
-    for (const Kind kind : {Kind::StatefulSet, Kind::DaemonSet})
+    std::vector<Kind> keepPods = api::workloadKinds();
+    std::erase_if(keepPods, [](Kind kind) {
+        const api::WorkloadInfo& row = api::info(kind).workload;
+        return row.makes != Kind::Pod || row.pods == api::Pods::ToCompletion;
+    });
+    for (const Kind kind : keepPods)
         for (const api::Object* set : objects.all(kind)) {
+            if (!api::info(kind).workload.rollsOut) break;
             const std::vector<Pod*>& own = pods[nameOf(set)];
             Revisions(objects, *set, own, revisions[nameOf(set)]).settle();
-            if (std::ssize(own) < podsWantedBy(*set)) wanting.insert(qualifiedName(*set));
+            if (std::ssize(own) < api::countsOf(*set).wanted) wanting.insert(qualifiedName(*set));
         }
     // Before Kubernetes 1.26 a Job counted its pods without this finalizer.
     for (const api::Object* job : objects.all(Kind::Job))
@@ -329,8 +321,7 @@ void settleWorkloads(Objects& objects, document::Origin& origin) {
     std::set<std::string> backedOff;
     for (const api::Object* quota : objects.all(Kind::ResourceQuota))
         withQuota.insert(quota->meta.ns);
-    for (const Kind kind :
-         {Kind::ReplicaSet, Kind::StatefulSet, Kind::DaemonSet, Kind::ReplicationController})
+    for (const Kind kind : keepPods)
         for (api::Object* workload : objects.all(kind)) {
             completeCounts(*workload, pods[nameOf(workload)]);
             if (withQuota.contains(workload->meta.ns) &&

@@ -4,6 +4,7 @@
 #include "api/import_marks.h"
 #include "api/names.h"
 #include "api/system_objects.h"
+#include "api/view/references.h"
 #include "dump/objects/steps.h"
 #include "node/pod/needs.h"
 
@@ -29,20 +30,15 @@ public:
                 collect(*pod, *pod->spec, started, !pod->finished());
             if (pod->status.phase == api::PodPhase::Pending) noteWaiting(*pod);
         }
-        for (const Kind kind : workloadKinds)
+        for (const Kind kind : api::workloadKinds())
             for (const api::Object* workload : objects_.all(kind)) {
                 const auto* set = api::objectCast<api::ReplicaSet>(workload);
                 if (set && set->replicas == 0) continue;
-                if (const auto podTemplate = podTemplateOf(*workload))
-                    collect(*workload, *(*podTemplate)->spec, false, false);
+                collect(*workload, *api::templateOf(*workload).spec, false, false);
             }
-        for (const auto& [key, object] : objects_.byKey()) {
-            if (object->kind == Kind::Ingress)
-                wantSecrets(*object, contentAt(*object, "spec.tls"), "secretName");
-            if (object->kind != Kind::Other || api::kindNameOf(*object) != "Gateway") continue;
-            for (const Json& listener : contentAt(*object, "spec.listeners"))
-                wantSecrets(*object, api::codec::follow(listener, "tls.certificateRefs"), "name");
-        }
+        for (const auto& [key, object] : objects_.byKey())
+            if (object->kind == Kind::Ingress || api::kindNameOf(*object) == "Gateway")
+                wantSecrets(*object, api::referencesOf(api::encode(*object, 0)));
         // The token of an account that is missing would be deleted.
         for (const api::Object* secret : objects_.all(Kind::Secret)) {
             const api::StringMap& notes = secret->meta.annotations;
@@ -92,11 +88,11 @@ private:
     }
 
     // Nothing waits for these Secrets, but the application's picture would call them missing.
-    void wantSecrets(const api::Object& user, const Json& references, const char* field) {
-        for (const Json& reference : references)
-            if (const Text name = api::codec::textAt(reference, field);
-                !name.empty() && !reference.contains("namespace"))
-                want(Kind::Secret, user, name, false);
+    void wantSecrets(const api::Object& user, const std::vector<api::Reference>& references) {
+        using enum api::Reference::Use;
+        for (const api::Reference& each : references)
+            if ((each.use == Tls || each.use == PullSecret) && user.meta.ns == each.target.ns)
+                want(Kind::Secret, user, each.target.name, false);
     }
 
     // A pod that exists was admitted, so its account and its classes were there.
@@ -108,7 +104,7 @@ private:
                 wanted.keys.insert(need.key);
         }
         const Json& rest = api::codec::valueOf(spec.rest);
-        wantSecrets(user, api::codec::at(rest, "imagePullSecrets"), "name");
+        wantSecrets(user, api::referencesOf(spec, user.meta.ns));
         if (const Text account = api::codec::textAt(rest, "serviceAccountName");
             !account.empty() && account != api::authentication::defaultAccount)
             want(Kind::ServiceAccount, user, account, admitted);

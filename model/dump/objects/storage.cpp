@@ -106,12 +106,12 @@ private:
                     claim->meta.owners->empty())
                     claim->meta.owners.write().push_back(controllers::controllerReference(*pod));
             }
-        for (const Kind kind : {Kind::Deployment, Kind::CronJob})
+        for (const Kind kind : api::workloadKinds())
             for (const api::Object* workload : objects_.all(kind)) {
                 const Text& ns = workload->meta.ns;
-                const auto podTemplate = podTemplateOf(*workload);
-                if (!podTemplate || listed_.contains(ns)) continue;
-                for (const api::Volume& volume : api::readRest(*(*podTemplate)->spec).volumes)
+                if (api::info(kind).workload.makes == Kind::Pod || listed_.contains(ns)) continue;
+                for (const api::Volume& volume :
+                     api::readRest(*api::templateOf(*workload).spec).volumes)
                     if (const auto& source = volume.persistentVolumeClaim;
                         source && !source->claimName.empty() &&
                         !awaited.contains({ns, source->claimName}) &&

@@ -91,7 +91,7 @@ private:
         for (const Picture* picture : {&now_, &before_}) {
             if (const PodPicture* pod = picture->pod(thing.ns, thing.name);
                 pod && thing.kind == "Pod")
-                return pod->workloadKind == "Node" ? thing : workloadOfPod(*pod);
+                return workloadOfPod(*pod);
             for (const cluster::DeploymentPicture& deployment : picture->deployments)
                 for (const cluster::ReplicaSetPicture& set : deployment.replicaSets)
                     if (thing.kind == "ReplicaSet" && deployment.ns == thing.ns &&
@@ -114,12 +114,7 @@ private:
         list_.part = partOfThing(thing);
     }
 
-    static bool isWorkload(const Thing& thing) {
-        for (const char* kind : {"Deployment", "StatefulSet", "DaemonSet", "ReplicaSet", "Job",
-                                 "CronJob", "ReplicationController", "Pod"})
-            if (thing.kind == kind) return true;
-        return false;
-    }
+    static bool isWorkload(const Thing& thing) { return api::info(thing.kind).hasPods(); }
 
     std::vector<Offer> inOrder() const {
         std::vector<Offer> out = list_.offers;

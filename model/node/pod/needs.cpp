@@ -1,46 +1,28 @@
 #include "node/pod/needs.h"
 
 #include "api/codec/parts.h"
-#include "api/kinds/pod_rest.h"
-#include "node/pod/status.h"
+#include "api/view/references.h"
 
 #include <algorithm>
 
 namespace maqueta::node {
-namespace {
 
 using api::Kind;
 
-// Every namespace gets it, and pods mount it with the token of their account.
-constexpr std::string_view rootCertificates = "kube-root-ca.crt";
-
-} // namespace
-
 std::vector<Need> needsOf(const api::PodSpec& spec, bool withFiles) {
     std::vector<Need> needs;
-    const auto add = [&](const api::ConfigReference& configMap, const api::ConfigReference& secret,
-                         const Text& volume, std::size_t container) {
-        for (const api::ConfigReference* each : {&configMap, &secret}) {
-            if (each->name.empty() || each->name == rootCertificates || each->optional) continue;
-            const Kind kind = each == &secret ? Kind::Secret : Kind::ConfigMap;
-            if (withFiles && !each->items.empty())
-                for (const api::KeyToPath& item : each->items)
-                    needs.push_back({kind, each->name, item.key, volume, container});
-            else
-                needs.push_back({kind, each->name, each->key, volume, container});
-        }
-    };
-    for (const api::Volume& volume : api::readRest(spec).volumes) {
-        add(volume.configMap, volume.secret, volume.name, 0);
-        for (const api::VolumeProjection& source : volume.projected)
-            add(source.configMap, source.secret, volume.name, 0);
-    }
-    for (std::size_t i = 0; i < containerCount(spec); ++i) {
-        const api::ContainerRest& container = api::readRest(containerAt(spec, i));
-        for (const api::EnvFromSource& source : container.envFrom)
-            add(source.configMapRef, source.secretRef, {}, i);
-        for (const api::EnvVar& variable : container.env)
-            add(variable.configMapKeyRef, variable.secretKeyRef, {}, i);
+    for (const api::Reference& reference : api::referencesOf(spec, {})) {
+        if (!reference.blocksStart()) continue;
+        const Need need{api::info(reference.target.kind).kind,
+                        reference.target.name,
+                        {},
+                        reference.volume,
+                        reference.container};
+        if (reference.keys.empty() || (!withFiles && !need.volume.empty()))
+            needs.push_back(need);
+        else
+            for (const api::Located& key : reference.keys)
+                needs.emplace_back(need).key = key.text();
     }
     return needs;
 }

@@ -1,7 +1,6 @@
 #include "whatif/weak_spots/fill.h"
 
 #include "api/names.h"
-#include "api/walk.h"
 #include "cluster/world.h"
 #include "whatif/lookup.h"
 
@@ -10,8 +9,8 @@ namespace {
 
 bool canOutgrowItsNode(const api::Pod& pod) {
     constexpr std::int32_t systemCritical = 2'000'000'000;
-    const api::OwnerReference* owner = pod.meta.controller();
-    return pod.spec->priority.value_or(0) < systemCritical && !(owner && owner->kind == "Node") &&
+
+    return pod.spec->priority.value_or(0) < systemCritical && !api::isMirror(pod) &&
            !pod.spec->containers.empty() &&
            pod.spec->containers.front().limits.value(api::names::memory) == 0;
 }
@@ -32,24 +31,23 @@ std::vector<cluster::Intervention> actsThatFill(const cluster::World& world,
     const node::Runtime& runtime = world.runtime(machine);
     const std::int64_t unused =
         world.machine(machine).spec.memoryBytes - runtime.usedMemoryBytes(world.now());
-    const store::Table table = world.storeRoot().table;
+    const api::ClusterView view = world.storeRoot();
     std::vector<cluster::Intervention> unasked, other;
-    api::forEachObject(table, api::Kind::Pod, "", [&](const api::Object& object) {
-        const auto& pod = api::objectAs<api::Pod>(object);
-        if (pod.nodeName != node || !canOutgrowItsNode(pod)) return;
-        const node::PodRecord* record = runtime.find(pod.meta.uid);
-        const auto* first = record ? record->find(pod.spec->containers.front().name) : nullptr;
-        if (!first || !first->current.running(world.now())) return;
+    for (const api::Pod* pod : view.all<api::Pod>()) {
+        if (pod->nodeName != node || !canOutgrowItsNode(*pod)) continue;
+        const node::PodRecord* record = runtime.find(pod->meta.uid);
+        const auto* first = record ? record->find(pod->spec->containers.front().name) : nullptr;
+        if (!first || !first->current.running(world.now())) continue;
         // Each takes all that is free, because each would grow into the room of the one before.
-        const cluster::SetUsage grow{.ns = pod.meta.ns.str(),
-                                     .pod = pod.meta.name.str(),
+        const cluster::SetUsage grow{.ns = pod->meta.ns.str(),
+                                     .pod = pod->meta.name.str(),
                                      .container = first->name.str(),
                                      .memoryBytes = first->memoryBytes + unused};
-        if (growsUnasked(pod))
+        if (growsUnasked(*pod))
             unasked.emplace_back(grow);
-        else if (other.empty() && workloadOf(table, pod) != spared)
+        else if (other.empty() && view.workloadOf(*pod) != spared)
             other.emplace_back(grow);
-    });
+    }
     return unasked.empty() ? other : unasked;
 }
 

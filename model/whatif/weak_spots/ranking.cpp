@@ -1,7 +1,10 @@
 #include "whatif/weak_spots/ranking.h"
 
 #include "application/graph_maker.h"
+#include "base/strings.h"
 #include "cluster/picture/picture.h"
+#include "cluster/world.h"
+#include "whatif/plan.h"
 #include "whatif/weak_spots/fill.h"
 
 #include <algorithm>
@@ -22,9 +25,9 @@ public:
         , struck_(trial.nodes.begin(), trial.nodes.end())
         , ofZone_(trial.does == Trial::Does::LoseZone) {}
 
-    std::optional<Weakness> of(const Candidate& candidate, const store::Table& afterwards) const {
-        const auto outage = std::ranges::find(answer_.down, candidate.workload, &Outage::workload);
-        const Outage* down = outage == answer_.down.end() ? nullptr : &*outage;
+    std::optional<Weakness> of(const Candidate& candidate,
+                               const api::ClusterView& afterwards) const {
+        const Outage* down = base::findBy(answer_.down, &Outage::workload, candidate.workload);
         if (trial_.does == Trial::Does::DrainNodes) return ofDrain(candidate);
         if (trial_.does == Trial::Does::FillNodes) return ofFill(candidate, down, afterwards);
         if (!candidate.serves) return {};
@@ -76,31 +79,6 @@ private:
         for (const auto& [node, pods] : candidate.nodes)
             if (struck_.contains(node)) finding.spot.nodes.push_back(node);
         return finding;
-    }
-
-    const Shortage* shortageFor(const Candidate& candidate) const {
-        const auto found =
-            std::ranges::find(answer_.shortages, candidate.workload, &Shortage::workload);
-        return found == answer_.shortages.end() ? nullptr : &*found;
-    }
-
-    // The other workloads that wait in the same pool would take the new nodes as well.
-    std::optional<AddNodes> nodesFor(const Candidate& candidate) const {
-        const Shortage* own = shortageFor(candidate);
-        if (!own || !own->remedy) return {};
-        AddNodes more = *own->remedy;
-        for (const Shortage& other : answer_.shortages)
-            if (&other != own && other.remedy && other.remedy->like == more.like)
-                more.count += other.remedy->count;
-        const auto lost = std::ranges::count_if(trial_.nodes, [&](const std::string& node) {
-            return survey_.sites.at(node).pool == own->pool;
-        });
-        if (lost > 0) more.count = std::min(more.count, static_cast<std::int32_t>(lost));
-        // Nobody knows which zone will be lost, so each gets its share.
-        if (const auto zones = static_cast<std::int32_t>(survey_.zones.size()); ofZone_)
-            more.count = (more.count + zones - 2) / (zones - 1) * zones;
-        more.everyZone = ofZone_;
-        return more;
     }
 
     bool canRunElsewhere(const Candidate& candidate) const {
@@ -172,7 +150,7 @@ private:
                                    : MAQUETA_TEXT("WhatIf", "down {until}"),
                      {{"length", lengthText(spot.length)}},
                      {{"until", outage.until}}};
-        finding.moreNodes = nodesFor(candidate);
+
         if (preempted) {
             finding.preempted = true;
             spot.kind = SpotKind::NoRoom;
@@ -214,10 +192,11 @@ private:
     }
 
     std::optional<Weakness> ofShortage(const Candidate& candidate) const {
-        const Shortage* shortage = shortageFor(candidate);
+        const Shortage* shortage =
+            base::findBy(answer_.shortages, &Shortage::workload, candidate.workload);
         if (!shortage || !isOneLoss()) return {};
         Weakness finding = begin(candidate, SpotKind::NoRoom, Harm::LacksPods);
-        finding.moreNodes = nodesFor(candidate);
+
         finding.spot.weakness = {
             shortage->remedy
                 ? MAQUETA_TEXT("WhatIf", "No room is left without {place}")
@@ -261,12 +240,11 @@ private:
     }
 
     std::optional<Weakness> ofFill(const Candidate& candidate, const Outage* outage,
-                                   const store::Table& afterwards) const {
+                                   const api::ClusterView& afterwards) const {
         const auto wasEvicted = [&](const api::Pod* pod) {
             if (!struck_.contains(pod->nodeName.str()) || !growsUnasked(*pod)) return false;
-            const store::KeyValue* entry = afterwards.find(pod->key());
-            const auto& later = api::objectAs<api::Pod>(entry ? entry->value.get() : nullptr);
-            return later.meta.uid != pod->meta.uid || later.finished();
+            const api::Pod* later = afterwards.get<api::Pod>(pod->meta.ns, pod->meta.name);
+            return !later || later->meta.uid != pod->meta.uid || later->finished();
         };
         if (candidate.unrequested.empty() || std::ranges::none_of(candidate.pods, wasEvicted))
             return {};
@@ -295,16 +273,15 @@ private:
 // Counts the direct and indirect callers of a workload.
 class CallerCounter {
 public:
-    explicit CallerCounter(const store::Root& root)
-        : graph_(application::GraphMaker().make(root, {.system = true})) {
+    explicit CallerCounter(const api::ClusterView& view)
+        : graph_(application::GraphMaker().make({view.table()}, {.system = true})) {
         using enum application::EdgeType;
         for (const application::Edge& edge : graph_->edges)
             if (edge.type == Routes || edge.type == Selects || edge.type == Calls)
                 sources_[edge.to].push_back(&edge.from);
     }
 
-    std::size_t of(const Workload& workload) const {
-        const application::ObjectId own{workload.kind, workload.ns, workload.name};
+    std::size_t of(const Workload& own) const {
         std::set<application::ObjectId> seen{own};
         std::vector<const application::ObjectId*> open{&own};
         std::size_t callers = 0;
@@ -335,8 +312,35 @@ Concern concernOf(const WeakSpot& spot) {
                                                                          : Concern::Placement;
 }
 
+void Weaknesses::noteDemands(const Survey& survey, const Trial& trial, const Answer& answer,
+                             const cluster::World& afterwards) {
+    const api::ClusterView view = afterwards.storeRoot();
+    std::map<std::string, Demand*> ofPool;
+    for (const Shortage& shortage : answer.shortages) {
+        if (!shortage.remedy) continue;
+        const std::string& pool = shortage.remedy->like.value;
+        Demand*& demand = ofPool[pool];
+        if (!demand) {
+            std::vector<const api::Node*> nodes;
+            for (const auto& [name, site] : survey.sites)
+                if (site.pool == pool) nodes.push_back(site.node);
+            demand = &demands_.emplace_back(
+                Demand{Placer(afterwards), trial.zone, modelsAmong(afterwards, {}, nodes)});
+        }
+        demandsOf_[shortage.workload].push_back(demand);
+        auto& waiting = demand->waiting.emplace_back();
+        for (const api::Pod* pod : view.podsOf(shortage.workload))
+            if (base::findBy(answer.unplaced, &Unplaced::pod, nameOf(*pod)))
+                waiting.emplace_back(pod);
+    }
+}
+
 void Weaknesses::read(const Survey& survey, const Trial& trial, const Answer& answer,
-                      const store::Table& afterwards) {
+                      const cluster::World& afterwards) {
+    if (trial.does == Trial::Does::LoseZone ||
+        (trial.does == Trial::Does::LoseNodes && trial.nodes.size() == 1))
+        noteDemands(survey, trial, answer, afterwards);
+    const api::ClusterView view = afterwards.storeRoot();
     // Of two equal harms, the one that a smaller loss does is the weaker spot.
     const auto order = [](const Weakness& finding) {
         return std::tuple(finding.spot.harm, finding.spot.kind != SpotKind::Disk, finding.ofZone,
@@ -344,27 +348,25 @@ void Weaknesses::read(const Survey& survey, const Trial& trial, const Answer& an
     };
     const TrialReader reader(survey, trial, answer);
     for (const auto& [workload, candidate] : survey.candidates)
-        if (const std::optional<Weakness> finding = reader.of(candidate, afterwards)) {
+        if (const std::optional<Weakness> finding = reader.of(candidate, view)) {
             const auto [at, first] =
                 costliest_.try_emplace({workload, concernOf(finding->spot)}, *finding);
-            if (first) continue;
-            // One remedy must bring enough nodes for the worst of the losses.
-            const std::optional<AddNodes> most = std::max(
-                at->second.moreNodes, finding->moreNodes, [](const auto& a, const auto& b) {
-                    return (a ? a->count : 0) < (b ? b->count : 0);
-                });
-            if (order(*finding) < order(at->second)) at->second = *finding;
-            at->second.moreNodes = most;
+            if (!first && order(*finding) < order(at->second)) at->second = *finding;
         }
 }
 
 std::vector<Weakness> Weaknesses::ranked(const Survey& survey) const {
     std::vector<Weakness> all;
     if (costliest_.empty()) return all;
-    const CallerCounter callers(survey.root);
+    const CallerCounter callers(survey.view);
+    std::map<std::vector<const Demand*>, Tally> spareNodes; // Many workloads share their demands.
     for (const auto& [key, finding] : costliest_) {
         all.push_back(finding);
         all.back().spot.callers = callers.of(key.first);
+        if (!demandsOf_.contains(key.first)) continue;
+        const auto [spare, first] = spareNodes.try_emplace(demandsOf_.at(key.first));
+        if (first) spare->second = spareNodesFor(survey, spare->first);
+        all.back().moreNodes = spare->second;
     }
     std::ranges::stable_sort(all, [](const Weakness& a, const Weakness& b) {
         return std::tie(a.spot.harm, b.spot.callers, b.spot.length) <

@@ -7,7 +7,10 @@
 // fix.
 #pragma once
 
+#include "whatif/weak_spots/spare_nodes.h"
 #include "whatif/weak_spots/trials.h"
+
+#include <deque>
 
 namespace maqueta::whatif {
 
@@ -18,18 +21,23 @@ struct Weakness {
     WeakSpot spot = {};
     bool ofZone = false;
     bool preempted = false;
-    std::optional<AddNodes> moreNodes = {}; // Enough for the pods that found no room.
+    Tally moreNodes = {}; // Copies of these nodes hold the pods that found no room.
 };
 
 class Weaknesses {
 public:
     void read(const Survey& survey, const Trial& trial, const Answer& answer,
-              const store::Table& afterwards);
+              const cluster::World& afterwards);
     // Sorted by harm, then by most callers, then by longest downtime.
     std::vector<Weakness> ranked(const Survey& survey) const;
 
 private:
+    void noteDemands(const Survey& survey, const Trial& trial, const Answer& answer,
+                     const cluster::World& afterwards);
+
     std::map<std::pair<Workload, Concern>, Weakness> costliest_;
+    std::deque<Demand> demands_;
+    std::map<Workload, std::vector<const Demand*>> demandsOf_;
 };
 
 // "9 single pods · 5 in one zone · 9 others"

@@ -1,11 +1,14 @@
 #include "whatif/weak_spots/remedies.h"
 
+#include "api/codec/parts.h"
+#include "api/import_marks.h"
 #include "api/kinds/volumes.h"
 #include "api/kinds/workloads/autoscaling.h"
 #include "api/names.h"
 #include "api/selectors/node_place.h"
-#include "api/walk.h"
+#include "api/view/manifests.h"
 #include "application/wiring/trees.h"
+#include "base/strings.h"
 #include "manifest/as_manifest.h"
 #include "whatif/words.h"
 
@@ -19,7 +22,6 @@ namespace {
 namespace trees = application::wiring;
 using base::Json;
 
-constexpr const char* spreadPath = "spec.template.spec.topologySpreadConstraints";
 constexpr const char* firstRequest = "128Mi";
 // Kubernetes turned matchLabelKeys and nodeTaintsPolicy on with this version.
 constexpr long firstMinorWithSpreadPolicies = 27;
@@ -60,17 +62,15 @@ private:
         if (const api::OwnerReference* owner = object.meta.controller())
             warn(MAQUETA_TEXT("WhatIf", "Its {kind} may undo the change."),
                  {{"kind", owner->kind.str()}});
-        if (object.meta.annotations.contains(assumedAnnotation))
+        if (object.meta.annotations.contains(api::assumedMark))
             warn(MAQUETA_TEXT("WhatIf", "The dump lacks this manifest, which was rebuilt from its "
                                         "pods. Carry the change over to the real one."));
         const Json written = manifest::asManifest(object);
         return edits_.emplace_back(cluster::ObjectEdit{written, written}).after;
     }
 
-    const api::Object* stored(api::Kind kind, std::string_view name) const {
-        const store::KeyValue* entry =
-            survey_.root.table.find(api::keyOf(kind, candidate_.workload.ns, name));
-        return entry ? static_cast<const api::Object*>(entry->value.get()) : nullptr;
+    std::string inPodSpec(const char* path) const {
+        return api::info(remedy_.workload.kind).podPath("spec.") + path;
     }
 
     bool is(api::Kind kind) const { return candidate_.object && candidate_.object->kind == kind; }
@@ -89,8 +89,8 @@ private:
         std::vector<std::pair<std::string, const api::Object*>> disks;
         for (const Json& volume : trees::itemsAt(spec, "volumes")) {
             const api::Object* object =
-                stored(api::Kind::PersistentVolumeClaim,
-                       trees::textAt(volume, "persistentVolumeClaim.claimName"));
+                survey_.view.get(api::Kind::PersistentVolumeClaim, candidate_.workload.ns,
+                                 trees::textAt(volume, "persistentVolumeClaim.claimName"));
             if (!object) continue;
             const api::PersistentVolumeClaim claim = api::readClaim(*object);
             if (tied || !(claim.hasMode("ReadWriteMany") || claim.hasMode("ReadOnlyMany")))
@@ -101,7 +101,7 @@ private:
 
     static Json writtenTemplateOf(const api::Object& object) {
         const Json written = manifest::asManifest(object);
-        if (object.kind != api::Kind::Pod) return trees::treeAt(written, "spec.template");
+        if (object.kind != api::Kind::Pod) return api::templateOf(written).value;
         Json made{{"spec", trees::treeAt(written, "spec")}};
         for (const char* field : {"metadata.labels", "metadata.annotations"})
             if (!trees::treeAt(written, field).empty())
@@ -116,7 +116,7 @@ private:
     Json& succeed(const char* kind, Json podTemplate) {
         const Workload& old = candidate_.workload;
         std::string name = old.name;
-        while (objectOf(survey_.root.table, {kind, old.ns, name})) name += "-2";
+        while (objectOf(survey_.view, {kind, old.ns, name})) name += "-2";
         remedy_.workload = {kind, old.ns, name};
         // This label keeps the old pods out of the selector, and Services still choose both.
         trees::fieldAt(podTemplate, "metadata.labels")["managed-as"] = kind;
@@ -159,17 +159,16 @@ private:
     }
 
     void raiseAutoscalers(std::int32_t pods) {
-        api::forEachObject(
-            survey_.root.table, api::Kind::HorizontalPodAutoscaler, candidate_.workload.ns,
-            [&](const api::Object& object) {
-                const api::HpaSpec spec = api::readHorizontalPodAutoscaler(object).spec;
-                if (spec.scaleTargetRef.kind != remedy_.workload.kind ||
-                    spec.scaleTargetRef.name != remedy_.workload.name || spec.minReplicas >= pods)
-                    return;
-                Json& autoscaler = edit(object);
-                autoscaler["spec"]["minReplicas"] = pods;
-                autoscaler["spec"]["maxReplicas"] = std::max(spec.maxReplicas, pods);
-            });
+        for (const api::Object* object :
+             survey_.view.all(api::Kind::HorizontalPodAutoscaler, candidate_.workload.ns)) {
+            const api::HpaSpec spec = api::readHorizontalPodAutoscaler(*object).spec;
+            if (spec.scaleTargetRef.kind != remedy_.workload.kind ||
+                spec.scaleTargetRef.name != remedy_.workload.name || spec.minReplicas >= pods)
+                continue;
+            Json& autoscaler = edit(*object);
+            autoscaler["spec"]["minReplicas"] = pods;
+            autoscaler["spec"]["maxReplicas"] = std::max(spec.maxReplicas, pods);
+        }
     }
 
     // Removes what names a node or a zone, and returns the spec as the scheduler then reads
@@ -180,16 +179,16 @@ private:
         };
         const Json before = workload;
         api::PodSpec spec = *candidate_.pods.front()->spec;
-        trees::eraseAt(workload, "spec.template.spec.nodeName");
+        trees::eraseAt(workload, inPodSpec("nodeName"));
         for (const auto& [key, value] : candidate_.pods.front()->spec->nodeSelector) {
             if (!pins(key)) continue;
             spec.nodeSelector.erase(key);
-            Json& selector = trees::fieldAt(workload, "spec.template.spec.nodeSelector");
+            Json& selector = trees::fieldAt(workload, inPodSpec("nodeSelector"));
             if (selector.is_object()) selector.erase(key.str());
-            if (selector.empty()) trees::eraseAt(workload, "spec.template.spec.nodeSelector");
+            if (selector.empty()) trees::eraseAt(workload, inPodSpec("nodeSelector"));
         }
-        const std::string required = "spec.template.spec.affinity.nodeAffinity."
-                                     "requiredDuringSchedulingIgnoredDuringExecution";
+        const std::string required = inPodSpec("affinity.nodeAffinity."
+                                               "requiredDuringSchedulingIgnoredDuringExecution");
         const auto isPin = [&](const Json& rule) {
             return pins(trees::textAt(rule, "key")) && trees::textAt(rule, "operator") == "In" &&
                    trees::itemsAt(rule, "values").size() == 1;
@@ -214,8 +213,8 @@ private:
     }
 
     void constrain(Json& workload, const std::string& key, bool strictly) const {
-        Json selector = trees::treeAt(workload, "spec.selector");
-        if (workload["kind"] == "ReplicationController") selector = {{"matchLabels", selector}};
+        const Json selector =
+            api::codec::toJson(api::selectorOf(workload).value_or(api::LabelSelector()));
         Json rule{{"maxSkew", 1},
                   {"topologyKey", key},
                   {"whenUnsatisfiable", strictly ? "DoNotSchedule" : "ScheduleAnyway"},
@@ -223,28 +222,34 @@ private:
         if (hasSpreadPolicies()) {
             // Without these a dead zone would keep counting, and so would the pods of a rollout.
             rule["nodeTaintsPolicy"] = "Honor";
-            if (workload["kind"] == "Deployment")
+            if (api::info(remedy_.workload.kind).workload.makes == api::Kind::ReplicaSet)
                 rule["matchLabelKeys"] = Json::array({"pod-template-hash"});
         }
-        trees::eraseItems(workload, spreadPath, [&](const Json& old) {
+        trees::eraseItems(workload, inPodSpec("topologySpreadConstraints"), [&](const Json& old) {
             return trees::textAt(old, "topologyKey") == key;
         });
-        trees::listAt(workload, spreadPath).push_back(std::move(rule));
+        trees::listAt(workload, inPodSpec("topologySpreadConstraints")).push_back(std::move(rule));
     }
 
-    std::int32_t addNodes(const AddNodes& more) {
-        remedy_.changes.emplace_back(more);
-        const auto models = findNodes(survey_.root.table, more.like);
-        if (!models) return more.count;
-        warn(MAQUETA_TEXT("WhatIf", "No manifest adds nodes, so order more like {node}."),
-             {{"node", models->front()->meta.name.str()}});
-        const auto isElsewhere = [&](const api::Node* node) {
-            return zoneOf(*node) != zoneOf(*models->front());
-        };
-        if (more.count > 1 && std::ranges::any_of(*models, isElsewhere))
-            warn(MAQUETA_TEXT("WhatIf",
-                              "Each zone gets its share, because any of them may be lost."));
-        return more.count;
+    std::size_t addNodes(const Tally& copies) {
+        std::size_t count = 0;
+        std::vector<base::Sentence> orders;
+        for (const auto& [model, number] : copies) {
+            remedy_.changes.emplace_back(
+                AddNodes{{"node", model}, static_cast<std::int32_t>(number), true});
+            count += number;
+            const std::string& zone = survey_.sites.at(model).zone;
+            orders.push_back(
+                {zone.empty() ? MAQUETA_TEXT("WhatIf", "{count} like {node}")
+                              : MAQUETA_TEXT("WhatIf", "{count} like {node} in zone {zone}"),
+                 {{"count", std::to_string(number)}, {"node", model}, {"zone", zone}}});
+        }
+        remedy_.caveat =
+            inARow({remedy_.caveat,
+                    {MAQUETA_TEXT("WhatIf", "No manifest adds nodes, so order {nodes}."),
+                     {},
+                     {{"nodes", listOf(orders)}}}});
+        return count;
     }
 
     void spread() {
@@ -288,9 +293,10 @@ private:
                                   : MAQUETA_TEXT("WhatIf", "Run {count}, spread by zone"))
                      : MAQUETA_TEXT("WhatIf", "Run {count} pods");
         remedy_.title = {title, {{"count", std::to_string(pods)}, {"kind", remedy_.workload.kind}}};
-        if (!finding_.moreNodes && sites.size() > 1) return;
-        const std::int32_t added = addNodes(
-            finding_.moreNodes.value_or(AddNodes{{"node", candidate_.nodes.begin()->first}}));
+        if (finding_.moreNodes.empty() && sites.size() > 1) return;
+        const std::size_t added =
+            addNodes(finding_.moreNodes.empty() ? Tally{{candidate_.nodes.begin()->first, 1}}
+                                                : finding_.moreNodes);
         remedy_.title = {MAQUETA_TEXT("WhatIf", "{remedy}, with {count} more {count|node|nodes}"),
                          {{"count", std::to_string(added)}},
                          {{"remedy", remedy_.title}}};
@@ -304,22 +310,22 @@ private:
     }
 
     void makeRoom() {
-        if (finding_.moreNodes) {
+        if (!finding_.moreNodes.empty()) {
             remedy_.title = {MAQUETA_TEXT("WhatIf", "Add {count} {count|node|nodes}"),
-                             {{"count", std::to_string(addNodes(*finding_.moreNodes))}}};
+                             {{"count", std::to_string(addNodes(finding_.moreNodes))}}};
             return;
         }
         if (!candidate_.object || is(api::Kind::Pod)) return;
         Json& workload = edit(*candidate_.object);
         remedy_.title = {MAQUETA_TEXT("WhatIf", "Loosen its rules")};
-        trees::changeEach(workload, spreadPath, [&](Json& rule) {
+        trees::changeEach(workload, inPodSpec("topologySpreadConstraints"), [&](Json& rule) {
             if (trees::textAt(rule, "whenUnsatisfiable") != "DoNotSchedule") return;
             if (hasSpreadPolicies() && !rule.contains("minDomains"))
                 rule["nodeTaintsPolicy"] = "Honor";
             else
                 rule["whenUnsatisfiable"] = "ScheduleAnyway", rule.erase("minDomains");
         });
-        const std::string apart = "spec.template.spec.affinity.podAntiAffinity.";
+        const std::string apart = inPodSpec("affinity.podAntiAffinity.");
         const std::string required = apart + "requiredDuringSchedulingIgnoredDuringExecution";
         for (const Json& term : Json(trees::itemsAt(workload, required)))
             trees::listAt(workload, apart + "preferredDuringSchedulingIgnoredDuringExecution")
@@ -339,8 +345,10 @@ private:
             if (label.first.view().ends_with("-hash") || !std::ranges::all_of(candidate_.pods, has))
                 continue;
             std::size_t bearers = 0;
-            api::forEachObject(survey_.root.table, api::Kind::Pod, candidate_.workload.ns,
-                               [&](const api::Object& pod) { bearers += has(&pod) ? 1U : 0U; });
+            for (const api::Object* pod :
+                 survey_.view.all(api::Kind::Pod, candidate_.workload.ns)) {
+                bearers += has(pod) ? 1U : 0U;
+            }
             if (bearers < best.first)
                 best = {bearers,
                         {{"key", label.first.str()},
@@ -382,15 +390,13 @@ private:
 
     void requestMemory() {
         if (!candidate_.object || is(api::Kind::Pod)) return;
-        trees::changeEach(
-            edit(*candidate_.object), "spec.template.spec.containers",
-            [](Json& each) { trees::fieldAt(each, "resources.requests.memory") = firstRequest; });
+        trees::changeEach(edit(*candidate_.object), inPodSpec("containers"), [](Json& each) {
+            trees::fieldAt(each, "resources.requests.memory") = firstRequest;
+        });
         remedy_.title = {MAQUETA_TEXT("WhatIf", "Set requests")};
         warn(MAQUETA_TEXT("WhatIf", "{amount} is a guess. Put in what its pods really use."),
              {{"amount", firstRequest}});
     }
-
-    static constexpr std::string_view assumedAnnotation = "maqueta.dev/assumed";
 
     const Survey& survey_;
     const Weakness& finding_;

@@ -37,7 +37,7 @@ struct TrialSeries {
         if (!answer.refused.empty()) return giveUp(answer.refused);
         // The nodes are tried after the zones, so the smaller loss is the one that stays.
         if (answer.controlPlaneStops) stopsControlPlane = answer.condition;
-        findings.read(survey, trials[done++], answer, run->afterwards().storeRoot().table);
+        findings.read(survey, trials[done++], answer, run->afterwards());
         for (const base::Sentence& sentence : answer.assumed)
             if (std::ranges::none_of(assumed, [&](const base::Sentence& known) {
                     return std::string_view(known.pattern) == sentence.pattern;

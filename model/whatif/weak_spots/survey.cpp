@@ -4,7 +4,6 @@
 #include "api/kinds/workloads/apps.h"
 #include "api/selectors/matching.h"
 #include "api/selectors/node_place.h"
-#include "api/walk.h"
 #include "cluster/world.h"
 #include "whatif/lookup.h"
 #include "whatif/weak_spots/fill.h"
@@ -13,47 +12,45 @@ namespace maqueta::whatif {
 namespace {
 
 void surveySites(Survey& survey, const cluster::World& world) {
-    api::forEachObject(survey.root.table, api::Kind::Node, "", [&](const api::Object& object) {
-        const auto& node = api::objectAs<api::Node>(object);
-        const network::MachineId id = world.findMachine(node.meta.name);
-        if (!node.ready() || !id.valid() || !world.machine(id).on) return;
-        const std::string zone = zoneOf(node);
-        survey.sites[node.meta.name.str()] = {.node = &node,
-                                              .zone = zone,
-                                              .pool = api::poolNameOf(node),
-                                              .controlPlane = world.machine(id).spec.role ==
-                                                              cluster::Role::ControlPlane};
+    for (const api::Node* node : survey.view.all<api::Node>()) {
+        const network::MachineId id = world.findMachine(node->meta.name);
+        if (!node->ready() || !id.valid() || !world.machine(id).on) continue;
+        const std::string zone = zoneOf(*node);
+        survey.sites[node->meta.name.str()] = {.node = node,
+                                               .zone = zone,
+                                               .pool = api::poolNameOf(*node),
+                                               .controlPlane = world.machine(id).spec.role ==
+                                                               cluster::Role::ControlPlane};
         if (!zone.empty()) survey.zones.insert(zone);
-    });
+    }
     if (survey.zones.size() < 2) survey.zones.clear();
 }
 
 using BudgetsOfPods = std::map<const api::Pod*, std::vector<DisruptionBudget>>;
 
 // The status of a budget may be missing from a dump, so its numbers are counted here.
-BudgetsOfPods surveyBudgets(const store::Table& table) {
+BudgetsOfPods surveyBudgets(const api::ClusterView& view) {
     BudgetsOfPods budgets;
-    api::forEachObject(table, api::Kind::PodDisruptionBudget, "", [&](const api::Object& object) {
-        const auto& budget = api::objectAs<api::PodDisruptionBudget>(object);
-        DisruptionBudget disruptionBudget{.budget = &budget};
+    for (const api::PodDisruptionBudget* budget : view.all<api::PodDisruptionBudget>()) {
+        DisruptionBudget disruptionBudget{.budget = budget};
         std::vector<const api::Pod*> covered;
-        api::forEachObject(table, api::Kind::Pod, budget.meta.ns, [&](const api::Object& each) {
-            const auto& pod = api::objectAs<api::Pod>(each);
-            if (pod.finished() || pod.meta.terminating() || !budget.covers(pod.meta.labels)) return;
-            covered.push_back(&pod);
+        for (const api::Pod* pod : view.all<api::Pod>(budget->meta.ns)) {
+            if (pod->finished() || pod->meta.terminating() || !budget->covers(pod->meta.labels))
+                continue;
+            covered.push_back(pod);
             ++disruptionBudget.pods;
-            if (pod.ready()) ++disruptionBudget.ready;
-        });
-        if (budget.maxUnavailable)
+            if (pod->ready()) ++disruptionBudget.ready;
+        }
+        if (budget->maxUnavailable)
             disruptionBudget.keeps =
-                disruptionBudget.pods - budget.maxUnavailable->scaled(disruptionBudget.pods, true);
-        else if (budget.minAvailable)
-            disruptionBudget.keeps = budget.minAvailable->scaled(disruptionBudget.pods, true);
-        if (budget.status)
+                disruptionBudget.pods - budget->maxUnavailable->scaled(disruptionBudget.pods, true);
+        else if (budget->minAvailable)
+            disruptionBudget.keeps = budget->minAvailable->scaled(disruptionBudget.pods, true);
+        if (budget->status)
             disruptionBudget.keeps =
-                std::max(disruptionBudget.keeps, budget.status->desiredHealthy);
+                std::max(disruptionBudget.keeps, budget->status->desiredHealthy);
         for (const api::Pod* pod : covered) budgets[pod].push_back(disruptionBudget);
-    });
+    }
     return budgets;
 }
 
@@ -64,7 +61,7 @@ void noteTies(const Survey& survey, Candidate& candidate, const api::Pod& pod, c
         if (&other != &site)
             (survey.zones.empty() || other.zone == site.zone ? near : far).push_back(other.node);
     const auto outOfReach = [&](const std::vector<const api::Node*>& nodes) {
-        return reachingDisks(survey.root.table, pod, nodes).empty();
+        return reachingDisks(survey.view, pod, nodes).empty();
     };
     if (!far.empty() && !outOfReach(far)) return;
     if (!near.empty() && outOfReach(near))
@@ -96,7 +93,7 @@ Candidate& candidateOf(Survey& survey, const Workload& workload, const api::Pod&
     Candidate& candidate = at->second;
     if (!fresh) return candidate;
     candidate.workload = workload;
-    candidate.object = objectOf(survey.root.table, workload);
+    candidate.object = objectOf(survey.view, workload);
     if (workload.kind == "Pod" && pod.meta.name == workload.name)
         candidate.object = &pod;
     else if (candidate.object)
@@ -121,33 +118,32 @@ void excuseNodeAgents(Survey& survey) {
 
 } // namespace
 
-Survey::Survey(const cluster::World& world) : root(world.storeRoot()) {
+Survey::Survey(const cluster::World& world) : view(world.storeRoot()) {
     surveySites(*this, world);
-    const BudgetsOfPods budgets = surveyBudgets(root.table);
-    api::forEachObject(root.table, api::Kind::Pod, "", [&](const api::Object& object) {
-        const auto& pod = api::objectAs<api::Pod>(object);
-        const Workload workload = workloadOf(root.table, pod);
-        if (pod.finished() || workload.kind == "Node") return;
-        const bool ends = workload.kind == "Job" || workload.kind == "CronJob";
-        const bool serves = !ends && !belongsToItsNode(pod);
-        const auto site = sites.find(pod.nodeName.str());
-        if (site == sites.end() || !pod.ready() || pod.meta.terminating()) {
+    const BudgetsOfPods budgets = surveyBudgets(view);
+    for (const api::Pod* pod : view.all<api::Pod>()) {
+        const Workload workload = view.workloadOf(*pod);
+        if (pod->finished() || api::isMirror(*pod)) continue;
+        const bool ends = api::info(workload.kind).workload.pods == api::Pods::ToCompletion;
+        const bool serves = !ends && !belongsToItsNode(*pod);
+        const auto site = sites.find(pod->nodeName.str());
+        if (site == sites.end() || !pod->ready() || pod->meta.terminating()) {
             if (serves) alreadyDown.insert(workload);
-            return;
+            continue;
         }
-        Candidate& candidate = candidateOf(*this, workload, pod);
+        Candidate& candidate = candidateOf(*this, workload, *pod);
         candidate.serves = serves;
-        candidate.pods.push_back(&pod);
+        candidate.pods.push_back(pod);
         ++candidate.nodes[site->first];
         ++candidate.zones[site->second.zone];
-        if (!ends && growsUnasked(pod)) ++candidate.unrequested[site->first];
-        if (belongsToItsNode(pod)) return;
-        noteLoad(site->second, loadOf(api::podRequests(*pod.spec)));
-        noteTies(*this, candidate, pod, site->second);
-        if (const auto found = budgets.find(&pod); found != budgets.end())
-            noteBudgets(candidate, pod, found->second);
-        if (!pod.meta.controller()) ++candidate.guarded[site->first];
-    });
+        if (!ends && growsUnasked(*pod)) ++candidate.unrequested[site->first];
+        if (belongsToItsNode(*pod)) continue;
+        noteLoad(site->second, loadOf(api::podRequests(*pod->spec)));
+        noteTies(*this, candidate, *pod, site->second);
+        if (const auto found = budgets.find(pod); found != budgets.end())
+            noteBudgets(candidate, *pod, found->second);
+        if (!pod->meta.controller()) ++candidate.guarded[site->first];
+    }
     std::erase_if(alreadyDown, [&](const Workload& each) { return candidates.contains(each); });
     excuseNodeAgents(*this);
 }

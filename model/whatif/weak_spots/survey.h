@@ -1,10 +1,10 @@
 // Where the pods of each workload run, and which disks and budgets hold them there. A survey only
-// finds candidates; trials decide. Its pointers lead into `root`, which it keeps alive.
+// finds candidates; trials decide. Its pointers lead into `view`, which it keeps alive.
 #pragma once
 
 #include "api/kinds/node.h"
 #include "api/kinds/pod_disruption_budget.h"
-#include "store/value.h"
+#include "api/view/cluster_view.h"
 #include "whatif/answer.h"
 
 #include <map>
@@ -60,7 +60,7 @@ struct Survey {
     // The sites whose labels and taints admit such a pod.
     std::vector<const Site*> sitesFor(const api::PodSpec& spec) const;
 
-    store::Root root;
+    api::ClusterView view;
     std::map<std::string, Site> sites;
     std::set<std::string> zones; // Empty unless there are several.
     std::map<Workload, Candidate> candidates;

@@ -1,0 +1,31 @@
+// A text as a container gets it, which remembers where each of its characters is written.
+#pragma once
+
+#include "application/graph.h"
+
+namespace maqueta::application::finding {
+
+class ExpandedText {
+public:
+    ExpandedText() = default;
+    // Without a holder, the text is written nowhere.
+    explicit ExpandedText(std::string text, ObjectId holder = {}, std::string pointer = {})
+        : text_(std::move(text))
+        , ranges_{{std::move(holder), std::move(pointer), 0, text_.size()}} {}
+
+    const std::string& text() const { return text_; }
+    ExpandedText substr(std::size_t offset, std::size_t size = std::string::npos) const;
+    void append(const ExpandedText& more);
+    // Where the text is written, or as much of its start as is written in one place.
+    TextRange firstRange() const { return ranges_.empty() ? TextRange() : ranges_.front(); }
+
+private:
+    std::string text_;
+    std::vector<TextRange> ranges_; // Their sizes add up to that of the text.
+};
+
+// `manifests` must have the holders of all ranges, and the ranges must not overlap.
+void replaceRanges(std::map<ObjectId, base::Json>& manifests, const std::set<TextRange>& ranges,
+                   const std::string& text);
+
+} // namespace maqueta::application::finding
