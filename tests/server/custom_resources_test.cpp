@@ -197,7 +197,7 @@ private Q_SLOTS:
         for (const auto table : {api::kindSentences(), api::podSentences(),
                                  api::workloadSentences(), api::objectSentences()})
             for (const api::Description& one : table)
-                for (const std::string_view subject : api::splitAt(one.subjects, ' '))
+                for (const std::string_view subject : base::split(one.subjects, ' '))
                     QVERIFY2(known.contains(std::string(subject)) ||
                                  api::schema::findStruct(subject),
                              std::string(subject).c_str());

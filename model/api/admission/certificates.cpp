@@ -5,24 +5,24 @@
 #include "api/authorization/rbac.h"
 #include "api/codec/parts.h"
 #include "api/registry/refusals.h"
+#include "api/registry/strategy.h"
 #include "api/validation/name_rules.h"
 #include "api/validation/pem.h"
 #include "base/bytes/base64.h"
+#include "base/strings.h"
 
 #include <algorithm>
 
 namespace maqueta::api::admission {
 namespace {
 
-const base::Json& partOfRequest(const Object& request, const char* part) {
-    return codec::at(codec::valueOf(request.rest), part);
-}
+using registering::partOf;
 
 std::optional<Failure> askForSigner(const Attributes& attributes, const std::string& verb) {
     const RequestContext& context = attributes.context;
     if (!context.user || !context.objects) return std::nullopt;
     const std::string signer =
-        codec::textAt(partOfRequest(attributes.object, "spec"), "signerName").str();
+        codec::textAt(partOf(attributes.object.rest, "spec"), "signerName").str();
     for (const std::string& name : {signer, signer.substr(0, signer.find('/')) + "/*"})
         if (authorization::authorize(*context.objects, *context.user,
                                      {verb, "certificates.k8s.io", "signers", {}, {}, name, {}}))
@@ -42,19 +42,18 @@ std::optional<Failure> validateCertificateApproval(const Attributes& attributes)
 std::optional<Failure> validateCertificateSigning(const Attributes& attributes) {
     if (attributes.kind() != Kind::CertificateSigningRequest ||
         attributes.subresource != Subresource::Status ||
-        partOfRequest(attributes.object, "status") ==
-            partOfRequest(*attributes.oldObject, "status"))
+        partOf(attributes.object.rest, "status") == partOf(attributes.oldObject->rest, "status"))
         return std::nullopt;
     return askForSigner(attributes, "sign");
 }
 
 std::optional<Failure> validateCertificateSubject(const Attributes& attributes) {
     if (!attributes.creates(Kind::CertificateSigningRequest)) return std::nullopt;
-    const base::Json& spec = partOfRequest(attributes.object, "spec");
+    const base::Json& spec = partOf(attributes.object.rest, "spec");
     const auto blocks = pemBlocks(base::decodeBase64(codec::textAt(spec, "request")).value_or(""));
     const auto groups = blocks.empty() ? std::nullopt : organizationsOfRequest(blocks[0].content);
     if (codec::textAt(spec, "signerName") != "kubernetes.io/kube-apiserver-client" || !groups ||
-        std::count(groups->begin(), groups->end(), "system:masters") == 0)
+        !base::isAmong("system:masters", *groups))
         return std::nullopt;
     return registering::forbid(attributes.object,
                                "use of kubernetes.io/kube-apiserver-client "

@@ -2,6 +2,7 @@
 
 #include "api/admission/plugins.h"
 #include "api/defaulting/defaults.h"
+#include "base/strings.h"
 
 #include <algorithm>
 
@@ -35,7 +36,7 @@ std::optional<Failure> mutate(const MutableAttributes& attributes,
                               std::initializer_list<std::string_view> disabled) {
     PodSpecEdits edits;
     for (const Plugin& plugin : plugins)
-        if (plugin.mutate && std::count(disabled.begin(), disabled.end(), plugin.name) == 0)
+        if (plugin.mutate && !base::isAmong(plugin.name, disabled))
             if (auto failure = plugin.mutate(attributes, edits)) return failure;
     if (attributes.creates(Kind::Pod))
         editPodSpec(static_cast<Pod&>(attributes.object), edits, attributes.context.podSpecCache);

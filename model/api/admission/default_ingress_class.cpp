@@ -10,7 +10,7 @@ std::optional<Failure> setDefaultIngressClass(const MutableAttributes& attribute
     Object& ingress = attributes.object;
     if (!attributes.creates(Kind::Ingress) || !source) return std::nullopt;
     base::Json content = codec::valueOf(ingress.rest);
-    if (!codec::at(codec::at(content, "spec"), "ingressClassName").is_null() ||
+    if (!codec::at(content, "spec", "ingressClassName").is_null() ||
         ingress.meta.annotations.contains("kubernetes.io/ingress.class"))
         return std::nullopt;
     // The youngest default wins, and the first name among those of one second.

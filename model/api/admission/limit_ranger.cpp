@@ -5,6 +5,8 @@
 #include "api/codec/codec.h"
 #include "api/kinds/limit_range.h"
 #include "api/registry/refusals.h"
+#include "api/validation/name_rules.h"
+#include "base/strings.h"
 
 namespace maqueta::api::admission {
 namespace {
@@ -71,9 +73,7 @@ std::string violationsOf(const LimitRange& range, const Object& object) {
                 for (const Container& container : *list)
                     checkLimit(wrong, limit, container.requests, container.limits);
     }
-    std::string joined;
-    for (const std::string& one : wrong) joined += (joined.empty() ? "" : ", ") + one;
-    return wrong.size() < 2 ? joined : "[" + joined + "]";
+    return aggregated(wrong);
 }
 
 // Fills in what a container does not say, and notes it for the annotation.
@@ -103,9 +103,8 @@ bool mergePodResourceRequirements(const LimitRangeItem& limit, Pod& pod) {
         }
     if (notes.empty()) return false;
     pod.spec = sim::Cow<PodSpec>(std::move(spec));
-    std::string text = "LimitRanger plugin set: ";
-    for (const std::string& note : notes) text += (&note == &notes.front() ? "" : "; ") + note;
-    pod.meta.annotations.set("kubernetes.io/limit-ranger", text);
+    pod.meta.annotations.set("kubernetes.io/limit-ranger",
+                             "LimitRanger plugin set: " + base::joined(notes, "; "));
     return true;
 }
 

@@ -5,9 +5,9 @@
 #include "api/codec/parts.h"
 #include "api/registry/refusals.h"
 #include "api/validation/checks.h"
+#include "base/strings.h"
 
 #include <algorithm>
-#include <charconv>
 #include <map>
 #include <set>
 
@@ -27,8 +27,7 @@ std::optional<std::int64_t> parseSecurityVersion(std::string_view text) {
     if (text == "latest") return LevelVersion::latest;
     if (!text.starts_with("v1.")) return std::nullopt;
     text.remove_prefix(3);
-    std::int64_t minor = -1;
-    std::from_chars(text.data(), text.data() + text.size(), minor);
+    const std::int64_t minor = base::wholeNumber(text).value_or(-1);
     if (minor < 0 || std::to_string(minor) != text) return std::nullopt;
     return minor;
 }
@@ -111,10 +110,9 @@ void evaluatePodsInNamespace(const Attributes& attributes, LevelVersion standard
     }
     std::map<std::string, std::set<std::string>> podsByReasons;
     for (const ObjectRef& pod : pods) {
-        Complaints reasons;
-        for (const Violation& one : evaluatePod(standard, encode(*pod, 0)))
-            reasons.push_back(one.reason);
-        if (!reasons.empty()) podsByReasons[joined(reasons, ", ")].insert(pod->meta.name.str());
+        const std::string reasons =
+            joined(evaluatePod(standard, encode(*pod, 0)), ", ", &Violation::reason);
+        if (!reasons.empty()) podsByReasons[reasons].insert(pod->meta.name.str());
     }
     if (podsByReasons.empty()) return;
     attributes.addWarning("existing pods in namespace " + goQuoted(ns) +

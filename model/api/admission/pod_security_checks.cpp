@@ -2,6 +2,7 @@
 
 #include "api/codec/parts.h"
 #include "api/validation/name_rules.h"
+#include "base/strings.h"
 
 #include <algorithm>
 #include <set>
@@ -16,14 +17,12 @@ using Values = std::set<std::string>;
 
 bool isAmong(const Json& value, std::initializer_list<std::string_view> allowed) {
     const std::string text = value.is_string() ? value.get<std::string>() : "";
-    return std::find(allowed.begin(), allowed.end(), text) != allowed.end();
+    return base::isAmong(text, allowed);
 }
 
 template <class List>
 std::string joinQuote(const List& all) {
-    std::string text;
-    for (const std::string& one : all) text += (text.empty() ? "\"" : ", \"") + one + "\"";
-    return text;
+    return "\"" + joined(all, "\", \"") + "\"";
 }
 
 std::string pluralOf(const char* word, std::size_t count) {
@@ -31,7 +30,7 @@ std::string pluralOf(const char* word, std::size_t count) {
 }
 
 // Returns `container "a"` or `containers "a", "b"`.
-std::string naming(const char* word, const Names& names) {
+std::string naming(const char* word, const auto& names) {
     return pluralOf(word, names.size()) + " " + joinQuote(names);
 }
 
@@ -43,16 +42,14 @@ const char* uses(const Names& names) {
 class Examination {
 public:
     Examination(const Json& pod, std::int64_t minor)
-        : annotations_(at(at(pod, "metadata"), "annotations"))
-        , spec_(at(pod, "spec"))
-        , minor_(minor) {}
+        : annotations_(at(pod, "metadata", "annotations")), spec_(at(pod, "spec")), minor_(minor) {}
 
     // Kubernetes reports in the order of the checks' identifiers, those of `baseline` first. Three
     // of them give way to a stricter check of `restricted`.
     std::vector<Violation> run(bool restricted) {
         const bool allCapabilities = restricted && minor_ >= 22;
         const bool needsSeccomp = restricted && minor_ >= 19;
-        const bool onLinux = minor_ < 25 || at(at(spec_, "os"), "name") != "windows";
+        const bool onLinux = minor_ < 25 || at(spec_, "os", "name") != "windows";
         appArmorProfile();
         if (!allCapabilities) capabilitiesBaseline();
         hostNamespaces();
@@ -92,9 +89,9 @@ private:
     template <class F>
     Names containersWith(const char* field, F offends) const {
         return containersThat(
-            [&](const Json& one) { return offends(at(at(one, "securityContext"), field)); });
+            [&](const Json& one) { return offends(at(one, "securityContext", field)); });
     }
-    const Json& ofPod(const char* field) const { return at(at(spec_, "securityContext"), field); }
+    const Json& ofPod(const char* field) const { return at(spec_, "securityContext", field); }
 
     // Returns `pod and container "a"`, or nothing when neither violates the rule.
     template <class F>
@@ -188,8 +185,7 @@ private:
         });
         if (names.empty()) return;
         report("hostPort", naming("container", names) + uses(names) +
-                               pluralOf("hostPort", ports.size()) + " " +
-                               joined(Names(ports.begin(), ports.end()), ", "));
+                               pluralOf("hostPort", ports.size()) + " " + joined(ports, ", "));
     }
 
     void privileged() {
@@ -228,7 +224,7 @@ private:
         });
         if (setters.empty()) return;
         Names wrong;
-        if (!types.empty()) wrong.push_back(naming("type", Names(types.begin(), types.end())));
+        if (!types.empty()) wrong.push_back(naming("type", types));
         for (const char* part : {"user", "role"})
             if (parts.contains(part)) wrong.push_back(std::string(part) + " may not be set");
         report("seLinuxOptions",
@@ -242,14 +238,14 @@ private:
             keys.push_back("container.seccomp.security.alpha.kubernetes.io/" + name);
         Values notes;
         for (const std::string& key : keys) {
-            const Json& value = at(annotations_, key.c_str());
+            const Json& value = at(annotations_, key);
             if (value.is_string() && !isAmong(value, {"runtime/default", "docker/default"}) &&
                 !value.get<std::string>().starts_with("localhost/"))
                 notes.insert(key + "=" + goQuoted(value.get<std::string>()));
         }
         if (notes.empty()) return;
-        report("seccompProfile", pluralOf("forbidden annotation", notes.size()) + " " +
-                                     joined(Names(notes.begin(), notes.end()), ", "));
+        report("seccompProfile",
+               pluralOf("forbidden annotation", notes.size()) + " " + joined(notes, ", "));
     }
 
     // Returns whether a violation was found.
@@ -303,7 +299,7 @@ private:
         Names wrong;
         const Names keepers = containersWith("capabilities", [](const Json& capabilities) {
             const Json& dropped = at(capabilities, "drop");
-            return std::find(dropped.begin(), dropped.end(), "ALL") == dropped.end();
+            return !base::isAmong("ALL", dropped);
         });
         if (!keepers.empty())
             wrong.push_back(naming("container", keepers) +
@@ -327,8 +323,7 @@ private:
             }
         if (names.empty()) return;
         report("restricted volume types",
-               naming("volume", names) + uses(names) +
-                   naming("restricted volume type", Names(types.begin(), types.end())));
+               naming("volume", names) + uses(names) + naming("restricted volume type", types));
     }
 
     void runAsNonRoot() {

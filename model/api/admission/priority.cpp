@@ -4,6 +4,7 @@
 #include "api/codec/parts.h"
 #include "api/kinds/priority_class.h"
 #include "api/registry/refusals.h"
+#include "api/registry/strategy.h"
 
 namespace maqueta::api::admission {
 namespace {
@@ -41,9 +42,8 @@ void keepPriority(const PodSpec& old, Pod& pod, base::Json& body) {
     }
     constexpr const char* field = "preemptionPolicy";
     if (!old.rest || !old.rest->value.contains(field) || spec.contains(field)) return;
-    base::Json rest = pod.spec->rest ? pod.spec->rest->value : base::Json::object();
-    rest[field] = spec[field] = codec::at(old.rest->value, field);
-    pod.spec.write().rest = base::shareJson(std::move(rest));
+    spec[field] = codec::at(old.rest->value, field);
+    registering::setPart(pod.spec.write().rest, field, spec[field]);
 }
 
 } // namespace

@@ -5,6 +5,7 @@
 #include "api/kinds/network/service.h"
 #include "api/kinds/volumes.h"
 #include "api/names.h"
+#include "base/strings.h"
 
 #include <algorithm>
 
@@ -28,7 +29,7 @@ bool countsPods(std::string_view resource) {
     if (resource.starts_with("limits.")) return isComputeResource(resource.substr(7));
     const bool request = resource.starts_with("requests.");
     const std::string_view name = request ? resource.substr(9) : resource;
-    const bool extended = name.find('/') != name.npos && name.find("kubernetes.io/") == name.npos;
+    const bool extended = base::contains(name, '/') && !base::contains(name, "kubernetes.io/");
     return isComputeResource(name) || name.starts_with("hugepages-") || (request && extended);
 }
 
@@ -110,7 +111,7 @@ bool matchesScope(std::string_view scope, const Pod& pod) {
 bool matchesExpression(const ScopeRequirement& wanted, const Pod& pod) {
     if (wanted.scopeName != "PriorityClass") return matchesScope(wanted.scopeName, pod);
     const Text& name = pod.spec->priorityClassName;
-    const bool listed = std::count(wanted.values.begin(), wanted.values.end(), name) > 0;
+    const bool listed = base::isAmong(name, wanted.values);
     if (wanted.op == "In") return listed;
     if (wanted.op == "NotIn") return !listed;
     return name.empty() == (wanted.op == "DoesNotExist");

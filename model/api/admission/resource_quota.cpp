@@ -6,6 +6,7 @@
 #include "api/names.h"
 #include "api/registry/refusals.h"
 #include "api/walk.h"
+#include "base/strings.h"
 
 #include <algorithm>
 #include <set>
@@ -19,24 +20,17 @@ using base::Quantity;
 std::string missingAmounts(const ResourceList& hard, const Pod& pod) {
     std::string missing;
     for (const auto& [name, limit] : hard) {
-        const std::string_view full = name;
-        const std::size_t dot = full.find('.');
-        const std::string_view kind =
-            dot == std::string_view::npos ? "requests" : full.substr(0, dot);
-        const std::string_view resource =
-            dot == std::string_view::npos ? full : full.substr(dot + 1);
-        if ((resource != names::cpu && resource != names::memory) ||
-            (kind != "requests" && kind != "limits"))
-            continue;
+        std::string_view resource = name;
+        const std::string_view kind = base::cut(resource, '.').first;
+        if (kind == "requests" || kind == "limits") resource = base::cut(resource, '.').second;
+        if (resource != names::cpu && resource != names::memory) continue;
         std::set<std::string> silent;
         for (const auto* list : {&pod.spec->containers, &pod.spec->initContainers})
             for (const Container& container : *list)
                 if (!(kind == "limits" ? container.limits : container.requests).find(resource))
                     silent.insert(container.name.str());
         if (silent.empty()) continue;
-        std::string who;
-        for (const std::string& container : silent) who += (who.empty() ? "" : ",") + container;
-        missing += (missing.empty() ? "" : "; ") + name + " for: " + who;
+        missing += (missing.empty() ? "" : "; ") + name + " for: " + base::joined(silent, ",");
     }
     return missing.empty() ? missing : "must specify " + missing;
 }
@@ -109,7 +103,7 @@ WritePlan chargeQuotas(const Operation& op, const ObjectRef& object, const store
     std::vector<std::pair<Versioned, ResourceQuota>> quotas;
     forEach(cache, Kind::ResourceQuota, object->meta.ns, [&](const Versioned& seen) {
         const Text& name = seen->meta.name;
-        if (std::find(op.paid->begin(), op.paid->end(), name) != op.paid->end()) return;
+        if (base::isAmong(name, *op.paid)) return;
         const bool newer = op.budget && op.budget->meta.name == name &&
                            op.budget.resourceVersion > seen.resourceVersion;
         const Versioned& stored = newer ? op.budget : seen;

@@ -1,7 +1,9 @@
 // RuntimeClass gives a new pod the overhead of its class, and leads it to the nodes that have the
 // runtime (plugin/pkg/admission/runtimeclass).
 #include "api/admission/plugins.h"
+#include "api/codec/special.h"
 #include "api/codec/typed.h"
+#include "api/fields.h"
 #include "api/registry/refusals.h"
 
 #include <algorithm>
@@ -21,16 +23,8 @@ RuntimeClass readRuntimeClass(const Object& object) {
     RuntimeClass read{{}, codec::stringMapAt(scheduling, "nodeSelector"), {}};
     if (tree.contains("overhead"))
         codec::readInto(codec::at(tree["overhead"], "podFixed"), read.overhead.emplace());
-    for (const base::Json& one : codec::at(scheduling, "tolerations")) {
-        Toleration& toleration =
-            read.tolerations.emplace_back(Toleration{codec::textAt(one, "key"),
-                                                     codec::textAt(one, "operator"),
-                                                     codec::textAt(one, "value"),
-                                                     codec::textAt(one, "effect"),
-                                                     {}});
-        if (one.contains("tolerationSeconds"))
-            toleration.tolerationSeconds = codec::numberAt(one, "tolerationSeconds");
-    }
+    if (scheduling.contains("tolerations"))
+        codec::readInto(scheduling["tolerations"], read.tolerations);
     return read;
 }
 

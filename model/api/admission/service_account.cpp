@@ -4,20 +4,18 @@
 #include "api/codec/parts.h"
 #include "api/kinds/workloads/pod_annotations.h"
 #include "api/registry/refusals.h"
+#include "api/registry/strategy.h"
 
 namespace maqueta::api::admission {
 namespace {
 
-const base::Json& fieldOf(const base::JsonRef& rest, const char* field) {
-    static const base::Json absent;
-    return rest ? codec::at(rest->value, field) : absent;
-}
+using registering::partOf;
 
 // The pod decides, or else its account. When neither says anything, the token is mounted.
 bool shouldAutomount(const PodSpec& spec, const Versioned& account) {
     constexpr const char* field = "automountServiceAccountToken";
-    if (const base::Json& own = fieldOf(spec.rest, field); own.is_boolean()) return own.get<bool>();
-    return !account || fieldOf(account->rest, field) != false;
+    if (const base::Json& own = partOf(spec.rest, field); own.is_boolean()) return own.get<bool>();
+    return !account || partOf(account->rest, field) != false;
 }
 
 } // namespace
@@ -29,7 +27,7 @@ std::optional<Failure> setServiceAccount(const MutableAttributes& attributes, Po
     // Every pod draws a name, whether it mounts the token or not. Later draws depend on that.
     const std::string volume = generateName("kube-api-access-", *attributes.context.rng);
     const bool mirror = pod.meta.annotations.contains(mirrorAnnotation);
-    const base::Json& named = fieldOf(pod.spec->rest, "serviceAccountName");
+    const base::Json& named = partOf(pod.spec->rest, "serviceAccountName");
     std::string_view name;
     if (named.is_string()) name = named.get_ref<const std::string&>();
     if (mirror && !name.empty())
@@ -49,7 +47,7 @@ std::optional<Failure> setServiceAccount(const MutableAttributes& attributes, Po
         if (account) ofAccount = account->rest;
     }
     // `name` stays valid: the chain holds the spec as it came in while it edits a copy.
-    const base::Json& secrets = fieldOf(ofAccount, "imagePullSecrets");
+    const base::Json& secrets = partOf(ofAccount, "imagePullSecrets");
     const std::uint64_t input = secrets.empty() ? mirror : base::hashBytes(base::jsonText(secrets));
     edits.add(input, [name, secrets](PodSpec&, base::Json& rest) {
         if (name.empty()) return;

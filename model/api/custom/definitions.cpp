@@ -3,6 +3,7 @@
 #include "api/custom/patterns.h"
 #include "api/schema/tree.h"
 #include "api/validation/name_rules.h"
+#include "base/strings.h"
 
 #include <algorithm>
 #include <set>
@@ -31,7 +32,7 @@ base::Status readSchemasInside(Json& value) {
         if (loose && one->is_object())
             status = readLooseSchema(*one);
         else if (keyword == "additionalProperties" && !one->is_boolean())
-            status = base::Error{"boolean or JSON schema expected", {}, 0, 0};
+            status = base::Error{"boolean or JSON schema expected"};
         else if (keyword == "not")
             status = readSchemasInside(*one);
         else if (keyword == "properties" || keyword.ends_with("Of"))
@@ -84,12 +85,11 @@ public:
             const std::vector<std::string> own = namesIn(accepted, field);
             Complaints used;
             for (const std::string& name : namesIn(wanted, field))
-                if (!why.empty() && taken.contains(name) &&
-                    std::find(own.begin(), own.end(), name) == own.end())
+                if (!why.empty() && taken.contains(name) && !base::isAmong(name, own))
                     used.push_back(goQuoted(name) + " is already in use");
             if (!used.empty()) {
                 reason = why;
-                message = used.size() > 1 ? "[" + joined(used, ", ") + "]" : used.front();
+                message = aggregated(used);
             } else if (at(wanted, field).is_null()) {
                 accepted.erase(field);
             } else {
@@ -122,7 +122,7 @@ void noteApproval(Json& status, const Object& definition, sim::Time now) {
 } // namespace
 
 base::Status readInnerSchemas(Json& definition) {
-    if (!at(at(definition, "spec"), "versions").is_array()) return {};
+    if (!at(definition, "spec", "versions").is_array()) return {};
     for (Json& version : definition["spec"]["versions"])
         if (schemaIn(version).is_object())
             if (base::Status status = readSchemasInside(version["schema"]["openAPIV3Schema"]);
@@ -133,13 +133,11 @@ base::Status readInnerSchemas(Json& definition) {
 
 void defaultDefinition(Json& definition) {
     Json& spec = definition["spec"];
-    if (const std::string kind = textAt(at(spec, "names"), "kind").str(); !kind.empty()) {
-        spec["names"].emplace("singular", lowerCase(kind));
+    if (const std::string kind = textAt(spec, "names", "kind").str(); !kind.empty()) {
+        spec["names"].emplace("singular", base::lowerCase(kind));
         spec["names"].emplace("listKind", kind + "List");
     }
     spec.emplace("conversion", Json{{"strategy", "None"}});
-    if (at(at(at(spec["conversion"], "webhook"), "clientConfig"), "service").is_object())
-        spec["conversion"]["webhook"]["clientConfig"]["service"].emplace("port", 443);
 }
 
 Json settledStatus(const Object& definition, const std::vector<ObjectRef>& all, sim::Time now) {
@@ -152,15 +150,15 @@ Json settledStatus(const Object& definition, const std::vector<ObjectRef>& all, 
     for (const Json& version : elementsOf(at(spec, "versions"))) {
         if (!flagAt(version, "storage")) continue;
         const Json name = textAt(version, "name").view();
-        if (std::find(stored.begin(), stored.end(), name) == stored.end()) stored.push_back(name);
+        if (!base::isAmong(name, stored)) stored.push_back(name);
         break;
     }
     Naming naming;
     for (const ObjectRef& other : all)
         if (const Json& its = codec::valueOf(other->rest);
             other->meta.name != definition.meta.name &&
-            at(at(its, "spec"), "group") == at(spec, "group"))
-            naming.noteTaken(at(at(its, "status"), "acceptedNames"));
+            at(its, "spec", "group") == at(spec, "group"))
+            naming.noteTaken(at(its, "status", "acceptedNames"));
     naming.accept(at(spec, "names"), status["acceptedNames"]);
     const bool free = naming.reason.empty();
     noteApproval(status, definition, now);
@@ -174,7 +172,7 @@ Json settledStatus(const Object& definition, const std::vector<ObjectRef>& all, 
 }
 
 bool hasCondition(const Json& definition, std::string_view type, std::string_view value) {
-    const Json::array_t& all = elementsOf(at(at(definition, "status"), "conditions"));
+    const Json::array_t& all = elementsOf(at(definition, "status", "conditions"));
     return std::any_of(all.begin(), all.end(), [&](const Json& one) {
         return textAt(one, "type") == type && textAt(one, "status") == value;
     });
@@ -186,8 +184,7 @@ void showUnsettled(Json& definition) {
 }
 
 Approval approvalOf(const Object& definition) {
-    const std::string group =
-        "." + textAt(at(codec::valueOf(definition.rest), "spec"), "group").str();
+    const std::string group = "." + textAt(codec::valueOf(definition.rest), "spec", "group").str();
     if (!group.ends_with(".k8s.io") && !group.ends_with(".kubernetes.io"))
         return Approval::Needless;
     const Text* text = definition.meta.annotations.find(approvalAnnotation);

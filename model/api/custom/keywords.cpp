@@ -45,11 +45,11 @@ const Json::array_t& elementsOf(const Json& list) {
 }
 
 const Json& schemaIn(const Json& version) {
-    return at(at(version, "schema"), "openAPIV3Schema");
+    return at(version, "schema", "openAPIV3Schema");
 }
 
 const Json& propertyOf(const Json& schema, const std::string& name) {
-    return at(at(schema, "properties"), name.c_str());
+    return at(schema, "properties", name);
 }
 
 const Json& memberOf(const Json& schema, const std::string& name) {
@@ -92,12 +92,6 @@ void append(FieldErrors& errors, FieldErrors more) {
 
 std::string shownValue(const Json& value) {
     return value.is_null() ? "\"null\"" : shownInside(value);
-}
-
-std::string shownTexts(const Json& texts) {
-    Complaints parts;
-    for (const Json& one : elementsOf(texts)) parts.push_back(shownInside(one));
-    return texts.is_null() ? "[]string(nil)" : "[]string{" + joined(parts, ", ") + "}";
 }
 
 } // namespace maqueta::api::custom

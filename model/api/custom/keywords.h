@@ -43,7 +43,5 @@ std::string pathOfMember(const std::string& path, const Json& schema, const std:
 void append(FieldErrors& errors, FieldErrors more);
 // Prints a value as Kubernetes' refusals do.
 std::string shownValue(const Json& value);
-// Prints a list of texts as Go prints a []string.
-std::string shownTexts(const Json& texts);
 
 } // namespace maqueta::api::custom

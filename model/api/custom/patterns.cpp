@@ -1,6 +1,7 @@
 #include "api/custom/patterns.h"
 
 #include "api/validation/addresses.h"
+#include "base/strings.h"
 
 #include <re2/re2.h>
 
@@ -11,7 +12,7 @@ namespace maqueta::api::custom {
 namespace {
 
 std::string keepingOnly(std::string text, std::string_view kept) {
-    std::erase_if(text, [&](char c) { return kept.find(c) == std::string_view::npos; });
+    std::erase_if(text, [&](char c) { return !base::contains(kept, c); });
     return text;
 }
 
@@ -30,21 +31,18 @@ bool beginsWithRealDay(const std::string& text) {
 }
 
 bool hasShortLabels(const std::string& name) {
-    std::size_t length = 0;
-    for (const char c : name) {
-        length = c == '.' ? 0 : length + 1;
-        if (length > 63) return false;
-    }
+    for (const std::string_view label : base::split(name, '.'))
+        if (label.size() > 63) return false;
     return name.size() <= 255;
 }
 
 bool isDottedAddress(const std::string& text) {
-    return text.find('.') != std::string::npos && parseIp(text);
+    return base::contains(text, '.') && parseIp(text);
 }
 
 // Unlike the other formats, this one allows no zeros before a decimal number, and no long group.
 bool isColonAddress(const std::string& text) {
-    return text.find(':') != std::string::npos && parseIp(text) &&
+    return base::contains(text, ':') && parseIp(text) &&
            !RE2::PartialMatch(text, R"(\.0\d|:0\d+\.|[^:.]{5})");
 }
 
@@ -128,11 +126,7 @@ constexpr TextFormat textFormats[] = {
 
 // Dashes in the name do not count: "date-time" is "datetime".
 const TextFormat* findTextFormat(std::string_view format) {
-    std::string name(format);
-    std::erase(name, '-');
-    for (const TextFormat& known : textFormats)
-        if (known.name == name) return &known;
-    return nullptr;
+    return base::findBy(textFormats, &TextFormat::name, base::replaced(format, "-", ""));
 }
 
 std::string_view goWordsFor(RE2::ErrorCode code) {
@@ -176,9 +170,7 @@ bool Patterns::hasFormat(const std::string& text, std::string_view format) {
     const TextFormat* known = findTextFormat(format);
     if (!known) return true;
     std::string shape(known->shape);
-    for (const auto& [mark, part] : formatParts)
-        for (auto found = shape.find(mark); found != std::string::npos; found = shape.find(mark))
-            shape.replace(found, mark.size(), part);
+    for (const auto& [mark, part] : formatParts) shape = base::replaced(shape, mark, part);
     return RE2::FullMatch(text, compiled(shape)) && (!known->also || known->also(text));
 }
 

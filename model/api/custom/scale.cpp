@@ -2,22 +2,23 @@
 
 #include "api/patching/patch.h"
 #include "api/validation/checks.h"
+#include "base/strings.h"
 
 namespace maqueta::api::custom {
 namespace {
 
 std::string scalePath(const Json& version, const char* which) {
-    return textAt(at(at(version, "subresources"), "scale"), which).str();
+    return textAt(version, "subresources", "scale", which).str();
 }
 
 // `blocked` gets the value on the way that is no map, if there is one.
 const Json& scaleField(const Json& object, const std::string& path,
                        const Json** blocked = nullptr) {
     const Json* here = path.empty() ? &codec::valueOf({}) : &object;
-    for (const std::string_view name : splitAt(path, '.')) {
+    for (const std::string_view name : base::split(path, '.')) {
         if (name.empty()) continue;
         if (blocked && !here->is_null() && !here->is_object()) *blocked = here;
-        here = &at(*here, std::string(name).c_str());
+        here = &at(*here, name);
     }
     return *here;
 }
@@ -50,7 +51,7 @@ ScaleFields readScale(const Object& object, const Json& version) {
 
 void setReplicas(Json& object, const Json& version, std::int64_t replicas) {
     const std::string path = scalePath(version, "specReplicasPath");
-    const std::vector<std::string_view> names = splitAt(path, '.');
+    const std::vector<std::string_view> names = base::split(path, '.');
     if (!path.starts_with(".spec.") || std::ssize(names) > base::maxJsonDepth) return;
     Json* here = &object;
     for (const std::string_view name : names) {

@@ -5,12 +5,12 @@
 
 #include "api/custom/keywords.h"
 #include "api/validation/checks.h"
+#include "api/validation/field.h"
 
 namespace maqueta::api::custom {
 
-// `path` ends with "openAPIV3Schema".
-FieldErrors checkSchema(const validation::Path& path, const Json& schema, bool hasStatus);
-
+// `schema` is the field "openAPIV3Schema".
+void checkSchema(const validation::Field& schema, bool hasStatus);
 // Two parts of checkSchema().
 FieldErrors checkStructural(const validation::Path& path, const Json& schema);
 FieldErrors checkDefaults(const validation::Path& path, const Json& schema);

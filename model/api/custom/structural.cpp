@@ -9,15 +9,16 @@ namespace maqueta::api::custom {
 namespace {
 
 using validation::Checks;
+using validation::Field;
 using validation::Path;
 
-// Calls `visit` for each schema in allOf, anyOf, oneOf and not.
-template <class F>
-void forEachAlternative(const Json& schema, const Path& path, F&& visit) {
+// The schemas in allOf, anyOf, oneOf and not.
+std::vector<Field> alternativesOf(const Field& schema) {
+    std::vector<Field> all;
     for (const char* keyword : {"allOf", "anyOf", "oneOf"})
-        for (std::size_t i = 0; i < elementsOf(at(schema, keyword)).size(); ++i)
-            visit(schema[keyword][i], path.child(keyword).index(i));
-    if (at(schema, "not").is_object()) visit(schema["not"], path.child("not"));
+        for (const Field& one : schema[keyword].items()) all.push_back(one);
+    if (schema["not"]) all.push_back(schema["not"]);
+    return all;
 }
 
 // The only case in which an `anyOf` alternative may name a type.
@@ -27,81 +28,69 @@ bool spellsIntOrString(const Json& anyOf) {
 
 class StructureJudge {
 public:
-    Checks checks;
-
     // `level` ends the refusal of a missing type.
-    void checkDeclared(const Json& schema, const Path& path, std::string_view level, bool root) {
-        if (!schema.is_object()) return;
+    void checkDeclared(const Field& schema, std::string_view level, bool root) {
+        if (!schema.json().is_object()) return;
         constexpr std::string_view ofField = "for specified object fields";
-        if (at(schema, "type") == "array" && !schema.contains("items"))
-            checks.required(path.child("items"), "must be specified");
-        checkDeclared(at(schema, "items"), path.child("items"), "for specified array items", false);
-        for (const auto& [name, property] : entriesOf(at(schema, "properties")))
-            checkDeclared(property, path.child("properties").key(name), ofField, false);
-        const Path others = path.child("additionalProperties");
-        if (root && schema.contains("additionalProperties"))
-            checks.forbidden(others, "must not be used at the root");
-        checkDeclared(at(schema, "additionalProperties"), others, ofField, false);
+        if (schema["type"].is("array") && !schema["items"])
+            schema["items"].required("must be specified");
+        checkDeclared(schema["items"], "for specified array items", false);
+        for (const std::string& name : schema["properties"].keys())
+            checkDeclared(schema["properties"].key(name), ofField, false);
+        const Field others = schema["additionalProperties"];
+        if (root) others.forbid("must not be used at the root");
+        checkDeclared(others, ofField, false);
         for (const char* keyword : {keepsUnknown, embedsResource})
-            if (flagAt(schema, intOrString) && flagAt(schema, keyword))
-                checks.invalid(path.child(keyword), "true",
-                               "must be false if x-kubernetes-int-or-string is true");
-        checkConditions(schema, path, true);
-        checkDeclaredType(schema, path, level, root);
-        if (root || flagAt(schema, embedsResource)) checkResource(schema, path, root);
+            if (schema[intOrString].isTrue() && schema[keyword].isTrue())
+                schema[keyword].invalid("must be false if x-kubernetes-int-or-string is true");
+        checkConditions(schema, true);
+        checkDeclaredType(schema, level, root);
+        if (root || schema[embedsResource].isTrue()) checkResource(schema, root);
     }
 
     // What an alternative speaks of must be declared outside of it.
-    void checkComplete(const Json& alternative, const Path& from, const Json& schema,
-                       const Path& path) {
-        if (!alternative.is_object()) return;
-        if (!schema.is_object())
-            return checks.required(path, "because it is defined in " + from.text());
-        forEachAlternative(alternative, from, [&](const Json& inner, const Path& place) {
-            checkComplete(inner, place, schema, path);
-        });
-        checkComplete(at(alternative, "items"), from.child("items"), at(schema, "items"),
-                      path.child("items"));
-        for (const auto& [name, property] : entriesOf(at(alternative, "properties")))
-            checkComplete(property, from.child("properties").key(name), propertyOf(schema, name),
-                          path.child("properties").key(name));
+    void checkComplete(const Field& alternative, const Field& schema) {
+        if (!alternative.json().is_object()) return;
+        if (!schema.json().is_object())
+            return schema.required("because it is defined in " + alternative.path().text());
+        for (const Field& inner : alternativesOf(alternative)) checkComplete(inner, schema);
+        checkComplete(alternative["items"], schema["items"]);
+        for (const std::string& name : alternative["properties"].keys())
+            checkComplete(alternative["properties"].key(name), schema["properties"].key(name));
     }
 
 private:
-    void checkDeclaredType(const Json& schema, const Path& path, std::string_view level,
-                           bool root) {
-        const Text type = textAt(schema, "type");
+    void checkDeclaredType(const Field& schema, std::string_view level, bool root) {
+        const Field type = schema["type"];
         constexpr std::string_view embeds =
             "must be object if x-kubernetes-embedded-resource is true";
-        if (flagAt(schema, embedsResource) && type.empty())
-            checks.required(path.child("type"), embeds);
-        else if (flagAt(schema, embedsResource) && type != "object")
-            checks.invalidText(path.child("type"), type, embeds);
-        else if (type.empty() && !flagAt(schema, intOrString) && !flagAt(schema, keepsUnknown))
-            checks.required(path.child("type"), std::string("must not be empty ").append(level));
-        if (root && !type.empty() && type != "object")
-            checks.invalidText(path.child("type"), type, "must be object at the root");
+        if (schema[embedsResource].isTrue() && type.empty())
+            type.required(embeds);
+        else if (schema[embedsResource].isTrue() && !type.is("object"))
+            type.invalid(embeds);
+        else if (type.empty() && !schema[intOrString].isTrue() && !schema[keepsUnknown].isTrue())
+            type.required(std::string("must not be empty ").append(level));
+        if (root && !type.empty() && !type.is("object")) type.invalid("must be object at the root");
     }
 
-    void checkResource(const Json& schema, const Path& path, bool root) {
-        const Path properties = path.child("properties");
-        for (const auto& [name, property] : entriesOf(at(schema, "properties"))) {
+    void checkResource(const Field& schema, bool root) {
+        const Field properties = schema["properties"];
+        for (const std::string& name : schema["properties"].keys()) {
             const std::string wanted = name == "metadata" ? "object" : "string";
-            if (isMetaField(name) && textAt(property, "type") != wanted)
-                checks.invalidText(properties.key(name).child("type"), textAt(property, "type"),
-                                   "must be " + wanted);
+            if (const Field type = properties.key(name)["type"];
+                isMetaField(name) && !type.is(wanted))
+                type.invalid("must be " + wanted);
         }
-        if (root && saysMoreThanNames(propertyOf(schema, "metadata")))
-            checks.forbidden(properties.key("metadata"),
-                             "must not specify anything other than name and generateName, but "
-                             "metadata is implicitly specified");
-        if (!flagAt(schema, embedsResource)) return;
-        if (schema.contains("additionalProperties"))
-            checks.forbidden(path.child("additionalProperties"),
-                             "must not be used if x-kubernetes-embedded-resource is set");
-        if (!flagAt(schema, keepsUnknown) && at(schema, "properties").empty())
-            checks.required(properties, "must not be empty if x-kubernetes-embedded-resource is "
-                                        "true without x-kubernetes-preserve-unknown-fields");
+        if (root && saysMoreThanNames(properties["metadata"].json()))
+            properties.key("metadata")
+                .forbidden("must not specify anything other than name and generateName, but "
+                           "metadata is implicitly specified");
+        if (!schema[embedsResource].isTrue()) return;
+        schema["additionalProperties"].forbid(
+            "must not be used if x-kubernetes-embedded-resource is set");
+        if (!schema[keepsUnknown].isTrue())
+            properties.need("must not be empty if x-kubernetes-embedded-resource is "
+                            "true without x-kubernetes-preserve-unknown-fields");
     }
 
     static bool saysMoreThanNames(const Json& metadata) {
@@ -112,28 +101,27 @@ private:
         return !left.empty() || named.size() > named.count("name") + named.count("generateName");
     }
 
-    void checkConditions(const Json& schema, const Path& path, bool declares) {
+    void checkConditions(const Field& schema, bool declares) {
         Json alternatives = Json::object();
         for (const char* keyword : {"allOf", "anyOf", "oneOf", "not"})
-            if (schema.contains(keyword)) alternatives[keyword] = schema[keyword];
-        if (declares && spellsIntOrString(at(schema, "anyOf"))) alternatives.erase("anyOf");
-        if (const Json::array_t& all = elementsOf(at(schema, "allOf"));
+            if (schema[keyword]) alternatives[keyword] = schema[keyword].json();
+        if (declares && spellsIntOrString(schema["anyOf"].json())) alternatives.erase("anyOf");
+        if (const Json::array_t& all = elementsOf(at(alternatives, "allOf"));
             declares && !all.empty() && spellsIntOrString(at(all[0], "anyOf")))
             alternatives["allOf"][0].erase("anyOf");
-        forEachAlternative(alternatives, path,
-                           [&](const Json& one, const Path& place) { checkNested(one, place); });
-        const std::string pattern = textAt(schema, "pattern").str();
-        if (const std::string why = patterns_.whyInvalid(pattern); !why.empty())
-            checks.invalidText(path.child("pattern"), pattern,
-                               "must be a valid regular expression, but isn't: " + why);
+        for (const Field& one : alternativesOf({schema.checks(), alternatives, schema.path()}))
+            checkNested(one);
+        const Field pattern = schema["pattern"];
+        if (const std::string why = patterns_.whyInvalid(pattern.text()); !why.empty())
+            pattern.invalid("must be a valid regular expression, but isn't: " + why);
     }
 
-    void checkNested(const Json& schema, const Path& path) {
-        if (!schema.is_object()) return;
-        checkConditions(schema, path, false);
-        checkNested(at(schema, "items"), path.child("items"));
-        for (const auto& [name, property] : entriesOf(at(schema, "properties")))
-            checkNested(property, path.child("properties").key(name));
+    void checkNested(const Field& schema) {
+        if (!schema.json().is_object()) return;
+        checkConditions(schema, false);
+        checkNested(schema["items"]);
+        for (const std::string& name : schema["properties"].keys())
+            checkNested(schema["properties"].key(name));
         constexpr std::pair<const char*, const char*> banned[] = {
             {"type", "empty"},        {"additionalProperties", "undefined"},
             {"default", "undefined"}, {"title", "empty"},
@@ -143,13 +131,10 @@ private:
             {listType, "undefined"},  {mapType, "undefined"},
             {celRules, "empty"}};
         for (const auto& [keyword, state] : banned)
-            if (schema.contains(keyword) &&
-                (schema[keyword] != false || keyword == std::string_view("default")))
-                checks.forbidden(path.child(keyword),
-                                 std::string("must be ") + state + " to be structural");
-        if (!propertyOf(schema, "metadata").is_null())
-            checks.forbidden(path.child("properties").key("metadata"),
-                             "must not be specified in a nested context");
+            if (schema[keyword] &&
+                (schema[keyword].json() != false || keyword == std::string_view("default")))
+                schema[keyword].forbidden(std::string("must be ") + state + " to be structural");
+        schema["properties"].key("metadata").forbid("must not be specified in a nested context");
     }
 
     Patterns patterns_;
@@ -172,9 +157,8 @@ FieldErrors checkMetaDefault(const Json& value, const Json::json_pointer& inMeta
     for (const FieldError& error : checkEmbeddedDefault(resource, {{embedsResource, true}}, ""))
         texts.push_back(error.text());
     if (texts.empty()) return {};
-    const std::string all = joined(texts, ", ");
     return {{FieldError::Type::Invalid, path, shownValue(value),
-             "must result in valid metadata: " + (texts.size() > 1 ? "[" + all + "]" : all)}};
+             "must result in valid metadata: " + aggregated(texts)}};
 }
 
 void collectDefaultErrors(FieldErrors& errors, const Json& schema, const Path& path,
@@ -206,11 +190,11 @@ void collectDefaultErrors(FieldErrors& errors, const Json& schema, const Path& p
 
 FieldErrors checkStructural(const Path& path, const Json& schema) {
     StructureJudge judge;
-    judge.checkDeclared(schema, path, "at the root", true);
-    forEachAlternative(schema, path, [&](const Json& alternative, const Path& from) {
-        judge.checkComplete(alternative, from, schema, path);
-    });
-    FieldErrors errors = judge.checks.take();
+    Checks checks;
+    const Field root(checks, schema, path);
+    judge.checkDeclared(root, "at the root", true);
+    for (const Field& alternative : alternativesOf(root)) judge.checkComplete(alternative, root);
+    FieldErrors errors = checks.take();
     std::stable_sort(errors.begin(), errors.end(),
                      [](const FieldError& a, const FieldError& b) { return a.text() < b.text(); });
     return errors;

@@ -2,6 +2,7 @@
 
 #include "api/custom/patterns.h"
 #include "api/validation/checks.h"
+#include "base/strings.h"
 
 #include <algorithm>
 #include <cmath>
@@ -101,7 +102,7 @@ void checkTypeOf(Subject& s) {
     const std::string wanted =
         flagAt(s.schema, intOrString) ? "integer,string" : textAt(s.schema, "type").str();
     const std::string format = textAt(s.schema, "format").str(), own = openApiTypeOf(s.value);
-    const auto allows = [&](const std::string& type) { return wanted.find(type) != wanted.npos; };
+    const auto allows = [&](const std::string& type) { return base::contains(wanted, type); };
     if (s.value.is_null()) {
         if (wanted.empty() || flagAt(s.schema, "nullable"))
             ++s.found.checks;
@@ -331,10 +332,7 @@ FieldErrors checkResourceHead(const Json& resource) {
     if (std::count(version.begin(), version.end(), '/') > 1)
         checks.invalidText("apiVersion", version, "unexpected GroupVersion string: " + version);
     const Text kind = textAt(resource, "kind");
-    if (const Complaints wrong = dns1035LabelErrors(lowerCase(kind));
-        !kind.empty() && !wrong.empty())
-        checks.invalidText(
-            "kind", kind, "may have mixed case, but should otherwise match: " + joined(wrong, ","));
+    if (!kind.empty()) checks.invalidText("kind", kind, kindNameErrors(kind));
     ObjectMeta meta = codec::fromTree(Kind::Other, {{"metadata", at(resource, "metadata")}})->meta;
     // An embedded resource needs no name, and one that it has may be any part of a URL.
     if (meta.name.empty()) meta.name = "unnamed";

@@ -5,6 +5,7 @@
 #include "api/discovery.h"
 #include "api/kinds/kept.h"
 #include "api/serving/failures.h"
+#include "base/strings.h"
 
 #include <algorithm>
 #include <charconv>
@@ -49,7 +50,7 @@ std::string storageVersionOf(const Json& spec) {
 }
 
 bool hasSubresource(const Json& version, Subresource sub) {
-    return at(at(version, "subresources"), std::string(text(sub)).c_str()).is_object();
+    return at(version, "subresources", text(sub)).is_object();
 }
 
 ObjectRef converted(const ObjectRef& object, const Json& spec, const std::string& apiVersion) {
@@ -57,7 +58,7 @@ ObjectRef converted(const ObjectRef& object, const Json& spec, const std::string
     const Json& to = schemaIn(versionIn(spec, apiVersion));
     Json content = object->rest ? object->rest->value : Json::object();
     // What came from a file has no managers, and keeps the fields that are not declared.
-    const bool prunes = !at(at(content, "metadata"), "managedFields").is_null() &&
+    const bool prunes = !at(content, "metadata", "managedFields").is_null() &&
                         !flagAt(spec, "preserveUnknownFields");
     if (prunes && from.is_object()) prune(content, from, true);
     if (Json filled = content; fillDefaults(filled, from)) content = std::move(filled);
@@ -85,7 +86,7 @@ std::optional<std::string> deprecationOf(const Json& spec, std::string_view apiV
             isPreferred(textAt(other, "name"), best))
             best = textAt(other, "name");
     const auto shown = [&](const Text& one) {
-        return textAt(spec, "group") + "/" + one + " " + textAt(at(spec, "names"), "kind");
+        return textAt(spec, "group") + "/" + one + " " + textAt(spec, "names", "kind");
     };
     return shown(name) + " is deprecated" + (best == name ? "" : "; use " + shown(best));
 }
@@ -97,7 +98,7 @@ std::optional<std::string> unselectableField(const Json& spec, std::string_view 
         const bool always = wish.path == "metadata.name" ||
                             (wish.path == "metadata.namespace" && at(spec, "scope") != "Cluster");
         const Json entry = {{"jsonPath", "." + wish.path}};
-        if (!always && std::find(fields.begin(), fields.end(), entry) == fields.end())
+        if (!always && !base::isAmong(entry, fields))
             return "field label not supported: " + wish.path;
     }
     return std::nullopt;

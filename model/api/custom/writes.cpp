@@ -8,41 +8,22 @@
 #include "api/discovery.h"
 #include "api/registry/limits.h"
 #include "api/registry/refusals.h"
+#include "api/registry/strategy.h"
 #include "api/validation/checks.h"
+#include "base/strings.h"
 
 #include <algorithm>
 
 namespace maqueta::api::custom {
 namespace {
 
+using registering::partOf;
 using validation::Checks;
-
-const Json& statusPartOf(const Object& object) {
-    return at(codec::valueOf(object.rest), "status");
-}
-
-// Null takes the status out.
-void putStatusPart(Object& object, const Json& status) {
-    if (statusPartOf(object) == status) return;
-    Json content = object.rest ? object.rest->value : Json::object();
-    if (status.is_null())
-        content.erase("status");
-    else
-        content["status"] = status;
-    object.rest = content.empty() ? base::JsonRef() : base::shareJson(std::move(content));
-}
-
-Failure undecodable(const codec::Body& body, const std::string& why) {
-    return registering::refuse(400, "BadRequest",
-                               body.kindName + " in version " +
-                                   goQuoted(splitAt(body.apiVersion, '/').back()) +
-                                   " cannot be handled as a " + body.kindName + ": " + why);
-}
 
 void warnOfFinalizers(const RequestContext& context, const Object& now, const Object* before) {
     for (const Text& name : *now.meta.finalizers) {
-        const bool usual = name == "orphan" || name == "foregroundDeletion" ||
-                           name.view().find('/') != std::string_view::npos;
+        const bool usual =
+            name == "orphan" || name == "foregroundDeletion" || base::contains(name.view(), '/');
         if (context.warnings && !usual && !(before && before->meta.hasFinalizer(name)))
             context.warnings->push_back("metadata.finalizers: " + goQuoted(name) +
                                         ": prefer a domain-qualified finalizer name to avoid "
@@ -55,8 +36,8 @@ void prepareObject(const Json& version, Object& now, const Object* before, Subre
     if (before && sub == Subresource::Status)
         now.meta = before->meta;
     else if (apart)
-        putStatusPart(now, before ? statusPartOf(*before) : Json());
-    else if (before && statusPartOf(*before) != statusPartOf(now))
+        registering::setPart(now.rest, "status", before ? partOf(before->rest, "status") : Json());
+    else if (before && partOf(before->rest, "status") != partOf(now.rest, "status"))
         now.meta.generation = before->meta.generation + 1;
 }
 
@@ -84,8 +65,7 @@ FieldErrors checkCustomObject(const RequestContext& context, const Object& now,
                               const Object* before, Subresource sub) {
     const Json &version = *context.customVersion, &schema = schemaIn(version);
     Checks checks;
-    if (const Text kind = textAt(at(*context.customSpec, "names"), "kind");
-        kind != kindNameOf(now)) {
+    if (const Text kind = textAt(*context.customSpec, "names", "kind"); kind != kindNameOf(now)) {
         checks.invalidText("kind", kindNameOf(now), "must be " + kind);
         return checks.take();
     }
@@ -120,9 +100,9 @@ std::optional<Failure> decode(const RequestContext& context, codec::Body& body,
     if (body.kind == Kind::CustomResourceDefinition &&
         context.fieldValidation != FieldValidation::AsBefore)
         if (const base::Status read = readInnerSchemas(body.tree); !read)
-            return undecodable(body, read.error().message);
+            return registering::refuseUndecodable(body, read.error().message);
     if (!context.customVersion || !schemaIn(*context.customVersion).is_object() ||
-        textAt(at(*context.customSpec, "names"), "kind") != body.kindName)
+        textAt(*context.customSpec, "names", "kind") != body.kindName)
         return std::nullopt;
     const Json& schema = schemaIn(*context.customVersion);
     // Files and scripts keep the fields that a definition does not declare, as they always did.
@@ -130,7 +110,7 @@ std::optional<Failure> decode(const RequestContext& context, codec::Body& body,
         for (std::string& path : prune(body.tree, schema, true)) unknown.push_back(std::move(path));
     if (!fillDefaults(body.tree, schema)) return tooLarge();
     if (const auto error = coerceEmbedded(body.tree, schema, "", unknown))
-        return undecodable(body, error->text());
+        return registering::refuseUndecodable(body, error->text());
     return std::nullopt;
 }
 
@@ -144,7 +124,7 @@ void prepare(const RequestContext& context, Object& now, const Object* before, S
     if (context.source)
         context.source->forEach(now.kind, {},
                                 [&](const Versioned& one) { all.push_back(one.object); });
-    putStatusPart(now, settledStatus(now, all, context.now));
+    registering::setPart(now.rest, "status", settledStatus(now, all, context.now));
 }
 
 std::optional<FieldErrors> validate(const RequestContext& context, const Object& now,

@@ -2,6 +2,7 @@
 
 #include "api/codec/parts.h"
 #include "api/defaulting/defaults.h"
+#include "api/schema/schema.h"
 
 #include <set>
 #include <string_view>
@@ -11,28 +12,17 @@ namespace {
 
 using base::Json;
 
-// Only these names are tried, so that an object is defaulted a few times and not once a field. A
-// name that is missing here leaves a default in a manifest, and does no other harm.
+// Only the names that have a default somewhere in the schema are tried, so that an object is
+// defaulted a few times and not once a field.
 bool mayBeDefault(std::string_view name) {
-    // clang-format off
-    static const std::set<std::string_view> names{
-        "allocateLoadBalancerNodePorts", "apiVersion", "backoffLimit", "completionMode",
-        "completions", "concurrencyPolicy", "defaultMode", "dnsPolicy", "enableServiceLinks",
-        "expirationSeconds", "externalTrafficPolicy", "failedJobsHistoryLimit", "failureThreshold",
-        "imagePullPolicy", "internalTrafficPolicy", "kind", "kubernetes.io/metadata.name",
-        "manualSelector", "maxSurge", "maxUnavailable", "metrics", "minReplicas", "parallelism",
-        "partition", "path", "periodSeconds", "persistentVolumeReclaimPolicy", "phase",
-        "podManagementPolicy", "podReplacementPolicy", "policies", "policyTypes",
-        "preemptionPolicy", "progressDeadlineSeconds", "protocol", "reclaimPolicy", "replicas",
-        "restartPolicy", "revisionHistoryLimit", "schedulerName", "scheme", "selectPolicy",
-        "service", "serviceAccount", "sessionAffinity", "stabilizationWindowSeconds",
-        "successThreshold", "successfulJobsHistoryLimit", "suspend", "targetPort",
-        "terminationGracePeriodSeconds", "terminationMessagePath", "terminationMessagePolicy",
-        "timeoutSeconds", "type", "volumeBindingMode", "volumeMode", "whenDeleted", "whenScaled",
-        "attachRequired", "failurePolicy", "fsGroupPolicy", "matchPolicy", "podInfoOnMount", "port",
-        "reinvocationPolicy", "requiresRepublish", "scope", "seLinuxMount", "storageCapacity",
-        "volumeLifecycleModes"};
-    // clang-format on
+    static const auto names = [] {
+        std::set<std::string_view> all{"kubernetes.io/metadata.name"}; // A label, not a field.
+        for (const schema::Struct& type : schema::allStructs())
+            for (const schema::Rule& rule : type.rules)
+                if (rule.computedDefault || !rule.defaultValue.empty())
+                    all.insert(rule.path.back().field->name);
+        return all;
+    }();
     return names.contains(name);
 }
 
@@ -55,7 +45,7 @@ void stripUnwritten(Json& tree, const Json& written, bool candidates) {
     }
     if (!tree.is_object()) return;
     for (auto it = tree.begin(); it != tree.end();) {
-        const Json& said = codec::at(written, it.key().c_str());
+        const Json& said = codec::at(written, it.key());
         stripUnwritten(*it, said, candidates);
         // A volume without a source is an emptyDir, but few readers know that.
         const bool empty = it->is_object() && it->empty() && it.key() != "emptyDir";

@@ -12,7 +12,8 @@ const char* descriptionOf(std::string_view subject) {
         for (const auto table :
              {kindSentences(), podSentences(), workloadSentences(), objectSentences()})
             for (const Description& one : table)
-                for (const std::string_view name : splitAt(one.subjects, ' ')) all[name] = one.says;
+                for (const std::string_view name : base::split(one.subjects, ' '))
+                    all[name] = one.says;
         return all;
     }();
     const auto found = bySubject.find(subject);

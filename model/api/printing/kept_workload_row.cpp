@@ -63,7 +63,7 @@ Cells revisionCells(const Source& s) {
     if (const OwnerReference* controller = s.object.meta.controller()) {
         const std::string version = controller->apiVersion.str();
         const std::size_t slash = version.find('/');
-        owner = lowerCase(controller->kind) +
+        owner = lowerCase(controller->kind.view()) +
                 (slash == std::string::npos ? "" : "." + version.substr(0, slash)) + "/" +
                 controller->name;
     }

@@ -8,6 +8,7 @@
 #include "api/registry/registry.h"
 #include "api/registry/update.h"
 #include "api/schema/tree.h"
+#include "base/strings.h"
 
 namespace maqueta::api {
 
@@ -20,7 +21,7 @@ using base::Json;
 // "apps/v1, Kind=Deployment", "/v1, Kind=ConfigMap"
 std::string shownKind(const Json& wanted) {
     std::string version = codec::textAt(wanted, "apiVersion").str();
-    if (version.find('/') == std::string::npos) version = "/" + version;
+    if (!base::contains(version, '/')) version = "/" + version;
     return version + ", Kind=" + codec::textAt(wanted, "kind");
 }
 
@@ -31,27 +32,24 @@ std::string objectName(const Json& wanted) {
 
 std::string typeErrorsIn(const Json& wanted, const ownership::Writer& writer) {
     const std::vector<std::string> errors = ownership::typeErrors(wanted, writer.place());
-    if (errors.size() < 2) return errors.empty() ? "" : errors.front();
-    std::string text = "errors:";
-    for (const std::string& one : errors) text += "\n  " + one;
-    return text;
+    return (errors.size() > 1 ? "errors:\n  " : "") + base::joined(errors, "\n  ");
 }
 
 std::optional<Failure> refusedWish(const RequestContext& context, const ownership::Writer& writer,
                                    const Versioned& current, const Json& wanted) {
     if (wanted.is_array())
-        return refuse(400, "BadRequest",
-                      "error decoding YAML: error unmarshaling JSON: while decoding JSON: json: "
-                      "cannot unmarshal array into Go value of type map[string]interface {}");
+        return badRequest(
+            "error decoding YAML: error unmarshaling JSON: while decoding JSON: json: "
+            "cannot unmarshal array into Go value of type map[string]interface {}");
     const Kind kind = writer.kind;
     const Json& meta = codec::at(wanted, "metadata");
     const Text kindName = codec::textAt(wanted, "kind");
     const Text apiVersion = codec::textAt(wanted, "apiVersion");
     if (kindName.empty() || apiVersion != writer.apiVersion ||
         findKind(apiVersion, kindName) != kind)
-        return refuse(400, "BadRequest", "invalid object type: " + shownKind(wanted));
+        return badRequest("invalid object type: " + shownKind(wanted));
     if (!codec::at(meta, "managedFields").is_null())
-        return refuse(400, "BadRequest", "metadata.managedFields must be nil");
+        return badRequest("metadata.managedFields must be nil");
     if (const std::string why = typeErrorsIn(wanted, writer); !why.empty())
         return refuse(500, "",
                       "failed to create typed patch object (" + objectName(wanted) + "; " +
@@ -59,15 +57,9 @@ std::optional<Failure> refusedWish(const RequestContext& context, const ownershi
     const Text uid = codec::textAt(meta, "uid");
     if (current || uid.empty()) return std::nullopt;
     const KindInfo& about = info(kind);
-    Failure failure =
-        refuse(409, "Conflict",
-               "Operation cannot be fulfilled on " + about.qualifiedPlural() + " \"" +
-                   context.name + "\": uid mismatch: the provided object specified uid " + uid +
-                   ", and no existing object was found");
-    Json details = {{"name", context.name.view()}, {"kind", about.plural}};
-    if (!about.group.empty()) details["group"] = about.group;
-    failure.details = base::shareJson(std::move(details));
-    return failure;
+    return refuseConflict({std::string(about.plural), std::string(about.group)}, context.name,
+                          "uid mismatch: the provided object specified uid " + uid +
+                              ", and no existing object was found");
 }
 
 Json withoutManagersTimes(const Object& object) {
@@ -97,7 +89,7 @@ Outcome prepareApply(const RequestContext& asked, Kind kind, const Versioned& cu
                               shownKind(wanted) + ": " + read.error().message);
     if (current) {
         // An apply builds on what is there, unless it names a version itself.
-        if (codec::textAt(codec::at(tree, "metadata"), "resourceVersion").empty())
+        if (codec::textAt(tree, "metadata", "resourceVersion").empty())
             tree["metadata"]["resourceVersion"] = std::to_string(current.resourceVersion);
         Outcome updated = updateToPatched(context, current, tree, sub);
         // Defaults may bring back what the apply took away. Then only its time is new, and that is
@@ -106,7 +98,7 @@ Outcome prepareApply(const RequestContext& asked, Kind kind, const Versioned& cu
                                          withoutManagersTimes(*current.object);
         return same ? Outcome(current.object) : updated;
     }
-    const Text name = codec::textAt(codec::at(tree, "metadata"), "name");
+    const Text name = codec::textAt(tree, "metadata", "name");
     if (auto failure = checkName(context, name)) return *std::move(failure);
     return prepareCreate(context, kind, tree);
 }

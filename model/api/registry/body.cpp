@@ -5,21 +5,13 @@
 #include "api/discovery.h"
 #include "api/registry/limits.h"
 #include "api/registry/refusals.h"
+#include "base/strings.h"
 
 namespace maqueta::api::registering {
 namespace {
 
 std::string unknownField(const std::string& path) {
     return "unknown field \"" + path + "\"";
-}
-
-std::string strictError(const codec::Body& body, const std::vector<std::string>& unknown) {
-    std::string list;
-    for (const std::string& path : unknown) list += (list.empty() ? "" : ", ") + unknownField(path);
-    const std::size_t slash = body.apiVersion.find('/');
-    return body.kindName + " in version \"" +
-           (slash == std::string::npos ? body.apiVersion : body.apiVersion.substr(slash + 1)) +
-           "\" cannot be handled as a " + body.kindName + ": strict decoding error: " + list;
 }
 
 // A body must be of the version that its URL has.
@@ -30,15 +22,12 @@ std::optional<Failure> checkVersion(const RequestContext& context, const codec::
     if (context.apiVersion.empty() || given == context.apiVersion.view() ||
         (custom && context.manager.empty()) || context.fieldValidation == FieldValidation::AsBefore)
         return std::nullopt;
-    if (custom || given.find('/') != std::string::npos)
-        return refuse(400, "BadRequest",
-                      "the API version in the data (" + given +
+    if (custom || base::contains(given, '/'))
+        return badRequest("the API version in the data (" + given +
                           ") does not match the expected API version (" + context.apiVersion + ")");
-    return refuse(400, "BadRequest",
-                  body.kindName + " in version \"" + given + "\" cannot be handled as a " +
-                      body.kindName + ": no kind \"" + body.kindName +
-                      "\" is registered for version \"" + given +
-                      R"(" in scheme "pkg/api/legacyscheme/scheme.go:30")");
+    return refuseUndecodable(body, "no kind \"" + body.kindName +
+                                       "\" is registered for version \"" + given +
+                                       R"(" in scheme "pkg/api/legacyscheme/scheme.go:30")");
 }
 
 } // namespace
@@ -53,7 +42,7 @@ RequestBody readRequestBody(const RequestContext& context, Kind kind, const base
         whole["apiVersion"] = context.apiVersion.view();
     auto body =
         codec::readBody(whole, {.expected = kind, .lenient = lenient, .unknownFields = &unknown});
-    if (!body) return refuse(400, "BadRequest", body.error().message);
+    if (!body) return badRequest(body.error().message);
     if (kind == Kind::Other && body->kind != Kind::Other)
         return refuseOtherKind(body->apiVersion, body->kindName);
     if (kind == Kind::Other && !mayBeCustom(body->apiVersion, body->kindName))
@@ -66,7 +55,8 @@ RequestBody readRequestBody(const RequestContext& context, Kind kind, const base
     if (unknown.empty() || lenient || context.fieldValidation == FieldValidation::Ignore)
         return std::move(*body);
     if (context.fieldValidation == FieldValidation::Strict)
-        return refuse(400, "BadRequest", strictError(*body, unknown));
+        return refuseUndecodable(*body, "strict decoding error: " +
+                                            base::joined(unknown, ", ", unknownField));
     if (context.warnings)
         for (const std::string& path : unknown) context.warnings->push_back(unknownField(path));
     return std::move(*body);
@@ -88,13 +78,11 @@ void noteManager(const RequestContext& context, const Object* before, const base
 
 std::optional<Failure> checkName(const RequestContext& context, const Text& name) {
     if (name.empty())
-        return refuse(400, "BadRequest",
-                      "the name of the object (" + context.name +
+        return badRequest("the name of the object (" + context.name +
                           " based on URL) was undeterminable: name must be provided");
     if (!context.name.empty() && name != context.name)
-        return refuse(400, "BadRequest",
-                      "the name of the object (" + name + ") does not match the name on the URL (" +
-                          context.name + ")");
+        return badRequest("the name of the object (" + name +
+                          ") does not match the name on the URL (" + context.name + ")");
     return std::nullopt;
 }
 
@@ -111,9 +99,9 @@ std::optional<Failure> placeInNamespace(const RequestContext& context, Object& o
     } else if (object.meta.ns.empty()) {
         object.meta.ns = context.ns;
     } else if (object.meta.ns != context.ns) {
-        return refuse(400, "BadRequest",
-                      "the namespace of the provided object does not match the namespace sent on "
-                      "the request");
+        return badRequest(
+            "the namespace of the provided object does not match the namespace sent on "
+            "the request");
     }
     return std::nullopt;
 }

@@ -3,6 +3,7 @@
 #include "api/authorization/rbac.h"
 #include "api/codec/parts.h"
 #include "api/registry/body.h"
+#include "base/strings.h"
 
 #include <algorithm>
 
@@ -22,7 +23,7 @@ void prepareClaim(Json& tree, const Json* old) {
     dropFields(tree, "spec", {"volumeAttributesClassName"});
     dropFields(tree, "status", {"currentVolumeAttributesClassName", "modifyVolumeStatus"});
     Json& spec = tree["spec"];
-    if (!textAt(at(spec, "dataSourceRef"), "namespace").empty()) spec.erase("dataSourceRef");
+    if (!textAt(spec, "dataSourceRef", "namespace").empty()) spec.erase("dataSourceRef");
     // The older field has always lost, without a word, what is neither a claim nor a snapshot.
     const Json& source = at(spec, "dataSource");
     const Text group = textAt(source, "apiGroup"), kind = textAt(source, "kind");
@@ -88,11 +89,11 @@ void prepareSigningRequest(const RequestContext& context, Json& tree, const Json
 
 // apiserver/pkg/endpoints/handlers/helpers.go, dedupOwnerReferencesAndAddWarning
 void dropRepeatedOwners(const RequestContext& context, Json& tree) {
-    const Json& owners = at(at(tree, "metadata"), "ownerReferences");
+    const Json& owners = at(tree, "metadata", "ownerReferences");
     Json single = Json::array();
     std::string repeated;
     for (const Json& owner : owners)
-        if (std::find(single.begin(), single.end(), owner) == single.end())
+        if (!base::isAmong(owner, single))
             single.push_back(owner);
         else
             repeated.append(repeated.empty() ? "" : ", ").append(textAt(owner, "uid").view());

@@ -90,10 +90,10 @@ Outcome prepareCreate(const RequestContext& context, Kind kind, const base::Json
     prepareContent(context, body.kind(), tree, nullptr, Subresource::None);
     const base::Ref<Object> object = codec::fromTree(body.kind(), tree)->copy();
     if (object->kind == Kind::Other) static_cast<Kept&>(*object).plural = context.plural;
-    const Text version = codec::textAt(codec::at(tree, "metadata"), "resourceVersion");
+    const Text version = codec::textAt(tree, "metadata", "resourceVersion");
     noteManager(context, nullptr, sent, *object, Subresource::None);
     // Labels that a Job has only by default are those of its template, which is not complete yet.
-    if (object->kind == Kind::Job && codec::at(codec::at(json, "metadata"), "labels").empty() &&
+    if (object->kind == Kind::Job && codec::at(json, "metadata", "labels").empty() &&
         !codec::flagAt(codec::at(tree, "spec"), "manualSelector"))
         object->meta.labels = {};
     Outcome created = create(context, object, &tree);
@@ -105,8 +105,7 @@ Outcome prepareCreate(const RequestContext& context, Kind kind, const base::Json
 Outcome prepareCreateByUpdate(const RequestContext& context, Kind kind, const base::Json& json) {
     base::Json body = json;
     if (codec::at(body, "metadata").is_object()) body["metadata"].erase("resourceVersion");
-    if (auto failure = checkName(context, codec::textAt(codec::at(body, "metadata"), "name")))
-        return *failure;
+    if (auto failure = checkName(context, codec::textAt(body, "metadata", "name"))) return *failure;
     return prepareCreate(context, kind, body);
 }
 

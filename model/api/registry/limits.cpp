@@ -29,7 +29,7 @@ std::optional<Failure> checkSize(const base::Json& tree) {
     const base::JsonSize size = base::sizeOf(tree);
     if (size.bytes > mostObjectBytes) return tooLarge();
     if (size.depth <= base::maxJsonDepth) return std::nullopt;
-    return registering::refuse(400, "BadRequest", "the object is " + base::tooDeep().text());
+    return badRequest("the object is " + base::tooDeep().text());
 }
 
 std::optional<Failure> checkLimits(const Object& object, bool whole) {

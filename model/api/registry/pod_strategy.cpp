@@ -1,8 +1,11 @@
 #include "api/registry/pod_strategy.h"
 
 #include "api/codec/parts.h"
+#include "api/defaulting/pod_spec.h"
 #include "api/kinds/pod_rest.h"
 #include "api/kinds/workloads/pod_annotations.h"
+#include "api/registry/strategy.h"
+#include "base/strings.h"
 
 #include <algorithm>
 
@@ -10,34 +13,8 @@ namespace maqueta::api::registering {
 namespace {
 
 using base::Json;
-
-// Returns null when a part of the way is absent.
-template <class J>
-J* descend(J& tree, std::initializer_list<const char*> way) {
-    J* place = &tree;
-    for (const char* name : way) {
-        const auto found = place->find(name);
-        if (found == place->end()) return nullptr;
-        place = &*found;
-    }
-    return place;
-}
-
-template <class J>
-J* podSpecOf(Kind kind, J& tree) {
-    switch (kind) {
-    case Kind::Pod: return descend(tree, {"spec"});
-    case Kind::PodTemplate: return descend(tree, {"template", "spec"});
-    case Kind::CronJob: return descend(tree, {"spec", "jobTemplate", "spec", "template", "spec"});
-    case Kind::ReplicationController:
-    case Kind::ReplicaSet:
-    case Kind::Deployment:
-    case Kind::StatefulSet:
-    case Kind::DaemonSet:
-    case Kind::Job: return descend(tree, {"spec", "template", "spec"});
-    default: return nullptr;
-    }
-}
+using defaulting::descend;
+using defaulting::podSpecOf;
 
 std::vector<Json*> entriesOf(Json* owner, std::initializer_list<const char*> lists) {
     std::vector<Json*> all;
@@ -105,7 +82,7 @@ bool dropImageVolumes(Json& spec) {
     if (!any) return false;
     for (Json* container : containerTreesOf(spec))
         dropEntries(*container, "volumeMounts", [&](const Json& mount) {
-            return std::find(gone.begin(), gone.end(), codec::textAt(mount, "name")) != gone.end();
+            return base::isAmong(codec::textAt(mount, "name"), gone);
         });
     return true;
 }
@@ -154,21 +131,19 @@ void completeAffinity(Pod& pod, Json* tree) {
     if (shared.is_null()) return;
     Json affinity = shared;
     if (!mergeLabelKeys(affinity, pod.meta.labels)) return;
-    Json rest = pod.spec->rest->value;
-    rest["affinity"] = std::move(affinity);
-    pod.spec.write().rest = base::shareJson(std::move(rest));
+    setPart(pod.spec.write().rest, "affinity", affinity);
     if (tree) mergeLabelKeys((*tree)["spec"]["affinity"], pod.meta.labels);
 }
 
 const Json& appArmorOf(const base::JsonRef& owner) {
-    return codec::at(codec::at(codec::valueOf(owner), "securityContext"), "appArmorProfile");
+    return codec::at(codec::valueOf(owner), "securityContext", "appArmorProfile");
 }
 
 // An annotation and a field say the same of a container's AppArmor profile, for the kubelets that
 // know only one of them.
 void completeAppArmor(Pod& pod) {
     const sim::Cow<PodSpec> given = pod.spec;
-    if (codec::textAt(codec::at(codec::valueOf(given->rest), "os"), "name") == "windows") return;
+    if (codec::textAt(codec::valueOf(given->rest), "os", "name") == "windows") return;
     const Json& ofPod = appArmorOf(given->rest);
     for (const auto list : {&PodSpec::initContainers, &PodSpec::containers})
         for (std::size_t i = 0; i < ((*given).*list).size(); ++i) {

@@ -15,7 +15,7 @@ base::Result<ObjectRef> readKept(const base::Json& json) {
 
 Outcome readNew(Kind kind, const base::Json& json) {
     auto body = codec::readBody(json, {.expected = kind});
-    if (!body) return registering::refuse(400, "BadRequest", body.error().message);
+    if (!body) return badRequest(body.error().message);
     applyDefaults(kind, body->tree);
     ObjectRef object = codec::fromTree(kind, body->tree);
     if (info(kind).namespaced && object->meta.ns.empty()) {

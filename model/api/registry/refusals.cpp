@@ -1,15 +1,18 @@
 #include "api/registry/refusals.h"
 
 #include "api/kinds/kept.h"
+#include "base/strings.h"
 
 namespace maqueta::api::registering {
 
 Failure refuse(int code, std::string_view reason, const std::string& message) {
-    Failure failure;
-    failure.code = code;
-    failure.reason = reason;
-    failure.message = message;
-    return failure;
+    return {code, reason, message, {}};
+}
+
+base::JsonRef ResourceName::detailsOf(std::string_view name) const {
+    base::Json details{{"name", name}, {"kind", plural}};
+    if (!group.empty()) details["group"] = group;
+    return base::shareJson(std::move(details));
 }
 
 ResourceName resourceOf(const Object& object) {
@@ -22,15 +25,21 @@ ResourceName resourceOf(const Object& object) {
             slash == std::string::npos ? std::string() : apiVersion.substr(0, slash)};
 }
 
+Failure refuseConflict(const ResourceName& resource, const Text& name, const std::string& why) {
+    return {409, "Conflict",
+            "Operation cannot be fulfilled on " + resource.qualified() + " \"" + name +
+                "\": " + why,
+            resource.detailsOf(name)};
+}
+
 Failure refuseConflict(const Object& object, const std::string& why) {
-    const ResourceName resource = resourceOf(object);
-    Failure failure = refuse(409, "Conflict",
-                             "Operation cannot be fulfilled on " + resource.qualified() + " \"" +
-                                 object.meta.name + "\": " + why);
-    base::Json details = {{"name", object.meta.name.view()}, {"kind", resource.plural}};
-    if (!resource.group.empty()) details["group"] = resource.group;
-    failure.details = base::shareJson(std::move(details));
-    return failure;
+    return refuseConflict(resourceOf(object), object.meta.name, why);
+}
+
+Failure refuseUndecodable(const codec::Body& body, const std::string& why) {
+    return badRequest(body.kindName + " in version \"" +
+                      std::string(base::split(body.apiVersion, '/').back()) +
+                      "\" cannot be handled as a " + body.kindName + ": " + why);
 }
 
 Failure refuseModified(const Object& object) {
@@ -39,8 +48,7 @@ Failure refuseModified(const Object& object) {
 }
 
 Failure refuseOtherKind(std::string_view apiVersion, std::string_view kind) {
-    return refuse(400, "BadRequest",
-                  "the kind of the provided object (" + std::string(kind) + " in version \"" +
+    return badRequest("the kind of the provided object (" + std::string(kind) + " in version \"" +
                       std::string(apiVersion) + "\") does not match the URL");
 }
 
@@ -58,14 +66,8 @@ Failure refuseInvalid(const Object& object, const FieldErrors& errors) {
 Failure forbid(const Object& object, const std::string& why) {
     const ResourceName resource = resourceOf(object);
     const Text& name = object.meta.name.empty() ? object.meta.generateName : object.meta.name;
-    Failure failure;
-    failure.code = 403;
-    failure.reason = "Forbidden";
-    failure.message = resource.qualified() + " \"" + name + "\" is forbidden: " + why;
-    base::Json details{{"name", name.view()}, {"kind", resource.plural}};
-    if (!resource.group.empty()) details["group"] = resource.group;
-    failure.details = base::shareJson(std::move(details));
-    return failure;
+    return {403, "Forbidden", resource.qualified() + " \"" + name + "\" is forbidden: " + why,
+            resource.detailsOf(name)};
 }
 
 } // namespace maqueta::api::registering

@@ -5,6 +5,7 @@
 #include "api/digest.h"
 #include "api/names.h"
 #include "api/validation/name_rules.h"
+#include "base/strings.h"
 
 #include <algorithm>
 #include <array>
@@ -22,22 +23,6 @@ const T& as(const Object& object) {
 template <class T>
 T& as(Object& object) {
     return static_cast<T&>(object);
-}
-
-const Json& partOf(const base::JsonRef& rest, const char* part) {
-    static const Json absent;
-    return rest ? codec::at(rest->value, part) : absent;
-}
-
-// Puts another status into the part of the object that stays JSON; null takes it out.
-void setPart(base::JsonRef& rest, const char* part, const Json& value) {
-    if (partOf(rest, part) == value) return;
-    Json tree = rest ? rest->value : Json::object();
-    if (value.is_null())
-        tree.erase(part);
-    else
-        tree[part] = value;
-    rest = tree.empty() ? base::JsonRef() : base::shareJson(std::move(tree));
 }
 
 bool sameTree(const base::JsonRef& a, const base::JsonRef& b) {
@@ -134,8 +119,7 @@ void prepare(Namespace& ns) {
     ns.meta.labels.set("kubernetes.io/metadata.name",
                        ns.meta.name); // The name may have been generated.
     const auto& finalizers = *ns.specFinalizers;
-    if (std::find(finalizers.begin(), finalizers.end(), names::finalizerKubernetes) ==
-        finalizers.end())
+    if (!base::isAmong(names::finalizerKubernetes, finalizers))
         ns.specFinalizers.write().emplace_back(names::finalizerKubernetes);
 }
 
@@ -236,6 +220,20 @@ void countTemplateAgain(const Object& before, Object& now) {
 }
 
 } // namespace
+
+const Json& partOf(const base::JsonRef& rest, const char* part) {
+    return codec::at(codec::valueOf(rest), part);
+}
+
+void setPart(base::JsonRef& rest, const char* part, const Json& value) {
+    if (partOf(rest, part) == value) return;
+    Json tree = rest ? rest->value : Json::object();
+    if (value.is_null())
+        tree.erase(part);
+    else
+        tree[part] = value;
+    rest = tree.empty() ? base::JsonRef() : base::shareJson(std::move(tree));
+}
 
 void prepareNew(Object& object) {
     object.meta.deletionTime.reset();

@@ -6,6 +6,10 @@
 
 namespace maqueta::api::registering {
 
+// One field of the part of an object that stays JSON. Null stands for an absent one.
+const base::Json& partOf(const base::JsonRef& rest, const char* part);
+void setPart(base::JsonRef& rest, const char* part, const base::Json& value);
+
 // Resets what a client may not set on create, and counts generation 1 where generations are
 // counted.
 void prepareNew(Object& object);

@@ -23,11 +23,7 @@ namespace {
 using base::Json;
 
 Failure refuseBinding(const Object& pod, const std::string& why) {
-    Failure failure =
-        refuse(409, "Conflict",
-               "Operation cannot be fulfilled on pods/binding \"" + pod.meta.name + "\": " + why);
-    failure.details = base::shareJson({{"name", pod.meta.name.view()}, {"kind", "pods/binding"}});
-    return failure;
+    return refuseConflict({"pods/binding", ""}, pod.meta.name, why);
 }
 
 bool scales(Kind kind) {
@@ -38,23 +34,13 @@ bool scales(Kind kind) {
 // A custom object may lack its replicas. A patch of its Scale must then bring them.
 constexpr std::int32_t noReplicas = INT32_MIN;
 
-struct Scale {
-    std::int32_t wanted = 0;
-    std::int32_t have = 0;
-    std::string selector;
-};
-
-Scale scaleIn(const Object& object, const Json* customVersion) {
-    if (customVersion) {
-        const custom::ScaleFields fields = custom::readScale(object, *customVersion);
-        return {fields.wanted.value_or(noReplicas), fields.have, fields.selector};
-    }
+custom::ScaleFields scaleIn(const Object& object, const Json* customVersion) {
+    if (customVersion) return custom::readScale(object, *customVersion);
     if (const auto* d = objectCast<Deployment>(&object))
         return {d->replicas, d->status.replicas, d->selector.text()};
     if (const auto* r = objectCast<ReplicaSet>(&object))
         return {r->replicas, r->status.replicas, r->selector.text()};
-    static const Json nothing;
-    const Json& rest = object.rest ? object.rest->value : nothing;
+    const Json& rest = codec::valueOf(object.rest);
     const Json& spec = codec::at(rest, "spec");
     return {codec::int32At(spec, "replicas", 1),
             codec::int32At(codec::at(rest, "status"), "replicas"),
@@ -97,7 +83,7 @@ Outcome scaleCustom(const RequestContext& context, const Versioned& current,
 // The managers of the replicas are those of the object itself.
 Outcome applyScale(const RequestContext& context, const Versioned& current, const Json& scale) {
     Json wish = Json::object();
-    if (const Json& replicas = codec::at(codec::at(scale, "spec"), "replicas"); !replicas.is_null())
+    if (const Json& replicas = codec::at(scale, "spec", "replicas"); !replicas.is_null())
         wish["spec"]["replicas"] = replicas;
     const ownership::Writer writer =
         writerOf(context, current->kind, apiVersionOf(*current.object), Subresource::Scale);
@@ -105,22 +91,20 @@ Outcome applyScale(const RequestContext& context, const Versioned& current, cons
     if (const auto* failure = std::get_if<Failure>(&made)) return *failure;
     const Json& after = std::get<Json>(made);
     Json body = scale;
-    body["spec"] = {{"replicas", codec::at(codec::at(after, "spec"), "replicas")}};
+    body["spec"] = {{"replicas", codec::at(after, "spec", "replicas")}};
     const Outcome scaled = prepareScale(context, current, body);
     if (!scaled) return scaled.failure();
     const base::Ref<Object> now = scaled.object()->copy();
-    ownership::setManagers(*now, codec::at(codec::at(after, "metadata"), "managedFields"));
+    ownership::setManagers(*now, codec::at(after, "metadata", "managedFields"));
     return ObjectRef(now);
 }
 
 } // namespace
 
 std::variant<Text, Failure> bindingTarget(const RequestContext& context, const Json& body) {
-    const Text name = codec::textAt(codec::at(body, "metadata"), "name");
-    if (!name.empty() && !context.name.empty() && name != context.name)
-        return refuse(400, "BadRequest",
-                      "the name of the object (" + name + ") does not match the name on the URL (" +
-                          context.name + ")");
+    const Text name = codec::textAt(body, "metadata", "name");
+    if (!name.empty())
+        if (auto failure = checkName(context, name)) return *failure;
     const Json& target = codec::at(body, "target");
     const Text kind = codec::textAt(target, "kind");
     if (!kind.empty() && kind != "Node")
@@ -160,7 +144,7 @@ Json scaleOf(const Versioned& object, const Json* customVersion) {
     if (customVersion ? !custom::hasSubresource(*customVersion, Subresource::Scale)
                       : !scales(object->kind))
         return {};
-    const Scale scale = scaleIn(*object.object, customVersion);
+    const custom::ScaleFields scale = scaleIn(*object.object, customVersion);
     Json meta = Json::object();
     meta["name"] = object->meta.name.view();
     if (!object->meta.ns.empty()) meta["namespace"] = object->meta.ns.view();
@@ -168,7 +152,7 @@ Json scaleOf(const Versioned& object, const Json* customVersion) {
     meta["resourceVersion"] = std::to_string(object.resourceVersion);
     meta["creationTimestamp"] = sim::rfc3339(object->meta.creationTime);
     Json spec = Json::object();
-    if (scale.wanted != 0) spec["replicas"] = scale.wanted;
+    if (scale.wanted != 0) spec["replicas"] = scale.wanted.value_or(noReplicas);
     Json status = {{"replicas", scale.have}};
     if (!scale.selector.empty()) status["selector"] = scale.selector;
     return {{"kind", "Scale"},
@@ -180,8 +164,8 @@ Json scaleOf(const Versioned& object, const Json* customVersion) {
 
 Outcome prepareScale(const RequestContext& context, const Versioned& current, const Json& body) {
     if (const Text kind = codec::textAt(body, "kind"); !kind.empty() && kind != "Scale")
-        return refuse(400, "BadRequest",
-                      kind + " in version \"v1\" cannot be handled as a Scale: converting (v1." +
+        return badRequest(kind +
+                          " in version \"v1\" cannot be handled as a Scale: converting (v1." +
                           kind + ") to (autoscaling.Scale): unknown conversion");
     const Json& meta = codec::at(body, "metadata");
     const Text name = codec::textAt(meta, "name");
@@ -195,13 +179,12 @@ Outcome prepareScale(const RequestContext& context, const Versioned& current, co
         return refuseModified(*current.object);
     if (context.resourceVersion != 0 && context.resourceVersion != current.resourceVersion)
         return refuseModified(*current.object);
-    const Json& wanted = codec::at(codec::at(body, "spec"), "replicas");
+    const Json& wanted = codec::at(body, "spec", "replicas");
     if (!wanted.is_null() && (!wanted.is_number_integer() || wanted > INT32_MAX))
-        return refuse(
-            400, "BadRequest",
+        return badRequest(
             "Scale in version \"v1\" cannot be handled as a Scale: json: cannot unmarshal " +
-                std::string(wanted.is_number() ? "number " + wanted.dump() : "string") +
-                " into Go struct field ScaleSpec.spec.replicas of type int32");
+            std::string(wanted.is_number() ? "number " + wanted.dump() : "string") +
+            " into Go struct field ScaleSpec.spec.replicas of type int32");
     const std::int64_t replicas = wanted.is_null() ? 0 : wanted.get<std::int64_t>();
     if (current->kind == Kind::Other) return scaleCustom(context, current, replicas);
     if (replicas < 0) return refuseScale(current->meta.name, replicas);

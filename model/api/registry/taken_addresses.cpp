@@ -17,8 +17,7 @@ void TakenAddresses::count(const Object& service, int change) {
     const auto countIn = [change](auto& counts, const auto& key) {
         if ((counts.write(key) += change) == 0) counts.erase(key);
     };
-    if (service.rest)
-        countIn(addresses_, codec::textAt(codec::at(service.rest->value, "spec"), "clusterIP"));
+    if (service.rest) countIn(addresses_, codec::textAt(service.rest->value, "spec", "clusterIP"));
     for (const std::int64_t port : nodePortsOf(service)) countIn(nodePorts_, port);
 }
 

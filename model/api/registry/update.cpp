@@ -19,8 +19,7 @@
 #include "api/schema/tree.h"
 #include "api/validation/name_rules.h"
 #include "api/validation/validation.h"
-
-#include <charconv>
+#include "base/strings.h"
 
 namespace maqueta::api {
 
@@ -32,12 +31,9 @@ using base::Json;
 
 // The resourceVersion that a JSON body builds on; 0 = any.
 std::variant<std::int64_t, Failure> versionIn(const Json& tree) {
-    const Text text = codec::textAt(codec::at(tree, "metadata"), "resourceVersion");
-    std::int64_t version = 0;
-    if (text.empty()) return version;
-    const std::string_view view = text;
-    const auto parsed = std::from_chars(view.data(), view.data() + view.size(), version);
-    if (parsed.ec == std::errc() && parsed.ptr == view.data() + view.size() && version >= 0)
+    const Text text = codec::textAt(tree, "metadata", "resourceVersion");
+    if (text.empty()) return 0;
+    if (const std::int64_t version = base::wholeNumber(text).value_or(-1); version >= 0)
         return version;
     return refuse(500, "", "strconv.ParseUint: parsing \"" + text + "\": invalid syntax");
 }
@@ -102,7 +98,7 @@ Outcome settle(const RequestContext& context, const Versioned& current, base::Re
 // strategy.go, dropNonEphemeralContainerUpdates).
 Json withEphemeralContainers(Json stored, const Json& body) {
     const auto take = [&](const char* part, const char* field) {
-        if (const Json& value = codec::at(codec::at(body, part), field); value.is_null())
+        if (const Json& value = codec::at(body, part, field); value.is_null())
             stored[part].erase(field);
         else
             stored[part][field] = value;
@@ -154,7 +150,7 @@ std::string conversionError(const std::string& error) {
     if (found == "number") found = "int64";
     if (type.starts_with("[]")) return "cannot restore slice from " + found;
     if (type.starts_with("map[")) return "cannot restore map from " + found;
-    if (type.find('.') != std::string::npos) return "cannot restore struct from: " + found;
+    if (base::contains(type, '.')) return "cannot restore struct from: " + found;
     if (found == "int64" && type == "string") return "cannot convert int64 to string";
     return "unrecognized type: " + type;
 }

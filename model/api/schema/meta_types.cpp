@@ -17,14 +17,25 @@ constexpr TypeLine metaLines[] = {
     {"ManagedFieldsEntry",
      "manager? string, operation? string:ManagedFieldsOperationType, apiVersion? string, "
      "time? *Time, fieldsType#6? string, fieldsV1? *any, subresource? string"},
-    {"Condition", "type string, status string:ConditionStatus, observedGeneration? int64, "
-                  "lastTransitionTime Time, reason string, message string"},
+    {"Condition",
+     "type string, status string:ConditionStatus, observedGeneration? int64, "
+     "lastTransitionTime Time, reason string, message string",
+     R"(type: unique qualifiedName
+        status: {False|True|Unknown}
+        observedGeneration: 0.. "must be greater than or equal to zero"
+        lastTransitionTime: required "must be set"
+        reason: required "must be set" then checkConditionReason maxLength=1024
+        message: maxLength=32768)"},
     {"OwnerReference",
      "apiVersion#5 string, kind#1 string, name#3 string, uid string:UID, controller#6? *bool, "
      "blockOwnerDeletion? *bool"},
-    {"LabelSelector", "matchLabels? map:string, matchExpressions? []LabelSelectorRequirement"},
+    {"LabelSelector", "matchLabels? map:string, matchExpressions? []LabelSelectorRequirement",
+     R"(matchLabels?: checkLabelMap
+        matchExpressions[]: checkRequirement nested)"},
     {"LabelSelectorRequirement",
-     "key string, operator string:LabelSelectorOperator, values? []string"},
+     "key string, operator string:LabelSelectorOperator, values? []string",
+     R"(key: qualifiedName
+        values[]: labelValue)"},
 };
 
 } // namespace

@@ -1,13 +1,15 @@
 #include "api/schema/schema.h"
 
 #include "api/schema/types.h"
+#include "base/strings.h"
 
 #include <algorithm>
 #include <array>
 #include <cassert>
-#include <charconv>
 #include <deque>
 #include <map>
+#include <tuple>
+#include <utility>
 
 namespace maqueta::api::schema {
 namespace {
@@ -37,12 +39,6 @@ void nameStruct(Struct& record, std::string_view key) {
     record.name = key.substr(key.find_first_of("./") + 1);
 }
 
-std::string_view trimmed(std::string_view text) {
-    while (!text.empty() && text.front() == ' ') text.remove_prefix(1);
-    while (!text.empty() && text.back() == ' ') text.remove_suffix(1);
-    return text;
-}
-
 bool takePrefix(std::string_view& text, std::string_view prefix) {
     if (!text.starts_with(prefix)) return false;
     text.remove_prefix(prefix.size());
@@ -65,7 +61,13 @@ public:
         for (Struct& record : structs_)
             std::sort(record.fields.begin(), record.fields.end(),
                       [](const Field& a, const Field& b) { return a.name < b.name; });
+        for (const auto& group : lines)
+            for (const TypeLine& line : group) {
+                Struct& record = *byName_.at(line.name);
+                record.rules = readRules(record, line.rules, byName_);
+            }
     }
+    const std::deque<Struct>& all() const { return structs_; }
     const Struct* find(std::string_view name) const {
         const auto at = byName_.find(name);
         return at == byName_.end() ? nullptr : at->second;
@@ -74,26 +76,17 @@ public:
 private:
     // "#7" or "#2.7" behind a name.
     static void readNumber(std::string_view& name, std::uint8_t& outer, std::uint8_t& number) {
-        const std::size_t mark = name.find('#');
-        if (mark == std::string_view::npos) return;
-        const std::string_view text = name.substr(mark + 1);
-        name = name.substr(0, mark);
-        const std::size_t dot = text.find('.');
-        outer = dot == std::string_view::npos ? 0 : toNumber(text.substr(0, dot));
-        number = toNumber(dot == std::string_view::npos ? text : text.substr(dot + 1));
-    }
-    static std::uint8_t toNumber(std::string_view text) {
-        std::uint8_t number = 0;
-        std::from_chars(text.data(), text.data() + text.size(), number);
-        return number;
+        const auto [bare, numbers] = base::cut(name, '#');
+        name = bare;
+        if (!numbers.empty()) number = 0;
+        for (const std::string_view digits : base::wordsOf(numbers, "."))
+            outer = std::exchange(number, base::wholeNumber<std::uint8_t>(digits).value_or(0));
     }
 
     void readFields(Struct& record, std::string_view fields) {
         std::uint8_t last = 0;
-        while (!fields.empty()) {
-            const std::size_t comma = fields.find(',');
-            const std::string_view one = trimmed(fields.substr(0, comma));
-            fields = comma == std::string_view::npos ? "" : fields.substr(comma + 1);
+        for (const std::string_view padded : base::wordsOf(fields, ",")) {
+            const std::string_view one = base::trimmed(padded);
             if (one.front() == '+') {
                 // Structs are written before those that take them over.
                 std::string_view name = one.substr(1);
@@ -113,9 +106,7 @@ private:
 
     Field readField(std::string_view text, std::uint8_t last) const {
         Field field;
-        const std::size_t space = text.find(' ');
-        std::string_view name = text.substr(0, space);
-        std::string_view type = trimmed(text.substr(space));
+        auto [name, type] = base::cut(text, ' ');
         field.omitEmpty = name.ends_with('?');
         if (field.omitEmpty) name.remove_suffix(1);
         field.number = static_cast<std::uint8_t>(last + 1);
@@ -129,10 +120,7 @@ private:
             field.retainKeys = true;
             type.remove_suffix(1);
         }
-        if (const std::size_t at = type.find('@'); at != std::string_view::npos) {
-            field.mergeKey = type.substr(at + 1);
-            type = type.substr(0, at);
-        }
+        std::tie(type, field.mergeKey) = base::cut(type, '@');
         if (takePrefix(type, "*"))
             field.shape = Shape::Pointer;
         else if (takePrefix(type, "[]"))
@@ -159,7 +147,7 @@ private:
         if (colon != std::string_view::npos) {
             const std::string_view own = type.substr(colon + 1);
             // Most packages of the API are imported as v1.
-            const bool named = own.find('.') != std::string_view::npos;
+            const bool named = base::contains(own, '.');
             field.elementType = named ? "" : own == "UID" ? "types." : "v1.";
             field.elementType += own;
         }
@@ -185,6 +173,10 @@ const Field* Struct::find(std::string_view field) const {
     const auto at = std::lower_bound(fields.begin(), fields.end(), field,
                                      [](const Field& f, std::string_view n) { return f.name < n; });
     return at != fields.end() && at->name == field ? &*at : nullptr;
+}
+
+const std::deque<Struct>& allStructs() {
+    return table().all();
 }
 
 const Struct* structOf(Kind kind) {

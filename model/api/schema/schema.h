@@ -8,8 +8,10 @@
 #pragma once
 
 #include "api/kind.h"
+#include "api/schema/rules.h"
 
 #include <cstdint>
+#include <deque>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -58,9 +60,11 @@ struct Struct {
     std::string name;
     std::string package = "v1"; // as Go's errors name it
     std::vector<Field> fields;  // in order of name
+    std::vector<Rule> rules;
     const Field* find(std::string_view field) const;
 };
 
+const std::deque<Struct>& allStructs();
 // Of every built-in kind; nullptr for custom resources.
 const Struct* structOf(Kind kind);
 // "PodSpec", "rbac/Subject": as types.h names it; must exist.

@@ -2,6 +2,7 @@
 
 #include "api/schema/times.h"
 #include "base/quantity.h"
+#include "base/strings.h"
 
 #include <limits>
 #include <optional>
@@ -13,7 +14,7 @@ using base::Json;
 
 // Names the first part of Go's layout that a time does not have, and the text from there on.
 std::string misfitOfTime(std::string_view text, bool micro) {
-    const auto isDigit = [](char c) { return c >= '0' && c <= '9'; };
+    using base::isDigit;
     const auto misfit = [&](std::string_view part) {
         return "\"" + std::string(text) + "\" as \"" + std::string(part) + "\"";
     };
@@ -74,14 +75,10 @@ bool staysWhenEmpty(const Field& field, const Json& value) {
 // Where Go's decoder stops (encoding/base64, StdEncoding); nothing when the text is sound.
 std::optional<std::size_t> firstWrongBase64(std::string_view text) {
     const auto isSkipped = [](char c) { return c == '\n' || c == '\r'; };
-    const auto isDigit = [](char c) {
-        return (c >= 'A' && c <= 'Z') || (c >= 'a' && c <= 'z') || (c >= '0' && c <= '9') ||
-               c == '+' || c == '/';
-    };
     std::size_t digits = 0;
     for (std::size_t i = 0; i < text.size(); ++i) {
         if (isSkipped(text[i])) continue;
-        if (isDigit(text[i])) {
+        if (base::isLetter(text[i]) || base::contains("0123456789+/", text[i])) {
             ++digits;
             continue;
         }
@@ -336,10 +333,8 @@ bool printsEmpty(const Field& field) {
 template <class F>
 void forEachStruct(Json& value, const Field& field, F&& f) {
     if (field.leaf != Leaf::Struct) return;
-    if (value.is_array())
+    if (value.is_array() || field.shape == Shape::Map)
         for (Json& element : value) f(element, *field.record);
-    else if (field.shape == Shape::Map)
-        for (auto& element : value.items()) f(element.value(), *field.record);
     else if (value.is_object())
         f(value, *field.record);
 }
@@ -351,12 +346,12 @@ base::Result<Json> read(const Json& in, const Struct& type, std::vector<std::str
     Reader reader(unknown);
     if (!in.is_object()) {
         reader.mismatch(in, "value", type.package + "." + type.name);
-        return base::Error{reader.takeError(), {}, 0, 0};
+        return base::Error{reader.takeError()};
     }
     Json out = reader.readStruct(in, type);
     if (!reader.failed()) return out;
     if (wrongField) *wrongField = reader.wrongField();
-    return base::Error{reader.takeError(), {}, 0, 0};
+    return base::Error{reader.takeError()};
 }
 
 Json readWhatFits(const Json& in, const Struct& type) {

@@ -1,6 +1,6 @@
 // The table behind schema.h. One line a struct:
 //
-//     {"Name", "field type, field? type, ..."}
+//     {"Name", "field type, field? type, ...", R"(defaults and checks, as rules.h describes them)"}
 //
 // "?" = omitempty. A type is string, bool, int32, int64, double, bytes, Quantity, Time, MicroTime,
 // IntOrString, strings, any, a struct of this table, or "string:Policy" for a string type with a
@@ -27,6 +27,7 @@ namespace maqueta::api::schema {
 struct TypeLine {
     std::string_view name;
     std::string_view fields;
+    std::string_view rules = {};
 };
 std::span<const TypeLine> metaTypes();
 std::span<const TypeLine> podTypes();

@@ -1,28 +1,18 @@
 #include "api/validation/addresses.h"
 
 #include <algorithm>
-#include <charconv>
 
 namespace maqueta::api {
 namespace {
 
 using AddressBytes = std::vector<std::uint8_t>;
 
-std::optional<unsigned> wholeNumberIn(std::string_view text, int radix, unsigned most) {
-    unsigned number = 0;
-    const auto [end, error] =
-        std::from_chars(text.data(), text.data() + text.size(), number, radix);
-    if (error != std::errc() || end != text.data() + text.size() || number > most)
-        return std::nullopt;
-    return number;
-}
-
 bool appendDotted(AddressBytes& bytes, std::string_view text) {
-    const auto parts = splitAt(text, '.');
+    const auto parts = base::split(text, '.');
     for (const std::string_view part : parts) {
-        const auto number = wholeNumberIn(part, 10, 255);
+        const auto number = base::wholeNumber<std::uint8_t>(part);
         if (!number) return false;
-        bytes.push_back(static_cast<std::uint8_t>(*number));
+        bytes.push_back(*number);
     }
     return parts.size() == 4;
 }
@@ -30,11 +20,11 @@ bool appendDotted(AddressBytes& bytes, std::string_view text) {
 // Only the last group of an address may be written with dots.
 bool appendGroups(AddressBytes& bytes, std::string_view text, bool last) {
     if (text.empty()) return true;
-    const auto groups = splitAt(text, ':');
+    const auto groups = base::split(text, ':');
     for (const std::string_view& group : groups) {
-        if (last && &group == &groups.back() && group.find('.') != std::string_view::npos)
+        if (last && &group == &groups.back() && base::contains(group, '.'))
             return appendDotted(bytes, group);
-        const auto number = wholeNumberIn(group, 16, 0xffff);
+        const auto number = base::wholeNumber<std::uint16_t>(group, 16);
         if (!number) return false;
         bytes.push_back(static_cast<std::uint8_t>(*number >> 8));
         bytes.push_back(static_cast<std::uint8_t>(*number));
@@ -64,7 +54,7 @@ bool IpBlock::contains(const IpAddress& other) const {
 
 std::optional<IpAddress> parseIp(std::string_view text) {
     AddressBytes front, back;
-    if (text.find(':') == std::string_view::npos) {
+    if (!base::contains(text, ':')) {
         back = {255, 255};
         if (!appendDotted(back, text)) return std::nullopt;
     } else if (const std::size_t gap = text.find("::"); gap == std::string_view::npos) {
@@ -80,12 +70,12 @@ std::optional<IpAddress> parseIp(std::string_view text) {
 }
 
 std::optional<IpBlock> parseCidr(std::string_view text) {
-    const auto parts = splitAt(text, '/');
+    const auto parts = base::split(text, '/');
     if (parts.size() != 2) return std::nullopt;
-    const unsigned most = text.find(':') == std::string_view::npos ? 32 : 128;
+    const unsigned most = base::contains(text, ':') ? 128 : 32;
     const auto address = parseIp(parts[0]);
-    const auto bits = wholeNumberIn(parts[1], 10, most);
-    if (!address || !bits) return std::nullopt;
+    const auto bits = base::wholeNumber<unsigned>(parts[1]);
+    if (!address || !bits || *bits > most) return std::nullopt;
     return IpBlock{*address, static_cast<int>(*bits + 128 - most)};
 }
 

@@ -18,12 +18,9 @@ void Checks::invalidText(const Path& path, std::string_view value, const Complai
 }
 
 void Checks::notSupported(const Path& path, std::string value,
-                          std::initializer_list<std::string_view> supported) {
-    std::string detail = "supported values: ";
-    for (const std::string_view one : supported)
-        detail.append(one == *supported.begin() ? "" : ", ").append(goQuoted(one));
-    errors_.push_back(
-        {FieldError::Type::NotSupported, path.text(), std::move(value), std::move(detail)});
+                          const std::vector<std::string_view>& supported) {
+    errors_.push_back({FieldError::Type::NotSupported, path.text(), std::move(value),
+                       "supported values: " + joined(supported, ", ", goQuoted)});
 }
 
 void Checks::forbidden(const Path& path, std::string_view detail) {
@@ -33,10 +30,6 @@ void Checks::forbidden(const Path& path, std::string_view detail) {
 void Checks::duplicate(const Path& path, std::string value, std::string_view detail) {
     errors_.push_back(
         {FieldError::Type::Duplicate, path.text(), std::move(value), std::string(detail)});
-}
-
-void Checks::notFound(const Path& path, std::string_view value) {
-    errors_.push_back({FieldError::Type::NotFound, path.text(), goQuoted(value), {}});
 }
 
 void Checks::tooLong(const Path& path, std::size_t limit) {
@@ -59,12 +52,6 @@ void Checks::notNegative(const Path& path, std::int64_t value) {
     if (value < 0) invalidNumber(path, value, notNegativeDetail);
 }
 
-void checkTaintEffect(Checks& checks, const Path& path, std::string_view effect, bool mayBeEmpty) {
-    if (effect == "NoSchedule" || effect == "PreferNoSchedule" || effect == "NoExecute") return;
-    if (effect.empty() && !mayBeEmpty) return checks.required(path);
-    checks.notSupported(path, goQuoted(effect), {"NoSchedule", "PreferNoSchedule", "NoExecute"});
-}
-
 std::string goMap(const StringMap& map) {
     if (map.empty()) return "map[string]string(nil)";
     std::string text;
@@ -83,9 +70,7 @@ std::string goMap(const Json& map) {
 std::string goSelector(const Json& selector) {
     std::string expressions;
     for (const Json& one : codec::at(selector, "matchExpressions")) {
-        std::string values;
-        for (const Text& value : codec::textsAt(one, "values"))
-            values += (values.empty() ? "" : ", ") + goQuoted(value);
+        const std::string values = joined(codec::textsAt(one, "values"), ", ", goQuoted);
         if (!expressions.empty()) expressions += ", ";
         expressions += "v1.LabelSelectorRequirement{Key:" + goQuoted(codec::textAt(one, "key")) +
                        ", Operator:" + goQuoted(codec::textAt(one, "operator")) +
@@ -94,6 +79,13 @@ std::string goSelector(const Json& selector) {
     return "v1.LabelSelector{MatchLabels:" + goMap(codec::at(selector, "matchLabels")) +
            ", MatchExpressions:[]v1.LabelSelectorRequirement" +
            (expressions.empty() ? "(nil)" : "{" + expressions + "}") + "}";
+}
+
+std::string goTime(std::string text) {
+    text.pop_back();
+    if (base::contains(text, '.')) text.erase(text.find_last_not_of('0') + 1);
+    if (text.ends_with('.')) text.pop_back();
+    return text.replace(10, 1, " ") + " +0000 UTC";
 }
 
 std::string goShare(const Json& share) {

@@ -21,7 +21,12 @@ class Path {
 public:
     Path(const char* text) : text_(text) {}
     explicit Path(std::string text) : text_(std::move(text)) {}
-    Path child(std::string_view name) const { return Path(std::string(text_ + ".").append(name)); }
+    Path child(std::string_view name) const {
+        std::string text;
+        text.reserve(text_.size() + name.size() + 1);
+        text.append(text_).append(text_.empty() ? "" : ".").append(name);
+        return Path(std::move(text));
+    }
     Path index(std::size_t i) const { return Path(text_ + "[" + std::to_string(i) + "]"); }
     Path key(std::string_view name) const {
         return Path(std::string(text_ + "[").append(name).append("]"));
@@ -45,10 +50,9 @@ public:
     // One error for each complaint.
     void invalidText(const Path& path, std::string_view value, const Complaints& complaints);
     void notSupported(const Path& path, std::string value,
-                      std::initializer_list<std::string_view> supported);
+                      const std::vector<std::string_view>& supported);
     void forbidden(const Path& path, std::string_view detail);
     void duplicate(const Path& path, std::string value, std::string_view detail = {});
-    void notFound(const Path& path, std::string_view value);
     void tooLong(const Path& path, std::size_t limit);
     void tooMany(const Path& path, std::size_t count, std::size_t limit);
     void add(FieldErrors more);
@@ -60,10 +64,7 @@ public:
 
     bool any() const { return !errors_.empty(); }
     std::size_t count() const { return errors_.size(); }
-    const FieldErrors& errors() const { return errors_; }
     FieldErrors take() { return std::move(errors_); }
-    // Forgets the errors after the first n.
-    void truncate(std::size_t n) { errors_.resize(n); }
 
 private:
     FieldErrors errors_;
@@ -77,6 +78,10 @@ std::string goMap(const StringMap& map);
 std::string goMap(const Json& map);
 std::string goSelector(const Json& selector);
 std::string goShare(const Json& share);
+// From RFC 3339 to "2026-01-01 00:00:00 +0000 UTC".
+std::string goTime(std::string text);
+// How Go prints a nil pointer.
+constexpr const char* shownNull = "\"null\"";
 
 // Metadata (apimachinery/pkg/api/validation/objectmeta.go).
 void checkMeta(Checks& checks, Kind kind, const ObjectMeta& meta);
@@ -88,19 +93,7 @@ void checkOwnMetaUpdate(Checks& checks, Kind kind, const ObjectMeta& before, con
 void checkLabels(Checks& checks, const Path& path, const StringMap& labels);
 void checkAnnotations(Checks& checks, const Path& path, const StringMap& annotations);
 void checkFinalizerName(Checks& checks, const Path& path, std::string_view name);
-void checkTaintEffect(Checks& checks, const Path& path, std::string_view effect, bool mayBeEmpty);
-
-// A share is a number, or a percentage of at most a hundred.
-void checkShare(Checks& checks, const Path& path, const Json& share);
-std::int64_t shareAmount(const Json& share);
 // Returns why Go cannot read the text as JSON into a list or a struct of that type, or nothing.
 std::string jsonErrorOf(std::string_view text, std::string_view goType);
-
-// A selector of a spec, as JSON.
-void checkLabelSelector(Checks& checks, const Path& path, const Json& selector);
-
-// Some resources come only in whole numbers.
-void checkResourceAmount(Checks& checks, const Path& path, std::string_view name,
-                         const std::string& amount);
 
 } // namespace maqueta::api::validation

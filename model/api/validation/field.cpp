@@ -6,13 +6,12 @@
 
 namespace maqueta::api::validation {
 
-Field Field::operator[](const char* name) const {
-    return {*checks_, codec::at(*json_, name),
-            path_.text().empty() ? Path(name) : path_.child(name)};
+Field Field::operator[](std::string_view name) const {
+    return {*checks_, codec::at(*json_, name), path_.child(name)};
 }
 
-Field Field::key(const std::string& name) const {
-    return {*checks_, codec::at(*json_, name.c_str()), path_.key(name)};
+Field Field::key(std::string_view name) const {
+    return {*checks_, codec::at(*json_, name), path_.key(name)};
 }
 
 std::vector<Field> Field::items() const {
@@ -44,12 +43,14 @@ std::optional<base::Quantity> Field::amount() const {
     return read ? std::optional(*read) : std::nullopt;
 }
 
-bool Field::isOneOf(Names names) const {
-    return std::find(names.begin(), names.end(), text()) != names.end();
-}
-
 bool Field::has(std::string_view item) const {
     return json_->is_array() && std::find(json_->begin(), json_->end(), Json(item)) != json_->end();
+}
+
+int Field::countOf(Names children) const {
+    int count = 0;
+    for (const std::string_view name : children) count += !codec::at(*json_, name).is_null();
+    return count;
 }
 
 std::string Field::shown() const {
@@ -58,10 +59,8 @@ std::string Field::shown() const {
 }
 
 std::string Field::shownList(std::string_view type) const {
-    Complaints parts;
-    for (const Field& item : items()) parts.push_back(item.shown());
-    return std::string("[]").append(type) +
-           (parts.empty() ? "(nil)" : "{" + joined(parts, ", ") + "}");
+    const std::string parts = joined(items(), ", ", &Field::shown);
+    return std::string("[]").append(type) + (parts.empty() ? "(nil)" : "{" + parts + "}");
 }
 
 void Field::invalid(const Complaints& complaints) const {
@@ -81,6 +80,19 @@ bool Field::need(std::string_view detail) const {
     return !empty();
 }
 
+void Field::forbid(std::string_view detail) const {
+    if (*this) forbidden(detail);
+}
+
+void Field::unique(NameSet& seen) const {
+    if (!seen.insert(text()).second) duplicate();
+}
+
+bool Field::maxItems(std::size_t most) const {
+    if (size() > most) checks_->tooMany(path_, size(), most);
+    return size() <= most;
+}
+
 void Field::oneOf(Names supported) const {
     if (!isOneOf(supported)) unsupported(supported);
 }
@@ -90,15 +102,22 @@ void Field::keeps(const Field& old, std::string_view type) const {
         checks_->immutable(path_, type.empty() ? shown() : std::string(type) + "{}");
 }
 
+void Field::keepsPointer(const Field& old, std::string_view type) const {
+    if (*this)
+        keeps(old, type);
+    else if (old)
+        checks_->immutable(path_, shownNull);
+}
+
 void checkDomainName(const Field& name, int labels) {
     std::string_view text = name.text();
     if (labels == 2 && text.ends_with('.')) text.remove_suffix(1);
     const auto refuse = [&](std::string_view part, const Complaints& why) {
-        if (!why.empty()) name.checks().invalidText(name.path(), part, joined(why, ","));
+        if (!why.empty()) name.invalidText(part, joined(why, ","));
         return !why.empty();
     };
     if (refuse(text, dns1123SubdomainErrors(text))) return;
-    const auto parts = splitAt(text, '.');
+    const auto parts = base::split(text, '.');
     if (std::ssize(parts) < labels)
         refuse(text, {std::string("should be a domain with at least ") +
                       (labels == 2 ? "two" : "three") + " segments separated by dots"});
@@ -107,19 +126,17 @@ void checkDomainName(const Field& name, int labels) {
             if (refuse(part, dns1123LabelErrors(part))) return;
 }
 
+// The form of a controller's name: "example.com/controller".
 void checkDomainPrefixedPath(const Field& name) {
     if (!name.need()) return;
-    const std::string& text = name.text();
-    const std::size_t slash = text.find('/');
-    if (slash == std::string::npos || slash == 0 || slash + 1 == text.size())
+    const auto [host, path] = base::cut(name.text(), '/');
+    if (host.empty() || path.empty())
         return name.invalid("must be a domain-prefixed path (such as \"acme.io/foo\")");
-    const std::string host = text.substr(0, slash), path = text.substr(slash + 1);
-    name.checks().invalidText(name.path(), host, dns1123SubdomainErrors(host));
-    if (lowerCase(path).find_first_not_of(
+    name.invalidText(host, dns1123SubdomainErrors(host));
+    if (base::lowerCase(path).find_first_not_of(
             "abcdefghijklmnopqrstuvwxyz0123456789/-._~%!$&'()*+,;=:") != std::string::npos)
-        name.checks().invalidText(name.path(), path,
-                                  "Invalid path (regex used for validation is "
-                                  "'[A-Za-z0-9/\\-._~%!$&'()*+,;=:]+')");
+        name.invalidText(path, "Invalid path (regex used for validation is "
+                               "'[A-Za-z0-9/\\-._~%!$&'()*+,;=:]+')");
 }
 
 } // namespace maqueta::api::validation

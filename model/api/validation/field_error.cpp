@@ -1,5 +1,7 @@
 #include "api/validation/field_error.h"
 
+#include "api/validation/name_rules.h"
+
 #include <set>
 
 namespace maqueta::api {
@@ -47,15 +49,13 @@ std::string FieldError::body() const {
 
 Failure invalidObject(const KindInfo& kind, std::string_view name, const FieldErrors& errors) {
     std::set<std::string> texts;
-    std::string list;
+    Complaints list;
     base::Json causes = base::Json::array();
     for (const FieldError& error : errors) {
-        if (const auto [text, isNew] = texts.insert(error.text()); isNew)
-            list.append(list.empty() ? "" : ", ").append(*text);
+        if (const auto [text, isNew] = texts.insert(error.text()); isNew) list.push_back(*text);
         causes.push_back(
             {{"reason", error.reason()}, {"message", error.body()}, {"field", error.path}});
     }
-    if (texts.size() > 1) list = "[" + list + "]";
 
     base::Json details = base::Json::object();
     if (!name.empty()) details["name"] = name;
@@ -63,12 +63,9 @@ Failure invalidObject(const KindInfo& kind, std::string_view name, const FieldEr
     if (!kind.name.empty()) details["kind"] = kind.name;
     details["causes"] = std::move(causes);
 
-    Failure failure;
-    failure.code = 422;
-    failure.reason = "Invalid";
-    failure.message = kind.qualifiedName() + " \"" + std::string(name) + "\" is invalid: " + list;
-    failure.details = base::shareJson(std::move(details));
-    return failure;
+    return {422, "Invalid",
+            kind.qualifiedName() + " \"" + std::string(name) + "\" is invalid: " + aggregated(list),
+            base::shareJson(std::move(details))};
 }
 
 base::Json statusJson(const Failure& failure) {

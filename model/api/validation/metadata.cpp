@@ -9,13 +9,13 @@ namespace {
 constexpr std::size_t annotationBytes = 256 * 1024;
 
 // What a name may look like differs from kind to kind (pkg/apis/*/validation, NameIs...).
-enum class NameRule : std::uint8_t { Subdomain, Label, Label1035, PathSegment };
+using NameRule = Complaints (*)(std::string_view);
 
 NameRule ruleOf(Kind kind) {
     switch (kind) {
     case Kind::Namespace:
-    case Kind::StatefulSet: return NameRule::Label;
-    case Kind::Service: return NameRule::Label1035;
+    case Kind::StatefulSet: return dns1123LabelErrors;
+    case Kind::Service: return dns1035LabelErrors;
     case Kind::Role:
     case Kind::RoleBinding:
     case Kind::ClusterRole:
@@ -24,35 +24,21 @@ NameRule ruleOf(Kind kind) {
     case Kind::CertificateSigningRequest:
     case Kind::Event:
     case Kind::PodDisruptionBudget:
-    case Kind::Other: return NameRule::PathSegment;
-    default: return NameRule::Subdomain;
+    case Kind::Other: return pathSegmentErrors;
+    default: return dns1123SubdomainErrors;
     }
-}
-
-Complaints nameErrors(NameRule rule, std::string_view name) {
-    switch (rule) {
-    case NameRule::Subdomain: return dns1123SubdomainErrors(name);
-    case NameRule::Label: return dns1123LabelErrors(name);
-    case NameRule::Label1035: return dns1035LabelErrors(name);
-    case NameRule::PathSegment: break;
-    }
-    return pathSegmentErrors(name);
 }
 
 void checkNames(Checks& checks, NameRule rule, const ObjectMeta& meta) {
     if (!meta.generateName.empty()) {
-        const std::string_view prefix = meta.generateName;
-        // The dash at the end will stand before the suffix.
-        std::string masked(prefix);
-        if (rule == NameRule::PathSegment)
-            masked += 'a';
-        else if (masked.size() > 1 && masked.back() == '-')
-            masked.replace(masked.size() - 2, 2, "a");
-        checks.invalidText("metadata.generateName", prefix, nameErrors(rule, masked));
+        const std::string prefix = meta.generateName.str();
+        const std::string masked =
+            rule == pathSegmentErrors ? prefix + 'a' : maskTrailingDash(prefix);
+        checks.invalidText("metadata.generateName", prefix, rule(masked));
     }
     if (meta.name.empty())
         checks.required("metadata.name", "name or generateName is required");
-    else if (const Complaints wrong = nameErrors(rule, meta.name); !wrong.empty())
+    else if (const Complaints wrong = rule(meta.name); !wrong.empty())
         checks.invalidText("metadata.name", meta.name, wrong);
 }
 
@@ -71,7 +57,7 @@ void checkOwners(Checks& checks, const std::vector<OwnerReference>& owners) {
     const Path path("metadata.ownerReferences");
     const OwnerReference* controller = nullptr;
     for (const OwnerReference& owner : owners) {
-        const auto parts = splitAt(owner.apiVersion, '/');
+        const auto parts = base::split(owner.apiVersion, '/');
         if (parts.size() > 2 || parts.back().empty())
             checks.invalidText(path.child("apiVersion"), owner.apiVersion,
                                "version must not be empty");
@@ -97,19 +83,17 @@ void checkOwners(Checks& checks, const std::vector<OwnerReference>& owners) {
 }
 
 void checkFinalizers(Checks& checks, const ObjectMeta& meta) {
-    Complaints shown;
-    for (const Text& name : *meta.finalizers) {
+    for (const Text& name : *meta.finalizers)
         checks.invalidText("metadata.finalizers", name, qualifiedNameErrors(name));
-        shown.push_back(goQuoted(name));
-    }
     if (meta.hasFinalizer("orphan") && meta.hasFinalizer("foregroundDeletion"))
-        checks.invalid("metadata.finalizers", "[]string{" + joined(shown, ", ") + "}",
+        checks.invalid("metadata.finalizers",
+                       "[]string{" + joined(*meta.finalizers, ", ", goQuoted) + "}",
                        "finalizer orphan and foregroundDeletion cannot be both set");
 }
 
 void checkFinalizerDomain(Checks& checks, const Path& path, std::string_view name) {
     const bool standard = name == "kubernetes" || name == "orphan" || name == "foregroundDeletion";
-    if (name.find('/') == std::string_view::npos && !standard)
+    if (!base::contains(name, '/') && !standard)
         checks.invalidText(path, name,
                            "name is neither a standard finalizer name nor is it fully qualified");
 }
@@ -136,15 +120,6 @@ void checkMarks(Checks& checks, const ObjectMeta& meta, const ObjectMeta& checke
         checkOwners(checks, *meta.owners);
 }
 
-std::string goTime(const std::optional<sim::Time>& time) {
-    if (!time) return "null";
-    // 2030-01-01T00:00:00Z -> 2030-01-01 00:00:00 +0000 UTC
-    std::string text = sim::rfc3339(*time);
-    text.replace(10, 1, " ");
-    text.pop_back();
-    return text + " +0000 UTC";
-}
-
 } // namespace
 
 void checkFinalizerName(Checks& checks, const Path& path, std::string_view name) {
@@ -154,10 +129,8 @@ void checkFinalizerName(Checks& checks, const Path& path, std::string_view name)
 
 void checkLabels(Checks& checks, const Path& path, const StringMap& labels) {
     for (const auto& [name, value] : labels) {
-        if (const Complaints wrong = qualifiedNameErrors(name); !wrong.empty())
-            checks.invalidText(path, name, wrong);
-        if (const Complaints wrong = labelValueErrors(value); !wrong.empty())
-            checks.invalidText(path, value, wrong);
+        checks.invalidText(path, name, qualifiedNameErrors(name));
+        checks.invalidText(path, value, labelValueErrors(value));
     }
 }
 
@@ -165,8 +138,7 @@ void checkAnnotations(Checks& checks, const Path& path, const StringMap& annotat
     std::size_t bytes = 0;
     for (const auto& [name, value] : annotations) {
         bytes += name.size() + value.size();
-        if (const Complaints wrong = qualifiedNameErrors(lowerCase(name)); !wrong.empty())
-            checks.invalidText(path, name, wrong);
+        checks.invalidText(path, name, qualifiedNameErrors(base::lowerCase(name)));
     }
     if (bytes > annotationBytes) checks.tooLong(path, annotationBytes);
 }
@@ -199,7 +171,8 @@ void checkMetaUpdate(Checks& checks, const ObjectMeta& before, const ObjectMeta&
     if (now.ns != before.ns) checks.immutable("metadata.namespace", goQuoted(now.ns));
     if (now.uid != before.uid) checks.immutable("metadata.uid", goQuoted(now.uid));
     if (now.deletionTime != before.deletionTime)
-        checks.immutable("metadata.deletionTimestamp", goTime(now.deletionTime));
+        checks.immutable("metadata.deletionTimestamp",
+                         now.deletionTime ? goTime(sim::rfc3339(*now.deletionTime)) : "null");
     if (now.deletionGraceSeconds != before.deletionGraceSeconds)
         checks.immutable("metadata.deletionGracePeriodSeconds",
                          now.deletionGraceSeconds ? std::to_string(*now.deletionGraceSeconds)
@@ -208,7 +181,7 @@ void checkMetaUpdate(Checks& checks, const ObjectMeta& before, const ObjectMeta&
 }
 
 void checkCommonMeta(Checks& checks, const ObjectMeta& before, const ObjectMeta& now) {
-    checkNames(checks, NameRule::PathSegment, now);
+    checkNames(checks, pathSegmentErrors, now);
     checkMarks(checks, now);
     checkFinalizers(checks, now);
     checkMetaUpdate(checks, before, now);

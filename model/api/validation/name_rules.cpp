@@ -10,7 +10,7 @@ constexpr std::string_view labelPattern = "[a-z0-9]([-a-z0-9]*[a-z0-9])?";
 constexpr std::string_view qualifiedPattern = "([A-Za-z0-9][-A-Za-z0-9_.]*)?[A-Za-z0-9]";
 
 bool isLower(char c) {
-    return (c >= 'a' && c <= 'z') || (c >= '0' && c <= '9');
+    return base::isLower(c) || base::isDigit(c);
 }
 
 bool isDnsLabel(std::string_view name) {
@@ -27,13 +27,6 @@ bool isDnsSubdomain(std::string_view name) {
     }
 }
 
-bool isQualifiedPart(std::string_view name) {
-    return !name.empty() && isAlphanumeric(name.front()) && isAlphanumeric(name.back()) &&
-           std::all_of(name.begin(), name.end(), [](char c) {
-               return isAlphanumeric(c) || c == '-' || c == '_' || c == '.';
-           });
-}
-
 std::string maxLength(std::size_t length) {
     return "must be no more than " + std::to_string(length) + " characters";
 }
@@ -41,15 +34,8 @@ std::string maxLength(std::size_t length) {
 // "... (e.g. 'a',  or 'b', regex used for validation is 'r')": the odd spaces are Kubernetes' own.
 std::string withPattern(std::string_view message, std::string_view pattern,
                         std::initializer_list<std::string_view> examples) {
-    std::string out(message);
-    out += " (e.g. ";
-    bool first = true;
-    for (const std::string_view example : examples) {
-        if (!first) out += " or ";
-        out.append("'").append(example).append("', ");
-        first = false;
-    }
-    return out.append("regex used for validation is '").append(pattern).append("')");
+    return std::string(message) + " (e.g. '" + joined(examples, "',  or '") +
+           "', regex used for validation is '" + std::string(pattern) + "')";
 }
 
 std::string subdomainPattern() {
@@ -60,7 +46,38 @@ std::string subdomainPattern() {
 } // namespace
 
 bool isAlphanumeric(char c) {
-    return isLower(c) || (c >= 'A' && c <= 'Z');
+    return base::isLetter(c) || base::isDigit(c);
+}
+
+bool isMadeOf(std::string_view text, std::string_view others) {
+    return std::ranges::all_of(
+        text, [&](char c) { return isAlphanumeric(c) || base::contains(others, c); });
+}
+
+bool isWord(std::string_view text, std::string_view others) {
+    return !text.empty() && isAlphanumeric(text.front()) && isAlphanumeric(text.back()) &&
+           isMadeOf(text, others);
+}
+
+std::string aggregated(const Complaints& complaints) {
+    const std::string all = joined(complaints, ", ");
+    return complaints.size() > 1 ? "[" + all + "]" : all;
+}
+
+Complaints asOne(const Complaints& complaints, std::string_view separator) {
+    if (complaints.empty()) return {};
+    return {joined(complaints, separator)};
+}
+
+Complaints resourceWordErrors(std::string_view word) {
+    return asOne(dns1035LabelErrors(word));
+}
+
+Complaints kindNameErrors(std::string_view name) {
+    Complaints wrong = resourceWordErrors(base::lowerCase(name));
+    for (std::string& why : wrong)
+        why.insert(0, "may have mixed case, but should otherwise match: ");
+    return wrong;
 }
 
 Complaints dns1123LabelErrors(std::string_view name) {
@@ -92,7 +109,7 @@ Complaints dns1123SubdomainErrors(std::string_view name) {
 Complaints dns1035LabelErrors(std::string_view name) {
     Complaints wrong;
     if (name.size() > 63) wrong.push_back(maxLength(63));
-    if (!isDnsLabel(name) || !(name.front() >= 'a' && name.front() <= 'z'))
+    if (!isDnsLabel(name) || !base::isLower(name.front()))
         wrong.push_back(withPattern(
             "a DNS-1035 label must consist of lower case alphanumeric characters or '-', start "
             "with an alphabetic character, and end with an alphanumeric character",
@@ -107,7 +124,7 @@ Complaints qualifiedNameErrors(std::string_view name) {
     if (slash != std::string_view::npos) {
         const std::string_view prefix = name.substr(0, slash);
         last = name.substr(slash + 1);
-        if (last.find('/') != std::string_view::npos) {
+        if (base::contains(last, '/')) {
             wrong.push_back(
                 "a qualified name " +
                 withPattern("must consist of alphanumeric characters, '-', '_' or '.', and must "
@@ -126,7 +143,7 @@ Complaints qualifiedNameErrors(std::string_view name) {
         wrong.emplace_back("name part must be non-empty");
     else if (last.size() > 63)
         wrong.push_back("name part " + maxLength(63));
-    if (!isQualifiedPart(last))
+    if (!isWord(last, "-_."))
         wrong.push_back(
             "name part " +
             withPattern("must consist of alphanumeric characters, '-', '_' or '.', and must start "
@@ -138,7 +155,7 @@ Complaints qualifiedNameErrors(std::string_view name) {
 Complaints labelValueErrors(std::string_view value) {
     Complaints wrong;
     if (value.size() > 63) wrong.push_back(maxLength(63));
-    if (!value.empty() && !isQualifiedPart(value))
+    if (!value.empty() && !isWord(value, "-_."))
         wrong.push_back(withPattern(
             "a valid label must be an empty string or consist of alphanumeric characters, '-', "
             "'_' or '.', and must start and end with an alphanumeric character",
@@ -164,10 +181,9 @@ Complaints portNameErrors(std::string_view name) {
     if (!std::all_of(name.begin(), name.end(), [](char c) { return isLower(c) || c == '-'; }))
         wrong.emplace_back(
             "must contain only alpha-numeric characters (a-z, 0-9), and hyphens (-)");
-    if (std::none_of(name.begin(), name.end(), [](char c) { return c >= 'a' && c <= 'z'; }))
+    if (std::none_of(name.begin(), name.end(), base::isLower))
         wrong.emplace_back("must contain at least one letter (a-z)");
-    if (name.find("--") != std::string_view::npos)
-        wrong.emplace_back("must not contain consecutive hyphens");
+    if (base::contains(name, "--")) wrong.emplace_back("must not contain consecutive hyphens");
     if (!name.empty() && (name.front() == '-' || name.back() == '-'))
         wrong.emplace_back("must not begin or end with a hyphen");
     return wrong;
@@ -176,11 +192,7 @@ Complaints portNameErrors(std::string_view name) {
 Complaints configKeyErrors(std::string_view key) {
     Complaints wrong;
     if (key.size() > 253) wrong.emplace_back("must be no more than 253 characters");
-    const bool fine = !key.empty() && std::all_of(key.begin(), key.end(), [](char c) {
-        return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9') ||
-               c == '-' || c == '.' || c == '_';
-    });
-    if (!fine)
+    if (key.empty() || !isMadeOf(key, "-._"))
         wrong.emplace_back("a valid config key must consist of alphanumeric characters, '-', '_' "
                            "or '.' (e.g. 'key.name',  or 'KEY_NAME',  or 'key-name', regex used "
                            "for validation is '[-._a-zA-Z0-9]+')");
@@ -199,8 +211,7 @@ Complaints pathSegmentErrors(std::string_view name) {
         return wrong;
     }
     for (const char c : {'/', '%'})
-        if (name.find(c) != std::string_view::npos)
-            wrong.push_back(std::string("may not contain '") + c + "'");
+        if (base::contains(name, c)) wrong.push_back(std::string("may not contain '") + c + "'");
     return wrong;
 }
 
@@ -221,9 +232,8 @@ std::string rangeError(long long low, long long high) {
            ", inclusive";
 }
 
-std::string_view withoutTrailingDash(std::string_view prefix) {
-    // A trailing dash before the random suffix is what everybody writes.
-    if (prefix.size() > 1 && prefix.back() == '-') prefix.remove_suffix(1);
+std::string maskTrailingDash(std::string prefix) {
+    if (prefix.size() > 1 && prefix.back() == '-') prefix.replace(prefix.size() - 2, 2, "a");
     return prefix;
 }
 
@@ -252,23 +262,6 @@ std::string goQuoted(std::string_view text) {
         }
     }
     return out += '"';
-}
-
-std::vector<std::string_view> splitAt(std::string_view text, char separator) {
-    std::vector<std::string_view> parts;
-    while (true) {
-        const std::size_t end = text.find(separator);
-        parts.push_back(text.substr(0, end));
-        if (end == std::string_view::npos) return parts;
-        text.remove_prefix(end + 1);
-    }
-}
-
-std::string joined(const Complaints& complaints, std::string_view separator) {
-    std::string out;
-    for (const std::string& complaint : complaints)
-        out.append(&complaint == &complaints.front() ? "" : separator).append(complaint);
-    return out;
 }
 
 } // namespace maqueta::api

@@ -3,6 +3,8 @@
 // Each function returns what is wrong with the text; an empty list means that nothing is.
 #pragma once
 
+#include "base/strings.h"
+
 #include <string>
 #include <string_view>
 #include <vector>
@@ -22,15 +24,25 @@ Complaints portNameErrors(std::string_view name);
 Complaints configKeyErrors(std::string_view key);
 Complaints pathSegmentErrors(std::string_view name);       // what a URL can hold between slashes
 Complaints wildcardSubdomainErrors(std::string_view name); // "*.example.com"
+Complaints resourceWordErrors(std::string_view word);      // a plural, a short name or a version
+Complaints kindNameErrors(std::string_view name);
 // "must be between 1 and 65535, inclusive"
 std::string rangeError(long long low, long long high);
-// The end of a generated name is cut so that the random suffix fits, and may end with a dash.
-std::string_view withoutTrailingDash(std::string_view prefix);
+// The prefix of a generated name may end with a dash, because a suffix will follow.
+std::string maskTrailingDash(std::string prefix);
 
 bool isAlphanumeric(char c);
+// Whether the text has only letters, digits and the `others`.
+bool isMadeOf(std::string_view text, std::string_view others);
+// The same, with a letter or a digit at each end.
+bool isWord(std::string_view text, std::string_view others);
+// "a", or "[a, b]" for several, as Kubernetes prints an aggregate of errors.
+std::string aggregated(const Complaints& complaints);
+// Some checks of Kubernetes join their complaints into one error.
+Complaints asOne(const Complaints& complaints, std::string_view separator = ",");
 // In double quotes, escaped as Go's %q does.
 std::string goQuoted(std::string_view text);
-std::vector<std::string_view> splitAt(std::string_view text, char separator);
-std::string joined(const Complaints& complaints, std::string_view separator);
+using base::joined;
+inline constexpr auto splitAt = base::split;
 
 } // namespace maqueta::api

@@ -1,9 +1,7 @@
 #include "api/validation/validation.h"
 
 #include "api/codec/parts.h"
-#include "api/validation/kind_checks.h"
 #include "api/validation/objects/objects.h"
-#include "api/validation/rbac.h"
 #include "api/validation/workloads/workloads.h"
 
 #include <algorithm>
@@ -29,39 +27,8 @@ Json judgedTree(const Object& object, const Json& body, const Json* before = nul
     return written;
 }
 
-void checkOtherKind(Checks& checks, const Object& object, const Json* tree) {
-    const Kind kind = object.kind;
-    if (kind == Kind::Pod) check(checks, objectAs<Pod>(object), tree);
-    if (kind == Kind::ReplicaSet) check(checks, objectAs<ReplicaSet>(object), tree);
-    if (kind == Kind::Deployment) check(checks, objectAs<Deployment>(object), tree);
-    if (!tree) return;
-    if (isWorkload(kind)) checkWorkload(checks, objectAs<Kept>(object));
-    if (kind == Kind::Role || kind == Kind::ClusterRole)
-        checkRole({checks, *tree}, kind == Kind::Role);
-    if (kind == Kind::RoleBinding || kind == Kind::ClusterRoleBinding)
-        checkRoleBinding({checks, *tree}, kind == Kind::RoleBinding);
-}
-
-template <class T>
-void checkUpdateOf(Checks& checks, const Object& before, const Object& now, const Json* treeBefore,
-                   const Json* tree) {
-    checkUpdate(checks, objectAs<T>(before), objectAs<T>(now), treeBefore, tree);
-}
-
-void checkOtherUpdate(Checks& checks, const Object& before, const Object& now,
-                      const Json* treeBefore, const Json* tree) {
-    const Kind kind = now.kind;
-    if (kind == Kind::Pod) return checkUpdateOf<Pod>(checks, before, now, treeBefore, tree);
-    if (kind == Kind::ReplicaSet)
-        return checkUpdateOf<ReplicaSet>(checks, before, now, treeBefore, tree);
-    if (kind == Kind::Deployment)
-        return checkUpdateOf<Deployment>(checks, before, now, treeBefore, tree);
-    if (isWorkload(kind))
-        return checkWorkloadUpdate(checks, objectAs<Kept>(before), objectAs<Kept>(now), treeBefore,
-                                   tree);
-    checkOtherKind(checks, now, tree);
-    if (tree && (kind == Kind::RoleBinding || kind == Kind::ClusterRoleBinding))
-        checkRoleBindingUpdate({checks, *treeBefore}, {checks, *tree});
+Field rootOf(Checks& checks, const Json* tree) {
+    return {checks, tree ? *tree : codec::valueOf({})};
 }
 
 FieldErrors errorsOfUpdate(const Object& before, const Object& now, const Json* treeBefore,
@@ -74,12 +41,8 @@ FieldErrors errorsOfUpdate(const Object& before, const Object& now, const Json* 
         return checks.take();
     }
     checkOwnMetaUpdate(checks, now.kind, before.meta, now.meta);
-    if (sub == Subresource::Status)
-        checkWorkloadStatus(checks, before, now, treeBefore, tree);
-    else if (sub == Subresource::EphemeralContainers && tree)
-        checkEphemeralUpdate(checks, objectAs<Pod>(now), *treeBefore, *tree);
-    else
-        checkOtherUpdate(checks, before, now, treeBefore, tree);
+    if (isWorkload(now.kind))
+        checkWorkloadUpdate(before, now, rootOf(checks, treeBefore), rootOf(checks, tree), sub);
     return checks.take();
 }
 
@@ -99,7 +62,7 @@ FieldErrors validateCreate(const Object& object, const Json* tree, std::string_v
         checkNewObject(checks, object, judgedTree(object, *tree), apiVersion);
     } else {
         checkMeta(checks, object.kind, object.meta);
-        checkOtherKind(checks, object, tree);
+        if (isWorkload(object.kind)) checkWorkload(object, rootOf(checks, tree));
     }
     return inWordsOf(apiVersion, checks.take());
 }

@@ -13,12 +13,7 @@ void apiService(const Field& object) {
         group.follows(dns1123SubdomainErrors);
     else if (!version.is("v1"))
         group.required("only v1 may have an empty group and it better be legacy kube");
-    version.follows(dns1035LabelErrors);
-    if (const Field rank = spec["groupPriorityMinimum"];
-        rank.number() <= 0 || rank.number() > 20000)
-        rank.invalidNumber("must be positive and less than 20000");
-    if (const Field rank = spec["versionPriority"]; rank.number() <= 0 || rank.number() > 1000)
-        rank.invalidNumber("must be positive and less than 1000");
+    spec.check("APIServiceSpec");
     const Field target = spec["service"], trusts = spec["insecureSkipTLSVerify"];
     if (!target) {
         if (const Field bundle = spec["caBundle"])
@@ -27,16 +22,7 @@ void apiService(const Field& object) {
         if (trusts) trusts.invalid("local APIs may not have insecureSkipTLSVerify");
         return;
     }
-    target["namespace"].need();
-    target["name"].need();
-    if (const Field port = target["port"]; port.number() < 1 || port.number() > 65535)
-        port.invalidNumber("port is not valid: " + rangeError(1, 65535));
     if (trusts && spec["caBundle"]) trusts.invalid("may not be true if caBundle is present");
-}
-
-void apiServiceStatus(const Field& object, const Field&) {
-    for (const Field& condition : object["status"]["conditions"].items())
-        condition["status"].oneOf({"True", "False", "Unknown"});
 }
 
 } // namespace maqueta::api::validation::objects

@@ -21,32 +21,30 @@ std::string shownBytes(std::string_view bytes) {
 
 void checkSignerName(const Field& signer) {
     if (!signer.need()) return;
-    Checks& checks = signer.checks();
-    const auto parts = splitAt(signer.text(), '/');
+    const auto parts = base::split(signer.text(), '/');
     if (parts.size() != 2)
         return signer.invalid(
             "must be a fully qualified domain and path of the form 'example.com/signer-name'");
-    if (parts[0].size() > 253) checks.tooLong(signer.path(), 253);
+    if (parts[0].size() > 253) signer.tooLong(253);
     // Only the first label that is wrong is named.
     const auto checkLabelsOf = [&](std::string_view part, Complaints (*rule)(std::string_view)) {
-        for (const std::string_view label : splitAt(part, '.')) {
+        for (const std::string_view label : base::split(part, '.')) {
             const Complaints wrong = rule(label);
             for (const std::string& why : wrong)
-                checks.invalidText(signer.path(), part,
-                                   "validating label " + goQuoted(label) + ": " + why);
+                signer.invalidText(part, "validating label " + goQuoted(label) + ": " + why);
             if (!wrong.empty()) return;
         }
     };
     checkLabelsOf(parts[0], dns1123LabelErrors);
     if (parts[0].find('.') == std::string_view::npos)
-        checks.invalidText(signer.path(), parts[0],
+        signer.invalidText(parts[0],
                            "should be a domain with at least two segments separated by dots");
     checkLabelsOf(parts[1], dns1123SubdomainErrors);
-    checkLength(signer, 571);
+    if (signer.text().size() > 571) signer.tooLong(571);
 }
 
 void checkSigningConditions(const Field& conditions) {
-    std::set<std::string> seen;
+    NameSet seen;
     for (const Field& condition : conditions.items()) {
         const Field type = condition["type"], status = condition["status"];
         type.need();
@@ -59,7 +57,7 @@ void checkSigningConditions(const Field& conditions) {
         if ((type.is("Approved") && seen.contains("Denied")) ||
             (type.is("Denied") && seen.contains("Approved")))
             type.under(conditions).invalid("Approved and Denied conditions are mutually exclusive");
-        checkUnique(type, seen);
+        type.unique(seen);
     }
 }
 
@@ -87,8 +85,6 @@ void signingRequest(const Field& object) {
         request.invalidAs(shownBytes(bytes), "PEM block type must be CERTIFICATE REQUEST");
     else if (!organizationsOfRequest(blocks[0].content))
         request.invalidAs(shownBytes(bytes), "asn1: syntax error: data truncated");
-    spec["usages"].need();
-    std::set<std::string> usages;
     for (const Field& usage : spec["usages"].items()) {
         // clang-format off
         usage.oneOf({"any", "cert sign", "client auth", "code signing", "content commitment",
@@ -99,7 +95,7 @@ void signingRequest(const Field& object) {
                      "timestamping"});
         // clang-format on
     }
-    for (const Field& usage : spec["usages"].items()) checkUnique(usage, usages);
+    spec.check("CertificateSigningRequestSpec");
     if (spec["signerName"].is("kubernetes.io/legacy-unknown"))
         spec["signerName"].invalid("the legacy signerName is not allowed via this API version");
     else

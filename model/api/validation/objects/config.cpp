@@ -8,7 +8,7 @@ namespace {
 constexpr std::size_t mostDataBytes = std::size_t{1024} * 1024;
 
 void checkDataKey(const Field& data, const std::string& key) {
-    data.checks().invalidText(data.path().key(key), key, configKeyErrors(key));
+    data.key(key).invalidText(key, configKeyErrors(key));
 }
 
 // Returns how many bytes the values have.
@@ -27,13 +27,6 @@ void checkDockerConfig(const Field& config) {
     if (!why.empty()) config.invalidAs("\"<secret contents redacted>\"", why);
 }
 
-void checkSealed(const Field& object, const Field& old) {
-    constexpr std::string_view why = "field is immutable when `immutable` is set";
-    if (old["immutable"].json() != true) return;
-    for (const char* field : {"immutable", "data", "binaryData"})
-        if (object[field].json() != old[field].json()) object[field].forbidden(why);
-}
-
 // Returns what is wrong with a class whose name is reserved, or nothing.
 std::string systemClassError(const Field& object, const std::string& name) {
     if (name != "system-node-critical" && name != "system-cluster-critical")
@@ -47,6 +40,13 @@ std::string systemClassError(const Field& object, const std::string& name) {
 
 } // namespace
 
+void sealedChange(const Field& object, const Field& old) {
+    constexpr std::string_view why = "field is immutable when `immutable` is set";
+    if (old["immutable"].json() != true) return;
+    for (const char* field : {"immutable", "data", "binaryData"})
+        if (object[field] != old[field]) object[field].forbidden(why);
+}
+
 void configMap(const Field& object) {
     const Field data = object["data"], binary = object["binaryData"];
     std::size_t bytes = 0;
@@ -58,10 +58,6 @@ void configMap(const Field& object) {
     }
     if (bytes + checkBinaryData(binary) > mostDataBytes)
         object.checks().tooLong("[]", mostDataBytes);
-}
-
-void configMapChange(const Field& object, const Field& old) {
-    checkSealed(object, old);
 }
 
 void secret(const Field& object) {
@@ -80,12 +76,12 @@ void secret(const Field& object) {
 
 void secretChange(const Field& object, const Field& old) {
     object["type"].keeps(old["type"]);
-    checkSealed(object, old);
+    sealedChange(object, old);
 }
 
 void priorityClass(const Field& object) {
     constexpr std::int64_t highest = 1'000'000'000;
-    const Field name = object["metadata"]["name"], policy = object["preemptionPolicy"];
+    const Field name = object["metadata"]["name"];
     if (name.text().starts_with("system-")) {
         if (const std::string why = systemClassError(object, name.text()); !why.empty())
             name.forbidden("priority class names with 'system-' prefix are reserved for system "
@@ -95,7 +91,7 @@ void priorityClass(const Field& object) {
         object["value"].forbidden("maximum allowed value of a user defined priority is " +
                                   std::to_string(highest));
     }
-    if (policy.need()) policy.oneOf({"PreemptLowerPriority", "Never"});
+    object.check("PriorityClass", "afterValue");
 }
 
 void priorityClassChange(const Field& object, const Field& old) {
@@ -105,8 +101,6 @@ void priorityClassChange(const Field& object, const Field& old) {
 }
 
 void runtimeClass(const Field& object) {
-    Checks& checks = object.checks();
-    object["handler"].follows(dns1123LabelErrors);
     checkOverhead(object["overhead"]["podFixed"].under("overhead"));
     const Field scheduling = object["scheduling"], tolerations = scheduling["tolerations"];
     checkLabelMap(scheduling["nodeSelector"]);
@@ -115,19 +109,12 @@ void runtimeClass(const Field& object) {
     for (const Field& toleration : tolerations.items()) {
         Json key = toleration.json();
         key.erase("tolerationSeconds");
-        if (!seen.insert(key.dump()).second)
-            checks.duplicate(toleration.path(), "core.Toleration{}");
+        if (!seen.insert(key.dump()).second) toleration.duplicate("core.Toleration{}");
     }
 }
 
 void runtimeClassChange(const Field& object, const Field& old) {
     object["handler"].keeps(old["handler"]);
-}
-
-void lease(const Field& object) {
-    const Field duration = object["spec"]["leaseDurationSeconds"];
-    if (duration && duration.number() <= 0) duration.invalid("must be greater than 0");
-    object["spec"]["leaseTransitions"].notNegative();
 }
 
 } // namespace maqueta::api::validation::objects

@@ -6,13 +6,6 @@
 namespace maqueta::api::validation::objects {
 namespace {
 
-void checkSubsetAddress(const Field& address) {
-    address["ip"].follows(ipErrors);
-    if (address["hostname"]) address["hostname"].follows(dns1123LabelErrors);
-    if (address["nodeName"]) address["nodeName"].follows(dns1123SubdomainErrors);
-    address["ip"].follows(routableIpErrors);
-}
-
 void checkSliceAddress(const Field& address, const std::string& type) {
     if (type == "FQDN") {
         if (address.need()) checkDomainName(address, 2);
@@ -24,18 +17,11 @@ void checkSliceAddress(const Field& address, const std::string& type) {
 }
 
 void checkSliceEndpoint(const Field& endpoint, const std::string& type) {
-    const Field addresses = endpoint["addresses"], zones = endpoint["hints"]["forZones"];
-    addresses.need("must contain at least 1 address");
-    checkItemCount(addresses, 100);
+    const Field addresses = endpoint["addresses"];
+    endpoint.check("Endpoint");
     for (const Field& address : addresses.items()) checkSliceAddress(address, type);
-    if (endpoint["nodeName"]) endpoint["nodeName"].follows(dns1123SubdomainErrors);
-    if (endpoint["hostname"]) endpoint["hostname"].follows(dns1123LabelErrors);
-    if (!checkItemCount(zones, 8)) return;
-    std::set<std::string> seen;
-    for (const Field& zone : zones.items()) {
-        checkUnique(zone["name"], seen);
-        zone["name"].follows(labelValueErrors);
-    }
+    endpoint.check("Endpoint", "afterAddresses");
+    if (endpoint["hints"]["forZones"].maxItems(8)) endpoint["hints"].check("EndpointHints");
 }
 
 } // namespace
@@ -44,34 +30,20 @@ void endpoints(const Field& object) {
     for (const Field& subset : object["subsets"].items()) {
         if (!subset["addresses"] && !subset["notReadyAddresses"])
             subset.required("must specify `addresses` or `notReadyAddresses`");
-        for (const char* list : {"addresses", "notReadyAddresses"})
-            for (const Field& address : subset[list].items()) checkSubsetAddress(address);
+        subset.check("EndpointSubset");
         for (const Field& port : subset["ports"].items()) {
-            if (port["name"])
-                port["name"].follows(dns1123LabelErrors);
-            else if (subset["ports"].size() > 1)
-                port["name"].required();
-            checkPort(port["port"]);
-            checkProtocol(port["protocol"]);
-            if (port["appProtocol"]) port["appProtocol"].follows(qualifiedNameErrors);
+            if (subset["ports"].size() > 1) port["name"].need();
+            port.check("EndpointPort");
         }
     }
 }
 
 void endpointSlice(const Field& object) {
     const Field type = object["addressType"];
-    if (type.need()) type.oneOf({"FQDN", "IPv4", "IPv6"});
-    if (checkItemCount(object["endpoints"], 1000))
+    if (object["endpoints"].maxItems(1000))
         for (const Field& endpoint : object["endpoints"].items())
             checkSliceEndpoint(endpoint, type.text());
-    if (!checkItemCount(object["ports"], 20000)) return;
-    std::set<std::string> names;
-    for (const Field& port : object["ports"].items()) {
-        if (!port["name"].empty()) port["name"].follows(dns1123LabelErrors);
-        checkUnique(port["name"], names);
-        checkProtocol(port["protocol"]);
-        if (port["appProtocol"]) port["appProtocol"].follows(qualifiedNameErrors);
-    }
+    if (object["ports"].maxItems(20000)) object.check("EndpointSlice", "ports");
 }
 
 void sliceChange(const Field& object, const Field& old) {

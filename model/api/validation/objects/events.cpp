@@ -17,22 +17,14 @@ void checkEventSeries(const Field& series) {
     series["lastObservedTime"].need();
 }
 
-// Go prints a time as "2026-01-01 00:00:00 +0000 UTC".
-std::string shownEventTime(const Field& field) {
-    std::string text = field ? field.text() : "0001-01-01T00:00:00Z";
-    text.pop_back();
-    if (text.find('.') != std::string::npos) text.erase(text.find_last_not_of('0') + 1);
-    if (text.ends_with('.')) text.pop_back();
-    return text.replace(10, 1, " ") + " +0000 UTC";
-}
-
 void checkEventStays(const Field& now, const Field& old) {
     Checks& checks = now.checks();
     const auto keepsTime = [&](const char* field) {
-        if (now[field].json() != old[field].json())
-            checks.immutable(field, shownEventTime(now[field]));
+        if (now[field] != old[field])
+            checks.immutable(field,
+                             goTime(now[field] ? now[field].text() : "0001-01-01T00:00:00Z"));
     };
-    if (now["series"].json() != old["series"].json()) checkEventSeries(now["series"]);
+    if (now["series"] != old["series"]) checkEventSeries(now["series"]);
     now["involvedObject"].keeps(old["involvedObject"], "core.ObjectReference");
     now["reason"].keeps(old["reason"]);
     now["message"].keeps(old["message"]);
@@ -45,10 +37,7 @@ void checkEventStays(const Field& now, const Field& old) {
     now["type"].keeps(old["type"]);
     keepsTime("eventTime");
     now["action"].keeps(old["action"]);
-    if (old["related"] && !now["related"])
-        checks.immutable("related", "\"null\"");
-    else
-        now["related"].keeps(old["related"], "core.ObjectReference");
+    now["related"].keepsPointer(old["related"], "core.ObjectReference");
     now["reportingComponent"].keeps(old["reportingComponent"]);
     now["reportingInstance"].keeps(old["reportingInstance"]);
 }
@@ -63,9 +52,7 @@ void event(const Field& object) {
                                     : timed || own.is(about.text());
     if (!fits) about.invalid("does not match event.namespace");
     if (!timed) return;
-    const Field reporter = object["reportingComponent"];
-    reporter.need();
-    reporter.follows(qualifiedNameErrors);
+    object.check("Event", "timed");
     for (const char* field : {"reportingInstance", "action", "reason"})
         if (object[field].need()) checkEventText(object[field], 128);
     checkEventText(object["message"], 1024);

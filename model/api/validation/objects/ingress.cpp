@@ -3,22 +3,14 @@
 #include "api/validation/objects/rules.h"
 
 namespace maqueta::api::validation::objects {
-namespace {
-
-void checkLocalReference(const Field& reference) {
-    if (reference["apiGroup"]) reference["apiGroup"].follows(dns1123SubdomainErrors);
-    for (const char* part : {"kind", "name"})
-        if (reference[part].need(std::string(part) + " is required"))
-            reference[part].follows(pathSegmentErrors);
-}
 
 void checkBackend(const Field& backend) {
     const Field target = backend["service"], resource = backend["resource"];
     const auto refuse = [&backend](std::string_view why) { backend.invalidAs("\"\"", why); };
     if (target && resource) return refuse("cannot set both resource and service backends");
-    if (resource) return checkLocalReference(resource);
+    if (resource) return resource.check("TypedLocalObjectReference");
     if (!target) return refuse("resource or service backend is required");
-    if (target["name"].need()) target["name"].follows(dns1035LabelErrors);
+    target.check("IngressServiceBackend");
     const Field name = target["port"]["name"], number = target["port"]["number"];
     if (name && number)
         refuse("cannot set both port name & port number");
@@ -30,13 +22,12 @@ void checkBackend(const Field& backend) {
 
 void checkIngressPath(const Field& entry) {
     const Field type = entry["pathType"], path = entry["path"];
-    if (!type) return type.required("pathType must be specified");
-    type.oneOf({"Exact", "ImplementationSpecific", "Prefix"});
+    if (!type) return;
     const bool exact = type.isOneOf({"Exact", "Prefix"});
     if ((exact || (path && type.is("ImplementationSpecific"))) && !path.text().starts_with('/'))
         path.invalid("must be an absolute path");
     for (const char* part : {"//", "/./", "/../", "%2f", "%2F"})
-        if (exact && path.text().find(part) != std::string::npos)
+        if (exact && base::contains(path.text(), part))
             path.invalid(std::string("must not contain '") + part + "'");
     for (const char* end : {"/..", "/."})
         if (exact && path.text().ends_with(end))
@@ -45,30 +36,20 @@ void checkIngressPath(const Field& entry) {
 }
 
 void checkIngressHost(const Field& host) {
-    const bool wildcard = host.text().find('*') != std::string::npos;
+    const bool wildcard = base::contains(host.text(), '*');
     host.follows(wildcard ? wildcardSubdomainErrors : dns1123SubdomainErrors);
 }
 
-} // namespace
+void checkIsNoIp(const Field& name) {
+    if (parseIp(name.text())) name.invalid("must be a DNS name, not an IP address");
+}
 
 void ingress(const Field& object) {
     const Field spec = object["spec"];
     if (!spec["rules"] && !spec["defaultBackend"])
         spec.invalidAs("[]networking.IngressRule(nil)",
                        "either `defaultBackend` or `rules` must be specified");
-    if (spec["defaultBackend"]) checkBackend(spec["defaultBackend"]);
-    for (const Field& rule : spec["rules"].items()) {
-        const Field host = rule["host"];
-        if (parseIp(host.text())) host.invalid("must be a DNS name, not an IP address");
-        if (host) checkIngressHost(host);
-        if (rule["http"]) rule["http"]["paths"].need();
-        for (const Field& entry : rule["http"]["paths"].items()) checkIngressPath(entry);
-    }
-    for (const Field& secured : spec["tls"].items()) {
-        for (const Field& host : secured["hosts"].items()) checkIngressHost(host);
-        if (secured["secretName"]) secured["secretName"].follows(dns1123SubdomainErrors);
-    }
-    if (spec["ingressClassName"]) spec["ingressClassName"].follows(dns1123SubdomainErrors);
+    spec.check("IngressSpec");
 }
 
 void newIngress(const Field& object) {
@@ -80,16 +61,9 @@ void newIngress(const Field& object) {
 }
 
 void ingressClass(const Field& object) {
-    const Field controller = object["spec"]["controller"];
-    checkLength(controller, 250);
-    checkDomainPrefixedPath(controller);
     const Field parameters = object["spec"]["parameters"];
-    if (!parameters) return;
-    checkLocalReference(parameters);
     const Field scope = parameters["scope"], ns = parameters["namespace"];
-    scope.oneOf({"Cluster", "Namespace"});
-    if (scope.is("Namespace") && !ns) ns.required("`parameters.scope` is set to 'Namespace'");
-    if (scope.is("Namespace") && ns) ns.follows(dns1123LabelErrors);
+    if (scope.is("Namespace")) parameters.check("IngressClassParametersReference", "namespaced");
     if (scope.is("Cluster") && ns) ns.forbidden("`parameters.scope` is set to 'Cluster'");
 }
 

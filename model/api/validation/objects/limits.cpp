@@ -94,19 +94,8 @@ bool isComputeQuota(std::string_view name) {
 // Names with a slash are nobody's standard, and "storage" is one only for volumes.
 bool isStandardQuota(const std::string& name) {
     const bool huge = name.starts_with("hugepages-") || name.starts_with("requests.hugepages-");
-    return huge || (name.find('/') == std::string::npos && name != "storage" &&
-                    resourceNameErrors(name).empty());
-}
-
-void checkQuotaAmounts(const Field& amounts) {
-    Checks& checks = amounts.checks();
-    for (const std::string& name : amounts.keys()) {
-        const Field amount = amounts.key(name);
-        refuseResourceName(amount, name, resourceNameErrors(name));
-        if (name.find('/') == std::string::npos && !isStandardQuota(name))
-            amount.invalidAs(name, "must be a standard resource for quota");
-        checkResourceAmount(checks, amount.path(), name, amount.text());
-    }
+    return huge ||
+           (!base::contains(name, '/') && name != "storage" && resourceNameErrors(name).empty());
 }
 
 bool isQuotaScope(const Field& scope) {
@@ -162,16 +151,26 @@ void checkScopeRequirement(const Field& requirement, const Field& hard) {
 
 } // namespace
 
+void checkQuotaAmounts(const Field& amounts) {
+    for (const std::string& name : amounts.keys()) {
+        const Field amount = amounts.key(name);
+        refuseResourceName(amount, name, resourceNameErrors(name));
+        if (!base::contains(name, '/') && !isStandardQuota(name))
+            amount.invalidAs(name, "must be a standard resource for quota");
+        checkResourceAmount(amount, name);
+    }
+}
+
 void limitRange(const Field& object) {
-    std::set<std::string> types;
+    NameSet types;
     for (const Field& limit : object["spec"]["limits"].items()) {
         const Field type = limit["type"];
         if (const Complaints wrong = qualifiedNameErrors(type.text()); !wrong.empty())
             type.invalid(wrong);
-        else if (type.text().find('/') == std::string::npos &&
+        else if (!base::contains(type.text(), '/') &&
                  !type.isOneOf({"Pod", "Container", "PersistentVolumeClaim"}))
             type.invalid("must be a standard limit type or fully qualified");
-        checkUnique(type, types);
+        type.unique(types);
         checkLimitItem(limit);
     }
 }
@@ -179,7 +178,6 @@ void limitRange(const Field& object) {
 void quota(const Field& object) {
     const Field hard = object["spec"]["hard"], scopes = object["spec"]["scopes"];
     const std::string shown = shownScopes(object);
-    checkQuotaAmounts(hard);
     for (const Field& scope : scopes.items()) {
         if (!isQuotaScope(scope)) scopes.invalidAs(shown, "unsupported scope");
         checkScopeFits(scope, hard, scopes, shown);
@@ -197,11 +195,6 @@ void quota(const Field& object) {
 void quotaChange(const Field& object, const Field& old) {
     if (scopesOf(object) != scopesOf(old))
         object.checks().immutable("spec.scopes", shownScopes(object));
-}
-
-void quotaStatus(const Field& object, const Field&) {
-    checkQuotaAmounts(object["status"]["hard"]);
-    checkQuotaAmounts(object["status"]["used"]);
 }
 
 } // namespace maqueta::api::validation::objects

@@ -19,9 +19,9 @@ void checkIpBlock(const Field& block) {
     }
 }
 
+} // namespace
+
 void checkPeer(const Field& peer) {
-    checkSelector(peer["podSelector"]);
-    checkSelector(peer["namespaceSelector"]);
     const bool selects = peer["podSelector"] || peer["namespaceSelector"];
     if (!peer["ipBlock"]) {
         if (!selects) peer.required("must specify a peer");
@@ -33,7 +33,6 @@ void checkPeer(const Field& peer) {
 
 void checkPolicyPort(const Field& entry) {
     const Field port = entry["port"], end = entry["endPort"];
-    entry["protocol"].oneOf({"TCP", "UDP", "SCTP"});
     if (end && port.json().is_string())
         end.invalid("may not be specified when `port` is non-numeric");
     if (end && !port) end.invalid("may not be specified when `port` is not specified");
@@ -44,20 +43,12 @@ void checkPolicyPort(const Field& entry) {
     checkPort(end);
 }
 
-} // namespace
-
 void networkPolicy(const Field& object) {
-    const Field spec = object["spec"], types = spec["policyTypes"];
-    checkSelector(spec["podSelector"]);
-    for (const auto& [direction, peers] : {std::pair("ingress", "from"), std::pair("egress", "to")})
-        for (const Field& rule : spec[direction].items()) {
-            for (const Field& port : rule["ports"].items()) checkPolicyPort(port);
-            for (const Field& peer : rule[peers].items()) checkPeer(peer);
-        }
+    const Field types = object["spec"]["policyTypes"];
     if (types.size() > 2)
         return types.invalidAs(types.shownList("networking.PolicyType"),
                                "may not specify more than two policyTypes");
-    for (const Field& type : types.items()) type.oneOf({"Ingress", "Egress"});
+    object["spec"].check("NetworkPolicySpec", "types");
 }
 
 } // namespace maqueta::api::validation::objects

@@ -13,10 +13,7 @@ void checkNodeTaints(const Field& taints) {
     std::set<std::pair<std::string, std::string>> seen;
     for (const Field& taint : taints.items()) {
         const Field key = taint["key"], value = taint["value"], effect = taint["effect"];
-        key.follows(qualifiedNameErrors);
-        if (const Complaints wrong = labelValueErrors(value.text()); !wrong.empty())
-            value.invalid(joined(wrong, ";"));
-        checkTaintEffect(checks, effect.path(), effect.text(), false);
+        taint.check("Taint");
         if (!seen.emplace(key.text(), effect.text()).second)
             checks.duplicate(taint.path(),
                              "core.Taint{Key:" + key.shown() + ", Value:" + value.shown() +
@@ -58,8 +55,7 @@ void checkNodeAnnotations(const Field& object) {
 void checkNodeAmounts(const Field& status) {
     for (const char* part : {"capacity", "allocatable"})
         for (const std::string& name : status[part].keys())
-            checkResourceAmount(status.checks(), status[part].path().child(name), name,
-                                status[part].key(name).text());
+            checkResourceAmount(status[part][name], name);
 }
 
 void checkPodRanges(const Field& ranges) {
@@ -82,8 +78,8 @@ void checkPodRanges(const Field& ranges) {
                   "]: <nil> (invalid CIDR address: " + wrong->text() + ")"}});
     if (wrong != all.end() || ranges.size() > 2 || families.size() < 2)
         ranges.invalid("may specify no more than one CIDR for each IP family");
-    std::set<std::string> seen;
-    for (const Field& range : ranges.items()) checkUnique(range, seen);
+    NameSet seen;
+    for (const Field& range : all) range.unique(seen);
 }
 
 } // namespace
@@ -102,9 +98,9 @@ void nodeChange(const Field& object, const Field& old) {
     std::set<std::string> addresses;
     for (const Field& address : object["status"]["addresses"].items())
         if (!addresses.insert(address.json().dump()).second)
-            object.checks().duplicate(address.path(), "core.NodeAddress{}");
+            address.duplicate("core.NodeAddress{}");
     const auto onlyOnce = [&](const char* field, const std::string& name) {
-        if (before[field] && spec[field].json() != before[field].json())
+        if (before[field] && spec[field] != before[field])
             spec[field].forbidden("node updates may not change " + name +
                                   " except from \"\" to valid");
     };

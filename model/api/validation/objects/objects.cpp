@@ -12,6 +12,8 @@ struct KindRules {
     // A refusal lists its causes in that order. The letters are the steps of an update:
     // m checks the metadata, M how they change, c the content, and C how it changes.
     std::string_view steps;
+    // `content` runs after the checks that the schema has for the kind, and `status` after its
+    // section [status].
     Rule* content = nullptr;
     ChangeRule* change = nullptr;
     ChangeRule* status = nullptr;
@@ -21,19 +23,19 @@ constexpr KindRules kindRules[] = {
     {Kind::Service, "MCmc", service, serviceChange, serviceStatus},
     {Kind::Endpoints, "Mmc", endpoints},
     {Kind::EndpointSlice, "mcC", endpointSlice, sliceChange},
-    {Kind::Ingress, "Mmc", ingress, nullptr, ingressStatus},
+    {Kind::Ingress, "Mmc", ingress},
     {Kind::IngressClass, "mMCc", ingressClass, ingressClassChange},
     {Kind::NetworkPolicy, "mcMc", networkPolicy},
-    {Kind::ConfigMap, "MCmc", configMap, configMapChange},
+    {Kind::ConfigMap, "MCmc", configMap, sealedChange},
     {Kind::Secret, "MCmc", secret, secretChange},
     {Kind::ServiceAccount, "Mm"},
     {Kind::PriorityClass, "MC", priorityClass, priorityClassChange},
     {Kind::RuntimeClass, "mcMC", runtimeClass, runtimeClassChange},
-    {Kind::Lease, "Mc", lease},
+    {Kind::Lease, "Mc"},
     {Kind::LimitRange, "mc", limitRange},
-    {Kind::ResourceQuota, "McC", quota, quotaChange, quotaStatus},
+    {Kind::ResourceQuota, "McC", quota, quotaChange},
     {Kind::PersistentVolume, "mcmcC", volume, volumeChange},
-    {Kind::PersistentVolumeClaim, "mcMmcC", claim, claimChange, claimStatus},
+    {Kind::PersistentVolumeClaim, "mcMmcC", nullptr, claimChange, claimStatus},
     {Kind::StorageClass, "mcMC", storageClass, storageClassChange},
     {Kind::VolumeAttachment, "mcmcC", attachment, attachmentChange, attachmentStatus},
     {Kind::CSIDriver, "McC", csiDriver, csiDriverChange},
@@ -42,22 +44,29 @@ constexpr KindRules kindRules[] = {
     {Kind::Node, "mcMC", node, nodeChange, nodeChange},
     {Kind::Namespace, "mcM", nameSpace, nullptr, namespaceStatus},
     {Kind::Event, "c", event},
-    {Kind::HorizontalPodAutoscaler, "Mc", autoscaler, nullptr, autoscalerStatus},
-    {Kind::PodDisruptionBudget, "c", budget, nullptr, budgetStatus},
+    {Kind::HorizontalPodAutoscaler, "Mc", autoscaler},
+    {Kind::PodDisruptionBudget, "c", budget},
     {Kind::CertificateSigningRequest, "mcM", signingRequest, nullptr, signingStatus},
     {Kind::ValidatingWebhookConfiguration, "mc", webhooks},
     {Kind::MutatingWebhookConfiguration, "mc", webhooks},
-    {Kind::ValidatingAdmissionPolicy, "mc", admissionPolicy, nullptr, admissionPolicyStatus},
-    {Kind::ValidatingAdmissionPolicyBinding, "mc", policyBinding},
-    {Kind::FlowSchema, "mc", flowSchema, nullptr, flowStatus},
-    {Kind::PriorityLevelConfiguration, "mc", priorityLevel, nullptr, flowStatus},
-    {Kind::APIService, "Mmc", apiService, nullptr, apiServiceStatus},
+    {Kind::ValidatingAdmissionPolicy, "mc", admissionPolicy},
+    {Kind::ValidatingAdmissionPolicyBinding, "mc"},
+    {Kind::FlowSchema, "mc", flowSchema},
+    {Kind::PriorityLevelConfiguration, "mc", priorityLevel},
+    {Kind::Role, "Mc", role},
+    {Kind::ClusterRole, "Mc", role},
+    {Kind::RoleBinding, "McC", roleBinding, roleBindingChange},
+    {Kind::ClusterRoleBinding, "McC", roleBinding, roleBindingChange},
+    {Kind::APIService, "Mmc", apiService},
 };
 
 const KindRules* rulesOf(Kind kind) {
-    const auto* found = std::find_if(std::begin(kindRules), std::end(kindRules),
-                                     [kind](const KindRules& each) { return each.kind == kind; });
-    return found == std::end(kindRules) ? nullptr : found;
+    return base::findBy(kindRules, &KindRules::kind, kind);
+}
+
+void checkContent(Kind kind, const Field& object) {
+    object.check(info(kind).name);
+    if (auto* content = rulesOf(kind)->content) content(object);
 }
 
 } // namespace
@@ -74,9 +83,9 @@ void checkNewObject(Checks& checks, const Object& object, const Json& tree,
     const bool metaLast = kind == Kind::Event || kind == Kind::PodDisruptionBudget;
     if (!metaLast) checkMeta(checks, kind, object.meta);
     const Field root(checks, tree);
-    if (auto* content = objects::rulesOf(kind)->content) content(root);
+    objects::checkContent(kind, root);
+    root.check(info(kind).name, "new");
     if (kind == Kind::Ingress) objects::newIngress(root);
-    if (kind == Kind::VolumeAttachment) objects::newAttachment(root);
     if (kind == Kind::Event && apiVersion == strictEventVersion) {
         // Such an Event follows the usual metadata rules; ConfigMap stands in for them.
         checkMeta(checks, Kind::ConfigMap, object.meta);
@@ -96,10 +105,13 @@ void checkObjectUpdate(Checks& checks, const ObjectUpdate& update) {
     for (const char step : whole ? rules.steps : ofPart) {
         if (step == 'm') checkMeta(checks, kind, update.now.meta);
         if (step == 'M') checkOwnMetaUpdate(checks, kind, update.before.meta, update.now.meta);
-        if (step == 'c') rules.content(now);
+        if (step == 'c') objects::checkContent(kind, now);
         if (step == 'C') rules.change(now, old);
     }
-    if (update.sub == Subresource::Status && rules.status) rules.status(now, old);
+    if (update.sub == Subresource::Status) {
+        now.check(info(kind).name, "status");
+        if (rules.status) rules.status(now, old);
+    }
     if (update.sub == Subresource::Approval) objects::signingApproval(now, old);
     if (update.sub == Subresource::Finalize)
         for (const Field& name : now["spec"]["finalizers"].items())

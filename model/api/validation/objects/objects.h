@@ -1,4 +1,4 @@
-// Validation of the built-in kinds without a pod template, except roles and definitions.
+// Validation of the built-in kinds without a pod template, except definitions.
 //
 // Causes come in Kubernetes' order and as often: several strategies check an update twice, and a
 // refusal then lists a cause twice. Of a typed object from the cluster's own components, only the
@@ -24,15 +24,11 @@ struct ObjectUpdate {
 };
 void checkObjectUpdate(Checks& checks, const ObjectUpdate& update);
 
-// Also used for the template of an ephemeral volume.
-void checkClaimSpec(const Field& spec);
 // Called by the registry before it allocates a Service's addresses.
 void checkClusterIps(const Field& spec);
 // An Event that comes through this group has more rules.
 inline constexpr std::string_view strictEventVersion = "events.k8s.io/v1";
 void checkStrictEventUpdate(Checks& checks, const ObjectUpdate& update);
-// Also used for a definition's conversion webhook.
-void checkWebhookClient(const Field& config);
 
 // The warnings that accompany an accepted write.
 Complaints objectWarnings(Kind kind, const Json& tree, bool isNew);

@@ -19,28 +19,24 @@ bool isBalancer(const Field& spec) {
 }
 
 void checkExternalName(const Field& spec) {
-    for (const char* field : {"clusterIPs", "ipFamilies", "ipFamilyPolicy"})
-        if (spec[field]) spec[field].forbidden("may not be set for ExternalName services");
+    spec.check("ServiceSpec", "externalName");
     const Field target = spec["externalName"];
     std::string_view name = target.text();
     if (name.ends_with('.')) name.remove_suffix(1);
     if (name.empty()) return target.required();
-    spec.checks().invalidText(target.path(), name, dns1123SubdomainErrors(name));
+    target.invalidText(name, dns1123SubdomainErrors(name));
 }
 
 void checkServicePorts(const Field& ports) {
-    std::set<std::string> names;
+    NameSet names;
     for (const Field& port : ports.items()) {
         if (const Field name = port["name"]; !name.empty()) {
             name.follows(dns1123LabelErrors);
-            checkUnique(name, names);
+            name.unique(names);
         } else if (ports.size() > 1) {
             name.required();
         }
-        checkPort(port["port"]);
-        checkProtocol(port["protocol"]);
-        checkPort(port["targetPort"]);
-        if (port["appProtocol"]) port["appProtocol"].follows(qualifiedNameErrors);
+        port.check("ServicePort");
     }
 }
 
@@ -56,16 +52,7 @@ void checkPortsDiffer(const Field& spec) {
             port["nodePort"].duplicate();
     for (const Field& port : ports)
         if (!inner.emplace(port["protocol"].text(), port["port"].number()).second)
-            spec.checks().duplicate(port.path(), "core.ServicePort{}");
-}
-
-void checkSessionAffinity(const Field& spec) {
-    constexpr std::int64_t longest = 86400;
-    spec["sessionAffinity"].oneOf({"ClientIP", "None"});
-    const Field seconds = spec["sessionAffinityConfig"]["clientIP"]["timeoutSeconds"];
-    if (spec["sessionAffinity"].is("ClientIP") &&
-        (seconds.number() <= 0 || seconds.number() > longest))
-        seconds.invalidNumber("must be greater than 0 and less than " + std::to_string(longest));
+            port.duplicate("core.ServicePort{}");
 }
 
 // The annotation is older than the field, and counts only without it.
@@ -77,11 +64,12 @@ void checkSourceRanges(const Field& object) {
     const Field& given = ranges ? ranges : noted;
     if (given && !isBalancer(spec)) given.forbidden(onlyBalancers);
     const auto checkRange = [](const Field& place, std::string_view text) {
-        place.checks().invalidText(place.path(), trimmed(text), cidrErrors(trimmed(text)));
+        place.invalidText(base::trimmed(text), cidrErrors(base::trimmed(text)));
     };
     for (const Field& range : ranges.items()) checkRange(range, range.text());
-    if (!trimmed(given.text()).empty())
-        for (const std::string_view range : splitAt(given.text(), ',')) checkRange(given, range);
+    if (!base::trimmed(given.text()).empty())
+        for (const std::string_view range : base::split(given.text(), ','))
+            checkRange(given, range);
 }
 
 void checkBalancerClass(const Field& spec) {
@@ -99,8 +87,7 @@ void checkTrafficPolicies(const Field& spec) {
     if (health && !needsHealthCheckPort(spec.json()))
         health.invalid("may only be set when `type` is 'LoadBalancer' and "
                        "`externalTrafficPolicy` is 'Local'");
-    if (const Field inner = spec["internalTrafficPolicy"]) inner.oneOf({"Cluster", "Local"});
-    if (const Field wish = spec["trafficDistribution"]) wish.oneOf({"PreferClose"});
+    spec.check("ServiceSpec", "traffic");
 }
 
 // Returns whether all addresses can be read.
@@ -117,19 +104,15 @@ bool checkEachClusterIp(const Field& ips) {
     return readable;
 }
 
-void checkBalancerPoint(const Field& point) {
-    const Field ip = point["ip"], name = point["hostname"], mode = point["ipMode"];
-    if (ip) ip.follows(ipErrors);
-    if (mode && !ip)
-        mode.forbidden("may not be specified when `ip` is not set");
+} // namespace
+
+void checkIpMode(const Field& point) {
+    const Field mode = point["ipMode"];
+    if (!point["ip"])
+        mode.forbid("may not be specified when `ip` is not set");
     else if (mode)
         mode.oneOf({"Proxy", "VIP"});
-    if (!name) return;
-    name.follows(dns1123SubdomainErrors);
-    if (parseIp(name.text())) name.invalid("must be a DNS name, not an IP address");
 }
-
-} // namespace
 
 void service(const Field& object) {
     const std::string olderMode = "service.kubernetes.io/topology-aware-hints";
@@ -143,17 +126,15 @@ void service(const Field& object) {
                                               " services");
     if (type.is("ExternalName")) checkExternalName(spec);
     checkServicePorts(spec["ports"]);
-    checkLabelMap(spec["selector"]);
-    checkSessionAffinity(spec);
+    spec.check("ServiceSpec");
+    if (spec["sessionAffinity"].is("ClientIP")) spec.check("ServiceSpec", "clientIp");
     if (!type.is("ExternalName")) checkClusterIps(spec);
     for (const Field& ip : spec["externalIPs"].items())
         ip.follows(parseIp(ip.text()) ? routableIpErrors : ipErrors);
-    type.oneOf({"ClusterIP", "ExternalName", "LoadBalancer", "NodePort"});
+    spec.check("ServiceSpec", "type");
     checkPortsDiffer(spec);
     checkSourceRanges(object);
-    if (const Field allocates = spec["allocateLoadBalancerNodePorts"];
-        allocates && !isBalancer(spec))
-        allocates.forbidden(onlyBalancers);
+    if (!isBalancer(spec)) spec["allocateLoadBalancerNodePorts"].forbid(onlyBalancers);
     checkBalancerClass(spec);
     checkTrafficPolicies(spec);
 }
@@ -165,14 +146,12 @@ void serviceChange(const Field& object, const Field& old) {
     if (!named && before["clusterIP"] && !spec["clusterIP"].is(before["clusterIP"].text()))
         ips.under(ips.path().index(0)).invalid(setOnce);
     const Field balancerClass = spec["loadBalancerClass"];
-    if (isBalancer(spec) && isBalancer(before) &&
-        balancerClass.json() != before["loadBalancerClass"].json())
+    if (isBalancer(spec) && isBalancer(before) && balancerClass != before["loadBalancerClass"])
         balancerClass.invalidAs(balancerClass ? balancerClass.shown() : "\"null\"", setOnce);
     checkBalancerClass(spec);
     const Field health = spec["healthCheckNodePort"];
     if (needsHealthCheckPort(spec.json()) && before["healthCheckNodePort"] &&
-        needsHealthCheckPort(before.json()) &&
-        health.json() != before["healthCheckNodePort"].json())
+        needsHealthCheckPort(before.json()) && health != before["healthCheckNodePort"])
         health.forbidden("field is immutable");
 }
 
@@ -180,12 +159,7 @@ void serviceStatus(const Field& object, const Field&) {
     const Field points = object["status"]["loadBalancer"]["ingress"];
     if (!points.empty() && !isBalancer(object["spec"]))
         return points.forbidden("may only be used when `spec.type` is 'LoadBalancer'");
-    for (const Field& point : points.items()) checkBalancerPoint(point);
-}
-
-void ingressStatus(const Field& object, const Field&) {
-    for (const Field& point : object["status"]["loadBalancer"]["ingress"].items())
-        checkBalancerPoint(point);
+    for (const Field& point : points.items()) point.check("LoadBalancerIngress");
 }
 
 } // namespace objects
@@ -197,13 +171,7 @@ void checkClusterIps(const Field& spec) {
         ips.invalid("must be empty when `clusterIP` is not specified");
     else if (!all.empty() && !all[0].is(spec["clusterIP"].text()))
         ips.invalid("first value must match `clusterIP`");
-    std::set<std::string> seen;
-    for (const Field& family : families) {
-        family.oneOf({"IPv4", "IPv6"});
-        objects::checkUnique(family, seen);
-    }
-    if (const Field policy = spec["ipFamilyPolicy"])
-        policy.oneOf({"PreferDualStack", "RequireDualStack", "SingleStack"});
+    spec.check("ServiceSpec", "families");
     if (!objects::checkEachClusterIp(ips) || objects::isHeadless(spec)) return;
     std::set<std::string_view> used;
     for (const Field& ip : all) used.insert(familyOf(ip.text()));

@@ -1,6 +1,7 @@
 // Validation of the group storage.k8s.io (pkg/apis/storage/validation).
 #include "api/kinds/volumes.h"
 #include "api/validation/objects/rules.h"
+#include "api/validation/workloads/kind_rules.h"
 
 #include <map>
 
@@ -17,10 +18,9 @@ std::size_t bytesIn(const Field& map) {
 
 void checkClassParameters(const Field& parameters) {
     constexpr std::size_t most = 512;
-    if (parameters.size() > most) return parameters.checks().tooLong(parameters.path(), most);
+    if (parameters.size() > most) return parameters.tooLong(most);
     if (parameters.key("")) parameters.invalidAs("\"\"", "field can not be empty.");
-    if (bytesIn(parameters) > mostParameterBytes)
-        parameters.checks().tooLong(parameters.path(), mostParameterBytes);
+    if (bytesIn(parameters) > mostParameterBytes) parameters.tooLong(mostParameterBytes);
 }
 
 void checkTopologies(const Field& terms) {
@@ -29,46 +29,24 @@ void checkTopologies(const Field& terms) {
     for (const Field& each : terms.items()) {
         Term term;
         for (const Field& requirement : each["matchLabelExpressions"].items()) {
+            requirement.check("TopologySelectorLabelRequirement");
             std::set<std::string> values;
-            requirement["values"].need();
-            for (const Field& value : requirement["values"].items()) checkUnique(value, values);
-            requirement["key"].follows(qualifiedNameErrors);
+            for (const Field& value : requirement["values"].items()) values.insert(value.text());
             if (term.contains(requirement["key"].text())) requirement["key"].duplicate();
             term[requirement["key"].text()] = std::move(values);
         }
-        if (!seen.insert(term).second)
-            terms.checks().duplicate(each["matchLabelExpressions"].path(), "\"\"");
+        if (!seen.insert(term).second) each["matchLabelExpressions"].duplicate("\"\"");
     }
-}
-
-void checkTokenRequests(const Field& requests) {
-    std::set<std::string> audiences;
-    for (const Field& request : requests.items()) {
-        const Field seconds = request["expirationSeconds"];
-        if (!audiences.insert(request["audience"].text()).second)
-            request["audience"].duplicate();
-        else if (seconds && seconds.number() < 600)
-            seconds.invalid("may not specify a duration less than 10 minutes");
-        else if (seconds.number() > std::int64_t{1} << 32)
-            seconds.invalid("may not specify a duration larger than 2^32 seconds");
-    }
-}
-
-void checkNodeDriver(const Field& driver) {
-    checkCsiDriverName(driver["name"]);
-    if (const Field id = driver["nodeID"]; id.need() && id.text().size() > 256)
-        id.invalid("must be 256 characters or less");
-    driver["allocatable"]["count"].notNegative();
 }
 
 } // namespace
 
 void storageClass(const Field& object) {
     const Field provisioner = object["provisioner"];
-    if (provisioner.need()) provisioner.invalid(qualifiedNameErrors(lowerCase(provisioner.text())));
+    if (provisioner.need())
+        provisioner.invalid(qualifiedNameErrors(base::lowerCase(provisioner.text())));
     checkClassParameters(object["parameters"]);
-    if (!object["reclaimPolicy"].empty()) object["reclaimPolicy"].oneOf({"Delete", "Retain"});
-    object["volumeBindingMode"].oneOf({"Immediate", "WaitForFirstConsumer"});
+    object.check("StorageClass", "afterParameters");
     checkTopologies(object["allowedTopologies"]);
 }
 
@@ -80,7 +58,7 @@ void storageClassChange(const Field& object, const Field& old) {
         !annotation(old, applied) && annotation(object, applied))
         return;
     for (const char* field : {"parameters", "provisioner", "reclaimPolicy"})
-        if (object[field].json() != old[field].json())
+        if (object[field] != old[field])
             object[field].forbidden(std::string("updates to ") + field + " are forbidden.");
     object["volumeBindingMode"].keeps(old["volumeBindingMode"]);
 }
@@ -90,7 +68,6 @@ void attachment(const Field& object) {
     const Field name = source["persistentVolumeName"], inlined = source["inlineVolumeSpec"];
     constexpr std::string_view onlyOne =
         "must specify exactly one of inlineVolumeSpec and persistentVolumeName";
-    spec["attacher"].need();
     if (!name && !inlined)
         source.required(onlyOne);
     else if (name && inlined)
@@ -102,48 +79,45 @@ void attachment(const Field& object) {
     spec["nodeName"].follows(dns1123SubdomainErrors);
 }
 
-void newAttachment(const Field& object) {
-    checkCsiDriverName(object["spec"]["attacher"]);
-    if (const Field name = object["spec"]["source"]["persistentVolumeName"])
-        name.follows(dns1123SubdomainErrors);
-}
-
 void attachmentChange(const Field& object, const Field& old) {
     object["spec"].keeps(old["spec"], "storage.VolumeAttachmentSpec");
 }
 
 void attachmentStatus(const Field& object, const Field&) {
     const Field status = object["status"], metadata = status["attachmentMetadata"];
-    if (bytesIn(metadata) > mostParameterBytes)
-        object.checks().tooLong(metadata.path(), mostParameterBytes);
+    if (bytesIn(metadata) > mostParameterBytes) metadata.tooLong(mostParameterBytes);
     for (const char* error : {"attachError", "detachError"})
         if (const Field message = status[error]["message"]; message.text().size() > 1024)
-            object.checks().tooLong(message.path(), mostParameterBytes);
+            message.tooLong(mostParameterBytes);
 }
 
 void csiDriver(const Field& object) {
     const Field spec = object["spec"], modes = spec["volumeLifecycleModes"];
-    spec["fsGroupPolicy"].oneOf({"File", "None", "ReadWriteOnceWithFSType"});
-    checkTokenRequests(spec["tokenRequests"]);
+    NameSet audiences;
+    for (const Field& request : spec["tokenRequests"].items())
+        if (audiences.insert(request["audience"].text()).second)
+            request.check("storage/TokenRequest");
+        else
+            request["audience"].duplicate();
     for (const Field& mode : modes.items()) mode.under(modes).oneOf({"Persistent", "Ephemeral"});
 }
 
 void csiDriverChange(const Field& object, const Field& old) {
     const Field spec = object["spec"], modes = spec["volumeLifecycleModes"];
     spec["attachRequired"].under("spec.attachedRequired").keeps(old["spec"]["attachRequired"]);
-    if (modes.json() != old["spec"]["volumeLifecycleModes"].json())
+    if (modes != old["spec"]["volumeLifecycleModes"])
         object.checks().immutable(modes.path(), modes.shownList("storage.VolumeLifecycleMode"));
 }
 
 void csiNode(const Field& object) {
-    std::set<std::string> names;
+    NameSet names;
     for (const Field& driver : object["spec"]["drivers"].items()) {
-        checkNodeDriver(driver);
-        checkUnique(driver["name"], names);
-        std::set<std::string> keys;
+        driver.check("CSINodeDriver");
+        driver["name"].unique(names);
+        NameSet keys;
         for (const Field& key : driver["topologyKeys"].items()) {
             if (key.empty()) driver.required();
-            checkUnique(key.under(driver), keys);
+            key.under(driver).unique(keys);
             key.under(driver).follows(qualifiedNameErrors);
         }
     }
@@ -157,17 +131,11 @@ void csiNodeChange(const Field& object, const Field& old) {
 }
 
 void storageCapacity(const Field& object) {
-    checkSelector(object["nodeTopology"]);
-    object["storageClassName"].follows(dns1123SubdomainErrors);
-    if (const auto amount = object["capacity"].amount(); amount && amount->sign() < 0)
-        object["capacity"].invalid(notNegativeDetail);
+    checkResourceAmount(object["capacity"], "storage");
 }
 
 void storageCapacityChange(const Field& object, const Field& old) {
-    const Field topology = object["nodeTopology"];
-    if (topology.json() != old["nodeTopology"].json())
-        object.checks().immutable(topology.path(),
-                                  topology ? goSelector(topology.json()) : "\"null\"");
+    checkSelectorStays(old["nodeTopology"], object["nodeTopology"]);
     object["storageClassName"].keeps(old["storageClassName"]);
 }
 

@@ -15,15 +15,6 @@ constexpr std::string_view persistentSources =
 constexpr std::string_view notInline = "may not be specified in the context of inline volumes";
 constexpr const char* classAnnotation = "volume.beta.kubernetes.io/storage-class";
 
-void checkAccessModes(const Field& modes) {
-    for (const Field& mode : modes.items())
-        mode.under(modes).oneOf(
-            {"ReadOnlyMany", "ReadWriteMany", "ReadWriteOnce", "ReadWriteOncePod"});
-    if (modes.has("ReadWriteOncePod") &&
-        (modes.has("ReadOnlyMany") || modes.has("ReadWriteMany") || modes.has("ReadWriteOnce")))
-        modes.forbidden("may not use ReadWriteOncePod with other access modes");
-}
-
 void checkStorageAmount(const Field& amount) {
     if (const auto read = amount.amount(); read && read->sign() < 0)
         amount.invalidAs(std::to_string(read->value()), "must be a valid resource quantity");
@@ -34,54 +25,25 @@ void checkPositiveAmount(const Field& amount) {
         amount.invalid(notPositiveDetail);
 }
 
-void checkCapacity(const Field& capacity) {
-    capacity.need();
-    if (!capacity["storage"] || capacity.size() > 1)
-        capacity.checks().notSupported(capacity.path(), "core.ResourceList{}", {"storage"});
-    for (const std::string& name : capacity.keys()) {
-        checkStorageAmount(capacity.key(name));
-        checkPositiveAmount(capacity.key(name));
-    }
-}
-
-void checkCsiSource(const Field& csi) {
-    checkCsiDriverName(csi["driver"]);
-    csi["volumeHandle"].need();
-    for (const char* use : {"controllerPublishSecretRef", "controllerExpandSecretRef",
-                            "nodePublishSecretRef", "nodeExpandSecretRef"}) {
-        if (!csi[use]) continue;
-        if (csi[use]["name"].need()) csi[use]["name"].follows(dns1123SubdomainErrors);
-        if (csi[use]["namespace"].need()) csi[use]["namespace"].follows(dns1123LabelErrors);
-    }
-}
-
-void checkLocalSource(const Field& spec) {
-    const Field path = spec["local"]["path"];
-    if (path.need() && stepsBack(path.text())) path.invalid("must not contain '..'");
-    if (!spec["nodeAffinity"]) spec["nodeAffinity"].required("Local volume requires node affinity");
-}
-
 void checkPersistentSource(const Field& spec) {
     bool found = false;
-    for (const std::string_view name : splitAt(persistentSources, ' ')) {
-        const Field source = spec[std::string(name).c_str()];
+    for (const std::string_view name : base::split(persistentSources, ' ')) {
+        const Field source = spec[name];
         if (!source) continue;
-        if (found)
+        if (std::exchange(found, true)) {
             source.forbidden("may not specify more than 1 volume type");
-        else if (name == "csi")
-            checkCsiSource(source);
-        else if (name == "local")
-            checkLocalSource(spec);
-        else
-            checkVolumeSource(source, name, true);
-        found = true;
+            continue;
+        }
+        checkVolumeSource(source, name, "PersistentVolumeSource");
+        if (name == "local" && !spec["nodeAffinity"])
+            spec["nodeAffinity"].required("Local volume requires node affinity");
     }
     if (!found) spec.required("must specify a volume type");
 }
 
 bool isRootPath(std::string_view path) {
     int depth = 0;
-    for (const std::string_view part : splitAt(path, '/'))
+    for (const std::string_view part : base::split(path, '/'))
         if (part == "..")
             depth = std::max(0, depth - 1);
         else if (!part.empty() && part != ".")
@@ -89,22 +51,11 @@ bool isRootPath(std::string_view path) {
     return path.starts_with('/') && depth == 0;
 }
 
-void checkDataSource(const Field& source) {
-    if (!source) return;
-    source["name"].need();
-    source["kind"].need();
-    if (!source["apiGroup"].empty())
-        source["apiGroup"].follows(dns1123SubdomainErrors);
-    else if (!source["kind"].is("PersistentVolumeClaim"))
-        source["kind"].under(source).invalid(
-            "must be 'PersistentVolumeClaim' when referencing the default apiGroup");
-}
-
 // Returns whether the name is one that a claim's status may count.
 bool checkAllocatedName(const Field& place, const std::string& name) {
     Checks& checks = place.checks();
     const Complaints wrong = qualifiedNameErrors(name);
-    checks.invalidText(place.path(), name, wrong);
+    place.invalidText(name, wrong);
     if (!wrong.empty()) return false;
     if (name == "storage" || !isNativeResource(name)) return true;
     checks.notSupported(place.path(), goQuoted(name), {"storage"});
@@ -113,34 +64,48 @@ bool checkAllocatedName(const Field& place, const std::string& name) {
 
 } // namespace
 
+void checkAccessModes(const Field& modes) {
+    for (const Field& mode : modes.items())
+        mode.under(modes).oneOf(
+            {"ReadOnlyMany", "ReadWriteMany", "ReadWriteOnce", "ReadWriteOncePod"});
+    if (modes.has("ReadWriteOncePod") &&
+        (modes.has("ReadOnlyMany") || modes.has("ReadWriteMany") || modes.has("ReadWriteOnce")))
+        modes.forbidden("may not use ReadWriteOncePod with other access modes");
+}
+
+void checkCapacity(const Field& capacity) {
+    if (!capacity["storage"] || capacity.size() > 1)
+        capacity.checks().notSupported(capacity.path(), "core.ResourceList{}", {"storage"});
+    for (const std::string& name : capacity.keys()) {
+        checkStorageAmount(capacity.key(name));
+        checkPositiveAmount(capacity.key(name));
+    }
+}
+
+void checkDataSource(const Field& source) {
+    source.check("TypedObjectReference");
+    if (source["apiGroup"].empty() && !source["kind"].is("PersistentVolumeClaim"))
+        source["kind"].under(source).invalid(
+            "must be 'PersistentVolumeClaim' when referencing the default apiGroup");
+}
+
 void checkVolumeSpec(const Field& spec, bool inlined) {
-    const Field policy = spec["persistentVolumeReclaimPolicy"], affinity = spec["nodeAffinity"];
-    for (const char* field : {"claimRef", "capacity"})
-        if (inlined && spec[field]) spec[field].forbidden(notInline);
-    if (inlined && !spec["csi"])
-        spec["csi"].required("has to be specified in the context of inline volumes");
-    spec["accessModes"].need();
-    checkAccessModes(spec["accessModes"]);
-    if (!inlined) checkCapacity(spec["capacity"]);
-    if (policy && !inlined) policy.oneOf({"Delete", "Recycle", "Retain"});
-    if (policy && inlined && !policy.is("Retain"))
-        policy.forbidden("may only be Retain in the context of inline volumes");
-    if (affinity && inlined)
-        affinity.forbidden(notInline);
-    else if (affinity["required"])
-        checkNodeSelector(affinity["required"]);
-    else if (affinity)
-        affinity["required"].required("must specify required node constraints");
+    if (inlined)
+        spec.check("PersistentVolumeSpec", "inline");
+    else
+        spec.check("PersistentVolumeSpec", "own");
+    const Field policy = spec["persistentVolumeReclaimPolicy"], mode = spec["volumeMode"];
+    if (inlined && !policy.is("Retain"))
+        policy.forbid("may only be Retain in the context of inline volumes");
+    if (inlined) spec["nodeAffinity"].forbid(notInline);
     checkPersistentSource(spec);
     if (policy.is("Recycle") && isRootPath(spec["hostPath"]["path"].text()))
         policy.forbidden("may not be 'recycle' for a hostPath mount of '/'");
-    if (const Field name = spec["storageClassName"])
-        inlined ? name.forbidden(notInline) : name.follows(dns1123SubdomainErrors);
-    const Field mode = spec["volumeMode"];
-    if (mode && !inlined) mode.oneOf({"Block", "Filesystem"});
-    if (mode && inlined && !mode.is("Filesystem"))
-        mode.forbidden("may not specify volumeMode other than Filesystem in the context of inline "
-                       "volumes");
+    if (!inlined) return spec.check("PersistentVolumeSpec", "ownAfterSource");
+    spec["storageClassName"].forbid(notInline);
+    if (!mode.is("Filesystem"))
+        mode.forbid(
+            "may not specify volumeMode other than Filesystem in the context of inline volumes");
 }
 
 void volume(const Field& object) {
@@ -158,26 +123,21 @@ void volume(const Field& object) {
 void volumeChange(const Field& object, const Field& old) {
     const Field spec = object["spec"], before = old["spec"];
     bool same = true;
-    for (const std::string_view part : splitAt(persistentSources, ' ')) {
-        const std::string name(part);
-        Json source = spec[name.c_str()].json();
+    for (const std::string_view name : base::split(persistentSources, ' ')) {
+        Json source = spec[name].json();
         // A volume that was made before its driver could expand may gain this one field.
         if (name == "csi" && source.is_object() && !before["csi"]["controllerExpandSecretRef"])
             source.erase("controllerExpandSecretRef");
-        same = same && source == before[name.c_str()].json();
+        same = same && source == before[name].json();
     }
     if (!same)
         spec["persistentvolumesource"].forbidden(
             "spec.persistentvolumesource is immutable after creation");
     spec["volumeMode"].under("volumeMode").keeps(before["volumeMode"]);
     const Field affinity = spec["nodeAffinity"].under("nodeAffinity");
-    if (before["nodeAffinity"] && affinity.json() != before["nodeAffinity"].json())
+    if (before["nodeAffinity"] && affinity != before["nodeAffinity"])
         affinity.invalidAs(affinity ? "core.VolumeNodeAffinity{}" : "\"null\"",
                            "field is immutable, except for updating from beta label to GA");
-}
-
-void claim(const Field& object) {
-    checkClaimSpec(object["spec"]);
 }
 
 void claimChange(const Field& object, const Field& old) {
@@ -230,22 +190,14 @@ void claimStatus(const Field& object, const Field&) {
 } // namespace objects
 
 void checkClaimSpec(const Field& spec) {
-    spec["accessModes"].need("at least 1 access mode is required");
-    checkSelector(spec["selector"]);
-    objects::checkAccessModes(spec["accessModes"]);
+    spec.check("PersistentVolumeClaimSpec");
     const Field size =
         spec["resources"]["requests"]["storage"].under(spec["resources"].key("storage"));
     if (size.need()) objects::checkPositiveAmount(size);
-    if (!spec["storageClassName"].empty()) spec["storageClassName"].follows(dns1123SubdomainErrors);
-    if (spec["volumeMode"]) spec["volumeMode"].oneOf({"Block", "Filesystem"});
+    spec.check("PersistentVolumeClaimSpec", "afterSize");
     const Field source = spec["dataSource"], reference = spec["dataSourceRef"];
-    objects::checkDataSource(source);
-    objects::checkDataSource(reference);
-    if (!reference["namespace"].empty()) reference["namespace"].follows(dns1123LabelErrors);
     if (!source || !reference) return;
-    const auto differs = [&](const char* part) {
-        return source[part].json() != reference[part].json();
-    };
+    const auto differs = [&](const char* part) { return source[part] != reference[part]; };
     if (!reference["namespace"].empty())
         spec.invalidAs("field.Path{}",
                        "may not be specified when dataSourceRef.namespace is specified");

@@ -30,7 +30,7 @@ void warnOfService(Complaints& warnings, const Field& object) {
     std::vector<Field> ips = spec["externalIPs"].items();
     ips.push_back(spec["loadBalancerIP"]);
     for (const Field& ip : ips) {
-        const auto parts = splitAt(ip.text(), '.');
+        const auto parts = base::split(ip.text(), '.');
         const bool padded =
             parts.size() > 1 && std::any_of(parts.begin(), parts.end(), [](std::string_view part) {
                 return part.size() > 1 && part[0] == '0';

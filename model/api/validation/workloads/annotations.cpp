@@ -4,7 +4,6 @@
 #include "api/validation/workloads/pod_checks.h"
 
 #include <algorithm>
-#include <charconv>
 
 namespace maqueta::api::validation {
 namespace {
@@ -19,16 +18,12 @@ void checkAnnotatedTolerations(const Field& annotations) {
     if (!parsed) return annotations.invalidAs(goQuoted(key), parsed.error().message);
     const auto read = schema::read({{"tolerations", *parsed}}, schema::structNamed("PodSpec"));
     if (!read) return annotations.invalidAs(goQuoted(key), read.error().message);
-    checkTolerations(
-        Field(annotations.checks(), *read)["tolerations"].under(annotations[key.c_str()]));
+    checkTolerations(Field(annotations.checks(), *read)["tolerations"].under(annotations[key]));
 }
 
 void checkDeletionCost(const Field& cost) {
     const std::string& text = cost.text();
-    std::int32_t number = 0;
-    const char* end = text.data() + text.size();
-    const auto parsed = std::from_chars(text.data(), end, number);
-    if (parsed.ec != std::errc() || parsed.ptr != end || (text.size() > 1 && text.front() == '0'))
+    if (!base::wholeNumber<std::int32_t>(text) || (text.size() > 1 && text.front() == '0'))
         cost.invalid("must be a 32bit integer");
 }
 
@@ -41,10 +36,7 @@ void checkSeccompAnnotation(const Field& value) {
 }
 
 void checkAppArmorAnnotation(const Field& value, const std::string& container, const Field& spec) {
-    const std::vector<Field> all = allContainers(spec);
-    if (std::none_of(all.begin(), all.end(),
-                     [&](const Field& c) { return c["name"].is(container); }))
-        value.invalidAs(goQuoted(container), "container not found");
+    if (!hasContainer(spec, container)) value.invalidAs(goQuoted(container), "container not found");
     if (!value.isOneOf({"", "runtime/default", "unconfined"}) &&
         !value.text().starts_with(localhostProfile))
         value.invalid("invalid AppArmor profile name: " + value.shown());
@@ -70,8 +62,7 @@ void checkProfileAgrees(const Field& profile, const Field& annotation, const std
 
 void checkPodAnnotations(const Field& annotations, const Field& spec) {
     if (!annotations) return;
-    if (const Field mirror = annotations.key(std::string(mirrorAnnotation));
-        mirror && !spec["nodeName"])
+    if (const Field mirror = annotations.key(mirrorAnnotation); mirror && !spec["nodeName"])
         mirror.invalid("must set spec.nodeName if mirror pod annotation is set");
     checkAnnotatedTolerations(annotations);
     if (const Field cost = annotations.key("controller.kubernetes.io/pod-deletion-cost"))
@@ -79,7 +70,7 @@ void checkPodAnnotations(const Field& annotations, const Field& spec) {
     const std::vector<std::string> keys = annotations.keys();
     for (const std::string& key : keys)
         if (key == podSeccompAnnotation || key.starts_with(seccompAnnotationPrefix))
-            checkSeccompAnnotation(annotations[key.c_str()]);
+            checkSeccompAnnotation(annotations[key]);
     for (const std::string& key : keys)
         if (key.starts_with(appArmorAnnotationPrefix))
             checkAppArmorAnnotation(annotations.key(key),
@@ -92,7 +83,7 @@ void checkProfilesAgree(const Field& annotations, const Field& spec) {
         return annotations.key(std::string(prefix) + container["name"].text());
     };
     checkProfileAgrees(spec["securityContext"]["seccompProfile"],
-                       annotations.key(std::string(podSeccompAnnotation)), "seccomp");
+                       annotations.key(podSeccompAnnotation), "seccomp");
     for (const Field& container : allContainers(spec))
         checkProfileAgrees(container["securityContext"]["seccompProfile"],
                            about(seccompAnnotationPrefix, container), "seccomp");

@@ -1,6 +1,5 @@
 // Validation of the workloads whose pods run until they are deleted (pkg/apis/apps/validation).
 #include "api/codec/parts.h"
-#include "api/validation/kind_checks.h"
 #include "api/validation/workloads/kind_rules.h"
 
 #include <algorithm>
@@ -10,14 +9,20 @@ namespace {
 
 bool isPercentage(std::string_view text) {
     return text.size() > 1 && text.back() == '%' &&
-           std::all_of(text.begin(), text.end() - 1, [](char c) { return c >= '0' && c <= '9'; });
+           std::all_of(text.begin(), text.end() - 1, base::isDigit);
+}
+
+std::int64_t shareAmount(const Json& share) {
+    if (!share.is_string()) return share.is_null() ? 0 : share.get<std::int64_t>();
+    const auto& text = share.get_ref<const std::string&>();
+    return isPercentage(text) && text.size() < 19 ? std::stoll(text) : 0;
 }
 
 void checkRunsForEver(const Field& spec, std::string_view kind) {
     const Field pod = spec["template"]["spec"];
     pod["restartPolicy"].oneOf({"Always"});
-    if (const Field deadline = pod["activeDeadlineSeconds"])
-        deadline.forbidden("activeDeadlineSeconds in " + std::string(kind) + " is not Supported");
+    pod["activeDeadlineSeconds"].forbid("activeDeadlineSeconds in " + std::string(kind) +
+                                        " is not Supported");
 }
 
 void checkSelectsSomething(const Field& selector, const char* kind) {
@@ -41,26 +46,16 @@ bool checkOwnSelector(const Field& spec, const char* kind, std::string_view unus
 
 // Deployments and ReplicaSets share this. The cluster's own parts copy a template that was checked.
 template <class T>
-void checkReplicated(Checks& checks, const T& set, const Json* tree) {
-    if (!tree) {
+void checkReplicated(const T& set, const Field& spec) {
+    if (!spec) {
         if (!set.selector.matches(set.podTemplate->labels))
-            checks.invalid("spec.template.metadata.labels", goMap(set.podTemplate->labels),
-                           "`selector` does not match template `labels`");
+            spec["template.metadata.labels"].invalidAs(
+                goMap(set.podTemplate->labels), "`selector` does not match template `labels`");
         return;
     }
-    const Field spec = Field(checks, *tree)["spec"];
     if (!checkOwnSelector(spec, "deployment", "invalid label selector")) return;
     checkPodTemplate(spec["template"]);
     checkRunsForEver(spec, "ReplicaSet");
-}
-
-void checkShareAt(const Field& share) {
-    checkShare(share.checks(), share.path(), share.json());
-}
-
-void checkAtMostAll(const Field& share) {
-    if (share.json().is_string() && shareAmount(share.json()) > 100)
-        share.invalidAs(goShare(share.json()), "must not be greater than 100%");
 }
 
 // Kubernetes reads a text of digits as a number here, although it refuses that text.
@@ -72,11 +67,10 @@ bool isZeroShare(const Field& share) {
 void checkDeploymentStrategy(const Field& strategy) {
     const Field rolling = strategy["rollingUpdate"];
     if (strategy["type"].is("Recreate")) {
-        if (rolling) rolling.forbidden("may not be specified when strategy `type` is 'Recreate'");
+        rolling.forbid("may not be specified when strategy `type` is 'Recreate'");
     } else if (strategy["type"].is("RollingUpdate")) {
         const Field unavailable = rolling["maxUnavailable"], surge = rolling["maxSurge"];
-        checkShareAt(unavailable);
-        checkShareAt(surge);
+        rolling.check("RollingUpdateDeployment");
         if (isZeroShare(unavailable) && isZeroShare(surge))
             unavailable.invalidAs(goShare(unavailable.json()), "may not be 0 when `maxSurge` is 0");
         checkAtMostAll(unavailable);
@@ -89,6 +83,18 @@ void checkDeploymentStrategy(const Field& strategy) {
     }
 }
 
+// Typed objects come often, so no path is made while their numbers are right.
+void checkCount(Checks& checks, const char* path, std::int64_t value) {
+    if (value < 0) checks.notNegative(path, value);
+}
+
+} // namespace
+
+void checkAtMostAll(const Field& share) {
+    if (share.json().is_string() && shareAmount(share.json()) > 100)
+        share.invalidAs(goShare(share.json()), "must not be greater than 100%");
+}
+
 void checkDaemonStrategy(const Field& strategy) {
     if (strategy["type"].is("OnDelete")) return;
     if (!strategy["type"].is("RollingUpdate"))
@@ -96,8 +102,7 @@ void checkDaemonStrategy(const Field& strategy) {
                                               {"RollingUpdate", "OnDelete"});
     const Field unavailable = strategy["rollingUpdate"]["maxUnavailable"];
     const Field surge = strategy["rollingUpdate"]["maxSurge"];
-    for (const Field& share : {unavailable, surge}) checkShareAt(share);
-    for (const Field& share : {unavailable, surge}) checkAtMostAll(share);
+    strategy["rollingUpdate"].check("RollingUpdateDaemonSet");
     const bool down = !isZeroShare(unavailable), more = !isZeroShare(surge);
     if (down && more)
         surge.invalidAs(goShare(surge.json()), "may not be set when maxUnavailable is non-zero");
@@ -108,7 +113,7 @@ void checkDaemonStrategy(const Field& strategy) {
 void checkSetStrategy(const Field& strategy) {
     const Field rolling = strategy["rollingUpdate"];
     if (strategy["type"].is("RollingUpdate"))
-        rolling["partition"].notNegative();
+        rolling.check("RollingUpdateStatefulSetStrategy");
     else if (!strategy["type"].is("OnDelete"))
         strategy.invalidAs("apps.StatefulSetUpdateStrategy{}",
                            "must be 'RollingUpdate' or 'OnDelete'");
@@ -117,42 +122,21 @@ void checkSetStrategy(const Field& strategy) {
                           "only allowed for updateStrategy 'RollingUpdate'");
 }
 
-// Typed objects come often, so no path is made while their numbers are right.
-void checkCount(Checks& checks, const char* path, std::int64_t value) {
-    if (value < 0) checks.notNegative(path, value);
+// A share is a number or a percentage.
+void checkShare(const Field& share) {
+    if (!share.json().is_string())
+        share.notNegative();
+    else if (!isPercentage(share.text()))
+        share.invalidAs(goShare(share.json()),
+                        "a valid percent string must be a numeric string followed by an ending "
+                        "'%' (e.g. '1%',  or '93%', regex used for validation is '[0-9]+%')");
 }
 
-template <class T>
-void checkTypedSelectorStays(Checks& checks, const T& before, const T& now, const Json* treeBefore,
-                             const Json* tree) {
-    if (tree && treeBefore)
-        checkSelectorStays(Field(checks, *treeBefore)["spec"]["selector"],
-                           Field(checks, *tree)["spec"]["selector"]);
-    else if (now.selector != before.selector)
-        checks.immutable("spec.selector", goSelector(codec::toJson(now.selector)));
-}
-
-} // namespace
-
-std::int64_t shareAmount(const Json& share) {
-    if (!share.is_string()) return share.is_null() ? 0 : share.get<std::int64_t>();
-    const auto& text = share.get_ref<const std::string&>();
-    return isPercentage(text) && text.size() < 19 ? std::stoll(text) : 0;
-}
-
-void checkShare(Checks& checks, const Path& path, const Json& share) {
-    if (!share.is_string())
-        checks.notNegative(path, shareAmount(share));
-    else if (!isPercentage(share.get_ref<const std::string&>()))
-        checks.invalid(path, goShare(share),
-                       "a valid percent string must be a numeric string followed by an ending "
-                       "'%' (e.g. '1%',  or '93%', regex used for validation is '[0-9]+%')");
-}
-
-void check(Checks& checks, const Deployment& deployment, const Json* tree) {
+void checkDeployment(const Deployment& deployment, const Field& spec) {
+    Checks& checks = spec.checks();
     checkCount(checks, "spec.replicas", deployment.replicas);
-    checkReplicated(checks, deployment, tree);
-    if (tree) checkDeploymentStrategy(Field(checks, *tree)["spec"]["strategy"]);
+    checkReplicated(deployment, spec);
+    if (spec) checkDeploymentStrategy(spec["strategy"]);
     checkCount(checks, "spec.minReadySeconds", deployment.minReadySeconds);
     checkCount(checks, "spec.revisionHistoryLimit", deployment.revisionHistoryLimit.value_or(0));
     if (const auto& deadline = deployment.progressDeadlineSeconds) {
@@ -163,33 +147,17 @@ void check(Checks& checks, const Deployment& deployment, const Json* tree) {
     }
 }
 
-void check(Checks& checks, const ReplicaSet& set, const Json* tree) {
+void checkReplicaSet(const ReplicaSet& set, const Field& spec) {
+    Checks& checks = spec.checks();
     checkCount(checks, "spec.replicas", set.replicas);
     checkCount(checks, "spec.minReadySeconds", set.minReadySeconds);
-    checkReplicated(checks, set, tree);
-}
-
-void checkUpdate(Checks& checks, const Deployment& before, const Deployment& now,
-                 const Json* treeBefore, const Json* tree) {
-    check(checks, now, tree);
-    checkTypedSelectorStays(checks, before, now, treeBefore, tree);
-}
-
-void checkUpdate(Checks& checks, const ReplicaSet& before, const ReplicaSet& now,
-                 const Json* treeBefore, const Json* tree) {
-    // The strategy checks the set as a new one and then as an update.
-    if (checks.any()) checkMeta(checks, now.kind, now.meta);
-    check(checks, now, tree);
-    if (checks.any()) check(checks, now, tree);
-    checkTypedSelectorStays(checks, before, now, treeBefore, tree);
+    checkReplicated(set, spec);
 }
 
 void checkReplicationSpec(const Field& spec) {
-    spec["minReadySeconds"].notNegative();
-    spec["selector"].need();
-    spec["replicas"].notNegative();
+    spec.check("ReplicationControllerSpec");
     const Field podTemplate = spec["template"];
-    if (!podTemplate) return podTemplate.required();
+    if (!podTemplate) return;
     LabelSelector selector;
     selector.matchLabels = codec::stringMapAt(spec.json(), "selector");
     const StringMap labels = codec::stringMapAt(podTemplate["metadata"].json(), "labels");
@@ -201,14 +169,7 @@ void checkReplicationSpec(const Field& spec) {
 }
 
 void checkStatefulSetSpec(const Field& spec) {
-    if (const Field policy = spec["podManagementPolicy"];
-        !policy.isOneOf({"OrderedReady", "Parallel"}))
-        policy.invalid("must be 'OrderedReady' or 'Parallel'");
-    checkSetStrategy(spec["updateStrategy"]);
-    for (const char* name : {"whenDeleted", "whenScaled"})
-        spec["persistentVolumeClaimRetentionPolicy"][name].oneOf({"Retain", "Delete"});
-    checkNotNegative(spec, {"replicas", "minReadySeconds"});
-    spec["ordinals"]["start"].notNegative();
+    spec.check("StatefulSetSpec");
     // Kubernetes does not look into the pods' spec, because some volumes come with their claims.
     if (checkOwnSelector(spec, "statefulset", "")) checkTemplateMetadata(spec["template"]);
     checkRunsForEver(spec, "StatefulSet");
@@ -217,7 +178,7 @@ void checkStatefulSetSpec(const Field& spec) {
 void checkStatefulSetChange(const Field& old, const Field& spec) {
     for (const char* name : {"selector", "volumeClaimTemplates", "serviceName",
                              "podManagementPolicy", "revisionHistoryLimit"})
-        if (old[name].json() != spec[name].json())
+        if (old[name] != spec[name])
             return spec.forbidden(
                 "updates to statefulset spec for fields other than 'replicas', "
                 "'ordinals', 'template', 'updateStrategy', "
@@ -229,15 +190,11 @@ void checkDaemonSetSpec(const Field& spec) {
     checkSelectsSomething(spec["selector"], "daemonset");
     checkPodTemplate(spec["template"]);
     checkRunsForEver(spec, "DaemonSet");
-    spec["minReadySeconds"].notNegative();
-    checkDaemonStrategy(spec["updateStrategy"]);
-    spec["revisionHistoryLimit"].notNegative();
+    spec.check("DaemonSetSpec");
 }
 
-void checkControllerRevision(const Field& revision) {
-    revision["revision"].notNegative();
-    if (const Field data = revision["data"]; !data.json().is_object())
-        data.required(data ? "data must be a valid JSON object" : "data is mandatory");
+void checkRevisionData(const Field& data) {
+    if (!data.json().is_object()) data.required("data must be a valid JSON object");
 }
 
 } // namespace maqueta::api::validation

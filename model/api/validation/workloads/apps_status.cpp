@@ -67,13 +67,9 @@ void checkKeptCounts(Checks& checks, const Object& before, const Object& now) {
         return StatusCount{name, codec::numberAt(status.json(), name)};
     };
     if (now.kind == Kind::DaemonSet) {
-        checkNotNegative(status,
-                         {"currentNumberScheduled", "numberMisscheduled", "desiredNumberScheduled",
-                          "numberReady", "observedGeneration", "updatedNumberScheduled",
-                          "numberAvailable", "numberUnavailable", "collisionCount"});
+        status.check("DaemonSetStatus");
     } else {
-        checkNotNegative(status, {"replicas", "readyReplicas", "currentReplicas", "updatedReplicas",
-                                  "availableReplicas", "observedGeneration", "collisionCount"});
+        status.check("StatefulSetStatus");
         checkParts(checks,
                    {count("readyReplicas"), count("currentReplicas"), count("updatedReplicas"),
                     count("availableReplicas")},

@@ -36,26 +36,20 @@ void checkDivisor(const Field& divisor, const Field& resource) {
 
 constexpr std::string_view severalSources = "may not have more than one field specified at a time";
 
+} // namespace
+
 void checkValueFrom(const Field& variable) {
     const Field from = variable["valueFrom"];
     if (!from) return;
-    int sources = 0;
     if (const Field reference = from["fieldRef"]) {
-        ++sources;
         checkFieldReference(reference, {"metadata.name", "metadata.namespace", "metadata.uid",
                                         "spec.nodeName", "spec.serviceAccountName", "status.hostIP",
                                         "status.hostIPs", "status.podIP", "status.podIPs"});
     }
-    if (const Field reference = from["resourceFieldRef"]) {
-        ++sources;
-        checkResourceReference(reference, false);
-    }
-    for (const char* type : {"configMapKeyRef", "secretKeyRef"})
-        if (const Field reference = from[type]) {
-            ++sources;
-            reference["name"].follows(dns1123SubdomainErrors);
-            if (reference["key"].need()) reference["key"].follows(configKeyErrors);
-        }
+    if (const Field reference = from["resourceFieldRef"]) checkResourceReference(reference, false);
+    from.check("EnvVarSource");
+    const int sources =
+        from.countOf({"fieldRef", "resourceFieldRef", "configMapKeyRef", "secretKeyRef"});
     if (sources == 0)
         from.invalidAs("\"\"", "must specify one of: `fieldRef`, `resourceFieldRef`, "
                                "`configMapKeyRef` or `secretKeyRef`");
@@ -67,25 +61,18 @@ void checkValueFrom(const Field& variable) {
 
 void checkEnvFrom(const Field& list) {
     for (const Field& source : list.items()) {
-        if (source["prefix"]) source["prefix"].follows(envVarNameErrors);
-        int sources = 0;
-        for (const char* type : {"configMapRef", "secretRef"}) {
-            if (!source[type]) continue;
-            ++sources;
-            // Kubernetes checks the name as it checks a prefix, which may end with a dash.
-            const Field name = source[type]["name"];
-            std::string masked = name.text();
-            if (masked.size() > 1 && masked.back() == '-')
-                masked.replace(masked.size() - 2, 2, "a");
-            if (name.need()) name.invalid(dns1123SubdomainErrors(masked));
-        }
+        source.check("EnvFromSource");
+        const int sources = source.countOf({"configMapRef", "secretRef"});
         if (sources == 0)
             list.invalidAs("\"\"", "must specify one of: `configMapRef` or `secretRef`");
         if (sources > 1) list.invalidAs("\"\"", severalSources);
     }
 }
 
-} // namespace
+// Kubernetes checks the name as it checks a prefix, which may end with a dash.
+void checkEnvSourceName(const Field& name) {
+    name.invalid(dns1123SubdomainErrors(maskTrailingDash(name.text())));
+}
 
 void checkFieldReference(const Field& reference, Field::Names known) {
     const Field field = reference["fieldPath"], version = reference["apiVersion"];
@@ -100,10 +87,10 @@ void checkFieldReference(const Field& reference, Field::Names known) {
         const std::string map = path.substr(0, open);
         std::string key = path.substr(open + 2, path.size() - open - 4);
         if (map == "metadata.annotations")
-            key = lowerCase(key);
+            key = base::lowerCase(key);
         else if (map != "metadata.labels")
             return refuse("field label does not support subscript: " + path);
-        return reference.checks().invalidText(reference.path(), key, qualifiedNameErrors(key));
+        return reference.invalidText(key, qualifiedNameErrors(key));
     }
     // "spec.host" is the first name that the node had.
     const Json name = path == "spec.host" ? "spec.nodeName" : path;
@@ -120,14 +107,6 @@ void checkResourceReference(const Field& reference, bool inVolume) {
         resource.oneOf({"limits.cpu", "limits.ephemeral-storage", "limits.memory", "requests.cpu",
                         "requests.ephemeral-storage", "requests.memory"});
     checkDivisor(reference["divisor"], resource);
-}
-
-void checkEnvironment(const Field& container) {
-    for (const Field& variable : container["env"].items()) {
-        if (variable["name"].need()) variable["name"].follows(envVarNameErrors);
-        checkValueFrom(variable);
-    }
-    checkEnvFrom(container["envFrom"]);
 }
 
 } // namespace maqueta::api::validation

@@ -4,7 +4,6 @@
 #include "api/validation/workloads/kind_rules.h"
 
 #include <algorithm>
-#include <charconv>
 
 namespace maqueta::api::validation {
 namespace {
@@ -27,10 +26,6 @@ JobMarks marksIn(const Field& status) {
             holds("Suspended")};
 }
 
-base::Error indexError(std::string message) {
-    return {std::move(message), {}, 0, 0};
-}
-
 std::string notIncreasing(std::int64_t previous, std::int64_t current) {
     return "non-increasing order, previous: " + std::to_string(previous) +
            ", current: " + std::to_string(current);
@@ -42,25 +37,25 @@ struct IndexInterval {
 
 base::Result<IndexInterval> readIndexInterval(std::string_view text, std::int64_t completions) {
     std::vector<std::int64_t> ends;
-    const auto parts = splitAt(text, '-');
+    const auto parts = base::split(text, '-');
     if (parts.size() > 2)
-        return indexError("the fragment " + goQuoted(text) +
-                          " violates the requirement that an index "
-                          "interval can have at most two parts separated by '-'");
+        return base::Error{"the fragment " + goQuoted(text) +
+                           " violates the requirement that an index "
+                           "interval can have at most two parts separated by '-'"};
     for (const std::string_view part : parts) {
-        const char* end = part.data() + part.size();
-        const auto read = std::from_chars(part.data(), end, ends.emplace_back());
-        if (read.ec != std::errc() || read.ptr != end)
-            return indexError("cannot convert string to integer for index: " + goQuoted(part));
-        if (ends.back() >= completions) return indexError("too large index: " + goQuoted(part));
+        const auto index = base::wholeNumber(part);
+        if (!index)
+            return base::Error{"cannot convert string to integer for index: " + goQuoted(part)};
+        if (ends.emplace_back(*index) >= completions)
+            return base::Error{"too large index: " + goQuoted(part)};
     }
-    if (ends.size() == 2 && ends[0] >= ends[1]) return indexError(notIncreasing(ends[0], ends[1]));
+    if (ends.size() == 2 && ends[0] >= ends[1]) return base::Error{notIncreasing(ends[0], ends[1])};
     return IndexInterval{ends.front(), ends.back()};
 }
 
 std::vector<IndexInterval> soundIntervals(const Field& indexes, std::int64_t completions) {
     std::vector<IndexInterval> all;
-    for (const std::string_view text : splitAt(indexes.text(), ','))
+    for (const std::string_view text : base::split(indexes.text(), ','))
         if (const auto interval = readIndexInterval(text, completions)) all.push_back(*interval);
     return all;
 }
@@ -83,7 +78,7 @@ public:
         : old_(old), status_(status), spec_(spec), was_(marksIn(old)), is_(marksIn(status)) {}
 
     void check() const {
-        checkNotNegative(status_, {"active", "succeeded", "failed", "ready", "terminating"});
+        status_.check("JobStatus");
         checkUncounted();
         checkEnd();
         checkIndexLists();
@@ -114,10 +109,8 @@ private:
     void refuseIf(bool wrong, std::string_view why) const {
         if (wrong) status_["conditions"].invalidAs("", why);
     }
-    // Go prints a time in its own way: "2026-01-01 00:00:00 +0000 UTC".
     void refuseTime(const Field& time, std::string_view why) const {
-        time.invalidAs(time.text().substr(0, 10) + " " + time.text().substr(11, 8) + " +0000 UTC",
-                       why);
+        time.invalidAs(goTime(time.text()), why);
     }
 
     void checkUncounted() const {
@@ -126,8 +119,8 @@ private:
             for (const Field& uid : status_["uncountedTerminatedPods"][list].items()) {
                 if (uid.empty())
                     uid.invalid("must not be empty");
-                else if (!seen.insert(uid.text()).second)
-                    uid.duplicate();
+                else
+                    uid.unique(seen);
             }
     }
 
@@ -156,7 +149,7 @@ private:
         if (const Field active = status_["active"]; justFinished("active") && active.number() > 0)
             active.invalid("active>0 is invalid for finished job");
         // A suspended Job that has nothing to do ends without a start.
-        const bool idle = spec_["suspend"].json() == true && spec_["completions"].json() == 0;
+        const bool idle = spec_["suspend"].isTrue() && spec_["completions"].json() == 0;
         if (justFinished("startTime") && !start && !idle)
             start.required("startTime is required for finished job");
         const Field uncounted = status_["uncountedTerminatedPods"];
@@ -196,8 +189,7 @@ private:
         };
         neverFalls("failed");
         // Such a Job may be scaled down, and forgets the indexes that go.
-        if (!spec_["completionMode"].is("Indexed") ||
-            spec_["completions"].json() != spec_["parallelism"].json())
+        if (!spec_["completionMode"].is("Indexed") || spec_["completions"] != spec_["parallelism"])
             neverFalls("succeeded");
         if (const Field end = status_["completionTime"];
             end && old_["completionTime"] && changed("completionTime"))
@@ -222,7 +214,7 @@ private:
 std::int64_t checkIndexes(const Field& indexes, const char* name, std::int64_t completions) {
     if (indexes.empty()) return 0;
     std::int64_t count = 0, last = -1;
-    for (const std::string_view text : splitAt(indexes.text(), ',')) {
+    for (const std::string_view text : base::split(indexes.text(), ',')) {
         const auto interval = readIndexInterval(text, completions);
         if (!interval || interval->first <= last) {
             indexes.invalid(

@@ -8,26 +8,14 @@
 namespace maqueta::api::validation {
 namespace {
 
-void checkAtMostItems(const Field& list, std::size_t limit) {
-    if (list.size() > limit) list.checks().tooMany(list.path(), list.size(), limit);
-}
-
-void checkListedChoice(const Field& choice, Field::Names supported) {
-    Complaints quoted;
-    for (const std::string_view name : supported) quoted.push_back(goQuoted(name));
-    if (choice.need("valid values: [" + joined(quoted, " ") + "]")) choice.oneOf(supported);
-}
-
 void checkExitCodes(const Field& codes, const Field& pod) {
-    checkListedChoice(codes["operator"], {"In", "NotIn"});
-    const std::vector<Field> containers = allContainers(pod);
+    codes.check("PodFailurePolicyOnExitCodesRequirement");
     const Field name = codes["containerName"], values = codes["values"];
-    if (name && std::none_of(containers.begin(), containers.end(),
-                             [&](const Field& c) { return c["name"].is(name.text()); }))
+    if (name && !hasContainer(pod, name.text()))
         name.invalid("must be one of the container or initContainer names in the pod template");
     if (values.empty())
         values.invalidAs(values.shownList("int32"), "at least one value is required");
-    checkAtMostItems(values, 255);
+    values.maxItems(255);
     std::set<std::int64_t> seen;
     for (const Field& value : values.items()) {
         if (codes["operator"].is("In") && value.number() == 0)
@@ -40,19 +28,15 @@ void checkExitCodes(const Field& codes, const Field& pod) {
 
 void checkFailurePolicy(const Field& spec) {
     const Field rules = spec["podFailurePolicy"]["rules"];
-    checkAtMostItems(rules, 20);
+    rules.maxItems(20);
     for (const Field& rule : rules.items()) {
         const Field action = rule["action"], codes = rule["onExitCodes"],
                     patterns = rule["onPodConditions"];
-        checkListedChoice(action, {"Count", "FailIndex", "FailJob", "Ignore"});
+        rule.check("PodFailurePolicyRule");
         if (action.is("FailIndex") && !spec["backoffLimitPerIndex"])
             action.invalid("requires the backoffLimitPerIndex to be set");
         if (codes) checkExitCodes(codes, spec["template"]["spec"]);
-        checkAtMostItems(patterns, 20);
-        for (const Field& pattern : patterns.items()) {
-            pattern["type"].follows(qualifiedNameErrors);
-            checkListedChoice(pattern["status"], {"False", "True", "Unknown"});
-        }
+        rule.check("PodFailurePolicyRule", "afterExitCodes");
         if (codes && patterns)
             rule.invalidAs("", "specifying both OnExitCodes and OnPodConditions is not supported");
         if (!codes && !patterns)
@@ -66,13 +50,12 @@ std::string notAbove(std::int64_t limit) {
 
 void checkSuccessPolicy(const Field& policy, std::int64_t completions) {
     const Field rules = policy["rules"];
-    rules.need("at least one rules must be specified when the successPolicy is specified");
-    checkAtMostItems(rules, 20);
+    policy.check("SuccessPolicy");
     for (const Field& rule : rules.items()) {
         const Field indexes = rule["succeededIndexes"], count = rule["succeededCount"];
         if (!indexes && !count)
             rule.required("at least one of succeededCount or succeededIndexes must be specified");
-        if (indexes.text().size() > 65536) indexes.checks().tooLong(indexes.path(), 65536);
+        rule.check("SuccessPolicyRule");
         const std::int64_t named = checkIndexes(indexes, "succeededIndexes", completions);
         if (!count) continue;
         count.notNegative();
@@ -85,39 +68,26 @@ void checkSuccessPolicy(const Field& policy, std::int64_t completions) {
     }
 }
 
-void checkJobManager(const Field& manager) {
-    if (manager) checkDomainPrefixedPath(manager);
-    if (manager.text().size() > 63) manager.checks().tooLong(manager.path(), 63);
-}
-
 // The status names indexes one by one, so their numbers have limits.
 void checkIndexedJob(const Field& spec) {
-    constexpr std::int64_t most = 100'000, mostOfMany = 10'000;
-    const Field completions = spec["completions"], parallelism = spec["parallelism"],
-                failed = spec["maxFailedIndexes"];
-    if (!completions) completions.required("when completion mode is Indexed");
-    checkAtMost(parallelism, most, notAbove(most) + " when completion mode is Indexed");
+    constexpr std::int64_t most = 100'000;
+    const Field completions = spec["completions"], failed = spec["maxFailedIndexes"];
+    spec.check("JobSpec", "indexed");
     if (completions && failed)
         checkAtMost(failed, completions.number(), "must be less than or equal to completions");
     checkAtMost(failed, most, notAbove(most));
-    if (completions.number() <= most || !spec["backoffLimitPerIndex"]) return;
-    if (!failed) failed.required("must be specified when completions is above 100000");
-    for (const Field& number : {parallelism, failed})
-        checkAtMost(number, mostOfMany,
-                    notAbove(mostOfMany) +
-                        " when completions are above 100000 and used with backoff limit per index");
+    if (completions.number() > most && spec["backoffLimitPerIndex"])
+        spec.check("JobSpec", "manyIndexes");
 }
 
 // A CronJob's template has such a spec, too.
 void checkJobSpec(const Field& spec) {
     constexpr std::string_view needsIndexes = "requires indexed completion mode";
-    checkNotNegative(spec, {"parallelism", "completions", "activeDeadlineSeconds", "backoffLimit",
-                            "ttlSecondsAfterFinished", "backoffLimitPerIndex", "maxFailedIndexes"});
+    spec.check("JobSpec");
     if (spec["maxFailedIndexes"] && !spec["backoffLimitPerIndex"])
         spec["backoffLimitPerIndex"].required("when maxFailedIndexes is specified");
-    checkJobManager(spec["managedBy"]);
+    spec.check("JobSpec", "afterCounts");
     const Field mode = spec["completionMode"];
-    if (mode) mode.oneOf({"NonIndexed", "Indexed"});
     if (mode.is("Indexed")) checkIndexedJob(spec);
     for (const char* name : {"backoffLimitPerIndex", "maxFailedIndexes"})
         if (spec[name] && (!mode || mode.is("NonIndexed"))) spec[name].invalid(needsIndexes);
@@ -149,7 +119,7 @@ void checkJobSpecAndSelector(const Field& spec) {
 // Unless it has a selector of its own, a Job knows its pods by labels with its uid and its name.
 void checkGeneratedSelector(const ObjectMeta& meta, const Field& old, const Field& spec) {
     const Field selector = spec["selector"], labels = spec["template"]["metadata"]["labels"];
-    if (spec["manualSelector"].json() == true || !selector) return;
+    if (spec["manualSelector"].isTrue() || !selector) return;
     const std::string prefix = "batch.kubernetes.io/";
     const Field oldLabels = old["template"]["metadata"]["labels"];
     const bool prefixed =
@@ -188,16 +158,14 @@ Json fixedPartOfWaitingJob(const Field& podTemplate) {
 void checkTimeZone(const Field& zone) {
     const std::string& name = zone.text();
     if (name.empty()) return zone.invalid("timeZone must be nil or non-empty string");
-    if (lowerCase(name) == "local")
+    if (base::lowerCase(name) == "local")
         zone.invalid(
             "timeZone must be an explicit time zone as defined in https://www.iana.org/time-zones");
     if (name != "Local" && !isTimeZone(name)) zone.invalid("unknown time zone " + name);
 }
 
 void checkCronSchedule(const Field& schedule, const Field& old, const Field& zone) {
-    const auto namesZone = [](const Field& one) {
-        return one.text().find("TZ") != std::string::npos;
-    };
+    const auto namesZone = [](const Field& one) { return base::contains(one.text(), "TZ"); };
     if (!schedule.need()) return;
     if (!namesZone(schedule)) {
         if (const auto read = Schedule::parse(schedule.text()); !read)
@@ -225,20 +193,16 @@ void checkJob(const ObjectMeta& meta, const Field& old, const Field& spec) {
 void checkJobChange(const Field& oldJob, const Field& spec) {
     const Field old = oldJob["spec"], completions = spec["completions"];
     const auto stays = [&](const char* name, std::string_view type = {}) {
-        if (spec[name])
-            spec[name].keeps(old[name], type);
-        else if (old[name])
-            spec.checks().immutable(spec[name].path(), shownNull);
+        spec[name].keepsPointer(old[name], type);
     };
     // The strategy checks the Job as a new one and then as an update.
     if (spec.checks().any()) checkJobSpecAndSelector(spec);
     if (!spec["completionMode"].is("Indexed"))
         stays("completions");
-    else if (completions && completions.json() != old["completions"].json() &&
-             completions.json() != spec["parallelism"].json())
+    else if (completions && completions != old["completions"] && completions != spec["parallelism"])
         completions.invalid("can only be modified in tandem with spec.parallelism");
     checkSelectorStays(old["selector"], spec["selector"]);
-    const bool waits = old["suspend"].json() == true && !oldJob["status"]["startTime"];
+    const bool waits = old["suspend"].isTrue() && !oldJob["status"]["startTime"];
     if (!waits || fixedPartOfWaitingJob(old["template"]) != fixedPartOfWaitingJob(spec["template"]))
         stays("template", "core.PodTemplateSpec");
     stays("completionMode");
@@ -251,15 +215,15 @@ void checkJobChange(const Field& oldJob, const Field& spec) {
 void checkCronJobSpec(const Field& old, const Field& spec) {
     const Field zone = spec["timeZone"], job = spec["jobTemplate"]["spec"];
     checkCronSchedule(spec["schedule"], old["schedule"], zone);
-    spec["startingDeadlineSeconds"].notNegative();
-    if (zone && zone.json() != old["timeZone"].json()) checkTimeZone(zone);
-    checkRequiredChoice(spec["concurrencyPolicy"], {"Allow", "Forbid", "Replace"});
+    spec.check("CronJobSpec");
+    if (zone && zone != old["timeZone"]) checkTimeZone(zone);
+    spec.check("CronJobSpec", "afterTimeZone");
     checkJobSpec(job);
     if (const Field selector = job["selector"])
         selector.invalidAs(shownSelector(selector), "`selector` will be auto-generated");
-    if (const Field manual = job["manualSelector"]; manual.json() == true)
+    if (const Field manual = job["manualSelector"]; manual.isTrue())
         manual.unsupported({"nil", "false"});
-    checkNotNegative(spec, {"successfulJobsHistoryLimit", "failedJobsHistoryLimit"});
+    spec.check("CronJobSpec", "afterTemplate");
 }
 
 } // namespace maqueta::api::validation

@@ -10,11 +10,17 @@
 
 namespace maqueta::api::validation {
 
+// The fields are absent when one of the cluster's own parts writes a typed object.
+void checkNewPod(const Pod& pod, const Field& root);
+void checkPodUpdate(const Pod& before, const Pod& now, const Field& old, const Field& pod);
+void checkDeployment(const Deployment& deployment, const Field& spec);
+void checkReplicaSet(const ReplicaSet& set, const Field& spec);
+
+void checkEphemeralUpdate(const Pod& pod, const Field& before, const Field& root);
 void checkStatefulSetSpec(const Field& spec);
 void checkStatefulSetChange(const Field& old, const Field& spec);
 void checkDaemonSetSpec(const Field& spec);
 void checkReplicationSpec(const Field& spec);
-void checkControllerRevision(const Field& revision);
 // `old` is absent for a new object.
 void checkJob(const ObjectMeta& meta, const Field& old, const Field& spec);
 void checkJobChange(const Field& oldJob, const Field& spec);
@@ -33,8 +39,6 @@ void checkSelectorStays(const Field& old, const Field& selector);
 std::string shownSelector(const Field& selector);
 // Returns a pod's spec without its node selector and its affinity to nodes.
 Json withoutChoiceOfNodes(Json spec);
-// How Go prints a nil pointer.
-constexpr const char* shownNull = "\"null\"";
 
 // Checks a list of a Job's indexes, such as "1,3-5". Returns how many it names, or 0 after an
 // error. `name` is the field's name.

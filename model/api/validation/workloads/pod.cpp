@@ -2,7 +2,6 @@
 #include "api/codec/parts.h"
 #include "api/kinds/workloads/pod_annotations.h"
 #include "api/validation/addresses.h"
-#include "api/validation/kind_checks.h"
 #include "api/validation/workloads/kind_rules.h"
 #include "api/validation/workloads/workloads.h"
 
@@ -38,7 +37,7 @@ void checkAnnotationChanges(const Field& old, const Field& pod) {
             now.key(key).forbidden("may not " + change + " mirror pod annotation");
     };
     for (const std::string& key : before.keys())
-        if (before.key(key).json() != now.key(key).json()) refuse(key, "remove or update");
+        if (before.key(key) != now.key(key)) refuse(key, "remove or update");
     for (const std::string& key : now.keys())
         if (!before.key(key)) refuse(key, "add");
     checkPodAnnotations(now, pod["spec"]);
@@ -61,7 +60,8 @@ bool checkDeadlineChange(const Field& old, const Field& deadline) {
     if (old && !deadline)
         deadline.invalidAs(shownNull, "must not update from a positive integer to nil value");
     const std::size_t errors = deadline.checks().count();
-    checkWithin(deadline, 0, INT32_MAX);
+    if (deadline.number() < 0 || deadline.number() > INT32_MAX)
+        deadline.invalid(rangeError(0, INT32_MAX));
     if (old && deadline.checks().count() == errors)
         checkAtMost(deadline, old.number(), "must be less than or equal to previous value");
     return deadline.checks().count() == errors;
@@ -79,7 +79,7 @@ bool keepsTolerations(const std::vector<Toleration>& before, const std::vector<T
 void checkOnlyDeletedGates(Checks& checks, const std::vector<Text>& before,
                            const std::vector<Text>& now) {
     for (std::size_t i = 0; i < now.size(); ++i)
-        if (std::find(before.begin(), before.end(), now[i]) == before.end())
+        if (!base::isAmong(now[i], before))
             checks.forbidden(Path("spec.schedulingGates").index(i).child("name"),
                              "only deletion is allowed, but found new scheduling gate '" +
                                  now[i].str() + "'");
@@ -94,14 +94,13 @@ bool onlyGrew(const Field& old, const Field& list) {
 void checkOnlyNarrowed(const Field& old, const Field& spec) {
     const Field selector = spec["nodeSelector"];
     for (const std::string& key : old["nodeSelector"].keys())
-        if (selector.key(key).json() != old["nodeSelector"].key(key).json()) {
+        if (selector.key(key) != old["nodeSelector"].key(key)) {
             selector.invalidAs(goMap(selector.json()), "only additions to spec.nodeSelector are "
                                                        "allowed (no mutations or deletions)");
             break;
         }
     const auto termsOf = [](const Field& of) {
-        return of["affinity"]["nodeAffinity"]["requiredDuringSchedulingIgnoredDuringExecution"]
-                 ["nodeSelectorTerms"];
+        return of["affinity"]["nodeAffinity"][requiredTerms]["nodeSelectorTerms"];
     };
     const std::vector<Field> before = termsOf(old).items(), now = termsOf(spec).items();
     if (!before.empty() && before.size() != now.size())
@@ -138,7 +137,7 @@ void checkPodSpecChange(const Field& old, const Field& spec, const PodSpec& was,
         spec["tolerations"].forbidden(
             "existing toleration can not be modified except its tolerationSeconds");
     checkOnlyDeletedGates(spec.checks(), was.schedulingGates, is.schedulingGates);
-    if (old.json() == spec.json()) return;
+    if (old == spec) return;
     const bool gated = !was.schedulingGates.empty();
     if (gated) checkOnlyNarrowed(old, spec);
     if (fixedPartOfPod(old.json(), gated) != fixedPartOfPod(spec.json(), gated))
@@ -171,8 +170,7 @@ void checkAddressList(const Field& list, const std::string& type) {
     if (list.size() > 1 && families.size() != list.size())
         list.invalidAs("[]" + type + "{}", "may specify no more than one IP for each IP family");
     for (const Field& entry : list.items())
-        if (!seen.insert(entry["ip"].text()).second)
-            list.checks().duplicate(entry.path(), type + "{}");
+        if (!seen.insert(entry["ip"].text()).second) entry.duplicate(type + "{}");
 }
 
 void checkPodAddresses(const Field& status) {
@@ -198,41 +196,37 @@ Json withoutChoiceOfNodes(Json spec) {
     return spec;
 }
 
-void check(Checks& checks, const Pod& pod, const Json* tree) {
-    const Field root(checks, tree ? *tree : codec::valueOf({}));
-    if (tree) {
+void checkNewPod(const Pod& pod, const Field& root) {
+    if (root) {
         checkWholePod(root, pod.meta);
-        if (const Field list = root["spec"]["ephemeralContainers"])
-            list.forbidden("cannot be set on create");
+        root["spec"]["ephemeralContainers"].forbid("cannot be set on create");
     }
     if (!pod.nodeName.empty() && !pod.spec->schedulingGates.empty())
-        checks.forbidden("spec.nodeName",
-                         "cannot be set until all schedulingGates have been cleared");
-    if (tree) checkProfilesAgree(annotationsOfPod(root), root["spec"]);
+        root["spec.nodeName"].forbidden(
+            "cannot be set until all schedulingGates have been cleared");
+    if (root) checkProfilesAgree(annotationsOfPod(root), root["spec"]);
 }
 
-void checkUpdate(Checks& checks, const Pod& before, const Pod& now, const Json* treeBefore,
-                 const Json* tree) {
-    if (!tree || !treeBefore) {
+void checkPodUpdate(const Pod& before, const Pod& now, const Field& old, const Field& pod) {
+    Checks& checks = pod.checks();
+    if (!pod) {
         // The cluster's own parts keep the spec when they update a pod.
         if (now.nodeName != before.nodeName) checks.forbidden("spec", updatableFields);
         return;
     }
-    const Field old(checks, *treeBefore), pod(checks, *tree);
     if (checks.any()) checkMeta(checks, Kind::Pod, now.meta);
     checkWholePod(pod, now.meta);
     checkAnnotationChanges(old, pod);
     checkPodSpecChange(old["spec"], pod["spec"], *before.spec, *now.spec);
 }
 
-void checkEphemeralUpdate(Checks& checks, const Pod& pod, const Json& treeBefore,
-                          const Json& tree) {
+void checkEphemeralUpdate(const Pod& pod, const Field& before, const Field& root) {
     if (pod.meta.annotations.contains(mirrorAnnotation))
-        return checks.forbidden("[]", "static pods do not support ephemeral containers");
-    const Field root(checks, tree), list = root["spec"]["ephemeralContainers"];
+        return root["[]"].forbidden("static pods do not support ephemeral containers");
+    const Field list = root["spec"]["ephemeralContainers"];
     checkWholePod(root, pod.meta);
     const std::vector<Field> all = list.items();
-    for (const Field& old : Field(checks, treeBefore)["spec"]["ephemeralContainers"].items()) {
+    for (const Field& old : before["spec"]["ephemeralContainers"].items()) {
         const auto kept = std::find_if(all.rbegin(), all.rend(), [&](const Field& one) {
             return one["name"].is(old["name"].text());
         });

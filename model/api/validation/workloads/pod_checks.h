@@ -9,8 +9,6 @@
 
 namespace maqueta::api::validation {
 
-using NameSet = std::set<std::string, std::less<>>;
-
 // The valid volumes by name. The value is true when a claim provides the volume.
 using SoundVolumes = std::map<std::string, bool, std::less<>>;
 
@@ -21,54 +19,36 @@ void checkPodTemplate(const Field& podTemplate);
 void checkTemplateMetadata(const Field& podTemplate);
 // Returns the init containers, the regular ones and the ephemeral ones, in this order.
 std::vector<Field> allContainers(const Field& spec);
+bool hasContainer(const Field& spec, std::string_view name);
 
 // Checks the well-known annotations of pods.
 void checkPodAnnotations(const Field& annotations, const Field& spec);
 void checkProfilesAgree(const Field& annotations, const Field& spec);
 
 SoundVolumes checkVolumes(const Field& volumes, std::string_view podName);
-// The rules of hostPath, nfs and the in-tree plugins, which a PersistentVolume may have too. `type`
-// is the name of the field.
-void checkVolumeSource(const Field& source, std::string_view type, bool persistent);
-void checkCsiDriverName(const Field& name);
+// `type` is the name of the source's field in the struct `holder`.
+void checkVolumeSource(const Field& source, std::string_view type, std::string_view holder);
 bool stepsBack(std::string_view path);
-void checkDescendingPath(const Field& path);
 
 void checkContainers(const Field& spec, const SoundVolumes& volumes);
 void checkImageIsTrimmed(const Field& container);
-void checkEnvironment(const Field& container);
 void checkFieldReference(const Field& reference, Field::Names known);
 void checkResourceReference(const Field& reference, bool inVolume);
 void checkProbesAndHooks(const Field& container, std::int64_t graceSeconds);
 
-void checkResources(const Field& resources);
-void checkOverhead(const Field& amounts);
+// Some resources come only in whole numbers.
+void checkResourceAmount(const Field& amount, std::string_view name);
 bool isNativeResource(std::string_view name);
 bool allowsOvercommit(std::string_view name);
 Complaints resourceNameErrors(std::string_view name);
 Complaints containerResourceNameErrors(std::string_view name);
 
-void checkPodSecurity(const Field& spec);
-void checkContainerSecurity(const Field& security);
-void checkWindowsOptions(const Field& options);
-void checkHostProcesses(const Field& spec);
-void checkOperatingSystem(const Field& spec);
-
 constexpr const char* requiredTerms = "requiredDuringSchedulingIgnoredDuringExecution";
 constexpr const char* preferredTerms = "preferredDuringSchedulingIgnoredDuringExecution";
-void checkSelector(const Field& selector);
-void checkNodeSelector(const Field& selector);
-void checkPodAffinities(const Field& affinity);
-void checkTolerations(const Field& tolerations);
-void checkTopologySpread(const Field& constraints);
 // Returns nothing for a label that nodes still have.
 std::string oldNodeLabelWarning(std::string_view key);
 
 // Small shared rules.
-void checkLabelMap(const Field& labels);
-void checkRequiredChoice(const Field& choice, Field::Names supported);
-void checkWithin(const Field& number, std::int64_t low, std::int64_t high);
-void checkNotNegative(const Field& owner, std::initializer_list<const char*> numbers);
 void checkAtMost(const Field& number, std::int64_t limit, std::string_view detail);
 bool isPadded(std::string_view text);
 

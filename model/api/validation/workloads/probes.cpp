@@ -5,21 +5,11 @@
 namespace maqueta::api::validation {
 namespace {
 
-void checkHandlerPort(const Field& port) {
-    if (port.json().is_string())
-        port.follows(portNameErrors);
-    else if (port.number() < 1 || port.number() > 65535)
-        port.invalidNumber(rangeError(1, 65535));
-}
-
 void checkHttpGet(const Field& get) {
-    get["path"].need();
-    checkHandlerPort(get["port"]);
-    get["scheme"].oneOf({"HTTP", "HTTPS"});
+    get.check("HTTPGetAction");
     for (const Field& header : get["httpHeaders"].items()) {
         const std::string& name = header["name"].text();
-        const auto fits = [](char c) { return isAlphanumeric(c) || c == '-'; };
-        if (name.empty() || !std::all_of(name.begin(), name.end(), fits))
+        if (name.empty() || !isMadeOf(name, "-"))
             get["httpHeaders"].invalidAs(
                 goQuoted(name),
                 "a valid HTTP header must consist of alphanumeric characters or '-' "
@@ -52,32 +42,26 @@ void checkHandler(const Field& handler, const char* extra, std::int64_t grace) {
         else if (type == "sleep")
             checkSleep(action, grace);
         else
-            checkHandlerPort(action["port"]);
+            objects::checkPort(action["port"]);
     }
     if (!found) handler.required("must specify a handler type");
 }
 
-void checkProbe(const Field& probe, bool readiness) {
-    if (!probe) return;
+} // namespace
+
+void checkProbeHandler(const Field& probe) {
     checkHandler(probe, "grpc", 0);
-    checkNotNegative(probe, {"initialDelaySeconds", "timeoutSeconds", "periodSeconds",
-                             "successThreshold", "failureThreshold"});
-    const Field grace = probe["terminationGracePeriodSeconds"],
-                successes = probe["successThreshold"];
-    if (grace && grace.number() <= 0) grace.invalid("must be greater than 0");
-    if (readiness && grace) grace.invalid("must not be set for readinessProbes");
-    if (!readiness && successes.number() != 1) successes.invalidNumber("must be 1");
 }
 
-} // namespace
+void checkReadinessGrace(const Field& seconds) {
+    seconds.invalid("must not be set for readinessProbes");
+}
 
 void checkProbesAndHooks(const Field& container, std::int64_t graceSeconds) {
     if (const Field hooks = container["lifecycle"])
         for (const char* name : {"postStart", "preStop"})
             if (hooks[name]) checkHandler(hooks[name], "sleep", graceSeconds);
-    checkProbe(container["livenessProbe"], false);
-    checkProbe(container["readinessProbe"], true);
-    checkProbe(container["startupProbe"], false);
+    container.check("Container", "probes");
 }
 
 } // namespace maqueta::api::validation

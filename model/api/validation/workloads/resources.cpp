@@ -36,7 +36,7 @@ bool isObjectCount(std::string_view name) {
                                             "persistentvolumeclaims",
                                             "services.nodeports",
                                             "services.loadbalancers"};
-    return std::find(std::begin(counted), std::end(counted), name) != std::end(counted);
+    return base::isAmong(name, counted);
 }
 
 // pkg/apis/core/helper/helpers.go, IsStandardResourceName
@@ -63,7 +63,7 @@ void checkContainerAmount(const Field& amount, const std::string& name) {
     // Go prints the name of a resource without quotes.
     for (const std::string& wrong : containerResourceNameErrors(name))
         amount.invalidAs(name, wrong);
-    checkResourceAmount(amount.checks(), amount.path(), name, amount.text());
+    checkResourceAmount(amount, name);
 }
 
 void checkWholePages(const Field& amount, const std::string& name) {
@@ -88,8 +88,7 @@ void checkRequestFitsLimit(const Field& requests, const Field& limits, const std
 } // namespace
 
 bool isNativeResource(std::string_view name) {
-    return name.find('/') == std::string_view::npos ||
-           name.find("kubernetes.io/") != std::string_view::npos;
+    return !base::contains(name, '/') || base::contains(name, "kubernetes.io/");
 }
 
 bool allowsOvercommit(std::string_view name) {
@@ -98,31 +97,29 @@ bool allowsOvercommit(std::string_view name) {
 
 Complaints resourceNameErrors(std::string_view name) {
     Complaints wrong = qualifiedNameErrors(name);
-    if (wrong.empty() && name.find('/') == std::string_view::npos && !isStandardResource(name))
+    if (wrong.empty() && !base::contains(name, '/') && !isStandardResource(name))
         wrong.emplace_back("must be a standard resource type or fully qualified");
     return wrong;
 }
 
 Complaints containerResourceNameErrors(std::string_view name) {
     Complaints wrong = resourceNameErrors(name);
-    if (name.find('/') == std::string_view::npos && !isContainerResource(name))
+    if (!base::contains(name, '/') && !isContainerResource(name))
         wrong.emplace_back("must be a standard resource for containers");
     else if (!isNativeResource(name) && !isExtendedResource(name))
         wrong.emplace_back("doesn't follow extended resource name standard");
     return wrong;
 }
 
-void checkResourceAmount(Checks& checks, const Path& path, std::string_view name,
-                         const std::string& amount) {
-    const auto quantity = base::Quantity::parse(amount);
+void checkResourceAmount(const Field& amount, std::string_view name) {
+    const auto quantity = amount.amount();
     if (!quantity) return;
-    if (quantity->sign() < 0) checks.invalidText(path, amount, notNegativeDetail);
+    if (quantity->sign() < 0) amount.invalid(notNegativeDetail);
     if ((isObjectCount(name) || isExtendedResource(name)) && quantity->milliValue() % 1000 != 0)
-        checks.invalid(path, goQuantity(amount), "must be an integer");
+        amount.invalidAs(goQuantity(amount.text()), "must be an integer");
 }
 
 void checkResources(const Field& resources) {
-    if (!resources) return;
     const Field limits = resources["limits"], requests = resources["requests"];
     bool hugePages = false, cpuOrMemory = false;
     for (const Field* list : {&limits, &requests})

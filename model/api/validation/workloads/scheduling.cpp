@@ -4,47 +4,6 @@
 namespace maqueta::api::validation {
 namespace {
 
-// A requirement about nodes may compare numbers, and its values may be any text.
-void checkRequirement(const Field& requirement, bool ofNodes) {
-    const Field op = requirement["operator"], values = requirement["values"];
-    if (op.isOneOf({"In", "NotIn"})) {
-        values.need("must be specified when `operator` is 'In' or 'NotIn'");
-    } else if (op.isOneOf({"Exists", "DoesNotExist"})) {
-        if (!values.empty())
-            values.forbidden("may not be specified when `operator` is 'Exists' or 'DoesNotExist'");
-    } else if (ofNodes && op.isOneOf({"Gt", "Lt"})) {
-        if (values.size() != 1)
-            values.required("must be specified single value when `operator` is 'Lt' or 'Gt'");
-    } else {
-        op.invalid("not a valid selector operator");
-    }
-    requirement["key"].follows(qualifiedNameErrors);
-    if (!ofNodes)
-        for (const Field& value : values.items()) value.follows(labelValueErrors);
-}
-
-void checkNodeFieldRequirement(const Field& requirement) {
-    const Field op = requirement["operator"], values = requirement["values"];
-    if (!op.isOneOf({"In", "NotIn"}))
-        op.invalid("not a valid selector operator");
-    else if (values.size() != 1)
-        values.required(
-            "must be only one value when `operator` is 'In' or 'NotIn' for node field selector");
-    if (!requirement["key"].is("metadata.name"))
-        return requirement["key"].invalid("not a valid field selector key");
-    for (const Field& value : values.items()) value.follows(dns1123SubdomainErrors);
-}
-
-void checkNodeTerm(const Field& term) {
-    for (const Field& one : term["matchExpressions"].items()) checkRequirement(one, true);
-    for (const Field& one : term["matchFields"].items()) checkNodeFieldRequirement(one);
-}
-
-void checkTermWeight(const Field& term) {
-    if (const Field weight = term["weight"]; weight.number() < 1 || weight.number() > 100)
-        weight.invalidNumber("must be in the range 1-100");
-}
-
 constexpr std::string_view keysNeedSelector = "must not be specified when labelSelector is not set";
 constexpr std::string_view keyIsInSelector = "exists in both matchLabelKeys and labelSelector";
 
@@ -59,10 +18,9 @@ void checkLabelKeys(const Field& term) {
     const std::vector<Field> keys = matching.items();
     // A stored pod has each of its keys in the selector once, so only a second one is an error.
     NameSet seen;
-    for (const std::string& key : selector["matchLabels"].keys()) seen.insert(key);
     for (const Field& requirement : selector["matchExpressions"].items()) {
         const Field key = requirement["key"];
-        if (seen.insert(key.text()).second) continue;
+        if (seen.insert(key.text()).second && !selector["matchLabels"][key.text()]) continue;
         for (std::size_t i = keys.size(); i-- > 0;)
             if (keys[i].is(key.text())) {
                 key.under(term.path().index(i)).invalid(keyIsInSelector);
@@ -74,14 +32,43 @@ void checkLabelKeys(const Field& term) {
             key.invalid("exists in both matchLabelKeys and mismatchLabelKeys");
 }
 
+} // namespace
+
+void checkRequirement(const Field& requirement) {
+    const Field op = requirement["operator"], values = requirement["values"];
+    if (op.isOneOf({"In", "NotIn"})) {
+        values.need("must be specified when `operator` is 'In' or 'NotIn'");
+    } else if (op.isOneOf({"Exists", "DoesNotExist"})) {
+        if (!values.empty())
+            values.forbidden("may not be specified when `operator` is 'Exists' or 'DoesNotExist'");
+    } else {
+        op.invalid("not a valid selector operator");
+    }
+}
+
+// A requirement about nodes may also compare numbers.
+void checkNodeRequirement(const Field& requirement) {
+    if (!requirement["operator"].isOneOf({"Gt", "Lt"})) return checkRequirement(requirement);
+    if (const Field values = requirement["values"]; values.size() != 1)
+        values.required("must be specified single value when `operator` is 'Lt' or 'Gt'");
+}
+
+void checkNodeFieldRequirement(const Field& requirement) {
+    const Field op = requirement["operator"], values = requirement["values"];
+    if (!op.isOneOf({"In", "NotIn"}))
+        op.invalid("not a valid selector operator");
+    else if (values.size() != 1)
+        values.required(
+            "must be only one value when `operator` is 'In' or 'NotIn' for node field selector");
+    if (!requirement["key"].is("metadata.name"))
+        return requirement["key"].invalid("not a valid field selector key");
+    for (const Field& value : values.items()) value.follows(dns1123SubdomainErrors);
+}
+
 void checkPodTerm(const Field& term) {
-    checkSelector(term["labelSelector"]);
-    checkSelector(term["namespaceSelector"]);
     for (const Field& ns : term["namespaces"].items())
         ns.under(term["namespace"]).follows(dns1123LabelErrors);
     checkLabelKeys(term);
-    term["topologyKey"].need("can not be empty");
-    term["topologyKey"].follows(qualifiedNameErrors);
 }
 
 void checkSpreadKeys(const Field& constraint) {
@@ -97,38 +84,8 @@ void checkSpreadKeys(const Field& constraint) {
     }
 }
 
-} // namespace
-
-void checkSelector(const Field& selector) {
-    checkLabelMap(selector["matchLabels"]);
-    for (const Field& one : selector["matchExpressions"].items()) checkRequirement(one, false);
-}
-
-void checkLabelSelector(Checks& checks, const Path& path, const Json& selector) {
-    checkSelector({checks, selector, path});
-}
-
-void checkNodeSelector(const Field& selector) {
-    if (!selector) return;
-    const Field terms = selector["nodeSelectorTerms"];
-    terms.need("must have at least one node selector term");
-    for (const Field& term : terms.items()) checkNodeTerm(term);
-}
-
-void checkPodAffinities(const Field& affinity) {
-    if (!affinity) return;
-    checkNodeSelector(affinity["nodeAffinity"][requiredTerms]);
-    for (const Field& term : affinity["nodeAffinity"][preferredTerms].items()) {
-        checkTermWeight(term);
-        checkNodeTerm(term["preference"]);
-    }
-    for (const char* sort : {"podAffinity", "podAntiAffinity"}) {
-        for (const Field& term : affinity[sort][requiredTerms].items()) checkPodTerm(term);
-        for (const Field& term : affinity[sort][preferredTerms].items()) {
-            checkTermWeight(term);
-            checkPodTerm(term["podAffinityTerm"]);
-        }
-    }
+void checkTaintValue(const Field& value) {
+    value.invalidText(value.text(), asOne(labelValueErrors(value.text()), ";"));
 }
 
 void checkTolerations(const Field& tolerations) {
@@ -147,10 +104,10 @@ void checkTolerations(const Field& tolerations) {
             if (value) value.invalid("value must be empty when `operator` is 'Exists'");
         } else if (op && !op.is("Equal")) {
             op.unsupported({"Equal", "Exists"});
-        } else if (const Complaints wrong = labelValueErrors(value.text()); !wrong.empty()) {
-            value.invalid(joined(wrong, ";"));
+        } else {
+            checkTaintValue(value);
         }
-        if (effect) effect.oneOf({"NoSchedule", "PreferNoSchedule", "NoExecute"});
+        toleration.check("Toleration");
     }
 }
 
@@ -162,23 +119,17 @@ void checkTopologySpread(const Field& constraints) {
     std::map<std::string, int> later;
     for (const Field& constraint : constraints.items()) ++later[pairOf(constraint)];
     for (const Field& constraint : constraints.items()) {
-        const Field skew = constraint["maxSkew"], action = constraint["whenUnsatisfiable"];
-        if (skew.number() <= 0) skew.invalidNumber(notPositiveDetail);
-        constraint["topologyKey"].need("can not be empty");
-        action.oneOf({"DoNotSchedule", "ScheduleAnyway"});
+        const Field action = constraint["whenUnsatisfiable"];
+        constraint.check("TopologySpreadConstraint");
         if (const std::string pair = pairOf(constraint); --later[pair] > 0)
-            constraint.checks().duplicate(constraint["{topologyKey, whenUnsatisfiable}"].path(),
-                                          goQuoted(pair));
+            constraint["{topologyKey, whenUnsatisfiable}"].duplicate(goQuoted(pair));
         if (const Field domains = constraint["minDomains"]) {
             if (domains.number() <= 0) domains.invalid(notPositiveDetail);
             if (!action.is("DoNotSchedule"))
                 domains.invalid("can only use minDomains if whenUnsatisfiable=DoNotSchedule, not " +
                                 action.text());
         }
-        for (const char* name : {"nodeAffinityPolicy", "nodeTaintsPolicy"})
-            if (constraint[name]) constraint[name].oneOf({"Honor", "Ignore"});
-        checkSpreadKeys(constraint);
-        checkSelector(constraint["labelSelector"]);
+        constraint.check("TopologySpreadConstraint", "afterDomains");
     }
 }
 

@@ -5,25 +5,6 @@
 namespace maqueta::api::validation {
 namespace {
 
-void checkFileMode(const Field& mode) {
-    if (mode.number() < 0 || mode.number() > 0777)
-        mode.invalid("must be a number between 0 and 0777 (octal), both inclusive");
-}
-
-void checkFilePath(const Field& path) {
-    path.need();
-    checkDescendingPath(path);
-    // "..data" and its like belong to the kubelet.
-    if (path.text().starts_with("..") && !path.text().starts_with("../"))
-        path.invalid("must not start with '..'");
-}
-
-void checkKeyFile(const Field& item) {
-    item["key"].need();
-    checkFilePath(item["path"]);
-    checkFileMode(item["mode"]);
-}
-
 // Kubernetes reports the errors of such a file at its source, without the index.
 void checkDownwardFile(const Field& item, const Field& source) {
     const Field file = item.under(source);
@@ -40,95 +21,6 @@ void checkDownwardFile(const Field& item, const Field& source) {
         file.required("one of fieldRef and resourceFieldRef is required");
     }
     checkFileMode(file["mode"]);
-}
-
-void checkTokenProjection(const Field& token, const Field& projected) {
-    const Field seconds = token["expirationSeconds"];
-    if (seconds.number() < 600) seconds.invalid("may not specify a duration less than 10 minutes");
-    checkAtMost(seconds, std::int64_t{1} << 32,
-                "may not specify a duration larger than 2^32 seconds");
-    checkFilePath(token["path"].under(projected["path"]));
-}
-
-void checkProjected(const Field& projected) {
-    checkFileMode(projected["defaultMode"]);
-    NameSet paths;
-    const auto occupy = [&](const Field& path, const Field& shown) {
-        if (!path.empty() && !paths.insert(path.text()).second)
-            shown.under(projected).invalid("conflicting duplicate paths");
-    };
-    for (const Field& source : projected["sources"].items()) {
-        int count = 0;
-        for (const char* type : {"secret", "configMap"})
-            if (const Field keys = source[type]) {
-                ++count;
-                keys["name"].need();
-                for (const Field& item : keys["items"].items()) {
-                    checkKeyFile(item);
-                    occupy(item["path"], keys["name"]);
-                }
-            }
-        if (const Field downward = source["downwardAPI"]) {
-            ++count;
-            for (const Field& item : downward["items"].items()) {
-                checkDownwardFile(item, downward);
-                occupy(item["path"], item["path"]);
-            }
-        }
-        if (const Field token = source["serviceAccountToken"]) {
-            ++count;
-            checkTokenProjection(token, projected);
-        }
-        if (count > 1) source.forbidden("may not specify more than 1 volume type per source");
-    }
-}
-
-void checkClaimTemplate(const Field& claim) {
-    if (!claim) return claim.required();
-    const Field meta = claim["metadata"];
-    checkAnnotations(meta.checks(), meta["annotations"].path(),
-                     codec::stringMapAt(meta.json(), "annotations"));
-    checkLabelMap(meta["labels"]);
-    for (const char* name : {"name", "generateName", "namespace", "selfLink", "resourceVersion",
-                             "generation", "creationTimestamp", "deletionTimestamp",
-                             "deletionGracePeriodSeconds", "ownerReferences", "finalizers"})
-        if (meta[name]) meta[name].forbidden("cannot be set");
-    if (meta["uid"]) meta["uID"].forbidden("cannot be set");
-    checkClaimSpec(claim["spec"]);
-}
-
-void checkInlineCsi(const Field& source) {
-    checkCsiDriverName(source["driver"]);
-    const Field secret = source["nodePublishSecretRef"];
-    if (secret && secret["name"].need())
-        secret["name"].under(source["name"]).follows(dns1123SubdomainErrors);
-}
-
-void checkSourceOfPod(const Field& source, std::string_view type) {
-    if (type == "emptyDir") {
-        if (source["sizeLimit"].text().starts_with('-'))
-            source["sizeLimit"].forbidden("SizeLimit field must be a valid resource quantity");
-    } else if (type == "secret" || type == "configMap") {
-        source[type == "secret" ? "secretName" : "name"].need();
-        checkFileMode(source["defaultMode"]);
-        for (const Field& item : source["items"].items()) checkKeyFile(item);
-    } else if (type == "downwardAPI") {
-        checkFileMode(source["defaultMode"]);
-        for (const Field& item : source["items"].items()) checkDownwardFile(item, source);
-    } else if (type == "gitRepo") {
-        source["repository"].need();
-        checkDescendingPath(source["directory"]);
-    } else if (type == "persistentVolumeClaim") {
-        source["claimName"].need();
-    } else if (type == "projected") {
-        checkProjected(source);
-    } else if (type == "csi") {
-        checkInlineCsi(source);
-    } else if (type == "ephemeral") {
-        checkClaimTemplate(source["volumeClaimTemplate"]);
-    } else {
-        checkVolumeSource(source, type, false);
-    }
 }
 
 // Kubernetes looks at them in this order, and takes the first that is there.
@@ -159,7 +51,7 @@ void checkOneSource(const Field& volume, std::string_view podName) {
                                          : field]
                 .forbidden("may not specify more than 1 volume type");
         } else {
-            checkSourceOfPod(source, type);
+            checkVolumeSource(source, type, "Volume");
             if (type == "ephemeral" && !podName.empty() && !name.empty()) {
                 const std::string claim = claimNameOf(volume, podName);
                 for (const std::string& wrong : dns1123SubdomainErrors(claim))
@@ -176,6 +68,72 @@ void checkOneSource(const Field& volume, std::string_view podName) {
 
 } // namespace
 
+void checkFileMode(const Field& mode) {
+    if (mode.number() < 0 || mode.number() > 0777)
+        mode.invalid("must be a number between 0 and 0777 (octal), both inclusive");
+}
+
+void checkFilePath(const Field& path) {
+    path.need();
+    checkDescendingPath(path);
+    // "..data" and its like belong to the kubelet.
+    if (path.text().starts_with("..") && !path.text().starts_with("../"))
+        path.invalid("must not start with '..'");
+}
+
+void checkProjected(const Field& projected) {
+    NameSet paths;
+    const auto occupy = [&](const Field& path, const Field& shown) {
+        if (!path.empty() && !paths.insert(path.text()).second)
+            shown.under(projected).invalid("conflicting duplicate paths");
+    };
+    for (const Field& source : projected["sources"].items()) {
+        int count = 0;
+        for (const char* type : {"secret", "configMap"})
+            if (const Field keys = source[type]) {
+                ++count;
+                keys["name"].need();
+                for (const Field& item : keys["items"].items()) {
+                    item.check("KeyToPath");
+                    occupy(item["path"], keys["name"]);
+                }
+            }
+        if (const Field downward = source["downwardAPI"]) {
+            ++count;
+            for (const Field& item : downward["items"].items()) {
+                checkDownwardFile(item, downward);
+                occupy(item["path"], item["path"]);
+            }
+        }
+        if (const Field token = source["serviceAccountToken"]) {
+            ++count;
+            token.check("ServiceAccountTokenProjection");
+            checkFilePath(token["path"].under(projected["path"]));
+        }
+        if (count > 1) source.forbidden("may not specify more than 1 volume type per source");
+    }
+}
+
+// Kubernetes misspells the field.
+void checkNoUid(const Field& meta) {
+    meta["uid"].under(meta["uID"]).forbid("cannot be set");
+}
+
+void checkInlineCsi(const Field& source) {
+    const Field secret = source["nodePublishSecretRef"];
+    if (secret && secret["name"].need())
+        secret["name"].under(source["name"]).follows(dns1123SubdomainErrors);
+}
+
+void checkSizeLimit(const Field& limit) {
+    if (limit.text().starts_with('-'))
+        limit.forbidden("SizeLimit field must be a valid resource quantity");
+}
+
+void checkDownwardFiles(const Field& source) {
+    for (const Field& item : source["items"].items()) checkDownwardFile(item, source);
+}
+
 SoundVolumes checkVolumes(const Field& volumes, std::string_view podName) {
     const std::vector<Field> all = volumes.items();
     NameSet ownClaims;
@@ -186,7 +144,7 @@ SoundVolumes checkVolumes(const Field& volumes, std::string_view podName) {
         const std::size_t errors = volumes.checks().count();
         const Field name = volume["name"], claim = volume["persistentVolumeClaim"];
         checkOneSource(volume, podName);
-        if (name.need()) name.follows(dns1123LabelErrors);
+        volume.check("Volume");
         if (sound.contains(name.text())) name.duplicate();
         if (volumes.checks().count() == errors) sound[name.text()] = claim || volume["ephemeral"];
         if (ownClaims.contains(claim["claimName"].text()))

@@ -87,8 +87,9 @@ void warnOfOverlaps(PodWarnings& warnings, const Field& volume) {
             path += '/';
             for (const auto& [other, otherWords] : files)
                 if (path.starts_with(other) || other.starts_with(path))
-                    warnings.push_back(
-                        joined({about, ": overlapping paths: ", words, " with ", otherWords}, ""));
+                    warnings.push_back(joined(
+                        Complaints{about, ": overlapping paths: ", words, " with ", otherWords},
+                        ""));
             files.emplace_back(path, words);
         }
     }
@@ -127,7 +128,7 @@ void warnOfContainer(PodWarnings& warnings, const Field& container, const Field&
         const std::string &value = variable["value"].text(),
                           own = "$(" + variable["name"].text() + ")";
         if (!seen.insert(variable["name"].text()).second &&
-            (value == own || value.find(own) == std::string::npos))
+            (value == own || !base::contains(value, own)))
             warnAt(warnings, variable,
                    "hides previous definition of " + variable["name"].shown() +
                        ", which may be dropped when using apply");
@@ -184,7 +185,7 @@ void warnOfPod(PodWarnings& warnings, const Field& pod) {
         if (!secret["name"]) warnAt(warnings, secret["name"], "invalid empty name \"\"");
     for (const char* resource : {"memory", "ephemeral-storage"})
         warnOfPartBytes(warnings, spec["overhead"].key(resource));
-    warnOfSeccompAnnotation(warnings, annotations.key(std::string(podSeccompAnnotation)), spec);
+    warnOfSeccompAnnotation(warnings, annotations.key(podSeccompAnnotation), spec);
     for (const Field& container : allContainers(spec))
         warnOfContainer(warnings, container, annotations, spec);
     warnOfPorts(warnings, spec);
@@ -246,8 +247,7 @@ std::vector<std::string> workloadWarnings(const Object& object, const Object* be
                                           const Json& tree) {
     PodWarnings warnings;
     const Kind kind = object.kind;
-    const bool typed = kind == Kind::Pod || kind == Kind::Deployment || kind == Kind::ReplicaSet;
-    if ((!typed && !isWorkload(kind)) || kind == Kind::ControllerRevision) return warnings;
+    if (!isWorkload(kind) || kind == Kind::ControllerRevision) return warnings;
     // An update is warned of only when it changes a template.
     if (before && (kind == Kind::Pod || before->meta.generation == object.meta.generation))
         return warnings;

@@ -11,16 +11,18 @@ bool isWindowsDomain(std::string_view domain) {
     if (domain.size() <= 15 && domain.front() != '.' &&
         domain.find_first_of(reserved) == std::string_view::npos)
         return true;
-    const auto labels = splitAt(domain, '.');
+    const auto labels = base::split(domain, '.');
     return std::all_of(labels.begin(), labels.end(), [](std::string_view label) {
-        return dns1123LabelErrors(lowerCase(label)).empty();
+        return dns1123LabelErrors(base::lowerCase(label)).empty();
     });
 }
+
+} // namespace
 
 void checkWindowsUser(const Field& field) {
     const auto refuse = [&](const char* why) { field.invalid(std::string("runAsUserName") + why); };
     const std::string& name = field.text();
-    const auto parts = splitAt(name, '\\');
+    const auto parts = base::split(name, '\\');
     if (name.empty()) return refuse(" cannot be an empty string");
     if (std::any_of(name.begin(), name.end(), [](unsigned char c) { return c < 32 || c == 127; }))
         return refuse(" cannot contain control characters");
@@ -39,45 +41,8 @@ void checkWindowsUser(const Field& field) {
         refuse(R"('s User cannot contain the following characters: "/\:;|=,+*?<>@[])");
 }
 
-void forbidOnWindows(const Field& owner, std::initializer_list<const char*> names) {
-    for (const char* name : names)
-        if (owner[name]) owner[name].forbidden("cannot be set for a windows pod");
-}
-
-void checkWindowsPod(const Field& spec) {
-    const Field security = spec["securityContext"];
-    forbidOnWindows(security, {"appArmorProfile", "seLinuxOptions"});
-    forbidOnWindows(spec, {"hostPID", "hostIPC"});
-    forbidOnWindows(security, {"seccompProfile", "fsGroup", "fsGroupChangePolicy", "sysctls"});
-    forbidOnWindows(spec, {"shareProcessNamespace"});
-    forbidOnWindows(security, {"runAsUser", "runAsGroup", "supplementalGroups"});
-    for (const Field& container : allContainers(spec))
-        forbidOnWindows(container["securityContext"],
-                        {"appArmorProfile", "seLinuxOptions", "seccompProfile", "capabilities",
-                         "readOnlyRootFilesystem", "privileged", "allowPrivilegeEscalation",
-                         "procMount", "runAsUser", "runAsGroup"});
-}
-
-void checkLinuxPod(const Field& spec) {
-    std::vector<Field> owners = allContainers(spec);
-    owners.insert(owners.begin(), spec);
-    for (const Field& owner : owners)
-        if (const Field options = owner["securityContext"]["windowsOptions"])
-            options.forbidden("windows options cannot be set for a linux pod");
-}
-
-} // namespace
-
-void checkWindowsOptions(const Field& options) {
-    if (!options) return;
-    if (const Field name = options["gmsaCredentialSpecName"]) name.follows(dns1123SubdomainErrors);
-    if (const Field credentials = options["gmsaCredentialSpec"]) {
-        if (credentials.empty())
-            credentials.invalid("gmsaCredentialSpec cannot be an empty string");
-        if (credentials.text().size() > 65536)
-            credentials.invalid("gmsaCredentialSpec size must be under 64 KiB");
-    }
-    if (const Field user = options["runAsUserName"]) checkWindowsUser(user);
+void checkCredentialSpec(const Field& credentials) {
+    if (credentials.empty()) credentials.invalid("gmsaCredentialSpec cannot be an empty string");
 }
 
 void checkHostProcesses(const Field& spec) {
@@ -88,10 +53,10 @@ void checkHostProcesses(const Field& spec) {
     bool any = false, all = true;
     for (const Field& container : allContainers(spec)) {
         const Field own = flagOf(container);
-        if (own && ofPod && own.json() != ofPod.json())
+        if (own && ofPod && own != ofPod)
             own.invalid("pod hostProcess value must be identical if both are specified, was " +
                         ofPod.shown());
-        const bool hostProcess = (own ? own : ofPod).json() == true;
+        const bool hostProcess = (own ? own : ofPod).isTrue();
         any = any || hostProcess;
         all = all && hostProcess;
     }
@@ -108,8 +73,11 @@ void checkOperatingSystem(const Field& spec) {
     const Field os = spec["os"], name = os["name"];
     if (!os || !name.need("cannot be empty")) return;
     name.under(os).oneOf({"linux", "windows"});
-    if (name.is("linux")) checkLinuxPod(spec);
-    if (name.is("windows")) checkWindowsPod(spec);
+    if (name.is("linux")) spec.check("PodSpec", "linux");
+    if (!name.is("windows")) return;
+    spec.check("PodSpec", "windows");
+    for (const Field& container : allContainers(spec))
+        container["securityContext"].check("SecurityContext", "windows");
 }
 
 } // namespace maqueta::api::validation

@@ -9,58 +9,30 @@ Field contentOf(Checks& checks, const Object& object) {
     return {checks, codec::valueOf(object.rest)};
 }
 
-void checkWorkloadSpec(const Kept& object, const Field& old, const Field& content) {
+void checkWorkloadSpec(const Object& object, const Field& old, const Field& tree) {
+    const bool typed = hasStruct(object.kind);
+    if (!typed && !tree) return;
+    const Field content = typed ? tree : contentOf(tree.checks(), object);
     const Field spec = content["spec"];
     switch (object.kind) {
+    case Kind::ReplicaSet: return checkReplicaSet(objectAs<ReplicaSet>(object), spec);
+    case Kind::Deployment: return checkDeployment(objectAs<Deployment>(object), spec);
     case Kind::PodTemplate: return checkPodTemplate(content["template"]);
     case Kind::ReplicationController: return checkReplicationSpec(spec);
     case Kind::StatefulSet: return checkStatefulSetSpec(spec);
     case Kind::DaemonSet: return checkDaemonSetSpec(spec);
-    case Kind::ControllerRevision: return checkControllerRevision(content);
+    case Kind::ControllerRevision: return content.check("ControllerRevision");
     case Kind::Job: return checkJob(object.meta, old["spec"], spec);
     case Kind::CronJob: return checkCronJobSpec(old["spec"], spec);
     default: return;
     }
 }
 
-} // namespace
-
-bool isWorkload(Kind kind) {
-    return kind == Kind::PodTemplate || kind == Kind::ReplicationController ||
-           kind == Kind::StatefulSet || kind == Kind::DaemonSet ||
-           kind == Kind::ControllerRevision || kind == Kind::Job || kind == Kind::CronJob;
-}
-
-void checkWorkload(Checks& checks, const Kept& object) {
-    checkWorkloadSpec(object, {checks, codec::valueOf({})}, contentOf(checks, object));
-    // The name of each of its Jobs is 11 characters longer.
-    if (object.kind == Kind::CronJob && object.meta.name.size() > 52)
-        checks.invalidText("metadata.name", object.meta.name, "must be no more than 52 characters");
-}
-
-void checkWorkloadUpdate(Checks& checks, const Kept&, const Kept& now, const Json* treeBefore,
-                         const Json* tree) {
-    if (!tree || !treeBefore) return;
-    const Field old(checks, *treeBefore), content = contentOf(checks, now), spec = content["spec"];
-    // Some strategies check an update as a new object first, so the causes name each error twice.
-    const bool twice = now.kind == Kind::DaemonSet || now.kind == Kind::ReplicationController;
-    if (checks.any() && (twice || now.kind == Kind::Job)) checkMeta(checks, now.kind, now.meta);
-    checkWorkloadSpec(now, old, content);
-    if (checks.any() && twice) checkWorkloadSpec(now, old, content);
-    switch (now.kind) {
-    case Kind::StatefulSet: return checkStatefulSetChange(old["spec"], spec);
-    case Kind::DaemonSet: return checkSelectorStays(old["spec"]["selector"], spec["selector"]);
-    case Kind::ControllerRevision:
-        return content["data"].keeps(old["data"], "runtime.RawExtension");
-    case Kind::Job: return checkJobChange(old, spec);
-    default: return;
-    }
-}
-
-void checkWorkloadStatus(Checks& checks, const Object& before, const Object& now,
-                         const Json* treeBefore, const Json* tree) {
+void checkWorkloadStatus(const Object& before, const Object& now, const Field& old,
+                         const Field& tree) {
+    Checks& checks = tree.checks();
     if (now.kind == Kind::Pod) {
-        if (tree && treeBefore) checkPodStatus({checks, *treeBefore}, {checks, *tree});
+        if (tree) checkPodStatus(old, tree);
     } else if (now.kind == Kind::Job) {
         const Field job = contentOf(checks, now);
         checkJobStatus(contentOf(checks, before)["status"], job["status"], job["spec"]);
@@ -69,9 +41,64 @@ void checkWorkloadStatus(Checks& checks, const Object& before, const Object& now
     }
 }
 
+template <class T>
+void checkTypedSelectorStays(Checks& checks, const Object& before, const Object& now) {
+    if (const auto& selector = objectAs<T>(now).selector; selector != objectAs<T>(before).selector)
+        checks.immutable("spec.selector", goSelector(codec::toJson(selector)));
+}
+
+} // namespace
+
+bool isWorkload(Kind kind) {
+    return kind == Kind::Pod || kind == Kind::ReplicaSet || kind == Kind::Deployment ||
+           kind == Kind::PodTemplate || kind == Kind::ReplicationController ||
+           kind == Kind::StatefulSet || kind == Kind::DaemonSet ||
+           kind == Kind::ControllerRevision || kind == Kind::Job || kind == Kind::CronJob;
+}
+
+void checkWorkload(const Object& object, const Field& tree) {
+    if (object.kind == Kind::Pod) return checkNewPod(objectAs<Pod>(object), tree);
+    Checks& checks = tree.checks();
+    checkWorkloadSpec(object, {checks, codec::valueOf({})}, tree);
+    // The name of each of its Jobs is 11 characters longer.
+    if (tree && object.kind == Kind::CronJob && object.meta.name.size() > 52)
+        checks.invalidText("metadata.name", object.meta.name, "must be no more than 52 characters");
+}
+
+void checkWorkloadUpdate(const Object& before, const Object& now, const Field& old,
+                         const Field& tree, Subresource sub) {
+    if (sub == Subresource::Status) return checkWorkloadStatus(before, now, old, tree);
+    if (sub == Subresource::EphemeralContainers && tree)
+        return checkEphemeralUpdate(objectAs<Pod>(now), old, tree);
+    if (now.kind == Kind::Pod)
+        return checkPodUpdate(objectAs<Pod>(before), objectAs<Pod>(now), old, tree);
+    if (!tree && !hasStruct(now.kind)) return;
+    Checks& checks = tree.checks();
+    const Field spec = tree["spec"];
+    // Some strategies check an update as a new object first, so the causes name each error twice.
+    const bool twice = now.kind == Kind::ReplicaSet || now.kind == Kind::DaemonSet ||
+                       now.kind == Kind::ReplicationController;
+    if (checks.any() && (twice || now.kind == Kind::Job)) checkMeta(checks, now.kind, now.meta);
+    checkWorkloadSpec(now, old, tree);
+    if (checks.any() && twice) checkWorkloadSpec(now, old, tree);
+    if (!tree)
+        return now.kind == Kind::ReplicaSet
+                   ? checkTypedSelectorStays<ReplicaSet>(checks, before, now)
+                   : checkTypedSelectorStays<Deployment>(checks, before, now);
+    switch (now.kind) {
+    case Kind::StatefulSet: return checkStatefulSetChange(old["spec"], spec);
+    case Kind::ReplicaSet:
+    case Kind::Deployment:
+    case Kind::DaemonSet: return checkSelectorStays(old["spec"]["selector"], spec["selector"]);
+    case Kind::ControllerRevision: return tree["data"].keeps(old["data"], "runtime.RawExtension");
+    case Kind::Job: return checkJobChange(old, spec);
+    default: return;
+    }
+}
+
 bool checkUsableSelector(const Field& selector) {
     const std::size_t errors = selector.checks().count();
-    checkSelector(selector);
+    selector.check("LabelSelector");
     return selector.checks().count() == errors;
 }
 
@@ -87,8 +114,7 @@ std::string shownSelector(const Field& selector) {
 }
 
 void checkSelectorStays(const Field& old, const Field& selector) {
-    if (old.json() != selector.json())
-        selector.checks().immutable(selector.path(), shownSelector(selector));
+    if (old != selector) selector.checks().immutable(selector.path(), shownSelector(selector));
 }
 
 } // namespace maqueta::api::validation

@@ -6,20 +6,16 @@
 #pragma once
 
 #include "api/kinds/all.h"
+#include "api/protocol.h"
 #include "api/validation/field.h"
 
 namespace maqueta::api::validation {
 
-// For the workload kinds that are stored as JSON. An object of another kind passes.
 bool isWorkload(Kind kind);
-void checkWorkload(Checks& checks, const Kept& object);
-void checkWorkloadUpdate(Checks& checks, const Kept& before, const Kept& now,
-                         const Json* treeBefore, const Json* tree);
-
-// The trees are null when one of the cluster's own parts writes a typed object.
-void checkWorkloadStatus(Checks& checks, const Object& before, const Object& now,
-                         const Json* treeBefore, const Json* tree);
-void checkEphemeralUpdate(Checks& checks, const Pod& pod, const Json& treeBefore, const Json& tree);
+// The trees are absent when one of the cluster's own parts writes a typed object.
+void checkWorkload(const Object& object, const Field& tree);
+void checkWorkloadUpdate(const Object& before, const Object& now, const Field& old,
+                         const Field& tree, Subresource sub);
 
 // `before` is null for a new object.
 std::vector<std::string> workloadWarnings(const Object& object, const Object* before,
