@@ -6,9 +6,11 @@
 //     a(hidden, d.strategy);                 JSON spells it otherwise (codec/special.h)
 //     a.rest("spec", r.specRest);            what that object has beside its fields
 //
+// A plain list of members is written with MAQUETA_FIELDS (codec/field_list.h).
 // The order is that of snapshot files and fingerprints, and never changes.
 #pragma once
 
+#include "api/codec/field_list.h"
 #include "api/kinds/all.h"
 
 namespace maqueta::api {
@@ -43,21 +45,10 @@ void fields(A& a, OwnerReference& o) {
     a("uid", o.uid);
     a.flags("controller", o.controller, "blockOwnerDeletion", o.blockOwnerDeletion);
 }
-template <class A>
-void fields(A& a, ObjectMeta& m) {
-    a("name", m.name);
-    a("generateName", m.generateName);
-    a("namespace", m.ns);
-    a("uid", m.uid);
-    a("generation", m.generation);
-    a("creationTimestamp", m.creationTime);
-    a("deletionTimestamp", m.deletionTime);
-    a("deletionGracePeriodSeconds", m.deletionGraceSeconds);
-    a("labels", m.labels);
-    a("annotations", m.annotations);
-    a("ownerReferences", m.owners);
-    a("finalizers", m.finalizers);
-}
+MAQUETA_FIELDS(ObjectMeta, name, generateName, ("namespace", ns), uid, generation,
+               ("creationTimestamp", creationTime), ("deletionTimestamp", deletionTime),
+               ("deletionGracePeriodSeconds", deletionGraceSeconds), labels, annotations,
+               ("ownerReferences", owners), finalizers)
 template <class A>
 void fields(A& a, Condition& c) {
     a("type", c.type);
@@ -69,33 +60,13 @@ void fields(A& a, Condition& c) {
     a("lastHeartbeatTime", c.lastHeartbeatTime);
     a.rest("", c.rest);
 }
-template <class A>
-void fields(A& a, Requirement& r) {
-    a("key", r.key);
-    a("operator", r.op);
-    a("values", r.values);
-}
-template <class A>
-void fields(A& a, LabelSelector& s) {
-    a("matchLabels", s.matchLabels);
-    a("matchExpressions", s.matchExpressions);
-}
-template <class A>
-void fields(A& a, IntOrPercent& n) {
-    a(hidden, n.number);
-    a(hidden, n.percent);
-}
+MAQUETA_FIELDS(Requirement, key, ("operator", op), values)
+MAQUETA_FIELDS(LabelSelector, matchLabels, matchExpressions)
+MAQUETA_FIELDS(IntOrPercent, (hidden, number), (hidden, percent))
 
 // --- pods
 
-template <class A>
-void fields(A& a, ContainerPort& p) {
-    a("containerPort", p.containerPort);
-    a("hostPort", p.hostPort);
-    a("protocol", p.protocol);
-    a("hostIP", p.hostIp);
-    a("name", p.name);
-}
+MAQUETA_FIELDS(ContainerPort, containerPort, hostPort, protocol, ("hostIP", hostIp), name)
 template <class A>
 void fields(A& a, Container& c) {
     a("name", c.name);
@@ -110,29 +81,12 @@ void fields(A& a, Container& c) {
     a("startupProbe", c.startupProbe);
     a.rest("", c.rest);
 }
-template <class A>
-void fields(A& a, Toleration& t) {
-    a("key", t.key);
-    a("operator", t.op);
-    a("value", t.value);
-    a("effect", t.effect);
-    a("tolerationSeconds", t.tolerationSeconds);
-}
-template <class A>
-void fields(A& a, NodeSelectorTerm& t) {
-    a("matchExpressions", t.matchExpressions);
-    a("matchFields", t.matchFields);
-}
-template <class A>
-void fields(A& a, PreferredNodeTerm& t) {
-    a(always("weight"), t.weight);
-    a("preference", t.term);
-}
-template <class A>
-void fields(A& a, NodeAffinity& n) {
-    a("requiredDuringSchedulingIgnoredDuringExecution.nodeSelectorTerms", n.required);
-    a("preferredDuringSchedulingIgnoredDuringExecution", n.preferred);
-}
+MAQUETA_FIELDS(Toleration, key, ("operator", op), value, effect, tolerationSeconds)
+MAQUETA_FIELDS(NodeSelectorTerm, matchExpressions, matchFields)
+MAQUETA_FIELDS(PreferredNodeTerm, (always("weight"), weight), ("preference", term))
+MAQUETA_FIELDS(NodeAffinity,
+               ("requiredDuringSchedulingIgnoredDuringExecution.nodeSelectorTerms", required),
+               ("preferredDuringSchedulingIgnoredDuringExecution", preferred))
 template <class A>
 void fields(A& a, PodSpec& s) {
     a("initContainers", s.initContainers);
@@ -195,25 +149,12 @@ void fields(A& a, PodTemplate& t) {
     a("spec.nodeName", t.nodeName);
     a.rest("", t.rest);
 }
-template <class A>
-void fields(A& a, Pod& p) {
-    a("spec", p.spec);
-    a("spec.nodeName", p.nodeName);
-    a(hidden, p.tokenVolume);
-    a("status", p.status);
-}
+MAQUETA_FIELDS(Pod, spec, ("spec.nodeName", nodeName), (hidden, tokenVolume), status)
 
 // --- workloads
 
-template <class A>
-void fields(A& a, ReplicaSet::Status& s) {
-    a("replicas", s.replicas);
-    a("fullyLabeledReplicas", s.fullyLabeledReplicas);
-    a("readyReplicas", s.readyReplicas);
-    a("availableReplicas", s.availableReplicas);
-    a("observedGeneration", s.observedGeneration);
-    a("conditions", s.conditions);
-}
+MAQUETA_FIELDS(ReplicaSet::Status, replicas, fullyLabeledReplicas, readyReplicas, availableReplicas,
+               observedGeneration, conditions)
 template <class A>
 void fields(A& a, ReplicaSet& r) {
     a(always("spec.replicas"), r.replicas);
@@ -223,17 +164,8 @@ void fields(A& a, ReplicaSet& r) {
     a.rest("spec", r.specRest);
     a("status", r.status);
 }
-template <class A>
-void fields(A& a, Deployment::Status& s) {
-    a("observedGeneration", s.observedGeneration);
-    a("replicas", s.replicas);
-    a("updatedReplicas", s.updatedReplicas);
-    a("readyReplicas", s.readyReplicas);
-    a("availableReplicas", s.availableReplicas);
-    a("unavailableReplicas", s.unavailableReplicas);
-    a("collisionCount", s.collisionCount);
-    a("conditions", s.conditions);
-}
+MAQUETA_FIELDS(Deployment::Status, observedGeneration, replicas, updatedReplicas, readyReplicas,
+               availableReplicas, unavailableReplicas, collisionCount, conditions)
 template <class A>
 void fields(A& a, Deployment& d) {
     a(always("spec.replicas"), d.replicas);
@@ -252,23 +184,9 @@ void fields(A& a, Deployment& d) {
 
 // --- the others
 
-template <class A>
-void fields(A& a, Taint& t) {
-    a("key", t.key);
-    a("value", t.value);
-    a("effect", t.effect);
-    a("timeAdded", t.timeAdded);
-}
-template <class A>
-void fields(A& a, NodeAddress& n) {
-    a("type", n.type);
-    a("address", n.address);
-}
-template <class A>
-void fields(A& a, NodeImage& i) {
-    a("names", i.names);
-    a("sizeBytes", i.sizeBytes);
-}
+MAQUETA_FIELDS(Taint, key, value, effect, timeAdded)
+MAQUETA_FIELDS(NodeAddress, type, address)
+MAQUETA_FIELDS(NodeImage, names, sizeBytes)
 template <class A>
 void fields(A& a, Node& n) {
     a("spec.podCIDR", n.podCidr);
@@ -291,35 +209,12 @@ void fields(A& a, Lease& l) {
     a("spec.leaseTransitions", l.leaseTransitions);
     a.rest("spec", l.specRest);
 }
-template <class A>
-void fields(A& a, ObjectReference& r) {
-    a("kind", r.kind);
-    a("namespace", r.ns);
-    a("name", r.name);
-    a("uid", r.uid);
-    a("apiVersion", r.apiVersion);
-    a("resourceVersion", r.resourceVersion);
-    a("fieldPath", r.fieldPath);
-}
-template <class A>
-void fields(A& a, Event& e) {
-    a("involvedObject", e.involvedObject);
-    a("reason", e.reason);
-    a("message", e.message);
-    a("type", e.type);
-    a("source.component", e.component);
-    a("source.host", e.host);
-    a("action", e.action);
-    a("count", e.count);
-    a("firstTimestamp", e.firstTimestamp);
-    a("lastTimestamp", e.lastTimestamp);
-}
-template <class A>
-void fields(A& a, Namespace& n) {
-    a("spec.finalizers", n.specFinalizers);
-    a(hidden, n.terminatingPhase);
-    a("status.conditions", n.conditions);
-}
+MAQUETA_FIELDS(ObjectReference, kind, ("namespace", ns), name, uid, apiVersion, resourceVersion,
+               fieldPath)
+MAQUETA_FIELDS(Event, involvedObject, reason, message, type, ("source.component", component),
+               ("source.host", host), action, count, firstTimestamp, lastTimestamp)
+MAQUETA_FIELDS(Namespace, ("spec.finalizers", specFinalizers), (hidden, terminatingPhase),
+               ("status.conditions", conditions))
 template <class A>
 void fields(A& a, BudgetStatus& s) {
     a("observedGeneration", s.observedGeneration);
@@ -339,10 +234,6 @@ void fields(A& a, PodDisruptionBudget& b) {
     a.rest("spec", b.specRest);
     a("status", b.status);
 }
-template <class A>
-void fields(A& a, Kept& k) {
-    a(hidden, k.apiVersion);
-    a(hidden, k.kindName);
-}
+MAQUETA_FIELDS(Kept, (hidden, apiVersion), (hidden, kindName))
 
 } // namespace maqueta::api

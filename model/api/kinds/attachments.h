@@ -3,6 +3,7 @@
 // attached before a pod can mount them, and whether they are (pkg/volume/csi/csi_attacher.go).
 #pragma once
 
+#include "api/codec/field_list.h"
 #include "api/object.h"
 
 #include <functional>
@@ -36,40 +37,26 @@ Text attacherOf(const Object& volume, const ObjectLookup& find);
 struct CsiDriver {
     bool attachRequired = true;
 };
-template <class A>
-void fields(A& a, CsiDriver& d) {
-    a("spec.attachRequired", d.attachRequired);
-}
+MAQUETA_FIELDS(CsiDriver, ("spec.attachRequired", attachRequired))
 
 struct CsiNodeDriver {
     Text name;
     std::optional<std::int64_t> allocatableCount;
 };
-template <class A>
-void fields(A& a, CsiNodeDriver& d) {
-    a("name", d.name);
-    a("allocatable.count", d.allocatableCount);
-}
+MAQUETA_FIELDS(CsiNodeDriver, name, ("allocatable.count", allocatableCount))
 
 struct CsiNode {
     std::vector<CsiNodeDriver> drivers;
 };
-template <class A>
-void fields(A& a, CsiNode& n) {
-    a("spec.drivers", n.drivers);
-}
+MAQUETA_FIELDS(CsiNode, ("spec.drivers", drivers))
 const CsiNode& readCsiNode(const Object& csiNode);
 
 struct VolumeAttachment {
     Text persistentVolumeName, nodeName;
     bool attached = false; // False while the volume is being detached.
 };
-template <class A>
-void fields(A& a, VolumeAttachment& v) {
-    a("spec.source.persistentVolumeName", v.persistentVolumeName);
-    a("spec.nodeName", v.nodeName);
-    a("status.attached", v.attached);
-}
+MAQUETA_FIELDS(VolumeAttachment, ("spec.source.persistentVolumeName", persistentVolumeName),
+               ("spec.nodeName", nodeName), ("status.attached", attached))
 VolumeAttachment readAttachment(const Object& attachment);
 const Text& attachedVolumeOf(const Object& attachment);
 // "csi-" and 64 digits.

@@ -2,6 +2,7 @@
 // (staging/src/k8s.io/api/core/v1/types.go). Typed reader of the stored JSON.
 #pragma once
 
+#include "api/codec/field_list.h"
 #include "api/condition.h"
 #include "api/object.h"
 
@@ -13,23 +14,13 @@ struct LimitRangeItem {
     Text type; // "Container", "Pod" or "PersistentVolumeClaim"
     ResourceList min, max, defaultLimit, defaultRequest, maxLimitRequestRatio;
 };
-template <class A>
-void fields(A& a, LimitRangeItem& i) {
-    a("type", i.type);
-    a("min", i.min);
-    a("max", i.max);
-    a("default", i.defaultLimit);
-    a("defaultRequest", i.defaultRequest);
-    a("maxLimitRequestRatio", i.maxLimitRequestRatio);
-}
+MAQUETA_FIELDS(LimitRangeItem, type, min, max, ("default", defaultLimit), defaultRequest,
+               maxLimitRequestRatio)
 
 struct LimitRange {
     std::vector<LimitRangeItem> limits;
 };
-template <class A>
-void fields(A& a, LimitRange& r) {
-    a("spec.limits", r.limits);
-}
+MAQUETA_FIELDS(LimitRange, ("spec.limits", limits))
 
 LimitRange readLimitRange(const Object& object);
 

@@ -109,10 +109,7 @@ constexpr const char* ephemeralStatusesField = "ephemeralContainerStatuses";
 struct PodStatusRest {
     sim::Cow<std::vector<ContainerStatus>> ephemeral;
 };
-template <class A>
-void fields(A& a, PodStatusRest& s) {
-    a(ephemeralStatusesField, s.ephemeral);
-}
+MAQUETA_FIELDS(PodStatusRest, (ephemeralStatusesField, ephemeral))
 
 } // namespace
 

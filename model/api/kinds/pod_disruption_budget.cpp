@@ -4,14 +4,8 @@
 
 namespace maqueta::api {
 
-template <class A>
-void fields(A& a, BudgetCondition& c) {
-    a("status", c.status);
-    a("reason", c.reason);
-    a(always("message"), c.message);
-    a("observedGeneration", c.observedGeneration);
-    a("lastTransitionTime", c.lastTransitionTime);
-}
+MAQUETA_FIELDS(BudgetCondition, status, reason, (always("message"), message), observedGeneration,
+               lastTransitionTime)
 
 BudgetCondition BudgetStatus::disruptionAllowed() const {
     BudgetCondition found;

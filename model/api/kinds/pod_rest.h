@@ -3,6 +3,7 @@
 // template share the parsed result.
 #pragma once
 
+#include "api/codec/field_list.h"
 #include "api/kinds/pod.h"
 
 namespace maqueta::api {
@@ -19,11 +20,7 @@ bool read(const base::Json& json, IntOrString& out);
 struct HttpHeader {
     Text name, value;
 };
-template <class A>
-void fields(A& a, HttpHeader& h) {
-    a("name", h.name);
-    a("value", h.value);
-}
+MAQUETA_FIELDS(HttpHeader, name, value)
 
 struct HttpGetAction {
     Text path;
@@ -31,24 +28,13 @@ struct HttpGetAction {
     Text host, scheme;
     std::vector<HttpHeader> httpHeaders;
 };
-template <class A>
-void fields(A& a, HttpGetAction& h) {
-    a("path", h.path);
-    a("port", h.port);
-    a("host", h.host);
-    a("scheme", h.scheme);
-    a("httpHeaders", h.httpHeaders);
-}
+MAQUETA_FIELDS(HttpGetAction, path, port, host, scheme, httpHeaders)
 
 struct TcpSocketAction {
     IntOrString port;
     Text host;
 };
-template <class A>
-void fields(A& a, TcpSocketAction& t) {
-    a("port", t.port);
-    a("host", t.host);
-}
+MAQUETA_FIELDS(TcpSocketAction, port, host)
 
 // The action of a probe or a hook; only one is set.
 struct Handler {
@@ -68,41 +54,22 @@ struct Probe : Handler {
     std::int32_t failureThreshold = 3;
     std::optional<std::int64_t> terminationGracePeriodSeconds;
 };
-template <class A>
-void fields(A& a, Probe& p) {
-    a("exec.command", p.command);
-    a("httpGet", p.httpGet);
-    a("tcpSocket", p.tcpSocket);
-    a("grpc.port", p.grpcPort);
-    a("initialDelaySeconds", p.initialDelaySeconds);
-    a("timeoutSeconds", p.timeoutSeconds);
-    a("periodSeconds", p.periodSeconds);
-    a("successThreshold", p.successThreshold);
-    a("failureThreshold", p.failureThreshold);
-    a("terminationGracePeriodSeconds", p.terminationGracePeriodSeconds);
-}
+MAQUETA_FIELDS(Probe, ("exec.command", command), httpGet, tcpSocket, ("grpc.port", grpcPort),
+               initialDelaySeconds, timeoutSeconds, periodSeconds, successThreshold,
+               failureThreshold, terminationGracePeriodSeconds)
 const Probe& readProbe(const base::JsonRef& probe);
 
 struct LifecycleHandler : Handler {
     bool empty() const { return command.empty() && !httpGet && sleepSeconds == 0; }
 };
-template <class A>
-void fields(A& a, LifecycleHandler& h) {
-    a("exec.command", h.command);
-    a("httpGet", h.httpGet);
-    a("sleep.seconds", h.sleepSeconds);
-}
+MAQUETA_FIELDS(LifecycleHandler, ("exec.command", command), httpGet,
+               ("sleep.seconds", sleepSeconds))
 
 struct KeyToPath {
     Text key, path;
     std::optional<std::int32_t> mode;
 };
-template <class A>
-void fields(A& a, KeyToPath& k) {
-    a("key", k.key);
-    a("path", k.path);
-    a("mode", k.mode);
-}
+MAQUETA_FIELDS(KeyToPath, key, path, mode)
 
 // The downward API gives a field of the pod, or a resource of one of its containers.
 struct DownwardSource {
@@ -110,13 +77,9 @@ struct DownwardSource {
     Text containerName, resource;
     base::Quantity divisor;
 };
-template <class A>
-void fields(A& a, DownwardSource& d) {
-    a("fieldRef.fieldPath", d.fieldPath);
-    a("resourceFieldRef.containerName", d.containerName);
-    a("resourceFieldRef.resource", d.resource);
-    a("resourceFieldRef.divisor", d.divisor);
-}
+MAQUETA_FIELDS(DownwardSource, ("fieldRef.fieldPath", fieldPath),
+               ("resourceFieldRef.containerName", containerName),
+               ("resourceFieldRef.resource", resource), ("resourceFieldRef.divisor", divisor))
 
 // A reference to a ConfigMap or a Secret is absent when its name is empty.
 struct ConfigReference {
@@ -125,63 +88,37 @@ struct ConfigReference {
     bool optional = false;
     std::vector<KeyToPath> items; // Volumes only. Empty means every key.
 };
-template <class A>
-void fields(A& a, ConfigReference& r) {
-    a("name", r.name);
-    a("optional", r.optional);
-}
+MAQUETA_FIELDS(ConfigReference, name, optional)
 
 struct EnvFromSource {
     ConfigReference configMapRef, secretRef;
     Text prefix;
 };
-template <class A>
-void fields(A& a, EnvFromSource& e) {
-    a("configMapRef", e.configMapRef);
-    a("secretRef", e.secretRef);
-    a("prefix", e.prefix);
-}
+MAQUETA_FIELDS(EnvFromSource, configMapRef, secretRef, prefix)
 
 struct EnvVar {
     Text name, value;
     ConfigReference configMapKeyRef, secretKeyRef;
     DownwardSource downward;
 };
-template <class A>
-void fields(A& a, EnvVar& e) {
-    a("name", e.name);
-    a("value", e.value);
-    a("valueFrom", e.downward);
-    a("valueFrom.configMapKeyRef", e.configMapKeyRef);
-    a("valueFrom.configMapKeyRef.key", e.configMapKeyRef.key);
-    a("valueFrom.secretKeyRef", e.secretKeyRef);
-    a("valueFrom.secretKeyRef.key", e.secretKeyRef.key);
-}
+MAQUETA_FIELDS(EnvVar, name, value, ("valueFrom", downward),
+               ("valueFrom.configMapKeyRef", configMapKeyRef),
+               ("valueFrom.configMapKeyRef.key", configMapKeyRef.key),
+               ("valueFrom.secretKeyRef", secretKeyRef),
+               ("valueFrom.secretKeyRef.key", secretKeyRef.key))
 
 struct VolumeMount {
     Text name, mountPath, subPath, subPathExpr;
     bool readOnly = false;
 };
-template <class A>
-void fields(A& a, VolumeMount& m) {
-    a("name", m.name);
-    a("mountPath", m.mountPath);
-    a("subPath", m.subPath);
-    a("subPathExpr", m.subPathExpr);
-    a("readOnly", m.readOnly);
-}
+MAQUETA_FIELDS(VolumeMount, name, mountPath, subPath, subPathExpr, readOnly)
 
 // A container's own values go before those of its pod.
 struct RunAs {
     std::optional<std::int64_t> user, group;
     base::JsonRef nonRoot; // true, false or absent
 };
-template <class A>
-void fields(A& a, RunAs& r) {
-    a("runAsUser", r.user);
-    a("runAsGroup", r.group);
-    a("runAsNonRoot", r.nonRoot);
-}
+MAQUETA_FIELDS(RunAs, ("runAsUser", user), ("runAsGroup", group), ("runAsNonRoot", nonRoot))
 
 struct ContainerRest {
     std::vector<Text> command, args;
@@ -195,24 +132,11 @@ struct ContainerRest {
     bool opensStdin = false, stdinOnce = false, tty = false;
     Text terminationMessagePath, terminationMessagePolicy;
 };
-template <class A>
-void fields(A& a, ContainerRest& c) {
-    a("command", c.command);
-    a("args", c.args);
-    a("envFrom", c.envFrom);
-    a("env", c.env);
-    a("lifecycle.postStart", c.postStart);
-    a("lifecycle.preStop", c.preStop);
-    a("workingDir", c.workingDir);
-    a("volumeMounts", c.volumeMounts);
-    a("securityContext", c.runAs);
-    a("securityContext.readOnlyRootFilesystem", c.readOnlyRootFilesystem);
-    a("stdin", c.opensStdin);
-    a("stdinOnce", c.stdinOnce);
-    a("tty", c.tty);
-    a("terminationMessagePath", c.terminationMessagePath);
-    a("terminationMessagePolicy", c.terminationMessagePolicy);
-}
+MAQUETA_FIELDS(ContainerRest, command, args, envFrom, env, ("lifecycle.postStart", postStart),
+               ("lifecycle.preStop", preStop), workingDir, volumeMounts, ("securityContext", runAs),
+               ("securityContext.readOnlyRootFilesystem", readOnlyRootFilesystem),
+               ("stdin", opensStdin), stdinOnce, tty, terminationMessagePath,
+               terminationMessagePolicy)
 const ContainerRest& readRest(const Container& container);
 
 struct EphemeralContainer : Container {
@@ -249,26 +173,19 @@ struct DiskSource {
                portworxVolume.id.empty();
     }
 };
-template <class A>
-void fields(A& a, DiskSource& d) {
-    a("gcePersistentDisk.pdName", d.gcePersistentDisk.id);
-    a("gcePersistentDisk.readOnly", d.gcePersistentDisk.readOnly);
-    a("awsElasticBlockStore.volumeID", d.awsElasticBlockStore.id);
-    a("azureDisk.diskURI", d.azureDisk.id);
-    a("cinder.volumeID", d.cinder.id);
-    a("portworxVolume.volumeID", d.portworxVolume.id);
-}
+MAQUETA_FIELDS(DiskSource, ("gcePersistentDisk.pdName", gcePersistentDisk.id),
+               gcePersistentDisk.readOnly,
+               ("awsElasticBlockStore.volumeID", awsElasticBlockStore.id),
+               ("azureDisk.diskURI", azureDisk.id), ("cinder.volumeID", cinder.id),
+               ("portworxVolume.volumeID", portworxVolume.id))
 
 // The controller copies these parts whole into the claim that it makes, so they stay JSON.
 struct EphemeralVolumeSource {
     base::JsonRef labels, annotations, spec;
 };
-template <class A>
-void fields(A& a, EphemeralVolumeSource& e) {
-    a("volumeClaimTemplate.metadata.labels", e.labels);
-    a("volumeClaimTemplate.metadata.annotations", e.annotations);
-    a("volumeClaimTemplate.spec", e.spec);
-}
+MAQUETA_FIELDS(EphemeralVolumeSource, ("volumeClaimTemplate.metadata.labels", labels),
+               ("volumeClaimTemplate.metadata.annotations", annotations),
+               ("volumeClaimTemplate.spec", spec))
 
 struct DownwardFile : DownwardSource {
     Text path;
@@ -287,45 +204,26 @@ struct VolumeProjection {
     std::vector<DownwardFile> downward;
     Text tokenPath, tokenAudience;
 };
-template <class A>
-void fields(A& a, VolumeProjection& p) {
-    a("configMap", p.configMap);
-    a("configMap.items", p.configMap.items);
-    a("secret", p.secret);
-    a("secret.items", p.secret.items);
-    a("downwardAPI.items", p.downward);
-    a("serviceAccountToken.path", p.tokenPath);
-    a("serviceAccountToken.audience", p.tokenAudience);
-}
+MAQUETA_FIELDS(VolumeProjection, configMap, configMap.items, secret, secret.items,
+               ("downwardAPI.items", downward), ("serviceAccountToken.path", tokenPath),
+               ("serviceAccountToken.audience", tokenAudience))
 
 struct EmptyDir {
     Text medium;
     base::Quantity sizeLimit;
 };
-template <class A>
-void fields(A& a, EmptyDir& e) {
-    a("medium", e.medium);
-    a("sizeLimit", e.sizeLimit);
-}
+MAQUETA_FIELDS(EmptyDir, medium, sizeLimit)
 
 struct HostPath {
     Text path, type; // The path is empty for a volume of another sort.
 };
-template <class A>
-void fields(A& a, HostPath& h) {
-    a("path", h.path);
-    a("type", h.type);
-}
+MAQUETA_FIELDS(HostPath, path, type)
 
 struct ClaimVolumeSource {
     Text claimName;
     bool readOnly = false;
 };
-template <class A>
-void fields(A& a, ClaimVolumeSource& c) {
-    a("claimName", c.claimName);
-    a("readOnly", c.readOnly);
-}
+MAQUETA_FIELDS(ClaimVolumeSource, claimName, readOnly)
 
 struct Volume : VolumeProjection {
     Text name;
@@ -376,35 +274,21 @@ struct PodAffinityTerm {
     Text topologyKey;
     std::vector<Text> matchLabelKeys, mismatchLabelKeys;
 };
-template <class A>
-void fields(A& a, PodAffinityTerm& t) {
-    a("labelSelector", t.labelSelector);
-    a("namespaceSelector", t.namespaceSelector);
-    a("namespaces", t.namespaces);
-    a("topologyKey", t.topologyKey);
-    a("matchLabelKeys", t.matchLabelKeys);
-    a("mismatchLabelKeys", t.mismatchLabelKeys);
-}
+MAQUETA_FIELDS(PodAffinityTerm, labelSelector, namespaceSelector, namespaces, topologyKey,
+               matchLabelKeys, mismatchLabelKeys)
 
 struct WeightedPodAffinityTerm {
     std::int32_t weight = 0;
     std::optional<PodAffinityTerm> podAffinityTerm;
 };
-template <class A>
-void fields(A& a, WeightedPodAffinityTerm& t) {
-    a("weight", t.weight);
-    a("podAffinityTerm", t.podAffinityTerm);
-}
+MAQUETA_FIELDS(WeightedPodAffinityTerm, weight, podAffinityTerm)
 
 struct PodAffinity {
     std::vector<PodAffinityTerm> required;
     std::vector<WeightedPodAffinityTerm> preferred;
 };
-template <class A>
-void fields(A& a, PodAffinity& p) {
-    a("requiredDuringSchedulingIgnoredDuringExecution", p.required);
-    a("preferredDuringSchedulingIgnoredDuringExecution", p.preferred);
-}
+MAQUETA_FIELDS(PodAffinity, ("requiredDuringSchedulingIgnoredDuringExecution", required),
+               ("preferredDuringSchedulingIgnoredDuringExecution", preferred))
 
 struct TopologySpreadConstraint {
     std::int32_t maxSkew = 1;
@@ -415,58 +299,33 @@ struct TopologySpreadConstraint {
     std::vector<Text> matchLabelKeys;
     Text nodeAffinityPolicy, nodeTaintsPolicy;
 };
-template <class A>
-void fields(A& a, TopologySpreadConstraint& c) {
-    a("maxSkew", c.maxSkew);
-    a("minDomains", c.minDomains);
-    a("topologyKey", c.topologyKey);
-    a("whenUnsatisfiable", c.whenUnsatisfiable);
-    a("labelSelector", c.labelSelector);
-    a("matchLabelKeys", c.matchLabelKeys);
-    a("nodeAffinityPolicy", c.nodeAffinityPolicy);
-    a("nodeTaintsPolicy", c.nodeTaintsPolicy);
-}
+MAQUETA_FIELDS(TopologySpreadConstraint, maxSkew, minDomains, topologyKey, whenUnsatisfiable,
+               labelSelector, matchLabelKeys, nodeAffinityPolicy, nodeTaintsPolicy)
 
 // --- DNS
 
 struct PodDnsConfigOption {
     Text name, value;
 };
-template <class A>
-void fields(A& a, PodDnsConfigOption& o) {
-    a("name", o.name);
-    a("value", o.value);
-}
+MAQUETA_FIELDS(PodDnsConfigOption, name, value)
 
 struct PodDnsConfig {
     std::vector<Text> nameservers, searches;
     std::vector<PodDnsConfigOption> options;
 };
-template <class A>
-void fields(A& a, PodDnsConfig& c) {
-    a("nameservers", c.nameservers);
-    a("searches", c.searches);
-    a("options", c.options);
-}
+MAQUETA_FIELDS(PodDnsConfig, nameservers, searches, options)
 
 struct HostAlias {
     Text ip;
     std::vector<Text> hostnames;
 };
-template <class A>
-void fields(A& a, HostAlias& h) {
-    a("ip", h.ip);
-    a("hostnames", h.hostnames);
-}
+MAQUETA_FIELDS(HostAlias, ip, hostnames)
 
 // The pod is Ready only while its status has this condition, which somebody else writes.
 struct PodReadinessGate {
     Text conditionType;
 };
-template <class A>
-void fields(A& a, PodReadinessGate& g) {
-    a("conditionType", g.conditionType);
-}
+MAQUETA_FIELDS(PodReadinessGate, conditionType)
 
 // --- the pod
 
@@ -488,27 +347,13 @@ struct PodSpecRest {
     std::vector<EphemeralContainer> ephemeralContainers;
     std::vector<PodReadinessGate> readinessGates;
 };
-template <class A>
-void fields(A& a, PodSpecRest& s) {
-    a("volumes", s.volumes);
-    a("affinity.podAffinity", s.podAffinity);
-    a("affinity.podAntiAffinity", s.podAntiAffinity);
-    a("topologySpreadConstraints", s.topologySpreadConstraints);
-    a("preemptionPolicy", s.preemptionPolicy);
-    a("hostname", s.hostname);
-    a("subdomain", s.subdomain);
-    a("dnsPolicy", s.dnsPolicy);
-    a("dnsConfig", s.dnsConfig);
-    a("hostAliases", s.hostAliases);
-    a("setHostnameAsFQDN", s.setHostnameAsFqdn);
-    a("enableServiceLinks", s.enableServiceLinks);
-    a("shareProcessNamespace", s.shareProcessNamespace);
-    a("securityContext", s.runAs);
-    a("securityContext.fsGroup", s.fsGroup);
-    a("securityContext.supplementalGroups", s.supplementalGroups);
-    a("ephemeralContainers", s.ephemeralContainers);
-    a("readinessGates", s.readinessGates);
-}
+MAQUETA_FIELDS(PodSpecRest, volumes, ("affinity.podAffinity", podAffinity),
+               ("affinity.podAntiAffinity", podAntiAffinity), topologySpreadConstraints,
+               preemptionPolicy, hostname, subdomain, dnsPolicy, dnsConfig, hostAliases,
+               ("setHostnameAsFQDN", setHostnameAsFqdn), enableServiceLinks, shareProcessNamespace,
+               ("securityContext", runAs), ("securityContext.fsGroup", fsGroup),
+               ("securityContext.supplementalGroups", supplementalGroups), ephemeralContainers,
+               readinessGates)
 const PodSpecRest& readRest(const PodSpec& spec);
 
 // Few pods have ephemeral containers, so the status keeps theirs as JSON.

@@ -2,6 +2,7 @@
 // (staging/src/k8s.io/api/scheduling/v1/types.go). Typed reader of the stored JSON.
 #pragma once
 
+#include "api/codec/field_list.h"
 #include "api/object.h"
 
 namespace maqueta::api {
@@ -12,12 +13,7 @@ struct PriorityClass {
     bool globalDefault = false;
     Text preemptionPolicy = "PreemptLowerPriority";
 };
-template <class A>
-void fields(A& a, PriorityClass& c) {
-    a("value", c.value);
-    a("globalDefault", c.globalDefault);
-    a("preemptionPolicy", c.preemptionPolicy);
-}
+MAQUETA_FIELDS(PriorityClass, value, globalDefault, preemptionPolicy)
 
 PriorityClass readPriorityClass(const Object& object);
 

@@ -2,6 +2,7 @@
 // (staging/src/k8s.io/api/core/v1/types.go). Typed reader of the stored JSON.
 #pragma once
 
+#include "api/codec/field_list.h"
 #include "api/condition.h"
 #include "api/object.h"
 
@@ -14,12 +15,7 @@ struct ScopeRequirement {
     Text op;
     std::vector<Text> values;
 };
-template <class A>
-void fields(A& a, ScopeRequirement& r) {
-    a("scopeName", r.scopeName);
-    a("operator", r.op);
-    a("values", r.values);
-}
+MAQUETA_FIELDS(ScopeRequirement, scopeName, ("operator", op), values)
 
 struct ResourceQuota {
     ResourceList hard;
@@ -28,14 +24,9 @@ struct ResourceQuota {
     ResourceList enforced; // Admission reads this copy of `hard`, which the controller makes.
     ResourceList used;
 };
-template <class A>
-void fields(A& a, ResourceQuota& q) {
-    a("spec.hard", q.hard);
-    a("spec.scopes", q.scopes);
-    a("spec.scopeSelector.matchExpressions", q.scopeSelector);
-    a("status.hard", q.enforced);
-    a("status.used", q.used);
-}
+MAQUETA_FIELDS(ResourceQuota, ("spec.hard", hard), ("spec.scopes", scopes),
+               ("spec.scopeSelector.matchExpressions", scopeSelector), ("status.hard", enforced),
+               ("status.used", used))
 
 ResourceQuota readResourceQuota(const Object& object);
 // Returns the quota with this status, or the same object when that changes nothing.

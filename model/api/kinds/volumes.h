@@ -4,6 +4,7 @@
 // fit (staging/src/k8s.io/component-helpers/storage/volume/pv_helpers.go).
 #pragma once
 
+#include "api/codec/field_list.h"
 #include "api/kinds/node.h"
 #include "api/kinds/pod_rest.h"
 #include "base/quantity.h"
@@ -51,18 +52,12 @@ struct PersistentVolumeClaim {
     bool fullyBound() const { return !volumeName.empty() && bindCompleted; }
     bool hasMode(std::string_view mode) const;
 };
-template <class A>
-void fields(A& a, PersistentVolumeClaim& c) {
-    a("spec.storageClassName", c.storageClassName);
-    a("spec.volumeName", c.volumeName);
-    a("spec.accessModes", c.accessModes);
-    a("spec.resources.requests.storage", c.request);
-    a("spec.volumeMode", c.volumeMode);
-    a("spec.selector", c.selector);
-    a("status.phase", c.phase);
-    a("status.capacity.storage", c.capacity);
-    a("status.allocatedResources.storage", c.allocated);
-}
+MAQUETA_FIELDS(PersistentVolumeClaim, ("spec.storageClassName", storageClassName),
+               ("spec.volumeName", volumeName), ("spec.accessModes", accessModes),
+               ("spec.resources.requests.storage", request), ("spec.volumeMode", volumeMode),
+               ("spec.selector", selector), ("status.phase", phase),
+               ("status.capacity.storage", capacity),
+               ("status.allocatedResources.storage", allocated))
 PersistentVolumeClaim readClaim(const Object& claim);
 // The claims that a pod mounts, of generic ephemeral volumes too.
 std::vector<Text> claimsOf(const Pod& pod);
@@ -71,21 +66,12 @@ bool mountsClaim(const Pod& pod, std::string_view claim);
 struct ClaimReference {
     Text ns, name, uid;
 };
-template <class A>
-void fields(A& a, ClaimReference& r) {
-    a("namespace", r.ns);
-    a("name", r.name);
-    a("uid", r.uid);
-}
+MAQUETA_FIELDS(ClaimReference, ("namespace", ns), name, uid)
 
 struct CsiVolumeSource {
     Text driver, volumeHandle;
 };
-template <class A>
-void fields(A& a, CsiVolumeSource& c) {
-    a("driver", c.driver);
-    a("volumeHandle", c.volumeHandle);
-}
+MAQUETA_FIELDS(CsiVolumeSource, driver, volumeHandle)
 
 struct PersistentVolumeSpec {
     Text storageClassName;
@@ -140,19 +126,12 @@ struct TopologySelectorLabelRequirement {
     Text key;
     std::vector<Text> values;
 };
-template <class A>
-void fields(A& a, TopologySelectorLabelRequirement& r) {
-    a("key", r.key);
-    a("values", r.values);
-}
+MAQUETA_FIELDS(TopologySelectorLabelRequirement, key, values)
 
 struct TopologySelectorTerm {
     std::vector<TopologySelectorLabelRequirement> matchLabelExpressions;
 };
-template <class A>
-void fields(A& a, TopologySelectorTerm& t) {
-    a("matchLabelExpressions", t.matchLabelExpressions);
-}
+MAQUETA_FIELDS(TopologySelectorTerm, matchLabelExpressions)
 
 struct StorageClass {
     Text provisioner;
@@ -166,15 +145,8 @@ struct StorageClass {
     bool provisions() const { return !provisioner.empty() && provisioner != names::noProvisioner; }
     bool allows(const Node& node) const;
 };
-template <class A>
-void fields(A& a, StorageClass& c) {
-    a("provisioner", c.provisioner);
-    a("volumeBindingMode", c.volumeBindingMode);
-    a("reclaimPolicy", c.reclaimPolicy);
-    a("allowedTopologies", c.allowedTopologies);
-    a("mountOptions", c.mountOptions);
-    a("allowVolumeExpansion", c.allowVolumeExpansion);
-}
+MAQUETA_FIELDS(StorageClass, provisioner, volumeBindingMode, reclaimPolicy, allowedTopologies,
+               mountOptions, allowVolumeExpansion)
 const StorageClass& readStorageClass(const Object& storageClass);
 // The class that claims get which name none: of those that are marked as default the newest, of
 // equally old ones the first by name (pkg/volume/util/storageclass.go). The better one of `best`,

@@ -2,6 +2,7 @@
 // whose definitions may lack the defaults, so the structs carry them.
 #pragma once
 
+#include "api/codec/field_list.h"
 #include "api/kinds/pod_rest.h"
 
 namespace maqueta::api::gateway {
@@ -16,19 +17,13 @@ Kind kindOf(const Object& object);
 struct GatewayClass {
     Text controllerName;
 };
-template <class A>
-void fields(A& a, GatewayClass& c) {
-    a("spec.controllerName", c.controllerName);
-}
+MAQUETA_FIELDS(GatewayClass, ("spec.controllerName", controllerName))
 const GatewayClass& readGatewayClass(const Object& object);
 
 struct RouteKind {
     Text kind;
 };
-template <class A>
-void fields(A& a, RouteKind& k) {
-    a("kind", k.kind);
-}
+MAQUETA_FIELDS(RouteKind, kind)
 
 struct Listener {
     Text name;
@@ -41,24 +36,15 @@ struct Listener {
 
     bool speaksHttp() const { return protocol == "HTTP" || protocol == "HTTPS"; }
 };
-template <class A>
-void fields(A& a, Listener& l) {
-    a("name", l.name);
-    a("hostname", l.hostname);
-    a("port", l.port);
-    a("protocol", l.protocol);
-    a("allowedRoutes.namespaces.from", l.routesFrom);
-    a("allowedRoutes.namespaces.selector", l.namespaces);
-    a("allowedRoutes.kinds", l.routeKinds);
-}
+MAQUETA_FIELDS(Listener, name, hostname, port, protocol,
+               ("allowedRoutes.namespaces.from", routesFrom),
+               ("allowedRoutes.namespaces.selector", namespaces),
+               ("allowedRoutes.kinds", routeKinds))
 
 struct Address {
     Text value;
 };
-template <class A>
-void fields(A& a, Address& address) {
-    a("value", address.value);
-}
+MAQUETA_FIELDS(Address, value)
 
 struct Gateway {
     Text gatewayClassName;
@@ -66,13 +52,8 @@ struct Gateway {
     std::vector<Address> wantedAddresses;
     std::vector<Address> addresses;
 };
-template <class A>
-void fields(A& a, Gateway& g) {
-    a("spec.gatewayClassName", g.gatewayClassName);
-    a("spec.listeners", g.listeners);
-    a("spec.addresses", g.wantedAddresses);
-    a("status.addresses", g.addresses);
-}
+MAQUETA_FIELDS(Gateway, ("spec.gatewayClassName", gatewayClassName), ("spec.listeners", listeners),
+               ("spec.addresses", wantedAddresses), ("status.addresses", addresses))
 const Gateway& readGateway(const Object& object);
 
 struct ParentReference {
@@ -82,14 +63,7 @@ struct ParentReference {
     Text sectionName;
     std::int32_t port = 0;
 };
-template <class A>
-void fields(A& a, ParentReference& p) {
-    a("kind", p.kind);
-    a("namespace", p.ns);
-    a("name", p.name);
-    a("sectionName", p.sectionName);
-    a("port", p.port);
-}
+MAQUETA_FIELDS(ParentReference, kind, ("namespace", ns), name, sectionName, port)
 
 // A header or a query parameter.
 struct NamedValue {
@@ -97,12 +71,7 @@ struct NamedValue {
     Text value;
     Text type = "Exact"; // Only a match has one.
 };
-template <class A>
-void fields(A& a, NamedValue& v) {
-    a("name", v.name);
-    a("value", v.value);
-    a("type", v.type);
-}
+MAQUETA_FIELDS(NamedValue, name, value, type)
 
 struct Match {
     Text pathType = "PathPrefix";
@@ -111,14 +80,7 @@ struct Match {
     std::vector<NamedValue> headers;
     std::vector<NamedValue> queryParams;
 };
-template <class A>
-void fields(A& a, Match& m) {
-    a("path.type", m.pathType);
-    a("path.value", m.path);
-    a("method", m.method);
-    a("headers", m.headers);
-    a("queryParams", m.queryParams);
-}
+MAQUETA_FIELDS(Match, ("path.type", pathType), ("path.value", path), method, headers, queryParams)
 
 // A rewrite and a redirect both say which parts of a URL change.
 struct UrlChange {
@@ -129,15 +91,8 @@ struct UrlChange {
     std::optional<Text> prefix;
     std::int32_t statusCode = 302;
 };
-template <class A>
-void fields(A& a, UrlChange& u) {
-    a("scheme", u.scheme);
-    a("hostname", u.hostname);
-    a("port", u.port);
-    a("path.replaceFullPath", u.fullPath);
-    a("path.replacePrefixMatch", u.prefix);
-    a("statusCode", u.statusCode);
-}
+MAQUETA_FIELDS(UrlChange, scheme, hostname, port, ("path.replaceFullPath", fullPath),
+               ("path.replacePrefixMatch", prefix), statusCode)
 
 struct Filter {
     std::vector<NamedValue> setHeaders;
@@ -146,14 +101,10 @@ struct Filter {
     std::optional<UrlChange> rewrite;
     std::optional<UrlChange> redirect;
 };
-template <class A>
-void fields(A& a, Filter& f) {
-    a("requestHeaderModifier.set", f.setHeaders);
-    a("requestHeaderModifier.add", f.addHeaders);
-    a("requestHeaderModifier.remove", f.removeHeaders);
-    a("urlRewrite", f.rewrite);
-    a("requestRedirect", f.redirect);
-}
+MAQUETA_FIELDS(Filter, ("requestHeaderModifier.set", setHeaders),
+               ("requestHeaderModifier.add", addHeaders),
+               ("requestHeaderModifier.remove", removeHeaders), ("urlRewrite", rewrite),
+               ("requestRedirect", redirect))
 
 struct BackendReference {
     Text group;
@@ -166,40 +117,22 @@ struct BackendReference {
 
     bool isService() const { return group.empty() && kind == "Service"; }
 };
-template <class A>
-void fields(A& a, BackendReference& b) {
-    a("group", b.group);
-    a("kind", b.kind);
-    a("namespace", b.ns);
-    a("name", b.name);
-    a("port", b.port);
-    a("weight", b.weight);
-    a("filters", b.filters);
-}
+MAQUETA_FIELDS(BackendReference, group, kind, ("namespace", ns), name, port, weight, filters)
 
 struct Rule {
     std::vector<Match> matches; // Without any, the rule takes every request.
     std::vector<Filter> filters;
     std::vector<BackendReference> backendRefs;
 };
-template <class A>
-void fields(A& a, Rule& r) {
-    a("matches", r.matches);
-    a("filters", r.filters);
-    a("backendRefs", r.backendRefs);
-}
+MAQUETA_FIELDS(Rule, matches, filters, backendRefs)
 
 struct HttpRoute {
     std::vector<ParentReference> parentRefs;
     std::vector<Text> hostnames;
     std::vector<Rule> rules;
 };
-template <class A>
-void fields(A& a, HttpRoute& r) {
-    a("spec.parentRefs", r.parentRefs);
-    a("spec.hostnames", r.hostnames);
-    a("spec.rules", r.rules);
-}
+MAQUETA_FIELDS(HttpRoute, ("spec.parentRefs", parentRefs), ("spec.hostnames", hostnames),
+               ("spec.rules", rules))
 const HttpRoute& readHttpRoute(const Object& object);
 
 struct GrantEnd {
@@ -207,22 +140,13 @@ struct GrantEnd {
     Text ns;   // Only `from` has one.
     Text name; // Only `to` has one, and an empty one stands for all.
 };
-template <class A>
-void fields(A& a, GrantEnd& e) {
-    a("kind", e.kind);
-    a("namespace", e.ns);
-    a("name", e.name);
-}
+MAQUETA_FIELDS(GrantEnd, kind, ("namespace", ns), name)
 
 struct ReferenceGrant {
     std::vector<GrantEnd> from;
     std::vector<GrantEnd> to;
 };
-template <class A>
-void fields(A& a, ReferenceGrant& g) {
-    a("spec.from", g.from);
-    a("spec.to", g.to);
-}
+MAQUETA_FIELDS(ReferenceGrant, ("spec.from", from), ("spec.to", to))
 const ReferenceGrant& readReferenceGrant(const Object& object);
 
 } // namespace maqueta::api::gateway

@@ -2,6 +2,7 @@
 // (staging/src/k8s.io/api/networking/v1/types.go). The objects are stored as JSON.
 #pragma once
 
+#include "api/codec/field_list.h"
 #include "api/kinds/pod_rest.h"
 #include "network/ip_range.h"
 
@@ -12,55 +13,35 @@ struct IngressBackend {
     Text portName;
     std::int32_t portNumber = 0;
 };
-template <class A>
-void fields(A& a, IngressBackend& b) {
-    a("service.name", b.serviceName);
-    a("service.port.name", b.portName);
-    a("service.port.number", b.portNumber);
-}
+MAQUETA_FIELDS(IngressBackend, ("service.name", serviceName), ("service.port.name", portName),
+               ("service.port.number", portNumber))
 
 struct HttpIngressPath {
     Text path;
     Text pathType;
     IngressBackend backend;
 };
-template <class A>
-void fields(A& a, HttpIngressPath& p) {
-    a("path", p.path);
-    a("pathType", p.pathType);
-    a("backend", p.backend);
-}
+MAQUETA_FIELDS(HttpIngressPath, path, pathType, backend)
 
 struct IngressRule {
     Text host;
     std::vector<HttpIngressPath> paths;
 };
-template <class A>
-void fields(A& a, IngressRule& r) {
-    a("host", r.host);
-    a("http.paths", r.paths);
-}
+MAQUETA_FIELDS(IngressRule, host, ("http.paths", paths))
 
 struct Ingress {
     Text ingressClassName;
     std::optional<IngressBackend> defaultBackend;
     std::vector<IngressRule> rules;
 };
-template <class A>
-void fields(A& a, Ingress& i) {
-    a("spec.ingressClassName", i.ingressClassName);
-    a("spec.defaultBackend", i.defaultBackend);
-    a("spec.rules", i.rules);
-}
+MAQUETA_FIELDS(Ingress, ("spec.ingressClassName", ingressClassName),
+               ("spec.defaultBackend", defaultBackend), ("spec.rules", rules))
 const Ingress& readIngress(const Object& ingress);
 
 struct IngressClass {
     Text controller;
 };
-template <class A>
-void fields(A& a, IngressClass& c) {
-    a("spec.controller", c.controller);
-}
+MAQUETA_FIELDS(IngressClass, ("spec.controller", controller))
 const IngressClass& readIngressClass(const Object& ingressClass);
 
 // Prefix of the annotations of ingress-nginx.
@@ -71,12 +52,7 @@ struct NetworkPolicyPort {
     IntOrString port; // No number and no name: all ports.
     std::optional<std::int32_t> endPort;
 };
-template <class A>
-void fields(A& a, NetworkPolicyPort& p) {
-    a("protocol", p.protocol);
-    a("port", p.port);
-    a("endPort", p.endPort);
-}
+MAQUETA_FIELDS(NetworkPolicyPort, protocol, port, endPort)
 
 // A range of addresses is parsed when it is read. The model has no IPv6: such a range is absent.
 struct Cidr {
@@ -91,13 +67,8 @@ struct NetworkPolicyPeer {
     Cidr cidr;
     std::vector<Cidr> except;
 };
-template <class A>
-void fields(A& a, NetworkPolicyPeer& p) {
-    a("podSelector", p.podSelector);
-    a("namespaceSelector", p.namespaceSelector);
-    a("ipBlock.cidr", p.cidr);
-    a("ipBlock.except", p.except);
-}
+MAQUETA_FIELDS(NetworkPolicyPeer, podSelector, namespaceSelector, ("ipBlock.cidr", cidr),
+               ("ipBlock.except", except))
 
 // An empty list stands for all ports, or for all peers.
 struct NetworkPolicyRule {
@@ -106,16 +77,8 @@ struct NetworkPolicyRule {
 };
 struct NetworkPolicyIngressRule : NetworkPolicyRule {};
 struct NetworkPolicyEgressRule : NetworkPolicyRule {};
-template <class A>
-void fields(A& a, NetworkPolicyIngressRule& r) {
-    a("ports", r.ports);
-    a("from", r.peers);
-}
-template <class A>
-void fields(A& a, NetworkPolicyEgressRule& r) {
-    a("ports", r.ports);
-    a("to", r.peers);
-}
+MAQUETA_FIELDS(NetworkPolicyIngressRule, ports, ("from", peers))
+MAQUETA_FIELDS(NetworkPolicyEgressRule, ports, ("to", peers))
 
 struct NetworkPolicy {
     LabelSelector podSelector;
@@ -126,13 +89,8 @@ struct NetworkPolicy {
     // `type` is "Ingress" or "Egress".
     bool hasType(std::string_view type) const;
 };
-template <class A>
-void fields(A& a, NetworkPolicy& p) {
-    a("spec.podSelector", p.podSelector);
-    a("spec.policyTypes", p.policyTypes);
-    a("spec.ingress", p.ingress);
-    a("spec.egress", p.egress);
-}
+MAQUETA_FIELDS(NetworkPolicy, ("spec.podSelector", podSelector), ("spec.policyTypes", policyTypes),
+               ("spec.ingress", ingress), ("spec.egress", egress))
 const NetworkPolicy& readNetworkPolicy(const Object& policy);
 
 } // namespace maqueta::api

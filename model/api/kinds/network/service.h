@@ -2,6 +2,7 @@
 // (staging/src/k8s.io/api/{core,discovery}/v1/types.go). The objects are stored as JSON.
 #pragma once
 
+#include "api/codec/field_list.h"
 #include "api/kinds/event.h"
 #include "api/kinds/pod_rest.h"
 
@@ -20,23 +21,12 @@ struct ServicePort {
     std::optional<IntOrString> targetPort;
     std::int32_t nodePort = 0;
 };
-template <class A>
-void fields(A& a, ServicePort& p) {
-    a("name", p.name);
-    a("protocol", p.protocol);
-    a("appProtocol", p.appProtocol);
-    a("port", p.port);
-    a("targetPort", p.targetPort);
-    a("nodePort", p.nodePort);
-}
+MAQUETA_FIELDS(ServicePort, name, protocol, appProtocol, port, targetPort, nodePort)
 
 struct LoadBalancerIngress {
     Text ip;
 };
-template <class A>
-void fields(A& a, LoadBalancerIngress& i) {
-    a("ip", i.ip);
-}
+MAQUETA_FIELDS(LoadBalancerIngress, ip)
 
 struct Service {
     Text type = "ClusterIP";
@@ -58,21 +48,14 @@ struct Service {
         return hasSelector() && LabelSelector{selector, {}}.matches(labels);
     }
 };
-template <class A>
-void fields(A& a, Service& s) {
-    a("spec.type", s.type);
-    a("spec.selector", s.selector);
-    a("spec.ports", s.ports);
-    a("spec.clusterIP", s.clusterIP);
-    a("spec.externalIPs", s.externalIPs);
-    a("spec.externalName", s.externalName);
-    a("spec.sessionAffinity", s.sessionAffinity);
-    a("spec.internalTrafficPolicy", s.internalTrafficPolicy);
-    a("spec.externalTrafficPolicy", s.externalTrafficPolicy);
-    a("spec.trafficDistribution", s.trafficDistribution);
-    a("spec.publishNotReadyAddresses", s.publishNotReadyAddresses);
-    a("status.loadBalancer.ingress", s.loadBalancerIngress);
-}
+MAQUETA_FIELDS(Service, ("spec.type", type), ("spec.selector", selector), ("spec.ports", ports),
+               ("spec.clusterIP", clusterIP), ("spec.externalIPs", externalIPs),
+               ("spec.externalName", externalName), ("spec.sessionAffinity", sessionAffinity),
+               ("spec.internalTrafficPolicy", internalTrafficPolicy),
+               ("spec.externalTrafficPolicy", externalTrafficPolicy),
+               ("spec.trafficDistribution", trafficDistribution),
+               ("spec.publishNotReadyAddresses", publishNotReadyAddresses),
+               ("status.loadBalancer.ingress", loadBalancerIngress))
 const Service& readService(const Object& service);
 
 // The mirroring controller copies `targetRef` and `ports` whole, so they stay JSON.
@@ -82,41 +65,24 @@ struct EndpointAddress {
     std::optional<Text> nodeName;
     base::JsonRef targetRef;
 };
-template <class A>
-void fields(A& a, EndpointAddress& e) {
-    a("ip", e.ip);
-    a("hostname", e.hostname);
-    a("nodeName", e.nodeName);
-    a("targetRef", e.targetRef);
-}
+MAQUETA_FIELDS(EndpointAddress, ip, hostname, nodeName, targetRef)
 
 struct EndpointSubset {
     std::vector<EndpointAddress> addresses;
     std::vector<EndpointAddress> notReadyAddresses;
     base::JsonRef ports;
 };
-template <class A>
-void fields(A& a, EndpointSubset& s) {
-    a("addresses", s.addresses);
-    a("notReadyAddresses", s.notReadyAddresses);
-    a("ports", s.ports);
-}
+MAQUETA_FIELDS(EndpointSubset, addresses, notReadyAddresses, ports)
 
 struct Endpoints {
     std::vector<EndpointSubset> subsets;
 };
-template <class A>
-void fields(A& a, Endpoints& e) {
-    a("subsets", e.subsets);
-}
+MAQUETA_FIELDS(Endpoints, subsets)
 
 struct ForZone {
     Text name;
 };
-template <class A>
-void fields(A& a, ForZone& z) {
-    a("name", z.name);
-}
+MAQUETA_FIELDS(ForZone, name)
 
 struct Endpoint {
     std::vector<Text> addresses;
@@ -128,41 +94,22 @@ struct Endpoint {
     ObjectReference targetRef;
     std::vector<ForZone> forZones;
 };
-template <class A>
-void fields(A& a, Endpoint& e) {
-    a("hints.forZones", e.forZones);
-    a("addresses", e.addresses);
-    a("conditions.ready", e.ready);
-    a("conditions.serving", e.serving);
-    a("conditions.terminating", e.terminating);
-    a("hostname", e.hostname);
-    a("nodeName", e.nodeName);
-    a("targetRef.kind", e.targetRef.kind);
-    a("targetRef.namespace", e.targetRef.ns);
-    a("targetRef.name", e.targetRef.name);
-}
+MAQUETA_FIELDS(Endpoint, ("hints.forZones", forZones), addresses, ("conditions.ready", ready),
+               ("conditions.serving", serving), ("conditions.terminating", terminating), hostname,
+               nodeName, targetRef.kind, ("targetRef.namespace", targetRef.ns), targetRef.name)
 
 struct EndpointPort {
     Text name;
     Text protocol = "TCP";
     std::int32_t port = 0;
 };
-template <class A>
-void fields(A& a, EndpointPort& p) {
-    a("name", p.name);
-    a("protocol", p.protocol);
-    a("port", p.port);
-}
+MAQUETA_FIELDS(EndpointPort, name, protocol, port)
 
 struct EndpointSlice {
     std::vector<Endpoint> endpoints;
     std::vector<EndpointPort> ports;
 };
-template <class A>
-void fields(A& a, EndpointSlice& s) {
-    a("endpoints", s.endpoints);
-    a("ports", s.ports);
-}
+MAQUETA_FIELDS(EndpointSlice, endpoints, ports)
 
 // Not cached: these two kinds are large and change with every pod, and the history keeps each
 // version.

@@ -23,12 +23,8 @@ ReplicationController readReplicationController(const Object& object) {
     return readKept<ReplicationController>(object);
 }
 
-template <class A>
-void fields(A& a, Workload& w) {
-    a("spec.selector", w.selector);
-    a("spec.replicas", w.replicas);
-    a("spec.minReadySeconds", w.minReadySeconds);
-}
+MAQUETA_FIELDS(Workload, ("spec.selector", selector), ("spec.replicas", replicas),
+               ("spec.minReadySeconds", minReadySeconds))
 
 Workload readWorkload(const Object& object) {
     if (const auto* set = objectCast<ReplicaSet>(&object))

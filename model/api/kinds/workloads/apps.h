@@ -2,6 +2,7 @@
 // (staging/src/k8s.io/api/apps/v1/types.go), and of ReplicationControllers (core/v1).
 #pragma once
 
+#include "api/codec/field_list.h"
 #include "api/kinds/workloads/reader.h"
 
 namespace maqueta::api {
@@ -19,10 +20,7 @@ inline base::Json toJson(const ClaimTemplate& claim) {
 struct RollingUpdateStatefulSet {
     std::int64_t partition = 0;
 };
-template <class A>
-void fields(A& a, RollingUpdateStatefulSet& r) {
-    a("partition", r.partition);
-}
+MAQUETA_FIELDS(RollingUpdateStatefulSet, partition)
 
 struct StatefulSetSpec {
     std::int64_t replicas = 1, ordinalsStart = 0, revisionHistoryLimit = 10;
@@ -34,22 +32,13 @@ struct StatefulSetSpec {
     UnparsedTemplate podTemplate;
     std::vector<ClaimTemplate> volumeClaimTemplates;
 };
-template <class A>
-void fields(A& a, StatefulSetSpec& s) {
-    a("replicas", s.replicas);
-    a("ordinals.start", s.ordinalsStart);
-    a("revisionHistoryLimit", s.revisionHistoryLimit);
-    a("minReadySeconds", s.minReadySeconds);
-    a("serviceName", s.serviceName);
-    a("podManagementPolicy", s.podManagementPolicy);
-    a("updateStrategy.type", s.updateStrategy);
-    a("updateStrategy.rollingUpdate", s.rollingUpdate);
-    a("persistentVolumeClaimRetentionPolicy.whenDeleted", s.whenDeleted);
-    a("persistentVolumeClaimRetentionPolicy.whenScaled", s.whenScaled);
-    a("selector", s.selector);
-    a("template", s.podTemplate);
-    a("volumeClaimTemplates", s.volumeClaimTemplates);
-}
+MAQUETA_FIELDS(StatefulSetSpec, replicas, ("ordinals.start", ordinalsStart), revisionHistoryLimit,
+               minReadySeconds, serviceName, podManagementPolicy,
+               ("updateStrategy.type", updateStrategy),
+               ("updateStrategy.rollingUpdate", rollingUpdate),
+               ("persistentVolumeClaimRetentionPolicy.whenDeleted", whenDeleted),
+               ("persistentVolumeClaimRetentionPolicy.whenScaled", whenScaled), selector,
+               ("template", podTemplate), volumeClaimTemplates)
 
 struct StatefulSetStatus {
     std::int64_t observedGeneration = 0, collisionCount = 0;
@@ -58,19 +47,10 @@ struct StatefulSetStatus {
     Text currentRevision, updateRevision;
     Unparsed<Conditions> conditions;
 };
-template <class A>
-void fields(A& a, StatefulSetStatus& s) {
-    a(always("observedGeneration"), s.observedGeneration);
-    a(always("collisionCount"), s.collisionCount);
-    a(always("replicas"), s.replicas);
-    a("readyReplicas", s.readyReplicas);
-    a(always("availableReplicas"), s.availableReplicas);
-    a("currentReplicas", s.currentReplicas);
-    a("updatedReplicas", s.updatedReplicas);
-    a("currentRevision", s.currentRevision);
-    a("updateRevision", s.updateRevision);
-    a("conditions", s.conditions);
-}
+MAQUETA_FIELDS(StatefulSetStatus, (always("observedGeneration"), observedGeneration),
+               (always("collisionCount"), collisionCount), (always("replicas"), replicas),
+               readyReplicas, (always("availableReplicas"), availableReplicas), currentReplicas,
+               updatedReplicas, currentRevision, updateRevision, conditions)
 
 struct DaemonSetSpec {
     std::int64_t revisionHistoryLimit = 10;
@@ -80,16 +60,11 @@ struct DaemonSetSpec {
     std::optional<LabelSelector> selector;
     UnparsedTemplate podTemplate;
 };
-template <class A>
-void fields(A& a, DaemonSetSpec& s) {
-    a("revisionHistoryLimit", s.revisionHistoryLimit);
-    a("minReadySeconds", s.minReadySeconds);
-    a("updateStrategy.type", s.updateStrategy);
-    a("updateStrategy.rollingUpdate.maxSurge", s.maxSurge);
-    a("updateStrategy.rollingUpdate.maxUnavailable", s.maxUnavailable);
-    a("selector", s.selector);
-    a("template", s.podTemplate);
-}
+MAQUETA_FIELDS(DaemonSetSpec, revisionHistoryLimit, minReadySeconds,
+               ("updateStrategy.type", updateStrategy),
+               ("updateStrategy.rollingUpdate.maxSurge", maxSurge),
+               ("updateStrategy.rollingUpdate.maxUnavailable", maxUnavailable), selector,
+               ("template", podTemplate))
 
 struct DaemonSetStatus {
     std::int64_t observedGeneration = 0, collisionCount = 0;
@@ -98,43 +73,26 @@ struct DaemonSetStatus {
     std::int32_t numberAvailable = 0, numberUnavailable = 0;
     Unparsed<Conditions> conditions;
 };
-template <class A>
-void fields(A& a, DaemonSetStatus& s) {
-    a("observedGeneration", s.observedGeneration);
-    a("collisionCount", s.collisionCount);
-    a(always("desiredNumberScheduled"), s.desiredNumberScheduled);
-    a(always("currentNumberScheduled"), s.currentNumberScheduled);
-    a("updatedNumberScheduled", s.updatedNumberScheduled);
-    a(always("numberMisscheduled"), s.numberMisscheduled);
-    a(always("numberReady"), s.numberReady);
-    a("numberAvailable", s.numberAvailable);
-    a("numberUnavailable", s.numberUnavailable);
-    a("conditions", s.conditions);
-}
+MAQUETA_FIELDS(DaemonSetStatus, observedGeneration, collisionCount,
+               (always("desiredNumberScheduled"), desiredNumberScheduled),
+               (always("currentNumberScheduled"), currentNumberScheduled), updatedNumberScheduled,
+               (always("numberMisscheduled"), numberMisscheduled),
+               (always("numberReady"), numberReady), numberAvailable, numberUnavailable, conditions)
 
 struct ControllerRevision {
     std::int64_t revision = 0;
     // The data are a patch that replaces the owner's template.
     Unparsed<base::Json> data;
 };
-template <class A>
-void fields(A& a, ControllerRevision& r) {
-    a(always("revision"), r.revision);
-    a("data", r.data);
-}
+MAQUETA_FIELDS(ControllerRevision, (always("revision"), revision), data)
 
 struct ReplicationControllerSpec {
     std::int32_t replicas = 1, minReadySeconds = 0;
     StringMap selector;
     UnparsedTemplate podTemplate;
 };
-template <class A>
-void fields(A& a, ReplicationControllerSpec& s) {
-    a("replicas", s.replicas);
-    a("minReadySeconds", s.minReadySeconds);
-    a("selector", s.selector);
-    a("template", s.podTemplate);
-}
+MAQUETA_FIELDS(ReplicationControllerSpec, replicas, minReadySeconds, selector,
+               ("template", podTemplate))
 
 using StatefulSet = SpecAndStatus<StatefulSetSpec, StatefulSetStatus>;
 using DaemonSet = SpecAndStatus<DaemonSetSpec, DaemonSetStatus>;

@@ -2,6 +2,7 @@
 // (staging/src/k8s.io/api/autoscaling/v2/types.go).
 #pragma once
 
+#include "api/codec/field_list.h"
 #include "api/kinds/workloads/reader.h"
 
 namespace maqueta::api {
@@ -11,11 +12,7 @@ struct MetricValue {
     Text averageValue;
     std::optional<std::int64_t> averageUtilization;
 };
-template <class A>
-void fields(A& a, MetricValue& v) {
-    a("averageValue", v.averageValue);
-    a("averageUtilization", v.averageUtilization);
-}
+MAQUETA_FIELDS(MetricValue, averageValue, averageUtilization)
 
 // Validation lets a metric have one source, so all sources are read into the same members.
 struct MetricSpec {
@@ -25,24 +22,14 @@ struct MetricSpec {
     Text objectKind, objectName;
     std::optional<LabelSelector> selector;
 };
-template <class A>
-void fields(A& a, MetricSpec& m) {
-    a("type", m.type);
-    a("resource.name", m.name);
-    a("resource.target", m.target);
-    a("containerResource.name", m.name);
-    a("containerResource.container", m.container);
-    a("containerResource.target", m.target);
-    a("pods.metric.name", m.name);
-    a("pods.target", m.target);
-    a("object.metric.name", m.name);
-    a("object.describedObject.kind", m.objectKind);
-    a("object.describedObject.name", m.objectName);
-    a("object.target", m.target);
-    a("external.metric.name", m.name);
-    a("external.metric.selector", m.selector);
-    a("external.target", m.target);
-}
+MAQUETA_FIELDS(MetricSpec, type, ("resource.name", name), ("resource.target", target),
+               ("containerResource.name", name), ("containerResource.container", container),
+               ("containerResource.target", target), ("pods.metric.name", name),
+               ("pods.target", target), ("object.metric.name", name),
+               ("object.describedObject.kind", objectKind),
+               ("object.describedObject.name", objectName), ("object.target", target),
+               ("external.metric.name", name), ("external.metric.selector", selector),
+               ("external.target", target))
 
 // The type is empty when the metric could not be measured.
 struct MetricStatus {
@@ -67,18 +54,8 @@ struct HpaScalingRules {
     Text selectPolicy;
     std::vector<Policy> policies;
 };
-template <class A>
-void fields(A& a, HpaScalingRules::Policy& p) {
-    a("type", p.type);
-    a("value", p.value);
-    a("periodSeconds", p.periodSeconds);
-}
-template <class A>
-void fields(A& a, HpaScalingRules& r) {
-    a("stabilizationWindowSeconds", r.stabilizationWindowSeconds);
-    a("selectPolicy", r.selectPolicy);
-    a("policies", r.policies);
-}
+MAQUETA_FIELDS(HpaScalingRules::Policy, type, value, periodSeconds)
+MAQUETA_FIELDS(HpaScalingRules, stabilizationWindowSeconds, selectPolicy, policies)
 
 struct HpaSpec {
     struct Behavior {
@@ -89,21 +66,9 @@ struct HpaSpec {
     std::vector<MetricSpec> metrics;
     std::optional<Behavior> behavior;
 };
-template <class A>
-void fields(A& a, HpaSpec::Behavior& b) {
-    a("scaleUp", b.scaleUp);
-    a("scaleDown", b.scaleDown);
-}
-template <class A>
-void fields(A& a, HpaSpec& s) {
-    a("scaleTargetRef.apiVersion", s.scaleTargetRef.apiVersion);
-    a("scaleTargetRef.kind", s.scaleTargetRef.kind);
-    a("scaleTargetRef.name", s.scaleTargetRef.name);
-    a("minReplicas", s.minReplicas);
-    a("maxReplicas", s.maxReplicas);
-    a("metrics", s.metrics);
-    a("behavior", s.behavior);
-}
+MAQUETA_FIELDS(HpaSpec::Behavior, scaleUp, scaleDown)
+MAQUETA_FIELDS(HpaSpec, scaleTargetRef.apiVersion, scaleTargetRef.kind, scaleTargetRef.name,
+               minReplicas, maxReplicas, metrics, behavior)
 
 struct HpaStatus {
     std::int64_t currentReplicas = 0, desiredReplicas = 0;
@@ -112,14 +77,8 @@ struct HpaStatus {
     sim::MaybeTime lastScaleTime;
     Conditions conditions;
 };
-template <class A>
-void fields(A& a, HpaStatus& s) {
-    a("currentReplicas", s.currentReplicas);
-    a(always("desiredReplicas"), s.desiredReplicas);
-    a(always("currentMetrics"), s.currentMetrics);
-    a("lastScaleTime", s.lastScaleTime);
-    a("conditions", s.conditions);
-}
+MAQUETA_FIELDS(HpaStatus, currentReplicas, (always("desiredReplicas"), desiredReplicas),
+               (always("currentMetrics"), currentMetrics), lastScaleTime, conditions)
 
 using HorizontalPodAutoscaler = SpecAndStatus<HpaSpec, HpaStatus>;
 inline HorizontalPodAutoscaler readHorizontalPodAutoscaler(const Object& object) {

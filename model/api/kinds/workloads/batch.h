@@ -1,6 +1,7 @@
 // The simulated fields of Jobs and CronJobs (staging/src/k8s.io/api/batch/v1/types.go).
 #pragma once
 
+#include "api/codec/field_list.h"
 #include "api/kinds/workloads/reader.h"
 
 #include <set>
@@ -20,33 +21,15 @@ struct PodFailurePolicyRule {
     std::optional<OnExitCodes> onExitCodes;
     std::vector<OnPodCondition> onPodConditions;
 };
-template <class A>
-void fields(A& a, PodFailurePolicyRule::OnExitCodes& e) {
-    a("containerName", e.containerName);
-    a("operator", e.op);
-    a("values", e.values);
-}
-template <class A>
-void fields(A& a, PodFailurePolicyRule::OnPodCondition& c) {
-    a("type", c.type);
-    a("status", c.status);
-}
-template <class A>
-void fields(A& a, PodFailurePolicyRule& r) {
-    a("action", r.action);
-    a("onExitCodes", r.onExitCodes);
-    a("onPodConditions", r.onPodConditions);
-}
+MAQUETA_FIELDS(PodFailurePolicyRule::OnExitCodes, containerName, ("operator", op), values)
+MAQUETA_FIELDS(PodFailurePolicyRule::OnPodCondition, type, status)
+MAQUETA_FIELDS(PodFailurePolicyRule, action, onExitCodes, onPodConditions)
 
 struct SuccessPolicyRule {
     std::optional<Text> succeededIndexes;
     std::optional<std::int64_t> succeededCount;
 };
-template <class A>
-void fields(A& a, SuccessPolicyRule& r) {
-    a("succeededIndexes", r.succeededIndexes);
-    a("succeededCount", r.succeededCount);
-}
+MAQUETA_FIELDS(SuccessPolicyRule, succeededIndexes, succeededCount)
 
 struct JobSpec {
     std::int64_t parallelism = 1, backoffLimit = 6;
@@ -64,24 +47,11 @@ struct JobSpec {
         return !managedBy.empty() && managedBy != "kubernetes.io/job-controller";
     }
 };
-template <class A>
-void fields(A& a, JobSpec& s) {
-    a("parallelism", s.parallelism);
-    a("backoffLimit", s.backoffLimit);
-    a("completions", s.completions);
-    a("activeDeadlineSeconds", s.activeDeadlineSeconds);
-    a("ttlSecondsAfterFinished", s.ttlSecondsAfterFinished);
-    a("backoffLimitPerIndex", s.backoffLimitPerIndex);
-    a("maxFailedIndexes", s.maxFailedIndexes);
-    a("managedBy", s.managedBy);
-    a("completionMode", s.completionMode);
-    a("podReplacementPolicy", s.podReplacementPolicy);
-    a("suspend", s.suspend);
-    a("podFailurePolicy.rules", s.podFailurePolicy);
-    a("successPolicy.rules", s.successPolicy);
-    a("selector", s.selector);
-    a("template", s.podTemplate);
-}
+MAQUETA_FIELDS(JobSpec, parallelism, backoffLimit, completions, activeDeadlineSeconds,
+               ttlSecondsAfterFinished, backoffLimitPerIndex, maxFailedIndexes, managedBy,
+               completionMode, podReplacementPolicy, suspend,
+               ("podFailurePolicy.rules", podFailurePolicy), ("successPolicy.rules", successPolicy),
+               selector, ("template", podTemplate))
 
 struct JobCondition {
     Text type;
@@ -89,15 +59,7 @@ struct JobCondition {
     Text reason, message;
     sim::MaybeTime lastProbeTime, lastTransitionTime;
 };
-template <class A>
-void fields(A& a, JobCondition& c) {
-    a("type", c.type);
-    a("status", c.status);
-    a("reason", c.reason);
-    a("message", c.message);
-    a("lastProbeTime", c.lastProbeTime);
-    a("lastTransitionTime", c.lastTransitionTime);
-}
+MAQUETA_FIELDS(JobCondition, type, status, reason, message, lastProbeTime, lastTransitionTime)
 
 // Uids of ended pods. Each moves into the status counters once its finalizer is removed.
 struct UncountedTerminatedPods {
@@ -122,20 +84,9 @@ struct JobStatus {
     bool setCondition(std::string_view type, bool holds, std::string_view reason,
                       std::string_view message, sim::Time now);
 };
-template <class A>
-void fields(A& a, JobStatus& s) {
-    a("active", s.active);
-    a(always("ready"), s.ready);
-    a(always("terminating"), s.terminating);
-    a("succeeded", s.succeeded);
-    a("failed", s.failed);
-    a(always("uncountedTerminatedPods"), s.uncountedTerminatedPods);
-    a("completedIndexes", s.completedIndexes);
-    a("failedIndexes", s.failedIndexes);
-    a("startTime", s.startTime);
-    a("completionTime", s.completionTime);
-    a("conditions", s.conditions);
-}
+MAQUETA_FIELDS(JobStatus, active, (always("ready"), ready), (always("terminating"), terminating),
+               succeeded, failed, (always("uncountedTerminatedPods"), uncountedTerminatedPods),
+               completedIndexes, failedIndexes, startTime, completionTime, conditions)
 
 struct CronJobSpec {
     Text schedule, timeZone, concurrencyPolicy;
@@ -145,19 +96,10 @@ struct CronJobSpec {
     Unparsed<StringMap> jobLabels, jobAnnotations;
     Unparsed<JobSpec> jobSpec;
 };
-template <class A>
-void fields(A& a, CronJobSpec& s) {
-    a("schedule", s.schedule);
-    a("timeZone", s.timeZone);
-    a("concurrencyPolicy", s.concurrencyPolicy);
-    a("suspend", s.suspend);
-    a("startingDeadlineSeconds", s.startingDeadlineSeconds);
-    a("successfulJobsHistoryLimit", s.successfulJobsHistoryLimit);
-    a("failedJobsHistoryLimit", s.failedJobsHistoryLimit);
-    a("jobTemplate.metadata.labels", s.jobLabels);
-    a("jobTemplate.metadata.annotations", s.jobAnnotations);
-    a("jobTemplate.spec", s.jobSpec);
-}
+MAQUETA_FIELDS(CronJobSpec, schedule, timeZone, concurrencyPolicy, suspend, startingDeadlineSeconds,
+               successfulJobsHistoryLimit, failedJobsHistoryLimit,
+               ("jobTemplate.metadata.labels", jobLabels),
+               ("jobTemplate.metadata.annotations", jobAnnotations), ("jobTemplate.spec", jobSpec))
 
 struct CronJobStatus {
     std::vector<ObjectReference> active;
@@ -166,12 +108,7 @@ struct CronJobStatus {
     bool inActiveList(const Text& uid) const;
     void deleteFromActiveList(const Text& uid);
 };
-template <class A>
-void fields(A& a, CronJobStatus& s) {
-    a("active", s.active);
-    a("lastScheduleTime", s.lastScheduleTime);
-    a("lastSuccessfulTime", s.lastSuccessfulTime);
-}
+MAQUETA_FIELDS(CronJobStatus, active, lastScheduleTime, lastSuccessfulTime)
 
 using Job = SpecAndStatus<JobSpec, JobStatus>;
 using CronJob = SpecAndStatus<CronJobSpec, CronJobStatus>;
