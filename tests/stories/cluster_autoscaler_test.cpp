@@ -2,6 +2,7 @@
 #include "api/kinds/event.h"
 #include "api/system_objects.h"
 #include "api/walk.h"
+#include "manifest/yaml.h"
 #include "stories/story.h"
 #include "test_program.h"
 
@@ -31,6 +32,23 @@ std::string events(const Story& story, std::string_view reason) {
                            if (event.reason == reason) out += event.message.str() + "\n";
                        });
     return out;
+}
+
+base::Json treeOfYaml(const std::string& text) {
+    return manifest::parseYaml(text, "story")->front().json;
+}
+
+// The volume and its claim are named after the zone.
+void addVolumeIn(Story& story, const std::string& zone) {
+    auto volume = treeOfYaml("{apiVersion: v1, kind: PersistentVolume, spec: { "
+                             "accessModes: [ReadWriteMany], capacity: {storage: 1Gi}, "
+                             "nfs: {server: files, path: /}}}");
+    auto claim = treeOfYaml("{apiVersion: v1, kind: PersistentVolumeClaim, "
+                            "spec: {accessModes: [ReadWriteMany], storageClassName: '', "
+                            "resources: {requests: {storage: 1Gi}}}}");
+    volume["metadata"] = {{"name", zone}, {"labels", {{"topology.kubernetes.io/zone", zone}}}};
+    claim["metadata"]["name"] = claim["spec"]["volumeName"] = zone;
+    story.act(cluster::ApplyObjects{.objects = {volume, claim}, .title = "volume"});
 }
 
 } // namespace
@@ -72,6 +90,68 @@ private Q_SLOTS:
         story.run(sim::minutes(3));
         QCOMPARE(workers(story), 4);
         QVERIFY(events(story, "NotTriggerScaleUp").find("1 Insufficient cpu") != std::string::npos);
+    }
+
+    // The four workers, two in zone a and two in b, are empty.
+    void ordersWhatTheSchedulerWillUse_data() {
+        QTest::addColumn<QByteArray>("spec");
+        QTest::addColumn<int>("replicas");
+        QTest::addColumn<int>("running");
+        QTest::addColumn<int>("ordered");
+        QTest::addColumn<QString>("refusal");
+        const auto row = [](const char* name, const QByteArray& spec) -> QTestData& {
+            return QTest::newRow(name) << spec;
+        };
+        const auto affinity = [](const QByteArray& sort, const QByteArray& app) -> QByteArray {
+            return "{affinity: {" + sort +
+                   ": { "
+                   "requiredDuringSchedulingIgnoredDuringExecution: [{ "
+                   "topologyKey: topology.kubernetes.io/zone, "
+                   "labelSelector: {matchLabels: {app: " +
+                   app + "}}}]}}}";
+        };
+        const auto claim = [](const QByteArray& name) -> QByteArray {
+            return "{volumes: [{name: v, persistentVolumeClaim: {claimName: " + name + "}}]}";
+        };
+        const char* hostPort = "{containers: [{name: c, image: 'web:v1', "
+                               "ports: [{containerPort: 80, hostPort: 80}]}]}";
+        const char* spread =
+            "{topologySpreadConstraints: [{maxSkew: 1, minDomains: 3, "
+            "topologyKey: topology.kubernetes.io/zone, whenUnsatisfiable: DoNotSchedule, "
+            "labelSelector: {matchLabels: {app: web}}}]}";
+        row("missing claim", claim("typo")) << 1 << 0 << 0 << "\"typo\" not found";
+        row("volume in zone b", claim("b")) << 4 << 4 << 2 << "";
+        row("volume in a zone without workers", claim("x")) << 1 << 0 << 0 << "volume zone";
+        row("affinity", affinity("podAffinity", "db")) << 1 << 0 << 0 << "pod affinity";
+        row("anti-affinity", affinity("podAntiAffinity", "web")) << 3 << 2 << 0 << "anti-affinity";
+        row("spread", spread) << 3 << 2 << 0 << "topology spread";
+        row("host port", hostPort) << 6 << 6 << 2 << "";
+        row("label of one worker", "{nodeSelector: {node-role.kubernetes.io/db: ''}}")
+            << 2 << 1 << 0 << "selector";
+    }
+    void ordersWhatTheSchedulerWillUse() {
+        QFETCH(QByteArray, spec);
+        QFETCH(int, replicas);
+        QFETCH(QString, refusal);
+        Story story;
+        story.boot();
+        addVolumeIn(story, "b");
+        addVolumeIn(story, "x");
+        const auto labelled =
+            treeOfYaml("{apiVersion: v1, kind: Node, "
+                       "metadata: {name: worker-1, labels: {node-role.kubernetes.io/db: ''}}}");
+        story.act(cluster::ApplyObjects{.objects = {labelled}, .title = "label"});
+        turnOn(story, 5);
+        base::Json web = Story::deployment("web", replicas, "3", "64Mi");
+        web["spec"]["template"]["spec"].update(treeOfYaml(spec.toStdString()));
+        story.act(cluster::ApplyObjects{.objects = {web}, .title = "web"});
+        story.run(sim::seconds(90)); // All machines come with the first delivery.
+        QTEST(workers(story) - 4, "ordered");
+        story.run(sim::minutes(2));
+        QTEST(workers(story) - 4, "ordered");
+        QTEST(story.available("web"), "running");
+        const QString said = QString::fromStdString(events(story, "NotTriggerScaleUp"));
+        QVERIFY2(said.contains(refusal), qPrintable(said));
     }
 
     void anEmptyWorkerGoesAfterTenMinutes() {

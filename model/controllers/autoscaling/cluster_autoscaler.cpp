@@ -2,14 +2,15 @@
 
 #include "api/import_marks.h"
 #include "api/names.h"
-#include "controllers/autoscaling/node_room.h"
 #include "controllers/loop/requests.h"
 #include "controllers/loop/step.h"
 #include "controllers/node/taints.h"
 #include "controllers/workload/daemon_nodes.h"
+#include "scheduler/framework/decide.h"
 
 #include <algorithm>
 #include <map>
+#include <set>
 
 namespace maqueta::controllers {
 namespace {
@@ -32,6 +33,12 @@ std::optional<ScalingFlags> flagsNow(const Seen& seen, const ClusterAutoscaler& 
     return scalingFlagsOf(*deployment);
 }
 
+// DaemonSet pods and mirror pods do not prevent a node's removal, and a new node gets them too.
+bool belongsToNode(const Pod& pod) {
+    const api::OwnerReference* owner = pod.meta.controller();
+    return owner && (owner->kind == "DaemonSet" || owner->kind == "Node");
+}
+
 bool isEmpty(const Seen& seen, const Text& node) {
     bool empty = true;
     seen.forEachPodOn(node, [&](const Versioned& each) {
@@ -45,6 +52,25 @@ bool isWorker(const Node& node) {
     return !node.meta.labels.contains(api::names::labelControlPlane) && !node.meta.terminating();
 }
 
+// The node that an order will bring. The cloud copies only the size and the zone, so the pattern's
+// other labels, its taints and its devices must not count.
+base::Ref<Node> nodeLike(const Node& like, const Text& name) {
+    namespace names = api::names;
+    const auto node = base::makeRef<Node>();
+    node->meta.name = name;
+    node->meta.labels = {{names::labelHostname, name},
+                         {names::labelOs, "linux"},
+                         {names::labelArch, "amd64"},
+                         {"beta.kubernetes.io/os", "linux"},
+                         {"beta.kubernetes.io/arch", "amd64"}};
+    if (const Text* zone = like.meta.labels.find(names::labelZone))
+        node->meta.labels.set(names::labelZone, *zone);
+    for (const auto resource : {names::cpu, names::memory, names::ephemeralStorage, names::pods})
+        if (const base::Quantity* amount = like.allocatable.find(resource))
+            node->allocatable.set(resource, *amount);
+    return node;
+}
+
 // One look at the cluster.
 class ClusterLook {
 public:
@@ -56,7 +82,7 @@ public:
         });
     }
 
-    // Every pod that fits nowhere gets a place on a node that is coming, or on one more.
+    // Every pod that fits nowhere gets a place in the snapshot, if need be on one more node.
     void grow() {
         std::vector<const Pod*> waiting;
         seen().forEach(Kind::Pod, {}, [&](const Versioned& each) {
@@ -67,7 +93,7 @@ public:
             if (placed && placed->reason == "Unschedulable") waiting.push_back(&pod);
         });
         if (waiting.empty()) return;
-        findComing();
+        takeSnapshot();
         for (const Pod* pod : waiting)
             if (!findsRoom(*pod)) order(*pod);
     }
@@ -82,7 +108,8 @@ public:
             const bool empty = isEmpty(seen(), name);
             if (!empty) own_.emptySince.erase(name);
             if (empty && !own_.emptySince.contains(name)) own_.emptySince.set(name, step_.now());
-            const bool spare = empty && size(*group) - leaving(*group) > group->least &&
+            const bool spare = empty && !needed_.contains(name) &&
+                               size(*group) - leaving(*group) > group->least &&
                                step_.now() - *own_.emptySince.find(name) >= flags_.unneededTime &&
                                step_.now() - own_.lastOrder >= flags_.delayAfterAdd;
             if (spare) leaving_.push_back(name);
@@ -93,24 +120,65 @@ public:
 private:
     const Seen& seen() { return step_.seen(); }
 
-    // Nodes with room that the scheduler has not used yet.
-    void findComing() {
-        for (const Node* node : workers_)
+    // The cluster as the scheduler will see it once the new nodes are ready.
+    void takeSnapshot() {
+        for (const Kind kind : scheduler::Listers::kinds) listers_.set(kind, seen().tableOf(kind));
+        seen().forEach(Kind::Node, {}, [&](const Versioned& each) {
+            const base::Ref<Node> node = api::mutableCopy(each.as<Node>());
             if (flags_.groupOf(node->meta.name) &&
                 step_.now() - node->meta.creationTime < settlingTime)
-                coming_.emplace_back(seen(), *node);
+                std::erase_if(node->taints.write(), [](const api::Taint& taint) {
+                    return taint.key == api::names::taintNotReady;
+                });
+            snapshot_.setNode(node);
+        });
+        seen().forEach(Kind::Pod, {}, [&](const Versioned& each) {
+            const base::Ref<const Pod> pod(&each.as<Pod>());
+            if (!pod->nodeName.empty() && !pod->finished()) snapshot_.addPod(pod);
+        });
         for (const ClusterAutoscaler::Order& order : *own_.orders)
             if (const Node* like = seen().get<Node>({}, order.like))
-                coming_.push_back(NodeRoom::like(seen(), *like, order.request.machine));
+                addNodeLike(*like, order.request.machine);
+    }
+
+    void addNodeLike(const Node& like, const Text& name) {
+        snapshot_.setNode(nodeLike(like, name));
+        seen().forEachPodOn(like.meta.name, [&](const Versioned& each) {
+            if (const Pod& pod = each.as<Pod>(); belongsToNode(pod) && !pod.finished())
+                assume(pod, name);
+        });
+    }
+
+    void assume(const Pod& pod, const Text& node) {
+        const base::Ref<Pod> placed = api::mutableCopy(pod);
+        placed->nodeName = node;
+        snapshot_.addPod(placed);
+        needed_.insert(node);
     }
 
     bool findsRoom(const Pod& pod) {
-        for (NodeRoom& room : coming_)
-            if (room.whyNot(seen(), pod).empty()) {
-                room.take(pod);
-                return true;
-            }
-        return false;
+        const scheduler::PodFactsRef facts = snapshot_.facts(pod);
+        scheduler::track(snapshot_, listers_, pod, *facts);
+        scheduler::Framework framework({snapshot_, listers_, pod, *facts});
+        const scheduler::Search found =
+            scheduler::search(framework, {.wanted = 1, .nominated = {}});
+        if (!found.feasible.empty()) assume(pod, found.feasible.front()->name());
+        return !found.feasible.empty();
+    }
+
+    // The new node stays in the snapshot only if it takes the pod.
+    scheduler::Status tryNewNode(const Pod& pod, const Node& like, const Text& name) {
+        const scheduler::Cache before = snapshot_;
+        addNodeLike(like, name);
+        const scheduler::PodFactsRef facts = snapshot_.facts(pod);
+        scheduler::Framework framework({snapshot_, listers_, pod, *facts});
+        scheduler::Status status = framework.preFilter();
+        if (status.ok()) status = framework.filter(*snapshot_.find(name));
+        if (status.ok())
+            assume(pod, name);
+        else
+            snapshot_ = before;
+        return status;
     }
 
     void order(const Pod& pod) {
@@ -122,14 +190,11 @@ private:
                 ++reasons["max node group size reached"];
                 continue;
             }
-            std::string why = "no node to make another one like";
+            auto why = scheduler::Status::unschedulable("no node to make another one like");
             for (const Node* like : patterns()) {
                 const Text name = freeName(group);
-                NodeRoom room = NodeRoom::like(seen(), *like, name);
-                why = room.whyNot(seen(), pod);
-                if (!why.empty()) continue;
-                room.take(pod);
-                coming_.push_back(std::move(room));
+                why = tryNewNode(pod, *like, name);
+                if (!why.ok()) continue;
                 place(name, *like);
                 return step_.event(Component::ClusterAutoscaler, about, "Normal",
                                    "TriggeredScaleUp",
@@ -137,7 +202,7 @@ private:
                                        std::to_string(before) + "->" + std::to_string(before + 1) +
                                        " (max: " + std::to_string(group.most) + ")}]");
             }
-            ++reasons[why];
+            for (const std::string& reason : *why.reasons) ++reasons[reason];
         }
         std::string said = "pod didn't trigger scale-up:";
         for (const auto& [why, groups] : reasons)
@@ -210,7 +275,9 @@ private:
     ClusterAutoscaler& own_;
     const ScalingFlags& flags_;
     std::vector<const Node*> workers_;
-    std::vector<NodeRoom> coming_;
+    scheduler::Cache snapshot_;
+    scheduler::Listers listers_;
+    std::set<Text> needed_; // Nodes on which the snapshot has placed a waiting pod.
     std::vector<Text> leaving_;
 };
 
