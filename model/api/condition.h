@@ -11,17 +11,20 @@ namespace maqueta::api {
 
 enum class ConditionStatus : std::uint8_t { True, False, Unknown };
 std::string_view text(ConditionStatus s);
+constexpr ConditionStatus conditionStatus(bool holds) {
+    return holds ? ConditionStatus::True : ConditionStatus::False;
+}
 
 // One condition of a pod, node, workload or namespace. Times that a kind does not have stay empty.
 struct Condition {
     Text type;
     ConditionStatus status = ConditionStatus::Unknown;
-    Text reason;
-    Text message;
-    sim::MaybeTime lastTransitionTime;
-    sim::MaybeTime lastUpdateTime;    // Deployment
-    sim::MaybeTime lastHeartbeatTime; // Node
-    base::JsonRef rest = {};          // fields that no kind here knows
+    Text reason = {};
+    Text message = {};
+    sim::MaybeTime lastTransitionTime = {};
+    sim::MaybeTime lastUpdateTime = {};    // Deployment
+    sim::MaybeTime lastHeartbeatTime = {}; // Node
+    base::JsonRef rest = {};               // fields that no kind here knows
     friend bool operator==(const Condition&, const Condition&) = default;
 };
 using Conditions = sim::Cow<std::vector<Condition>>;

@@ -3,6 +3,7 @@
 #include "api/client/client.h"
 #include "api/codec/parts.h"
 #include "api/custom/definitions.h"
+#include "base/strings.h"
 
 #include <algorithm>
 
@@ -93,9 +94,9 @@ const Removed* findRemoved(std::string_view apiVersion, std::string_view kind) {
 
 // The built-in kind of that name, however it is written and wherever it is.
 const KindInfo* namesake(std::string_view kind) {
-    const std::string wanted = lowerCase(kind);
+    const std::string wanted = base::lowerCase(kind);
     for (const KindInfo& k : allKinds())
-        if (lowerCase(k.name) == wanted) return &k;
+        if (base::lowerCase(k.name) == wanted) return &k;
     return nullptr;
 }
 

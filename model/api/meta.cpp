@@ -1,5 +1,7 @@
 #include "api/meta.h"
 
+#include "base/strings.h"
+
 #include <algorithm>
 
 namespace maqueta::api {
@@ -20,6 +22,11 @@ StringMap::StringMap(std::initializer_list<Entry> entries) {
 const Text* StringMap::find(std::string_view name) const {
     const auto at = entryOf(*entries_, name);
     return at != entries_->end() && at->first == name ? &at->second : nullptr;
+}
+
+Text StringMap::value(std::string_view name) const {
+    const Text* found = find(name);
+    return found ? *found : Text();
 }
 
 void StringMap::set(Text name, Text value) {
@@ -48,8 +55,13 @@ const OwnerReference* ObjectMeta::controller() const {
     return nullptr;
 }
 
+bool ObjectMeta::isControlledBy(const ObjectMeta& owner) const {
+    const OwnerReference* reference = controller();
+    return reference && reference->uid == owner.uid;
+}
+
 bool ObjectMeta::hasFinalizer(std::string_view finalizer) const {
-    return std::find(finalizers->begin(), finalizers->end(), finalizer) != finalizers->end();
+    return base::isAmong(finalizer, *finalizers);
 }
 
 } // namespace maqueta::api

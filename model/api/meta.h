@@ -30,6 +30,8 @@ public:
     std::size_t size() const { return entries_->size(); }
     // nullptr when the name is not there.
     const Text* find(std::string_view name) const;
+    // Empty when the name is not there.
+    Text value(std::string_view name) const;
     bool contains(std::string_view name) const { return find(name) != nullptr; }
     void set(Text name, Text value);
     void erase(std::string_view name);
@@ -81,6 +83,7 @@ struct ObjectMeta {
     bool terminating() const { return deletionTime.has_value(); }
     // The owner marked as controller, or nullptr.
     const OwnerReference* controller() const;
+    bool isControlledBy(const ObjectMeta& owner) const;
     bool hasFinalizer(std::string_view name) const;
 };
 

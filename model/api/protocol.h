@@ -49,9 +49,9 @@ struct ListOptions {
 };
 
 struct DeleteOptions {
-    std::optional<std::int64_t> graceSeconds; // absent = the object's own
+    std::optional<std::int64_t> graceSeconds = {}; // absent = the object's own
     Propagation propagation = Propagation::Default;
-    Text uid;                         // precondition; empty = none
+    Text uid = {};                    // precondition; empty = none
     std::int64_t resourceVersion = 0; // precondition; 0 = none
 };
 
@@ -99,6 +99,17 @@ struct Request : base::RefCounted {
     }
 };
 using RequestRef = base::Ref<const Request>;
+
+inline base::Ref<Request> newRequest(Verb verb, Kind kind, Text ns, Text name,
+                                     Text userAgent = {}) {
+    base::Ref<Request> request(new Request);
+    request->verb = verb;
+    request->kind = kind;
+    request->ns = std::move(ns);
+    request->name = std::move(name);
+    request->userAgent = std::move(userAgent);
+    return request;
+}
 
 // metav1.Status of a refused request, and the answers that never reached a server (code 0).
 struct Failure {

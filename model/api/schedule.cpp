@@ -3,6 +3,7 @@
 #include "api/kind.h"
 #include "api/time_zones/time_zone.h"
 #include "api/validation/name_rules.h"
+#include "base/strings.h"
 
 #include <algorithm>
 #include <array>
@@ -34,45 +35,21 @@ base::Error wrong(std::string message) {
     return {std::move(message)};
 }
 
-std::vector<std::string_view> split(std::string_view text, char separator) {
-    std::vector<std::string_view> parts;
-    for (;;) {
-        const std::size_t end = text.find(separator);
-        parts.push_back(text.substr(0, end));
-        if (end == std::string_view::npos) return parts;
-        text.remove_prefix(end + 1);
-    }
-}
-
-std::vector<std::string_view> words(std::string_view text) {
-    std::vector<std::string_view> found;
-    for (std::size_t at = 0; at < text.size();) {
-        const auto isSpace = [&](std::size_t i) {
-            return text[i] == ' ' || (text[i] >= '\t' && text[i] <= '\r');
-        };
-        while (at < text.size() && isSpace(at)) ++at;
-        const std::size_t begin = at;
-        while (at < text.size() && !isSpace(at)) ++at;
-        if (at > begin) found.push_back(text.substr(begin, at - begin));
-    }
-    return found;
-}
-
 base::Result<unsigned> readNumber(std::string_view text) {
     std::string_view digits = text;
     if (digits.starts_with('+')) digits.remove_prefix(1);
-    int number = 0;
-    const auto [end, code] = std::from_chars(digits.data(), digits.data() + digits.size(), number);
-    if (digits.empty() || code != std::errc() || end != digits.data() + digits.size())
+    const auto number = base::wholeNumber<int>(digits);
+    if (!number)
         return wrong("failed to parse int from " + std::string(text) + ": strconv.Atoi: parsing " +
                      goQuoted(text) + ": invalid syntax");
-    if (number < 0)
-        return wrong("negative number (" + std::to_string(number) +
+    if (*number < 0)
+        return wrong("negative number (" + std::to_string(*number) +
                      ") not allowed: " + std::string(text));
-    return static_cast<unsigned>(number);
+    return static_cast<unsigned>(*number);
 }
 
-// A length of time as Go writes it: "1h30m", "1.5h", "90s".
+} // namespace
+
 base::Result<sim::Duration> readGoDuration(std::string_view text) {
     const auto invalid = [&] { return wrong("time: invalid duration " + goQuoted(text)); };
     struct Unit {
@@ -108,8 +85,6 @@ base::Result<sim::Duration> readGoDuration(std::string_view text) {
     return sim::Duration{static_cast<std::int64_t>(negative ? -total : total)};
 }
 
-} // namespace
-
 struct Schedule::Field {
     unsigned least = 0;
     unsigned most = 0;
@@ -118,14 +93,14 @@ struct Schedule::Field {
 
 base::Result<std::uint64_t> Schedule::readRange(std::string_view text, const Field& field) {
     const auto number = [&](std::string_view part) -> base::Result<unsigned> {
-        const auto name = std::find(field.names.begin(), field.names.end(), lowerCase(part));
+        const auto name = std::find(field.names.begin(), field.names.end(), base::lowerCase(part));
         if (name != field.names.end())
             return field.least + static_cast<unsigned>(name - field.names.begin());
         return readNumber(part);
     };
     const std::string whole(text);
-    const std::vector<std::string_view> steps = split(text, '/');
-    const std::vector<std::string_view> ends = split(steps[0], '-');
+    const std::vector<std::string_view> steps = base::split(text, '/');
+    const std::vector<std::string_view> ends = base::split(steps[0], '-');
     unsigned first = field.least, last = field.most, step = 1;
     std::uint64_t bits = 0;
     if (ends[0] == "*" || ends[0] == "?") {
@@ -168,7 +143,7 @@ base::Result<std::uint64_t> Schedule::readRange(std::string_view text, const Fie
 
 base::Result<std::uint64_t> Schedule::readField(std::string_view text, const Field& field) {
     std::uint64_t bits = 0;
-    for (const std::string_view part : split(text, ',')) {
+    for (const std::string_view part : base::split(text, ',')) {
         if (part.empty()) continue;
         const auto range = readRange(part, field);
         if (!range) return range.error();
@@ -203,11 +178,9 @@ base::Result<Schedule> Schedule::parseWord(std::string_view text) {
 base::Result<Schedule> Schedule::parse(std::string_view text) {
     if (text.empty()) return wrong("empty spec string");
     if (text.starts_with('@')) return parseWord(text);
-    const std::vector<std::string_view> fields = words(text);
+    const std::vector<std::string_view> fields = base::wordsOf(text);
     if (fields.size() != 5) {
-        std::string list;
-        for (const std::string_view field : fields)
-            list += (list.empty() ? "" : " ") + std::string(field);
+        const std::string list = base::joined(fields, " ");
         return wrong("expected exactly 5 fields, found " + std::to_string(fields.size()) + ": [" +
                      list + "]");
     }

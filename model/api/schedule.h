@@ -31,6 +31,9 @@ private:
     sim::Duration every_; // of "@every 5m", else 0
 };
 
+// A length of time as Go writes it: "1h30m", "1.5h", "90s".
+base::Result<sim::Duration> readGoDuration(std::string_view text);
+
 // "" is UTC.
 bool isTimeZone(const std::string& name);
 // "2026-03-01T09:00:00+01:00"

@@ -7,6 +7,10 @@
 
 namespace maqueta::api {
 
+inline Versioned versionedOf(const store::KeyValue& entry) {
+    return {ObjectRef(static_cast<const Object*>(entry.value.get())), entry.modRevision};
+}
+
 // Calls f(key, entry) for every key that begins like that.
 template <class F>
 void forEachKey(const store::Table& table, const Text& prefix, F&& f) {
@@ -41,9 +45,8 @@ void forEachObject(const store::Table& table, Kind kind, std::string_view ns, F&
 // The same with the revision of each object's last write.
 template <class F>
 void forEach(const store::Table& table, Kind kind, std::string_view ns, F&& f) {
-    forEachFetched(table, prefixOf(kind, ns), [&](const store::KeyValue& entry) {
-        f(Versioned{ObjectRef(static_cast<const Object*>(entry.value.get())), entry.modRevision});
-    });
+    forEachFetched(table, prefixOf(kind, ns),
+                   [&](const store::KeyValue& entry) { f(versionedOf(entry)); });
 }
 
 // Calls f(before, now) for each object of a kind that differs between two tables; `before` is

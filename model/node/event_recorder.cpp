@@ -77,13 +77,10 @@ void EventRecorder::record(const api::ObjectReference& about, std::string_view t
     event->firstTimestamp = at->first;
     event->lastTimestamp = out.now();
 
-    const base::Ref<api::Request> request(new api::Request);
-    request->verb = at->count == 1 ? api::Verb::Create : api::Verb::Update;
-    request->kind = api::Kind::Event;
-    request->ns = event->meta.ns;
-    request->name = event->meta.name;
+    const base::Ref<api::Request> request =
+        api::newRequest(at->count == 1 ? api::Verb::Create : api::Verb::Update, api::Kind::Event,
+                        event->meta.ns, event->meta.name, agent);
     request->body = event;
-    request->userAgent = agent;
     client.call(request, cookie, out);
 }
 

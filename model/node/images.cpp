@@ -1,5 +1,6 @@
 #include "node/images.h"
 
+#include "base/strings.h"
 #include "images/catalogue.h"
 #include "images/reference.h"
 #include "node/pod/words.h"
@@ -37,12 +38,7 @@ bool isComponent(std::string_view text) {
 }
 
 bool isPath(std::string_view path) {
-    for (;;) {
-        const std::size_t slash = path.find('/');
-        if (!isComponent(path.substr(0, slash))) return false;
-        if (slash == path.npos) return true;
-        path.remove_prefix(slash + 1);
-    }
+    return std::ranges::all_of(base::split(path, '/'), isComponent);
 }
 
 bool isTag(std::string_view tag) {
@@ -72,11 +68,9 @@ std::string_view referenceError(std::string_view name) {
     if (reference.tagged && !isTag(reference.tag)) return malformed;
     if (name.find('@') != name.npos && reference.digest.find(':') == name.npos) return malformed;
     if (isPath(reference.path)) return {};
-    std::string lower(reference.path);
-    for (char& c : lower)
-        if (c >= 'A' && c <= 'Z') c = static_cast<char>(c - 'A' + 'a');
-    return isPath(lower) ? "invalid reference format: repository name must be lowercase"
-                         : malformed;
+    return isPath(base::lowerCase(reference.path))
+               ? "invalid reference format: repository name must be lowercase"
+               : malformed;
 }
 
 bool saysItIsMissing(std::string_view name) {

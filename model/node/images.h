@@ -44,7 +44,6 @@ class ImageTable {
 public:
     // How every image behaves that the table does not name.
     const Image& other() const { return *other_; }
-    void setOther(Image image) { other_.write() = std::move(image); }
     void set(Image image);
     // The named image, or other().
     const Image& find(std::string_view name) const;

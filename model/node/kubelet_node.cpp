@@ -11,12 +11,7 @@ namespace {
 
 base::Ref<api::Request> nodeRequest(api::Verb verb, const Text& name) {
     static const Text agent = Text::constant("kubelet");
-    const base::Ref<api::Request> request(new api::Request);
-    request->verb = verb;
-    request->kind = api::Kind::Node;
-    request->name = name;
-    request->userAgent = agent;
-    return request;
+    return api::newRequest(verb, api::Kind::Node, {}, name, agent);
 }
 
 } // namespace

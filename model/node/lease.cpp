@@ -15,13 +15,7 @@ const Text& leaseNamespace() {
 
 base::Ref<api::Request> leaseRequest(api::Verb verb, const Text& name) {
     static const Text agent = Text::constant("kubelet");
-    const base::Ref<api::Request> request(new api::Request);
-    request->verb = verb;
-    request->kind = api::Kind::Lease;
-    request->ns = leaseNamespace();
-    request->name = name;
-    request->userAgent = agent;
-    return request;
+    return api::newRequest(verb, api::Kind::Lease, leaseNamespace(), name, agent);
 }
 
 } // namespace

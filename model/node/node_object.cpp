@@ -1,5 +1,6 @@
 #include "node/node_object.h"
 
+#include "api/codec/parts.h"
 #include "api/names.h"
 #include "base/hash.h"
 #include "node/imported.h"
@@ -51,12 +52,7 @@ base::JsonRef info(const api::Node& node, const NodeConfig& config, std::uint32_
 
 void setNodeCondition(api::Node& node, std::string_view type, bool isTrue, std::string_view reason,
                       std::string_view message, sim::Time now) {
-    api::Condition c;
-    c.type = type;
-    c.status = isTrue ? api::ConditionStatus::True : api::ConditionStatus::False;
-    c.reason = reason;
-    c.message = message;
-    c.lastTransitionTime = now;
+    api::Condition c{type, api::conditionStatus(isTrue), reason, message, now};
     c.lastHeartbeatTime = now;
     api::setCondition(node.conditions, std::move(c));
 }
@@ -178,12 +174,7 @@ Text bootId(const NodeConfig& config, std::uint32_t boots) {
 }
 
 Text reportedBootId(const api::Node& node) {
-    if (!node.statusRest) return {};
-    const base::Json& rest = node.statusRest->value;
-    const auto at = rest.find("nodeInfo");
-    if (at == rest.end() || !at->is_object()) return {};
-    const auto id = at->find("bootID");
-    return id != at->end() && id->is_string() ? Text(id->get_ref<const std::string&>()) : Text();
+    return api::codec::textAt(api::codec::valueOf(node.statusRest), "nodeInfo", "bootID");
 }
 
 base::Ref<api::Node> makeNode(const NodeConfig& config, const KubeletOptions& options,

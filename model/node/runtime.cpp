@@ -1,34 +1,15 @@
 #include "node/runtime.h"
 
+#include "base/strings.h"
+#include "network/ip_range.h"
+
 #include <algorithm>
 #include <cassert>
-#include <charconv>
 
 namespace maqueta::node {
 namespace {
 
 constexpr std::int32_t lostPowerExitCode = 255; // what containerd reports of a run it lost
-
-// "10.244.2.0/24" as first address and number of addresses; false when it is not one.
-bool parseCidr(std::string_view text, std::uint32_t& base, std::uint32_t& size) {
-    const char* at = text.data();
-    const char* const end = at + text.size();
-    base = 0;
-    for (int octet = 0; octet < 4; ++octet) {
-        unsigned value = 0;
-        const auto [next, error] = std::from_chars(at, end, value);
-        if (error != std::errc() || value > 255 || next == end) return false;
-        if (*next != (octet < 3 ? '.' : '/')) return false;
-        base = base << 8 | value;
-        at = next + 1;
-    }
-    unsigned bits = 0;
-    const auto [next, error] = std::from_chars(at, end, bits);
-    if (error != std::errc() || next != end || bits < 1 || bits > 30) return false;
-    size = 1U << (32 - bits);
-    base &= ~(size - 1);
-    return true;
-}
 
 std::int32_t boundedCpu(std::int64_t milli) {
     return static_cast<std::int32_t>(std::clamp<std::int64_t>(milli, 0, INT32_MAX));
@@ -52,9 +33,7 @@ std::string_view text(ExitReason reason) {
 }
 
 const ContainerRecord* PodRecord::find(std::string_view container) const {
-    for (const ContainerRecord& c : containers)
-        if (c.name == container) return &c;
-    return nullptr;
+    return base::findBy(containers, &ContainerRecord::name, container);
 }
 
 ContainerRecord* PodRecord::find(std::string_view container) {
@@ -91,8 +70,10 @@ Runtime::Records Runtime::records() const {
 
 bool Runtime::setPodCidr(std::string_view cidr) {
     if (cidr_ == cidr) return true;
-    std::uint32_t base = 0, size = 0;
-    if (!parseCidr(cidr, base, size)) return false;
+    const auto range = network::readIpRange(cidr);
+    if (!range || range->bits < 1 || range->bits > 30) return false;
+    const std::uint32_t size = 1U << (32 - range->bits);
+    const std::uint32_t base = range->first.value & ~(size - 1);
     cidr_ = cidr;
     firstIp_ = base + 2;
     lastIp_ = base + size - 2;
@@ -119,8 +100,7 @@ ContainerRecord* Runtime::editRunning(std::string_view uid, std::string_view con
 }
 
 bool Runtime::hasImage(std::string_view name) const {
-    return std::any_of(images_->begin(), images_->end(),
-                       [&](const StoredImage& image) { return image.name == name; });
+    return base::findBy(*images_, &StoredImage::name, name);
 }
 
 void Runtime::addImage(StoredImage image) {

@@ -90,11 +90,8 @@ api::PodStatus mirrorStatus(const StaticPod& pod, const api::Pod& mirror, const 
          {"PodReadyToStartContainers", "Initialized", "Ready", "ContainersReady", "PodScheduled"}) {
         const bool ofContainers = type == "Ready" || type == "ContainersReady";
         const bool good = pod.running || !ofContainers;
-        api::Condition c;
-        c.type = type;
-        c.status = good ? api::ConditionStatus::True : api::ConditionStatus::False;
-        if (!good) c.reason = "ContainersNotReady";
-        c.lastTransitionTime = pod.since;
+        api::Condition c{
+            type, api::conditionStatus(good), good ? "" : "ContainersNotReady", {}, pod.since};
         const api::Condition* known = api::findCondition(status.conditions, type);
         if (known && known->status == c.status && known->reason == c.reason) continue;
         api::setCondition(status.conditions, std::move(c));
@@ -172,11 +169,8 @@ void Kubelet::renewMirror(const api::Pod& gone, Work& s) {
     body->meta.annotations = gone.meta.annotations;
     body->spec = gone.spec;
     body->nodeName = gone.nodeName;
-    const base::Ref<api::Request> request(new api::Request);
-    request->verb = api::Verb::Create;
-    request->kind = api::Kind::Pod;
-    request->ns = gone.meta.ns;
-    request->userAgent = "kubelet";
+    const base::Ref<api::Request> request =
+        api::newRequest(api::Verb::Create, api::Kind::Pod, gone.meta.ns, {}, "kubelet");
     request->body = body;
     call(request, tokenOf(Cookie::Event), s); // Nobody waits for the answer.
 }

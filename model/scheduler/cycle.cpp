@@ -14,13 +14,9 @@ api::ObjectReference referenceTo(const api::Versioned& pod) {
 }
 
 base::Ref<api::Request> requestFor(api::Verb verb, api::Subresource sub, const api::Pod& pod) {
-    const base::Ref<api::Request> request(new api::Request);
-    request->verb = verb;
-    request->kind = api::Kind::Pod;
+    const base::Ref<api::Request> request =
+        api::newRequest(verb, api::Kind::Pod, pod.meta.ns, pod.meta.name, "kube-scheduler");
     request->sub = sub;
-    request->ns = pod.meta.ns;
-    request->name = pod.meta.name;
-    request->userAgent = "kube-scheduler";
     return request;
 }
 
@@ -278,17 +274,11 @@ void Scheduler::report(const api::Versioned& about, std::string_view type, std::
 }
 
 void Scheduler::write(const EventSeries::Write& event, Outbox& out) {
-    const base::Ref<api::Request> request(new api::Request);
-    request->kind = api::Kind::Event;
-    request->ns = event.ns;
-    request->userAgent = "kube-scheduler";
-    if (event.create) {
-        request->verb = api::Verb::Create;
-        request->name = event.name;
-        request->body = event.create;
-    } else {
-        request->verb = api::Verb::Patch;
-        request->name = event.name;
+    const base::Ref<api::Request> request =
+        api::newRequest(event.create ? api::Verb::Create : api::Verb::Patch, api::Kind::Event,
+                        event.ns, event.name, "kube-scheduler");
+    request->body = event.create;
+    if (!event.create) {
         request->patchType = api::PatchType::Merge;
         request->json =
             base::shareJson({{"count", event.count}, {"lastTimestamp", sim::rfc3339(event.last)}});

@@ -18,23 +18,10 @@ constexpr sim::Duration bindTimeout = sim::seconds(600);
 // volumebinding/binder.go, BindPodVolumes
 constexpr sim::Duration lookEvery = sim::seconds(1);
 
-Json claimReference(const api::Versioned& claim) {
-    return {{"kind", "PersistentVolumeClaim"},
-            {"apiVersion", "v1"},
-            {"namespace", claim->meta.ns.view()},
-            {"name", claim->meta.name.view()},
-            {"uid", claim->meta.uid.view()},
-            {"resourceVersion", std::to_string(claim.resourceVersion)}};
-}
-
 // The object with another content or other annotations, as an update at its version.
 base::Ref<api::Request> update(const api::Versioned& before, const base::Ref<api::Object>& now) {
-    const base::Ref<api::Request> request(new api::Request);
-    request->verb = api::Verb::Update;
-    request->kind = now->kind;
-    request->ns = now->meta.ns;
-    request->name = now->meta.name;
-    request->userAgent = "kube-scheduler";
+    const base::Ref<api::Request> request = api::newRequest(
+        api::Verb::Update, now->kind, now->meta.ns, now->meta.name, "kube-scheduler");
     request->body = now;
     request->resourceVersion = before.resourceVersion;
     return request;
@@ -70,7 +57,7 @@ bool Scheduler::reserveVolumes(const api::Pod& pod, const NodeInfo& node, const 
         if (!volume || !claim) continue;
         const base::Ref<api::Object> bound = volume->copy();
         Json content = bound->rest->value;
-        content["spec"]["claimRef"] = claimReference(claim);
+        content["spec"]["claimRef"] = api::claimRefTo(claim);
         bound->rest = base::shareJson(std::move(content));
         if (!api::readVolume(*volume.object).belongsTo(api::readClaim(*claim.object)))
             bound->meta.annotations.set(api::names::boundByController, "yes");

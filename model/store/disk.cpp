@@ -1,5 +1,7 @@
 #include "store/disk.h"
 
+#include "base/strings.h"
+
 #include <algorithm>
 
 namespace maqueta::store {
@@ -44,7 +46,7 @@ Disk freshDisk(MemberId id, std::uint64_t clusterId, const std::vector<MemberId>
     disk.memberId = id;
     disk.clusterId = clusterId;
     // A member that joins knows nothing, not even who else there is: the leader sends it all.
-    if (std::find(voters.begin(), voters.end(), id) == voters.end()) return disk;
+    if (!base::isAmong(id, voters)) return disk;
     disk.conf.voters = MajorityConfig(voters).ids();
     // The membership is what a first term of the log, agreed on beforehand, would have said: one
     // entry for each member.

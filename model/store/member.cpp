@@ -122,15 +122,6 @@ bool Member::hears(MemberId peer, sim::Time now) const {
     });
 }
 
-void Member::onPeerUnreachable(MemberId peer, Outbox& out) {
-    PeerMessage m;
-    m.type = MessageType::MsgUnreachable;
-    m.from = peer;
-    raft_.step(std::move(m), out.now());
-    settle(out);
-    arm(out);
-}
-
 void Member::transferLeadership(MemberId to, Outbox& out) {
     raft_.transferLeadership(to, out.now());
     settle(out);

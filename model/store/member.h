@@ -41,8 +41,6 @@ public:
     void onConnectionLost(network::ProcessId client, Outbox& out);
     void onTimer(std::uint64_t token, Outbox& out);
     void onSynced(std::uint64_t token, Outbox& out);
-    // The transport noticed that a peer cannot be reached.
-    void onPeerUnreachable(MemberId peer, Outbox& out);
     // What an operator asks for; dropped when there is no leader to do it.
     void transferLeadership(MemberId to, Outbox& out);
     void proposeMembership(ConfChangeRef change, Outbox& out);
@@ -86,7 +84,6 @@ public:
     // hears itself.
     bool hears(MemberId peer, sim::Time now) const;
     std::size_t watchCount() const { return watches_.size(); }
-    std::size_t pendingRequests() const { return pendingCount_ + reads_.size(); }
     // How long clients' writes lately took from this member into the logs of a majority and back;
     // zero = there were none.
     sim::Duration commitLatency() const { return commitLatency_; }

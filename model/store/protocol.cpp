@@ -1,6 +1,7 @@
 #include "store/protocol.h"
 
 #include "base/hash.h"
+#include "base/strings.h"
 
 #include <algorithm>
 
@@ -37,8 +38,7 @@ std::uint64_t opsDigest(std::uint64_t h, const std::vector<Op>& ops) {
 
 bool Request::needsSpace() const {
     const auto puts = [](const std::vector<Op>& ops) {
-        return std::any_of(ops.begin(), ops.end(),
-                           [](const Op& op) { return op.type == Op::Type::Put; });
+        return base::findBy(ops, &Op::type, Op::Type::Put);
     };
     if (const auto* txn = std::get_if<TxnRequest>(&body))
         return puts(txn->success) || puts(txn->failure);

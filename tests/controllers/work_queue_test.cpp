@@ -86,7 +86,7 @@ private Q_SLOTS:
     void creationsAreAwaited() {
         Expectations expected;
         QVERIFY(expected.satisfied(web, start));
-        expected.expectCreations(web, 2, start);
+        expected.expect(web, 2, {}, start);
         expected.creationObserved(web);
         QVERIFY(!expected.satisfied(web, start));
         expected.creationObserved(web);
@@ -95,7 +95,7 @@ private Q_SLOTS:
     void aDeletionCountsOncePerPod() {
         Expectations expected;
         const Key one{"default", "web-1"}, two{"default", "web-2"}, other{"default", "x"};
-        expected.expectDeletions(web, {one, two}, start);
+        expected.expect(web, 0, {one, two}, start);
         expected.deletionObserved(web, one);
         expected.deletionObserved(web, one);
         expected.deletionObserved(web, other);
@@ -105,7 +105,7 @@ private Q_SLOTS:
     }
     void nobodyWaitsForEver() {
         Expectations expected;
-        expected.expectCreations(web, 1, start);
+        expected.expect(web, 1, {}, start);
         QVERIFY(!expected.satisfied(web, start + sim::minutes(5)));
         QVERIFY(expected.satisfied(web, start + sim::minutes(5) + sim::seconds(1)));
     }

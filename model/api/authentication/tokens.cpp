@@ -6,6 +6,7 @@
 #include "api/registry/registry.h"
 #include "base/bytes/base64.h"
 #include "base/hash.h"
+#include "base/strings.h"
 
 #include <algorithm>
 
@@ -36,11 +37,8 @@ base::Json claimsIn(std::string_view token) {
     const std::size_t last = token.rfind('.');
     if (first == last || !token.substr(last + 1).starts_with(checksumOf(token.substr(0, last))))
         return {};
-    std::string text(token.substr(first + 1, last - first - 1));
-    std::replace(text.begin(), text.end(), '-', '+');
-    std::replace(text.begin(), text.end(), '_', '/');
-    while (text.size() % 4 != 0) text += '=';
-    auto claims = base::parseJson(base::decodeBase64(text).value_or(""), {});
+    const auto bytes = tokenBytes(token.substr(first + 1, last - first - 1));
+    auto claims = base::parseJson(bytes.value_or(""), {});
     return claims ? *std::move(claims) : base::Json();
 }
 
@@ -62,7 +60,8 @@ base::Json boundClaims(const Text& ns, base::Json account, const TokenTerms& ter
         {"nbf", terms.issued},         {"sub", userNameOf(ns, codec::textAt(account, "name"))}};
     base::Json& own = claims["kubernetes.io"];
     own = {{"namespace", ns.view()}, {"serviceaccount", std::move(account)}};
-    if (terms.boundTo) own[lowerCase(info(terms.boundTo->kind).name)] = claimAbout(*terms.boundTo);
+    if (terms.boundTo)
+        own[base::lowerCase(info(terms.boundTo->kind).name)] = claimAbout(*terms.boundTo);
     if (const auto* pod = objectCast<Pod>(terms.boundTo); pod && !pod->nodeName.empty())
         own["node"] = {{"name", pod->nodeName.view()}};
     sim::Rng rng(base::hashBytes(base::jsonText(claims)));
@@ -149,7 +148,7 @@ std::optional<Bearer> bearerOf(std::string_view token, const store::Table& objec
     if (bearer.audiences.empty() || !account) return std::nullopt;
     // The node of a pod is named, but the token is bound to the pod alone.
     for (const Kind kind : {Kind::Pod, Kind::Secret, Kind::Node}) {
-        const base::Json& bound = codec::at(own, lowerCase(info(kind).name).c_str());
+        const base::Json& bound = codec::at(own, base::lowerCase(info(kind).name).c_str());
         if (bound.is_null()) continue;
         if (!claimed(objects, kind, kind == Kind::Node ? Text() : ns, bound)) return std::nullopt;
         break;
@@ -170,6 +169,12 @@ std::optional<Bearer> bearerOf(std::string_view token, const store::Table& objec
 
 std::string_view withoutSignature(std::string_view token) {
     return token.substr(0, token.rfind('.') + 1 + checksumLetters);
+}
+
+std::optional<std::string> tokenBytes(std::string_view text) {
+    std::string padded = base::replaced(base::replaced(text, "-", "+"), "_", "/");
+    while (padded.size() % 4 != 0) padded += '=';
+    return base::decodeBase64(padded);
 }
 
 std::string tokenText(std::string_view bytes) {

@@ -48,5 +48,6 @@ std::optional<Bearer> bearerOf(std::string_view token, const store::Table& objec
 std::string_view withoutSignature(std::string_view token);
 // The URL-safe base64 of tokens (RFC 7515).
 std::string tokenText(std::string_view bytes);
+std::optional<std::string> tokenBytes(std::string_view text);
 
 } // namespace maqueta::api::authentication

@@ -6,6 +6,7 @@
 #include "api/names.h"
 #include "api/registry/registry.h"
 #include "base/hash.h"
+#include "base/strings.h"
 
 #include <algorithm>
 #include <map>
@@ -34,13 +35,8 @@ struct Usual {
 using Policy = std::map<std::string, Usual, std::less<>>; // by the key in the store
 
 Words split(std::string_view text, char separator) {
-    Words words;
-    for (std::size_t from = 0; from < text.size();) {
-        const std::size_t end = std::min(text.find(separator, from), text.size());
-        if (end > from) words.emplace_back(text.substr(from, end - from));
-        from = end + 1;
-    }
-    return words;
+    const auto words = base::wordsOf(text, {&separator, 1});
+    return {words.begin(), words.end()};
 }
 
 Json ruleOfLine(std::string_view line) {

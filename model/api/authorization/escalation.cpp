@@ -6,6 +6,7 @@
 #include "api/registry/refusals.h"
 #include "api/serving/failures.h"
 #include "api/validation/name_rules.h"
+#include "base/strings.h"
 
 #include <algorithm>
 #include <map>
@@ -126,7 +127,7 @@ std::optional<Failure> confirmNoEscalation(const RequestContext& context, const 
                                            const Object* before) {
     if (!context.user || info(object.kind).group != rbacApiGroup) return std::nullopt;
     const auto& groups = context.user->groups;
-    if (std::count(groups.begin(), groups.end(), "system:masters") > 0) return std::nullopt;
+    if (base::isAmong("system:masters", groups)) return std::nullopt;
     if (before && isOnlyMutatingGcFields(*before, object)) return std::nullopt;
     return object.kind == Kind::Role || object.kind == Kind::ClusterRole
                ? confirmRole(context, object, before)

@@ -5,6 +5,7 @@
 #include "api/codec/parts.h"
 #include "api/validation/name_rules.h"
 #include "api/walk.h"
+#include "base/strings.h"
 
 #include <algorithm>
 
@@ -16,7 +17,7 @@ constexpr const char* masters = "system:masters";
 constexpr const char* strangers = "system:unauthenticated";
 
 bool has(const std::vector<std::string>& all, std::string_view wanted) {
-    return std::find(all.begin(), all.end(), wanted) != all.end();
+    return base::isAmong(wanted, all);
 }
 
 // Returns the first subject of a binding that stands for the user, as a reason names it. Each

@@ -16,7 +16,7 @@ FieldErrors validateAccessReview(const base::Json& review, std::string_view ns) 
     const Text kind = codec::textAt(review, "kind");
     const bool local = kind == "LocalSubjectAccessReview";
     const auto quoted = [&](const char* field) {
-        return goQuoted(codec::textAt(codec::at(spec, "nonResourceAttributes"), field));
+        return goQuoted(codec::textAt(spec, "nonResourceAttributes", field));
     };
     const std::string url = "authorization.NonResourceAttributes{Path:" + quoted("path") +
                             ", Verb:" + quoted("verb") + "}";

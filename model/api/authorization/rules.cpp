@@ -1,6 +1,7 @@
 #include "api/authorization/rules.h"
 
 #include "api/codec/typed.h"
+#include "base/strings.h"
 
 #include <algorithm>
 
@@ -54,8 +55,8 @@ bool covers(const PolicyRule& held, const PolicyRule& right) {
     const Texts& names = held.resourceNames;
     return listsOrAll(held.apiGroups, right.apiGroups.front()) &&
            coversResource(held.resources, right.resources.front()) &&
-           (names.empty() || (!right.resourceNames.empty() &&
-                              std::count(names.begin(), names.end(), right.resourceNames[0]) > 0));
+           (names.empty() ||
+            (!right.resourceNames.empty() && base::isAmong(right.resourceNames[0], names)));
 }
 
 std::vector<PolicyRule> uncovered(const std::vector<PolicyRule>& held,
@@ -88,7 +89,7 @@ base::Json toJson(const PolicyRule& rule) {
 
 void addMissing(base::Json& list, const base::Json& more) {
     for (const base::Json& one : more)
-        if (std::find(list.begin(), list.end(), one) == list.end()) list.push_back(one);
+        if (!base::isAmong(one, list)) list.push_back(one);
 }
 
 } // namespace maqueta::api::authorization

@@ -1,5 +1,7 @@
 #include "api/client/client.h"
 
+#include "base/strings.h"
+
 #include <algorithm>
 
 namespace maqueta::api {
@@ -473,9 +475,7 @@ bool Client::watching(std::size_t index, std::uint32_t watch) const {
 }
 
 const Informer* Client::informer(Kind kind) const {
-    for (const Informer& informer : *informers_)
-        if (informer.kind == kind) return &informer;
-    return nullptr;
+    return base::findBy(*informers_, &Informer::kind, kind);
 }
 
 bool Client::synced() const {

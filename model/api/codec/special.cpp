@@ -1,9 +1,9 @@
 #include "api/codec/special.h"
 
 #include "api/codec/typed.h"
+#include "base/strings.h"
 
 #include <array>
-#include <charconv>
 
 namespace maqueta::api::codec {
 namespace {
@@ -50,14 +50,11 @@ bool read(const Json& json, IntOrPercent& out) {
         out = {json.get<std::int32_t>(), false};
         return true;
     }
-    if (!json.is_string()) return false;
-    const auto& text = json.get_ref<const std::string&>();
-    std::int32_t number = 0;
-    const char* end = text.data() + text.size();
-    const auto parsed = std::from_chars(text.data(), end, number);
-    if (parsed.ec != std::errc() || parsed.ptr + 1 != end || *parsed.ptr != '%') return false;
-    out = {number, true};
-    return true;
+    const std::string_view text = nameIn(json);
+    if (!text.ends_with('%')) return false;
+    const auto number = base::wholeNumber<std::int32_t>(text.substr(0, text.size() - 1));
+    if (number) out = {*number, true};
+    return number.has_value();
 }
 
 Json toJson(ConditionStatus status) {
@@ -155,7 +152,7 @@ void writeMore(const Node& node, Json& tree) {
 
 // The ranges of a node with two families stay as they came.
 void adjustKnown(const Node&, const Json& tree, Json& known) {
-    if (at(at(tree, "spec"), "podCIDRs").size() > 1) known["spec"].erase("podCIDRs");
+    if (at(tree, "spec", "podCIDRs").size() > 1) known["spec"].erase("podCIDRs");
 }
 
 void writeMore(const Deployment& d, Json& tree) {
@@ -171,7 +168,7 @@ void writeMore(const Deployment& d, Json& tree) {
 }
 
 void readMore(const Json& tree, Deployment& d) {
-    const Json& strategy = at(at(tree, "spec"), "strategy");
+    const Json& strategy = at(tree, "spec", "strategy");
     const Json& rolling = at(strategy, "rollingUpdate");
     if (textAt(strategy, "type") == "Recreate") d.strategy = Deployment::Strategy::Recreate;
     read(at(rolling, "maxSurge"), d.maxSurge);
@@ -180,7 +177,7 @@ void readMore(const Json& tree, Deployment& d) {
 
 // What could not be read as a strategy is kept as it came, for validation to complain about.
 void adjustKnown(const Deployment&, const Json& tree, Json& known) {
-    if (!holdsStrategy(at(at(tree, "spec"), "strategy"))) known["spec"].erase("strategy");
+    if (!holdsStrategy(at(tree, "spec", "strategy"))) known["spec"].erase("strategy");
 }
 
 // Leader election writes it from 0 on, a kubelet never.
@@ -205,7 +202,7 @@ void readMore(const Json& tree, Event& event) {
     if (!timeAt(tree, "firstTimestamp")) readInto(at(tree, "eventTime"), event.firstTimestamp);
     if (!timeAt(tree, "lastTimestamp")) {
         event.lastTimestamp = event.firstTimestamp;
-        readInto(at(at(tree, "series"), "lastObservedTime"), event.lastTimestamp);
+        readInto(at(tree, "series", "lastObservedTime"), event.lastTimestamp);
     }
 }
 
@@ -228,7 +225,7 @@ void writeMore(const Namespace& ns, Json& tree) {
 }
 
 void readMore(const Json& tree, Namespace& ns) {
-    ns.terminatingPhase = textAt(at(tree, "status"), "phase") == "Terminating";
+    ns.terminatingPhase = textAt(tree, "status", "phase") == "Terminating";
 }
 
 // A selector without terms is one that matches nothing.

@@ -17,7 +17,7 @@ void moveField(Json& tree, const char* from, const char* to) {
 // annotations stay there.
 void convertAutoscaler(Json& tree) {
     constexpr const char* measured = "currentCPUUtilizationPercentage";
-    if (const Json used = at(at(tree, "status"), measured); !used.is_null()) {
+    if (const Json used = at(tree, "status", measured); !used.is_null()) {
         const Json resource{{"name", "cpu"}, {"current", {{"averageUtilization", used}}}};
         tree["status"]["currentMetrics"] =
             Json::array({{{"type", "Resource"}, {"resource", resource}}});
@@ -53,7 +53,7 @@ void convertEvent(Json& tree) {
 }
 
 bool isProcessorUse(const Json& metric) {
-    return textAt(metric, "type") == "Resource" && textAt(at(metric, "resource"), "name") == "cpu";
+    return textAt(metric, "type") == "Resource" && textAt(metric, "resource", "name") == "cpu";
 }
 
 // Metrics and conditions that the old version has no field for go into annotations.
@@ -69,7 +69,7 @@ void convertAutoscalerBack(Json& tree) {
         if (!at(tree, part).is_object()) tree[part] = Json::object();
     Json& spec = tree["spec"];
     for (const Json& metric : at(spec, "metrics")) {
-        const Json& wanted = at(at(at(metric, "resource"), "target"), "averageUtilization");
+        const Json& wanted = at(metric, "resource", "target", "averageUtilization");
         if (isProcessorUse(metric) && !wanted.is_null())
             spec["targetCPUUtilizationPercentage"] = wanted;
         else
@@ -81,7 +81,7 @@ void convertAutoscalerBack(Json& tree) {
     spec.erase("behavior");
     Json& status = tree["status"];
     for (const Json& metric : at(status, "currentMetrics")) {
-        const Json& used = at(at(at(metric, "resource"), "current"), "averageUtilization");
+        const Json& used = at(metric, "resource", "current", "averageUtilization");
         if (isProcessorUse(metric) && !used.is_null())
             status["currentCPUUtilizationPercentage"] = used;
     }

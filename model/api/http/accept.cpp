@@ -1,5 +1,7 @@
 #include "api/http/accept.h"
 
+#include "base/strings.h"
+
 #include <algorithm>
 #include <vector>
 
@@ -8,15 +10,9 @@ namespace {
 
 std::vector<std::string_view> splitAt(std::string_view text, char separator) {
     std::vector<std::string_view> parts;
-    while (!text.empty()) {
-        const std::size_t end = text.find(separator);
-        std::string_view part = text.substr(0, end);
-        while (part.starts_with(' ')) part.remove_prefix(1);
-        while (part.ends_with(' ')) part.remove_suffix(1);
-        if (!part.empty()) parts.push_back(part);
-        if (end == std::string_view::npos) break;
-        text.remove_prefix(end + 1);
-    }
+    for (const std::string_view part : base::split(text, separator))
+        parts.push_back(base::trimmed(part, " "));
+    std::erase(parts, "");
     return parts;
 }
 

@@ -2,6 +2,7 @@
 
 #include "api/http/route.h"
 #include "api/registry/refusals.h"
+#include "base/strings.h"
 
 namespace maqueta::api::http {
 namespace {
@@ -29,7 +30,7 @@ authorization::Attributes attributesOf(const std::string& method, const std::str
     const std::optional<Route> route = routeOf(url);
     authorization::Attributes attributes;
     if (!route || route->plural.empty()) {
-        attributes.verb = lowerCase(method);
+        attributes.verb = base::lowerCase(method);
         attributes.path = target.substr(0, target.find('?'));
         return attributes;
     }
@@ -64,7 +65,7 @@ authorization::UserInfo impersonatedBy(const Headers& headers) {
     constexpr std::string_view extra = "impersonate-extra-";
     authorization::UserInfo other;
     for (const auto& [header, value] : headers) {
-        const std::string name = lowerCase(header);
+        const std::string name = base::lowerCase(header);
         if (name == "impersonate-user") other.name = value;
         if (name == "impersonate-group") other.groups.push_back(value);
         if (name == "impersonate-uid") other.uid = value;

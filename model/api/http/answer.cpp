@@ -67,12 +67,9 @@ Json columnDefinitions(const Resource& resource) {
     if (resource.kind == Kind::Other) return customColumnDefinitions(customColumnsOf(resource));
     Json columns = Json::array();
     for (const Column& column : columnsOf(resource.kind))
-        columns.push_back(
-            {{"name", column.name},
-             {"type", column.type},
-             {"format", column.name == "Name" || column.name == "Attacher" ? "name" : ""},
-             {"description", ""},
-             {"priority", column.priority}});
+        columns.push_back(columnDefinition(
+            column.name, column.type,
+            column.name == "Name" || column.name == "Attacher" ? "name" : "", column.priority));
     return columns;
 }
 
@@ -128,11 +125,8 @@ Json scaleTable(const Json& scale, const Versioned& object, const AnswerStyle& s
         tableOf({{"resourceVersion", versionText(object.resourceVersion, style)}}, {}, false);
     for (const std::string_view name : {"Name", "Desired", "Available", "Age"})
         table["columnDefinitions"].push_back(
-            {{"name", name},
-             {"type", name == "Name" || name == "Age" ? "string" : "integer"},
-             {"format", name == "Name" ? "name" : ""},
-             {"description", ""},
-             {"priority", 0}});
+            columnDefinition(name, name == "Name" || name == "Age" ? "string" : "integer",
+                             name == "Name" ? "name" : "", 0));
     const Json cells = Json::array({object->meta.name.view(),
                                     codec::numberAt(codec::at(scale, "spec"), "replicas"),
                                     codec::numberAt(codec::at(scale, "status"), "replicas"),
@@ -203,7 +197,7 @@ Json listFrame(const Response& response, const Resource& resource, const AnswerS
     Json metadata = listMetadata(response, style);
     if (style.accepted.form == Form::Table) return tableOf(std::move(metadata), resource, true);
     const bool partial = style.accepted.form == Form::Metadata;
-    std::string kind = codec::textAt(codec::at(resource.customSpec(), "names"), "listKind").str();
+    std::string kind = codec::textAt(resource.customSpec(), "names", "listKind").str();
     if (kind.empty()) kind = resource.kindName + "List";
     if (resource.definition && !partial) metadata.emplace("continue", "");
     return {{"kind", partial ? "PartialObjectMetadataList" : kind},
@@ -217,10 +211,7 @@ void forEachListed(const Response& response, const Request& request,
     for (const Versioned& item : response.items) f(item);
     if (response.filtered) return;
     forEachKey(response.root.table, storagePrefix(request),
-               [&](const base::Text&, const store::KeyValue& entry) {
-                   f(Versioned{ObjectRef(static_cast<const Object*>(entry.value.get())),
-                               entry.modRevision});
-               });
+               [&](const base::Text&, const store::KeyValue& entry) { f(versionedOf(entry)); });
 }
 
 Json listedObject(const Versioned& object, const Resource& resource, const AnswerStyle& style) {

@@ -2,6 +2,7 @@
 
 #include "api/codec/parts.h"
 #include "api/printing/print.h"
+#include "base/strings.h"
 
 #include <algorithm>
 #include <charconv>
@@ -12,15 +13,6 @@ namespace {
 using base::Json;
 using codec::at;
 using codec::textAt;
-
-Json definition(std::string_view name, std::string_view type, std::string_view format,
-                std::int64_t priority) {
-    return {{"name", name},
-            {"type", type},
-            {"format", format},
-            {"description", ""},
-            {"priority", priority}};
-}
 
 std::string ageText(const Json& time, sim::Time now) {
     sim::Time then;
@@ -42,7 +34,7 @@ Json cellOfType(const Json& value, std::string_view type, sim::Time now) {
 using Values = std::vector<const Json*>;
 
 void addMember(const Json& parent, const std::string& name, Values& out) {
-    if (const Json& member = at(parent, name.c_str()); !member.is_null()) out.push_back(&member);
+    if (const Json& member = at(parent, name); !member.is_null()) out.push_back(&member);
 }
 
 void addChildren(const Json& parent, Values& out) {
@@ -72,7 +64,7 @@ bool addFiltered(const Json& list, std::string_view wish, Values& out) {
     if (first == std::string_view::npos || last <= first) return false;
     const std::string value(rest.substr(first + 1, last - first - 1));
     for (const Json& element : list)
-        if (textAt(element, std::string(field).c_str()) == value) out.push_back(&element);
+        if (textAt(element, field) == value) out.push_back(&element);
     return true;
 }
 
@@ -104,11 +96,8 @@ bool addSlice(const Json& list, std::string_view wish, Values& out) {
 // Adds what the brackets of a path choose. Returns false when they are malformed.
 bool addChosen(const Json& parent, std::string_view wishes, Values& out) {
     if (wishes.starts_with('?')) return addFiltered(parent, wishes, out);
-    for (std::size_t from = 0; from <= wishes.size();) {
-        std::string_view wish = wishes.substr(from, wishes.find(',', from) - from);
-        from += wish.size() + 1;
-        while (wish.starts_with(' ')) wish.remove_prefix(1);
-        while (wish.ends_with(' ')) wish.remove_suffix(1);
+    for (std::string_view wish : base::split(wishes, ',')) {
+        wish = base::trimmed(wish, " ");
         if (wish == "*") {
             addChildren(parent, out);
         } else if (wish.size() > 1 && (wish[0] == '\'' || wish[0] == '"') &&
@@ -156,13 +145,22 @@ std::optional<std::vector<const Json*>> valuesAtPath(const Json& tree, std::stri
     return here;
 }
 
+Json columnDefinition(std::string_view name, std::string_view type, std::string_view format,
+                      std::int64_t priority) {
+    return {{"name", name},
+            {"type", type},
+            {"format", format},
+            {"description", ""},
+            {"priority", priority}};
+}
+
 Json customColumnDefinitions(const Json& columns) {
-    Json list = Json::array({definition("Name", "string", "name", 0)});
+    Json list = Json::array({columnDefinition("Name", "string", "name", 0)});
     for (const Json& column : columns)
-        list.push_back(definition(textAt(column, "name").view(), textAt(column, "type").view(),
-                                  textAt(column, "format").view(),
-                                  codec::numberAt(column, "priority")));
-    if (columns.empty()) list.push_back(definition("Age", "date", "", 0));
+        list.push_back(
+            columnDefinition(textAt(column, "name").view(), textAt(column, "type").view(),
+                             textAt(column, "format").view(), codec::numberAt(column, "priority")));
+    if (columns.empty()) list.push_back(columnDefinition("Age", "date", "", 0));
     return list;
 }
 

@@ -11,6 +11,9 @@
 
 namespace maqueta::api::http {
 
+base::Json columnDefinition(std::string_view name, std::string_view type, std::string_view format,
+                            std::int64_t priority);
+
 // `columns` is the list of the definition; without one an object has its name and its age.
 base::Json customColumnDefinitions(const base::Json& columns);
 std::vector<base::Json> customCells(const base::Json& object, const base::Json& columns,

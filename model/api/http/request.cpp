@@ -1,14 +1,15 @@
 #include "api/http/request.h"
 
+#include "api/authentication/tokens.h"
 #include "api/codec/parts.h"
 #include "api/custom/versions.h"
 #include "api/serving/failures.h"
 #include "api/validation/field_error.h"
 #include "api/validation/name_rules.h"
 #include "base/bytes/base64.h"
+#include "base/strings.h"
 
 #include <algorithm>
-#include <charconv>
 
 namespace maqueta::api::http {
 namespace {
@@ -27,8 +28,8 @@ std::optional<Failure> invalidOptions(std::string_view options, const FieldError
 }
 
 bool parseNumber(std::string_view text, std::int64_t& number) {
-    const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), number);
-    return error == std::errc() && end == text.data() + text.size() && number >= 0;
+    number = base::wholeNumber(text).value_or(-1);
+    return number >= 0;
 }
 
 std::string quotedText(std::string_view text) {
@@ -44,9 +45,9 @@ std::string_view optionsOf(std::string_view method) {
 // A parameter that is absent or empty leaves `number` as it is.
 std::optional<Failure> readInteger(const Url& url, std::string_view name, std::int64_t& number) {
     const std::string text = url.value(name);
-    const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), number);
-    if (text.empty() || (error == std::errc() && end == text.data() + text.size()))
-        return std::nullopt;
+    const auto read = base::wholeNumber(text);
+    number = read.value_or(number);
+    if (read || text.empty()) return std::nullopt;
     return badRequest("strconv.ParseInt: parsing " + quotedText(text) + ": invalid syntax");
 }
 
@@ -351,8 +352,7 @@ void setVerb(const std::string& method, Request& request) {
 }
 
 std::optional<Failure> readOptions(const Call& call, const Url& url, Request& request) {
-    static const Json nothing;
-    const Json& body = call.body ? call.body->value : nothing;
+    const Json& body = codec::valueOf(call.body);
     if (call.method == "GET") {
         if (auto why = readVersion(url, request)) return why;
         return request.verb == Verb::List ? readList(url, request) : std::nullopt;
@@ -364,7 +364,7 @@ std::optional<Failure> readOptions(const Call& call, const Url& url, Request& re
     }
     if (auto why = readWriteOptions(call, url, request)) return why;
     request.json = call.body;
-    const std::string named = codec::textAt(codec::at(body, "metadata"), "name").str();
+    const std::string named = codec::textAt(body, "metadata", "name").str();
     if (call.method == "PUT" && !named.empty() && named != request.name.view())
         return badRequest("the name of the object (" + named +
                           ") does not match the name on the URL (" + request.name + ")");
@@ -395,8 +395,7 @@ std::variant<base::Ref<Request>, Failure> requestOf(const Call& call, const Url&
     }
     // The old resource "bindings" is pods/binding with the pod's name in the body.
     const bool binds = resource.kind == Kind::Pod && route.plural == "bindings";
-    if (binds)
-        request->name = codec::textAt(codec::at(codec::valueOf(call.body), "metadata"), "name");
+    if (binds) request->name = codec::textAt(codec::valueOf(call.body), "metadata", "name");
     const bool known = readSubresource(binds ? "binding" : route.sub, *request);
     if (resource.kind == Kind::Other && !route.sub.empty() &&
         !(known && custom::hasSubresource(resource.customVersion(), request->sub))) {
@@ -423,26 +422,15 @@ std::variant<base::Ref<Request>, Failure> requestOf(const Call& call, const Url&
 }
 
 std::string printedContinue(std::string_view token) {
-    const std::size_t colon = token.find(':');
-    std::int64_t revision = 0;
-    std::from_chars(token.data(), token.data() + std::min(colon, token.size()), revision);
-    const Json tree = {{"v", continueVersion},
-                       {"rv", revision},
-                       {"start", colon == std::string_view::npos ? "" : token.substr(colon + 1)}};
-    std::string text = base::encodeBase64(tree.dump());
-    std::replace(text.begin(), text.end(), '+', '-');
-    std::replace(text.begin(), text.end(), '/', '_');
-    while (text.ends_with('=')) text.pop_back();
-    return text;
+    const auto [revision, start] = base::cut(token, ':');
+    const Json tree = {
+        {"v", continueVersion}, {"rv", base::wholeNumber(revision).value_or(0)}, {"start", start}};
+    return authentication::tokenText(tree.dump());
 }
 
 std::variant<Text, Failure> parsedContinue(std::string_view printed) {
-    std::string text(printed);
-    std::replace(text.begin(), text.end(), '-', '+');
-    std::replace(text.begin(), text.end(), '_', '/');
-    while (text.size() % 4 != 0) text += '=';
     const std::string invalid = "invalid continue token: continue key is not valid: ";
-    const std::optional<std::string> plain = base::decodeBase64(text);
+    const std::optional<std::string> plain = authentication::tokenBytes(printed);
     if (!plain) return badRequest(invalid + "illegal base64 data at input byte 0");
     const auto read = base::parseJson(*plain, {});
     const Json tree = read ? *read : Json();

@@ -8,6 +8,7 @@
 #include "api/walk.h"
 #include "base/bytes/base64.h"
 #include "base/bytes/sha256.h"
+#include "base/strings.h"
 
 #include <algorithm>
 
@@ -90,13 +91,8 @@ constexpr Extra extras[] = {
 };
 
 Names wordsOf(std::string_view text) {
-    Names words;
-    while (!text.empty()) {
-        const std::size_t end = text.find(' ');
-        words.emplace_back(text.substr(0, end));
-        text = end == std::string_view::npos ? std::string_view() : text.substr(end + 1);
-    }
-    return words;
+    const auto words = base::wordsOf(text);
+    return {words.begin(), words.end()};
 }
 
 Names usualVerbs(bool collections) {
@@ -153,7 +149,7 @@ public:
     void addKind(const KindInfo& kind, std::string_view group, std::string_view version) {
         ServedResource resource;
         resource.name = kind.plural;
-        resource.singular = lowerCase(kind.name);
+        resource.singular = base::lowerCase(kind.name);
         resource.kind = kind.name;
         resource.namespaced = kind.namespaced;
         resource.verbs = usualVerbs(kind.kind != Kind::Namespace);
@@ -172,12 +168,12 @@ public:
         const bool terminating = custom::hasCondition(definition, "Terminating", "True");
         const base::Json& spec = codec::at(definition, "spec");
         const base::Json& names = custom::hasCondition(definition, "NamesAccepted", "False")
-                                      ? codec::at(codec::at(definition, "status"), "acceptedNames")
+                                      ? codec::at(definition, "status", "acceptedNames")
                                       : codec::at(spec, "names");
         ServedResource resource;
         resource.name = custom->plural;
         resource.singular = codec::textAt(names, "singular").str();
-        if (resource.singular.empty()) resource.singular = lowerCase(custom->kind);
+        if (resource.singular.empty()) resource.singular = base::lowerCase(custom->kind);
         resource.kind = custom->kind;
         resource.namespaced = custom->namespaced;
         resource.verbs =
@@ -259,7 +255,8 @@ std::vector<ServedGroup> servedGroups(const store::Table& definitions) {
         ServedResource resource;
         resource.name = extra.name;
         const bool whole = extra.name.find('/') == std::string_view::npos;
-        if (whole && extra.group != "metrics.k8s.io") resource.singular = lowerCase(extra.kind);
+        if (whole && extra.group != "metrics.k8s.io")
+            resource.singular = base::lowerCase(extra.kind);
         resource.kind = extra.kind;
         resource.namespaced = extra.namespaced;
         resource.verbs = wordsOf(extra.verbs);

@@ -1,13 +1,11 @@
 #include "api/kinds/limit_range.h"
 
-#include "api/codec/typed.h"
+#include "api/kinds/workloads/reader.h"
 
 namespace maqueta::api {
 
 LimitRange readLimitRange(const Object& object) {
-    LimitRange range;
-    if (object.rest) codec::readStruct(object.rest->value, range);
-    return range;
+    return readKept<LimitRange>(object);
 }
 
 } // namespace maqueta::api

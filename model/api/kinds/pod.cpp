@@ -3,6 +3,7 @@
 #include "api/codec/typed.h"
 #include "api/kinds/pod_rest.h"
 #include "api/names.h"
+#include "base/strings.h"
 
 #include <algorithm>
 
@@ -25,6 +26,11 @@ void raiseTo(ResourceList& to, const ResourceList& amounts) {
 
 } // namespace
 
+bool isSidecar(const PodSpec& spec, std::string_view initContainer) {
+    const Container* found = base::findBy(spec.initContainers, &Container::name, initContainer);
+    return found && isSidecar(*found);
+}
+
 ResourceList podRequests(const PodSpec& spec, const ResourceList& leastOfContainer) {
     const bool simple = spec.containers.size() == 1 && spec.initContainers.empty();
     if (simple && spec.overhead.empty() && leastOfContainer.empty())
@@ -42,7 +48,7 @@ ResourceList podRequests(const PodSpec& spec, const ResourceList& leastOfContain
     ResourceList starting;
     for (const Container& c : spec.initContainers) {
         ResourceList now = requestsOf(c);
-        if (c.restartPolicy == "Always") {
+        if (isSidecar(c)) {
             addAmounts(running, now);
             addAmounts(sidecars, now);
             now = sidecars;

@@ -33,6 +33,11 @@ struct Container {
     base::JsonRef rest;
 };
 
+// An init container that keeps running beside the others.
+inline bool isSidecar(const Container& container) {
+    return container.restartPolicy == "Always"; // only init containers have a policy of their own
+}
+
 struct Toleration {
     Text key;
     Text op; // "Exists" or "Equal"; empty = Equal
@@ -84,6 +89,8 @@ struct PodSpec {
     std::vector<Text> schedulingGates;
     base::JsonRef rest;
 };
+
+bool isSidecar(const PodSpec& spec, std::string_view initContainer);
 
 // What a pod asks of a node: the larger of (sum of containers) and (any init container), plus
 // overhead (component-helpers/resource/helpers.go, PodRequests; sidecars count with the

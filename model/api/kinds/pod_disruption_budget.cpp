@@ -20,7 +20,7 @@ void BudgetStatus::setDisruptionAllowed(bool allowed, std::string_view reason,
     // Most reconciles of a budget end with the condition that the last one has written.
     using Written = std::optional<BudgetCondition>;
     const Written written = rest ? rest.memo<Written>([](Written&) {}) : std::nullopt;
-    const ConditionStatus status = allowed ? ConditionStatus::True : ConditionStatus::False;
+    const ConditionStatus status = conditionStatus(allowed);
     if (written && written->status == status && written->reason == reason &&
         written->message == message && written->observedGeneration == observedGeneration)
         return;

@@ -1,19 +1,15 @@
 #include "api/kinds/rbac.h"
 
-#include "api/codec/typed.h"
+#include "api/kinds/workloads/reader.h"
 
 namespace maqueta::api {
 
 Role readRole(const Object& object) {
-    Role role;
-    if (object.rest) codec::readStruct(object.rest->value, role);
-    return role;
+    return readKept<Role>(object);
 }
 
 RoleBinding readRoleBinding(const Object& object) {
-    RoleBinding binding;
-    if (object.rest) codec::readStruct(object.rest->value, binding);
-    return binding;
+    return readKept<RoleBinding>(object);
 }
 
 } // namespace maqueta::api

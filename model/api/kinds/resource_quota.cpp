@@ -1,13 +1,11 @@
 #include "api/kinds/resource_quota.h"
 
-#include "api/codec/typed.h"
+#include "api/kinds/workloads/reader.h"
 
 namespace maqueta::api {
 
 ResourceQuota readResourceQuota(const Object& object) {
-    ResourceQuota quota;
-    if (object.rest) codec::readStruct(object.rest->value, quota);
-    return quota;
+    return readKept<ResourceQuota>(object);
 }
 
 ObjectRef withQuotaStatus(const ObjectRef& quota, const ResourceList& hard,

@@ -1,6 +1,7 @@
 #include "api/kinds/volumes.h"
 
 #include "api/codec/typed.h"
+#include "base/strings.h"
 
 #include <algorithm>
 
@@ -31,7 +32,7 @@ bool suits(const PersistentVolume& volume, const PersistentVolumeClaim& claim, c
 } // namespace
 
 bool PersistentVolumeClaim::hasMode(std::string_view mode) const {
-    return std::find(accessModes.begin(), accessModes.end(), mode) != accessModes.end();
+    return base::isAmong(mode, accessModes);
 }
 
 // A selector with an operator that does not exist matches nothing.
@@ -64,7 +65,16 @@ std::vector<Text> claimsOf(const Pod& pod) {
 
 bool mountsClaim(const Pod& pod, std::string_view claim) {
     const std::vector<Text> claims = claimsOf(pod);
-    return std::find(claims.begin(), claims.end(), claim) != claims.end();
+    return base::isAmong(claim, claims);
+}
+
+base::Json claimRefTo(const Versioned& claim) {
+    return {{"kind", "PersistentVolumeClaim"},
+            {"apiVersion", "v1"},
+            {"namespace", claim->meta.ns.view()},
+            {"name", claim->meta.name.view()},
+            {"uid", claim->meta.uid.view()},
+            {"resourceVersion", std::to_string(claim.resourceVersion)}};
 }
 
 bool PersistentVolume::belongsTo(const PersistentVolumeClaim& wanted) const {
@@ -79,9 +89,8 @@ bool PersistentVolume::reachableFrom(const Node& node) const {
 }
 
 bool PersistentVolume::hasModesOf(const PersistentVolumeClaim& claim) const {
-    return std::all_of(claim.accessModes.begin(), claim.accessModes.end(), [&](const Text& mode) {
-        return std::find(accessModes.begin(), accessModes.end(), mode) != accessModes.end();
-    });
+    return std::all_of(claim.accessModes.begin(), claim.accessModes.end(),
+                       [&](const Text& mode) { return base::isAmong(mode, accessModes); });
 }
 
 // A node selector without terms matches no node, nor does a term whose operator does not exist.
@@ -111,7 +120,7 @@ PersistentVolume readVolume(const Object& object) {
 bool StorageClass::allows(const Node& node) const {
     const auto holds = [&](const TopologySelectorLabelRequirement& wanted) {
         const Text* value = node.meta.labels.find(wanted.key);
-        return value && std::count(wanted.values.begin(), wanted.values.end(), *value) > 0;
+        return value && base::isAmong(*value, wanted.values);
     };
     return allowedTopologies.empty() ||
            std::any_of(allowedTopologies.begin(), allowedTopologies.end(), [&](const auto& term) {
@@ -131,7 +140,7 @@ std::optional<std::size_t> findMatchingVolume(const PersistentVolumeClaim& claim
     std::optional<std::size_t> best;
     for (std::size_t i = 0; i < volumes.size(); ++i) {
         const PersistentVolume& volume = volumes[i];
-        if (std::find(taken.begin(), taken.end(), volume.name) != taken.end()) continue;
+        if (base::isAmong(volume.name, taken)) continue;
         const bool own = volume.belongsTo(claim);
         if (volume.claimRef && !own) continue;
         if (volume.capacity < claim.request || volume.volumeMode != claim.volumeMode ||
@@ -148,8 +157,7 @@ std::optional<std::size_t> findMatchingVolume(const PersistentVolumeClaim& claim
 
 const Object* betterDefault(const Object* best, const Object& candidate) {
     const auto says = [&candidate](std::string_view annotation) {
-        const Text* value = candidate.meta.annotations.find(annotation);
-        return value && *value == "true";
+        return candidate.meta.annotations.value(annotation) == "true";
     };
     if (!says("storageclass.kubernetes.io/is-default-class") &&
         !says("storageclass.beta.kubernetes.io/is-default-class"))

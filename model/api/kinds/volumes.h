@@ -68,6 +68,9 @@ struct ClaimReference {
 };
 MAQUETA_FIELDS(ClaimReference, ("namespace", ns), name, uid)
 
+// The `claimRef` that binds a volume to this claim.
+base::Json claimRefTo(const Versioned& claim);
+
 struct CsiVolumeSource {
     Text driver, volumeHandle;
 };

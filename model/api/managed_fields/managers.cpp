@@ -36,7 +36,7 @@ using Managers = std::vector<Manager>;
 
 Managers managersIn(const Json& tree) {
     Managers managers;
-    const Json& list = at(at(tree, "metadata"), "managedFields");
+    const Json& list = at(tree, "metadata", "managedFields");
     if (!list.is_array()) return managers;
     for (const Json& one : list) {
         // A list that cannot be read counts as none.
@@ -87,9 +87,9 @@ Manager& managerFor(Managers& managers, const Json& entry) {
 // Gives the fields that this kind of write cannot change (GetResetFields of the kind's strategy).
 FieldSet resetFields(const Writer& writer) {
     FieldSet set;
-    const bool statusApart =
-        writer.customVersion ? at(at(*writer.customVersion, "subresources"), "status").is_object()
-                             : info(writer.kind).has(Trait::Status);
+    const bool statusApart = writer.customVersion
+                                 ? at(*writer.customVersion, "subresources", "status").is_object()
+                                 : info(writer.kind).has(Trait::Status);
     if (writer.kind == Kind::CertificateSigningRequest) set.at("f:spec").insert();
     if (writer.sub != Subresource::Status) {
         if (statusApart) set.at("f:status").insert();
@@ -242,8 +242,8 @@ FieldSet freeForKubectl(const Json& live, const Writer& writer) {
 // So a later client-side apply still knows what to remove (lastappliedupdater.go).
 void renewLastApplied(Json& object, Json wanted) {
     const std::string name(lastAppliedAnnotation);
-    if (textAt(at(at(object, "metadata"), "annotations"), name.c_str()).empty()) return;
-    if (at(at(wanted, "metadata"), "annotations").is_object())
+    if (textAt(object, "metadata", "annotations", name.c_str()).empty()) return;
+    if (at(wanted, "metadata", "annotations").is_object())
         wanted["metadata"]["annotations"].erase(name);
     object["metadata"]["annotations"][name] = wanted.dump() + "\n";
 }
@@ -255,12 +255,12 @@ Place Writer::place() const {
         return Place::ofStruct(*type);
     static const Json none;
     return Place::ofCustomObject(
-        at(at(customVersion ? *customVersion : none, "schema"), "openAPIV3Schema"));
+        at(customVersion ? *customVersion : none, "schema", "openAPIV3Schema"));
 }
 
 bool isTracked(const Object& object) {
     return object.rest.contains("metadata") &&
-           !at(at(object.rest->value, "metadata"), "managedFields").is_null();
+           !at(object.rest->value, "metadata", "managedFields").is_null();
 }
 
 Json managersAfter(const Object* before, const Json& after, const Writer& writer) {
@@ -268,7 +268,7 @@ Json managersAfter(const Object* before, const Json& after, const Writer& writer
     // A body may bring a list of its own. One empty entry clears the list.
     const bool mayBring = writer.sub == Subresource::None;
     const bool clears =
-        mayBring && at(at(after, "metadata"), "managedFields") == Json::array({Json::object()});
+        mayBring && at(after, "metadata", "managedFields") == Json::array({Json::object()});
     if (clears && before) return Json::array();
     Managers managers = mayBring ? managersIn(after) : Managers();
     if (managers.empty()) managers = managersIn(old);
@@ -290,7 +290,7 @@ Json managersAfter(const Object* before, const Json& after, const Writer& writer
         }
     }
     // A Scale leaves out replicas of 0, so nobody owns them afterwards.
-    const bool toZero = writer.sub == Subresource::Scale && at(at(after, "spec"), "replicas") == 0;
+    const bool toZero = writer.sub == Subresource::Scale && at(after, "spec", "replicas") == 0;
     if (!changes.changed.empty() && !toZero) {
         Manager& self = managerFor(managers, entryOf(writer, updateOperation));
         self.fields = self.fields.with(changes.changed);

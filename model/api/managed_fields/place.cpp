@@ -59,7 +59,7 @@ constexpr ListRule listRules[] = {
 };
 
 const Json& propertyOf(const Json& schema, const std::string& name) {
-    return codec::at(codec::at(schema, "properties"), name.c_str());
+    return codec::at(schema, "properties", name.c_str());
 }
 
 bool isOfEveryResource(const std::string& name) {
@@ -192,7 +192,7 @@ std::vector<std::string> Place::keys() const {
 }
 
 Json Place::keyOf(const Json& element, const std::string& key) const {
-    if (const Json& given = codec::at(element, key.c_str()); !given.is_null()) return given;
+    if (const Json& given = codec::at(element, key); !given.is_null()) return given;
     if (custom_) return codec::at(propertyOf(codec::at(*custom_, "items"), key), "default");
     if (key == "protocol") return "TCP";
     // A field that Go always prints has its zero as its default.

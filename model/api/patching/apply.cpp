@@ -51,11 +51,11 @@ Json mergeThree(const Json& current, const Json& last, const Json& desired,
     Json merged = current.is_object() ? current : Json::object();
     if (last.is_object())
         for (const auto& [name, value] : last.items())
-            if (at(desired, name.c_str()).is_null()) merged.erase(name);
+            if (at(desired, name).is_null()) merged.erase(name);
     for (const auto& [name, value] : desired.items()) {
         const schema::Field* field = type ? type->find(name) : nullptr;
-        const Json& mine = at(current, name.c_str());
-        const Json& before = at(last, name.c_str());
+        const Json& mine = at(current, name);
+        const Json& before = at(last, name);
         if (value.is_null())
             merged.erase(name);
         else if (value.is_object())
@@ -72,7 +72,7 @@ Json mergeThree(const Json& current, const Json& last, const Json& desired,
 
 Json lastAppliedOf(const Json& object) {
     const Json& remembered =
-        at(at(at(object, "metadata"), "annotations"), std::string(lastAppliedAnnotation).c_str());
+        at(object, "metadata", "annotations", std::string(lastAppliedAnnotation).c_str());
     if (!remembered.is_string()) return {};
     auto tree = base::parseJson(remembered.get_ref<const std::string&>(), {});
     return tree && tree->is_object() ? *std::move(tree) : Json();

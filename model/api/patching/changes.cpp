@@ -2,6 +2,7 @@
 
 #include "api/codec/parts.h"
 #include "api/schema/schema.h"
+#include "base/strings.h"
 
 #include <algorithm>
 #include <map>
@@ -23,9 +24,7 @@ Json changedValue(const ThreeSides& sides, const schema::Field* field);
 Json changedMembers(const ThreeSides& sides, const schema::Struct* type) {
     Json out = sides.target;
     const auto change = [&](const std::string& name) {
-        const auto in = [&](const Json& side) -> const Json& {
-            return codec::at(side, name.c_str());
-        };
+        const auto in = [&](const Json& side) -> const Json& { return codec::at(side, name); };
         if (in(sides.before) == in(sides.after)) return;
         // What is taken away as a whole may hold members that the person never saw.
         const bool holdsOthers = name == "labels" || name == "annotations";
@@ -49,7 +48,7 @@ std::optional<ByMergeKey> byMergeKey(const Json& list, const std::string& key) {
     ByMergeKey out;
     if (!list.is_array()) return out;
     for (const Json& element : list) {
-        const Json& id = key == "." ? element : codec::at(element, key.c_str());
+        const Json& id = key == "." ? element : codec::at(element, key);
         if (id.is_null() || id.is_structured() || !out.emplace(id, &element).second) return {};
     }
     return out;
@@ -81,7 +80,7 @@ std::optional<Json> changedByKey(const ThreeSides& sides, const schema::Field& f
 // The cluster adds tolerations and taints of its own to lists that have no key.
 Json withClustersElements(const ThreeSides& sides) {
     const auto has = [](const Json& list, const Json& element) {
-        return list.is_array() && std::find(list.begin(), list.end(), element) != list.end();
+        return list.is_array() && base::isAmong(element, list);
     };
     Json out = sides.after;
     for (const Json& element : sides.target)

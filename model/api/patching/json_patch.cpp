@@ -2,8 +2,8 @@
 
 #include "api/codec/parts.h"
 #include "api/registry/limits.h"
+#include "base/strings.h"
 
-#include <charconv>
 #include <optional>
 
 namespace maqueta::api {
@@ -13,12 +13,8 @@ using base::Json;
 using codec::at;
 
 Failure rejected() {
-    Failure failure;
-    failure.code = 422;
-    failure.reason = "Invalid";
-    failure.message = "the server rejected our request due to an error in our request";
-    failure.details = base::shareJson(Json::object());
-    return failure;
+    return {422, "Invalid", "the server rejected our request due to an error in our request",
+            base::shareJson(Json::object())};
 }
 
 // "/a~1b/0" -> "a/b", "0" (RFC 6901).
@@ -45,10 +41,7 @@ std::optional<std::vector<std::string>> tokensOf(const Json& pointer) {
 std::optional<std::size_t> indexIn(const Json& list, const std::string& token, bool behind) {
     if (behind && token == "-") return list.size();
     const auto places = static_cast<std::int64_t>(list.size()) + (behind ? 1 : 0);
-    std::int64_t index = 0;
-    const char* end = token.data() + token.size();
-    const auto parsed = std::from_chars(token.data(), end, index);
-    if (parsed.ec != std::errc() || parsed.ptr != end) return std::nullopt;
+    const std::int64_t index = base::wholeNumber(token).value_or(places);
     if (index >= places || index < -places) return std::nullopt;
     return static_cast<std::size_t>(index < 0 ? index + places : index);
 }

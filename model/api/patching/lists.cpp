@@ -27,8 +27,8 @@ std::vector<Json> sortedBy(std::vector<Json> elements, const Json& order,
 
 bool sameElement(const Json& a, const Json& b, const std::string& mergeKey) {
     if (mergeKey == ".") return a == b;
-    const Json& left = codec::at(a, mergeKey.c_str());
-    return !left.is_null() && left == codec::at(b, mergeKey.c_str());
+    const Json& left = codec::at(a, mergeKey);
+    return !left.is_null() && left == codec::at(b, mergeKey);
 }
 
 Json* findElement(Json& list, const Json& element, const std::string& mergeKey) {

@@ -4,6 +4,7 @@
 #include "api/codec/versions.h"
 #include "api/patching/lists.h"
 #include "api/schema/schema.h"
+#include "api/serving/failures.h"
 
 #include <algorithm>
 #include <optional>
@@ -20,11 +21,7 @@ constexpr std::string_view deletePrefix = "$deleteFromPrimitiveList/";
 constexpr std::string_view orderPrefix = "$setElementOrder/";
 
 Failure patchFailure(int code, std::string_view reason, const std::string& message) {
-    Failure failure;
-    failure.code = code;
-    failure.reason = reason;
-    failure.message = message;
-    return failure;
+    return {code, reason, message, {}};
 }
 
 // Gives what a patch brings to a place that had nothing: it has no nulls and no directives.
@@ -101,7 +98,7 @@ private:
 
     void mergeField(Json& original, const std::string& name, const Json& value,
                     const schema::Field* field) {
-        const Json old = at(original, name.c_str());
+        const Json old = at(original, name);
         const bool fresh = old.type() != value.type();
         if (value.is_null() || (fresh && value.contains(directive)))
             original.erase(name);
@@ -180,7 +177,7 @@ private:
     void mergeInOrder(Json& original, Json& patch, const std::string& name, const Json& order,
                       const schema::Struct* type) {
         const schema::Field* field = type ? type->find(name) : nullptr;
-        const Json old = at(original, name.c_str()), list = at(patch, name.c_str());
+        const Json old = at(original, name), list = at(patch, name);
         if (!order.is_array() || (patch.contains(name) && !list.is_array()))
             return fail("expected a []interface {}, but received another value");
         if (!field || field->mergeKey.empty() || (old.is_null() && list.is_null())) return;
@@ -232,20 +229,17 @@ Patched applyPatch(PatchType type, Kind kind, const Json& target, const Json& pa
     switch (type) {
     case PatchType::Json:
         if (!patch.is_array())
-            return patchFailure(400, "BadRequest",
-                                "error decoding patch: " +
-                                    decodeError(patch, "[]handlers.jsonPatchOp"));
+            return badRequest("error decoding patch: " +
+                              decodeError(patch, "[]handlers.jsonPatchOp"));
         for (const Json& operation : patch)
             if (!operation.is_object() && !operation.is_null())
-                return patchFailure(400, "BadRequest",
-                                    "error decoding patch: " +
-                                        decodeError(operation, "handlers.jsonPatchOp"));
+                return badRequest("error decoding patch: " +
+                                  decodeError(operation, "handlers.jsonPatchOp"));
         return applyJsonPatch(target, patch);
     case PatchType::Merge:
-        if (patch.is_null()) return patchFailure(400, "BadRequest", "Invalid JSON Patch");
+        if (patch.is_null()) return badRequest("Invalid JSON Patch");
         if (!patch.is_object())
-            return patchFailure(400, "BadRequest",
-                                "error decoding patch: " + decodeError(patch, mapType));
+            return badRequest("error decoding patch: " + decodeError(patch, mapType));
         return applyMergePatch(target, patch);
     case PatchType::Apply: // the registry merges it
     case PatchType::StrategicMerge: break;
@@ -255,7 +249,7 @@ Patched applyPatch(PatchType type, Kind kind, const Json& target, const Json& pa
                             "the body of the request was in an unknown format - accepted media "
                             "types include: application/json-patch+json, "
                             "application/merge-patch+json, application/apply-patch+yaml");
-    if (!patch.is_object()) return patchFailure(400, "BadRequest", decodeError(patch, mapType));
+    if (!patch.is_object()) return badRequest(decodeError(patch, mapType));
     return applyStrategicPatch(kind, target, patch);
 }
 

@@ -2,6 +2,7 @@
 
 #include "api/codec/codec.h"
 #include "api/printing/kept_source.h"
+#include "base/strings.h"
 
 namespace maqueta::api::printing {
 namespace {
@@ -99,19 +100,14 @@ Cells createdCells(const Source& s) {
 // --- network
 
 constexpr Column sliceColumns[] = {{"Name"}, {"AddressType"}, {"Ports"}, {"Endpoints"}, {"Age"}};
-std::string firstThree(const std::vector<std::string>& parts, std::string_view absent) {
-    if (parts.empty()) return std::string(absent);
-    if (parts.size() <= 3) return joinedText(parts, ",");
-    return joinedText({parts.begin(), parts.begin() + 3}, ",") + " + " +
-           std::to_string(parts.size() - 3) + " more...";
-}
+
 Cells sliceCells(const Source& s) {
     std::vector<std::string> ports, addresses;
     for (const Json& port : at(s.tree, "ports")) ports.push_back(textOf(at(port, "port"), "*"));
     for (const Json& endpoint : at(s.tree, "endpoints"))
         for (const Json& address : at(endpoint, "addresses")) addresses.push_back(textOf(address));
-    return {s.name(), textAt(s.tree, "addressType").view(), firstThree(ports, "<unset>"),
-            firstThree(addresses, "<unset>"), s.age()};
+    return {s.name(), textAt(s.tree, "addressType").view(), firstOf(ports, 3, "<unset>"),
+            firstOf(addresses, 3, "<unset>"), s.age()};
 }
 
 constexpr Column policyColumns[] = {{"Name"}, {"Pod-Selector"}, {"Age"}};
@@ -125,7 +121,7 @@ Cells ingressCells(const Source& s) {
     std::vector<std::string> hosts;
     for (const Json& rule : at(s.spec, "rules"))
         if (!textAt(rule, "host").empty()) hosts.push_back(textAt(rule, "host").str());
-    const std::string shown = firstThree(hosts, "*");
+    const std::string shown = firstOf(hosts, 3, "*");
     return {s.name(),
             textOf(at(s.spec, "ingressClassName")),
             shown,
@@ -167,9 +163,9 @@ Cells bindingCells(const Source& s) {
     return {s.name(),
             textAt(role, "kind") + "/" + textAt(role, "name"),
             s.age(),
-            joinedText(users, ", "),
-            joinedText(groups, ", "),
-            joinedText(accounts, ", ")};
+            base::joined(users, ", "),
+            base::joined(groups, ", "),
+            base::joined(accounts, ", ")};
 }
 
 constexpr Column webhookColumns[] = {{"Name"}, {"Webhooks", numbers}, {"Age"}};
@@ -202,14 +198,13 @@ constexpr Column classColumns[] = {
     {"Age"}};
 Cells classCells(const Source& s) {
     std::string name(s.name());
-    const Text* isDefault =
-        s.object.meta.annotations.find("storageclass.kubernetes.io/is-default-class");
-    if (isDefault && *isDefault == "true") name += " (default)";
+    if (s.object.meta.annotations.value("storageclass.kubernetes.io/is-default-class") == "true")
+        name += " (default)";
     return {name,
             textAt(s.tree, "provisioner").view(),
             textOf(at(s.tree, "reclaimPolicy"), "Delete"),
             textOf(at(s.tree, "volumeBindingMode"), "Immediate"),
-            flag(at(s.tree, "allowVolumeExpansion")),
+            codec::flagAt(s.tree, "allowVolumeExpansion"),
             s.age()};
 }
 
@@ -220,7 +215,7 @@ Cells attachmentCells(const Source& s) {
             textAt(s.spec, "attacher").view(),
             textOf(at(at(s.spec, "source"), "persistentVolumeName"), ""),
             textAt(s.spec, "nodeName").view(),
-            flag(at(s.status, "attached")),
+            codec::flagAt(s.status, "attached"),
             s.age()};
 }
 
@@ -273,11 +268,11 @@ Cells csiDriverCells(const Source& s) {
     for (const Json& mode : at(s.spec, "volumeLifecycleModes")) modes.push_back(textOf(mode));
     return {s.name(),
             at(s.spec, "attachRequired") != false,
-            flag(at(s.spec, "podInfoOnMount")),
-            flag(at(s.spec, "storageCapacity")),
-            audiences.empty() ? "<unset>" : joinedText(audiences, ","),
-            flag(at(s.spec, "requiresRepublish")),
-            modes.empty() ? "Persistent" : joinedText(modes, ","),
+            codec::flagAt(s.spec, "podInfoOnMount"),
+            codec::flagAt(s.spec, "storageCapacity"),
+            audiences.empty() ? "<unset>" : base::joined(audiences, ","),
+            codec::flagAt(s.spec, "requiresRepublish"),
+            modes.empty() ? "Persistent" : base::joined(modes, ","),
             s.age()};
 }
 

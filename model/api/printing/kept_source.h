@@ -5,6 +5,7 @@
 #include "api/codec/parts.h"
 #include "api/printing/kept_texts.h"
 #include "api/printing/print.h"
+#include "base/strings.h"
 
 namespace maqueta::api::printing {
 
@@ -24,13 +25,6 @@ struct Source {
     std::string_view name() const { return object.meta.name; }
     std::string age() const { return humanDuration(now - object.meta.creationTime); }
     std::string created() const { return sim::rfc3339(object.meta.creationTime); }
-    // Since a time that the object names.
-    std::string since(const Json& time, std::string_view absent) const {
-        sim::Time then;
-        if (!time.is_string() || !sim::parseRfc3339(time.get<std::string>(), then))
-            return std::string(absent);
-        return humanDuration(now - then);
-    }
 };
 
 struct Row {
@@ -43,12 +37,6 @@ inline constexpr std::string_view numbers = "integer";
 inline constexpr std::string_view texts = "string";
 inline constexpr int wide = 1;
 
-inline Json flag(const Json& value) {
-    return value.is_boolean() && value.get<bool>();
-}
-inline std::string goFlag(const Json& value) { // strings.Title(strconv.FormatBool())
-    return value.is_boolean() && value.get<bool>() ? "True" : "False";
-}
 inline std::int64_t count(const Json& tree, const char* field) {
     return codec::numberAt(tree, field);
 }
@@ -59,8 +47,8 @@ inline void addContainers(Cells& row, const Json& podSpec) {
         names.push_back(textAt(container, "name").str());
         images.push_back(textAt(container, "image").str());
     }
-    row.emplace_back(joinedText(names, ","));
-    row.emplace_back(joinedText(images, ","));
+    row.emplace_back(base::joined(names, ","));
+    row.emplace_back(base::joined(images, ","));
 }
 inline const Json& podSpecIn(const Json& spec) {
     return at(at(spec, "template"), "spec");

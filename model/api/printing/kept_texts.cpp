@@ -1,6 +1,7 @@
 #include "api/printing/kept_texts.h"
 
 #include "api/codec/parts.h"
+#include "base/strings.h"
 
 #include <algorithm>
 
@@ -11,17 +12,6 @@ using base::Json;
 using codec::at;
 using codec::textAt;
 
-// "a,b,c + 2 more...", as the lists of endpoints are cut.
-std::string firstOf(const std::vector<std::string>& parts, std::size_t most,
-                    std::string_view separator = ",") {
-    if (parts.empty()) return std::string(noneText);
-    std::vector<std::string> first(
-        parts.begin(), parts.begin() + static_cast<std::ptrdiff_t>(std::min(most, parts.size())));
-    std::string text = joinedText(first, separator);
-    if (parts.size() > most) text += " + " + std::to_string(parts.size() - most) + " more...";
-    return text;
-}
-
 // What is measured now, and what is wanted.
 std::string metricPair(const Json& wanted, const Json& current) {
     const Json& target = at(wanted, "target");
@@ -30,7 +20,7 @@ std::string metricPair(const Json& wanted, const Json& current) {
                         : !at(target, "averageValue").is_null() ? "averageValue"
                                                                 : "value";
     const std::string unit = share ? "%" : "";
-    const Json& measured = at(at(current, "current"), field);
+    const Json& measured = at(current, "current", field);
     const std::string now = measured.is_null() ? "<unknown>" : textOf(measured) + unit;
     const std::string wish = textOf(at(target, field), "<auto>") + unit;
     return now + "/" + wish;
@@ -38,11 +28,12 @@ std::string metricPair(const Json& wanted, const Json& current) {
 
 } // namespace
 
-std::string joinedText(const std::vector<std::string>& parts, std::string_view separator) {
-    std::string text;
-    for (const std::string& part : parts)
-        text.append(text.empty() ? std::string_view() : separator).append(part);
-    return text;
+std::string firstOf(std::span<const std::string> parts, std::size_t most, std::string_view absent,
+                    std::string_view separator) {
+    if (parts.empty()) return std::string(absent);
+    if (parts.size() <= most) return base::joined(parts, separator);
+    return base::joined(parts.first(most), separator) + " + " +
+           std::to_string(parts.size() - most) + " more...";
 }
 
 std::string textOf(const Json& value, std::string_view absent) {
@@ -65,7 +56,7 @@ std::string labelsText(const Json& labels) {
     if (labels.is_object())
         for (const auto& [name, value] : labels.items())
             parts.push_back(name + "=" + textOf(value, ""));
-    return parts.empty() ? std::string(noneText) : joinedText(parts, ",");
+    return parts.empty() ? std::string(noneText) : base::joined(parts, ",");
 }
 
 std::string accessModesText(const Json& modes) {
@@ -78,7 +69,7 @@ std::string accessModesText(const Json& modes) {
     for (const auto& [name, shortName] : shortNames)
         if (std::find(modes.begin(), modes.end(), Json(name)) != modes.end())
             parts.emplace_back(shortName);
-    return joinedText(parts, ",");
+    return base::joined(parts, ",");
 }
 
 std::string servicePortsText(const Json& ports) {
@@ -88,14 +79,14 @@ std::string servicePortsText(const Json& ports) {
         if (!at(port, "nodePort").is_null()) text += ":" + textOf(at(port, "nodePort"));
         parts.push_back(text + "/" + textOf(at(port, "protocol"), "TCP"));
     }
-    return parts.empty() ? std::string(noneText) : joinedText(parts, ",");
+    return parts.empty() ? std::string(noneText) : base::joined(parts, ",");
 }
 
 std::string balancerAddresses(const Json& status) {
     std::vector<std::string> parts;
-    for (const Json& entry : at(at(status, "loadBalancer"), "ingress"))
+    for (const Json& entry : at(status, "loadBalancer", "ingress"))
         parts.push_back(textOf(at(entry, "ip"), textAt(entry, "hostname").view()));
-    return joinedText(parts, ",");
+    return base::joined(parts, ",");
 }
 
 std::string externalAddresses(const Json& service) {
@@ -107,7 +98,7 @@ std::string externalAddresses(const Json& service) {
         type == "LoadBalancer" ? balancerAddresses(at(service, "status")) : "";
     if (!given.empty()) parts.push_back(given);
     for (const Json& address : at(spec, "externalIPs")) parts.push_back(textOf(address));
-    if (!parts.empty()) return joinedText(parts, ",");
+    if (!parts.empty()) return base::joined(parts, ",");
     return type == "LoadBalancer" ? "<pending>" : std::string(noneText);
 }
 
@@ -126,8 +117,8 @@ std::string endpointsText(const Json& subsets) {
 }
 
 std::string metricsText(const Json& autoscaler) {
-    const Json& wanted = at(at(autoscaler, "spec"), "metrics");
-    const Json& current = at(at(autoscaler, "status"), "currentMetrics");
+    const Json& wanted = at(autoscaler, "spec", "metrics");
+    const Json& current = at(autoscaler, "status", "currentMetrics");
     static const Json nothing;
     std::vector<std::string> parts;
     for (std::size_t i = 0; i < wanted.size(); ++i) {
@@ -141,14 +132,14 @@ std::string metricsText(const Json& autoscaler) {
                                                           : "external";
         const Json& source = at(metric, field);
         std::string text = metricPair(source, at(now, field));
-        const bool average = !at(at(source, "target"), "averageValue").is_null();
+        const bool average = !at(source, "target", "averageValue").is_null();
         if (type == "Resource" || type == "ContainerResource")
             text.insert(0, textAt(source, "name") + ": ");
         else if (average && type != "Pods")
             text += " (avg)";
         parts.push_back(std::move(text));
     }
-    return firstOf(parts, 2, ", ");
+    return firstOf(parts, 2, noneText, ", ");
 }
 
 std::string quotaText(const Json& status, bool limits) {
@@ -157,9 +148,9 @@ std::string quotaText(const Json& status, bool limits) {
     if (hard.is_object())
         for (const auto& [name, amount] : hard.items())
             if (name.starts_with("limits.") == limits)
-                parts.push_back(name + ": " + textOf(at(at(status, "used"), name.c_str()), "0") +
-                                "/" + textOf(amount));
-    return joinedText(parts, ", ");
+                parts.push_back(name + ": " + textOf(at(status, "used", name.c_str()), "0") + "/" +
+                                textOf(amount));
+    return base::joined(parts, ", ");
 }
 
 } // namespace maqueta::api::printing

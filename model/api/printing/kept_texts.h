@@ -3,14 +3,16 @@
 
 #include "base/json.h"
 
+#include <span>
 #include <string>
-#include <vector>
 
 namespace maqueta::api::printing {
 
 inline constexpr std::string_view noneText = "<none>";
 
-std::string joinedText(const std::vector<std::string>& parts, std::string_view separator);
+// "a,b,c + 2 more...", as the lists of endpoints are cut.
+std::string firstOf(std::span<const std::string> parts, std::size_t most,
+                    std::string_view absent = noneText, std::string_view separator = ",");
 // Of a value as Go prints it; "<none>" and the like when it is absent.
 std::string textOf(const base::Json& value, std::string_view absent = noneText);
 std::string selectorText(const base::Json& selector);     // metav1.LabelSelector

@@ -1,4 +1,5 @@
 #include "api/printing/kept_source.h"
+#include "base/strings.h"
 
 namespace maqueta::api::printing {
 
@@ -63,7 +64,7 @@ Cells revisionCells(const Source& s) {
     if (const OwnerReference* controller = s.object.meta.controller()) {
         const std::string version = controller->apiVersion.str();
         const std::size_t slash = version.find('/');
-        owner = lowerCase(controller->kind.view()) +
+        owner = base::lowerCase(controller->kind) +
                 (slash == std::string::npos ? "" : "." + version.substr(0, slash)) + "/" +
                 controller->name;
     }
@@ -94,11 +95,9 @@ std::string jobCompletions(const Source& s) {
     return parallel > 1 ? done + "/1 of " + std::to_string(parallel) : done + "/1";
 }
 std::string jobDuration(const Source& s) {
-    sim::Time begin, end = s.now;
-    const Json &started = at(s.status, "startTime"), &ended = at(s.status, "completionTime");
-    if (!started.is_string() || !sim::parseRfc3339(started.get<std::string>(), begin)) return "";
-    if (ended.is_string()) sim::parseRfc3339(ended.get<std::string>(), end);
-    return humanDuration(end - begin);
+    const auto begin = codec::timeAt(s.status, "startTime");
+    const auto end = codec::timeAt(s.status, "completionTime");
+    return begin ? humanDuration(end.value_or(s.now) - *begin) : "";
 }
 Cells jobCells(const Source& s) {
     Cells row{s.name(), jobStatus(s), jobCompletions(s), jobDuration(s), s.age()};
@@ -118,13 +117,14 @@ constexpr Column cronJobColumns[] = {{"Name"},
                                      {"Images", texts, wide},
                                      {"Selector", texts, wide}};
 Cells cronJobCells(const Source& s) {
+    const auto last = codec::timeAt(s.status, "lastScheduleTime");
     const Json& job = at(at(s.spec, "jobTemplate"), "spec");
     Cells row{s.name(),
               textAt(s.spec, "schedule").view(),
               textOf(at(s.spec, "timeZone")),
-              goFlag(at(s.spec, "suspend")),
+              codec::flagAt(s.spec, "suspend") ? "True" : "False",
               at(s.status, "active").size(),
-              s.since(at(s.status, "lastScheduleTime"), noneText),
+              last ? humanDuration(s.now - *last) : std::string(noneText),
               s.age()};
     addContainers(row, podSpecIn(job));
     row.emplace_back(selectorText(at(job, "selector")));
@@ -155,7 +155,7 @@ Cells budgetCells(const Source& s) {
 constexpr Column priorityColumns[] = {
     {"Name"}, {"Value", numbers}, {"Global-Default", "boolean"}, {"Age"}, {"PreemptionPolicy"}};
 Cells priorityCells(const Source& s) {
-    return {s.name(), count(s.tree, "value"), flag(at(s.tree, "globalDefault")), s.age(),
+    return {s.name(), count(s.tree, "value"), codec::flagAt(s.tree, "globalDefault"), s.age(),
             textOf(at(s.tree, "preemptionPolicy"), "")};
 }
 

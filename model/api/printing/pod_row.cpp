@@ -7,12 +7,6 @@ namespace {
 
 using State = ContainerState::Type;
 
-bool isSidecar(const PodSpec& spec, std::string_view name) {
-    return std::any_of(
-        spec.initContainers.begin(), spec.initContainers.end(),
-        [name](const Container& c) { return c.name == name && c.restartPolicy == "Always"; });
-}
-
 std::string endOf(const ContainerState& state) {
     if (!state.reason.empty()) return state.reason.str();
     return "ExitCode:" + std::to_string(state.exitCode);
@@ -77,7 +71,7 @@ PodRow rowOf(const Pod& pod) {
     if (scheduled && scheduled->reason == "SchedulingGated") row.reason = "SchedulingGated";
     row.containers = static_cast<int>(pod.spec->containers.size());
     for (const Container& c : pod.spec->initContainers)
-        if (c.restartPolicy == "Always") ++row.containers;
+        if (isSidecar(c)) ++row.containers;
     PodRow sidecars;
     if (!readInit(pod, row, sidecars) || isTrue(pod.status.conditions, "Initialized")) {
         row.restarts = sidecars.restarts;

@@ -11,6 +11,7 @@
 #include "api/kinds/replica_set.h"
 #include "api/printing/kept_row.h"
 #include "api/printing/pod_row.h"
+#include "base/strings.h"
 
 namespace maqueta::api {
 namespace {
@@ -97,14 +98,8 @@ Cells cells(const Pod& pod, sim::Time now) {
 }
 
 void addTemplateCells(Cells& row, const PodTemplate& podTemplate, const LabelSelector& selector) {
-    std::string names;
-    std::string images;
-    for (const Container& c : podTemplate.spec->containers) {
-        names.append(names.empty() ? "" : ",").append(c.name.view());
-        images.append(images.empty() ? "" : ",").append(c.image.view());
-    }
-    row.emplace_back(names);
-    row.emplace_back(images);
+    row.emplace_back(base::joined(podTemplate.spec->containers, ",", &Container::name));
+    row.emplace_back(base::joined(podTemplate.spec->containers, ",", &Container::image));
     row.push_back(textOr(selector.text(), none));
 }
 
@@ -148,8 +143,7 @@ Cells cells(const Node& node, sim::Time now) {
                          : ready->status == ConditionStatus::True ? "Ready"
                                                                   : "NotReady";
     if (node.unschedulable) status += ",SchedulingDisabled";
-    static const Json absent;
-    const Json& info = codec::at(node.statusRest ? node.statusRest->value : absent, "nodeInfo");
+    const Json& info = codec::at(codec::valueOf(node.statusRest), "nodeInfo");
     const auto known = [&info](const char* field) {
         return textOr(codec::textAt(info, field), "<unknown>");
     };
@@ -166,9 +160,7 @@ Cells cells(const Node& node, sim::Time now) {
 }
 
 Cells cells(const Event& event, sim::Time now) {
-    std::string kind = event.involvedObject.kind.str();
-    for (char& c : kind)
-        if (c >= 'A' && c <= 'Z') c = static_cast<char>(c - 'A' + 'a');
+    const std::string kind = base::lowerCase(event.involvedObject.kind);
     std::string source = event.component.str();
     const Json& rest = codec::valueOf(event.rest);
     const Text host = event.host.empty() ? codec::textAt(rest, "reportingInstance") : event.host;

@@ -2,20 +2,13 @@
 
 #include "api/validation/name_rules.h"
 #include "base/hash.h"
+#include "base/strings.h"
 
 #include <algorithm>
-#include <charconv>
 #include <optional>
 
 namespace maqueta::api {
 namespace {
-
-std::optional<std::int64_t> wholeNumber(std::string_view text) {
-    std::int64_t number = 0;
-    const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), number);
-    if (error != std::errc() || end != text.data() + text.size()) return std::nullopt;
-    return number;
-}
 
 enum class Token : std::uint8_t {
     End,
@@ -129,7 +122,8 @@ private:
         Requirement r;
         r.key = lexeme.text;
         if (const auto wrong = qualifiedNameErrors(lexeme.text); !wrong.empty()) {
-            error_ = "<nil>: Invalid value: " + goQuoted(lexeme.text) + ": " + joined(wrong, "; ");
+            error_ =
+                "<nil>: Invalid value: " + goQuoted(lexeme.text) + ": " + base::joined(wrong, "; ");
             return false;
         }
         if (negated || peek().token == Token::End || peek().token == Token::Comma) {
@@ -218,14 +212,14 @@ private:
         for (std::size_t i = 0; i < r.values.size(); ++i) {
             const std::string_view value = r.values[i];
             const std::string path = "values[" + std::to_string(i) + "]";
-            if (compares && !wholeNumber(value)) {
+            if (compares && !base::wholeNumber(value)) {
                 error_ = path + ": Invalid value: " + goQuoted(value) +
                          ": for 'Gt', 'Lt' operators, the value must be an integer";
                 return false;
             }
             if (const auto wrong = labelValueErrors(value); !wrong.empty()) {
                 error_ = path + "[" + r.key + "]: Invalid value: " + goQuoted(value) + ": " +
-                         joined(wrong, "; ");
+                         base::joined(wrong, "; ");
                 return false;
             }
         }
@@ -311,16 +305,14 @@ bool Requirement::matches(const StringMap& labels) const {
     switch (op) {
     case SelectorOperator::Exists: return value != nullptr;
     case SelectorOperator::DoesNotExist: return value == nullptr;
-    case SelectorOperator::In:
-        return value && std::find(values.begin(), values.end(), *value) != values.end();
-    case SelectorOperator::NotIn:
-        return !value || std::find(values.begin(), values.end(), *value) == values.end();
+    case SelectorOperator::In: return value && base::isAmong(*value, values);
+    case SelectorOperator::NotIn: return !value || !base::isAmong(*value, values);
     case SelectorOperator::Gt:
     case SelectorOperator::Lt: break;
     }
     if (!value || values.size() != 1) return false;
-    const auto have = wholeNumber(*value);
-    const auto limit = wholeNumber(values.front());
+    const auto have = base::wholeNumber(*value);
+    const auto limit = base::wholeNumber(values.front());
     if (!have || !limit) return false;
     return op == SelectorOperator::Gt ? *have > *limit : *have < *limit;
 }

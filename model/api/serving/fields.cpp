@@ -1,10 +1,12 @@
 #include "api/serving/fields.h"
 
+#include "api/codec/typed.h"
 #include "api/kinds/event.h"
 #include "api/kinds/namespace.h"
 #include "api/kinds/node.h"
 #include "api/kinds/pod.h"
 #include "api/kinds/replica_set.h"
+#include "base/strings.h"
 
 #include <algorithm>
 #include <span>
@@ -89,16 +91,9 @@ Text eventField(const Event& event, std::string_view path) {
 
 // Of a kept object: a string, or a number as it prints.
 Text restField(const Object& object, std::string_view path) {
-    const base::Json* at = object.rest ? &object.rest->value : nullptr;
-    while (at && !path.empty()) {
-        const std::size_t dot = std::min(path.find('.'), path.size());
-        const auto next = at->is_object() ? at->find(path.substr(0, dot)) : at->end();
-        if (!at->is_object() || next == at->end()) return {};
-        at = &*next;
-        path.remove_prefix(std::min(dot + 1, path.size()));
-    }
-    if (!at || at->is_null()) return {};
-    return at->is_string() ? at->get<std::string>() : at->dump();
+    const base::Json& value = codec::follow(codec::valueOf(object.rest), path);
+    if (value.is_null()) return {};
+    return value.is_string() ? value.get<std::string>() : value.dump();
 }
 
 } // namespace
@@ -112,7 +107,7 @@ std::optional<std::string> unsupportedField(Kind kind, const FieldSelector& sele
         const bool placed = own.empty() || info(kind).namespaced;
         if (requirement.path == nameField || (placed && requirement.path == namespaceField))
             continue;
-        if (std::find(own.begin(), own.end(), requirement.path.view()) != own.end()) continue;
+        if (base::isAmong(requirement.path.view(), own)) continue;
         if (kind == Kind::Job)
             return "field label \"" + requirement.path + "\" not supported for Job";
         if (!own.empty()) return "field label not supported: " + requirement.path;

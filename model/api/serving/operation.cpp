@@ -6,8 +6,7 @@ namespace maqueta::api {
 
 Text bodyName(const Request& request) {
     if (request.body) return request.body->meta.name;
-    return request.json ? codec::textAt(codec::at(request.json->value, "metadata"), "name")
-                        : Text();
+    return request.json ? codec::textAt(request.json->value, "metadata", "name") : Text();
 }
 
 Text storageKey(const Request& request, std::string_view name) {

@@ -235,18 +235,14 @@ void ApiServer::expire(ServerOutbox& out) {
 
 std::vector<network::ProcessId> ApiServer::peers() const {
     std::vector<network::ProcessId> found = watchers_->clients();
-    for (const auto& [call, op] : operations_)
-        if (op.client.valid()) found.push_back(op.client);
+    for (const auto& [call, op] : operations_) found.push_back(op.client);
     for (const Waiting& w : *waiting_) found.push_back(w.client);
-    for (const Operation& op : *waitForBudget_)
-        if (op.client.valid()) found.push_back(op.client);
-    for (const Operation& op : *waitForLease_)
-        if (op.client.valid()) found.push_back(op.client);
-    for (const Operation& op : scrape_->waiting)
-        if (op.client.valid()) found.push_back(op.client);
+    for (const Operation& op : *waitForBudget_) found.push_back(op.client);
+    for (const Operation& op : *waitForLease_) found.push_back(op.client);
+    for (const Operation& op : scrape_->waiting) found.push_back(op.client);
     for (const auto& [ns, line] : quotaLines_)
-        for (const Operation& op : *line)
-            if (op.client.valid()) found.push_back(op.client);
+        for (const Operation& op : *line) found.push_back(op.client);
+    std::erase(found, ProcessId());
     std::sort(found.begin(), found.end());
     found.erase(std::unique(found.begin(), found.end()), found.end());
     return found;

@@ -73,7 +73,6 @@ public:
     // The picture of the store, as far as this server knows it.
     const store::Root& picture() const { return picture_; }
     std::size_t watches() const { return watchers_->size(); }
-    std::size_t operationsInFlight() const { return operations_.size(); }
 
 private:
     using ProcessId = network::ProcessId;
@@ -108,6 +107,10 @@ private:
 
     // serving/server_store.cpp: what goes to etcd and comes back
     void send(Operation op, store::RequestRef request, ServerOutbox& out);
+    // For work that no client has asked for.
+    void sendOwn(Operation::Stage stage, store::RequestRef request, sim::Duration timeout,
+                 ServerOutbox& out);
+    static store::RequestRef rangeRequest(const Text& key, const Text& end = {});
     void onAnswer(const store::AnswerMessage& message, ServerOutbox& out);
     void onStoreFailure(Operation op, store::ErrorCode error, ServerOutbox& out);
     void onStoreSilent(const Operation& op, ServerOutbox& out);

@@ -39,12 +39,8 @@ WritePlan ApiServer::planEviction(const Operation& op, sim::Time now) {
     if (const auto refused = checkPreconditions(*pod, op.before.resourceVersion, options))
         return WritePlan::refuse(*refused);
     const base::Ref<Pod> next = mutableCopy(*pod);
-    Condition condition;
-    condition.type = "DisruptionTarget";
-    condition.status = ConditionStatus::True;
-    condition.reason = "EvictionByEvictionAPI";
-    condition.message = "Eviction API: evicting";
-    condition.lastTransitionTime = now;
+    const Condition condition{"DisruptionTarget", ConditionStatus::True, "EvictionByEvictionAPI",
+                              "Eviction API: evicting", now};
     if (setCondition(next->status.conditions, condition)) return WritePlan::put(next);
     return planDeletion(*pod, op.before.resourceVersion, options, now);
 }
@@ -105,9 +101,8 @@ void ApiServer::retryEvictions(ServerOutbox& out) {
 }
 
 void ApiServer::fetchBudget(Operation op, ServerOutbox& out) {
-    const base::Ref<store::Request> ask(new store::Request);
-    ask->as<store::RangeRequest>().key = op.budget->key();
     op.stage = Operation::Stage::FetchBudget;
+    const store::RequestRef ask = rangeRequest(op.budget->key());
     send(std::move(op), ask, out);
 }
 
@@ -119,8 +114,7 @@ void ApiServer::takeBudget(Operation op, const store::Response& response, Server
     }
     // A quota that was deleted meanwhile asks for nothing.
     if (response.current)
-        op.budget = {ObjectRef(static_cast<const Object*>(response.current->value.get())),
-                     response.current->modRevision};
+        op.budget = versionedOf(*response.current);
     else
         op.paid.write().push_back(op.budget->meta.name);
     if (!quota) return advance(std::move(op), true, out);

@@ -10,10 +10,7 @@ namespace maqueta::api {
 
 void ApiServer::readMetrics(Operation op, ServerOutbox& out) {
     ++reading_;
-    if (!options_.metricsServer)
-        return finish(
-            op, refusal({404, "NotFound", "the server could not find the requested resource", {}}),
-            out);
+    if (!options_.metricsServer) return finish(op, refusal(noSuchResource()), out);
     if (!scrape_->underWay() && out.now() < scrape_->until) return answerMetrics(op, out);
     scrape_.write().waiting.push_back(std::move(op));
     if (!scrape_->underWay()) beginScrape(out);

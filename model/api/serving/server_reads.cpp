@@ -4,9 +4,9 @@
 #include "api/serving/failures.h"
 #include "api/serving/fields.h"
 #include "base/hash.h"
+#include "base/strings.h"
 
 #include <algorithm>
-#include <charconv>
 
 namespace maqueta::api {
 namespace {
@@ -20,10 +20,6 @@ constexpr std::string_view expiredContinue =
     "first chunk was returned and now may show up in the list.";
 
 constexpr std::string_view expiredList = "The resourceVersion for the provided list is too old.";
-
-Versioned versionedOf(const store::KeyValue& kv) {
-    return {ObjectRef(static_cast<const Object*>(kv.value.get())), kv.modRevision};
-}
 
 bool unlimited(const Request& request) {
     return !request.list.labelSelector && request.list.fieldSelector.empty() &&
@@ -44,11 +40,9 @@ Text continueToken(std::int64_t revision, std::string_view prefix, std::string_v
 std::optional<Continuation> parseContinue(std::string_view token, std::string_view prefix) {
     const std::size_t colon = token.find(':');
     if (colon == std::string_view::npos) return std::nullopt;
-    Continuation found;
-    const auto [end, error] = std::from_chars(token.data(), token.data() + colon, found.revision);
-    if (error != std::errc() || end != token.data() + colon) return std::nullopt;
-    found.start = std::string(prefix).append(token.substr(colon + 1));
-    return found;
+    const auto revision = base::wholeNumber(token.substr(0, colon));
+    if (!revision) return std::nullopt;
+    return Continuation{*revision, Text::joined({prefix, token.substr(colon + 1)})};
 }
 
 } // namespace

@@ -43,6 +43,21 @@ void ApiServer::send(Operation op, store::RequestRef request, ServerOutbox& out)
     out.sendToStore(store::CallMessage{call, std::move(request)});
 }
 
+void ApiServer::sendOwn(Operation::Stage stage, store::RequestRef request, sim::Duration timeout,
+                        ServerOutbox& out) {
+    Operation op;
+    op.stage = stage;
+    op.deadline = out.now() + timeout;
+    send(std::move(op), std::move(request), out);
+}
+
+store::RequestRef ApiServer::rangeRequest(const Text& key, const Text& end) {
+    const base::Ref<store::Request> request(new store::Request);
+    request->as<store::RangeRequest>().key = key;
+    request->as<store::RangeRequest>().end = end;
+    return request;
+}
+
 void ApiServer::onStore(const FromStore& message, ServerOutbox& out) {
     if (const auto* answer = std::get_if<store::AnswerMessage>(&message))
         onAnswer(*answer, out);
@@ -69,8 +84,7 @@ void ApiServer::onAnswer(const store::AnswerMessage& message, ServerOutbox& out)
     case Stage::CheckNamespace: return takeNamespace(std::move(op), *response, out);
     case Stage::Fetch:
         op.before = {};
-        if (response->current)
-            op.before = {objectOf(*response->current), response->current->modRevision};
+        if (response->current) op.before = versionedOf(*response->current);
         return advance(std::move(op), true, out);
     case Stage::Commit: return takeCommit(std::move(op), *response, out);
     case Stage::SpendBudget: return takeSpent(std::move(op), *response, out);
@@ -153,14 +167,8 @@ void ApiServer::reconnect(ServerOutbox& out) {
 }
 
 void ApiServer::fillCache(ServerOutbox& out) {
-    const base::Ref<store::Request> request(new store::Request);
-    request->as<store::RangeRequest>().key = everything;
-    request->as<store::RangeRequest>().end = everythingEnd;
-    Operation op;
-    op.stage = Operation::Stage::FillCache;
-    op.deadline = out.now() + fillTimeout;
     filling_ = true;
-    send(std::move(op), request, out);
+    sendOwn(Operation::Stage::FillCache, rangeRequest(everything, everythingEnd), fillTimeout, out);
 }
 
 void ApiServer::takeCache(const store::Response& response, ServerOutbox& out) {
@@ -261,12 +269,7 @@ void ApiServer::checkHealth(ServerOutbox& out) {
     if (healthCall_ != 0) return;
     const bool answering = healthy_ && heardAt_ + options_.healthInterval > out.now();
     if (answering) return;
-    const base::Ref<store::Request> request(new store::Request);
-    request->as<store::RangeRequest>().key = "/registry/health";
-    Operation op;
-    op.stage = Operation::Stage::Health;
-    op.deadline = out.now() + healthTimeout;
-    send(std::move(op), request, out);
+    sendOwn(Operation::Stage::Health, rangeRequest("/registry/health"), healthTimeout, out);
 }
 
 void ApiServer::takeHealth(const store::Response& response, ServerOutbox& out) {

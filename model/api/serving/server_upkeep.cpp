@@ -80,10 +80,7 @@ bool ApiServer::leaseForEvent(ServerOutbox& out) {
     eventLease_.id = static_cast<store::LeaseId>(rng_.next() >> 1);
     eventLease_.reuseUntil = out.now() + longer;
     ask->body = store::LeaseGrantRequest{eventLease_.id, options_.eventTtl + longer};
-    Operation op;
-    op.stage = Operation::Stage::GrantLease;
-    op.deadline = out.now() + options_.requestTimeout;
-    send(std::move(op), ask, out);
+    sendOwn(Operation::Stage::GrantLease, ask, options_.requestTimeout, out);
     return false;
 }
 
@@ -111,10 +108,7 @@ void ApiServer::compact(ServerOutbox& out) {
     txn.compare.push_back({compactKey, compactKeyRevision_});
     txn.success.push_back({store::Op::Type::Put, compactKey, {}, record, 0});
     txn.getOnFailure = compactKey;
-    Operation op;
-    op.stage = Operation::Stage::CompactKey;
-    op.deadline = out.now() + options_.requestTimeout;
-    send(std::move(op), ask, out);
+    sendOwn(Operation::Stage::CompactKey, ask, options_.requestTimeout, out);
 }
 
 void ApiServer::takeCompactKey(const store::Response& response, ServerOutbox& out) {
@@ -128,10 +122,7 @@ void ApiServer::takeCompactKey(const store::Response& response, ServerOutbox& ou
     if (revision == 0) return;
     const base::Ref<store::Request> ask(new store::Request);
     ask->body = store::CompactRequest{revision};
-    Operation op;
-    op.stage = Operation::Stage::Compact;
-    op.deadline = out.now() + options_.requestTimeout;
-    send(std::move(op), ask, out);
+    sendOwn(Operation::Stage::Compact, ask, options_.requestTimeout, out);
 }
 
 // Kubernetes writes the usual roles one by one. Here one transaction holds all, so that they cost a
@@ -147,10 +138,7 @@ void ApiServer::ensureRoles(ServerOutbox& out) {
         txn.success.push_back({store::Op::Type::Put, key, {}, object, 0});
     }
     if (txn.success.empty()) return;
-    Operation op;
-    op.stage = Operation::Stage::EnsureRoles;
-    op.deadline = out.now() + options_.requestTimeout;
-    send(std::move(op), ask, out);
+    sendOwn(Operation::Stage::EnsureRoles, ask, options_.requestTimeout, out);
 }
 
 // Creates what a cluster always has, where it is missing.

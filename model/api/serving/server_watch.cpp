@@ -92,8 +92,7 @@ base::Ref<WatchBatch> ApiServer::backlog(const WatchOptions& options) const {
     }
     if (!options.keyPrefix.empty()) {
         forEachKey(picture_.table, options.keyPrefix, [&](const Text& key, const auto& entry) {
-            const Versioned item{ObjectRef(static_cast<const Object*>(entry.value.get())),
-                                 entry.modRevision};
+            const Versioned item = versionedOf(entry);
             if (selects(*item.object, options.ns, options.labelSelector, options.fieldSelector))
                 append(*batch, {WatchEventType::Added, key, item});
         });

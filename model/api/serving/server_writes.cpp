@@ -19,6 +19,7 @@
 #include "api/serving/failures.h"
 #include "api/walk.h"
 #include "base/recover.h"
+#include "base/strings.h"
 
 #include <algorithm>
 
@@ -56,7 +57,7 @@ public:
     Versioned find(Kind kind, std::string_view ns, std::string_view name) const override {
         const store::KeyValue* found = table_.find(keyOf(kind, ns, name));
         if (!found) return {};
-        return {ObjectRef(static_cast<const Object*>(found->value.get())), found->modRevision};
+        return versionedOf(*found);
     }
 
     void forEach(Kind kind, std::string_view ns,
@@ -76,7 +77,7 @@ bool isMadeByUpdate(Kind kind) {
                               Kind::Lease,        Kind::LimitRange,
                               Kind::Role,         Kind::RoleBinding,
                               Kind::RuntimeClass, Kind::Service};
-    return std::find(std::begin(kinds), std::end(kinds), kind) != std::end(kinds);
+    return base::isAmong(kind, kinds);
 }
 
 // Server-side apply makes an object that is not there, and for some kinds a person's update does.
@@ -142,8 +143,7 @@ void ApiServer::write(Operation op, ServerOutbox& out) {
         if (failure->code != 404) return finish(op, refusal(*failure), out);
         // The namespace may have been created a moment ago through another server.
         op.stage = Operation::Stage::CheckNamespace;
-        const base::Ref<store::Request> ask(new store::Request);
-        ask->as<store::RangeRequest>().key = keyOf(Kind::Namespace, {}, request.ns);
+        const store::RequestRef ask = rangeRequest(keyOf(Kind::Namespace, {}, request.ns));
         return send(std::move(op), ask, out);
     }
     if (isCreate(request)) return advance(std::move(op), true, out);
@@ -201,8 +201,7 @@ void ApiServer::advance(Operation op, bool verified, ServerOutbox& out) {
 
 void ApiServer::fetch(Operation op, ServerOutbox& out) {
     op.stage = Operation::Stage::Fetch;
-    const base::Ref<store::Request> ask(new store::Request);
-    ask->as<store::RangeRequest>().key = op.key;
+    const store::RequestRef ask = rangeRequest(op.key);
     send(std::move(op), ask, out);
 }
 
@@ -242,9 +241,7 @@ void ApiServer::takeCommit(Operation op, const store::Response& response, Server
     const bool redraw = isCreate(*op.request) && bodyName(*op.request).empty() &&
                         ++op.attempts < generatedNameAttempts;
     op.before = {};
-    if (response.current && !redraw)
-        op.before = {ObjectRef(static_cast<const Object*>(response.current->value.get())),
-                     response.current->modRevision};
+    if (response.current && !redraw) op.before = versionedOf(*response.current);
     advance(std::move(op), true, out);
 }
 

@@ -41,7 +41,7 @@ Outcome createInNamespace(Sync& sync, Kind kind, Json (*manifest)()) {
 void onChangeForAccounts(Step& step, Kind kind, const Versioned& before, const Versioned& now) {
     if (kind == Kind::Namespace && now) step.add(Loop::DefaultAccount, {now->meta.name, {}});
     if (kind == Kind::Secret && now && accountOfSecret(*now.object))
-        step.add(Loop::TokenSecret, {now->meta.ns, now->meta.name});
+        step.add(Loop::TokenSecret, keyFor(now));
     if (kind != Kind::ServiceAccount || now) return;
     const api::ObjectMeta& gone = before->meta;
     if (gone.name == api::authentication::defaultAccount)
@@ -65,16 +65,12 @@ Outcome reconcileTokenSecret(Sync& sync) {
     const Text* name = secret ? accountOfSecret(*secret.object) : nullptr;
     if (!name) return Outcome::Done;
     // The account may be so young that its informer lacks it.
-    const Answer* read = sync.ask([&] { return getRequest(Kind::ServiceAccount, key.ns, *name); });
+    const Answer* read = sync.get(Kind::ServiceAccount, key.ns, *name);
     if (!read) return Outcome::Waiting;
     if (!read->ok() && !read->notFound()) return Outcome::Failed;
     const Text* uid = secret->meta.annotations.find(accountUidNote);
     if (read->notFound() || (uid && *uid != read->object->meta.uid))
-        return afterWrite(sync.ask([&] {
-            api::DeleteOptions options;
-            options.uid = secret->meta.uid;
-            return deleteRequest(Kind::Secret, key.ns, key.name, options);
-        }));
+        return afterWrite(sync.remove(Kind::Secret, key.ns, key.name, {.uid = secret->meta.uid}));
 
     const api::Object& account = *read->object.object;
     const Json& data = api::codec::at(api::codec::valueOf(secret->rest), "data");

@@ -49,8 +49,7 @@ Outcome reconcileAggregation(Sync& sync) {
         request->force = true;
         return request;
     });
-    if (!answer) return Outcome::Waiting;
-    return answer->ok() ? Outcome::Done : Outcome::Failed;
+    return doneIfOk(answer);
 }
 
 } // namespace maqueta::controllers

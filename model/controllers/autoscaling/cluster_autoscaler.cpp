@@ -211,10 +211,9 @@ private:
     }
 
     void place(const Text& name, const Node& like) {
-        const Text* zone = like.meta.labels.find(api::names::labelZone);
         own_.orders.write().push_back(
             {.request = {.machine = name,
-                         .zone = zone ? *zone : Text(),
+                         .zone = like.meta.labels.value(api::names::labelZone),
                          .cpuMilli = like.capacity.milliCpu(),
                          .memoryBytes = like.capacity.value(api::names::memory)},
              .like = like.meta.name,
@@ -226,12 +225,8 @@ private:
     // (--balance-similar-node-groups).
     std::vector<const Node*> patterns() {
         std::map<Text, std::pair<int, const Node*>> zones;
-        const auto zoneOf = [](const Node& node) {
-            const Text* zone = node.meta.labels.find(api::names::labelZone);
-            return zone ? *zone : Text();
-        };
         for (const Node* node : workers_) {
-            auto& [count, first] = zones[zoneOf(*node)];
+            auto& [count, first] = zones[node->meta.labels.value(api::names::labelZone)];
             ++count;
             if (!first) first = node;
         }
@@ -349,9 +344,7 @@ Outcome reconcileSpareNode(Sync& sync) {
         sync.step().state().clusterAutoscaler.requests.write().push_back(
             {.machine = name, .takesBack = true});
     sync.event(node, "Normal", "ScaleDown", "node removed by cluster autoscaler");
-    const Answer* gone = sync.ask([&] { return deleteRequest(Kind::Node, {}, name); });
-    if (!gone) return Outcome::Waiting;
-    return gone->ok() || gone->notFound() ? Outcome::Done : Outcome::Failed;
+    return doneIfOkOrGone(sync.remove(Kind::Node, {}, name));
 }
 
 } // namespace maqueta::controllers

@@ -2,7 +2,6 @@
 
 #include "api/import_marks.h"
 #include "controllers/autoscaling/scale_client.h"
-#include "controllers/loop/condition_of.h"
 #include "controllers/loop/kept.h"
 #include "controllers/loop/step.h"
 #include "controllers/workload/claim.h"
@@ -21,8 +20,8 @@ constexpr const char* scalingActive = "ScalingActive";
 
 void setScaleCondition(api::Conditions& conditions, const char* type, bool status,
                        std::string_view reason, std::string_view message, sim::Time now) {
-    const auto state = status ? api::ConditionStatus::True : api::ConditionStatus::False;
-    api::setCondition(conditions, conditionOf(type, state, reason, message, now));
+    const auto state = api::conditionStatus(status);
+    api::setCondition(conditions, {type, state, reason, message, now});
 }
 
 // Kubernetes says this where no adapter serves custom or external metrics.
@@ -327,7 +326,7 @@ private:
 void onChangeForAutoscalers(Step& step, Kind kind, const Versioned& before, const Versioned& now) {
     if (kind != Kind::HorizontalPodAutoscaler) return;
     const api::Object& object = now ? *now.object : *before.object;
-    const Key key{object.meta.ns, object.meta.name};
+    const Key key = keyFor(object);
     if (now)
         step.addAfter(Loop::Autoscaler, key, step.state().options.horizontal.syncPeriod);
     else
@@ -336,15 +335,12 @@ void onChangeForAutoscalers(Step& step, Kind kind, const Versioned& before, cons
 
 // Looks again after each period, whatever came out.
 Outcome reconcileAutoscaler(Sync& sync) {
-    const Versioned object =
-        sync.seen().find(Kind::HorizontalPodAutoscaler, sync.key().ns, sync.key().name);
+    const Versioned object = sync.find(Kind::HorizontalPodAutoscaler);
     if (!object || object->meta.annotations.contains(api::heldMark)) return Outcome::Done;
     const Outcome outcome =
         ScaleSync(sync, object, api::readHorizontalPodAutoscaler(*object.object)).run();
     if (outcome == Outcome::Waiting) return outcome;
-    if (sync.live())
-        sync.step().addAfter(Loop::Autoscaler, sync.key(),
-                             sync.step().state().options.horizontal.syncPeriod);
+    sync.requeueAfter(sync.step().state().options.horizontal.syncPeriod);
     return Outcome::Done;
 }
 

@@ -1,51 +1,22 @@
 #include "controllers/autoscaling/node_groups.h"
 
 #include "api/kinds/pod_rest.h"
+#include "api/schedule.h"
+#include "base/strings.h"
 
 #include <algorithm>
-#include <charconv>
 
 namespace maqueta::controllers {
 namespace {
 
-template <class T>
-bool readNumber(std::string_view& text, T& out) {
-    const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), out);
-    if (error != std::errc{}) return false;
-    text.remove_prefix(static_cast<std::size_t>(end - text.data()));
-    return true;
-}
-
-// "10m", "1h30m", "90s", as Go writes durations.
-std::optional<sim::Duration> readDuration(std::string_view text) {
-    sim::Duration sum;
-    if (text.empty()) return std::nullopt;
-    while (!text.empty()) {
-        std::int32_t number = 0;
-        if (!readNumber(text, number) || number < 0 || text.empty()) return std::nullopt;
-        const char unit = text.front();
-        text.remove_prefix(1);
-        if (unit != 's' && unit != 'm' && unit != 'h') return std::nullopt;
-        sum = sim::seconds(sum.wholeSeconds() + std::int64_t{number} * (unit == 's'   ? 1
-                                                                        : unit == 'm' ? 60
-                                                                                      : 3600));
-    }
-    return sum;
-}
-
 // "1:10:workers"
 std::optional<NodeGroup> readGroup(std::string_view text) {
-    NodeGroup group;
-    const auto colon = [&] {
-        if (!text.starts_with(':')) return false;
-        text.remove_prefix(1);
-        return true;
-    };
-    const bool read = readNumber(text, group.least) && colon() && readNumber(text, group.most) &&
-                      colon() && !text.empty();
-    if (!read || group.least < 0 || group.most < group.least) return std::nullopt;
-    group.name = text;
-    return group;
+    const auto [first, rest] = base::cut(text, ':');
+    const auto [second, name] = base::cut(rest, ':');
+    const auto least = base::wholeNumber<std::int32_t>(first);
+    const auto most = base::wholeNumber<std::int32_t>(second);
+    if (!least || !most || *least < 0 || *most < *least || name.empty()) return std::nullopt;
+    return NodeGroup{name, *least, *most};
 }
 
 // "registry.k8s.io/autoscaling/cluster-autoscaler:v1.32.0"
@@ -57,16 +28,13 @@ bool isAutoscaler(std::string_view image) {
 
 void readFlag(std::string_view flag, ScalingFlags& flags) {
     flag.remove_prefix(std::min(flag.find_first_not_of('-'), flag.size()));
-    const std::size_t equals = flag.find('=');
-    if (equals == std::string_view::npos) return;
-    const std::string_view name = flag.substr(0, equals);
-    const std::string_view value = flag.substr(equals + 1);
+    const auto [name, value] = base::cut(flag, '=');
     if (name == "nodes") {
         if (auto group = readGroup(value)) flags.groups.push_back(*std::move(group));
         return;
     }
-    const std::optional<sim::Duration> time = readDuration(value);
-    if (!time) return;
+    const auto time = api::readGoDuration(value);
+    if (!time || time->ns < 0) return;
     if (name == "scan-interval") flags.scanInterval = std::max(*time, sim::seconds(1));
     if (name == "scale-down-unneeded-time") flags.unneededTime = *time;
     if (name == "scale-down-delay-after-add") flags.delayAfterAdd = *time;

@@ -4,6 +4,7 @@
 #include "api/codec/typed.h"
 #include "api/discovery.h"
 #include "api/registry/registry.h"
+#include "base/strings.h"
 
 namespace maqueta::controllers {
 
@@ -61,7 +62,7 @@ Scale scaleIn(const ScaleKind& kind, const Answer& answer) {
     const Json scale = api::scaleOf(answer.object, kind.version);
     const Json& replicas = api::codec::follow(scale, "spec.replicas");
     return {answer.object->meta.uid, replicas.is_number() ? replicas.get<std::int64_t>() : 0,
-            api::codec::textAt(api::codec::at(scale, "status"), "selector")};
+            api::codec::textAt(scale, "status", "selector")};
 }
 
 std::string goTextOf(const std::optional<api::LabelSelector>& selector) {
@@ -70,8 +71,7 @@ std::string goTextOf(const std::optional<api::LabelSelector>& selector) {
     for (const auto& [label, value] : selector->matchLabels) text += label + ": " + value + ",";
     text += "},MatchExpressions:[]LabelSelectorRequirement{";
     for (const api::Requirement& each : selector->matchExpressions) {
-        std::string values;
-        for (const Text& value : each.values) values += (values.empty() ? "" : " ") + value;
+        const std::string values = base::joined(each.values, " ");
         text += "LabelSelectorRequirement{Key:" + each.key +
                 ",Operator:" + api::codec::treeOf(each.op).get<std::string>() + ",Values:[" +
                 values + "],},";

@@ -4,6 +4,7 @@
 #include "controllers/batch/cron_look.h"
 #include "controllers/loop/kept.h"
 #include "controllers/loop/step.h"
+#include "controllers/workload/pods.h"
 
 #include <algorithm>
 
@@ -33,12 +34,7 @@ Json jobFrom(const api::Object& cronJob, const api::CronJobSpec& spec, sim::Time
     meta["namespace"] = cronJob.meta.ns.view();
     meta["annotations"]["batch.kubernetes.io/cronjob-scheduled-timestamp"] =
         api::textInZone(scheduled, spec.timeZone.str());
-    meta["ownerReferences"] = {{{"apiVersion", "batch/v1"},
-                                {"kind", "CronJob"},
-                                {"name", cronJob.meta.name.view()},
-                                {"uid", cronJob.meta.uid.view()},
-                                {"controller", true},
-                                {"blockOwnerDeletion", true}}};
+    meta["ownerReferences"].push_back(api::codec::treeOf(controllerReference(cronJob)));
     return {{"apiVersion", "batch/v1"},
             {"kind", "Job"},
             {"metadata", std::move(meta)},
@@ -61,7 +57,7 @@ void lookAgain(Step& step, const Key& key, std::optional<sim::Time> due) {
 // (updateCronJob).
 void onCronJob(Step& step, const Versioned& before, const Versioned& now) {
     const api::Object& object = now ? *now.object : *before.object;
-    const Key key{object.meta.ns, object.meta.name};
+    const Key key = keyFor(object);
     if (before && now && before->meta.generation != now->meta.generation) {
         const api::CronJob was = api::readCronJob(*before.object), is = api::readCronJob(object);
         if (was.spec.schedule != is.spec.schedule || was.spec.timeZone != is.spec.timeZone)
@@ -106,18 +102,15 @@ private:
             return job.finished.empty() && !cron_.status.inActiveList(job.uid);
         });
         if (news) {
-            const Answer* now = sync_.ask(
-                [&] { return getRequest(Kind::CronJob, object_->meta.ns, object_->meta.name); });
-            if (!now) return Outcome::Waiting;
-            if (!now->ok()) return now->notFound() ? Outcome::Done : Outcome::Failed;
+            const Answer* now = sync_.get(Kind::CronJob, object_->meta.ns, object_->meta.name);
+            if (!now || !now->ok()) return doneIfOkOrGone(now);
             object_ = now->object;
             cron_ = api::readCronJob(*object_.object);
         }
         for (const api::ObjectReference& job : cron_.status.active) {
             const auto same = [&](const CronChild& other) { return other.uid == job.uid; };
             if (std::any_of(jobs.begin(), jobs.end(), same)) continue;
-            const Answer* there =
-                sync_.ask([&] { return getRequest(Kind::Job, object_->meta.ns, job.name); });
+            const Answer* there = sync_.get(Kind::Job, object_->meta.ns, job.name);
             if (!there) return Outcome::Waiting;
             if (!there->ok() && !there->notFound()) return Outcome::Failed;
             // A Job of that name keeps the entry active, whoever owns it and whatever it does.
@@ -142,11 +135,8 @@ private:
     }
 
     Outcome remove(const CronStep& step) {
-        const Answer* answer = sync_.ask([&] {
-            api::DeleteOptions options;
-            options.propagation = api::Propagation::Background;
-            return deleteRequest(Kind::Job, object_->meta.ns, step.job.name, std::move(options));
-        });
+        const Answer* answer = sync_.remove(Kind::Job, object_->meta.ns, step.job.name,
+                                            {.propagation = api::Propagation::Background});
         if (!answer) return Outcome::Waiting;
         if (!answer->ok()) {
             event("Warning", "FailedDelete", "Deleted job: " + answer->failure.message);
@@ -168,15 +158,12 @@ private:
         if (!answer) return Outcome::Waiting;
         Versioned job = answer->object;
         if (answer->exists()) {
-            const Answer* there = sync_.ask([&] {
-                return getRequest(Kind::Job, cronJob.meta.ns,
-                                  cronJobName(cronJob.meta.name, step.scheduled));
-            });
+            const Answer* there = sync_.get(Kind::Job, cronJob.meta.ns,
+                                            cronJobName(cronJob.meta.name, step.scheduled));
             if (!there) return Outcome::Waiting;
             if (!there->ok()) return Outcome::Failed;
             job = there->object;
-            const api::OwnerReference* owner = job->meta.controller();
-            if (!owner || owner->uid != cronJob.meta.uid || status_.inActiveList(job->meta.uid)) {
+            if (!job->meta.isControlledBy(cronJob.meta) || status_.inActiveList(job->meta.uid)) {
                 // Whoever made the Job is expected to write the status, which brings the next look.
                 again_.reset();
                 return Outcome::Done;
@@ -217,7 +204,7 @@ void onChangeForCronJobs(Step& step, Kind kind, const Versioned& before, const V
 }
 
 Outcome reconcileCronJob(Sync& sync) {
-    const Versioned cronJob = sync.seen().find(Kind::CronJob, sync.key().ns, sync.key().name);
+    const Versioned cronJob = sync.find(Kind::CronJob);
     return cronJob ? CronSync(sync, cronJob).run() : Outcome::Done;
 }
 

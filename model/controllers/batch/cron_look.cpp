@@ -2,6 +2,7 @@
 
 #include "api/schedule.h"
 #include "api/validation/name_rules.h"
+#include "base/strings.h"
 
 #include <algorithm>
 
@@ -93,8 +94,7 @@ private:
         }
         const std::vector<api::ObjectReference> active = after_.active;
         for (const api::ObjectReference& job : active) {
-            const bool there = std::any_of(in_.jobs.begin(), in_.jobs.end(),
-                                           [&](const CronChild& c) { return c.uid == job.uid; });
+            const bool there = base::findBy(in_.jobs, &CronChild::uid, job.uid);
             if (there) continue;
             event("Normal", "MissingJob", "Active job went missing: " + job.name);
             forget(job.uid);

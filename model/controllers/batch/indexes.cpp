@@ -1,9 +1,9 @@
 #include "controllers/batch/indexes.h"
 
 #include "api/codec/parts.h"
+#include "base/strings.h"
 
 #include <algorithm>
-#include <charconv>
 
 namespace maqueta::controllers {
 namespace {
@@ -16,15 +16,12 @@ constexpr std::string_view ignoredCountAnnotation =
 constexpr std::size_t longestGenerateName = 58;
 
 std::optional<std::int32_t> wholeNumber(std::string_view text) {
-    std::int32_t value = 0;
-    const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), value);
-    if (error != std::errc() || end != text.data() + text.size() || value < 0) return std::nullopt;
-    return value;
+    const auto value = base::wholeNumber<std::int32_t>(text);
+    return value >= 0 ? value : std::nullopt;
 }
 
 std::optional<std::int32_t> annotatedNumber(const api::Pod& pod, std::string_view annotation) {
-    const api::Text* text = pod.meta.annotations.find(annotation);
-    return text ? wholeNumber(text->view()) : std::nullopt;
+    return wholeNumber(pod.meta.annotations.value(annotation));
 }
 
 void addIndexVariable(api::Container& container) {
@@ -43,9 +40,7 @@ void addIndexVariable(api::Container& container) {
 } // namespace
 
 Indexes::Indexes(std::string_view text, std::int64_t completions) {
-    while (!text.empty()) {
-        const std::string_view part = text.substr(0, text.find(','));
-        text.remove_prefix(std::min(text.size(), part.size() + 1));
+    for (const std::string_view part : base::split(text, ',')) {
         const std::size_t dash = part.find('-');
         const auto first = wholeNumber(part.substr(0, dash));
         const auto last =

@@ -36,8 +36,7 @@ bool isOrphan(const Seen& seen, const api::Object& pod) {
 }
 
 void onTrackedPod(Step& step, const Versioned& before, const Versioned& now) {
-    const Key key =
-        now ? Key{now->meta.ns, now->meta.name} : Key{before->meta.ns, before->meta.name};
+    const Key key = keyFor(now ? now : before);
     if (hasJobTrackingFinalizer(before) && !hasJobTrackingFinalizer(now))
         if (const api::OwnerReference* owner = before->meta.controller())
             step.expectations().deletionObserved(finalizerExpectationsKey({key.ns, owner->name}),
@@ -50,8 +49,7 @@ void onTrackedPod(Step& step, const Versioned& before, const Versioned& now) {
 
 void cleanupPodFinalizers(Step& step, const api::Object& job) {
     step.seen().forEachControlledBy(job.meta.uid, Kind::Pod, job.meta.ns, [&](const Owned& pod) {
-        if (hasJobTrackingFinalizer(pod.object))
-            step.add(Loop::JobOrphans, {pod.object->meta.ns, pod.object->meta.name});
+        if (hasJobTrackingFinalizer(pod.object)) step.add(Loop::JobOrphans, keyFor(pod.object));
     });
 }
 
@@ -89,9 +87,7 @@ void onChangeForJobs(Step& step, Kind kind, const Versioned& before, const Versi
     if (kind == Kind::Pod) onTrackedPod(step, before, now);
     if (kind == Kind::Job && before) {
         const bool gone = !now || now->meta.uid != before->meta.uid;
-        if (gone)
-            step.expectations().forget(
-                finalizerExpectationsKey({before->meta.ns, before->meta.name}));
+        if (gone) step.expectations().forget(finalizerExpectationsKey(keyFor(before)));
         if (gone || api::readJob(*now.object).status.finished())
             cleanupPodFinalizers(step, *before.object);
     }
@@ -99,42 +95,32 @@ void onChangeForJobs(Step& step, Kind kind, const Versioned& before, const Versi
 }
 
 Outcome reconcileJobOrphan(Sync& sync) {
-    const Versioned pod = sync.seen().find(Kind::Pod, sync.key().ns, sync.key().name);
+    const Versioned pod = sync.find(Kind::Pod);
     if (!hasJobTrackingFinalizer(pod) || !isOrphan(sync.seen(), *pod.object)) return Outcome::Done;
     const Answer* answer = sync.ask([&] { return removeTrackingFinalizer(*pod.object); });
-    if (!answer) return Outcome::Waiting;
-    return answer->ok() || answer->notFound() ? Outcome::Done : Outcome::Failed;
+    return doneIfOkOrGone(answer);
 }
 
 void onChangeForFinishedJobs(Step& step, Kind kind, const Versioned&, const Versioned& now) {
     if (kind == Kind::Job && now && expiresAt(*now.object))
-        step.add(Loop::FinishedJobs, {now->meta.ns, now->meta.name});
+        step.add(Loop::FinishedJobs, keyFor(now));
 }
 
 Outcome reconcileFinishedJob(Sync& sync) {
     const auto hasExpired = [&](const Versioned& object) {
         const auto due = object ? expiresAt(*object.object) : std::nullopt;
-        if (due && *due > sync.now() && sync.live())
-            sync.step().addAfter(Loop::FinishedJobs, sync.key(), *due - sync.now());
+        if (due && *due > sync.now()) sync.requeueAfter(*due - sync.now());
         return due && *due <= sync.now();
     };
-    if (!hasExpired(sync.seen().find(Kind::Job, sync.key().ns, sync.key().name)))
-        return Outcome::Done;
+    if (!hasExpired(sync.find(Kind::Job))) return Outcome::Done;
     // Somebody may have given the Job more time since it was seen.
-    const Answer* fresh =
-        sync.ask([&] { return getRequest(Kind::Job, sync.key().ns, sync.key().name); });
-    if (!fresh) return Outcome::Waiting;
-    if (!fresh->ok()) return fresh->notFound() ? Outcome::Done : Outcome::Failed;
+    const Answer* fresh = sync.get(Kind::Job, sync.key().ns, sync.key().name);
+    if (!fresh || !fresh->ok()) return doneIfOkOrGone(fresh);
     const Versioned job = fresh->object;
     if (!hasExpired(job)) return Outcome::Done;
-    const Answer* answer = sync.ask([&] {
-        api::DeleteOptions options;
-        options.propagation = api::Propagation::Foreground;
-        options.uid = job->meta.uid;
-        return deleteRequest(Kind::Job, job->meta.ns, job->meta.name, std::move(options));
-    });
-    if (!answer) return Outcome::Waiting;
-    return answer->ok() || answer->notFound() ? Outcome::Done : Outcome::Failed;
+    return doneIfOkOrGone(
+        sync.remove(Kind::Job, job->meta.ns, job->meta.name,
+                    {.propagation = api::Propagation::Foreground, .uid = job->meta.uid}));
 }
 
 } // namespace maqueta::controllers

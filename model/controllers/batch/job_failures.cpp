@@ -46,17 +46,11 @@ std::optional<sim::Time> lastContainerEnd(const Pod& pod) {
     for (const api::ContainerStatus& container : *pod.status.containerStatuses)
         if (!hasEnded(container)) return std::nullopt;
     for (const api::ContainerStatus& container : *pod.status.initContainerStatuses)
-        if (isSidecar(pod, container) && !hasEnded(container)) return std::nullopt;
+        if (isSidecar(*pod.spec, container.name) && !hasEnded(container)) return std::nullopt;
     return last;
 }
 
 } // namespace
-
-bool isSidecar(const Pod& pod, const api::ContainerStatus& initContainer) {
-    return std::ranges::any_of(pod.spec->initContainers, [&](const api::Container& container) {
-        return container.name == initContainer.name && container.restartPolicy == "Always";
-    });
-}
 
 FailureVerdict matchPodFailurePolicy(const api::JobSpec& job, const Pod& pod) {
     for (std::size_t i = 0; i < job.podFailurePolicy.size(); ++i) {
@@ -79,6 +73,8 @@ FailureVerdict matchPodFailurePolicy(const api::JobSpec& job, const Pod& pod) {
     return {};
 }
 
+// The time must not move between reconciles, so it never comes from the clock. A pod whose
+// containers report no end falls back on when it became unready, was deleted, or was created.
 sim::Time finishedAt(const Pod& pod) {
     if (const auto last = lastContainerEnd(pod)) return wholeSeconds(*last);
     const api::Condition* ready = api::findCondition(pod.status.conditions, "Ready");

@@ -17,7 +17,6 @@ struct FailureVerdict {
 };
 FailureVerdict matchPodFailurePolicy(const api::JobSpec& job, const api::Pod& pod);
 
-bool isSidecar(const api::Pod& pod, const api::ContainerStatus& initContainer);
 // Returns when the pod ended, in whole seconds.
 sim::Time finishedAt(const api::Pod& pod);
 // Adds the pods that have just ended to what was known before.

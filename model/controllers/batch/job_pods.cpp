@@ -24,7 +24,7 @@ auto worthOf(const Pod* pod) {
     for (const api::ContainerStatus& container : *pod->status.containerStatuses)
         restarts = std::max(restarts, container.restartCount);
     for (const api::ContainerStatus& container : *pod->status.initContainerStatuses)
-        if (isSidecar(*pod, container))
+        if (isSidecar(*pod->spec, container.name))
             sidecarRestarts = std::max(sidecarRestarts, container.restartCount);
     return std::tuple(!pod->nodeName.empty(), progress, pod->ready(), -wholeSeconds(readyAt).ns,
                       -restarts, -sidecarRestarts, -wholeSeconds(pod->meta.creationTime).ns);

@@ -137,7 +137,7 @@ private:
         if (!spec_.activeDeadlineSeconds || spec_.suspend) return false;
         const sim::Time due = *status_.startTime + sim::seconds(*spec_.activeDeadlineSeconds);
         if (due <= sync_.now()) return true;
-        if (sync_.live()) sync_.step().addAfter(Loop::Job, sync_.key(), due - sync_.now());
+        sync_.requeueAfter(due - sync_.now());
         return false;
     }
 
@@ -188,8 +188,7 @@ private:
         if (wait.ns == 0)
             return createJobPods(static_cast<int>(spec_.indexed() ? std::ssize(places) : missing),
                                  places);
-        if (sync_.live())
-            sync_.step().addAfter(Loop::Job, sync_.key(), std::max(wait, syncJobBatchPeriod));
+        sync_.requeueAfter(std::max(wait, syncJobBatchPeriod));
         // The real controller reports no active pod here. With other pods still ready the API
         // server refuses such a status, and the Job's stays as it was until the wait is over.
         active_ = 0;
@@ -214,7 +213,7 @@ private:
     Outcome deleteJobPods(const JobPods::Pods& pods) {
         if (pods.empty()) return Outcome::Done;
         if (const Outcome o = removeTrackingFinalizerFromPods(pods); o != Outcome::Done) return o;
-        expectDeletions(awaited_, pods);
+        expectPods(sync_, awaited_, 0, pods);
         const PodWork work = deletePods(sync_, job_, pods, "Job " + job_.meta.name);
         if (work.waiting) return Outcome::Waiting;
         active_ -= work.done;
@@ -225,7 +224,7 @@ private:
 
     Outcome createJobPods(int count, const std::vector<std::int32_t>& places) {
         if (count == 0) return Outcome::Done;
-        if (sync_.live()) sync_.step().expectations().expectCreations(awaited_, count, sync_.now());
+        expectPods(sync_, awaited_, count, {});
         const sim::Cow<api::PodTemplate> podTemplate = spec_.podTemplate.parse();
         const PodWork work = createPods(sync_, job_, count, [&](int i) {
             base::Ref<Pod> pod = podFromTemplate(*podTemplate, job_);
@@ -364,13 +363,6 @@ private:
         sync_.event(job_, "Normal", "Completed", "Job completed");
     }
 
-    void expectDeletions(const Key& key, const JobPods::Pods& pods) {
-        if (!sync_.live()) return;
-        std::vector<Key> keys;
-        for (const Pod* pod : pods) keys.push_back({pod->meta.ns, pod->meta.name});
-        sync_.step().expectations().expectDeletions(key, keys, sync_.now());
-    }
-
     Outcome removeTrackingFinalizerFromPods(JobPods::Pods pods) {
         std::erase_if(pods, [&](const Pod* pod) {
             return !pod->meta.hasFinalizer(trackingFinalizer) ||
@@ -378,7 +370,7 @@ private:
         });
         if (pods.empty()) return Outcome::Done;
         const Key expected = finalizerExpectationsKey(sync_.key());
-        expectDeletions(expected, pods);
+        expectPods(sync_, expected, 0, pods);
         const auto answers = sync_.askAll(
             pods.size(), [&](std::size_t i) { return removeTrackingFinalizer(*pods[i]); });
         if (!answers) return Outcome::Waiting;
@@ -414,7 +406,7 @@ private:
 } // namespace
 
 Outcome reconcileJob(Sync& sync) {
-    const Versioned found = sync.seen().find(Kind::Job, sync.key().ns, sync.key().name);
+    const Versioned found = sync.find(Kind::Job);
     const api::Job job = found ? api::readJob(*found.object) : api::Job();
     if (!found || job.status.finished()) {
         sync.step().state().jobBackoffs.erase(sync.key());

@@ -57,7 +57,7 @@ void onChangeForServices(Step& step, Loop loop, Kind kind, const Versioned& befo
                          const Versioned& now) {
     const api::Object& object = now ? *now.object : *before.object;
     if (kind == Kind::Service)
-        step.add(loop, {object.meta.ns, object.meta.name});
+        step.add(loop, keyFor(object));
     else if (kind == Kind::Pod)
         addServices(step, loop, before, now);
 }
@@ -230,8 +230,7 @@ Json mirrored(const api::EndpointAddress& address, bool ready) {
 
 bool mirrors(const Versioned& endpoints, const Versioned& service) {
     if (!endpoints || !service || !api::readService(*service.object).selector.empty()) return false;
-    const Text* skip = endpoints->meta.labels.find(skipMirrorLabel);
-    return (!skip || *skip != "true") &&
+    return endpoints->meta.labels.value(skipMirrorLabel) != "true" &&
            !endpoints->meta.annotations.contains("control-plane.alpha.kubernetes.io/leader");
 }
 
@@ -239,8 +238,7 @@ bool mirrors(const Versioned& endpoints, const Versioned& service) {
 
 void onChangeForEndpoints(Step& step, Kind kind, const Versioned& before, const Versioned& now) {
     onChangeForServices(step, Loop::Endpoints, kind, before, now);
-    if (kind == Kind::Service && !now)
-        step.state().addresses.forget({before->meta.ns, before->meta.name});
+    if (kind == Kind::Service && !now) step.state().addresses.forget(keyFor(before));
     if (kind != Kind::Pod) return;
     const api::ObjectMeta& meta = (now ? now : before)->meta;
     if (meta.name.view().starts_with(apiServerPrefix))
@@ -249,8 +247,7 @@ void onChangeForEndpoints(Step& step, Kind kind, const Versioned& before, const 
 
 void onChangeForSlices(Step& step, Kind kind, const Versioned& before, const Versioned& now) {
     onChangeForServices(step, Loop::Slices, kind, before, now);
-    if (kind == Kind::Service && !now)
-        step.state().endpoints.forget({before->meta.ns, before->meta.name});
+    if (kind == Kind::Service && !now) step.state().endpoints.forget(keyFor(before));
     // A slice that somebody deletes or takes over is made again.
     if (kind != Kind::EndpointSlice || !before) return;
     const Text* service = before->meta.labels.find(api::names::labelServiceName);
@@ -260,8 +257,7 @@ void onChangeForSlices(Step& step, Kind kind, const Versioned& before, const Ver
 
 void onChangeForMirroring(Step& step, Kind kind, const Versioned& before, const Versioned& now) {
     const api::Object& object = now ? *now.object : *before.object;
-    if (kind == Kind::Service || kind == Kind::Endpoints)
-        step.add(Loop::Mirroring, {object.meta.ns, object.meta.name});
+    if (kind == Kind::Service || kind == Kind::Endpoints) step.add(Loop::Mirroring, keyFor(object));
 }
 
 Outcome reconcileEndpoints(Sync& sync) {
@@ -270,10 +266,7 @@ Outcome reconcileEndpoints(Sync& sync) {
     const Versioned there = sync.seen().find(Kind::Endpoints, key.ns, key.name);
     if (!service) {
         if (!there) return Outcome::Done;
-        const Answer* answer =
-            sync.ask([&] { return deleteRequest(Kind::Endpoints, key.ns, key.name); });
-        if (!answer) return Outcome::Waiting;
-        return answer->ok() || answer->notFound() ? Outcome::Done : Outcome::Failed;
+        return doneIfOkOrGone(sync.remove(Kind::Endpoints, key.ns, key.name));
     }
     if (there && there->meta.annotations.contains(api::heldMark)) return Outcome::Done;
     if (!api::readService(*service.object).hasSelector() && !isServiceOfApi(key))

@@ -32,7 +32,7 @@ constexpr std::size_t mostEndpoints = 100; // --max-endpoints-per-slice
 
 // Whom an endpoint stands for, whatever became of it: the uid of its target, else its address.
 std::uint64_t identityOf(const Json& endpoint) {
-    const Json* text = &at(at(endpoint, "targetRef"), "uid");
+    const Json* text = &at(endpoint, "targetRef", "uid");
     if (text->is_null())
         if (const Json& list = at(endpoint, "addresses"); !list.empty()) text = &list.front();
     return base::hashBytes(text->is_string() ? std::string_view(text->get_ref<const std::string&>())
@@ -273,9 +273,8 @@ Outcome writeGroups(Sync& sync, const api::Object& owner, std::string_view keepe
         if (!answer->ok() && !answer->namespaceTerminating()) return Outcome::Failed;
     }
     for (const Versioned* slice : unused) {
-        const Answer* answer = sync.ask([&] {
-            return deleteRequest(Kind::EndpointSlice, (*slice)->meta.ns, (*slice)->meta.name);
-        });
+        const Answer* answer =
+            sync.remove(Kind::EndpointSlice, (*slice)->meta.ns, (*slice)->meta.name);
         if (!answer) return Outcome::Waiting;
         if (!answer->ok() && !answer->notFound()) return Outcome::Failed;
     }
@@ -287,8 +286,8 @@ Outcome writeGroups(Sync& sync, const api::Object& owner, std::string_view keepe
 std::vector<Versioned> slicesOf(const Seen& seen, const Key& service, std::string_view keeper) {
     std::vector<Versioned> slices;
     for (const Versioned& slice : seen.referringTo(Kind::EndpointSlice, service)) {
-        const Text* by = slice->meta.labels.find(keeperLabel);
-        if (by && *by == keeper && !slice->meta.terminating()) slices.push_back(slice);
+        if (slice->meta.labels.value(keeperLabel) == keeper && !slice->meta.terminating())
+            slices.push_back(slice);
     }
     return slices;
 }
@@ -331,8 +330,7 @@ Outcome reconcileSlices(Sync& sync) {
     const auto zoneOf = [&](const api::Pod& pod) -> std::optional<Text> {
         const auto* node = sync.seen().get<api::Node>({}, pod.nodeName);
         if (!node && !its.publishNotReadyAddresses) return std::nullopt;
-        const Text* zone = node ? node->meta.labels.find(api::names::labelZone) : nullptr;
-        return zone ? *zone : Text();
+        return node ? node->meta.labels.value(api::names::labelZone) : Text();
     };
     State& state = sync.step().state();
     const std::vector<EndpointRow>& rows = state.endpoints.follow(

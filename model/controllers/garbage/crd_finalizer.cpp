@@ -43,8 +43,7 @@ void onChangeForDefinitions(Step& step, api::Kind kind, const api::Versioned& /*
 }
 
 Outcome reconcileDefinition(Sync& sync) {
-    const api::Versioned definition =
-        sync.seen().find(api::Kind::CustomResourceDefinition, {}, sync.key().name);
+    const api::Versioned definition = sync.find(api::Kind::CustomResourceDefinition);
     if (!awaitsCleanup(definition))
         return awaitsNames(definition) ? judgeNamesAgain(sync, definition) : Outcome::Done;
     std::vector<api::Versioned> left;
@@ -56,7 +55,7 @@ Outcome reconcileDefinition(Sync& sync) {
             return Outcome::Waiting;
     if (!failure.empty()) return Outcome::Failed;
     if (!left.empty()) {
-        if (sync.live()) sync.step().addAfter(Loop::Definition, sync.key(), instancePoll);
+        sync.requeueAfter(instancePoll);
         return Outcome::Done;
     }
     const auto release = [](api::ObjectMeta& meta, base::Json&) {

@@ -4,6 +4,7 @@
 #include "api/import_marks.h"
 #include "api/kinds/kept.h"
 #include "api/names.h"
+#include "base/strings.h"
 #include "controllers/loop/step.h"
 
 #include <algorithm>
@@ -60,20 +61,15 @@ void connect(Step& step, const api::Object& object, const OwnerReference& ref) {
     graphOf(step).connect(object.meta.uid, ref.uid);
 }
 
-bool contains(const Owners& owners, const OwnerReference& ref) {
-    return std::find(owners->begin(), owners->end(), ref) != owners->end();
-}
-
 bool names(const Owners& owners, const Text& uid) {
-    return std::any_of(owners->begin(), owners->end(),
-                       [&](const OwnerReference& ref) { return ref.uid == uid; });
+    return base::findBy(*owners, &OwnerReference::uid, uid);
 }
 
 void updateOwners(Step& step, const api::Object& object, const Owners& before) {
     const Owners& now = object.meta.owners;
     for (const OwnerReference& ref : *before) {
         // An owner that waited for this object need not any more.
-        if (ref.blockOwnerDeletion && !contains(now, ref)) addToDelete(step, ref.uid);
+        if (ref.blockOwnerDeletion && !base::isAmong(ref, *now)) addToDelete(step, ref.uid);
         if (!names(now, ref.uid)) graphOf(step).disconnect(object.meta.uid, ref.uid);
     }
     for (const OwnerReference& ref : *now)
@@ -200,28 +196,12 @@ std::optional<Outcome> classify(Sync& sync, const api::Object& object, Classifie
     return std::nullopt;
 }
 
-base::Json withoutOwners(const Text& uid, const std::vector<Text>& owners) {
-    base::Json references = base::Json::array();
-    for (const Text& owner : owners) {
-        base::Json reference;
-        reference["$patch"] = "delete";
-        reference["uid"] = owner.str();
-        references.push_back(std::move(reference));
-    }
-    base::Json metadata;
-    metadata["ownerReferences"] = std::move(references);
-    metadata["uid"] = uid.str();
-    base::Json patch;
-    patch["metadata"] = std::move(metadata);
-    return patch;
-}
-
 // Custom objects take no strategic merge patch. This one fails when the list has changed meanwhile.
 base::Json withoutOwnersByIndex(const GraphNode& node, const std::vector<Text>& owners) {
     base::Json patch = base::Json::array();
     for (std::size_t i = node.owners->size(); i-- > 0;) {
         const Text& owner = (*node.owners)[i].uid;
-        if (std::find(owners.begin(), owners.end(), owner) == owners.end()) continue;
+        if (!base::isAmong(owner, owners)) continue;
         const std::string path = "/metadata/ownerReferences/" + std::to_string(i);
         patch.push_back({{"op", "test"}, {"path", path + "/uid"}, {"value", owner.view()}});
         patch.push_back({{"op", "remove"}, {"path", path}});
@@ -240,9 +220,7 @@ RequestDraft patchNode(const Text& uid, const GraphNode& node, const std::vector
 
 Outcome removeFinalizer(Sync& sync, const GraphNode& node, std::string_view finalizer) {
     const Answer* live = sync.ask([&] { return getNode(node); });
-    if (!live) return Outcome::Waiting;
-    if (live->notFound()) return Outcome::Done;
-    if (!live->ok()) return Outcome::Failed;
+    if (!live || !live->ok()) return doneIfOkOrGone(live);
     if (!live->object->meta.hasFinalizer(finalizer)) return Outcome::Done;
     const Answer* answer = sync.ask([&] {
         base::Ref<api::Object> copy = live->object->copy();
@@ -250,20 +228,16 @@ Outcome removeFinalizer(Sync& sync, const GraphNode& node, std::string_view fina
                       [&](const Text& name) { return name == finalizer; });
         return aboutNode(updateRequest(copy, live->object.resourceVersion), node);
     });
-    if (!answer) return Outcome::Waiting;
-    return answer->ok() || answer->notFound() ? Outcome::Done : Outcome::Failed;
+    return doneIfOkOrGone(answer);
 }
 
 Outcome deleteObject(Sync& sync, const api::Object& object, const std::vector<OwnerReference>& gone,
                      api::Propagation propagation) {
     const Answer* answer = sync.ask([&] {
-        api::DeleteOptions options;
-        options.propagation = propagation;
-        options.uid = object.meta.uid;
         const auto& custom = api::objectAs<api::Kept>(object);
-        return withCustomKind(
-            deleteRequest(object.kind, object.meta.ns, object.meta.name, std::move(options)),
-            custom.apiVersion, custom.kindName);
+        return withCustomKind(deleteRequest(object.kind, object.meta.ns, object.meta.name,
+                                            {.propagation = propagation, .uid = object.meta.uid}),
+                              custom.apiVersion, custom.kindName);
     });
     if (!answer) return Outcome::Waiting;
     if (answer->ok() && !gone.empty())
@@ -301,8 +275,7 @@ Outcome unblockOwners(Sync& sync, const GraphNode& node, const api::Object& live
             patchRequest(node.kind, node.ns, node.name, api::PatchType::Json, std::move(patch)),
             node);
     });
-    if (!answer) return Outcome::Waiting;
-    return answer->ok() ? Outcome::Done : Outcome::Failed;
+    return doneIfOk(answer);
 }
 
 Outcome deleteByOwners(Sync& sync, const Text& uid, const GraphNode& node,
@@ -316,8 +289,7 @@ Outcome deleteByOwners(Sync& sync, const Text& uid, const GraphNode& node,
         for (const OwnerReference& ref : owners.waiting) drop.push_back(ref.uid);
         if (drop.empty()) return Outcome::Done;
         const Answer* answer = sync.ask([&] { return patchNode(uid, node, drop); });
-        if (!answer) return Outcome::Waiting;
-        return answer->ok() || answer->notFound() ? Outcome::Done : Outcome::Failed;
+        return doneIfOkOrGone(answer);
     }
     const std::vector<Text> dependents = graph.dependentsOf(uid);
     if (!owners.waiting.empty() && !dependents.empty()) {

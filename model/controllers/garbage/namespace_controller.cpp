@@ -1,7 +1,7 @@
 #include "controllers/garbage/namespace_controller.h"
 
+#include "base/strings.h"
 #include "controllers/garbage/collection.h"
-#include "controllers/loop/condition_of.h"
 #include "controllers/loop/step.h"
 
 #include <algorithm>
@@ -85,18 +85,14 @@ std::string listed(const std::map<std::string, int>& counts, const char* between
 void setConditions(Namespace& ns, const Remaining& left, sim::Time now) {
     const auto set = [&](std::string_view type, bool problem, std::string_view reason,
                          const std::string& message) {
-        api::setCondition(
-            ns.conditions,
-            conditionOf(type, problem ? api::ConditionStatus::True : api::ConditionStatus::False,
-                        reason, message, now));
+        api::setCondition(ns.conditions,
+                          {type, api::conditionStatus(problem), reason, message, now});
     };
     set("NamespaceDeletionDiscoveryFailure", false, "ResourcesDiscovered",
         "All resources successfully discovered");
     set("NamespaceDeletionGroupVersionParsingFailure", false, "ParsedGroupVersions",
         "All legacy kube types successfully parsed");
-    std::string failures;
-    for (const std::string& failure : left.failures)
-        failures += (failures.empty() ? "" : ", ") + failure;
+    const std::string failures = base::joined(left.failures, ", ");
     if (failures.empty())
         set("NamespaceDeletionContentFailure", false, "ContentDeleted",
             "All content successfully deleted, may be waiting on finalization");
@@ -143,10 +139,8 @@ void onChangeForNamespaces(Step& step, Kind kind, const Versioned& /*before*/,
 
 Outcome reconcileNamespace(Sync& sync) {
     const Text& name = sync.key().name;
-    const Answer* live = sync.ask([&] { return getRequest(Kind::Namespace, {}, name); });
-    if (!live) return Outcome::Waiting;
-    if (live->notFound()) return Outcome::Done;
-    if (!live->ok()) return Outcome::Failed;
+    const Answer* live = sync.get(Kind::Namespace, {}, name);
+    if (!live || !live->ok()) return doneIfOkOrGone(live);
     const Namespace& ns = live->object.as<Namespace>();
     if (!ns.meta.terminating() || ns.specFinalizers->empty()) return Outcome::Done;
 
@@ -159,15 +153,12 @@ Outcome reconcileNamespace(Sync& sync) {
     if (!ns.terminatingPhase || *copy->conditions != *ns.conditions) {
         const Answer* written =
             sync.ask([&] { return updateRequest(copy, version, api::Subresource::Status); });
-        if (!written) return Outcome::Waiting;
-        if (written->notFound()) return Outcome::Done;
-        if (!written->ok()) return Outcome::Failed;
+        if (!written || !written->ok()) return doneIfOkOrGone(written);
         version = written->object.resourceVersion;
     }
     if (!left.failures.empty()) return Outcome::Failed;
     if (!left.kinds.empty()) {
-        if (sync.live())
-            sync.step().addAfter(Loop::Namespace, sync.key(), sim::seconds(left.estimate / 2 + 1));
+        sync.requeueAfter(sim::seconds(left.estimate / 2 + 1));
         return Outcome::Done;
     }
     const Answer* finalized = sync.ask([&] {

@@ -166,7 +166,7 @@ private:
 
     base::Json ofRoute(const api::Object& route) const {
         const base::Json& written =
-            api::codec::at(api::codec::at(api::codec::valueOf(route.rest), "spec"), "parentRefs");
+            api::codec::at(api::codec::valueOf(route.rest), "spec", "parentRefs");
         base::Json parents = base::Json::array();
         for (const base::Json& reference : written) {
             gateway::ParentReference parent;

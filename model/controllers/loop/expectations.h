@@ -13,11 +13,7 @@ namespace maqueta::controllers {
 
 class Expectations {
 public:
-    // Each replaces what was expected of the key.
-    void expectCreations(const Key& key, int count, sim::Time now) { expect(key, count, {}, now); }
-    void expectDeletions(const Key& key, const std::vector<Key>& pods, sim::Time now) {
-        expect(key, 0, pods, now);
-    }
+    // Replaces what was expected of the key.
     void expect(const Key& key, int creations, const std::vector<Key>& deletions, sim::Time now);
     void creationObserved(const Key& key);
     // Counts once per pod, and only pods whose deletion was expected.

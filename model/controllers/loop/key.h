@@ -3,6 +3,7 @@
 #pragma once
 
 #include "api/meta.h"
+#include "api/object.h"
 #include "base/hash.h"
 #include "sim/persistent_map.h"
 
@@ -19,6 +20,13 @@ struct Key {
     friend auto operator<=>(const Key&, const Key&) = default;
     friend bool operator==(const Key&, const Key&) = default;
 };
+
+inline Key keyFor(const api::Object& object) {
+    return {object.meta.ns, object.meta.name};
+}
+inline Key keyFor(const api::Versioned& object) {
+    return keyFor(*object.object);
+}
 
 // A map by Key that nobody walks through. It is in order of the keys' digests, so a search reads
 // no name but the one that it finds.

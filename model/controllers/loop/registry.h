@@ -106,10 +106,10 @@ struct ControllerInfo {
     std::string_view name; // as source of events and as user agent
     // Each may be nullptr. `start`: every informer is synced. `onChange`: see api::Sink.
     // `nextTick`/`onTick`: work that comes with time.
-    void (*start)(Step&) = nullptr;
     void (*onChange)(Step&, api::Kind, const api::Versioned&, const api::Versioned&) = nullptr;
     sim::Time (*nextTick)(const State&) = nullptr;
     void (*onTick)(Step&) = nullptr;
+    void (*start)(Step&) = nullptr;
 };
 
 struct LoopInfo {

@@ -19,6 +19,8 @@ RequestDraft patchRequest(api::Kind kind, const api::Text& ns, const api::Text& 
                           api::Subresource sub = api::Subresource::None);
 RequestDraft deleteRequest(api::Kind kind, const api::Text& ns, const api::Text& name,
                            api::DeleteOptions options = {});
+// A strategic merge patch for the object with this uid.
+base::Json withoutOwners(const api::Text& uid, const std::vector<api::Text>& owners);
 // Names the kind of a request about custom objects; other requests stay as they are.
 RequestDraft withCustomKind(RequestDraft request, const api::Text& apiVersion,
                             const api::Text& kindName);

@@ -94,7 +94,7 @@ std::vector<Text> Seen::missingNodes() const {
 Versioned Seen::find(Kind kind, std::string_view ns, std::string_view name) const {
     const store::KeyValue* kv = tableOf(kind).find(api::keyOf(kind, ns, name));
     if (!kv) return {};
-    return {api::ObjectRef(static_cast<const api::Object*>(kv->value.get())), kv->modRevision};
+    return api::versionedOf(*kv);
 }
 
 Key Seen::labelKey(const Text& ns, const Text& label, const Text& value) {
@@ -182,8 +182,7 @@ void Seen::refresh(const api::Client& client) {
     changed_.reset();
     if (nodes.shares(tableOf(Kind::Node))) return;
     const auto zoneOf = [](const api::Object& node) {
-        const Text* zone = node.meta.labels.find(api::names::labelZone);
-        return zone ? *zone : Text();
+        return node.meta.labels.value(api::names::labelZone);
     };
     api::forEachChanged(nodes, tableOf(Kind::Node), Kind::Node,
                         [&](const api::Object* was, const api::Object* is) {

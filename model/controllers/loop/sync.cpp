@@ -1,5 +1,6 @@
 #include "controllers/loop/sync.h"
 
+#include "api/codec/parts.h"
 #include "controllers/loop/step.h"
 
 namespace maqueta::controllers {
@@ -7,12 +8,18 @@ namespace maqueta::controllers {
 bool Answer::namespaceTerminating() const {
     if (code != 403) return false;
     if (!failure.details) return failure.message.view().ends_with("because it is being terminated");
-    const base::Json& details = failure.details->value;
-    const auto causes = details.find("causes");
-    if (causes == details.end() || !causes->is_array()) return false;
-    for (const base::Json& cause : *causes)
-        if (cause.is_object() && cause.value("reason", "") == "NamespaceTerminating") return true;
+    for (const base::Json& cause : api::codec::at(failure.details->value, "causes"))
+        if (api::codec::textAt(cause, "reason") == "NamespaceTerminating") return true;
     return false;
+}
+
+Outcome doneIfOk(const Answer* answer) {
+    if (!answer) return Outcome::Waiting;
+    return answer->ok() ? Outcome::Done : Outcome::Failed;
+}
+
+Outcome doneIfOkOrGone(const Answer* answer) {
+    return answer && answer->notFound() ? Outcome::Done : doneIfOk(answer);
 }
 
 Sync::Sync(Step& step, Task& task, std::uint32_t number)
@@ -20,6 +27,15 @@ Sync::Sync(Step& step, Task& task, std::uint32_t number)
 
 std::string_view Sync::component() const {
     return info(info(task_.loop).component).name;
+}
+
+const Answer* Sync::get(api::Kind kind, const Text& ns, const Text& name) {
+    return ask([&] { return getRequest(kind, ns, name); });
+}
+
+const Answer* Sync::remove(api::Kind kind, const Text& ns, const Text& name,
+                           const api::DeleteOptions& options) {
+    return ask([&] { return deleteRequest(kind, ns, name, options); });
 }
 
 void Sync::send(std::vector<base::Ref<api::Request>> requests) {
@@ -47,6 +63,10 @@ void Sync::event(const api::Object& about, std::string_view type, std::string_vi
                  std::string_view message, std::string_view source) {
     if (live())
         step_.event(info(task_.loop).component, referenceTo(about), type, reason, message, source);
+}
+
+void Sync::requeueAfter(sim::Duration delay) {
+    if (live()) step_.addAfter(task_.loop, key(), delay);
 }
 
 void Sync::note(Note note) {

@@ -6,8 +6,8 @@
 // the earlier answers back as they were, until it comes to the next question. So the state of a
 // reconcile under way is plain data: the picture, and the answers so far.
 //
-// Whatever it does besides asking (events, notes, queues) must happen once: event() and note() see
-// to it themselves, other effects ask live() first.
+// Whatever it does besides asking (events, notes, queues) must happen once: event(), note() and
+// requeueAfter() see to it themselves, other effects ask live() first.
 #pragma once
 
 #include "controllers/loop/registry.h"
@@ -44,6 +44,11 @@ struct Answer {
     bool namespaceTerminating() const;
 };
 
+// The outcome of a reconcile that ends with this answer: Waiting without one, Failed after an
+// error.
+Outcome doneIfOk(const Answer* answer);
+Outcome doneIfOkOrGone(const Answer* answer);
+
 // A reconcile under way, between two steps.
 struct Task {
     Loop loop = Loop::Count;
@@ -61,6 +66,8 @@ public:
 
     const Key& key() const { return task_.key; }
     const Seen& seen() const { return task_.seen; }
+    // The object that the key names, or an empty Versioned.
+    api::Versioned find(api::Kind kind) const { return seen().find(kind, key().ns, key().name); }
     // When the reconcile began, or the last answer that it has used came.
     sim::Time now() const { return now_; }
     // False while it only goes again through what it did in an earlier run.
@@ -78,6 +85,9 @@ public:
         const auto answers = askAll(1, [&](std::size_t) { return make(); });
         return answers ? answers->data() : nullptr;
     }
+    const Answer* get(api::Kind kind, const Text& ns, const Text& name);
+    const Answer* remove(api::Kind kind, const Text& ns, const Text& name,
+                         const api::DeleteOptions& options = {});
     // Asks `count` things at once, and waits for all of their answers.
     template <class F>
     std::optional<std::span<const Answer>> askAll(std::size_t count, F&& make) {
@@ -95,6 +105,7 @@ public:
     void event(const api::Object& about, std::string_view type, std::string_view reason,
                std::string_view message, std::string_view source = {});
     void note(Note note);
+    void requeueAfter(sim::Duration delay);
 
 private:
     bool answered(std::size_t count) const { return cursor_ + count <= task_.answers.size(); }

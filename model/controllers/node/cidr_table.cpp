@@ -1,8 +1,7 @@
 #include "controllers/node/cidr_table.h"
 
 #include "controllers/loop/step.h"
-
-#include <cstdio>
+#include "network/ip_range.h"
 
 namespace maqueta::controllers {
 namespace {
@@ -11,23 +10,8 @@ using api::Kind;
 using api::Node;
 using api::Versioned;
 
-std::optional<std::pair<std::uint32_t, int>> parseCidr(std::string_view cidr) {
-    unsigned a = 0, b = 0, c = 0, d = 0;
-    int mask = 0, used = 0;
-    const std::string copy(cidr);
-    if (std::sscanf(copy.c_str(), "%3u.%3u.%3u.%3u/%2d%n", &a, &b, &c, &d, &mask, &used) != 5)
-        return std::nullopt;
-    if (static_cast<std::size_t>(used) != copy.size() || (a | b | c | d) > 255 || mask < 1 ||
-        mask > 32)
-        return std::nullopt;
-    return std::pair{(a << 24) | (b << 16) | (c << 8) | d, mask};
-}
-
 std::string cidrText(std::uint32_t address, int mask) {
-    char buffer[40];
-    std::snprintf(buffer, sizeof buffer, "%u.%u.%u.%u/%d", address >> 24, (address >> 16) & 255,
-                  (address >> 8) & 255, address & 255, mask);
-    return buffer;
+    return network::Ip{address}.text() + "/" + std::to_string(mask);
 }
 
 std::uint32_t networkOf(std::uint32_t address, int mask) {
@@ -37,22 +21,22 @@ std::uint32_t networkOf(std::uint32_t address, int mask) {
 } // namespace
 
 std::string withMask(std::string_view cidr, int mask) {
-    const auto parsed = parseCidr(cidr);
+    const auto parsed = network::readIpRange(cidr);
     if (!parsed || mask < 1 || mask > 32) return {};
-    return cidrText(networkOf(parsed->first, mask), mask);
+    return cidrText(networkOf(parsed->first.value, mask), mask);
 }
 
 int maskOf(std::string_view cidr) {
-    const auto parsed = parseCidr(cidr);
-    return parsed ? parsed->second : 0;
+    const auto parsed = network::readIpRange(cidr);
+    return parsed ? parsed->bits : 0;
 }
 
 CidrTable::CidrTable(std::string_view cluster, int nodeMaskSize, bool grows)
     : mask_(nodeMaskSize), grows_(grows) {
-    const auto parsed = parseCidr(cluster);
-    if (!parsed || parsed->second > mask_ || mask_ - parsed->second > 24) return;
-    first_ = parsed->first >> (32 - mask_);
-    count_ = std::uint32_t{1} << (mask_ - parsed->second);
+    const auto parsed = network::readIpRange(cluster);
+    if (!parsed || parsed->bits < 1 || parsed->bits > mask_ || mask_ - parsed->bits > 24) return;
+    first_ = parsed->first.value >> (32 - mask_);
+    count_ = std::uint32_t{1} << (mask_ - parsed->bits);
     next_ = first_;
 }
 
@@ -90,9 +74,9 @@ std::optional<std::string> CidrTable::allocate(const Text& node) {
 }
 
 void CidrTable::occupy(const Text& node, std::string_view cidr) {
-    const auto parsed = parseCidr(cidr);
-    if (!parsed || parsed->second != mask_ || byNode_.contains(node)) return;
-    const std::uint32_t number = parsed->first >> (32 - mask_);
+    const auto parsed = network::readIpRange(cidr);
+    if (!parsed || parsed->bits != mask_ || byNode_.contains(node)) return;
+    const std::uint32_t number = parsed->first.value >> (32 - mask_);
     // A controller manager that was started anew finds what an earlier one had grown to.
     while (!holds(number))
         if (!mayHold(number) || !grow()) return;
@@ -128,16 +112,11 @@ Outcome reconcileNodeIpam(Sync& sync) {
         return Outcome::Failed;
     }
     const Answer* answer = sync.ask([&] {
-        base::Json spec;
-        spec["podCIDR"] = *cidr;
-        spec["podCIDRs"] = base::Json::array({*cidr});
-        base::Json patch;
-        patch["spec"] = std::move(spec);
+        const base::Json spec{{"podCIDR", *cidr}, {"podCIDRs", base::Json::array({*cidr})}};
         return patchRequest(Kind::Node, {}, node->meta.name, api::PatchType::StrategicMerge,
-                            std::move(patch));
+                            {{"spec", spec}});
     });
-    if (!answer) return Outcome::Waiting;
-    if (!answer->ok()) return answer->notFound() ? Outcome::Done : Outcome::Failed;
+    if (!answer || !answer->ok()) return doneIfOkOrGone(answer);
     sync.note(NodeCidrAssigned{node->meta.name, *cidr});
     return Outcome::Done;
 }

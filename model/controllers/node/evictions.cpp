@@ -1,7 +1,6 @@
 #include "controllers/node/evictions.h"
 
 #include "api/selectors/matching.h"
-#include "controllers/loop/condition_of.h"
 #include "controllers/loop/step.h"
 #include "controllers/node/taints.h"
 
@@ -73,7 +72,7 @@ Stay stayOf(const Pod& pod, const std::vector<api::Taint>& taints) {
 }
 
 void process(Step& step, const Pod& pod, const std::vector<api::Taint>& taints) {
-    const Key key{pod.meta.ns, pod.meta.name};
+    const Key key = keyFor(pod);
     const Text& node = pod.nodeName;
     const sim::Time now = step.now();
     if (taints.empty()) return cancel(step, key, node);
@@ -108,7 +107,7 @@ void onNode(Step& step, const Text& name, const Node* node) {
 void onPod(Step& step, const Versioned& before, const Versioned& now) {
     const Evictions& evictions = step.state().evictions;
     if (evictions.tainted.empty() && evictions.planned.empty()) return;
-    if (!now) return cancel(step, {before->meta.ns, before->meta.name}, before.as<Pod>().nodeName);
+    if (!now) return cancel(step, keyFor(before), before.as<Pod>().nodeName);
     const Pod& pod = now.as<Pod>();
     if (before) {
         const Pod& was = before.as<Pod>();
@@ -153,7 +152,7 @@ Outcome reconcileTaintEviction(Sync& sync) {
         sync.step().event(Component::TaintEviction, podReference(key), "Normal",
                           "TaintManagerEviction", "Marking for deletion Pod " + nameFor(key));
     }
-    const Answer* live = sync.ask([&] { return getRequest(Kind::Pod, key.ns, key.name); });
+    const Answer* live = sync.get(Kind::Pod, key.ns, key.name);
     if (!live) return Outcome::Waiting;
     const auto happened = [&] {
         Evictions& evictions = sync.step().state().evictions;
@@ -165,17 +164,16 @@ Outcome reconcileTaintEviction(Sync& sync) {
     if (!live->ok()) return Outcome::Failed;
     base::Ref<Pod> pod = api::mutableCopy(live->object.as<Pod>());
     const Text node = pod->nodeName;
-    if (api::setCondition(
-            pod->status.conditions,
-            conditionOf("DisruptionTarget", api::ConditionStatus::True, "DeletionByTaintManager",
-                        "Taint manager: deleting due to NoExecute taint", sync.now()))) {
+    if (api::setCondition(pod->status.conditions,
+                          {"DisruptionTarget", api::ConditionStatus::True, "DeletionByTaintManager",
+                           "Taint manager: deleting due to NoExecute taint", sync.now()})) {
         const Answer* marked = sync.ask([&] {
             return updateRequest(pod, live->object.resourceVersion, api::Subresource::Status);
         });
         if (!marked) return Outcome::Waiting;
         if (!marked->ok() && !marked->notFound()) return Outcome::Failed;
     }
-    const Answer* gone = sync.ask([&] { return deleteRequest(Kind::Pod, key.ns, key.name); });
+    const Answer* gone = sync.remove(Kind::Pod, key.ns, key.name);
     if (!gone) return Outcome::Waiting;
     if (!gone->ok() && !gone->notFound()) return Outcome::Failed;
     if (gone->ok()) sync.note(PodEvicted{key.ns, key.name, node});

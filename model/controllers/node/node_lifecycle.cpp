@@ -352,8 +352,7 @@ void onChangeForNodeLifecycle(Step& step, Kind kind, const Versioned& before,
     const api::Pod& pod = now.as<api::Pod>();
     if (pod.nodeName.empty() || (before && before.as<api::Pod>().nodeName == pod.nodeName)) return;
     const Node* node = step.seen().get<Node>({}, pod.nodeName);
-    if (node && readyStatus(*node) != ConditionStatus::True)
-        step.add(Loop::NodePods, {pod.meta.ns, pod.meta.name});
+    if (node && readyStatus(*node) != ConditionStatus::True) step.add(Loop::NodePods, keyFor(pod));
 }
 
 sim::Time nextNodeLifecycleTick(const State& state) {
@@ -424,7 +423,7 @@ Outcome reconcileNodeHealth(Sync& sync) {
 }
 
 Outcome reconcileNodePod(Sync& sync) {
-    const Versioned pod = sync.seen().find(Kind::Pod, sync.key().ns, sync.key().name);
+    const Versioned pod = sync.find(Kind::Pod);
     if (!pod || !pod.as<api::Pod>().ready()) return Outcome::Done;
     const Node* node = sync.seen().get<Node>({}, pod.as<api::Pod>().nodeName);
     if (!node || readyStatus(*node) == ConditionStatus::True) return Outcome::Done;

@@ -1,7 +1,7 @@
 #include "controllers/node/pod_gc.h"
 
 #include "api/names.h"
-#include "controllers/loop/condition_of.h"
+#include "base/strings.h"
 #include "controllers/loop/step.h"
 
 #include <algorithm>
@@ -13,10 +13,6 @@ using api::Kind;
 using api::Node;
 using api::Pod;
 using api::Versioned;
-
-Key podKey(const api::Object& pod) {
-    return {pod.meta.ns, pod.meta.name};
-}
 
 bool isUnboundTerminating(const Pod& pod) {
     return pod.nodeName.empty() && pod.meta.terminating();
@@ -63,7 +59,7 @@ void collectOutOfService(Step& step) {
         const auto& node = each.as<Node>();
         if (!isOutOfService(node)) return;
         step.seen().forEachPodOn(node.meta.name, [&](const Versioned& pod) {
-            if (pod->meta.terminating()) step.add(Loop::PodGc, podKey(*pod.object));
+            if (pod->meta.terminating()) step.add(Loop::PodGc, keyFor(pod));
         });
     });
 }
@@ -76,20 +72,13 @@ Outcome collect(Sync& sync, const Versioned& found, bool nodeGone, std::string_v
             copy->status.phase = api::PodPhase::Failed;
             if (nodeGone)
                 api::setCondition(copy->status.conditions,
-                                  conditionOf("DisruptionTarget", api::ConditionStatus::True,
-                                              "DeletionByPodGC", "PodGC: node no longer exists",
-                                              sync.now()));
+                                  {"DisruptionTarget", api::ConditionStatus::True,
+                                   "DeletionByPodGC", "PodGC: node no longer exists", sync.now()});
             return updateRequest(copy, found.resourceVersion, api::Subresource::Status);
         });
-        if (!marked) return Outcome::Waiting;
-        if (marked->notFound()) return Outcome::Done;
-        if (!marked->ok()) return Outcome::Failed;
+        if (!marked || !marked->ok()) return doneIfOkOrGone(marked);
     }
-    const Answer* gone = sync.ask([&] {
-        api::DeleteOptions options;
-        options.graceSeconds = 0;
-        return deleteRequest(Kind::Pod, pod.meta.ns, pod.meta.name, std::move(options));
-    });
+    const Answer* gone = sync.remove(Kind::Pod, pod.meta.ns, pod.meta.name, {.graceSeconds = 0});
     if (!gone) return Outcome::Waiting;
     if (!gone->ok() && !gone->notFound()) return Outcome::Failed;
     if (gone->ok())
@@ -99,22 +88,19 @@ Outcome collect(Sync& sync, const Versioned& found, bool nodeGone, std::string_v
 
 Outcome confirmNodeGone(Sync& sync) {
     const Text& name = sync.key().name;
-    const Answer* answer = sync.ask([&] { return getRequest(Kind::Node, {}, name); });
+    const Answer* answer = sync.get(Kind::Node, {}, name);
     if (!answer) return Outcome::Waiting;
     if (!answer->notFound()) return Outcome::Done;
     if (sync.live())
         sync.seen().forEachPodOn(
-            name, [&](const Versioned& v) { sync.step().add(Loop::PodGc, podKey(*v.object)); });
+            name, [&](const Versioned& v) { sync.step().add(Loop::PodGc, keyFor(v)); });
     return Outcome::Done;
 }
 
 } // namespace
 
 bool isOutOfService(const Node& node) {
-    return std::any_of(node.taints->begin(), node.taints->end(),
-                       [](const api::Taint& taint) {
-                           return taint.key == api::names::taintOutOfService;
-                       }) &&
+    return base::findBy(*node.taints, &api::Taint::key, api::names::taintOutOfService) &&
            !node.ready();
 }
 
@@ -127,7 +113,7 @@ void onChangeForPodGc(Step& step, Kind kind, const Versioned& before, const Vers
     PodGc& gc = step.state().podGc;
     const auto keep = [&](sim::PersistentMap<Key, Nothing>& set, bool was, bool is) {
         if (was == is) return;
-        const Key key = podKey(now ? *now.object : *before.object);
+        const Key key = keyFor(now ? now : before);
         if (is)
             set.set(key, {});
         else
@@ -153,7 +139,7 @@ void tickPodGc(Step& step) {
 
 Outcome reconcilePodGc(Sync& sync) {
     if (sync.key().ns.empty()) return confirmNodeGone(sync);
-    const Versioned found = sync.seen().find(Kind::Pod, sync.key().ns, sync.key().name);
+    const Versioned found = sync.find(Kind::Pod);
     if (!found) return Outcome::Done;
     const Pod& pod = found.as<Pod>();
     const Node* node = sync.seen().get<Node>({}, pod.nodeName);

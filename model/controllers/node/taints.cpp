@@ -1,6 +1,7 @@
 #include "controllers/node/taints.h"
 
 #include "api/names.h"
+#include "base/strings.h"
 #include "controllers/loop/step.h"
 
 #include <algorithm>
@@ -27,12 +28,7 @@ constexpr std::array<ConditionTaint, 6> conditionTaints{{
 
 bool isManaged(std::string_view key) {
     return key == api::names::taintUnschedulable ||
-           std::any_of(conditionTaints.begin(), conditionTaints.end(),
-                       [&](const ConditionTaint& t) { return t.taint == key; });
-}
-
-bool contains(const std::vector<std::string_view>& keys, std::string_view key) {
-    return std::find(keys.begin(), keys.end(), key) != keys.end();
+           base::findBy(conditionTaints, &ConditionTaint::taint, key);
 }
 
 } // namespace
@@ -58,7 +54,7 @@ TaintChange noScheduleChange(const api::Node& node) {
     for (const std::string_view key : wanted)
         if (!hasTaint(node, key, noSchedule)) change.add.push_back(key);
     for (const api::Taint& taint : *node.taints)
-        if (taint.effect == noSchedule && isManaged(taint.key) && !contains(wanted, taint.key))
+        if (taint.effect == noSchedule && isManaged(taint.key) && !base::isAmong(taint.key, wanted))
             change.remove.push_back(taint.key.view());
     return change;
 }
@@ -71,14 +67,13 @@ Outcome writeTaints(Sync& sync, const api::Versioned& node, const TaintChange& c
         base::Ref<api::Node> copy = api::mutableCopy(before);
         std::vector<api::Taint>& taints = copy->taints.write();
         std::erase_if(taints, [&](const api::Taint& t) {
-            return t.effect == effect && contains(change.remove, t.key);
+            return t.effect == effect && base::isAmong(t.key, change.remove);
         });
         for (const std::string_view key : change.add)
             taints.push_back({.key = key, .value = {}, .effect = effect, .timeAdded = sync.now()});
         return updateRequest(copy, node.resourceVersion);
     });
-    if (!answer) return Outcome::Waiting;
-    if (!answer->ok()) return answer->notFound() ? Outcome::Done : Outcome::Failed;
+    if (!answer || !answer->ok()) return doneIfOkOrGone(answer);
     for (const std::string_view key : change.add)
         sync.note(NodeTainted{before.meta.name, key, effect, false});
     for (const std::string_view key : change.remove)

@@ -5,7 +5,6 @@
 #include "api/kinds/workloads/apps.h"
 #include "base/hash.h"
 #include "controllers/autoscaling/scale_client.h"
-#include "controllers/loop/condition_of.h"
 #include "controllers/loop/step.h"
 
 #include <algorithm>
@@ -149,8 +148,7 @@ Outcome writeStatus(Sync& sync, const Versioned& versioned, Budget::Status statu
         copy->status = std::move(status);
         return updateRequest(copy, versioned.resourceVersion, api::Subresource::Status);
     });
-    if (!answer) return Outcome::Waiting;
-    return answer->ok() ? Outcome::Done : Outcome::Failed;
+    return doneIfOk(answer);
 }
 
 // Allows nothing. The generation stays unobserved, and only the next change brings another try.
@@ -180,10 +178,8 @@ std::uint64_t selectorBitsOfBudget(const api::Object& budget) {
 }
 
 void onChangeForDisruption(Step& step, Kind kind, const Versioned& before, const Versioned& now) {
-    if (kind == Kind::PodDisruptionBudget && now)
-        return step.add(Loop::Disruption, {now->meta.ns, now->meta.name});
-    if (kind == Kind::PodDisruptionBudget)
-        return step.state().budgetPods.forget({before->meta.ns, before->meta.name});
+    if (kind == Kind::PodDisruptionBudget && now) return step.add(Loop::Disruption, keyFor(now));
+    if (kind == Kind::PodDisruptionBudget) return step.state().budgetPods.forget(keyFor(before));
     if (kind != Kind::Pod) return;
     const api::Object& pod = now ? *now.object : *before.object;
     // As in Kubernetes, the budget that a pod has left by a change of labels is not looked at.
@@ -203,11 +199,11 @@ void onChangeForDisruption(Step& step, Kind kind, const Versioned& before, const
                        "\" matches multiple PodDisruptionBudgets.  Chose \"" + budgets.front() +
                        "\" arbitrarily.");
     if (now && staleAt(now.as<Pod>()) != sim::Time::never())
-        step.add(Loop::StaleDisruption, {pod.meta.ns, pod.meta.name});
+        step.add(Loop::StaleDisruption, keyFor(pod));
 }
 
 Outcome reconcileStaleDisruption(Sync& sync) {
-    const Versioned found = sync.seen().find(Kind::Pod, sync.key().ns, sync.key().name);
+    const Versioned found = sync.find(Kind::Pod);
     const sim::Time stale = found ? staleAt(found.as<Pod>()) : sim::Time::never();
     if (stale > sync.now()) {
         if (stale != sim::Time::never())
@@ -216,18 +212,15 @@ Outcome reconcileStaleDisruption(Sync& sync) {
     }
     const Answer* answer = sync.ask([&] {
         const base::Ref<Pod> copy = api::mutableCopy(found.as<Pod>());
-        api::setCondition(
-            copy->status.conditions,
-            conditionOf("DisruptionTarget", api::ConditionStatus::False, {}, {}, sync.now()));
+        api::setCondition(copy->status.conditions,
+                          {"DisruptionTarget", api::ConditionStatus::False, {}, {}, sync.now()});
         return updateRequest(copy, found.resourceVersion, api::Subresource::Status);
     });
-    if (!answer) return Outcome::Waiting;
-    return answer->ok() ? Outcome::Done : Outcome::Failed;
+    return doneIfOk(answer);
 }
 
 Outcome reconcileDisruption(Sync& sync) {
-    const Versioned found =
-        sync.seen().find(Kind::PodDisruptionBudget, sync.key().ns, sync.key().name);
+    const Versioned found = sync.find(Kind::PodDisruptionBudget);
     if (!found) return Outcome::Done;
     const auto& budget = found.as<Budget>();
     const std::vector<BudgetRow>& pods = podsOf(sync, budget);
@@ -266,8 +259,8 @@ Outcome reconcileDisruption(Sync& sync) {
     for (const auto& [name, since] : status.disruptedPods)
         next = std::min(next, since + deletionTimeout);
     const Outcome outcome = writeStatus(sync, found, std::move(status));
-    if (outcome == Outcome::Done && next != sim::Time::never() && sync.live())
-        sync.step().addAfter(Loop::Disruption, sync.key(), next - sync.now());
+    if (outcome == Outcome::Done && next != sim::Time::never())
+        sync.requeueAfter(next - sync.now());
     return outcome;
 }
 

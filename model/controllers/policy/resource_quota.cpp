@@ -85,21 +85,21 @@ void onChangeForQuotas(Step& step, Kind kind, const Versioned& before, const Ver
     if (kind == Kind::ResourceQuota && now &&
         (!before ||
          api::readResourceQuota(*before.object).hard != api::readResourceQuota(object).hard))
-        step.add(Loop::ResourceQuota, {object.meta.ns, object.meta.name});
+        step.add(Loop::ResourceQuota, keyFor(object));
     if (object.meta.ns.empty() || !mayFree(kind, before, now, step.now())) return;
     step.seen().forEach(Kind::ResourceQuota, object.meta.ns, [&](const Versioned& quota) {
         const ResourceList limits = api::readResourceQuota(*quota.object).enforced;
         if (std::any_of(limits.begin(), limits.end(), [&](const auto& limit) {
                 return admission::countsFor(object, limit.first);
             }))
-            step.add(Loop::ResourceQuota, {quota->meta.ns, quota->meta.name});
+            step.add(Loop::ResourceQuota, keyFor(quota));
     });
 }
 
 Outcome reconcileQuota(Sync& sync) {
-    const Versioned stored = sync.seen().find(Kind::ResourceQuota, sync.key().ns, sync.key().name);
+    const Versioned stored = sync.find(Kind::ResourceQuota);
     if (!stored) return Outcome::Done;
-    if (sync.live()) sync.step().addAfter(Loop::ResourceQuota, sync.key(), quotaSyncPeriod);
+    sync.requeueAfter(quotaSyncPeriod);
     const api::ResourceQuota quota = api::readResourceQuota(*stored.object);
     // A name that nothing counts keeps the amount that it had, and usually has none.
     ResourceList used;
@@ -115,8 +115,7 @@ Outcome reconcileQuota(Sync& sync) {
         return updateRequest(api::withQuotaStatus(stored.object, quota.hard, used),
                              stored.resourceVersion, api::Subresource::Status);
     });
-    if (!answer) return Outcome::Waiting;
-    return answer->ok() || answer->notFound() ? Outcome::Done : Outcome::Failed;
+    return doneIfOkOrGone(answer);
 }
 
 } // namespace maqueta::controllers

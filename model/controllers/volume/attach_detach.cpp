@@ -131,7 +131,7 @@ void onChangeForAttachments(Step& step, Kind kind, const Versioned& before, cons
         for (const Text& claim : api::claimsOf(pod))
             step.add(Loop::Attaching, {pod.meta.ns, claim});
     } else if (kind == Kind::PersistentVolumeClaim) {
-        step.add(Loop::Attaching, {object->meta.ns, object->meta.name});
+        step.add(Loop::Attaching, keyFor(object));
     } else if (kind == Kind::PersistentVolume) {
         lookAtClaimOf(object->meta.name);
     } else if (kind == Kind::VolumeAttachment) {
@@ -215,10 +215,7 @@ Outcome reconcileAttachment(Sync& sync) {
         sync.step().addAfter(Loop::Attachment, sync.key(), unmountCheck);
         return Outcome::Done;
     }
-    const Answer* answer =
-        sync.ask([&] { return deleteRequest(Kind::VolumeAttachment, {}, name); });
-    if (!answer) return Outcome::Waiting;
-    return answer->ok() || answer->notFound() ? Outcome::Done : Outcome::Failed;
+    return doneIfOkOrGone(sync.remove(Kind::VolumeAttachment, {}, name));
 }
 
 } // namespace maqueta::controllers

@@ -129,13 +129,12 @@ void onChangeForExpansion(Step& step, Kind kind, const Versioned& before, const 
     if (!now) return;
     const auto resize = [&](const Versioned& claim) {
         const bool wants = claim && wantsMore(api::readClaim(*claim.object));
-        if (wants && step.state().options.storageDrivers)
-            step.add(Loop::Resizing, {claim->meta.ns, claim->meta.name});
+        if (wants && step.state().options.storageDrivers) step.add(Loop::Resizing, keyFor(claim));
         return wants;
     };
     if (kind == Kind::PersistentVolumeClaim && resize(now) &&
         (!before || api::readClaim(*now.object).request > api::readClaim(*before.object).request))
-        step.add(Loop::Expanding, {now->meta.ns, now->meta.name});
+        step.add(Loop::Expanding, keyFor(now));
     if (kind == Kind::CSIDriver) step.seen().forEach(Kind::PersistentVolumeClaim, {}, resize);
     if (kind == Kind::Pod && now.as<api::Pod>().status.phase == api::PodPhase::Running)
         for (const Text& claim : api::claimsOf(now.as<api::Pod>()))
@@ -157,8 +156,7 @@ Outcome reconcileExpanding(Sync& sync) {
         return patchRequest(Kind::PersistentVolumeClaim, sync.key().ns, sync.key().name,
                             api::PatchType::Merge, {{"metadata", {{"annotations", annotations}}}});
     });
-    if (!answer) return Outcome::Waiting;
-    return answer->ok() ? Outcome::Done : Outcome::Failed;
+    return doneIfOk(answer);
 }
 
 Outcome reconcileResizing(Sync& sync) {

@@ -37,15 +37,6 @@ Written setClaimPhase(Sync& sync, const Versioned& object, std::string_view phas
     });
 }
 
-Json referenceTo(const Versioned& claim) {
-    return {{"kind", "PersistentVolumeClaim"},
-            {"apiVersion", "v1"},
-            {"namespace", claim->meta.ns.view()},
-            {"name", claim->meta.name.view()},
-            {"uid", claim->meta.uid.view()},
-            {"resourceVersion", std::to_string(claim.resourceVersion)}};
-}
-
 // The four writes that join the two; what is written already is left alone.
 Outcome bind(Sync& sync, const Versioned& volumeObject, const Versioned& claimObject) {
     const PersistentVolume volume = api::readVolume(*volumeObject.object);
@@ -54,7 +45,7 @@ Outcome bind(Sync& sync, const Versioned& volumeObject, const Versioned& claimOb
     Written written = writeKept(sync, volumeObject, api::Subresource::None,
                                 [&](api::ObjectMeta& meta, Json& content) {
                                     if (byController || volume.claimRef->uid.empty())
-                                        content["spec"]["claimRef"] = referenceTo(claimObject);
+                                        content["spec"]["claimRef"] = api::claimRefTo(claimObject);
                                     if (byController)
                                         meta.annotations.set(api::names::boundByController, "yes");
                                 });
@@ -255,7 +246,7 @@ void markForResync(VolumeResync& resync, const api::Object& object) {
             resync.claims.set({claim->ns, claim->name}, {});
         return;
     }
-    resync.claims.set({object.meta.ns, object.meta.name}, {});
+    resync.claims.set(keyFor(object), {});
     if (const Text volume = api::readClaim(object).volumeName; !volume.empty())
         resync.volumes.set({{}, volume}, {});
 }
@@ -306,7 +297,7 @@ void onChangeForVolumes(Step& step, Kind kind, const Versioned& before, const Ve
         if (!now && claim) step.add(Loop::Claims, {claim->ns, claim->name});
         return;
     }
-    if (now) step.add(Loop::Claims, {object.meta.ns, object.meta.name});
+    if (now) step.add(Loop::Claims, keyFor(object));
     // What a claim that has gone was bound to is released.
     const Text volume = api::readClaim(object).volumeName;
     if (!now && !volume.empty()) step.add(Loop::Volumes, {{}, volume});
@@ -324,8 +315,7 @@ void tickVolumes(Step& step) {
 }
 
 Outcome reconcileClaim(Sync& sync) {
-    const Versioned object =
-        sync.seen().find(Kind::PersistentVolumeClaim, sync.key().ns, sync.key().name);
+    const Versioned object = sync.find(Kind::PersistentVolumeClaim);
     if (!object) return Outcome::Done;
     const PersistentVolumeClaim claim = api::readClaim(*object.object);
     if (claim.bindCompleted) return syncBoundClaim(sync, object, claim);
@@ -334,7 +324,7 @@ Outcome reconcileClaim(Sync& sync) {
 }
 
 Outcome reconcileVolume(Sync& sync) {
-    const Versioned found = sync.seen().find(Kind::PersistentVolume, {}, sync.key().name);
+    const Versioned found = sync.find(Kind::PersistentVolume);
     if (!found) return Outcome::Done;
     const auto [outcome, object] = markDeleter(sync, found);
     if (outcome != Outcome::Done) return outcome;
@@ -346,8 +336,7 @@ Outcome reconcileVolume(Sync& sync) {
     const auto isNamed = [&] { return claim && claim->meta.uid == named.uid; };
     // Data are at stake, so the server is asked whether the informer is only late.
     if (!isNamed() && volume.phase != "Released" && volume.phase != "Failed") {
-        const Answer* answer =
-            sync.ask([&] { return getRequest(Kind::PersistentVolumeClaim, named.ns, named.name); });
+        const Answer* answer = sync.get(Kind::PersistentVolumeClaim, named.ns, named.name);
         if (!answer) return Outcome::Waiting;
         if (!answer->ok() && !answer->notFound()) return Outcome::Failed;
         claim = answer->object;

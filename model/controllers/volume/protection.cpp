@@ -21,8 +21,7 @@ bool isShutDown(const api::Pod& pod) {
 // A pod that has ended uses it until the pod is deleted.
 bool usesClaim(const api::Pod& pod, const api::Object& claim) {
     if (pod.nodeName.empty()) return false;
-    const api::OwnerReference* owner = claim.meta.controller();
-    const bool holdsItsOwn = owner && owner->uid == pod.meta.uid && !isShutDown(pod);
+    const bool holdsItsOwn = claim.meta.isControlledBy(pod.meta) && !isShutDown(pod);
     const auto& volumes = api::readRest(*pod.spec).volumes;
     return std::any_of(volumes.begin(), volumes.end(), [&](const api::Volume& volume) {
         return volume.claimIn(pod) == claim.meta.name && (!volume.ephemeral || holdsItsOwn);
@@ -31,7 +30,7 @@ bool usesClaim(const api::Pod& pod, const api::Object& claim) {
 
 bool isUsed(const Seen& seen, const api::Object& object) {
     if (object.kind == Kind::PersistentVolume) return api::readVolume(object).phase == "Bound";
-    const auto pods = seen.referringTo(Kind::Pod, {object.meta.ns, object.meta.name});
+    const auto pods = seen.referringTo(Kind::Pod, keyFor(object));
     return std::any_of(pods.begin(), pods.end(),
                        [&](const Versioned& pod) { return usesClaim(pod.as<api::Pod>(), object); });
 }
@@ -51,7 +50,7 @@ bool needsChange(const api::Object& object) {
 void onChangeForProtection(Step& step, Kind kind, const Versioned& before, const Versioned& now) {
     if ((kind == Kind::PersistentVolume || kind == Kind::PersistentVolumeClaim) && now &&
         needsChange(*now.object))
-        step.add(Loop::Protection, {now->meta.ns, now->meta.name});
+        step.add(Loop::Protection, keyFor(now));
     if (kind != Kind::Pod || !before) return;
     const auto& was = before.as<api::Pod>();
     if (now && now->meta.uid == was.meta.uid && !isShutDown(now.as<api::Pod>())) return;

@@ -61,13 +61,7 @@ Json volumeFor(const Versioned& object, const api::PersistentVolumeClaim& claim,
           {"persistentVolumeReclaimPolicy",
            its.reclaimPolicy.empty() ? "Delete" : its.reclaimPolicy.str()},
           {"storageClassName", claim.className.view()},
-          {"claimRef",
-           {{"apiVersion", "v1"},
-            {"kind", "PersistentVolumeClaim"},
-            {"namespace", claim.ns.view()},
-            {"name", claim.name.view()},
-            {"uid", claim.uid.view()},
-            {"resourceVersion", std::to_string(object.resourceVersion)}}}}}};
+          {"claimRef", api::claimRefTo(object)}}}};
     Json& made = volume["spec"];
     if (const api::KnownDriver* known = api::knownDriver(driver);
         known && known->makes == Makes::Folder) {
@@ -101,17 +95,15 @@ void onChangeForProvisioner(Step& step, Kind kind, const Versioned&, const Versi
     if (!now || !step.state().options.storageDrivers) return;
     if (kind == Kind::CSIDriver || kind == Kind::StorageClass)
         step.seen().forEach(Kind::PersistentVolumeClaim, {}, [&](const Versioned& claim) {
-            step.add(Loop::Provisioning, {claim->meta.ns, claim->meta.name});
+            step.add(Loop::Provisioning, keyFor(claim));
         });
-    if (kind == Kind::PersistentVolumeClaim)
-        step.add(Loop::Provisioning, {now->meta.ns, now->meta.name});
+    if (kind == Kind::PersistentVolumeClaim) step.add(Loop::Provisioning, keyFor(now));
     if (kind == Kind::PersistentVolume && now->meta.annotations.contains(api::names::provisionedBy))
         step.add(Loop::Reclaiming, {{}, now->meta.name});
 }
 
 Outcome reconcileProvisioning(Sync& sync) {
-    const Versioned object =
-        sync.seen().find(Kind::PersistentVolumeClaim, sync.key().ns, sync.key().name);
+    const Versioned object = sync.find(Kind::PersistentVolumeClaim);
     if (!object || object->meta.terminating()) return Outcome::Done;
     const api::PersistentVolumeClaim claim = api::readClaim(*object.object);
     // The volume controller names the driver once it has found no volume that fits.
@@ -155,17 +147,14 @@ Outcome reconcileProvisioning(Sync& sync) {
 }
 
 Outcome reconcileReclaiming(Sync& sync) {
-    const Versioned object = sync.seen().find(Kind::PersistentVolume, {}, sync.key().name);
+    const Versioned object = sync.find(Kind::PersistentVolume);
     if (!object || object->meta.terminating()) return Outcome::Done;
     const api::PersistentVolume volume = api::readVolume(*object.object);
     const Text* by = object->meta.annotations.find(api::names::provisionedBy);
     if (!by || !isInstalled(sync.seen(), *by) || volume.phase != "Released" ||
         volume.persistentVolumeReclaimPolicy != "Delete")
         return Outcome::Done;
-    const Answer* answer =
-        sync.ask([&] { return deleteRequest(Kind::PersistentVolume, {}, volume.name); });
-    if (!answer) return Outcome::Waiting;
-    return answer->ok() || answer->notFound() ? Outcome::Done : Outcome::Failed;
+    return doneIfOkOrGone(sync.remove(Kind::PersistentVolume, {}, volume.name));
 }
 
 } // namespace maqueta::controllers

@@ -20,7 +20,7 @@ constexpr std::string_view recyclerPrefix = "recycler-for-";
 constexpr std::string_view recyclerNamespace = "default";
 
 const Json& sourceOf(const Versioned& volume, const char* name) {
-    return api::codec::at(api::codec::at(api::codec::valueOf(volume->rest), "spec"), name);
+    return api::codec::at(api::codec::valueOf(volume->rest), "spec", name);
 }
 
 Outcome failVolume(Sync& sync, const Versioned& volume, std::string_view reason,
@@ -53,10 +53,7 @@ Outcome deleteVolume(Sync& sync, const Versioned& volume) {
             std::erase(meta.finalizers.write(), Text(deletionProtection));
         });
     if (written.outcome != Outcome::Done) return written.outcome;
-    const Answer* answer =
-        sync.ask([&] { return deleteRequest(Kind::PersistentVolume, {}, volume->meta.name); });
-    if (!answer) return Outcome::Waiting;
-    return answer->ok() || answer->notFound() ? Outcome::Done : Outcome::Failed;
+    return doneIfOkOrGone(sync.remove(Kind::PersistentVolume, {}, volume->meta.name));
 }
 
 // pkg/volume/plugins.go, NewPersistentVolumeRecyclerPodTemplate

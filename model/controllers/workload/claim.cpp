@@ -1,40 +1,21 @@
 #include "controllers/workload/claim.h"
 
+#include "api/codec/typed.h"
 #include "base/hash.h"
 #include "controllers/loop/requests.h"
+#include "controllers/workload/pods.h"
 
 #include <algorithm>
 
 namespace maqueta::controllers {
 namespace {
 
-base::Json ownersPatch(const api::Object& object, base::Json reference) {
-    base::Json metadata;
-    metadata["ownerReferences"] = base::Json::array({std::move(reference)});
-    metadata["uid"] = object.meta.uid.str();
-    return {{"metadata", std::move(metadata)}};
-}
-
 base::Json adoptionPatch(const api::Object& owner, const api::Object& object,
                          std::string_view finalizer) {
-    const api::KindInfo& kind = api::info(owner.kind);
-    base::Json reference;
-    reference["apiVersion"] = kind.apiVersion();
-    reference["kind"] = kind.name;
-    reference["name"] = owner.meta.name.str();
-    reference["uid"] = owner.meta.uid.str();
-    reference["controller"] = true;
-    reference["blockOwnerDeletion"] = true;
-    base::Json json = ownersPatch(object, std::move(reference));
-    if (!finalizer.empty()) json["metadata"]["finalizers"].push_back(finalizer);
-    return json;
-}
-
-base::Json releasePatch(const api::Object& owner, const api::Object& object) {
-    base::Json reference;
-    reference["$patch"] = "delete";
-    reference["uid"] = owner.meta.uid.str();
-    return ownersPatch(object, std::move(reference));
+    base::Json metadata{{"uid", object.meta.uid.view()}};
+    metadata["ownerReferences"].push_back(api::codec::treeOf(controllerReference(owner)));
+    if (!finalizer.empty()) metadata["finalizers"].push_back(finalizer);
+    return {{"metadata", metadata}};
 }
 
 // It is a digest of what an object must pass to belong to the owner.
@@ -82,8 +63,7 @@ Outcome claim(Sync& sync, const api::Object& owner, const api::LabelSelector& se
 
     if (!adopted.empty()) {
         // Only a live owner may adopt: the picture may be old.
-        const Answer* live =
-            sync.ask([&] { return getRequest(owner.kind, owner.meta.ns, owner.meta.name); });
+        const Answer* live = sync.get(owner.kind, owner.meta.ns, owner.meta.name);
         if (!live) return Outcome::Waiting;
         if (!live->ok() || live->object->meta.uid != owner.meta.uid ||
             live->object->meta.terminating())
@@ -94,7 +74,7 @@ Outcome claim(Sync& sync, const api::Object& owner, const api::LabelSelector& se
             return patch(*adopted[i].object,
                          adoptionPatch(owner, *adopted[i].object, rules.finalizer));
         const api::Object& object = *released[i - adopted.size()].object;
-        return patch(object, releasePatch(owner, object));
+        return patch(object, withoutOwners(object.meta.uid, {owner.meta.uid}));
     });
     if (!answers) return Outcome::Waiting;
 

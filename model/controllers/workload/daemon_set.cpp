@@ -109,8 +109,7 @@ public:
 
 private:
     static Text hashIn(const api::StringMap& labels) {
-        const Text* hash = labels.find(api::names::labelRevisionHash);
-        return hash ? *hash : Text();
+        return labels.value(api::names::labelRevisionHash);
     }
     bool hasHash(const Owned& pod) const { return pod.revision == hash_; }
     // The generation is enough, so a set keeps the pods that it adopts from a namesake of the same
@@ -243,12 +242,7 @@ private:
         changed_ = true;
         std::vector<const Pod*> pods(gone.size());
         std::ranges::transform(gone, pods.begin(), [](const Owned* pod) { return &podIn(pod); });
-        if (sync_.live()) {
-            std::vector<Key> keys;
-            for (const Pod* pod : pods) keys.push_back({pod->meta.ns, pod->meta.name});
-            sync_.step().expectations().expect(awaited_, static_cast<int>(nodes.size()), keys,
-                                               sync_.now());
-        }
+        expectPods(sync_, awaited_, static_cast<int>(nodes.size()), pods);
         const PodWork made = createPods(sync_, set_, static_cast<int>(nodes.size()), [&](int i) {
             return podFor(nodes[static_cast<std::size_t>(i)]);
         });
@@ -382,9 +376,8 @@ private:
         const Written written =
             controllers::writeStatus(sync_, object_, api::codec::structToJson(status));
         if (written.outcome == Outcome::Done && spec_.minReadySeconds > 0 &&
-            status.numberReady != status.numberAvailable && sync_.live())
-            sync_.step().addAfter(Loop::DaemonSet, sync_.key(),
-                                  sim::seconds(spec_.minReadySeconds));
+            status.numberReady != status.numberAvailable)
+            sync_.requeueAfter(sim::seconds(spec_.minReadySeconds));
         return written.outcome;
     }
 
@@ -411,7 +404,7 @@ void onDaemonNode(Step& step, const api::Node* before, const api::Node& now) {
         const DaemonNodes& wishes = wishesOf(*set.object);
         const ShouldRun should = wishes.shouldRunOn(now);
         if (before ? wishes.shouldRunOn(*before) != should : should.run)
-            step.add(Loop::DaemonSet, {set->meta.ns, set->meta.name});
+            step.add(Loop::DaemonSet, keyFor(set));
     });
 }
 
@@ -432,7 +425,7 @@ void onChangeForDaemonSets(Step& step, Kind kind, const Versioned& before, const
 }
 
 Outcome reconcileDaemonSet(Sync& sync) {
-    const Versioned found = sync.seen().find(Kind::DaemonSet, sync.key().ns, sync.key().name);
+    const Versioned found = sync.find(Kind::DaemonSet);
     if (found) return DaemonSync(sync, found, api::readDaemonSet(*found.object)).run();
     sync.step().expectations().forget(awaitedKey(Kind::DaemonSet, sync.key()));
     sync.step().state().daemonBackoff.sets.erase(sync.key());

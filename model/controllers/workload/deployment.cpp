@@ -14,10 +14,6 @@ using api::Kind;
 using api::ReplicaSet;
 using api::Versioned;
 
-Key nameOf(const api::Object& object) {
-    return {object.meta.ns, object.meta.name};
-}
-
 const Deployment* resolveDeployment(const Seen& seen, const Text& ns,
                                     const api::OwnerReference* owner) {
     if (!owner || owner->kind != "Deployment") return nullptr;
@@ -27,7 +23,7 @@ const Deployment* resolveDeployment(const Seen& seen, const Text& ns,
 
 void addOwner(Step& step, const api::Object& rs) {
     if (const Deployment* d = resolveDeployment(step.seen(), rs.meta.ns, rs.meta.controller()))
-        step.add(Loop::Deployment, nameOf(*d));
+        step.add(Loop::Deployment, keyFor(*d));
 }
 
 void addMatchingDeployments(Step& step, const api::Object& rs) {
@@ -35,7 +31,7 @@ void addMatchingDeployments(Step& step, const api::Object& rs) {
     step.seen().forEach(Kind::Deployment, rs.meta.ns, [&](const Versioned& v) {
         const api::LabelSelector& selector = v.as<Deployment>().selector;
         if (!selector.empty() && selector.matches(rs.meta.labels))
-            step.add(Loop::Deployment, nameOf(*v.object));
+            step.add(Loop::Deployment, keyFor(v));
     });
 }
 
@@ -65,7 +61,7 @@ void onPodDeleted(Step& step, const api::Object& pod) {
         seen.forEachControlledBy(set.object->meta.uid, Kind::Pod, d->meta.ns,
                                  [&](const Owned&) { any = true; });
     });
-    if (!any) step.add(Loop::Deployment, nameOf(*d));
+    if (!any) step.add(Loop::Deployment, keyFor(*d));
 }
 
 } // namespace
@@ -80,7 +76,7 @@ bool TemplateMatches::same(const Template& ofDeployment, const Template& ofSet, 
 
 void onChangeForDeployments(Step& step, Kind kind, const Versioned& before, const Versioned& now) {
     if (kind == Kind::Deployment)
-        step.add(Loop::Deployment, nameOf(now ? *now.object : *before.object));
+        step.add(Loop::Deployment, keyFor(now ? now : before));
     else if (kind == Kind::ReplicaSet)
         onReplicaSetChanged(step, before, now);
     else if (kind == Kind::Pod && !now)
@@ -88,7 +84,7 @@ void onChangeForDeployments(Step& step, Kind kind, const Versioned& before, cons
 }
 
 Outcome reconcileDeployment(Sync& sync) {
-    const Versioned found = sync.seen().find(Kind::Deployment, sync.key().ns, sync.key().name);
+    const Versioned found = sync.find(Kind::Deployment);
     if (found) return Rollout(sync, found).run();
     sync.step().state().templateMatches.erase(sync.key());
     return Outcome::Done;
@@ -110,11 +106,7 @@ Outcome Rollout::run() {
     Claimed claimed;
     const Outcome outcome = claim(sync_, *d_, d_->selector, Kind::ReplicaSet, claimed);
     if (outcome != Outcome::Done) return outcome;
-    for (const Owned* set : claimed.all()) {
-        const Versioned& v = set->object;
-        replicaSets_.push_back(
-            {base::Ref<const ReplicaSet>(&v.as<ReplicaSet>()), v.resourceVersion});
-    }
+    for (const Owned* set : claimed.all()) replicaSets_.push_back(RsView::of(set->object));
 
     if (d_->meta.terminating()) {
         const Outcome sets = findReplicaSets(false);

@@ -12,10 +12,6 @@ using api::Kind;
 using api::Pod;
 using api::Versioned;
 
-Key keyOf(const api::Object& object) {
-    return {object.meta.ns, object.meta.name};
-}
-
 class Changes {
 public:
     Changes(const PodOwners& owners, Step& step) : owners_(owners), step_(step) {}
@@ -23,8 +19,7 @@ public:
     void podGone(const Pod& pod) {
         const Versioned owner = resolve(pod.meta.ns, pod.meta.controller());
         if (!owner) return;
-        step_.expectations().deletionObserved(awaitedKey(owners_.kind, keyOf(*owner.object)),
-                                              keyOf(pod));
+        step_.expectations().deletionObserved(awaitedKey(owners_.kind, keyFor(owner)), keyFor(pod));
         add(owner);
     }
     void podAdded(const Pod& pod) {
@@ -32,7 +27,7 @@ public:
         if (!pod.meta.controller()) return addMatching(pod);
         const Versioned owner = resolve(pod.meta.ns, pod.meta.controller());
         if (!owner) return;
-        step_.expectations().creationObserved(awaitedKey(owners_.kind, keyOf(*owner.object)));
+        step_.expectations().creationObserved(awaitedKey(owners_.kind, keyFor(owner)));
         add(owner);
     }
     void podChanged(const Pod& before, const Pod& now) {
@@ -55,7 +50,7 @@ public:
             // A pod becomes available without an event: look again then.
             if (const std::int64_t wait = api::readWorkload(*owner.object).minReadySeconds;
                 wait > 0)
-                step_.addAfter(owners_.loop, keyOf(*owner.object), sim::seconds(wait + 1));
+                step_.addAfter(owners_.loop, keyFor(owner), sim::seconds(wait + 1));
             return;
         }
         if (labelsChanged || ownerChanged) addMatching(now);
@@ -75,9 +70,7 @@ private:
             if (!selector.empty() && selector.matches(pod.meta.labels)) add(owner);
         });
     }
-    void add(const Versioned& owner) {
-        step_.addAfter(owners_.loop, keyOf(*owner.object), owners_.delay);
-    }
+    void add(const Versioned& owner) { step_.addAfter(owners_.loop, keyFor(owner), owners_.delay); }
 
     const PodOwners& owners_;
     Step& step_;
@@ -88,7 +81,7 @@ private:
 void onChangeForOwners(const PodOwners& owners, Step& step, Kind kind, const Versioned& before,
                        const Versioned& now) {
     if (kind == owners.kind) {
-        const Key key = keyOf(now ? *now.object : *before.object);
+        const Key key = keyFor(now ? now : before);
         const bool replaced = before && now && before->meta.uid != now->meta.uid;
         if (!now || replaced) step.expectations().forget(awaitedKey(kind, key));
         if (!before && now->meta.annotations.contains(api::backedOffMark))

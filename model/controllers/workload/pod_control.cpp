@@ -12,8 +12,16 @@ Key awaitedKey(api::Kind kind, const Key& owner) {
     return {owner.ns, std::string(api::info(kind).plural) + "/" + owner.name};
 }
 
+void expectPods(Sync& sync, const Key& awaited, int creations,
+                const std::vector<const api::Pod*>& deletions) {
+    if (!sync.live()) return;
+    std::vector<Key> keys;
+    for (const api::Pod* pod : deletions) keys.push_back(keyFor(*pod));
+    sync.step().expectations().expect(awaited, creations, keys, sync.now());
+}
+
 PodWork createPods(Sync& sync, const api::Object& owner, int count, const MakePod& make) {
-    const Key awaited = awaitedKey(owner.kind, {owner.meta.ns, owner.meta.name});
+    const Key awaited = awaitedKey(owner.kind, keyFor(owner));
     int done = 0;
     for (int batch = std::min(1, count); batch > 0; batch = std::min(2 * batch, count - done)) {
         const auto answers = sync.askAll(static_cast<std::size_t>(batch), [&](std::size_t i) {
@@ -54,7 +62,7 @@ PodWork deletePods(Sync& sync, const api::Object& owner, const std::vector<const
         return deleteRequest(api::Kind::Pod, pods[i]->meta.ns, pods[i]->meta.name);
     });
     if (!answers) return {.waiting = true};
-    const Key awaited = awaitedKey(owner.kind, {owner.meta.ns, owner.meta.name});
+    const Key awaited = awaitedKey(owner.kind, keyFor(owner));
     PodWork work;
     for (std::size_t i = 0; i < pods.size(); ++i) {
         const Answer& answer = (*answers)[i];

@@ -13,6 +13,9 @@ namespace maqueta::controllers {
 // Under which key an owner's pods are awaited (loop/expectations.h). Two workloads of one name but
 // another kind do not count each other's.
 Key awaitedKey(api::Kind kind, const Key& owner);
+// Replaces what is expected under that key.
+void expectPods(Sync& sync, const Key& awaited, int creations,
+                const std::vector<const api::Pod*>& deletions);
 
 struct PodWork {
     bool waiting = false; // for an answer: to be returned as Outcome::Waiting

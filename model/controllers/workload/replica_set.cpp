@@ -1,7 +1,6 @@
 #include "controllers/workload/replica_set.h"
 
 #include "api/kinds/workloads/apps.h"
-#include "controllers/loop/condition_of.h"
 #include "controllers/loop/requests.h"
 #include "controllers/loop/step.h"
 #include "controllers/workload/claim.h"
@@ -93,7 +92,7 @@ Managed manageReplicas(Sync& sync, const Replicated& set, int active,
     const Key awaited = awaitedKey(owner.kind, sync.key());
     if (diff < 0) {
         const int count = std::min(-diff, burstReplicas);
-        if (sync.live()) sync.step().expectations().expectCreations(awaited, count, sync.now());
+        expectPods(sync, awaited, count, {});
         // Copies of one pod share its texts and lists.
         const base::Ref<Pod> pod = podFromTemplate(*set.podTemplate, owner);
         return {createPods(sync, owner, count, [&](int) { return api::mutableCopy(*pod); }), true};
@@ -101,19 +100,12 @@ Managed manageReplicas(Sync& sync, const Replicated& set, int active,
     if (diff == 0) return {};
     const std::vector<const Pod*> chosen =
         podsToDelete(sync, owner, pods, std::min(diff, burstReplicas));
-    if (sync.live()) {
-        std::vector<Key> keys;
-        for (const Pod* pod : chosen) keys.push_back({pod->meta.ns, pod->meta.name});
-        sync.step().expectations().expectDeletions(awaited, keys, sync.now());
-    }
+    expectPods(sync, awaited, 0, chosen);
     return {deletePods(sync, owner, chosen, "scale down of " + owner.meta.name), false};
 }
 
 bool hasLabelsOf(const api::PodTemplate& podTemplate, const api::StringMap& labels) {
-    return std::all_of(podTemplate.labels.begin(), podTemplate.labels.end(), [&](const auto& l) {
-        const Text* value = labels.find(l.first);
-        return value && *value == l.second;
-    });
+    return api::LabelSelector{podTemplate.labels, {}}.matches(labels);
 }
 
 // Gives nothing when the pods must be looked at one by one: when some may have to be adopted,
@@ -158,9 +150,9 @@ void noteFailure(const Sync& sync, const Managed& managed, SetStatus& status) {
     const bool failed = managed.work.failed;
     const bool hadFailure = api::findCondition(status.conditions, "ReplicaFailure");
     if (failed && !hadFailure)
-        status.conditions.write().push_back(conditionOf(
-            "ReplicaFailure", api::ConditionStatus::True,
-            managed.creating ? "FailedCreate" : "FailedDelete", managed.work.error, sync.now()));
+        status.conditions.write().push_back({"ReplicaFailure", api::ConditionStatus::True,
+                                             managed.creating ? "FailedCreate" : "FailedDelete",
+                                             managed.work.error, sync.now()});
     else if (!failed && hadFailure)
         api::removeCondition(status.conditions, "ReplicaFailure");
 }
@@ -199,16 +191,13 @@ Outcome updateStatus(Sync& sync, const Replicated& set, SetStatus status) {
     const Answer* answer = write(set.object);
     if (!answer) return Outcome::Waiting;
     if (answer->ok()) return Outcome::Done;
-    const Answer* live = sync.ask([&] { return getRequest(now.kind, now.meta.ns, now.meta.name); });
-    if (!live) return Outcome::Waiting;
-    if (!live->ok()) return live->notFound() ? Outcome::Done : Outcome::Failed;
-    answer = write(live->object);
-    if (!answer) return Outcome::Waiting;
-    return answer->ok() ? Outcome::Done : Outcome::Failed;
+    const Answer* live = sync.get(now.kind, now.meta.ns, now.meta.name);
+    if (!live || !live->ok()) return doneIfOkOrGone(live);
+    return doneIfOk(write(live->object));
 }
 
 Outcome reconcile(Sync& sync, const PodOwners& kind) {
-    const Versioned found = sync.seen().find(kind.kind, sync.key().ns, sync.key().name);
+    const Versioned found = sync.find(kind.kind);
     const Key awaited = awaitedKey(kind.kind, sync.key());
     if (!found) {
         if (sync.live()) sync.step().expectations().forget(awaited);
@@ -236,8 +225,8 @@ Outcome reconcile(Sync& sync, const PodOwners& kind) {
     if (updated != Outcome::Done) return updated;
     // Ready, and not for long enough: nothing will be heard when it is.
     if (!managed.work.failed && set.minReadySeconds > 0 && status.readyReplicas == set.replicas &&
-        status.availableReplicas != set.replicas && sync.live())
-        sync.step().addAfter(kind.loop, sync.key(), sim::seconds(set.minReadySeconds));
+        status.availableReplicas != set.replicas)
+        sync.requeueAfter(sim::seconds(set.minReadySeconds));
     return managed.work.failed ? Outcome::Failed : Outcome::Done;
 }
 

@@ -118,20 +118,13 @@ Outcome RevisionHistory::create(std::int64_t number, const Json& data) {
         revision->rest = base::shareJson({{"data", data}, {"revision", number}});
         const Answer* answer = sync_.ask([&] { return createRequest(revision); });
         if (!answer) return Outcome::Waiting;
-        if (answer->ok()) {
-            newest_ = answer->object;
-            all_.push_back(newest_);
-            return Outcome::Done;
-        }
-        if (!answer->exists()) return Outcome::Failed;
         // Made before, and not seen yet; or another template with this hash.
-        const Answer* there = sync_.ask([&] {
-            return getRequest(Kind::ControllerRevision, owner.meta.ns, revision->meta.name);
-        });
-        if (!there) return Outcome::Waiting;
-        if (!there->ok()) return Outcome::Failed;
-        if (dataOf(there->object) == data) {
-            newest_ = there->object;
+        const bool existed = answer->exists();
+        if (existed)
+            answer = sync_.get(Kind::ControllerRevision, owner.meta.ns, revision->meta.name);
+        if (!answer || !answer->ok()) return doneIfOk(answer);
+        if (!existed || dataOf(answer->object) == data) {
+            newest_ = answer->object;
             all_.push_back(newest_);
             return Outcome::Done;
         }
@@ -140,11 +133,8 @@ Outcome RevisionHistory::create(std::int64_t number, const Json& data) {
 }
 
 Outcome RevisionHistory::remove(const Versioned& revision) {
-    const Answer* answer = sync_.ask([&] {
-        return deleteRequest(Kind::ControllerRevision, revision->meta.ns, revision->meta.name);
-    });
-    if (!answer) return Outcome::Waiting;
-    return answer->ok() || answer->notFound() ? Outcome::Done : Outcome::Failed;
+    return doneIfOkOrGone(
+        sync_.remove(Kind::ControllerRevision, revision->meta.ns, revision->meta.name));
 }
 
 } // namespace maqueta::controllers

@@ -3,13 +3,13 @@
 #include "api/digest.h"
 #include "api/import_marks.h"
 #include "base/hash.h"
+#include "base/strings.h"
 #include "controllers/loop/step.h"
 #include "controllers/workload/pods.h"
 #include "controllers/workload/rollout.h"
 
 #include <algorithm>
 #include <array>
-#include <charconv>
 
 namespace maqueta::controllers {
 namespace {
@@ -46,8 +46,7 @@ api::PodTemplate withoutHash(const api::PodTemplate& podTemplate) {
 
 // The revisions that a ReplicaSet had before, in the annotation that keeps them.
 void remember(ReplicaSet& rs, std::string_view revision) {
-    const Text* known = rs.meta.annotations.find(revisionHistoryAnnotation);
-    std::string history = known ? known->str() : std::string();
+    std::string history = rs.meta.annotations.value(revisionHistoryAnnotation).str();
     if (!history.empty()) history += ',';
     history += revision;
     while (history.size() > mostHistoryCharacters && history.find(',') != std::string::npos)
@@ -91,13 +90,7 @@ std::string templateHash(const api::PodTemplate& podTemplate,
 }
 
 std::optional<std::int32_t> numberIn(const api::ObjectMeta& meta, std::string_view annotation) {
-    const Text* text = meta.annotations.find(annotation);
-    std::int32_t number = 0;
-    if (!text) return std::nullopt;
-    const char* end = text->view().data() + text->size();
-    const auto [at, error] = std::from_chars(text->view().data(), end, number);
-    if (error != std::errc() || at != end) return std::nullopt;
-    return number;
+    return base::wholeNumber<std::int32_t>(meta.annotations.value(annotation));
 }
 
 std::int64_t revisionOf(const api::ObjectMeta& meta) {
@@ -134,8 +127,7 @@ Outcome Rollout::keepNewest(const RsView& found, std::int64_t revision) {
         const Answer* answer = sync_.ask([&] { return updateRequest(copy, found.version); });
         if (!answer) return Outcome::Waiting;
         if (!answer->ok()) return Outcome::Failed;
-        newest_ = {base::Ref<const ReplicaSet>(&answer->object.as<ReplicaSet>()),
-                   answer->object.resourceVersion};
+        newest_ = RsView::of(answer->object);
         for (RsView& rs : replicaSets_)
             if (rs->meta.uid == newest_->meta.uid) rs = newest_;
         return Outcome::Done;
@@ -170,8 +162,7 @@ Outcome Rollout::createNewest(std::int64_t revision) {
     if (!answer) return Outcome::Waiting;
     bool existed = false;
     if (answer->ok()) {
-        newest_ = {base::Ref<const ReplicaSet>(&answer->object.as<ReplicaSet>()),
-                   answer->object.resourceVersion};
+        newest_ = RsView::of(answer->object);
     } else {
         const Outcome outcome = onCreateRefused(*answer, *rs, existed);
         if (outcome != Outcome::Done) return outcome;
@@ -202,10 +193,8 @@ Outcome Rollout::onCreateRefused(const Answer& answer, const ReplicaSet& wanted,
             sync_.seen().find(Kind::ReplicaSet, wanted.meta.ns, wanted.meta.name);
         if (!there) return Outcome::Failed;
         const ReplicaSet& rs = there.as<ReplicaSet>();
-        const api::OwnerReference* owner = rs.meta.controller();
-        if (owner && owner->uid == d_->meta.uid &&
-            sameTemplate(*rs.podTemplate, *d_->podTemplate)) {
-            newest_ = {base::Ref<const ReplicaSet>(&rs), there.resourceVersion};
+        if (rs.meta.isControlledBy(d_->meta) && sameTemplate(*rs.podTemplate, *d_->podTemplate)) {
+            newest_ = RsView::of(there);
             existed = true;
             return Outcome::Done;
         }
@@ -230,14 +219,12 @@ bool Rollout::setAnnotations(ReplicaSet& rs, std::int64_t revision, bool exists)
     bool changed = false;
     for (const auto& [name, value] : d_->meta.annotations) {
         const Text* known = rs.meta.annotations.find(name);
-        const bool skip =
-            std::find(notCopied.begin(), notCopied.end(), name.view()) != notCopied.end();
+        const bool skip = base::isAmong(name.view(), notCopied);
         if (skip || (known && *known == value)) continue;
         rs.meta.annotations.set(name, value);
         changed = true;
     }
-    const Text* known = rs.meta.annotations.find(revisionAnnotation);
-    const Text before = known ? *known : Text();
+    const Text before = rs.meta.annotations.value(revisionAnnotation);
     if (revisionOf(rs.meta) < revision) {
         rs.meta.annotations.set(revisionAnnotation, std::to_string(revision));
         changed = true;
@@ -250,8 +237,7 @@ bool Rollout::setAnnotations(ReplicaSet& rs, std::int64_t revision, bool exists)
 }
 
 bool Rollout::setRevision(const std::string& revision) {
-    const Text* known = d_->meta.annotations.find(revisionAnnotation);
-    if (known && *known == revision) return false;
+    if (d_->meta.annotations.value(revisionAnnotation) == revision) return false;
     d_->meta.annotations.set(revisionAnnotation, revision);
     return true;
 }
@@ -273,8 +259,7 @@ Outcome Rollout::cleanUp() {
         if (rs->status.replicas != 0 || rs->replicas != 0 ||
             rs->meta.generation > rs->status.observedGeneration)
             continue;
-        const Answer* answer =
-            sync_.ask([&] { return deleteRequest(Kind::ReplicaSet, rs->meta.ns, rs->meta.name); });
+        const Answer* answer = sync_.remove(Kind::ReplicaSet, rs->meta.ns, rs->meta.name);
         if (!answer) return Outcome::Waiting;
         if (!answer->ok() && !answer->notFound()) return Outcome::Failed;
     }

@@ -21,6 +21,9 @@ struct RsView {
     base::Ref<const api::ReplicaSet> rs;
     std::int64_t version = 0;
 
+    static RsView of(const api::Versioned& set) {
+        return {base::Ref<const api::ReplicaSet>(&set.as<api::ReplicaSet>()), set.resourceVersion};
+    }
     explicit operator bool() const { return static_cast<bool>(rs); }
     const api::ReplicaSet* operator->() const { return rs.get(); }
     const api::ReplicaSet& operator*() const { return *rs; }
@@ -48,7 +51,7 @@ private:
     bool setRevision(const std::string& revision);
     // scaling.cpp
     Outcome scale();
-    Outcome scaleProportionally();
+    Outcome scaleProportionally(std::vector<RsView*> active);
     Outcome scaleTo(RsView& rs, std::int32_t size, bool* scaled = nullptr);
     // strategies.cpp
     Outcome rollOut();

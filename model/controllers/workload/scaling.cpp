@@ -26,8 +26,7 @@ Outcome Rollout::scaleTo(RsView& rs, std::int32_t size, bool* scaled) {
     const Answer* answer = sync_.ask([&] { return updateRequest(copy, rs.version); });
     if (!answer) return Outcome::Waiting;
     if (!answer->ok()) return Outcome::Failed;
-    rs = {base::Ref<const ReplicaSet>(&answer->object.as<ReplicaSet>()),
-          answer->object.resourceVersion};
+    rs = RsView::of(answer->object);
     if (before == size) return Outcome::Done;
     if (scaled) *scaled = true;
     sync_.event(*d_, "Normal", "ScalingReplicaSet",
@@ -62,16 +61,12 @@ Outcome Rollout::scale() {
         }
         return Outcome::Done;
     }
-    return rolling() ? scaleProportionally() : Outcome::Done;
+    return rolling() ? scaleProportionally(std::move(active)) : Outcome::Done;
 }
 
 // Spreads the difference over all active ReplicaSets by their size, so that a rollout in the middle
 // stays as far as it was; what rounding leaves goes to the largest.
-Outcome Rollout::scaleProportionally() {
-    std::vector<RsView*> active;
-    for (RsView& rs : old_)
-        if (rs->replicas > 0) active.push_back(&rs);
-    if (newest_ && newest_->replicas > 0) active.push_back(&newest_);
+Outcome Rollout::scaleProportionally(std::vector<RsView*> active) {
     std::int32_t sum = 0;
     for (const RsView* rs : active) sum += (*rs)->replicas;
     const std::int32_t allowed = d_->replicas > 0 ? d_->replicas + maxSurge() : 0;

@@ -1,6 +1,7 @@
 #include "controllers/workload/stateful_claims.h"
 
 #include "api/codec/codec.h"
+#include "base/strings.h"
 #include "controllers/loop/requests.h"
 #include "controllers/workload/pods.h"
 #include "controllers/workload/stateful_identity.h"
@@ -27,8 +28,7 @@ bool matchesRef(const OwnerReference& reference, const api::Object& owner) {
 
 // Go prints several errors as one list.
 std::string aggregateOf(const std::vector<std::string>& errors) {
-    std::string all;
-    for (const std::string& error : errors) all += (all.empty() ? "" : ", ") + error;
+    const std::string all = base::joined(errors, ", ");
     return errors.size() > 1 ? "[" + all + "]" : all;
 }
 

@@ -1,10 +1,10 @@
 #include "controllers/workload/stateful_identity.h"
 
 #include "api/names.h"
+#include "base/strings.h"
 #include "controllers/workload/pods.h"
 
 #include <algorithm>
-#include <charconv>
 
 namespace maqueta::controllers {
 namespace {
@@ -43,12 +43,8 @@ Json volumesOf(const api::Object& set, const api::StatefulSetSpec& spec, const J
 std::optional<std::int64_t> ordinalIn(std::string_view name) {
     const std::size_t dash = name.rfind('-');
     if (dash == std::string_view::npos) return std::nullopt;
-    const std::string_view digits = name.substr(dash + 1);
-    std::uint32_t ordinal = 0; // ordinals.start and replicas together pass what int32 holds
-    const auto [end, error] =
-        std::from_chars(digits.data(), digits.data() + digits.size(), ordinal);
-    if (error != std::errc() || end != digits.data() + digits.size()) return std::nullopt;
-    return ordinal;
+    // ordinals.start and replicas together pass what int32 holds
+    return base::wholeNumber<std::uint32_t>(name.substr(dash + 1));
 }
 
 bool isNamedAfter(const api::Object& set, const api::Object& pod) {
@@ -87,8 +83,8 @@ bool storageMatches(const api::Object& set, const api::StatefulSetSpec& spec, co
         if (!pod.spec->rest) return false;
         for (const Json& volume : api::codec::at(pod.spec->rest->value, "volumes"))
             if (api::codec::textAt(volume, "name") == claim.name)
-                return api::codec::textAt(api::codec::at(volume, "persistentVolumeClaim"),
-                                          "claimName") == claim.name + "-" + podName(set, ordinal);
+                return api::codec::textAt(volume, "persistentVolumeClaim", "claimName") ==
+                       claim.name + "-" + podName(set, ordinal);
         return false;
     };
     return std::ranges::all_of(spec.volumeClaimTemplates, mounts);

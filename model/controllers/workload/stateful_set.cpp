@@ -375,9 +375,8 @@ private:
             controllers::writeStatus(sync_, object_, api::codec::structToJson(status));
         // A pod becomes available without an event: look again then.
         if (written.outcome == Outcome::Done && spec_.minReadySeconds > 0 &&
-            status.availableReplicas != spec_.replicas && sync_.live())
-            sync_.step().addAfter(Loop::StatefulSet, sync_.key(),
-                                  sim::seconds(spec_.minReadySeconds));
+            status.availableReplicas != spec_.replicas)
+            sync_.requeueAfter(sim::seconds(spec_.minReadySeconds));
         return written.outcome;
     }
 
@@ -417,7 +416,7 @@ void onChangeForStatefulSets(Step& step, Kind kind, const Versioned& before, con
 }
 
 Outcome reconcileStatefulSet(Sync& sync) {
-    const Versioned found = sync.seen().find(Kind::StatefulSet, sync.key().ns, sync.key().name);
+    const Versioned found = sync.find(Kind::StatefulSet);
     return found ? StatefulSync(sync, found, api::readStatefulSet(*found.object)).run()
                  : Outcome::Done;
 }

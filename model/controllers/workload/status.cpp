@@ -1,5 +1,4 @@
 // What a Deployment says about itself (pkg/controller/deployment/progress.go, sync.go).
-#include "controllers/loop/condition_of.h"
 #include "controllers/loop/step.h"
 #include "controllers/workload/pods.h"
 #include "controllers/workload/rollout.h"
@@ -29,7 +28,7 @@ bool sameStatus(const Status& a, const Status& b) {
 void Rollout::setCondition(api::Conditions& conditions, std::string_view type,
                            ConditionStatus status, std::string_view reason,
                            std::string message) const {
-    Condition next = conditionOf(type, status, reason, message, sync_.now());
+    Condition next{type, status, reason, message, sync_.now()};
     next.lastUpdateTime = sync_.now();
     if (const Condition* known = api::findCondition(conditions, type)) {
         if (known->status == status && known->reason == reason) return;
@@ -43,8 +42,7 @@ Outcome Rollout::writeStatus() {
     const base::Ref<api::Deployment> copy = api::mutableCopy(*d_);
     const Answer* answer =
         sync_.ask([&] { return updateRequest(copy, version_, api::Subresource::Status); });
-    if (!answer) return Outcome::Waiting;
-    return answer->ok() ? Outcome::Done : Outcome::Failed;
+    return doneIfOk(answer);
 }
 
 bool Rollout::complete(const Status& status) const {
@@ -120,8 +118,8 @@ void Rollout::judgeProgress(Status& status) const {
         if (current && current->status == ConditionStatus::True)
             since = current->lastTransitionTime.value_or(since);
         api::removeCondition(status.conditions, "Progressing");
-        Condition next = conditionOf("Progressing", ConditionStatus::True, "ReplicaSetUpdated",
-                                     subject + " is progressing.", since);
+        Condition next{"Progressing", ConditionStatus::True, "ReplicaSetUpdated",
+                       subject + " is progressing.", since};
         next.lastUpdateTime = sync_.now();
         status.conditions.write().push_back(std::move(next));
     } else if (const Condition* c = api::findCondition(status.conditions, "Progressing")) {

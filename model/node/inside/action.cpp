@@ -1,6 +1,7 @@
 #include "node/inside/action.h"
 
 #include "base/hash.h"
+#include "base/strings.h"
 #include "base/utf8.h"
 #include "node/pod/probes.h"
 #include "node/pod/words.h"
@@ -140,8 +141,7 @@ ActionResult Action::timeoutResult(const api::Handler& handler, const ActionTarg
         return {ResultKind::TimedOut,
                 probeFailure(handler, target.container, target.pod.ip.text(), true), true};
     if (handler.command.empty()) return {};
-    std::string line;
-    for (const Text& word : handler.command) line.append(line.empty() ? "" : " ").append(word);
+    const std::string line = base::joined(handler.command, " ");
     return {ResultKind::TimedOut, "command " + goQuoted(line) + " timed out", true};
 }
 

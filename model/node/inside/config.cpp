@@ -2,30 +2,20 @@
 
 #include "api/codec/parts.h"
 #include "api/names.h"
+#include "base/strings.h"
 #include "images/catalogue.h"
 #include "node/inside/volumes.h"
 #include "node/pod/words.h"
 
 #include <algorithm>
-#include <charconv>
 
 namespace maqueta::node {
 namespace {
 
 using Columns = std::vector<std::string_view>;
 
-Columns splitAt(std::string_view text, char separator) {
-    Columns parts;
-    for (std::size_t from = 0; from <= text.size(); from += parts.back().size() + 1)
-        parts.push_back(text.substr(from, text.find(separator, from) - from));
-    return parts;
-}
-
 std::optional<std::uint32_t> idIn(std::string_view text) {
-    std::uint32_t id = 0;
-    const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), id);
-    return error == std::errc() && end == text.data() + text.size() ? std::optional(id)
-                                                                    : std::nullopt;
+    return base::wholeNumber<std::uint32_t>(text);
 }
 
 // Returns the lines of the image's /etc/passwd or /etc/group that have so many columns.
@@ -33,8 +23,8 @@ std::vector<Columns> tableOf(const shell::RootImage& root, std::string_view path
                              std::size_t columns) {
     std::vector<Columns> rows;
     if (const auto file = root.files.find(path); file != root.files.end())
-        for (const std::string_view line : splitAt(file->second.content, '\n'))
-            if (Columns row = splitAt(line, ':'); row.size() >= columns)
+        for (const std::string_view line : base::split(file->second.content, '\n'))
+            if (Columns row = base::split(line, ':'); row.size() >= columns)
                 rows.push_back(std::move(row));
     return rows;
 }
@@ -54,7 +44,7 @@ std::string chooseUser(const api::Pod& pod, const api::Container& container,
     const std::string wanted = runAs.user           ? std::to_string(*runAs.user)
                                : image.user.empty() ? "0"
                                                     : image.user;
-    const Columns parts = splitAt(wanted, ':');
+    const Columns parts = base::split(wanted, ':');
     std::string_view name, home = "/";
     user.uid = idIn(parts.front()).value_or(0);
     for (const Columns& row : tableOf(*image.root, "/etc/passwd", homeColumn + 1)) {
@@ -70,7 +60,7 @@ std::string chooseUser(const api::Pod& pod, const api::Container& container,
             user.groups.push_back(id);
     };
     for (const Columns& row : tableOf(*image.root, "/etc/group", membersColumn + 1))
-        if (!name.empty() && std::ranges::count(splitAt(row[membersColumn], ','), name) > 0)
+        if (!name.empty() && std::ranges::count(base::split(row[membersColumn], ','), name) > 0)
             join(idIn(row[idColumn]).value_or(0));
     const api::PodSpecRest& spec = api::readRest(*pod.spec);
     if (spec.fsGroup) join(*spec.fsGroup);

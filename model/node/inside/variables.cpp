@@ -1,6 +1,7 @@
 #include "node/inside/variables.h"
 
 #include "api/kinds/network/service.h"
+#include "base/strings.h"
 
 #include <algorithm>
 
@@ -13,9 +14,7 @@ constexpr std::size_t mostVariables = 4096;
 constexpr std::size_t mostExpandedBytes = 2 << 20;
 
 std::string variableName(std::string_view name) {
-    std::string out(name);
-    for (char& c : out) c = c == '-' ? '_' : c >= 'a' && c <= 'z' ? char(c - 'a' + 'A') : c;
-    return out;
+    return base::upperCase(base::replaced(name, "-", "_"));
 }
 
 } // namespace
@@ -41,7 +40,7 @@ void Variables::addService(const api::Object& service) {
     set(name + "_SERVICE_PORT", {std::to_string(spec.ports.front().port)});
     for (const api::ServicePort& port : spec.ports) {
         const std::string number = std::to_string(port.port);
-        const std::string protocol = api::lowerCase(port.protocol);
+        const std::string protocol = base::lowerCase(port.protocol);
         const std::string url = std::string(protocol).append("://").append(ip) + ':' + number;
         if (!port.name.empty()) set(name + "_SERVICE_PORT_" + variableName(port.name), {number});
         if (&port == &spec.ports.front()) set(name + "_PORT", {url});

@@ -1,6 +1,7 @@
 // Stops containers (pkg/kubelet/kuberuntime/kuberuntime_container.go, killContainer).
 #include "node/inside/worker.h"
 
+#include "base/strings.h"
 #include "node/pod/hooks.h"
 #include "node/pod/status.h"
 
@@ -74,7 +75,7 @@ void Kubelet::InsideWorker::tendStop(RunWork& work, const api::Container* spec) 
 
 void Kubelet::InsideWorker::giveUp(const api::Container& container, ProbeKind kind) {
     k_.podEvent(p_, &container, "Normal", "Killing",
-                "Container " + container.name + " failed " + api::lowerCase(text(kind)) +
+                "Container " + container.name + " failed " + base::lowerCase(text(kind)) +
                     " probe, will be restarted",
                 s_);
     const auto own = api::readProbe(probeOf(container, kind)).terminationGracePeriodSeconds;

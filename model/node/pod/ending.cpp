@@ -14,13 +14,7 @@ namespace {
 
 base::Ref<api::Request> podRequest(api::Verb verb, const api::Pod& pod) {
     static const Text agent = Text::constant("kubelet");
-    const base::Ref<api::Request> request(new api::Request);
-    request->verb = verb;
-    request->kind = api::Kind::Pod;
-    request->ns = pod.meta.ns;
-    request->name = pod.meta.name;
-    request->userAgent = agent;
-    return request;
+    return api::newRequest(verb, api::Kind::Pod, pod.meta.ns, pod.meta.name, agent);
 }
 
 bool isIll(const api::Node& node) {

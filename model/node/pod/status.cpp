@@ -220,12 +220,7 @@ const ConditionWords& conditionWords() {
 
 Condition conditionOf(const Text& type, bool isTrue, const Text& reason = {},
                       std::string message = {}) {
-    Condition c;
-    c.type = type;
-    c.status = isTrue ? ConditionStatus::True : ConditionStatus::False;
-    c.reason = reason;
-    c.message = message;
-    return c;
+    return {type, api::conditionStatus(isTrue), reason, message};
 }
 
 void appendName(std::string& list, const Text& name) {

@@ -9,10 +9,7 @@
 
 namespace maqueta::node {
 
-// An init container that keeps running beside the others.
-inline bool isSidecar(const api::Container& container) {
-    return container.restartPolicy == "Always"; // only init containers have a policy of their own
-}
+using api::isSidecar;
 // Init containers first, then the others.
 inline std::size_t containerCount(const api::PodSpec& spec) {
     return spec.initContainers.size() + spec.containers.size();

@@ -1,6 +1,8 @@
 #include "node/pod/words.h"
 
 #include "api/codec/parts.h"
+#include "base/strings.h"
+#include "images/reference.h"
 
 namespace maqueta::node {
 
@@ -36,18 +38,11 @@ std::string goQuoted(const std::string& text) {
 }
 
 std::string fullImageName(std::string_view image) {
+    const images::Reference reference = images::splitReference(image);
     std::string name(image);
-    const std::size_t slash = name.find('/');
-    const std::string_view host = std::string_view(name).substr(0, slash);
-    const bool hasHost =
-        slash != std::string::npos &&
-        (host.find_first_of(".:") != std::string_view::npos || host == "localhost");
-    const std::size_t lastSlash = name.rfind('/');
-    const std::size_t tag =
-        name.find_first_of(":@", lastSlash == std::string::npos ? 0 : lastSlash);
-    if (tag == std::string::npos) name += ":latest";
-    if (hasHost) return name;
-    return (slash == std::string::npos ? "docker.io/library/" : "docker.io/") + name;
+    if (!reference.tagged && !base::contains(image, '@')) name += ":latest";
+    if (!reference.host.empty()) return name;
+    return (base::contains(image, '/') ? "docker.io/" : "docker.io/library/") + name;
 }
 
 } // namespace maqueta::node

@@ -3,6 +3,7 @@
 #include "api/admission/chain.h"
 #include "api/registry/registry.h"
 #include "api/validation/field_error.h"
+#include "base/strings.h"
 #include "scheduler/explain/input_checks.h"
 
 #include <algorithm>
@@ -27,7 +28,7 @@ base::Status refuse(const api::Object& object, const api::FieldErrors& errors) {
 }
 
 bool isListed(api::Kind kind) {
-    return std::find(Listers::kinds.begin(), Listers::kinds.end(), kind) != Listers::kinds.end();
+    return base::isAmong(kind, Listers::kinds);
 }
 
 } // namespace
@@ -165,7 +166,7 @@ std::vector<std::string> ClusterInput::remarks(const api::Pod& pod) const {
     std::vector<Text> lost; // nodes
     for (const auto& [key, other] : pods_)
         if (!other->finished() && !other->nodeName.empty() && !cache_.find(other->nodeName) &&
-            std::find(lost.begin(), lost.end(), other->nodeName) == lost.end())
+            !base::isAmong(other->nodeName, lost))
             lost.push_back(other->nodeName);
     for (const Text& node : lost)
         remarks.push_back(

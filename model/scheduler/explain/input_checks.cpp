@@ -1,6 +1,7 @@
 #include "scheduler/explain/input_checks.h"
 
 #include "api/codec/parts.h"
+#include "base/strings.h"
 
 #include <algorithm>
 #include <array>
@@ -18,7 +19,7 @@ void checkSelector(const Json& selector, const std::string& path, api::FieldErro
     constexpr std::array<std::string_view, 4> known{"In", "NotIn", "Exists", "DoesNotExist"};
     for (std::size_t i = 0; i < list.size(); ++i) {
         const Text op = api::codec::textAt(list[i], "operator");
-        if (std::find(known.begin(), known.end(), op.view()) == known.end())
+        if (!base::isAmong(op.view(), known))
             errors.push_back({api::FieldError::Type::Invalid,
                               path + ".matchExpressions[" + std::to_string(i) + "].operator",
                               "\"" + op.str() + "\"", "not a valid selector operator"});
@@ -59,7 +60,7 @@ void findUnknownOperators(const api::PodSpec& spec, api::FieldErrors& errors) {
     constexpr const char* hard = "requiredDuringSchedulingIgnoredDuringExecution";
     constexpr const char* soft = "preferredDuringSchedulingIgnoredDuringExecution";
     for (const char* sort : {"podAffinity", "podAntiAffinity"}) {
-        const Json& affinity = at(at(rest, "affinity"), sort);
+        const Json& affinity = at(rest, "affinity", sort);
         const std::string path = "spec.affinity." + std::string(sort) + ".";
         checkTerms(at(affinity, hard), path + hard, nullptr, errors);
         checkTerms(at(affinity, soft), path + soft, "podAffinityTerm", errors);

@@ -2,6 +2,7 @@
 
 #include "api/names.h"
 #include "base/prefetch.h"
+#include "base/strings.h"
 
 #include <algorithm>
 
@@ -70,9 +71,7 @@ const NodeInfo* Cache::find(std::string_view name) const {
 }
 
 const TopologyColumn* Cache::findColumn(const Text& key) const {
-    for (const TopologyColumn& column : *topologies_)
-        if (column.key == key) return &column;
-    return nullptr;
+    return base::findBy(*topologies_, &TopologyColumn::key, key);
 }
 
 TopologyColumn Cache::topology(const Text& key) const {
@@ -325,8 +324,7 @@ void Cache::countTerms(const std::vector<AffinityTerm>& terms, TermRole role, st
 }
 
 void Cache::trackTopology(const Text& key) {
-    for (const TopologyColumn& column : *topologies_)
-        if (column.key == key) return;
+    if (findColumn(key)) return;
     TopologyColumn column = topology(key);
     column.version = ++versions_;
     auto& columns = topologies_.write();

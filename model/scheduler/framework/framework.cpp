@@ -1,6 +1,7 @@
 #include "scheduler/framework/framework.h"
 
 #include "base/prefetch.h"
+#include "base/strings.h"
 #include "scheduler/framework/registry.h"
 
 #include <algorithm>
@@ -14,9 +15,7 @@ constexpr std::size_t leastNodesToFind = 100;
 constexpr int leastPercentage = 5;
 
 std::string listed(const std::vector<std::string_view>& names) {
-    std::string text;
-    for (const std::string_view name : names) text.append(text.empty() ? "" : " ").append(name);
-    return "[" + text + "]";
+    return "[" + base::joined(names, " ") + "]";
 }
 
 } // namespace
@@ -206,8 +205,7 @@ std::string noNodeMessage(std::size_t nodes, const std::map<std::string, std::si
         if (count > 0) parts.push_back(std::to_string(count) + " " + reason);
     std::sort(parts.begin(), parts.end()); // as text: "10 x" stands before "2 y"
     std::string message = "0/" + std::to_string(nodes) + " nodes are available:";
-    for (std::size_t i = 0; i < parts.size(); ++i) message += (i == 0 ? " " : ", ") + parts[i];
-    return parts.empty() ? message : message + ".";
+    return parts.empty() ? message : message + " " + base::joined(parts, ", ") + ".";
 }
 
 std::string Search::message() const {

@@ -3,6 +3,7 @@
 #include "api/kinds/kept.h"
 #include "api/kinds/network/service.h"
 #include "api/kinds/workloads/apps.h"
+#include "base/strings.h"
 
 #include <algorithm>
 #include <cassert>
@@ -85,9 +86,7 @@ api::LabelSelector Listers::findDefaultSelector(const api::Object& pod) const {
 }
 
 std::string notFound(api::Kind kind, std::string_view name) {
-    std::string what = api::info(kind).qualifiedName();
-    for (char& c : what)
-        if (c >= 'A' && c <= 'Z') c = static_cast<char>(c - 'A' + 'a');
+    const std::string what = base::lowerCase(api::info(kind).qualifiedName());
     return (what + " \"").append(name).append("\" not found");
 }
 

@@ -5,11 +5,6 @@
 namespace maqueta::scheduler {
 namespace {
 
-bool isOwnedBy(const api::Object& claim, const api::Pod& pod) {
-    const api::OwnerReference* owner = claim.meta.controller();
-    return owner && owner->uid == pod.meta.uid;
-}
-
 // The volumes of its class, but for those that are kept for another claim.
 std::vector<api::PersistentVolume> volumesFor(const Listers& listers,
                                               const api::PersistentVolumeClaim& claim) {
@@ -64,7 +59,7 @@ Status PodVolumes::readClaim(const Attempt& attempt, const PodVolume& volume) {
     if (claim.terminating)
         return Status::unresolvable("persistentvolumeclaim " + quoted(claim.name) +
                                     " is being deleted");
-    if (volume.ephemeral && !isOwnedBy(*object, attempt.pod))
+    if (volume.ephemeral && !object->meta.isControlledBy(attempt.pod.meta))
         return Status::unresolvable("PVC " + ns + "/" + claim.name + " was not created for pod " +
                                     ns + "/" + attempt.pod.meta.name + " (pod is not owner)");
     if (claim.fullyBound()) {

@@ -1,5 +1,6 @@
 #include "scheduler/framework/registry.h"
 
+#include "base/strings.h"
 #include "scheduler/plugins/plugins.h"
 
 namespace maqueta::scheduler {
@@ -120,9 +121,7 @@ std::span<const Profile> profiles() {
 const Profile* profileOf(const api::Pod& pod) {
     const Text& name = pod.spec->schedulerName;
     if (name.empty()) return &allProfiles.front();
-    for (const Profile& each : allProfiles)
-        if (each.name == name) return &each;
-    return nullptr;
+    return base::findBy(allProfiles, &Profile::name, name);
 }
 
 int pluginIndex(std::string_view name) {

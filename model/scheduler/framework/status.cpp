@@ -1,5 +1,7 @@
 #include "scheduler/framework/status.h"
 
+#include "base/strings.h"
+
 namespace maqueta::scheduler {
 
 std::string_view text(Code code) {
@@ -14,9 +16,7 @@ std::string_view text(Code code) {
 }
 
 std::string Status::message() const {
-    std::string joined;
-    for (const std::string& reason : *reasons) joined += (joined.empty() ? "" : ", ") + reason;
-    return joined;
+    return base::joined(*reasons, ", ");
 }
 
 } // namespace maqueta::scheduler

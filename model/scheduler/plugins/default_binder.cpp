@@ -5,13 +5,9 @@
 namespace maqueta::scheduler {
 
 base::Ref<api::Request> bindByDefault(const api::Pod& pod, const Text& node) {
-    const base::Ref<api::Request> request(new api::Request);
-    request->verb = api::Verb::Create;
-    request->kind = api::Kind::Pod;
+    const base::Ref<api::Request> request = api::newRequest(
+        api::Verb::Create, api::Kind::Pod, pod.meta.ns, pod.meta.name, "kube-scheduler");
     request->sub = api::Subresource::Binding;
-    request->ns = pod.meta.ns;
-    request->name = pod.meta.name;
-    request->userAgent = "kube-scheduler";
     request->node = node;
     return request;
 }

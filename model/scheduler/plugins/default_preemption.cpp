@@ -1,6 +1,7 @@
 // DefaultPreemption: when no node fits, on which node would deleting pods of lower priority make
 // room, and which of them (pkg/scheduler/framework/preemption, plugins/defaultpreemption).
 #include "api/kinds/pod_disruption_budget.h"
+#include "base/strings.h"
 #include "scheduler/plugins/plugins.h"
 
 #include <algorithm>
@@ -54,9 +55,7 @@ std::vector<char> violations(const std::vector<PodInfo>& pods, std::vector<Budge
         for (Budget& budget : budgets) {
             if (budget.ns != meta.ns || !budget.selector || budget.selector->empty()) continue;
             if (!budget.selector->matches(meta.labels)) continue;
-            if (std::find(budget.disrupted.begin(), budget.disrupted.end(), meta.name) !=
-                budget.disrupted.end())
-                continue;
+            if (base::isAmong(meta.name, budget.disrupted)) continue;
             if (--budget.allowed < 0) violates[i] = 1;
         }
     }

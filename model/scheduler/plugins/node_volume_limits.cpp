@@ -2,6 +2,7 @@
 // (pkg/scheduler/framework/plugins/nodevolumelimits/csi.go).
 #include "api/kinds/attachments.h"
 #include "api/kinds/volumes.h"
+#include "base/strings.h"
 #include "scheduler/plugins/plugins.h"
 
 #include <array>
@@ -35,9 +36,7 @@ const Migrated* migratedSource(const api::DiskSource& disk) {
 }
 
 const Migrated* migratedPlugin(std::string_view name) {
-    for (const Migrated& each : migratedSources)
-        if (each.plugin == name) return &each;
-    return nullptr;
+    return base::findBy(migratedSources, &Migrated::plugin, name);
 }
 
 bool isMigrated(const api::Object* csiNode, std::string_view plugin) {

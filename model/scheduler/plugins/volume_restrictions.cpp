@@ -1,6 +1,7 @@
 // VolumeRestrictions: disks that take one writer at a time, and claims that take one pod
 // (pkg/scheduler/framework/plugins/volumerestrictions).
 #include "api/kinds/volumes.h"
+#include "base/strings.h"
 #include "scheduler/plugins/plugins.h"
 
 #include <algorithm>
@@ -91,8 +92,7 @@ private:
         return std::count_if(other.facts->volumes.begin(), other.facts->volumes.end(),
                              [&](const PodVolume& volume) {
                                  return !volume.disk && !volume.ephemeral &&
-                                        std::find(onePodClaims_.begin(), onePodClaims_.end(),
-                                                  volume.claim) != onePodClaims_.end();
+                                        base::isAmong(volume.claim, onePodClaims_);
                              });
     }
 

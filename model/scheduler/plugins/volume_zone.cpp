@@ -2,6 +2,7 @@
 // (pkg/scheduler/framework/plugins/volumezone).
 #include "api/kinds/volumes.h"
 #include "api/names.h"
+#include "base/strings.h"
 #include "scheduler/plugins/plugins.h"
 
 #include <algorithm>
@@ -57,8 +58,7 @@ public:
         for (const Wanted& each : wanted_) {
             const Text* is = node.labels().find(each.label.key);
             if (!is) is = node.labels().find(each.label.current);
-            if (!is ||
-                std::find(each.zones.begin(), each.zones.end(), is->view()) == each.zones.end())
+            if (!is || !base::isAmong(is->view(), each.zones))
                 return Status::unresolvable("node(s) had no available volume zone");
         }
         return {};

@@ -1,5 +1,6 @@
 #include "store/raft/entry.h"
 
+#include "base/strings.h"
 #include "store/raft/message.h"
 
 #include <algorithm>
@@ -34,9 +35,7 @@ std::size_t Entry::payloadBytes() const {
 }
 
 bool ConfState::contains(MemberId id) const {
-    const auto in = [id](const std::vector<MemberId>& ids) {
-        return std::find(ids.begin(), ids.end(), id) != ids.end();
-    };
+    const auto in = [id](const std::vector<MemberId>& ids) { return base::isAmong(id, ids); };
     return in(voters) || in(learners) || in(votersOutgoing);
 }
 

@@ -1,6 +1,7 @@
 // Linearizable reads without a log entry (thesis, 6.4): the leader notes its commit index, makes
 // sure by a round of heartbeats that it still leads, and tells the index; whoever asked reads once
 // it has applied that much.
+#include "base/strings.h"
 #include "store/raft/raft.h"
 
 #include <algorithm>
@@ -23,8 +24,7 @@ void Raft::startRead(const PeerMessage& m) {
         answerRead(m.from, m.context, log_.committed());
         return;
     }
-    const bool known = std::any_of(reads_.begin(), reads_.end(),
-                                   [&](const PendingRead& r) { return r.context == m.context; });
+    const bool known = base::findBy(reads_, &PendingRead::context, m.context);
     if (!known) reads_.push_back({m.context, m.from, log_.committed(), {}});
     ackRead(id(), m.context);
     broadcastHeartbeat(m.context);
@@ -35,13 +35,12 @@ bool Raft::ackRead(MemberId from, std::uint64_t context) {
         const std::vector<MemberId>& ids;
         explicit Acks(const std::vector<MemberId>& i) : ids(i) {}
         bool vote(MemberId id, bool& granted) const override {
-            return granted = std::find(ids.begin(), ids.end(), id) != ids.end();
+            return granted = base::isAmong(id, ids);
         }
     };
     for (PendingRead& read : reads_) {
         if (read.context != context) continue;
-        if (std::find(read.acks.begin(), read.acks.end(), from) == read.acks.end())
-            read.acks.push_back(from);
+        if (!base::isAmong(from, read.acks)) read.acks.push_back(from);
         return tracker_.config.voters.voteResult(Acks(read.acks)) == VoteResult::Won;
     }
     return false;

@@ -1,6 +1,7 @@
 #include "api/kinds/network/networking.h"
 
 #include "api/codec/typed.h"
+#include "base/strings.h"
 
 #include <algorithm>
 
@@ -22,7 +23,7 @@ bool read(const base::Json& json, Cidr& out) {
 bool NetworkPolicy::hasType(std::string_view type) const {
     // The API's default is Ingress, and also Egress when there is a rule for it.
     if (policyTypes.empty()) return type == "Ingress" || !egress.empty();
-    return std::find(policyTypes.begin(), policyTypes.end(), type) != policyTypes.end();
+    return base::isAmong(type, policyTypes);
 }
 
 const NetworkPolicy& readNetworkPolicy(const Object& policy) {

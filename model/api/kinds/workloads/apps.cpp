@@ -3,7 +3,7 @@
 namespace maqueta::api {
 
 bool read(const base::Json& tree, ClaimTemplate& out) {
-    out = {codec::textAt(codec::at(tree, "metadata"), "name"), &tree};
+    out = {codec::textAt(tree, "metadata", "name"), &tree};
     return true;
 }
 

@@ -1,5 +1,7 @@
 #include "api/kinds/workloads/batch.h"
 
+#include "base/strings.h"
+
 #include <algorithm>
 
 namespace maqueta::api {
@@ -30,7 +32,7 @@ const JobCondition* JobStatus::finished() const {
 
 bool JobStatus::setCondition(std::string_view type, bool holds, std::string_view reason,
                              std::string_view message, sim::Time now) {
-    const ConditionStatus status = holds ? ConditionStatus::True : ConditionStatus::False;
+    const ConditionStatus status = conditionStatus(holds);
     for (JobCondition& each : conditions) {
         if (each.type != type) continue;
         if (each.status == status && each.reason == reason && each.message == message) return false;
@@ -42,8 +44,7 @@ bool JobStatus::setCondition(std::string_view type, bool holds, std::string_view
 }
 
 bool CronJobStatus::inActiveList(const Text& uid) const {
-    return std::any_of(active.begin(), active.end(),
-                       [&](const ObjectReference& job) { return job.uid == uid; });
+    return base::findBy(active, &ObjectReference::uid, uid);
 }
 
 void CronJobStatus::deleteFromActiveList(const Text& uid) {
