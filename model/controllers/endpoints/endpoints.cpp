@@ -90,32 +90,11 @@ bool hasLowerIp(const AddressRow* a, const AddressRow* b) {
     return a->pod->status.podIp < b->pod->status.podIp;
 }
 
-// Few of a Service's pods are new, and the others need only go where they were the last time.
-AddressRows sortedByIp(const AddressRows& rows) {
-    AddressRows sorted(2 * rows.size());
-    for (const AddressRow* row : rows)
-        if (row->place < 2 * rows.size() && !sorted[row->place])
-            sorted[row->place] = row;
-        else
-            sorted.push_back(row);
-    std::erase(sorted, nullptr);
-    const auto others = std::is_sorted_until(sorted.begin(), sorted.end(), hasLowerIp);
-    std::stable_sort(others, sorted.end(), hasLowerIp);
-    std::inplace_merge(sorted.begin(), others, sorted.end(), hasLowerIp);
-    for (std::uint32_t place = 0; place < sorted.size(); ++place) sorted[place]->place = place;
-    return sorted;
-}
-
 // Sorts by address. Pods on the network of one host share theirs, and the last of them stays.
 void keepOneForEachIp(AddressRows& rows) {
     const auto same = [](const AddressRow* a, const AddressRow* b) {
         return a->ip == b->ip && a->pod->status.podIp == b->pod->status.podIp;
     };
-    if (AddressRows sorted = sortedByIp(rows);
-        std::ranges::adjacent_find(sorted, same) == sorted.end()) {
-        rows = std::move(sorted);
-        return;
-    }
     std::stable_sort(rows.begin(), rows.end(), hasLowerIp);
     rows.erase(rows.begin(), std::unique(rows.rbegin(), rows.rend(), same).base());
 }

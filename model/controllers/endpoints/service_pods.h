@@ -25,7 +25,6 @@ struct AddressRow {
     std::uint64_t ports = 0;              // digest of portsOf()
     std::array<std::uint64_t, 2> ip = {}; // sort key: the address's first 16 characters
     bool ready = false;
-    mutable std::uint32_t place = UINT32_MAX; // its index after the last sort by address
 };
 // A pod's entry in an EndpointSlice.
 struct EndpointRow {

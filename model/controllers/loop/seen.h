@@ -36,14 +36,13 @@ struct Owned {
     bool ready = false;    // of a pod
     bool terminating = false;
     api::PodPhase phase = api::PodPhase::Pending;
-    // This saves a search: a DaemonSet last found the pod's node at this place among all.
-    mutable std::uint32_t place = 0;
     // A pod of a StatefulSet or a DaemonSet has these three.
     std::int64_t ordinal = -1;
     Text revision;
     Text node;
-    // These only save time. Each is the digest of a test that the object has passed: the selector
-    // of its controller, and the identity that a StatefulSet gives. Copies of a world share them.
+    // Digests of the tests that the object has passed: the selector of its controller, and the
+    // identity that a StatefulSet gives. Without them, each change of one pod would reread the
+    // labels and volumes of all others. They only save time, so copies of a world share them.
     mutable std::uint64_t selectedBy = 0;
     mutable std::uint64_t identifiedBy = 0;
 

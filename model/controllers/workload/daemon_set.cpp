@@ -136,14 +136,9 @@ private:
             const Text target = owned->node.empty() ? targetNode(podIn(owned)) : Text();
             const Text& node = target.empty() ? owned->node : target;
             if (node.empty() || (owned->terminating && podIn(owned).finished())) continue;
-            const auto isThere = [&] {
-                return owned->place < places_.size() && places_[owned->place].node == node;
-            };
-            if (!isThere())
-                owned->place = static_cast<std::uint32_t>(
-                    std::ranges::lower_bound(places_, node, {}, &DaemonPlace::node) -
-                    places_.begin());
-            (isThere() ? places_[owned->place].pods : lost[node]).push_back(owned);
+            const auto place = std::ranges::lower_bound(places_, node, {}, &DaemonPlace::node);
+            const bool there = place != places_.end() && place->node == node;
+            (there ? place->pods : lost[node]).push_back(owned);
         }
         for (auto& [node, pods] : lost) places_.push_back({node, false, {}, std::move(pods)});
         for (DaemonPlace& place : places_)
