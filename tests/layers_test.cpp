@@ -234,6 +234,9 @@ private:
             return;
         }
         const std::string to = layerOf(target);
+        if (layer == "controllers" && to == "scheduler" &&
+            !target.starts_with("model/scheduler/framework/"))
+            findings_.push_back({file.path, line.number, "not part of scheduler/framework"});
         if (to != layer && table_.layers.contains(to) && !table_.hasArrow(layer, to))
             findings_.push_back({file.path, line.number, table_.describe(layer, to)});
     }

@@ -6,14 +6,9 @@
 namespace maqueta::api {
 namespace {
 
-// A Digester reads texts late, so they must outlive it. Its destructor completes the fingerprint.
 class Digester {
 public:
     explicit Digester(sim::Fingerprint& f) : f_(f) {}
-    ~Digester() { flush(); }
-    Digester(const Digester&) = delete;
-    Digester& operator=(const Digester&) = delete;
-
     template <class T>
     void operator()(FieldName, const T& value) {
         add(value);
@@ -32,10 +27,7 @@ public:
         else // fields() names them for all directions; a Digester only looks
             fields(*this, const_cast<T&>(value));
     }
-    void add(const Text& text) {
-        __builtin_prefetch(text.identity());
-        put(0, &text);
-    }
+    void add(const Text& text) { put(base::hashBytes(text)); }
     void add(sim::Time time) { add(time.ns); }
     void add(sim::MaybeTime time) { add(std::optional<sim::Time>(time)); }
     void add(base::MaybeNumber number) { add(std::optional<std::int64_t>(number)); }
@@ -81,23 +73,9 @@ public:
     }
 
 private:
-    // The texts of an object lie all over the memory. They are read some fields later, so that
-    // many are on their way at once.
-    void put(std::uint64_t word, const Text* text = nullptr) {
-        words_[count_] = word;
-        texts_[count_] = text;
-        if (++count_ == words_.size()) flush();
-    }
-    void flush() {
-        for (std::size_t i = 0; i < count_; ++i)
-            f_.add(texts_[i] ? base::hashBytes(*texts_[i]) : words_[i]);
-        count_ = 0;
-    }
+    void put(std::uint64_t word) { f_.add(word); }
 
     sim::Fingerprint& f_;
-    std::array<std::uint64_t, 64> words_{};
-    std::array<const Text*, 64> texts_{};
-    std::size_t count_ = 0;
 };
 
 void addContent(Digester& out, const Object& object) {

@@ -2,7 +2,6 @@
 #pragma once
 
 #include "api/object.h"
-#include "base/prefetch.h"
 #include "store/difference.h"
 
 namespace maqueta::api {
@@ -21,23 +20,10 @@ void forEachKey(const store::Table& table, const Text& prefix, F&& f) {
     for (const auto last = table.lowerBound(end); it != last; ++it) f(it.key(), it.value());
 }
 
-// Calls f(entry) a few entries behind the walk, so that the objects can be prefetched.
-template <class F>
-void forEachFetched(const store::Table& table, const Text& prefix, F&& f) {
-    std::array<const store::KeyValue*, 8> waiting{};
-    std::size_t count = 0;
-    forEachKey(table, prefix, [&](const Text&, const store::KeyValue& entry) {
-        base::prefetch(entry.value.get(), 2 * sizeof(Object));
-        if (const auto* due = std::exchange(waiting[count++ % waiting.size()], &entry)) f(*due);
-    });
-    for (std::size_t i = 0; i < waiting.size(); ++i)
-        if (const auto* due = waiting[(count + i) % waiting.size()]) f(*due);
-}
-
 // Calls f(object) for every object of a kind, of one namespace or of all.
 template <class F>
 void forEachObject(const store::Table& table, Kind kind, std::string_view ns, F&& f) {
-    forEachFetched(table, prefixOf(kind, ns), [&](const store::KeyValue& entry) {
+    forEachKey(table, prefixOf(kind, ns), [&](const Text&, const store::KeyValue& entry) {
         f(static_cast<const Object&>(*entry.value));
     });
 }
@@ -45,8 +31,8 @@ void forEachObject(const store::Table& table, Kind kind, std::string_view ns, F&
 // The same with the revision of each object's last write.
 template <class F>
 void forEach(const store::Table& table, Kind kind, std::string_view ns, F&& f) {
-    forEachFetched(table, prefixOf(kind, ns),
-                   [&](const store::KeyValue& entry) { f(versionedOf(entry)); });
+    forEachKey(table, prefixOf(kind, ns),
+               [&](const Text&, const store::KeyValue& entry) { f(versionedOf(entry)); });
 }
 
 // Calls f(before, now) for each object of a kind that differs between two tables; `before` is

@@ -4,7 +4,6 @@
 
 #include "api/fields.h"
 #include "base/hash.h"
-#include "base/prefetch.h"
 #include "base/saved_json.h"
 
 #include <bit>
@@ -56,11 +55,6 @@ public:
     }
     // Gives the next number to something that will not come again.
     void skip() { ++count_; }
-    void expect(const void* address) const {
-        if (!address || slots_.empty()) return;
-        base::prefetch(address);
-        base::prefetch(&slots_[home(slots_, address)]);
-    }
     void reserve(std::size_t addresses) {
         if (addresses * 3 <= slots_.size() * 2) return;
         std::vector<Slot> bigger(std::bit_ceil(addresses * 3 / 2 + 1));
@@ -74,36 +68,14 @@ private:
         const void* address = nullptr;
         std::uint64_t number = 0;
     };
-    static std::size_t home(const std::vector<Slot>& slots, const void* address) {
-        return base::mix(reinterpret_cast<std::uintptr_t>(address)) & (slots.size() - 1);
-    }
     static Slot& at(std::vector<Slot>& slots, const void* address) {
-        std::size_t i = home(slots, address);
+        std::size_t i = base::mix(reinterpret_cast<std::uintptr_t>(address)) & (slots.size() - 1);
         while (slots[i].address && slots[i].address != address) i = (i + 1) & (slots.size() - 1);
         return slots[i];
     }
     std::vector<Slot> slots_;
     std::size_t used_ = 0;
     std::uint64_t count_ = 0;
-};
-
-// Asks for the texts and boxes of a struct, and for their slots, some time before it is written.
-struct Lookahead {
-    const Written& texts;
-    const Written& boxes;
-
-    template <class T>
-    void operator()(FieldName, const T& value) {
-        if constexpr (std::is_same_v<T, Text>)
-            texts.expect(value.identity());
-        else if constexpr (requires { value.identity(); })
-            boxes.expect(value.identity());
-        else if constexpr (std::is_same_v<T, PodStatus> || std::is_same_v<T, ObjectReference> ||
-                           std::is_same_v<T, ObjectMeta>)
-            fields(*this, const_cast<T&>(value));
-    }
-    void flags(FieldName, bool, FieldName, bool) {}
-    void rest(const char*, const base::JsonRef&) {}
 };
 
 class Writer {
@@ -114,7 +86,6 @@ public:
         texts_.reserve(objects * 6);
         boxes_.reserve(objects * 2);
     }
-    Lookahead lookahead() const { return {texts_, boxes_}; }
     void putOnce(std::string_view text) {
         number(text.empty() ? 0 : 1);
         if (text.empty()) return;

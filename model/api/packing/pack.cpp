@@ -52,14 +52,6 @@ void Packer::put(const Object& object) {
     });
 }
 
-void Packer::expect(const Object& object) const {
-    packing::Lookahead ahead = writer_->lookahead();
-    ahead(hidden, object.meta);
-    asItsKind(object, [&]<class T>(const T& typed) {
-        if constexpr (storedByField<T>) fields(ahead, const_cast<T&>(typed));
-    });
-}
-
 void Packer::put(std::string_view text) {
     writer_->putOnce(text);
 }

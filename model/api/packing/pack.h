@@ -27,8 +27,6 @@ public:
     ~Packer();
     // Everything that was put must live until take().
     void put(const Object& object);
-    // An object is written faster when it was announced a few objects earlier.
-    void expect(const Object& object) const;
     void put(std::string_view text);
     void put(std::int64_t number);
     std::string take();

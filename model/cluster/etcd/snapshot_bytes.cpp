@@ -4,7 +4,6 @@
 #include "base/fields.h"
 #include "base/hash.h"
 #include "base/json.h"
-#include "base/prefetch.h"
 #include "cluster/etcd/shelf_snapshot.h"
 
 #include <charconv>
@@ -118,25 +117,7 @@ std::string packSnapshot(const ShelfSnapshot& snapshot) {
     api::Packer out(std::string(magic) + std::to_string(snapshotFormat) + "\n" +
                         headerOf(snapshot).dump() + "\n",
                     table.size());
-    // The objects lie all over the memory. So one walk runs ahead and asks for them, and a second
-    // one asks for what they point to.
-    constexpr int lead = 2;
-    auto first = table.begin();
-    auto second = table.begin();
-    for (int i = 0; i < 2 * lead && !first.atEnd(); ++i) {
-        ++first;
-        if (i < lead) ++second;
-    }
     for (auto it = table.begin(); !it.atEnd(); ++it) {
-        if (!first.atEnd()) {
-            base::prefetch(first.key().identity());
-            base::prefetch(first.value().value.get(), 2 * sizeof(api::Object));
-            ++first;
-        }
-        if (!second.atEnd()) {
-            out.expect(static_cast<const api::Object&>(*second.value().value));
-            ++second;
-        }
         const store::KeyValue& kv = it.value();
         out.put(it.key().view());
         for (const std::int64_t n : {kv.createRevision, kv.modRevision, kv.version, kv.lease})

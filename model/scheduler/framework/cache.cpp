@@ -1,7 +1,6 @@
 #include "scheduler/framework/cache.h"
 
 #include "api/names.h"
-#include "base/prefetch.h"
 #include "base/strings.h"
 
 #include <algorithm>
@@ -136,11 +135,6 @@ PodCounts Cache::matching(const PodQuery& query) const {
     PodCounts counts;
     const std::uint64_t bits = api::labelBits(query.selector.matchLabels);
     for (std::uint32_t slot = 0; slot < infos_.size(); ++slot) {
-        if (slot + 8 < infos_.size()) {
-            __builtin_prefetch(infos_[slot + 8].pods.identity());
-            const std::vector<PodInfo>& soon = *infos_[slot + 4].pods;
-            if (!soon.empty()) base::prefetch(soon.data(), soon.size() * sizeof(PodInfo));
-        }
         for (const PodInfo& info : *infos_[slot].pods)
             if (api::mayMatch(bits, info.labelBits) && query.matches(*info.pod))
                 ++counts.write(slot);

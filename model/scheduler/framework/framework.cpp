@@ -1,6 +1,5 @@
 #include "scheduler/framework/framework.h"
 
-#include "base/prefetch.h"
 #include "base/strings.h"
 #include "scheduler/framework/registry.h"
 
@@ -184,11 +183,7 @@ Search search(Framework& framework, SearchOptions options) {
     const std::size_t wanted = options.wanted == 0 ? order.size() : options.wanted;
     found.feasible.reserve(std::min(wanted, order.size()));
     for (std::size_t i = 0; i < order.size() && found.feasible.size() < wanted; ++i) {
-        constexpr std::size_t ahead = 8;
-        const std::size_t at = (options.start + i) % order.size();
-        if (at + ahead < order.size())
-            base::prefetch(&cache.node(order[at + ahead]), sizeof(NodeInfo));
-        const NodeInfo& node = cache.node(order[at]);
+        const NodeInfo& node = cache.node(order[(options.start + i) % order.size()]);
         ++found.evaluated;
         status = framework.filter(node);
         if (status.ok())
