@@ -1,6 +1,6 @@
 #include "dump/read/etcd_file.h"
 
-#include "base/bytes/sha256.h"
+#include "base/bytes/digest.h"
 
 #include <map>
 #include <set>

@@ -1,4 +1,4 @@
-// SHA-256 (FIPS 180-4), which Kubernetes and common tools use to derive names.
+// The digests with which Kubernetes and common tools derive names and check files.
 #pragma once
 
 #include <string>
@@ -7,5 +7,6 @@
 namespace maqueta::base {
 
 std::string sha256(std::string_view bytes); // Returns 32 raw bytes.
+std::string md5(std::string_view bytes);    // Returns 16 raw bytes.
 
 } // namespace maqueta::base
