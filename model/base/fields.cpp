@@ -92,6 +92,10 @@ void Fields::fail(Sentence what) {
                       {{"where", place_}, {"what", std::move(what)}}});
 }
 
+void Fields::failWith(const Error& error) {
+    if (!error_) error_ = error;
+}
+
 Sentence Fields::about(const char* pattern, std::string_view name) {
     return {pattern, {{"name", std::string(name)}}};
 }

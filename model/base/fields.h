@@ -32,6 +32,7 @@ public:
     // After everything was read: fails when the object holds a field that was not asked for.
     void nothingElse();
     void fail(Sentence what);
+    void failWith(const Error& error); // The error names its place already.
     // What is wrong with the member of that name.
     static Sentence about(const char* pattern, std::string_view name);
 

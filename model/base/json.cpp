@@ -110,7 +110,7 @@ private:
             return {MAQUETA_TEXT("Refusals", "the control character {byte}"),
                     {{"byte", hexByte(c)}}};
         std::size_t end = at_ + 1;
-        while (end < text_.size() && (static_cast<unsigned char>(text_[end]) & 0xc0) == 0x80) ++end;
+        while (end < text_.size() && !beginsCharacter(text_[end])) ++end;
         return verbatim(std::string("'").append(text_.substr(at_, end - at_)).append("'"));
     }
     // What should stand here, and what does.
@@ -298,9 +298,9 @@ private:
     // Reads the rest of an escape: u and four hexadecimal digits.
     bool readHex(std::uint32_t& code) {
         if (peek() != 'u' || text_.size() - at_ < 5) return false;
-        const char* first = text_.data() + at_ + 1;
-        const auto read = std::from_chars(first, first + 4, code, 16);
-        if (read.ec != std::errc() || read.ptr != first + 4) return false;
+        const auto number = wholeNumber<std::uint32_t>(text_.substr(at_ + 1, 4), 16);
+        if (!number) return false;
+        code = *number;
         at_ += 5;
         return true;
     }
@@ -357,12 +357,8 @@ private:
         Position(std::size_t offset, TextPlace place) : offset_(offset), place_(place) {}
 
         TextPlace at(std::string_view text, std::size_t offset) {
-            const std::string_view between = text.substr(offset_, offset - offset_);
+            place_ = placeAt(text.substr(offset_), offset - offset_, place_);
             offset_ = offset;
-            const auto lines = std::count(between.begin(), between.end(), '\n');
-            if (lines > 0) place_ = {place_.line + static_cast<int>(lines), 1};
-            for (const char c : between.substr(between.rfind('\n') + 1)) // npos + 1 is 0
-                if ((static_cast<unsigned char>(c) & 0xc0) != 0x80) ++place_.column;
             return place_;
         }
 
@@ -454,10 +450,9 @@ Sentence tooDeep() {
 std::string excerpt(std::string_view text) {
     constexpr std::size_t most = 40;
     std::string out;
-    std::size_t characters = 0;
+    std::size_t count = 0;
     for (std::size_t i = 0; i < text.size(); ++i) {
-        const bool starts = (static_cast<unsigned char>(text[i]) & 0xc0) != 0x80;
-        if (starts && characters++ == most) return out + "...";
+        if (beginsCharacter(text[i]) && count++ == most) return out + "...";
         out += static_cast<unsigned char>(text[i]) < 0x20 ? ' ' : text[i];
     }
     return out;

@@ -1,6 +1,7 @@
 #include "base/places.h"
 
-#include <charconv>
+#include "base/strings.h"
+
 #include <mutex>
 #include <optional>
 #include <utility>
@@ -17,13 +18,6 @@ std::string unescapedToken(std::string_view token) {
         out += !escaped ? token[i] : token[++i] == '1' ? '/' : '~';
     }
     return out;
-}
-
-std::optional<std::uint32_t> itemNumber(std::string_view token) {
-    std::uint32_t number = 0;
-    const auto read = std::from_chars(token.data(), token.data() + token.size(), number);
-    if (read.ec != std::errc() || read.ptr != token.data() + token.size()) return {};
-    return number;
 }
 
 } // namespace
@@ -79,7 +73,7 @@ Places::Found Places::locate(std::string_view pointer) const {
         const Node& parent = nodes[at];
         std::uint32_t found = whole;
         if (parent.itemCount > 0) {
-            const auto number = itemNumber(token);
+            const auto number = wholeNumber<std::uint32_t>(token);
             if (number && *number < parent.itemCount)
                 found = data_->items[parent.itemsAt + *number];
         } else {

@@ -29,6 +29,10 @@ Error refusal(Sentence why, std::string file, int line, int column) {
     return error;
 }
 
+Sentence sentenceOf(const Error& error) {
+    return error.sentence.empty() ? verbatim(error.message) : error.sentence;
+}
+
 Error internalError(const std::string& what) {
     return refusal(
         {MAQUETA_TEXT("Refusals", "an internal error stopped this; please report it: {what}"),

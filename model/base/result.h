@@ -28,6 +28,8 @@ struct Error {
 
 // What the window may show: every such text is marked with MAQUETA_TEXT("Refusals", ...).
 Error refusal(Sentence why, std::string file = {}, int line = 0, int column = 0);
+// The sentence of an error, or else its message as it is.
+Sentence sentenceOf(const Error& error);
 // Tells a person of an exception that base::recover() has caught.
 Error internalError(const std::string& what);
 // "cannot open: permission denied", for a number of the system's (errno), `doing` = "cannot open".

@@ -19,7 +19,7 @@ std::size_t sequenceLength(std::string_view s) {
     const unsigned char high = lead == 0xed ? 0x9f : lead == 0xf4 ? 0x8f : 0xbf;
     if (byte(1) < low || byte(1) > high) return 0;
     for (std::size_t i = 2; i < length; ++i)
-        if ((byte(i) & 0xc0) != 0x80) return 0;
+        if (beginsCharacter(s[i])) return 0;
     return length;
 }
 
@@ -54,7 +54,7 @@ std::string validUtf8(std::string_view text) {
 
 std::string_view utf8Prefix(std::string_view text, std::size_t bytes) {
     if (bytes >= text.size()) return text;
-    while (bytes > 0 && (static_cast<unsigned char>(text[bytes]) & 0xc0) == 0x80) --bytes;
+    while (bytes > 0 && !beginsCharacter(text[bytes])) --bytes;
     return text.substr(0, bytes);
 }
 
@@ -77,14 +77,17 @@ void appendUtf8(std::string& out, std::uint32_t codePoint) {
     }
 }
 
-TextPlace placeAt(std::string_view text, std::size_t offset) {
-    const std::string_view before = text.substr(0, offset);
-    const std::size_t lineStart = before.rfind('\n') + 1; // npos + 1 is 0: the first line
-    const auto lines = std::count(before.begin(), before.end(), '\n');
-    const auto isCharacter = [](char c) { return (static_cast<unsigned char>(c) & 0xc0) != 0x80; };
-    const auto columns = std::count_if(before.begin() + static_cast<std::ptrdiff_t>(lineStart),
-                                       before.end(), isCharacter);
-    return {static_cast<int>(lines) + 1, static_cast<int>(columns) + 1};
+int characters(std::string_view text) {
+    return static_cast<int>(std::ranges::count_if(text, beginsCharacter));
+}
+
+TextPlace placeAt(std::string_view text, std::size_t offset, TextPlace start) {
+    std::string_view before = text.substr(0, offset);
+    for (std::size_t end = 0; (end = before.find('\n')) != before.npos;) {
+        start = {start.line + 1, 1};
+        before.remove_prefix(end + 1);
+    }
+    return {start.line, start.column + characters(before)};
 }
 
 } // namespace maqueta::base

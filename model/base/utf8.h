@@ -8,6 +8,13 @@
 
 namespace maqueta::base {
 
+// False for the second to fourth byte of a code point.
+constexpr bool beginsCharacter(char byte) {
+    return (byte & 0xc0) != 0x80;
+}
+
+int characters(std::string_view text); // Counts code points.
+
 // Where the first byte stands that is not part of well-formed UTF-8; npos when all is well.
 std::size_t invalidUtf8At(std::string_view text);
 
@@ -26,6 +33,7 @@ struct TextPlace {
     int column = 0;
 };
 
-TextPlace placeAt(std::string_view text, std::size_t offset);
+// `start` is the place of the first byte.
+TextPlace placeAt(std::string_view text, std::size_t offset, TextPlace start = {1, 1});
 
 } // namespace maqueta::base

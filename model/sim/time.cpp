@@ -1,6 +1,7 @@
 #include "sim/time.h"
 
 #include <algorithm>
+#include <chrono>
 #include <cstdio>
 
 namespace maqueta::sim {
@@ -9,33 +10,9 @@ namespace {
 // 2026-01-01T00:00:00Z in seconds since 1970: the date that a cluster's power-on shows.
 constexpr std::int64_t powerOnUnix = 1'767'225'600;
 
-// Days since 1970-01-01 of a proleptic Gregorian date (Howard Hinnant, chrono-compatible low-level
-// date algorithms).
-constexpr std::int64_t daysFromCivil(std::int64_t y, unsigned m, unsigned d) {
-    y -= m <= 2;
-    const std::int64_t era = (y >= 0 ? y : y - 399) / 400;
-    const auto yoe = static_cast<unsigned>(y - era * 400);
-    const unsigned doy = (153 * (m > 2 ? m - 3 : m + 9) + 2) / 5 + d - 1;
-    const unsigned doe = yoe * 365 + yoe / 4 - yoe / 100 + doy;
-    return era * 146097 + static_cast<std::int64_t>(doe) - 719468;
-}
-
-struct Civil {
-    std::int64_t year;
-    unsigned month;
-    unsigned day;
-};
-
-constexpr Civil civilFromDays(std::int64_t z) {
-    z += 719468;
-    const std::int64_t era = (z >= 0 ? z : z - 146096) / 146097;
-    const auto doe = static_cast<unsigned>(z - era * 146097);
-    const unsigned yoe = (doe - doe / 1460 + doe / 36524 - doe / 146096) / 365;
-    const unsigned doy = doe - (365 * yoe + yoe / 4 - yoe / 100);
-    const unsigned mp = (5 * doy + 2) / 153;
-    const unsigned month = mp < 10 ? mp + 3 : mp - 9;
-    return {static_cast<std::int64_t>(yoe) + era * 400 + (month <= 2), month,
-            doy - (153 * mp + 2) / 5 + 1};
+// Days since 1970-01-01. A day beyond the end of its month counts into the next one.
+constexpr std::int64_t daysFromCivil(int year, int month, int day) {
+    return std::chrono::sys_days(std::chrono::year(year) / month / day).time_since_epoch().count();
 }
 
 } // namespace
@@ -78,15 +55,15 @@ std::string rfc3339(Time t) {
     std::int64_t s = unixSeconds(t);
     const std::int64_t days = s / 86400 - (s % 86400 < 0 ? 1 : 0);
     s -= days * 86400;
-    const Civil c = civilFromDays(days);
+    const std::chrono::year_month_day date{std::chrono::sys_days(std::chrono::days(days))};
     // A Time spans less than 600 years, so its year has four digits.
     std::string text = "0000-00-00T00:00:00Z";
     const auto put = [&text](std::size_t last, std::int64_t number) {
         for (; number > 0; number /= 10) text[last--] = static_cast<char>('0' + number % 10);
     };
-    put(3, c.year);
-    put(6, c.month);
-    put(9, c.day);
+    put(3, int{date.year()});
+    put(6, unsigned{date.month()});
+    put(9, unsigned{date.day()});
     put(12, s / 3600);
     put(15, s / 60 % 60);
     put(18, s % 60);
@@ -127,8 +104,7 @@ bool parseRfc3339(const std::string& text, Time& out) {
         return false;
     }
     const std::int64_t unix =
-        daysFromCivil(year, static_cast<unsigned>(month), static_cast<unsigned>(day)) * 86400 +
-        hour * 3600 + minute * 60 + second - offset;
+        daysFromCivil(year, month, day) * 86400 + hour * 3600 + minute * 60 + second - offset;
     out = fromUnixSeconds(unix) + nanoseconds(fraction);
     return true;
 }

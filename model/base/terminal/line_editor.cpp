@@ -1,4 +1,5 @@
 #include "base/terminal/line_editor.h"
+#include "base/utf8.h"
 
 #include <algorithm>
 #include <utility>
@@ -13,10 +14,6 @@ constexpr char escapeKey = '\x1b', deleteKey = '\x7f';
 
 constexpr char control(char letter) {
     return static_cast<char>(letter - 'A' + 1);
-}
-
-bool continuesCharacter(char byte) {
-    return (static_cast<unsigned char>(byte) & 0xc0) == 0x80;
 }
 
 // Returns whether the bytes are a whole key: an escape sequence, or a character of UTF-8.
@@ -39,7 +36,7 @@ std::size_t cellsOf(std::string_view text) {
             escaped = byte == '[' || byte < '@';
         else if (byte == escapeKey)
             escaped = true;
-        else if (!continuesCharacter(byte))
+        else if (beginsCharacter(byte))
             ++cells;
     }
     return cells;
@@ -149,7 +146,7 @@ void LineEditor::completeWord(const Complete& complete, std::string& echo) {
     std::string common = names.front();
     for (const std::string& name : names)
         common.erase(std::ranges::mismatch(common, name).in1, common.end());
-    while (!common.empty() && continuesCharacter(names.front()[common.size()])) common.pop_back();
+    while (!common.empty() && !beginsCharacter(names.front()[common.size()])) common.pop_back();
     if (names.size() == 1 && !common.ends_with('/')) common += ' ';
     if (common.size() > word.size())
         return replace(cursor_, cursor_, std::string_view(common).substr(word.size()), echo);
@@ -218,13 +215,13 @@ std::size_t LineEditor::cellOf(std::size_t place) const {
 }
 
 std::size_t LineEditor::before(std::size_t place) const {
-    while (place > 0 && continuesCharacter(line_[--place])) {
+    while (place > 0 && !beginsCharacter(line_[--place])) {
     }
     return place;
 }
 
 std::size_t LineEditor::after(std::size_t place) const {
-    while (place < line_.size() && continuesCharacter(line_[++place])) {
+    while (place < line_.size() && !beginsCharacter(line_[++place])) {
     }
     return place;
 }

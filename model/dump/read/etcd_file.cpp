@@ -1,6 +1,7 @@
 #include "dump/read/etcd_file.h"
 
 #include "base/bytes/digest.h"
+#include "base/bytes/wire.h"
 
 #include <map>
 #include <set>
@@ -17,39 +18,19 @@ std::string_view bytesFrom(std::string_view bytes, std::uint64_t at) {
 
 // What lies behind the end counts as zeros.
 std::uint64_t littleEndian(std::string_view bytes, std::size_t at, std::size_t size) {
-    std::uint64_t number = 0;
-    int shift = 0;
-    for (const char c : bytesFrom(bytes, at).substr(0, size))
-        number |= std::uint64_t{static_cast<unsigned char>(c)} << std::exchange(shift, shift + 8);
-    return number;
-}
-
-std::uint64_t takeVarint(std::string_view& bytes) {
-    std::uint64_t number = 0;
-    for (int shift = 0; shift < 64 && !bytes.empty(); shift += 7) {
-        const auto byte = static_cast<unsigned char>(bytes.front());
-        bytes.remove_prefix(1);
-        number |= std::uint64_t{byte & 0x7fU} << shift;
-        if (byte < 0x80) break;
-    }
-    return number;
+    return base::littleEndian(bytesFrom(bytes, at).substr(0, size));
 }
 
 // The message is etcd's mvccpb.KeyValue.
 EtcdKey readKeyValue(std::string_view message) {
     EtcdKey entry;
-    while (!message.empty()) {
-        const std::uint64_t tag = takeVarint(message);
-        const std::uint64_t number = takeVarint(message);
-        if (tag == (3 << 3)) entry.revision = number;
-        if ((tag & 7) != 2) continue;
-        if (number > message.size()) return {};
-        const std::string_view bytes = message.substr(0, static_cast<std::size_t>(number));
-        message.remove_prefix(bytes.size());
-        if (tag >> 3 == 1) entry.key = bytes;
-        if (tag >> 3 == 5) entry.value = bytes;
+    base::Wire wire(message);
+    for (base::WireField field; wire.next(field);) {
+        if (field.number == 1) entry.key = field.bytes;
+        if (field.number == 3) entry.revision = field.value;
+        if (field.number == 5) entry.value = field.bytes;
     }
-    return entry;
+    return wire.broken() ? EtcdKey() : entry;
 }
 
 // A meta page ends in the FNV-1a of what it says.

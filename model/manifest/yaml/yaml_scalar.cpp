@@ -1,13 +1,17 @@
 #include "manifest/yaml/yaml_scalar.h"
 
 #include "base/bytes/base64.h"
+#include "base/strings.h"
 #include "base/utf8.h"
 
 #include <algorithm>
 #include <array>
 #include <charconv>
+#include <chrono>
 #include <cmath>
 #include <optional>
+
+#include <re2/re2.h>
 
 namespace maqueta::manifest {
 
@@ -26,10 +30,6 @@ constexpr std::array<Word, 26> words{
      {"TRUE", 1}, {"on", 1}, {"On", 1},    {"ON", 1},    {"n", 0},     {"N", 0},    {"no", 0},
      {"No", 0},   {"NO", 0}, {"false", 0}, {"False", 0}, {"FALSE", 0}, {"off", 0},  {"Off", 0},
      {"OFF", 0},  {"~", -1}, {"null", -1}, {"Null", -1}, {"NULL", -1}}};
-
-bool isNumeral(char c) {
-    return c >= '0' && c <= '9';
-}
 
 // Go's strconv.ParseInt and ParseUint with base 0: 0x, 0o, 0b, and 0 for octal.
 std::optional<Json> integerOf(std::string_view text) {
@@ -51,33 +51,6 @@ std::optional<Json> integerOf(std::string_view text) {
     return Json(static_cast<std::int64_t>(negative ? 0 - size : size));
 }
 
-// [-+]?(\.[0-9]+|[0-9]+(\.[0-9]*)?)([eE][-+]?[0-9]+)?
-bool looksLikeFloat(std::string_view text) {
-    std::size_t at = 0;
-    const auto sign = [&] {
-        if (at < text.size() && (text[at] == '-' || text[at] == '+')) ++at;
-    };
-    const auto digits = [&] {
-        const std::size_t first = at;
-        while (at < text.size() && isNumeral(text[at])) ++at;
-        return at > first;
-    };
-    sign();
-    const bool whole = digits();
-    bool fraction = false;
-    if (at < text.size() && text[at] == '.') {
-        ++at;
-        fraction = digits();
-    }
-    if (!whole && !fraction) return false;
-    if (at < text.size() && (text[at] | 0x20) == 'e') {
-        ++at;
-        sign();
-        if (!digits()) return false;
-    }
-    return at == text.size();
-}
-
 // A double as Go writes it into JSON and reads it back: whole numbers come back whole.
 Json numberOf(double value) {
     constexpr double limit = 9223372036854775808.0; // 2^63
@@ -87,10 +60,12 @@ Json numberOf(double value) {
 }
 
 std::optional<Json> floatOf(std::string_view text) {
-    if (!looksLikeFloat(text)) return std::nullopt;
+    // from_chars() would also take "inf" and "nan".
+    if (text.find_first_not_of("0123456789.eE+-") != text.npos || text.starts_with("+-")) return {};
     if (text[0] == '+') text.remove_prefix(1);
     double value = 0;
     const auto read = std::from_chars(text.data(), text.data() + text.size(), value);
+    if (text.empty() || read.ptr != text.data() + text.size()) return std::nullopt;
     if (read.ec == std::errc::result_out_of_range) {
         const std::size_t e = text.find_first_of("eE");
         const bool tiny = e != text.npos && text[e + 1] == '-';
@@ -102,20 +77,18 @@ std::optional<Json> floatOf(std::string_view text) {
 
 std::optional<Json> wordOf(std::string_view text) {
     if (text.empty()) return Json();
-    const auto word =
-        std::find_if(words.begin(), words.end(), [text](const Word& w) { return w.name == text; });
-    if (word == words.end()) return std::nullopt;
+    const Word* word = base::findBy(words, &Word::name, text);
+    if (!word) return std::nullopt;
     return word->meaning < 0 ? Json() : Json(word->meaning == 1);
 }
 
 std::optional<Json> resolve(std::string_view text) {
     if (text.empty()) return Json();
     const char first = text[0];
-    if (isNumeral(first) || first == '-' || first == '+') {
+    if (base::isDigit(first) || first == '-' || first == '+') {
         std::string plain;
         if (text.find('_') != text.npos) {
-            std::copy_if(text.begin(), text.end(), std::back_inserter(plain),
-                         [](char c) { return c != '_'; });
+            plain = base::replaced(text, "_", "");
             text = plain;
         }
         if (std::optional<Json> whole = integerOf(text)) return whole;
@@ -133,62 +106,22 @@ bool isInfiniteOrNan(std::string_view text) {
            text == ".NAN";
 }
 
-// Takes one or two digits, or as many as there are.
-bool takeNumber(std::string_view& text, std::size_t most, int& number) {
-    std::size_t size = 0;
-    for (number = 0; size < text.size() && size < most && isNumeral(text[size]); ++size)
-        number = number * 10 + (text[size] - '0');
-    text.remove_prefix(size);
-    return size > 0;
-}
-
-bool take(std::string_view& text, char c) {
-    if (!text.starts_with(c)) return false;
-    text.remove_prefix(1);
-    return true;
-}
-
 // The dates and times that Go's YAML knows: 2001-1-2, 2001-1-2 3:4:5.6, 2001-1-2T3:4:5.6Z or
 // +07:00.
 bool isTimestamp(std::string_view text) {
-    constexpr std::array<int, 12> monthDays{31, 28, 31, 30, 31, 30, 31, 31, 30, 31, 30, 31};
-    const std::size_t fourDigits = 4;
-    if (text.size() < 8 || text[fourDigits] != '-') return false;
-    int year, month, day, hour, minute, second;
-    std::string_view digits = text.substr(0, fourDigits);
-    if (!takeNumber(digits, 4, year) || !digits.empty()) return false;
-    text.remove_prefix(fourDigits + 1);
-    if (!takeNumber(text, 2, month) || !take(text, '-') || !takeNumber(text, 2, day)) return false;
-    if (month < 1 || month > 12 || day < 1) return false;
-    const bool leap = year % 4 == 0 && (year % 100 != 0 || year % 400 == 0);
-    if (day > monthDays[static_cast<std::size_t>(month - 1)] + (month == 2 && leap)) return false;
-    if (text.empty()) return true;
-    const bool needsZone = text[0] == 'T' || text[0] == 't';
-    if (!needsZone && text[0] != ' ') return false;
-    text.remove_prefix(1);
-    if (!takeNumber(text, 2, hour) || !take(text, ':') || !takeNumber(text, 2, minute) ||
-        !take(text, ':') || !takeNumber(text, 2, second) || hour > 23 || minute > 59 || second > 59)
-        return false;
-    if (take(text, '.'))
-        text.remove_prefix(std::min(text.find_first_not_of("0123456789"), text.size()));
-    if (!needsZone || text == "Z") return text.empty() == !needsZone;
-    return text.size() == 6 && (text[0] == '+' || text[0] == '-') && text[3] == ':';
+    if (text.size() < 8 || text[4] != '-') return false;
+    static const std::string clock = R"((?:[01]?\d|2[0-3])(?::[0-5]?\d){2}(?:\.\d*)?)";
+    static const RE2 form(R"((\d{4})-(\d\d?)-(\d\d?)(?: )" + clock + "|[Tt]" + clock +
+                          R"((?:Z|[-+]\C\C:\C\C))?)");
+    int year = 0, month = 0, day = 0;
+    return RE2::FullMatch({text.data(), text.size()}, form, &year, &month, &day) &&
+           (std::chrono::year(year) / month / day).ok();
 }
 
-// [-+]?[0-9][0-9_]*(:[0-5]?[0-9])+(\.[0-9_]*)?, which older readers take for a number.
+// Older readers take 1:30 for a number.
 bool isBase60(std::string_view text) {
-    if (text.starts_with('-') || text.starts_with('+')) text.remove_prefix(1);
-    if (text.empty() || !isNumeral(text[0])) return false;
-    const std::size_t whole = text.find_first_not_of("0123456789_");
-    if (whole == text.npos || text[whole] != ':') return false;
-    text.remove_prefix(whole);
-    while (take(text, ':')) {
-        const bool tens = text.size() > 1 && text[0] <= '5' && isNumeral(text[1]);
-        int number;
-        if (!takeNumber(text, tens ? 2 : 1, number)) return false;
-    }
-    return text.empty() ||
-           (text[0] == '.' && text.find_first_not_of("0123456789_", 1) == text.npos);
+    static const RE2 form(R"([-+]?\d[\d_]*(:[0-5]?\d)+(\.[\d_]*)?)");
+    return base::contains(text, ':') && RE2::FullMatch({text.data(), text.size()}, form);
 }
 
 } // namespace

@@ -1,5 +1,6 @@
 #include "manifest/yaml/yaml_text.h"
 
+#include "base/strings.h"
 #include "manifest/yaml/yaml_scalar.h"
 
 #include <algorithm>
@@ -114,7 +115,7 @@ YamlStyle styleOf(std::string_view text, bool isSimpleKey) {
 
 void YamlSink::put(std::string_view text) {
     out_ += text;
-    for (const char c : text) column_ += (static_cast<unsigned char>(c) & 0xc0) != 0x80;
+    column_ += base::characters(text);
 }
 
 void YamlSink::newLine(int indent) {
@@ -149,12 +150,7 @@ void YamlSink::putPlain(std::string_view text, int indent, bool mayFold) {
 
 void YamlSink::putSingleQuoted(std::string_view text, int indent, bool mayFold) {
     put("'");
-    for (std::size_t at = 0; at < text.size(); ++at) {
-        if (mayFold && foldsAt(text, at) && text[at + 1] != ' ')
-            newLine(indent);
-        else
-            put(text[at] == '\'' ? "''" : text.substr(at, 1));
-    }
+    putPlain(base::replaced(text, "'", "''"), indent, mayFold);
     put("'");
 }
 
@@ -185,11 +181,9 @@ void YamlSink::putLiteral(std::string_view text, int indent) {
         put("+");
     const bool ended = text.back() == '\n';
     if (ended) text.remove_suffix(1);
-    for (std::size_t at = 0; at <= text.size();) {
-        const std::size_t end = std::min(text.find('\n', at), text.size());
-        newLine(end > at ? indent : 0);
-        put(text.substr(at, end - at));
-        at = end + 1;
+    for (const std::string_view line : base::split(text, '\n')) {
+        newLine(line.empty() ? 0 : indent);
+        put(line);
     }
 }
 
