@@ -22,6 +22,7 @@ dependencies:
   - yaml
   - expat
   - zlib
+  - libarchive
   - openssl >=3
   - re2
   - sel(linux): mimalloc

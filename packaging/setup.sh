@@ -8,7 +8,7 @@ build_packages="clang g++ cmake ninja-build ccache mold pkg-config
     qt6-base-dev qt6-charts-dev libqt6opengl6-dev|qt6-base-dev(>=6.5) qt6-svg-dev
     qt6-tools-dev qt6-tools-dev-tools qt6-l10n-tools linguist-qt6
     nlohmann-json3-dev libyaml-dev libexpat1-dev zlib1g-dev libmimalloc-dev libre2-dev
-    libboost-dev(>=1.81)|libboost1.81-dev libssl-dev libvterm-dev
+    libboost-dev(>=1.81)|libboost1.81-dev libssl-dev libarchive-dev libvterm-dev
     libgif-dev libavcodec-dev libavformat-dev libswscale-dev"
 # From Qt 6.7 on, the plugins that read our SVG icons have a package of their own.
 window_packages="fonts-inter fonts-jetbrains-mono qt6-translations-l10n qt6-svg-plugins|libqt6svg6(<<6.7)"

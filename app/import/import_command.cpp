@@ -19,8 +19,8 @@ constexpr const char* importHelp = R"(Usage: maqueta import DUMP... --out FILE
 Creates a simulation file that starts from the state of a real cluster. Open it in the window, or
 pass it to `maqueta whatif`. The simulation is a copy, so the real cluster never changes.
 
-  DUMP             a file, a folder, a .tar.gz, or - for standard input, that contains one of:
-                     the output of `kubectl get -o json` or `-o yaml`, plain or gzip
+  DUMP             a file, a folder, a zip or tar, or - for standard input, that contains one of:
+                     the output of `kubectl get -o json` or `-o yaml`, plain, gzip, xz or zstd
                      the output of `kubectl cluster-info dump`
                      a must-gather, a support bundle or Sonobuoy results
                      a snapshot of a real etcd, from `etcdctl snapshot save`

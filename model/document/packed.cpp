@@ -1,8 +1,8 @@
 #include "document/packed.h"
 
+#include "base/bytes/archive.h"
+
 #include <algorithm>
-#include <array>
-#include <memory>
 #include <new>
 
 #include <zlib.h>
@@ -15,10 +15,6 @@ namespace {
 // thousands of like manifests 124.
 constexpr std::size_t alwaysUnpacked = std::size_t{4} << 20;
 constexpr std::size_t mostForEach = 128; // packed byte
-
-struct EndInflate {
-    void operator()(z_stream* stream) const { inflateEnd(stream); }
-};
 
 } // namespace
 
@@ -41,24 +37,10 @@ std::size_t mostJsonIn(std::size_t packedBytes) {
 }
 
 std::optional<std::string> unpacked(std::string_view bytes, std::size_t most) {
-    z_stream stream{};
-    if (inflateInit(&stream) != Z_OK) return std::nullopt;
-    const std::unique_ptr<z_stream, EndInflate> ending(&stream);
-    std::string in(bytes); // zlib wants it writable
-    stream.next_in = reinterpret_cast<Bytef*>(in.data());
-    stream.avail_in = static_cast<uInt>(in.size());
-    std::string out;
-    std::array<char, 65536> chunk;
-    for (;;) {
-        stream.next_out = reinterpret_cast<Bytef*>(chunk.data());
-        stream.avail_out = static_cast<uInt>(chunk.size());
-        const int state = inflate(&stream, Z_NO_FLUSH);
-        const std::size_t size = chunk.size() - stream.avail_out;
-        if (out.size() + size > most) return std::nullopt;
-        out.append(chunk.data(), size);
-        if (state == Z_STREAM_END) return out;
-        if (state != Z_OK) return std::nullopt;
-    }
+    base::Decompressor stream(bytes, base::Compression::Zlib);
+    std::string text = stream.readUpTo(most);
+    if (stream.isDamaged() || text.size() > most) return std::nullopt;
+    return text;
 }
 
 } // namespace maqueta::document

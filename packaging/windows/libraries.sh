@@ -29,6 +29,17 @@ with_perl() {
     make install_dev
 }
 
+# with_configure FOLDER OPTION...: builds and installs that folder of the source.
+with_configure() {
+    folder=$1
+    shift
+    # Debian's patches make the generated files look old, and make would then ask for autoconf.
+    find . -exec touch -r configure {} +
+    ./configure --host=x86_64-w64-mingw32ucrt --prefix=$prefix --disable-shared CFLAGS=-O2 \
+        CPPFLAGS=-I$prefix/include LDFLAGS=-L$prefix/lib "$@"
+    make -j "$(nproc)" -C "$folder" install
+}
+
 # by_hand LIBRARY HEADERS SOURCES: these libraries' own makefiles cannot build an archive for another system.
 # shellcheck disable=SC2086 # both are patterns of files
 by_hand() {
@@ -78,6 +89,11 @@ library expat/bookworm with_cmake expat -DEXPAT_BUILD_TOOLS=OFF -DEXPAT_BUILD_EX
 library libyaml/bookworm with_cmake .
 library re2/bookworm with_tables . -DRE2_BUILD_TESTING=OFF
 library zlib/bookworm by_hand z 'zlib.h zconf.h' '*.c'
+library xz-utils/bookworm with_configure src/liblzma --disable-threads --disable-nls
+library libzstd/bookworm with_cmake build/cmake -DZSTD_BUILD_SHARED=OFF -DZSTD_BUILD_PROGRAMS=OFF \
+    -DZSTD_LEGACY_SUPPORT=OFF -DZSTD_MULTITHREAD_SUPPORT=OFF
+library libarchive/bookworm with_configure . --disable-bsdtar --disable-bsdcat --disable-bsdcpio --without-openssl \
+    --without-expat --without-xml2 --without-iconv --without-bz2lib --without-lz4 --without-libb2
 library giflib/bookworm by_hand gif gif_lib.h '?gif_lib.c gifalloc.c gif_err.c gif_hash.c quantize.c openbsd-*.c'
 library libvterm/bookworm by_hand vterm 'include/*.h' 'src/*.c'
 describe yaml-0.1 yaml -DYAML_DECLARE_STATIC

@@ -214,7 +214,7 @@ void ReaderTest::everyFormGivesItsObjects() {
         {"tar", archive},
         {"tar.gz", gzipped(archive)},
         {"pax",
-         tarEntry("x", "23 path=a/b/objects.yml\n", 'x') + tarEntry("a/b/obj", both) +
+         tarEntry("x", "24 path=a/b/objects.yml\n", 'x') + tarEntry("a/b/obj", both) +
              tarEntry("groups.json", R"([{"name": "apps"}])") + tarEnd,
          "hold no objects: groups.json"},
         {"etcd", etcdFile(), "1 object is encrypted"},

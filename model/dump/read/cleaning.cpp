@@ -33,7 +33,7 @@ bool dropHiddenIn(Json* map, MemberPath fields) {
     if (!map) return false;
     const auto isHidden = [](const Json& value) {
         return isHiddenAddress(&value) || isHiddenAddress(memberAt(value, {"ip"})) ||
-               (stringAt(value, {"type"}).ends_with("IP") &&
+               (textAt(value, "type").view().ends_with("IP") &&
                 isHiddenAddress(memberAt(value, {"address"})));
     };
     std::size_t found = 0;
@@ -86,7 +86,7 @@ std::size_t dropSecretValues(Json& tree) {
     if (!tree.is_structured()) return 0;
     // A reference to a Secret has a kind, too, but no values.
     const bool isSecret =
-        stringAt(tree, {"kind"}) == "Secret" &&
+        textAt(tree, "kind") == "Secret" &&
         (tree.contains("metadata") || tree.contains("data") || tree.contains("stringData"));
     if (isSecret) emptySecret(tree);
     std::size_t found = isSecret ? 1 : 0;
@@ -117,7 +117,7 @@ bool dropHiddenAddresses(api::Kind kind, Json& object) {
         });
         break;
     case api::Kind::EndpointSlice:
-        if (stringAt(object, {"addressType"}) != "FQDN")
+        if (textAt(object, "addressType") != "FQDN")
             forEachMapAt(object, {"endpoints"}, [&](Json& each) { drop(&each, {"addresses"}); });
         if (found) object.erase("endpoints"); // An endpoint without an address is refused.
         break;

@@ -1,5 +1,6 @@
 #include "dump/read/collector.h"
 
+#include "base/strings.h"
 #include "dump/read/members.h"
 #include "dump/read/old_versions.h"
 
@@ -30,10 +31,8 @@ std::string_view lastNameIn(std::string_view path) {
 }
 
 std::uint64_t revisionOfObject(const Json& object) {
-    const std::string_view text = stringAt(object, {"metadata", "resourceVersion"});
-    std::uint64_t revision = 0;
-    std::from_chars(text.data(), text.data() + text.size(), revision);
-    return revision;
+    return base::wholeNumber<std::uint64_t>(textAt(object, "metadata", "resourceVersion"))
+        .value_or(0);
 }
 
 std::array<unsigned, 3> numbersOfVersion(std::string_view version) {
@@ -49,9 +48,9 @@ std::array<unsigned, 3> numbersOfVersion(std::string_view version) {
 } // namespace
 
 ItemType typeOfItems(const Json& list) {
-    const std::string_view kind = stringAt(list, {"kind"});
+    const std::string kind(textAt(list, "kind"));
     if (!kind.ends_with("List")) return {};
-    return {std::string(stringAt(list, {"apiVersion"})), std::string(kind, 0, kind.size() - 4)};
+    return {std::string(textAt(list, "apiVersion")), std::string(kind, 0, kind.size() - 4)};
 }
 
 ItemType typeOfFile(std::string_view name) {
@@ -88,27 +87,26 @@ void Collector::take(Json value, base::TextPlace place, const ItemType& type) {
             base::refusal({MAQUETA_TEXT("Refusals", "manifest without {name}"), {{"name", field}}},
                           out_.files.back(), place.line, place.column));
     };
-    if (!stringAt(value, {"metadata", "name"}).empty()) {
-        if (stringAt(value, {"kind"}).empty()) value["kind"] = type.kind;
-        if (stringAt(value, {"apiVersion"}).empty() && stringAt(value, {"kind"}) == type.kind)
+    if (!textAt(value, "metadata", "name").empty()) {
+        if (textAt(value, "kind").empty()) value["kind"] = type.kind;
+        if (textAt(value, "apiVersion").empty() && textAt(value, "kind") == type.kind)
             value["apiVersion"] = type.apiVersion;
-        if (!stringAt(value, {"kind"}).empty() && !stringAt(value, {"apiVersion"}).empty())
+        if (!textAt(value, "kind").empty() && !textAt(value, "apiVersion").empty())
             takeObject(std::move(value), place);
         else if (value.contains("spec"))
-            lacks(stringAt(value, {"kind"}).empty() ? "kind" : "apiVersion");
+            lacks(textAt(value, "kind").empty() ? "kind" : "apiVersion");
     } else if (value.contains("items")) {
         const ItemType own = typeOfItems(value);
         isUseful_.back() = true;
         take(std::move(value["items"]), place, own.kind.empty() ? type : own);
-    } else if (value.contains("spec") &&
-               builtInKind(stringAt(value, {"apiVersion"}), stringAt(value, {"kind"})) !=
-                   api::Kind::Other) {
+    } else if (value.contains("spec") && builtInKind(textAt(value, "apiVersion"),
+                                                     textAt(value, "kind")) != api::Kind::Other) {
         lacks("metadata.name");
     } else {
         // Sonobuoy, support bundles and `kubectl version` each have their place for it.
         for (const std::string_view version :
-             {stringAt(value, {"gitVersion"}), stringAt(value, {"info", "gitVersion"}),
-              stringAt(value, {"serverVersion", "gitVersion"})}) {
+             {textAt(value, "gitVersion"), textAt(value, "info", "gitVersion"),
+              textAt(value, "serverVersion", "gitVersion")}) {
             if (!version.starts_with("v1.")) continue;
             out_.dump.version = base::excerpt(version);
             isUseful_.back() = true;
@@ -118,8 +116,8 @@ void Collector::take(Json value, base::TextPlace place, const ItemType& type) {
 
 void Collector::takeObject(Json object, base::TextPlace place) {
     isUseful_.back() = true;
-    const std::string version(stringAt(object, {"apiVersion"}));
-    const std::string name(stringAt(object, {"kind"}));
+    const std::string version(textAt(object, "apiVersion"));
+    const std::string name(textAt(object, "kind"));
     const api::Kind kind = builtInKind(version, name);
     if (kind == api::Kind::Event || (name == "ComponentStatus" && version == "v1")) {
         ++leftOut_[name];
@@ -129,23 +127,22 @@ void Collector::takeObject(Json object, base::TextPlace place) {
     for (const char* field : {"managedFields", "selfLink"}) metadata.erase(field);
     if (kind != api::Kind::Other && !api::info(kind).namespaced)
         metadata.erase("namespace");
-    else if (kind != api::Kind::Other && stringAt(metadata, {"namespace"}).empty())
+    else if (kind != api::Kind::Other && textAt(metadata, "namespace").empty())
         metadata["namespace"] = "default";
     if (kind == api::Kind::Secret || kind == api::Kind::Other) secrets_ += dropSecretValues(object);
     makeServed(kind, object);
-    if (stringAt(object, {"apiVersion"}) != version)
-        ++converted_[name + " " + base::excerpt(version)];
+    if (textAt(object, "apiVersion") != version) ++converted_[name + " " + base::excerpt(version)];
     if (dropHiddenAddresses(kind, object)) ++hidden_;
     dropUnknownFields(kind, object, unknownFields_);
     keepOnce(kind, std::move(object), place);
 }
 
 void Collector::keepOnce(api::Kind kind, Json object, base::TextPlace place) {
-    const std::string_view version = stringAt(object, {"apiVersion"});
-    const std::string_view name = stringAt(object, {"metadata", "name"});
+    const std::string version(textAt(object, "apiVersion"));
+    const std::string name(textAt(object, "metadata", "name"));
     std::string identity(version.substr(0, version.find('/') + 1));
-    identity.append(stringAt(object, {"kind"})).append(" ");
-    identity.append(stringAt(object, {"metadata", "namespace"})).append("/").append(name);
+    identity.append(textAt(object, "kind")).append(" ");
+    identity.append(textAt(object, "metadata", "namespace")).append("/").append(name);
     const Reading::Source source{out_.files.size() - 1, place};
     const auto [at, isNew] = indexes_.emplace(std::move(identity), out_.sources.size());
     if (isNew) {
@@ -157,18 +154,18 @@ void Collector::keepOnce(api::Kind kind, Json object, base::TextPlace place) {
     Reading::Source& before = out_.sources[at->second];
     const bool differs = first != object;
     // Files of one cluster may overlap, and may show one object at two moments.
-    const std::string_view uid = stringAt(object, {"metadata", "uid"});
+    const std::string uid(textAt(object, "metadata", "uid"));
     if (before.file == source.file ||
-        (differs && (uid.empty() || uid != stringAt(first, {"metadata", "uid"})))) {
+        (differs && (uid.empty() || uid != textAt(first, "metadata", "uid")))) {
         const std::string plural = kind == api::Kind::Other
-                                       ? api::guessPlural(stringAt(object, {"kind"}))
+                                       ? api::guessPlural(textAt(object, "kind"))
                                        : std::string(api::info(kind).plural);
         base::warn(
             out_.flaws,
             base::refusal(
                 {MAQUETA_TEXT("Import", "{kinds} \"{name}\" already exists, at {place}"),
                  {{"kinds", plural},
-                  {"name", std::string(name)},
+                  {"name", name},
                   {"place", out_.files[before.file] + ":" + std::to_string(before.place.line)}}},
                 out_.files.back(), place.line, place.column));
     }
@@ -222,9 +219,9 @@ void Collector::addRemarks() {
 Reading Collector::finish() && {
     addRemarks();
     if (!out_.dump.version.empty()) return std::move(out_);
-    std::string_view newest;
+    std::string newest;
     for (const Json& object : out_.dump.objects) {
-        const std::string_view kubelet = stringAt(object, {"status", "nodeInfo", "kubeletVersion"});
+        const std::string kubelet(textAt(object, "status", "nodeInfo", "kubeletVersion"));
         if (numbersOfVersion(kubelet) > numbersOfVersion(newest)) newest = kubelet;
     }
     out_.dump.version = base::excerpt(newest);

@@ -1,8 +1,9 @@
 #include "dump/read/dump_reader.h"
 
 #include "api/schema/protobuf.h"
+#include "base/bytes/archive.h"
 #include "base/bytes/encoding.h"
-#include "dump/read/archive.h"
+#include "base/strings.h"
 #include "dump/read/collector.h"
 #include "dump/read/etcd_file.h"
 #include "dump/read/members.h"
@@ -18,23 +19,30 @@ namespace {
 constexpr std::uint64_t mostArchiveBytes = std::uint64_t{8} << 30;
 // No value that is longer is parsed at once. etcd takes no object of more than 1.5 MiB.
 constexpr std::size_t mostValueBytes = std::size_t{64} << 20;
-constexpr std::size_t bytesAtOnce = std::size_t{1} << 20;
+// A file with a zero byte among so many first ones is binary.
+constexpr std::size_t textSampleBytes = 512;
 
-// Returns the name in small letters and without ".gz", or nothing for a hidden file.
-std::string plainFileName(std::string_view path) {
-    std::string name = api::lowerCase(path.substr(path.find_last_of("/\\") + 1));
-    if (name.ends_with(".gz")) name.resize(name.size() - 3);
-    return name.starts_with('.') ? std::string() : name;
+// In small letters, and not counting that of a compression. Empty for a hidden file.
+std::string extensionOf(std::string_view path) {
+    const std::string name = base::lowerCase(path.substr(path.find_last_of("/\\") + 1));
+    std::vector<std::string_view> parts = base::split(name, '.');
+    if (base::isListed(parts.back(), "gz xz zst zstd")) parts.pop_back();
+    return std::string(parts.size() < 2 || parts.front().empty() ? "" : parts.back());
 }
 
 bool isNamedAsText(std::string_view path) {
-    const std::string name = plainFileName(path);
-    return name.ends_with(".json") || name.ends_with(".yaml") || name.ends_with(".yml");
+    return base::isAmong(extensionOf(path), {"json", "yaml", "yml"});
 }
 
+// bzip2, 7z, rar, or a zip inside something else.
 bool isOtherArchive(std::string_view bytes) {
-    return bytes.starts_with("PK\3\4") || bytes.starts_with("\xfd\x37zXZ") ||
-           bytes.starts_with("\x28\xb5\x2f\xfd") || bytes.starts_with("BZh9");
+    return base::isAmong(bytes.substr(0, 4), {"BZh9", "7z\xbc\xaf", "Rar!", "PK\3\4"});
+}
+
+base::Error unknownPacking(const std::string& file) {
+    return base::refusal(
+        {MAQUETA_TEXT("Import", "this kind of compression is not read; unpack this file first")},
+        file);
 }
 
 base::Error brokenOff(const std::string& file, base::TextPlace place = {}) {
@@ -95,14 +103,9 @@ public:
 
     base::TextPlace placeOf(std::string_view part) {
         if (part.data() < rest_.data()) return place_;
-        std::string_view passed =
-            rest_.substr(0, static_cast<std::size_t>(part.data() - rest_.data()));
-        rest_.remove_prefix(passed.size());
-        for (std::size_t end = 0; (end = passed.find('\n')) != passed.npos;) {
-            place_ = {place_.line + 1, 1};
-            passed.remove_prefix(end + 1);
-        }
-        place_.column += static_cast<int>(passed.size());
+        const auto passed = static_cast<std::size_t>(part.data() - rest_.data());
+        place_ = base::placeAt(rest_, passed, place_);
+        rest_.remove_prefix(passed);
         return place_;
     }
 
@@ -116,7 +119,7 @@ public:
     explicit Files(DumpReader::Progress progress) : progress_(std::move(progress)) {}
 
     base::Status add(const std::string& name, std::string_view bytes) {
-        readFile(name, bytes, false);
+        if (fits(bytes.size(), name) && !readArchive(name, bytes)) readFile(name, bytes);
         if (refusal_) return *refusal_;
         return {};
     }
@@ -149,77 +152,58 @@ private:
         return !refusal_;
     }
 
-    void readFile(const std::string& name, std::string_view bytes, bool isInArchive) {
-        if (!isInArchive && !fits(bytes.size(), name)) return;
-        Content content(bytes);
+    void readFile(const std::string& name, std::string_view bytes) {
+        const base::Compression compression = base::compressionOf(bytes);
+        base::Decompressor content(bytes, compression);
         std::string unpacked;
-        content.read(unpacked, tarBlock);
-        if (!isInArchive && readTarHeader(unpacked)) return readArchive(name, content, unpacked);
-        if (content.isPacked()) {
-            while (content.read(unpacked, bytesAtOnce))
-                if (!fits(unpacked.size(), name) || !goesOn(0)) return;
+        if (compression != base::Compression::None) {
+            for (std::string_view piece; !(piece = content.next()).empty(); unpacked += piece)
+                if (!fits(unpacked.size() + piece.size(), name) || !goesOn(0)) return;
             bytes = unpacked;
         }
-        if (!fits(bytes.size(), name)) return;
         bytes_ += bytes.size();
         collector_.beginFile(name);
         if (content.isDamaged()) collector_.takeFlaw(brokenOff(name));
         if (const auto database = readEtcdFile(bytes))
             readKeys(name, *database);
         else if (isOtherArchive(bytes))
-            collector_.takeFlaw(base::refusal(
-                {MAQUETA_TEXT("Import", "only gzip and tar are read; unpack this file first")},
-                name));
+            collector_.takeFlaw(unknownPacking(name));
         else
             readText(name, bytes);
         // What is left of a damaged file says nothing about its form.
         if (content.isDamaged()) noDump_.reset();
     }
 
-    void readArchive(const std::string& name, Content& content, std::string block) {
-        archive_ = &content;
-        const bool isWhole = readEntries(name, content, std::move(block));
-        archive_ = nullptr;
-        if (isWhole || refusal_) return;
-        collector_.beginFile(name);
-        collector_.takeFlaw(brokenOff(name));
-    }
-
-    bool readEntries(const std::string& name, Content& content, std::string block) {
-        std::string longName;
-        std::uint64_t passed = 0;
-        while (const auto header = readTarHeader(block)) {
-            using Type = TarHeader::Type;
-            const std::string entry = longName.empty() ? header->name : longName;
-            const bool isName = header->type == Type::LongName || header->type == Type::Pax;
-            const bool isWanted = isName || (header->type == Type::File && isNamedAsText(entry));
-            passed += std::min(header->size, mostArchiveBytes) + tarBlock;
-            if (passed > mostArchiveBytes)
+    // Returns false if the bytes are no archive.
+    bool readArchive(const std::string& name, std::string_view bytes) {
+        using Flaw = base::ArchiveReader::Flaw;
+        base::ArchiveReader reader(bytes, [&](std::uint64_t unpacked) {
+            if (unpacked > mostArchiveBytes)
                 refusal_ = base::refusal(
                     {MAQUETA_TEXT("Import", "the archive unpacks to more than 8 GiB")}, name);
-            if (!fits(isWanted ? header->size : 0, name)) return false;
-            std::string bytes;
-            bool isWhole = true;
-            for (std::uint64_t left = header->size; left > 0 && isWhole;) {
-                if (!isWanted) bytes.clear();
-                const std::uint64_t size = std::min<std::uint64_t>(left, bytesAtOnce);
-                isWhole = content.read(bytes, static_cast<std::size_t>(size)) && goesOn(0);
-                left -= size;
-            }
-            if (isName)
-                longName = header->type == Type::Pax ? pathInPax(bytes)
-                                                     : bytes.substr(0, bytes.find('\0'));
-            else
-                longName.clear();
-            // An entry that is cut off could pass for a whole one.
-            if (!isWhole) return false;
-            if (isWanted && !isName)
-                readFile(std::string(name).append("/").append(entry), bytes, true);
-            content.read(block, (tarBlock - header->size % tarBlock) % tarBlock);
-            block.clear();
-            if (!content.read(block, tarBlock) || !goesOn(0)) return false;
+            return goesOn(0);
+        });
+        if (!reader.isArchive()) return false;
+        archive_ = &reader;
+        while (const auto file = reader.nextFile()) {
+            if (!isNamedAsText(file->path) || !fits(file->size, name)) continue;
+            const std::string content = reader.readUpTo(mostDumpBytes - bytes_);
+            // A file that is cut off could pass for a whole one.
+            if (fits(content.size(), name) && reader.flaw() == Flaw::None)
+                readFile(name + "/" + base::validUtf8(file->path), content);
         }
-        return block.find_first_not_of('\0') == block.npos;
+        archive_ = nullptr;
+        if (reader.flaw() == Flaw::None) return true;
+        collector_.beginFile(name);
+        if (reader.flaw() == Flaw::Encrypted)
+            collector_.takeFlaw(base::refusal(
+                {MAQUETA_TEXT("Import",
+                              "this archive is encrypted; unpack it with its password first")},
+                name));
+        else
+            collector_.takeFlaw(reader.flaw() == Flaw::UnknownMethod ? unknownPacking(name)
+                                                                     : brokenOff(name));
+        return true;
     }
 
     void readKeys(const std::string& name, const EtcdFile& database) {
@@ -261,7 +245,7 @@ private:
         const std::string_view text = base::asUtf8(bytes, storage);
         if (base::Sentence why = whyNoDump(text); !why.empty())
             noDump_ = base::refusal(std::move(why), name);
-        if (text.substr(0, tarBlock).find('\0') != text.npos) return;
+        if (text.substr(0, textSampleBytes).find('\0') != text.npos) return;
         const TextParts cut = cutIntoParts(text, mostDumpObjects - values_);
         if (!count(cut.values, name)) return;
         OpenText file{name, text, LineCounter(text)};
@@ -336,7 +320,7 @@ private:
     Collector collector_;
     std::optional<base::Error> refusal_;
     std::optional<base::Error> noDump_;
-    const Content* archive_ = nullptr;
+    const base::ArchiveReader* archive_ = nullptr;
     std::size_t bytes_ = 0;
     std::size_t values_ = 0;
 };
@@ -345,10 +329,12 @@ private:
 
 namespace maqueta::dump {
 
+bool isNamedAsDump(std::string_view name) {
+    return base::isAmong(reading::extensionOf(name), {"tar", "tgz", "txz", "tzst", "zip", "db"});
+}
+
 bool mayHoldObjects(std::string_view name) {
-    const std::string plain = reading::plainFileName(name);
-    return reading::isNamedAsText(name) || plain.ends_with(".tar") || plain.ends_with(".tgz") ||
-           plain.ends_with(".db");
+    return reading::isNamedAsText(name) || isNamedAsDump(name);
 }
 
 base::Error dumpTooLarge(std::string file) {

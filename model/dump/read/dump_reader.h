@@ -1,6 +1,6 @@
 // The reader of dumps (../README.md). It detects the format of each file by content. Unreadable
 // input becomes a remark; only input above the limits is refused. One object, or a YAML list that
-// uses anchors, may have 64 MiB. Zip, xz, bzip2 and zstd are recognised but not read.
+// uses anchors, may have 64 MiB. Archives inside archives are skipped.
 //
 // A single file without any object gets one flaw that says what it looks like (empty, a kubectl
 // table, or no dump), because a parser's message about prose would not help.
@@ -38,6 +38,8 @@ struct Reading {
     base::Warnings warnings = {};
 };
 
+// Whether the extension is that of an archive or of an etcd snapshot, and so not of a manifest.
+bool isNamedAsDump(std::string_view name);
 // Whether a file in a folder may hold objects, by its extension. Logs are excluded, because they
 // may contain lines that look like objects.
 bool mayHoldObjects(std::string_view name);

@@ -1,13 +1,13 @@
-// JSON accessors that accept a value of any type, because a dump is not validated.
+// Finds members in order to change them. Values may have any type, because a dump is not validated.
 #pragma once
 
-#include "base/json.h"
+#include "api/codec/parts.h"
 
 #include <initializer_list>
-#include <string_view>
 
 namespace maqueta::dump::reading {
 
+using api::codec::textAt;
 using base::Json;
 using MemberPath = std::initializer_list<const char*>;
 
@@ -26,12 +26,6 @@ Tree* memberAt(Tree& tree, MemberPath path) {
 inline Json* mapAt(Json& tree, MemberPath path) {
     Json* found = memberAt(tree, path);
     return found && found->is_object() ? found : nullptr;
-}
-
-inline std::string_view stringAt(const Json& tree, MemberPath path) {
-    const Json* found = memberAt(tree, path);
-    if (!found || !found->is_string()) return {};
-    return found->get_ref<const std::string&>();
 }
 
 // Calls f(map) for each map in the list at `path`.

@@ -20,8 +20,7 @@ void putUnlessNull(Json& map, const char* key, Json value) {
 }
 
 void serveReference(Json& reference) {
-    const Kind kind =
-        builtInKind(stringAt(reference, {"apiVersion"}), stringAt(reference, {"kind"}));
+    const Kind kind = builtInKind(textAt(reference, "apiVersion"), textAt(reference, "kind"));
     if (kind != Kind::Other) reference["apiVersion"] = api::info(kind).apiVersion();
 }
 
@@ -84,7 +83,7 @@ void serveAutoscaler(Json& object, Json& spec, std::string_view version) {
     if (version == "autoscaling/v1") {
         // What this version has no field for stands in annotations.
         constexpr const char* others = "autoscaling.alpha.kubernetes.io/metrics";
-        auto metrics = base::parseJson(stringAt(object, {"metadata", "annotations", others}), {});
+        auto metrics = base::parseJson(textAt(object, "metadata", "annotations", others), {});
         spec["metrics"] = metrics && metrics->is_array() ? *std::move(metrics) : Json::array();
         if (Json* annotations = mapAt(object, {"metadata", "annotations"}))
             annotations->erase(others);
@@ -152,7 +151,7 @@ Kind builtInKind(std::string_view apiVersion, std::string_view kind) {
 void makeServed(Kind kind, Json& object) {
     forEachMapAt(object, {"metadata", "ownerReferences"}, serveReference);
     if (kind == Kind::Other) return;
-    const std::string version(stringAt(object, {"apiVersion"}));
+    const std::string version(textAt(object, "apiVersion"));
     object["apiVersion"] = api::info(kind).apiVersion();
     if (kind == Kind::EndpointSlice) forEachMapAt(object, {"endpoints"}, serveEndpoint);
     Json* spec = mapAt(object, {"spec"});
