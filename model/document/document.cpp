@@ -352,10 +352,9 @@ base::Result<std::string> checkedFileText(const Document& document, const std::s
     std::string text = fileText(document);
     const auto again = fromText(text, {});
     if (again) return text;
-    const Error& why = again.error();
     return refusal({MAQUETA_TEXT("Refusals", "it is not saved, because it would not open: {why}"),
                     {},
-                    {{"why", why.sentence.empty() ? base::verbatim(why.message) : why.sentence}}},
+                    {{"why", sentenceOf(again.error())}}},
                    path);
 }
 

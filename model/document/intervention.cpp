@@ -17,7 +17,7 @@ using namespace cluster;
 
 constexpr std::int64_t mostMilliCpu = 1'000'000'000;
 
-// `io` reads, writes or lists (act_fields.h); `a` is const where it writes.
+// `io` reads, writes or lists (act_fields.h).
 template <class A, class F>
 struct Row {
     using Act = A;
@@ -46,6 +46,11 @@ void machineFields(auto& io, auto& spec) {
     io.text({"like", "an imported node to copy labels, taints, zone and size from", true},
             spec.like);
     io.flag({"managed", "a control-plane machine that is not a node", true}, spec.managed, false);
+}
+
+void bareMachineFields(FieldIo& io, MachineSpec& spec) {
+    ActIo fields(io);
+    machineFields(fields, spec);
 }
 
 void targetFields(auto& io, auto& act) {
@@ -77,6 +82,10 @@ void faultFields(auto& io, auto& fault) {
     }
 }
 
+constexpr auto onlyMachine = [](auto& io, auto& a) {
+    io.need({"machine", "the name of the machine"}, a.machine);
+};
+
 constexpr const char* ofObject = "the namespace";
 
 constexpr auto tableOfActs = std::tuple(
@@ -94,14 +103,9 @@ constexpr auto tableOfActs = std::tuple(
             io.flag({"byForce", "remove it without telling etcd", true}, a.byForce, false);
         }),
     row<PowerOff>("power-off", "cuts the power of a machine",
-                  R"({"act": "power-off", "machine": "worker-2"})",
-                  [](auto& io, auto& a) {
-                      io.need({"machine", "the name of the machine"}, a.machine);
-                  }),
+                  R"({"act": "power-off", "machine": "worker-2"})", onlyMachine),
     row<PowerOn>("power-on", "powers a machine on", R"({"act": "power-on", "machine": "worker-2"})",
-                 [](auto& io, auto& a) {
-                     io.need({"machine", "the name of the machine"}, a.machine);
-                 }),
+                 onlyMachine),
     row<CrashProcess>(
         "crash", "kills a process",
         R"({"act": "crash", "machine": "control-plane-1", "process": "kube-scheduler"})",
@@ -118,15 +122,9 @@ constexpr auto tableOfActs = std::tuple(
             io.choice({"process", "the name of the process"}, a.process);
         }),
     row<PullCable>("pull-cable", "pulls the network cable of a machine",
-                   R"({"act": "pull-cable", "machine": "worker-1"})",
-                   [](auto& io, auto& a) {
-                       io.need({"machine", "the name of the machine"}, a.machine);
-                   }),
+                   R"({"act": "pull-cable", "machine": "worker-1"})", onlyMachine),
     row<PlugCable>("plug-cable", "plugs the network cable of a machine back in",
-                   R"({"act": "plug-cable", "machine": "worker-1"})",
-                   [](auto& io, auto& a) {
-                       io.need({"machine", "the name of the machine"}, a.machine);
-                   }),
+                   R"({"act": "plug-cable", "machine": "worker-1"})", onlyMachine),
     row<CutNetwork>(
         "cut-network", "drops every message between two groups of machines",
         R"({"act": "cut-network", "sideA": ["worker-1"], "sideB": ["control-plane-1"]})",
@@ -414,20 +412,11 @@ static_assert(allHaveRows<Intervention>, "an act has no row in the table of acts
 } // namespace
 
 Json machineToJson(const MachineSpec& spec) {
-    Json json = Json::object();
-    FieldWriter writer(json);
-    machineFields(writer, spec);
-    return json;
+    return writeFields(spec, bareMachineFields);
 }
 
 base::Result<MachineSpec> machineFromJson(const Json& json, const base::Sentence& place) {
-    Fields f(json, place);
-    FieldReader reader(f);
-    MachineSpec spec;
-    machineFields(reader, spec);
-    f.nothingElse();
-    if (f.error()) return *f.error();
-    return spec;
+    return readFields<MachineSpec>(json, place, bareMachineFields);
 }
 
 Json toJson(const Intervention& act) {
@@ -435,13 +424,16 @@ Json toJson(const Intervention& act) {
     std::visit(
         [&]<class A>(const A& a) {
             anyRow([&]<class R>(const R& row) {
+                bool fits = false;
                 if constexpr (std::is_same_v<typename R::Act, A>) {
-                    json = Json{{"act", row.name}};
-                    FieldWriter writer(json);
-                    row.fields(writer, a);
-                    return writer.fits();
+                    json = writeFields(a, [&](FieldIo& io, A& copy) {
+                        ActIo writer(io);
+                        row.fields(writer, copy);
+                        fits = writer.fits();
+                    });
+                    json["act"] = row.name;
                 }
-                return false;
+                return fits;
             });
         },
         act);
@@ -453,7 +445,8 @@ Intervention readIntervention(Fields& f) {
     Intervention act;
     const bool known = anyRow([&]<class R>(const R& row) {
         if (row.name != name) return false;
-        FieldReader reader(f);
+        FieldIo io(f);
+        ActIo reader(io);
         typename R::Act read;
         row.fields(reader, read);
         act = std::move(read);
@@ -477,9 +470,10 @@ std::vector<ActInfo> allActs() {
     std::vector<ActInfo> out;
     anyRow([&]<class R>(const R& row) {
         ActInfo info{.name = row.name, .says = row.says, .example = row.example, .fields = {}};
-        FieldLister lister(info.fields);
-        typename R::Act any;
-        row.fields(lister, any);
+        writeFields(typename R::Act(), [&](FieldIo& io, auto& any) {
+            ActIo lister(io, &info.fields);
+            row.fields(lister, any);
+        });
         out.push_back(std::move(info));
         return false;
     });

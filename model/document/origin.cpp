@@ -1,5 +1,7 @@
 #include "document/origin.h"
 
+#include "document/saved_values.h"
+
 namespace maqueta::document {
 namespace {
 
@@ -26,46 +28,38 @@ Sentence sentenceFromJson(const Json& json, std::set<std::string>& patterns) {
     return sentence;
 }
 
-constexpr std::pair<const char*, std::vector<Sentence> Origin::*> originLists[] = {
-    {"assumed", &Origin::assumed},
-    {"notModelled", &Origin::notModelled},
-    {"skipped", &Origin::skipped}};
+void originFields(SavedIo io, Origin& origin) {
+    const auto patterns = std::make_shared<std::set<std::string>>();
+    const auto sentenceFields = [&](SavedIo item, Sentence& sentence) {
+        item.converted(sentence, sentenceToJson, [&](const Json& json) {
+            return base::Result(sentenceFromJson(json, *patterns));
+        });
+    };
+    io.field("source", origin.source);
+    io.field("date", origin.date);
+    io.field("version", origin.version);
+    io.field("nodes", origin.nodes);
+    io.field("pods", origin.pods);
+    io.field("workloads", origin.workloads);
+    io["assumed"].list(origin.assumed, sentenceFields);
+    io["notModelled"].list(origin.notModelled, sentenceFields);
+    io["skipped"].list(origin.skipped, sentenceFields);
+    if (io.has("gap", !origin.gap.empty())) sentenceFields(io["gap"], origin.gap);
+    origin.patterns = patterns;
+}
 
 } // namespace
 
 Json originToJson(const Origin& origin) {
-    Json json = {{"source", origin.source}, {"date", origin.date}, {"version", origin.version},
-                 {"nodes", origin.nodes},   {"pods", origin.pods}, {"workloads", origin.workloads}};
-    for (const auto& [name, list] : originLists) {
-        json[name] = Json::array();
-        for (const Sentence& sentence : origin.*list)
-            json[name].push_back(sentenceToJson(sentence));
-    }
-    if (!origin.gap.empty()) json["gap"] = sentenceToJson(origin.gap);
+    Origin copy = origin;
+    Json json;
+    std::string noContents;
+    originFields({json, noContents}, copy);
     return json;
 }
 
 std::optional<Origin> originFromJson(const Json& json) {
-    try {
-        const auto patterns = std::make_shared<std::set<std::string>>();
-        Origin origin{.source = json.at("source").get<std::string>(),
-                      .date = json.at("date").get<std::string>(),
-                      .version = json.at("version").get<std::string>(),
-                      .patterns = patterns};
-        for (const auto& [name, count] :
-             {std::pair{"nodes", &origin.nodes}, std::pair{"pods", &origin.pods},
-              std::pair{"workloads", &origin.workloads}}) {
-            if (!json.at(name).is_number_integer()) return std::nullopt;
-            *count = json.at(name).get<std::int64_t>();
-        }
-        for (const auto& [name, list] : originLists)
-            for (const Json& sentence : json.at(name).get_ref<const Json::array_t&>())
-                (origin.*list).push_back(sentenceFromJson(sentence, *patterns));
-        if (json.contains("gap")) origin.gap = sentenceFromJson(json.at("gap"), *patterns);
-        return origin;
-    } catch (const Json::exception&) { // something is missing, or of another type
-        return std::nullopt;
-    }
+    return readSaved<Origin>(json, {}, originFields);
 }
 
 } // namespace maqueta::document

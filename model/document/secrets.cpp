@@ -1,9 +1,11 @@
 #include "document/secrets.h"
 
+#include "api/codec/parts.h"
 #include "api/http/route.h"
 #include "api/patching/patch.h"
 #include "base/bytes/base64.h"
 #include "base/saved_json.h"
+#include "base/strings.h"
 #include "cluster/etcd/snapshot_bytes.h"
 #include "document/program_output.h"
 #include "document/saved_states.h"
@@ -15,33 +17,23 @@
 namespace maqueta::document {
 namespace {
 
+using api::codec::textAt;
 using base::Json;
 
 // A shorter value stands in other texts by chance, too.
 constexpr std::size_t shortestQuotedValue = 6;
 
-std::string_view stringAt(const Json& object, const char* key) {
-    const auto found = object.find(key);
-    if (found == object.end() || !found->is_string()) return {};
-    return found->get_ref<const std::string&>();
-}
-
 // A manifest that the API server refused stands in the journal, too, so the spelling may be wrong.
 bool isOfKind(const Json& object, std::string_view lowerKind) {
-    const std::string_view version = stringAt(object, "apiVersion");
+    const std::string version = textAt(object, "apiVersion").str();
     const std::size_t slash = version.find('/');
     const bool otherGroup = slash != std::string_view::npos && version.find('.') < slash;
-    return !otherGroup && api::lowerCase(std::string(stringAt(object, "kind"))) == lowerKind;
+    return !otherGroup && base::lowerCase(textAt(object, "kind")) == lowerKind;
 }
 
 // With HELM_DRIVER=configmap a release, with the Secrets of its chart, stands in a ConfigMap.
 bool isHelmRelease(std::string_view name) {
     return name.starts_with("sh.helm.release.");
-}
-
-std::string_view nameInMetadata(const Json& object) {
-    const auto meta = object.find("metadata");
-    return meta == object.end() ? std::string_view() : stringAt(*meta, "name");
 }
 
 // How an object holds values that must go.
@@ -55,8 +47,9 @@ Holder holderOf(api::Kind kind, std::string_view name) {
 
 Holder holderOf(const Json& object) {
     if (isOfKind(object, "secret")) return Holder::Secret;
-    return isOfKind(object, "configmap") ? holderOf(api::Kind::ConfigMap, nameInMetadata(object))
-                                         : Holder::None;
+    return isOfKind(object, "configmap")
+               ? holderOf(api::Kind::ConfigMap, textAt(object, "metadata", "name"))
+               : Holder::None;
 }
 
 // Every other member of a Secret counts as a value, so that a misspelt `stringData` hides nothing.
@@ -196,7 +189,7 @@ private:
             }
             if (!operation.contains("value")) continue;
             Json& value = operation["value"];
-            const std::string path(stringAt(operation, "path"));
+            const std::string path(textAt(operation, "path"));
             const std::string member =
                 path.starts_with('/') ? path.substr(1, path.find('/', 1) - 1) : path;
             if (path.empty()) {
@@ -224,7 +217,7 @@ private:
         const Holder holder =
             route && route->group.empty()
                 ? holderOf(api::findKindByWord(route->plural),
-                           route->name.empty() ? nameInMetadata(body) : route->name)
+                           route->name.empty() ? textAt(body, "metadata", "name") : route->name)
                 : Holder::None;
         const std::size_t before = found_;
         if (holder == Holder::None)

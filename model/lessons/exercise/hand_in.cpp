@@ -1,11 +1,10 @@
 #include "lessons/exercise/hand_in.h"
 
-#include "lessons/reader.h"
+#include "lessons/lesson_json.h"
 
 namespace maqueta::lessons {
 namespace {
 
-using base::Fields;
 using base::Json;
 
 constexpr const char* sealedMember = "sealed";
@@ -30,64 +29,47 @@ Json essenceOf(const Lesson& whole) {
     return toJson(lesson);
 }
 
-// Calls `read` with the name of each member of an object.
-void eachMember(Reader& reader, Fields& f, const char* name,
-                const std::function<void(Fields&, const std::string&)>& read) {
-    const Json* object = f.find(name);
-    reader.object(f, name, [&](Fields& members) {
-        if (object->is_object())
-            for (const auto& item : object->items()) read(members, item.key());
+// An object with a member for each key of the map.
+void mapField(FieldIo& io, const char* name, auto& map, const auto& member) {
+    if (const Json* object = io.given(name))
+        for (const auto& item : object->items()) map.try_emplace(item.key());
+    io.object(name, [&](FieldIo& members) {
+        for (auto& [key, value] : map) member(members, key.c_str(), value);
     });
+}
+
+void handInFields(FieldIo& io, HandIn& handIn) {
+    io.format(handInFormat);
+    io.field("name", handIn.name);
+    io.check(static_cast<std::size_t>(base::characters(handIn.name)) <= longestName,
+             MAQUETA_TEXT("Refusals", "a name may have 100 characters at most"));
+    bool sealed = false;
+    io.field(brief(sealedMember), sealed);
+    io.nanoseconds("turnNs", handIn.turn.ns);
+    mapField(io, "answers", handIn.answers,
+             [](FieldIo& all, const char* beat, std::size_t& answer) {
+                 all.number(beat, answer, 0, mostAnswers - 1);
+             });
+    mapField(io, "pods", handIn.pods,
+             [](FieldIo& all, const char* key, std::string& pod) { all.field(key, pod); });
+    io.list("hints", handIn.hints, momentFields, mostHints);
+    handIn.lesson = forClass(std::move(handIn.lesson));
+    lessonField(io, "lesson", handIn.lesson);
+    io.need(handIn.lesson.exercise.has_value(), "exercise");
 }
 
 } // namespace
 
 Json toJson(const HandIn& handIn) {
-    Json hints = Json::array();
-    for (const sim::Time at : handIn.hints) hints.push_back({{"atNs", at.ns}});
-    return {{"format", handInFormat},
-            {"name", handIn.name},
-            {"turnNs", handIn.turn.ns},
-            {"answers", handIn.answers},
-            {"hints", hints},
-            {"pods", handIn.pods},
-            {"lesson", toJson(forClass(handIn.lesson))}};
+    return document::writeFields(handIn, handInFields);
 }
 
 base::Result<HandIn> handInOf(const document::Document& document) {
     if (document.handIn.is_null())
         return base::refusal({MAQUETA_TEXT(
             "Refusals", "this is a simulation file, but not a submission of an exercise")});
-    Fields f(document.handIn, {MAQUETA_TEXT("Refusals", "submission")});
-    if (const base::Status status = checkFormatNumber(f, handInFormat); !status)
-        return status.error();
-    Reader reader;
-    HandIn out;
-    out.name = f.text("name");
-    if (static_cast<std::size_t>(characters(out.name)) > longestName)
-        f.fail({MAQUETA_TEXT("Refusals", "a name may have 100 characters at most")});
-    f.flag(sealedMember, false);
-    out.turn.ns = f.number("turnNs", 0, 0, sim::longestRun.ns);
-    eachMember(reader, f, "answers", [&](Fields& answers, const std::string& beat) {
-        out.answers[beat] =
-            static_cast<std::size_t>(answers.number(beat.c_str(), 0, 0, mostAnswers - 1));
-    });
-    eachMember(reader, f, "pods", [&](Fields& pods, const std::string& pod) {
-        out.pods[pod] = pods.text(pod.c_str());
-    });
-    reader.each(f, "hints", mostHints, [&](Fields& hint) {
-        out.hints.push_back({hint.number("atNs", 0, 0, sim::longestRun.ns)});
-    });
-    const Json* copy = f.find("lesson");
-    auto lesson = lessonFromJson(copy ? *copy : Json(), {});
-    if (!lesson)
-        f.fail(sentenceOf(lesson.error()));
-    else if (!lesson->exercise)
-        f.fail(Fields::about(MAQUETA_TEXT("Refusals", "{name} is missing"), "exercise"));
-    reader.take(f);
-    if (const auto& error = reader.error()) return *error;
-    out.lesson = *std::move(lesson);
-    return out;
+    return document::readFields<HandIn>(document.handIn, {MAQUETA_TEXT("Refusals", "submission")},
+                                        handInFields);
 }
 
 void seal(document::Document& handIn) {
