@@ -121,7 +121,7 @@ constexpr const char* platformLayer = "app/platform";
 // system's, unless it belongs to one of the libraries that the project links.
 bool isSystemHeader(const QString& name) {
     static const QRegularExpression library(
-        R"(^(?:openssl|re2|libav\w+|libswscale)/|^(?:expat|gif_lib|vterm|yaml|zlib)\.h$)");
+        R"(^(?:openssl|re2|libav\w+|libswscale)/|^(?:archive\w*|expat|gif_lib|vterm|yaml|zlib)\.h$)");
     return name == "csignal" || (name.endsWith(".h") && !library.match(name).hasMatch());
 }
 

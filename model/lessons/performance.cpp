@@ -330,14 +330,4 @@ base::Error cancelled() {
     return base::refusal({MAQUETA_TEXT("Refusals", "it was cancelled")});
 }
 
-base::Sentence sentenceOf(const base::Error& error) {
-    return error.sentence.empty() ? base::verbatim(error.message) : error.sentence;
-}
-
-int characters(std::string_view text) {
-    return static_cast<int>(std::count_if(text.begin(), text.end(), [](char c) {
-        return (static_cast<unsigned char>(c) & 0xC0) != 0x80;
-    }));
-}
-
 } // namespace maqueta::lessons

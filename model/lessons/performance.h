@@ -38,8 +38,7 @@ struct Performance {
 // Setting it from another thread ends long work with an error.
 using Stop = const std::atomic<bool>*;
 base::Error cancelled();
-// Returns what the error says, as a part for another sentence.
-base::Sentence sentenceOf(const base::Error& error);
+using base::sentenceOf;
 
 // Fails when a beat does not come, an act is refused, or a field has no value: with the place.
 base::Result<Performance> perform(const Lesson& lesson, Stop stop = nullptr);
@@ -47,7 +46,6 @@ base::Result<Performance> perform(const Lesson& lesson, Stop stop = nullptr);
 // The document has the cluster and the script's acts, and its cursor is where the lesson begins.
 document::Document documentOf(const Lesson& lesson, const Performance& performance);
 
-// What a caption is shortened to is counted in characters that people read.
-int characters(std::string_view text);
+using base::characters;
 
 } // namespace maqueta::lessons

@@ -7,7 +7,6 @@
 // Less orders K totally and may be transparent.
 #pragma once
 
-#include "base/prefetch.h"
 #include "sim/map_node.h"
 
 #include <algorithm>
@@ -198,14 +197,6 @@ private:
             // Counting needs no jump that the processor would have to guess.
             for (std::size_t i = low; i < high; ++i) low += passed(n.keys[i]) ? 1U : 0U;
         } else {
-            base::prefetch(n.keys, sizeof n.keys + capacity * sizeof(NodeRef));
-            // The search would wait for the characters of one key after the other.
-            for (std::size_t i = low; i < high; ++i) {
-                if constexpr (requires { n.keys[i].identity(); })
-                    __builtin_prefetch(n.keys[i].identity());
-                else if constexpr (requires { n.keys[i].name.identity(); })
-                    __builtin_prefetch(n.keys[i].name.identity());
-            }
             while (low < high) {
                 const std::size_t mid = (low + high) / 2;
                 if (passed(n.keys[mid]))

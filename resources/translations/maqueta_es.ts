@@ -6960,8 +6960,12 @@
         <translation>un valor ocupa más de 64 MiB</translation>
     </message>
     <message>
-        <source>only gzip and tar are read; unpack this file first</source>
-        <translation>solo se leen gzip y tar; descomprime antes este archivo</translation>
+        <source>this kind of compression is not read; unpack this file first</source>
+        <translation>este tipo de compresión no se lee; descomprime antes este archivo</translation>
+    </message>
+    <message>
+        <source>this archive is encrypted; unpack it with its password first</source>
+        <translation>este archivo está cifrado; descomprímelo antes con su contraseña</translation>
     </message>
     <message>
         <source>the archive unpacks to more than 8 GiB</source>
@@ -16995,6 +16999,10 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la reproducci
     <message>
         <source>Submitted as %1. What you do next does not change that file.</source>
         <translation>Entregado como %1. Lo que hagas después no cambia ese archivo.</translation>
+    </message>
+    <message>
+        <source>Dumps of real clusters</source>
+        <translation>Volcados de clústeres reales</translation>
     </message>
     <message>
         <source>Simulations, lessons, manifests, and pictures that hold a simulation (*.maqueta *.maqueta-lesson *.yaml *.yml *.json *.svg *.png *.html)</source>

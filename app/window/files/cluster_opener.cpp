@@ -6,7 +6,6 @@
 #include "app/window/dialogs/cluster_boxes.h"
 #include "app/window/files/document_files.h"
 #include "document/origin.h"
-#include "manifest/read_file.h"
 #include "views/style/as_is.h"
 #include "views/style/trace_words.h"
 
@@ -56,9 +55,7 @@ void ClusterOpener::choose() {
 
 void ClusterOpener::openIfDump(const QStringList& paths, const std::function<void()>& otherwise) {
     const ClusterSource source = sourceOfPaths(paths);
-    if (manifest::endsIn(source.paths.front(), {".tar", ".tgz", ".db", ".zip"}) ||
-        paths.constFirst().endsWith(QLatin1String(".tar.gz"), Qt::CaseInsensitive))
-        return open(source);
+    if (dump::isNamedAsDump(source.paths.front())) return open(source);
     // A pipe can be read only once.
     const bool canLookTwice = std::ranges::all_of(paths, [](const QString& path) {
         const QFileInfo file(path);

@@ -240,7 +240,10 @@ void DocumentFiles::chooseAndOpen() {
         window_, tr("Open"), folder(),
         tr("Simulations, lessons, manifests, and pictures that hold a simulation (*.maqueta "
            "*.maqueta-lesson *.yaml *.yml *.json *.svg *.png *.html)") +
-            QStringLiteral(";;") + documentFilter()));
+            QStringLiteral(";;") + tr("Dumps of real clusters") +
+            QStringLiteral(
+                " (*.json *.yaml *.yml *.zip *.tar *.tgz *.txz *.tzst *.gz *.xz *.zst *.db);;") +
+            documentFilter()));
 }
 
 void DocumentFiles::save() {

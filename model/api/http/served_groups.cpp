@@ -7,7 +7,7 @@
 #include "api/kind.h"
 #include "api/walk.h"
 #include "base/bytes/base64.h"
-#include "base/bytes/sha256.h"
+#include "base/bytes/digest.h"
 #include "base/strings.h"
 
 #include <algorithm>

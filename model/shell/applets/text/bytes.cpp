@@ -1,6 +1,6 @@
 // Tools that encode, checksum, dump and copy bytes.
 #include "base/bytes/base64.h"
-#include "base/bytes/sha256.h"
+#include "base/bytes/digest.h"
 #include "shell/applets/tools.h"
 #include "shell/limits.h"
 
