@@ -68,13 +68,13 @@ std::string versionOf(std::string_view reference) {
 
 bool staysUp(std::string_view reference, const shell::Words& args) {
     const Repository* row = repositoryOf(reference);
-    if (row ? row->port == 0 : !isAmong(repositoryName(splitReference(reference)), otherServers()))
+    if (row ? row->port == 0 : !isListed(repositoryName(splitReference(reference)), otherServers()))
         return false;
     // Options go to the server. Another first word is a command, unless it is that of Istio's
     // proxy.
     return (args.empty() || args[0].starts_with('-') || args[0] == "proxy") &&
            std::ranges::none_of(args, [](const std::string& word) {
-               return isAmong(word, "--version -version -v --help -h validate --dry-run");
+               return isListed(word, "--version -version -v --help -h validate --dry-run");
            });
 }
 
@@ -105,10 +105,8 @@ ImageConfig configOf(std::string_view reference) {
     config.entrypoint = base::splitShellLine(row->entrypoint).words;
     config.cmd = base::splitShellLine(row->cmd).words;
     for (const std::string_view variable : wordsOf(row->variables)) {
-        const std::size_t sign = variable.find('=');
-        const std::string_view value = variable.substr(sign + 1);
-        config.environment.set(variable.substr(0, sign),
-                               value == "%v" ? versionOf(reference) : std::string(value));
+        const auto [name, value] = base::cut(variable, '=');
+        config.environment.set(name, value == "%v" ? versionOf(reference) : std::string(value));
     }
     config.workingDir = row->workingDir;
     config.user = row->user;

@@ -11,7 +11,7 @@ constexpr std::string_view officialFolder = "library/";
 
 bool isDockerHub(std::string_view host) {
     return host.empty() ||
-           isAmong(host, "docker.io index.docker.io registry-1.docker.io registry.hub.docker.com");
+           isListed(host, "docker.io index.docker.io registry-1.docker.io registry.hub.docker.com");
 }
 
 // Returns "nginx" for "library/nginx" and "docker/library/nginx", and nothing for other paths.
@@ -26,10 +26,7 @@ std::string_view officialName(std::string_view path) {
 
 Reference splitReference(std::string_view text) {
     Reference out;
-    if (const std::size_t at = text.find('@'); at != text.npos) {
-        out.digest = text.substr(at + 1);
-        text = text.substr(0, at);
-    }
+    std::tie(text, out.digest) = base::cut(text, '@');
     if (const std::size_t colon = text.rfind(':');
         colon != text.npos && text.find('/', colon) == text.npos) {
         out.tagged = true;
@@ -57,12 +54,11 @@ std::string repositoryName(const Reference& reference) {
         return path.starts_with(officialFolder) ? path.substr(officialFolder.size()) : path;
     if (isInMirror(reference)) return std::string(officialName(reference.path));
     if (host == "k8s.gcr.io") return "registry.k8s.io/" + path;
-    if (!isAmong(host, "gcr.io us-docker.pkg.dev") || path.find('/') == path.npos)
+    if (!isListed(host, "gcr.io us-docker.pkg.dev") || !base::contains(path, '/'))
         return std::string(host) + '/' + path;
     // Google's projects are spelled with a hyphen or an underscore, and have moved twice.
     const std::size_t slash = path.find('/');
-    std::string project = path.substr(0, slash);
-    std::ranges::replace(project, '_', '-');
+    const std::string project = base::replaced(path.substr(0, slash), "_", "-");
     if (project == "google-containers") return "registry.k8s.io" + path.substr(slash);
     if (project == "google-samples") return "gcr.io/google-samples" + path.substr(path.rfind('/'));
     return std::string(host) + '/' + path;

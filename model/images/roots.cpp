@@ -170,7 +170,7 @@ void addAccountAndFolders(ImageFiles& files, const Repository& repository) {
 }
 
 bool isUsuallyLeftOut(std::string_view program) {
-    return isAmong(shell::baseName(program), tools::usuallyLeftOut);
+    return isListed(shell::baseName(program), tools::usuallyLeftOut);
 }
 bool isNeverSurelyAbsent(std::string_view /*program*/) {
     return false;

@@ -52,8 +52,8 @@ bool mayExist(std::string_view tag, const Versions& versions) {
         return false;
     }
     return std::ranges::all_of(tagWords(tag), [&](std::string_view word) {
-        if (isAmong(word, usualTagWords) || isAmong(word, versions.words) ||
-            isAmong(word, otherProducts))
+        if (isListed(word, usualTagWords) || isListed(word, versions.words) ||
+            isListed(word, otherProducts))
             return true;
         constexpr std::size_t shortestCodeName = 3;
         return versions.anyWord && word.size() >= shortestCodeName &&
@@ -71,19 +71,19 @@ std::string versionIn(std::string_view tag, const Versions& versions) {
 }
 
 Variant variantIn(std::string_view tag) {
-    if (tag.find("alpine") != tag.npos) return Variant::Alpine;
-    return tag.find("slim") != tag.npos ? Variant::Slim : Variant::Full;
+    if (base::contains(tag, "alpine")) return Variant::Alpine;
+    return base::contains(tag, "slim") ? Variant::Slim : Variant::Full;
 }
 
 bool isOtherProduct(std::string_view tag) {
     return std::ranges::any_of(tagWords(tag),
-                               [](std::string_view word) { return isAmong(word, otherProducts); });
+                               [](std::string_view word) { return isListed(word, otherProducts); });
 }
 
 std::string_view officialNameMeantBy(std::string_view name) {
     // People number their own images, and these words are names in their own right.
     if (name.find_first_not_of("abcdefghijklmnopqrstuvwxyz") != name.npos ||
-        isAmong(name, "http https mssql mono mango bongo congo mondo jython cython ipython"))
+        isListed(name, "http https mssql mono mango bongo congo mondo jython cython ipython"))
         return {};
     return mistypedFrom(name, "nginx busybox alpine ubuntu debian httpd redis postgres mysql "
                               "mariadb mongo memcached wordpress mediawiki python");

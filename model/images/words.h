@@ -1,6 +1,7 @@
 // Helpers for the catalogue's space-separated lists.
 #pragma once
 
+#include "base/strings.h"
 #include <cstdint>
 #include <optional>
 #include <string_view>
@@ -8,9 +9,8 @@
 
 namespace maqueta::images {
 
-// Returns the pieces between the separators, without empty ones.
-std::vector<std::string_view> wordsOf(std::string_view text, std::string_view separators = " \n");
-bool isAmong(std::string_view word, std::string_view list);
+using base::isListed, base::wordsOf;
+
 // Returns nothing unless the text has 1 to 15 digits and nothing else.
 std::optional<std::int64_t> numberIn(std::string_view text);
 // Returns the word of the list that differs from this one by one letter, which is missing, added,

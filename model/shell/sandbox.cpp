@@ -1,5 +1,6 @@
 #include "shell/sandbox.h"
 
+#include "base/strings.h"
 #include "shell/process/kernel.h"
 
 #include <algorithm>
@@ -223,9 +224,7 @@ bool Sandbox::exec(const Text& id, std::string_view container, const Command& co
 }
 
 const Session* Sandbox::session(std::string_view id) const {
-    for (const SessionState& one : read().sessions)
-        if (one.id == id) return &one;
-    return nullptr;
+    return base::findBy(read().sessions, &Session::id, id);
 }
 
 std::string Sandbox::workingDirOf(std::string_view id) const {

@@ -114,7 +114,7 @@ constexpr Engine memcached{.commands = "memcached",
 std::string optionAmong(const Words& args, std::string_view names) {
     for (std::size_t i = 1; i < args.size(); ++i) {
         const std::size_t sign = args[i].find('=');
-        if (!isAmong(std::string_view(args[i]).substr(0, sign), names)) continue;
+        if (!isListed(std::string_view(args[i]).substr(0, sign), names)) continue;
         if (sign != std::string::npos) return args[i].substr(sign + 1);
         if (i + 1 < args.size()) return args[i + 1];
     }
@@ -150,7 +150,7 @@ int setUp(System& system, const Engine& engine, const std::string& folder) {
 template <const Engine& Row>
 int enterDatabase(System& system) {
     const Words command = commandFor(system, wordsOf(Row.commands).front());
-    if (!isAmong(command[0], Row.commands) || std::ranges::count(command, "--version") > 0)
+    if (!isListed(command[0], Row.commands) || base::isAmong("--version", command))
         return becomeCommand(system, command);
     const std::string folder = dataFolder(system, Row, command);
     if (isSetUp(system, Row, folder)) {
@@ -179,7 +179,7 @@ private:
     std::optional<Next> prepare(System& system) override {
         if (!readyAt_) {
             const Words& args = system.args();
-            if (std::ranges::count(args, "--version") > 0) {
+            if (base::isAmong("--version", args)) {
                 system.out(args[0] + filledIn(system, " {version}\n"));
                 return Next::exit(0);
             }
@@ -209,8 +209,8 @@ private:
         const Words& args = system.args();
         if (!optionAmong(args, "--config -f --defaults-file config_file --config-file").empty() ||
             std::ranges::any_of(args, [](const std::string& word) {
-                return isAmong(word,
-                               "--fork --daemonize --help -d --initialize --initialize-insecure");
+                return isListed(word,
+                                "--fork --daemonize --help -d --initialize --initialize-insecure");
             }))
             return true;
         Words paths{"/etc/my.cnf", "/etc/mysql/my.cnf"};
@@ -262,9 +262,8 @@ public:
                         options_.value("port",
                                        variables.value(ofPostgres ? "PGPORT" : "MYSQL_TCP_PORT")))
                         .value_or(ofPostgres ? postgres.port : mysql.port);
-            if (host_.empty() || host_.starts_with('/') || isAmong(host_, "localhost 127.0.0.1"))
-                return report(system, ofPostgres,
-                              std::ranges::count(system.openPorts(), port_) > 0);
+            if (host_.empty() || host_.starts_with('/') || isListed(host_, "localhost 127.0.0.1"))
+                return report(system, ofPostgres, base::isAmong(port_, system.openPorts()));
             call_.emplace(shell::Dial{shell::Dial::Kind::Connect, host_, port_},
                           shell::CallLimits{sim::seconds(ofPostgres ? 3 : 0)});
         }

@@ -97,13 +97,13 @@ std::unique_ptr<shell::Program> programOfPerl(System& system) {
     const Words& args = system.args();
     if (args.size() == 1 || (args.size() == 2 && args[1] == "-de0"))
         return shell::started<Prompt>();
-    if (args.size() != 4 || args[1] != "-Mbignum=bpi" || !isAmong(args[2], "-wle -le -we -e"))
+    if (args.size() != 4 || args[1] != "-Mbignum=bpi" || !isListed(args[2], "-wle -le -we -e"))
         return nullptr;
     const std::vector<std::string_view> words = wordsOf(args[3], " ();");
     if (words.size() != 3 || words[0] != "print" || words[1] != "bpi") return nullptr;
     const std::int64_t digits = numberIn(words[2]).value_or(0);
     if (digits < 1 || digits > mostDigits) return nullptr;
-    return std::make_unique<Pi>(digits, args[2].find('l') != std::string::npos);
+    return std::make_unique<Pi>(digits, base::contains(args[2], 'l'));
 }
 
 class PythonServer final : public Cloned<PythonServer> {
@@ -119,7 +119,7 @@ private:
         const auto port =
             shell::portNumber(options.operands.empty() ? "8000" : options.operands[0]);
         if (!port) return Next::exit(system.unknown("this port of http.server"));
-        ports_ = {{*port, isAmong(options.value("b"), "127.0.0.1 localhost ::1")}};
+        ports_ = {{*port, isListed(options.value("b"), "127.0.0.1 localhost ::1")}};
         folder_ = shell::absolutePath(system.workingDir(), options.value("d", "."));
         // Python holds back what it prints unless somebody is watching.
         if (options.has("u") || system.isTerminal(1) ||
@@ -136,7 +136,7 @@ private:
     }
 
     http::Response answer(System& system, const http::Request& request) const {
-        if (!isAmong(request.method, "GET HEAD")) return pageOfStatus(501);
+        if (!isListed(request.method, "GET HEAD")) return pageOfStatus(501);
         const std::string address = plainAddress(request);
         Page page = pageAt(system, folder_ + address, {"index.html", "index.htm"}, 0);
         if (page.kind != Page::Kind::File)
@@ -163,17 +163,17 @@ private:
 std::unique_ptr<shell::Program> programOfPython(System& system) {
     const Words& args = system.args();
     if (args.size() == 1) return shell::started<Prompt>();
-    if (isAmong(args[1], "-V --version")) return std::make_unique<Version>("Python {version}\n");
+    if (isListed(args[1], "-V --version")) return std::make_unique<Version>("Python {version}\n");
     const std::size_t at = args[1] == "-u" ? 2 : 1;
     const bool serves = args.size() > at + 1 && args[at] == "-m" &&
-                        isAmong(args[at + 1], "http.server SimpleHTTPServer");
+                        isListed(args[at + 1], "http.server SimpleHTTPServer");
     return serves ? shell::started<PythonServer>() : nullptr;
 }
 
 std::unique_ptr<shell::Program> programOfNode(System& system) {
     if (system.args().size() == 1) return shell::started<Prompt>();
-    return isAmong(system.args()[1], "-v --version") ? std::make_unique<Version>("v{version}\n")
-                                                     : nullptr;
+    return isListed(system.args()[1], "-v --version") ? std::make_unique<Version>("v{version}\n")
+                                                      : nullptr;
 }
 
 constexpr shell::Applet languageRows[] = {{"perl", nullptr, Chooser::started<programOfPerl>},

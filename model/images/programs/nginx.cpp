@@ -40,7 +40,7 @@ private:
             // A port in use is detected before nginx becomes a daemon and writes its pid file.
             ports_ = portsOfConfig();
             for (const Port& port : ports_)
-                if (std::ranges::count(system.openPorts(), port.number) > 0)
+                if (base::isAmong(port.number, system.openPorts()))
                     return Next::exit(giveUp(system, port.number));
             if (const Directive* daemon = config_->find("daemon");
                 !daemon || daemon->args[0] != "off")
@@ -105,7 +105,7 @@ private:
     }
 
     int signalMaster(System& system, const std::string& name) const {
-        if (!isAmong(name, "reload stop quit reopen"))
+        if (!isListed(name, "reload stop quit reopen"))
             return system.fail("invalid option: \"-s " + name + '"');
         const shell::Expected<std::string> text = system.files().read(pidFile());
         if (!text) return system.fail("[error] " + failed("open", pidFile(), text.error));
@@ -131,7 +131,7 @@ private:
             if (!lookUp_) lookUp_.emplace(shell::Dial{shell::Dial::Kind::LookUp, host});
             if (!hasEnded(system, *lookUp_)) return lookUp_->wait();
             if (lookUp_->result.fate != shell::DialResult::Fate::NoSuchName) continue;
-            if (host.find('.') != host.npos && host.find(".svc") == host.npos)
+            if (base::contains(host, '.') && !base::contains(host, ".svc"))
                 return Next::exit(system.unknown("the host " + host));
             return Next::exit(die(system, "host not found in upstream \"" + host + '"'));
         }
@@ -141,7 +141,7 @@ private:
     std::vector<Port> portsOfConfig() const {
         std::vector<Port> ports;
         const auto add = [&](const Address& address) {
-            const bool loopback = isAmong(address.host, "127.0.0.1 localhost [::1]");
+            const bool loopback = isListed(address.host, "127.0.0.1 localhost [::1]");
             const auto known = std::ranges::find(ports, address.port, &Port::number);
             if (known == ports.end())
                 ports.push_back({address.port, loopback});
@@ -157,9 +157,7 @@ private:
     }
 
     void announce(System& system) override {
-        std::string title = "nginx: master process";
-        for (const std::string& arg : system.args()) title += ' ' + arg;
-        system.setTitle({title});
+        system.setTitle({"nginx: master process " + base::joined(system.args(), " ")});
         notice(system, "using the \"epoll\" event method");
         notice(system, filledIn(system, "nginx/{version}"));
         notice(system, "start worker processes");
@@ -267,7 +265,7 @@ void fillTemplates(System& system) {
 
 int enterNginx(System& system) {
     const Words command(system.args().begin() + 1, system.args().end());
-    if (!command.empty() && isAmong(command[0], "nginx nginx-debug") && isAtLeast(system, 1, 18)) {
+    if (!command.empty() && isListed(command[0], "nginx nginx-debug") && isAtLeast(system, 1, 18)) {
         if (!system.files().list("/docker-entrypoint.d").value.empty())
             return system.unknown("the scripts in /docker-entrypoint.d");
         const auto tell = [&](const std::string& what) {

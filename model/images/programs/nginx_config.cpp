@@ -1,6 +1,8 @@
 #include "images/programs/nginx_config.h"
 
 #include "images/words.h"
+#include "shell/limits.h"
+#include "shell/sh/wildcard.h"
 
 namespace maqueta::images {
 namespace {
@@ -112,7 +114,7 @@ private:
         const char quote = rest.front() == '"' || rest.front() == '\'' ? take() : '\0';
         std::string word;
         while (!rest.empty()) {
-            const bool ends = std::string_view(" \t\r\n;").find(rest.front()) != rest.npos ||
+            const bool ends = base::contains(" \t\r\n;", rest.front()) ||
                               (rest.front() == '{' && !word.ends_with('$'));
             if (!quote && ends) break;
             const char c = take();
@@ -133,7 +135,7 @@ private:
             if (c == ';' || c == '{' || c == '}') return take();
             if (c == '#')
                 place_.rest.remove_prefix(std::min(place_.rest.find('\n'), place_.rest.size()));
-            else if (c == ' ' || c == '\t' || c == '\r' || c == '\n')
+            else if (base::isSpace(c))
                 take();
             else
                 words.push_back(readWord());
@@ -161,8 +163,8 @@ private:
     const DirectiveRule* ruleFor(const std::string& name, std::string_view block) {
         bool known = false;
         for (const DirectiveRule& rule : directiveRules) {
-            if (!isAmong(name, rule.names)) continue;
-            if (isAmong(block, rule.within)) return &rule;
+            if (!isListed(name, rule.names)) continue;
+            if (isListed(block, rule.within)) return &rule;
             known = true;
         }
         if (known)
@@ -193,7 +195,7 @@ private:
     void check(const Directive& made, const Directive& into) {
         for (const std::string& arg : made.args)
             withVariables(arg, [&](std::string_view name) {
-                if (!isAmong(name, knownVariables) && !name.starts_with("http_"))
+                if (!isListed(name, knownVariables) && !name.starts_with("http_"))
                     lack("the variable $" + std::string(name));
                 return std::nullopt;
             });
@@ -206,7 +208,7 @@ private:
             lack("such an error_page");
         if (made.name == "autoindex" && first == "on") lack("the directive autoindex");
         if (made.name == "proxy_pass" &&
-            (!first.starts_with("http://") || first.find('$') != first.npos ||
+            (!first.starts_with("http://") || base::contains(first, '$') ||
              !addressIn(first.substr(7))))
             lack("such a proxy_pass");
         if (made.name == "server" && into.name == "upstream" && !addressIn(first))
@@ -214,26 +216,23 @@ private:
         if (made.name != "listen") return;
         if (!addressIn(first)) lack("such a listen");
         for (const std::string& arg : std::span(made.args).subspan(1)) {
-            if (isAmong(arg, "server_name root index location return"))
+            if (isListed(arg, "server_name root index location return"))
                 refuse("invalid parameter \"" + arg + '"');
-            else if (!isAmong(arg, "default_server default reuseport ipv6only=on ipv6only=off"))
+            else if (!isListed(arg, "default_server default reuseport ipv6only=on ipv6only=off"))
                 lack("the parameter " + arg);
         }
     }
 
     void include(const std::string& pattern, Directive& into, int depth) {
         const std::string path = shell::absolutePath(folder_, pattern);
-        const std::size_t star = path.find('*');
-        if (star == path.npos) return readFile(path, into, depth + 1);
+        if (path.find_first_of("*?[") == path.npos) return readFile(path, into, depth + 1);
         const std::string_view folder = shell::folderOf(path);
-        const std::string_view ending = std::string_view(path).substr(star + 1);
-        if (ending.find_first_of("/*") != ending.npos) return lack("such an include");
-        for (const std::string& name : system_.files().list(folder).value) {
-            const std::string file = shell::pathIn(folder, name);
-            if (!stopped() && !name.starts_with('.') && file.starts_with(path.substr(0, star)) &&
-                file.ends_with(ending))
-                readFile(file, into, depth + 1);
-        }
+        if (base::contains(folder, '*') || path.size() > shell::limits::nameBytes)
+            return lack("such an include");
+        for (const std::string& name : system_.files().list(folder).value)
+            if (!stopped() && !name.starts_with('.') &&
+                shell::sh::matchesWildcard(shell::baseName(path), name))
+                readFile(shell::pathIn(folder, name), into, depth + 1);
     }
 
     System& system_;
@@ -246,8 +245,7 @@ private:
 } // namespace
 
 const Directive* Directive::find(std::string_view wanted) const {
-    const auto found = std::ranges::find(block, wanted, &Directive::name);
-    return found == block.end() ? nullptr : &*found;
+    return base::findBy(block, &Directive::name, wanted);
 }
 
 NginxConfig readNginxConfig(System& system, const std::string& path, std::string_view more) {

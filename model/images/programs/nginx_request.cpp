@@ -48,7 +48,7 @@ void logOfNginx(System& system, const Directive& main, std::string_view level,
                 std::string_view what) {
     const Directive* log = main.find("error_log");
     if (level == "notice" &&
-        !(log && isAmong(log->args.back(), "notice info debug") && isAtLeast(system, 1, 21)))
+        !(log && isListed(log->args.back(), "notice info debug") && isAtLeast(system, 1, 21)))
         return;
     appendToLog(system, log ? log->args[0] : "/var/log/nginx/error.log",
                 filledIn(system, "%Y/%m/%d %H:%M:%S [" + std::string(level) + "] {pid}#{pid}: ")
@@ -86,7 +86,7 @@ void NginxRequest::chooseServer() {
         for (const Directive& line : server.block) {
             if (line.name == "listen" && addressIn(line.args[0])->port == incoming_.port) {
                 listens = true;
-                isDefault = isDefault || std::ranges::count(line.args, "default_server") > 0;
+                isDefault = isDefault || base::isAmong("default_server", line.args);
             }
             for (const std::string& name : line.args)
                 isNamed = isNamed || (line.name == "server_name" && isServerName(host, name));
@@ -209,7 +209,7 @@ void NginxRequest::passOn(const shell::DialResult& result) {
     std::optional<http::Response> response = http::readResponse(result.bytes);
     if (result.fate == Fate::Answered && response) {
         std::erase_if(response->headers,
-                      [](const auto& field) { return isAmong(field.first, "Server Date"); });
+                      [](const auto& field) { return isListed(field.first, "Server Date"); });
         return finish(std::move(*response));
     }
     complain(
@@ -275,7 +275,7 @@ http::Response NginxRequest::file() {
         return failure(403);
     case Page::Kind::WithoutSlash: return returned({"return", {"301", "http://$http_host$uri/"}});
     }
-    if (!isAmong(request_.method, "GET HEAD")) return failure(405);
+    if (!isListed(request_.method, "GET HEAD")) return failure(405);
     std::string type(mediaTypeOf(page.path));
     if (const Directive* usual = setting("default_type"); type.empty())
         type = usual ? usual->args[0] : "text/plain";

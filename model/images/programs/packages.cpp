@@ -22,7 +22,7 @@ constexpr int aptFailed = 100;
 
 std::optional<std::string_view> programsOfPackage(std::string_view package) {
     for (const auto& [packages, programs] : programsOfPackages)
-        if (isAmong(package, packages)) return programs;
+        if (isListed(package, packages)) return programs;
     return shell::findApplet(package) ? std::optional(package) : std::nullopt;
 }
 
@@ -32,7 +32,7 @@ int managePackages(shell::System& system) {
     shell::Words words(system.args().begin() + 1, system.args().end());
     std::erase_if(words, [](const std::string& word) { return word.starts_with('-'); });
     const std::string verb = words.empty() ? "" : words.front();
-    if (!isAmong(verb, "update upgrade makecache clean install add"))
+    if (!isListed(verb, "update upgrade makecache clean install add"))
         return system.unknown((name + ' ').append(verb));
     shell::FileSystem files = system.files();
     if (const shell::Errno why = files.access("/usr/bin", shell::Access::Write);
@@ -42,7 +42,7 @@ int managePackages(shell::System& system) {
     const std::string list = shell::pathIn(aptLists, "packages");
     if (apt && verb == "update" && files.makeDirectories(aptLists) == shell::Errno::None)
         files.touch(list);
-    if (!isAmong(verb, "install add")) return 0;
+    if (!isListed(verb, "install add")) return 0;
     for (const std::string& package : std::span(words).subspan(1)) {
         // Images leave the lists out, so everybody meets this once.
         if (apt && !files.stat(list)) {

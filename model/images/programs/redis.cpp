@@ -22,23 +22,16 @@ constexpr RedisCommand redisCommands[] = {
     {"KEYS", 1, 1},   {"DBSIZE", 0, 0},  {"FLUSHALL", 0, 0}, {"FLUSHDB", 0, 0}, {"SAVE", 0, 0},
     {"BGSAVE", 0, 0}, {"CONFIG", 2, 2}};
 
-std::string inCapitals(std::string text) {
-    std::ranges::transform(text, text.begin(), shell::tools::upperCase);
-    return text;
-}
-
 // Returns whether the model knows the command in this form.
 bool isRedisCommand(const Words& words) {
-    const std::string name = inCapitals(words[0]);
-    const auto* found = std::ranges::find(redisCommands, name, &RedisCommand::name);
-    if (found == std::end(redisCommands) || words.size() - 1 < found->fewest ||
-        words.size() - 1 > found->most)
-        return false;
+    const std::string name = base::upperCase(words[0]);
+    const auto* found = base::findBy(redisCommands, &RedisCommand::name, name);
+    if (!found || words.size() - 1 < found->fewest || words.size() - 1 > found->most) return false;
     if (name == "KEYS")
         return words[1].find_first_of("*?[") >= words[1].size() - (words[1].ends_with('*') ? 1 : 0);
     return name != "CONFIG" ||
-           (inCapitals(words[1]) == "GET" &&
-            isAmong(words[2], "maxmemory maxmemory-policy appendonly port dir"));
+           (base::upperCase(words[1]) == "GET" &&
+            isListed(words[2], "maxmemory maxmemory-policy appendonly port dir"));
 }
 
 std::string bulk(std::string_view text) {
@@ -54,8 +47,8 @@ std::string counted(std::int64_t number) {
 }
 
 std::string_view takeRedisLine(std::string_view& bytes) {
-    const std::string_view line = bytes.substr(0, bytes.find('\n'));
-    bytes.remove_prefix(std::min(line.size() + 1, bytes.size()));
+    const auto [line, rest] = base::cut(bytes, '\n');
+    bytes = rest;
     return line.substr(0, line.size() - (line.ends_with('\r') ? 1 : 0));
 }
 // `head` is the line with the length.
@@ -86,12 +79,12 @@ class RedisServer final : public Cloned<RedisServer> {
         const auto port = shell::portNumber(setting("port"));
         if (!port || setting("daemonize") == "yes" || setting("cluster-enabled") == "yes" ||
             std::ranges::any_of(settings_, [](const auto& one) {
-                return isAmong(
+                return isListed(
                     one.first,
                     "replicaof slaveof sentinel include loadmodule aclfile user tls-port help");
             }))
             return Next::exit(system.unknown("this configuration of redis-server"));
-        ports_ = {{*port, isAmong(setting("bind"), "127.0.0.1 localhost")}};
+        ports_ = {{*port, isListed(setting("bind"), "127.0.0.1 localhost")}};
         const std::string saved = system.files().read(dataFile(), 0, 2 * mostRedisBytes).value;
         std::string_view rest = saved;
         const Words words = takeWords(rest);
@@ -105,7 +98,7 @@ class RedisServer final : public Cloned<RedisServer> {
 
     std::optional<int> configure(System& system) {
         const Words& args = system.args();
-        if (args.size() > 1 && isAmong(args[1], "-v --version")) {
+        if (args.size() > 1 && isListed(args[1], "-v --version")) {
             system.out(filledIn(system, "Redis server v={version}\n"));
             return 0;
         }
@@ -183,7 +176,7 @@ class RedisServer final : public Cloned<RedisServer> {
             // Sizes are reported in bytes; "2mb" is 2 MiB.
             const auto size = words[2] == "maxmemory"
                                   ? shell::tools::sizeInBytes(
-                                        inCapitals(value.substr(0, value.find_first_of("bB"))))
+                                        base::upperCase(value.substr(0, value.find_first_of("bB"))))
                                   : std::nullopt;
             return bulks({words[2], size ? std::to_string(*size) : value});
         }
@@ -217,7 +210,7 @@ class RedisServer final : public Cloned<RedisServer> {
 
     std::string carryOut(System& system, const Words& words, bool& admitted) {
         if (!isRedisCommand(words)) return "-ERR unknown command '" + words[0] + "'\r\n";
-        const std::string name = inCapitals(words[0]);
+        const std::string name = base::upperCase(words[0]);
         if (name == "AUTH") {
             if (setting("requirepass").empty())
                 return "-ERR AUTH <password> called without any password configured for the "
@@ -227,7 +220,7 @@ class RedisServer final : public Cloned<RedisServer> {
                             : "-WRONGPASS invalid username-password pair or user is disabled.\r\n";
         }
         if (!admitted) return "-NOAUTH Authentication required.\r\n";
-        if (isAmong(name, "PING ECHO DBSIZE GET EXISTS CONFIG KEYS")) return read(name, words);
+        if (isListed(name, "PING ECHO DBSIZE GET EXISTS CONFIG KEYS")) return read(name, words);
         std::string answer = change(name, words);
         if (appends() || name.ends_with("SAVE")) save(system);
         return answer;
@@ -323,7 +316,8 @@ private:
         if (input.waits()) return Next::wait();
         const Words words =
             base::splitShellLine(input.bytes.substr(0, input.bytes.find('\n'))).words;
-        if (input.bytes.empty() || (!words.empty() && isAmong(inCapitals(words[0]), "QUIT EXIT")))
+        if (input.bytes.empty() ||
+            (!words.empty() && isListed(base::upperCase(words[0]), "QUIT EXIT")))
             return Next::exit(0);
         return words.empty() ? prompt(system) : send(system, words);
     }
@@ -333,7 +327,7 @@ private:
             const int status = system.unknown("this form of the command " + words[0] + " of Redis");
             return options_.operands.empty() ? prompt(system) : Next::exit(status);
         }
-        const bool logsIn = inCapitals(words[0]) == "AUTH";
+        const bool logsIn = base::upperCase(words[0]) == "AUTH";
         if (logsIn) password_ = words[1];
         sentPassword_ = !logsIn && !password_.empty();
         call_.emplace(

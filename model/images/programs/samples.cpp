@@ -6,6 +6,7 @@
 #include "images/repository.h"
 #include "images/roots.h"
 #include "images/words.h"
+#include "shell/applets/words.h"
 
 namespace maqueta::images {
 namespace {
@@ -19,10 +20,7 @@ struct Asked {
     std::int64_t number; // The first request has 1.
 
     std::string host() const { return std::string(system.hostname()); }
-    std::string seconds() const {
-        const std::int64_t millis = uptime.ns / sim::milliseconds(1).ns;
-        return std::to_string(millis / 1000) + '.' + std::to_string(1000 + millis % 1000).substr(1);
-    }
+    std::string seconds() const { return shell::tools::withPoint(uptime.ns / 1'000'000, 3); }
     std::string headers(std::string_view before, std::string_view between) const {
         std::string lines;
         for (const auto& [name, value] : request.headers)
@@ -89,7 +87,7 @@ http::Response answerOfEchoserver(const Asked& asked) {
     if (image.path.starts_with("kicbase/"))
         return plainText("Request served by " + asked.host() + "\n\nHTTP/1.1 " + request.method +
                          ' ' + request.target + "\n\n" + asked.headers("", ": "));
-    if (isAmong(image.tag, "1.0 1.1 1.2 1.3 1.4"))
+    if (isListed(image.tag, "1.0 1.1 1.2 1.3 1.4"))
         return plainText("CLIENT VALUES:\nclient_address=" + asked.incoming.from +
                          "\ncommand=" + request.method + "\nreal path=" + request.target +
                          "\n\nHEADERS RECEIVED:\n" + asked.headers("", "=") + "BODY:\n" + body);
@@ -133,14 +131,14 @@ http::Response answerOfNetexec(const Asked& asked) {
     const std::string path = asked.request.path();
     asked.system.err(filledIn(asked.system, "I%m%d %H:%M:%S.%6N {pid} log.go:195] GET ") + path +
                      '\n');
-    if (isAmong(path, "/hostname /hostName")) return plainText(asked.host());
+    if (isListed(path, "/hostname /hostName")) return plainText(asked.host());
     if (path == "/clientip")
         return plainText(asked.incoming.from + ':' + std::to_string(40000 + asked.number % 20000));
     if (path == "/echo")
         return plainText(asked.parameter("msg"),
                          shell::portNumber(asked.parameter("code")).value_or(200));
-    if (isAmong(path, "/healthz /readyz")) return {};
-    if (isAmong(path, "/dial /shell /exit /upload /header /redirect"))
+    if (isListed(path, "/healthz /readyz")) return {};
+    if (isListed(path, "/dial /shell /exit /upload /header /redirect"))
         return standInPage(asked.system.hostname(), asked.system.image());
     return plainText(filledIn(asked.system, "NOW: %Y-%m-%d %H:%M:%S.%N +0000 UTC"));
 }
@@ -250,11 +248,8 @@ private:
     }
 
     void announce(System& system) override {
-        std::string greeting = filledIn(system, sample_->greeting);
-        constexpr std::string_view mark = "{port}";
-        if (const std::size_t at = greeting.find(mark); at != greeting.npos)
-            greeting.replace(at, mark.size(), std::to_string(ports_[0].number));
-        system.out(greeting);
+        system.out(base::replaced(filledIn(system, sample_->greeting), "{port}",
+                                  std::to_string(ports_[0].number)));
     }
 
     int giveUp(System& system, std::uint16_t port) override {

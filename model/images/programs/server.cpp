@@ -7,20 +7,14 @@
 namespace maqueta::images {
 
 std::string filledIn(System& system, std::string_view pattern) {
-    const sim::Time date = pattern.find('%') == pattern.npos ? sim::Time{} : system.date();
+    const sim::Time date = !base::contains(pattern, '%') ? sim::Time{} : system.date();
     std::string text = shell::tools::formatDate(
         sim::unixSeconds(date), pattern, std::max<std::int64_t>(date.ns, 0) % sim::seconds(1).ns);
-    const auto fill = [&](std::string_view name, const auto& value) {
-        for (std::size_t at = text.find(name); at != text.npos; at = text.find(name, at)) {
-            const std::string with(value());
-            text.replace(at, name.size(), with);
-            at += with.size();
-        }
-    };
-    fill("{pid}", [&] { return std::to_string(system.pid()); });
-    fill("{version}", [&] { return versionOf(system.image()); });
-    fill("{host}", [&] { return system.hostname(); });
-    return text;
+    if (!base::contains(text, '{')) return text;
+    text = base::replaced(text, "{pid}", std::to_string(system.pid()));
+    if (base::contains(text, "{version}"))
+        text = base::replaced(text, "{version}", versionOf(system.image()));
+    return base::replaced(text, "{host}", system.hostname());
 }
 
 shell::Options goFlags(System& system, std::string_view known, Words args) {
@@ -41,9 +35,8 @@ std::string numbered(shell::Errno error) {
         {Errno::NoEntry, 2},       {Errno::NoProcess, 3},    {Errno::Denied, 13},
         {Errno::NotDirectory, 20}, {Errno::IsDirectory, 21}, {Errno::NoSpace, 28},
         {Errno::ReadOnly, 30},     {Errno::AddressInUse, 98}};
-    const auto* found = std::ranges::find(numbers, error, &std::pair<Errno, int>::first);
-    return (std::to_string(found == std::end(numbers) ? 1 : found->second) + ": ")
-        .append(text(error));
+    const auto* found = base::findBy(numbers, &std::pair<Errno, int>::first, error);
+    return (std::to_string(found ? found->second : 1) + ": ").append(text(error));
 }
 
 bool isAtLeast(const System& system, int major, int minor) {

@@ -62,14 +62,8 @@ private:
     bool listens_ = false;
 };
 
-template <class Self, class Base = Server>
-class Cloned : public Base {
-public:
-    using Base::Base;
-    std::unique_ptr<shell::Program> clone() const override {
-        return std::make_unique<Self>(static_cast<const Self&>(*this));
-    }
-};
+template <class Self>
+using Cloned = shell::Cloned<Self, Server>;
 
 // Sends an HTTP response with a Date header, and without the body for HEAD.
 void respond(System& system, shell::Ticket ticket, const http::Request& request,
@@ -86,7 +80,7 @@ public:
     }
     explicit Chooser(Choice choose) : choose_(choose) {}
     Chooser(const Chooser& other)
-        : Copyable(other)
+        : Cloned(other)
         , choose_(other.choose_)
         , chosen_(other.chosen_ ? other.chosen_->clone() : nullptr) {}
     Chooser& operator=(const Chooser&) = delete;

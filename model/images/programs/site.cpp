@@ -1,4 +1,5 @@
 #include "images/programs/site.h"
+#include "shell/applets/words.h"
 
 namespace maqueta::images {
 
@@ -46,11 +47,7 @@ http::Response pageInstead(System& system, const Page& page, const std::string& 
         const bool isFolder =
             system.files().stat(page.path + name)->type == shell::FileType::Directory;
         const std::string shown = http::escapeHtml(isFolder ? name + '/' : name);
-        body.append("<li><a href=\"")
-            .append(shown)
-            .append("\">")
-            .append(shown)
-            .append("</a></li>\n");
+        body += shell::tools::concat({"<li><a href=\"", shown, "\">", shown, "</a></li>\n"});
     }
     return {200, {{"Content-Type", "text/html"}}, body + "</ul>\n"};
 }

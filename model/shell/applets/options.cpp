@@ -1,6 +1,7 @@
 #include "shell/applets/options.h"
+#include "base/strings.h"
 
-#include <charconv>
+#include <tuple>
 
 namespace maqueta::shell {
 namespace {
@@ -13,14 +14,13 @@ struct KnownOption {
 
 std::optional<KnownOption> optionCalled(std::string_view name, std::string_view known) {
     while (!known.empty()) {
-        std::string_view names = known.substr(0, known.find(' '));
-        known.remove_prefix(std::min(names.size() + 1, known.size()));
+        std::string_view names;
+        std::tie(names, known) = base::cut(known, ' ');
         const bool needs = names.ends_with(':'), allows = needs || names.ends_with('?');
         names.remove_suffix(allows ? 1 : 0);
-        for (std::size_t from = 0; from < names.size();) {
-            const std::string_view one = names.substr(from, names.find('|', from) - from);
-            if (one == name) return KnownOption{names.substr(0, names.find('|')), needs, allows};
-            from += one.size() + 1;
+        for (std::string_view one, rest = names; !rest.empty();) {
+            std::tie(one, rest) = base::cut(rest, '|');
+            if (one == name) return KnownOption{base::cut(names, '|').first, needs, allows};
         }
     }
     return std::nullopt;
@@ -85,16 +85,13 @@ Words Options::values(std::string_view name) const {
 char Options::lastOf(std::string_view letters) const {
     char last = 0;
     for (const auto& [option, its] : given)
-        if (option.size() == 1 && letters.find(option) != std::string_view::npos) last = option[0];
+        if (option.size() == 1 && base::contains(letters, option)) last = option[0];
     return last;
 }
 
 std::optional<std::int64_t> wholeNumber(std::string_view text, int radix) {
     if (text.starts_with('+') && !text.starts_with("+-")) text.remove_prefix(1);
-    std::int64_t number = 0;
-    const char* const end = text.data() + text.size();
-    const auto [reached, error] = std::from_chars(text.data(), end, number, radix);
-    return error == std::errc() && reached == end ? std::optional(number) : std::nullopt;
+    return base::wholeNumber(text, radix);
 }
 
 std::optional<sim::Duration> lengthOfTime(std::string_view text) {
@@ -111,7 +108,7 @@ std::optional<sim::Duration> lengthOfTime(std::string_view text) {
     bool afterPoint = false;
     for (const char c : text) {
         if (c == '.' && !std::exchange(afterPoint, true)) continue;
-        if (c < '0' || c > '9') return std::nullopt;
+        if (!base::isDigit(c)) return std::nullopt;
         if (afterPoint)
             fraction = fraction + (place = place / 10) * (c - '0');
         else

@@ -12,10 +12,10 @@ std::string literally(char c) {
 }
 
 // Consumes what follows a "[". In POSIX a backslash is an ordinary member, and so is a first "]".
-std::string takeBracket(std::string_view& rest, bool ofGlob) {
+std::string takeBracket(std::string_view& rest) {
     std::string spelled = "[";
     std::size_t i = 0;
-    if (rest.starts_with('^') || (ofGlob && rest.starts_with('!'))) spelled += '^', ++i;
+    if (rest.starts_with('^')) spelled += '^', ++i;
     for (const std::size_t first = i; i < rest.size() && (rest[i] != ']' || i == first); ++i) {
         const std::string_view here = rest.substr(i, 12);
         if (const std::size_t end = here.find(":]"); here.starts_with("[:") && end != nowhere) {
@@ -34,7 +34,7 @@ std::string takeBracket(std::string_view& rest, bool ofGlob) {
 
 std::string translated(std::string_view expression, Syntax syntax) {
     if (syntax == Syntax::Perl) return std::string(expression);
-    const bool basic = syntax == Syntax::Basic, glob = syntax == Syntax::Glob;
+    const bool basic = syntax == Syntax::Basic;
     std::string spelled;
     bool atStart = true; // Nothing precedes that could be repeated.
     while (!expression.empty()) {
@@ -46,9 +46,7 @@ std::string translated(std::string_view expression, Syntax syntax) {
         if (syntax == Syntax::Fixed) {
             spelled += literally(c);
         } else if (c == '[' && !escaped) {
-            spelled += takeBracket(expression, glob);
-        } else if (glob) {
-            spelled += escaped ? literally(c) : c == '*' ? ".*" : c == '?' ? "." : literally(c);
+            spelled += takeBracket(expression);
         } else if (isAmong(c, "(){}|+?")) {
             spelled += escaped == basic ? std::string{c} : literally(c);
             if (c == '{' && escaped == basic && expression.starts_with(',')) spelled += '0';
@@ -66,7 +64,7 @@ std::string translated(std::string_view expression, Syntax syntax) {
             atStart = c == '^' && !plain;
         }
     }
-    return glob ? concat({"^", spelled, "$"}) : spelled;
+    return spelled;
 }
 
 Pattern::Pattern(System& system, const std::string& spelled, bool ignoresCase, bool longest) {

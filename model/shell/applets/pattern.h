@@ -9,7 +9,7 @@ class RE2;
 
 namespace maqueta::shell::tools {
 
-enum class Syntax : std::uint8_t { Basic, Extended, Fixed, Perl, Glob };
+enum class Syntax : std::uint8_t { Basic, Extended, Fixed, Perl };
 
 // Returns the expression as RE2 spells it.
 std::string translated(std::string_view expression, Syntax syntax);

@@ -195,13 +195,6 @@ bool isFolder(const FileSystem& files, std::string_view path) {
     return found && found->type == FileType::Directory;
 }
 
-std::string_view lastName(std::string_view path) {
-    const std::size_t end = path.find_last_not_of('/');
-    if (end == nowhere) return path.substr(0, 1);
-    path = path.substr(0, end + 1);
-    return path.substr(path.rfind('/') + 1);
-}
-
 std::string modeText(const Attributes& file) {
     std::string shown = "-rwxrwxrwx";
     shown[0] = "-dlc-"[static_cast<int>(file.type)];

@@ -69,15 +69,6 @@ private:
     bool quits_ = false;
 };
 
-template <class Self, class Base>
-class Cloned : public Base {
-public:
-    using Base::Base;
-    Started clone() const override {
-        return std::make_unique<Self>(static_cast<const Self&>(*this));
-    }
-};
-
 struct Source {
     std::string name;
     std::string bytes = {};
@@ -121,8 +112,6 @@ struct Found {
 Expected<std::vector<Found>> walk(System& system, const std::string& top,
                                   Links links = Links::Keep);
 bool isFolder(const FileSystem& files, std::string_view path);
-// Returns "b" for "a/b/".
-std::string_view lastName(std::string_view path);
 std::string modeText(const Attributes& file);
 // A disk gives a file whole blocks of 4 KiB.
 std::int64_t bytesOnDisk(const Stat& file);

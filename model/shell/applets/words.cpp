@@ -1,6 +1,7 @@
 #include "shell/applets/words.h"
 
 #include "shell/limits.h"
+#include "shell/sh/syntax/escapes.h"
 
 #include <charconv>
 
@@ -13,9 +14,7 @@ std::string concat(std::initializer_list<std::string_view> parts) {
 }
 
 std::string joined(std::span<const std::string> words, std::string_view between) {
-    std::string all;
-    for (const std::string& word : words) all.append(&word == words.data() ? "" : between) += word;
-    return all;
+    return base::joined(words, between);
 }
 
 std::string withReplaced(std::string_view text, std::string_view mark, std::string_view by) {
@@ -28,26 +27,17 @@ std::string withReplaced(std::string_view text, std::string_view mark, std::stri
     return made.append(text);
 }
 
-Pieces split(std::string_view text, char separator) {
-    Pieces pieces;
-    for (std::size_t from = 0; from <= text.size(); from += pieces.back().size() + 1)
-        pieces.push_back(text.substr(from, text.find(separator, from) - from));
-    return pieces;
-}
-
 Pieces linesOf(std::string_view text) {
     Pieces lines = split(text, '\n');
     if (lines.back().empty()) lines.pop_back();
     return lines;
 }
 
-Pieces wordsOf(std::string_view text) {
-    Pieces words;
-    for (std::size_t from = 0, to = 0; from < text.size(); from = ++to) {
-        while (to < text.size() && !isSpace(text[to])) ++to;
-        if (to > from) words.push_back(text.substr(from, to - from));
-    }
-    return words;
+Pieces linesWithFeeds(std::string_view text) {
+    Pieces lines = linesOf(text);
+    for (std::string_view& line : lines)
+        line = text.substr(static_cast<std::size_t>(line.data() - text.data()), line.size() + 1);
+    return lines;
 }
 
 std::string padLeft(std::string_view text, std::size_t width, char fill) {
@@ -66,16 +56,19 @@ std::string inRadix(std::uint64_t number, int radix, std::size_t width) {
     return padLeft({digits, static_cast<std::size_t>(end - digits)}, width, '0');
 }
 
+std::string withPoint(std::int64_t number, std::size_t places) {
+    std::string digits = padLeft(number, places + 1, '0');
+    return places == 0 ? digits : digits.insert(digits.size() - places, ".");
+}
+
 char takeEscape(std::string_view& text) {
-    if (text.empty()) return '\\';
-    const std::size_t digits =
-        std::min(text.substr(0, 3).find_first_not_of("01234567"), text.substr(0, 3).size());
-    const std::size_t letter = std::string_view("abfnrtv").find(text[0]);
-    const char c = digits > 0          ? static_cast<char>(*wholeNumber(text.substr(0, digits), 8))
-                   : letter != nowhere ? "\a\b\f\n\r\t\v"[letter]
-                                       : text[0];
-    text.remove_prefix(std::max<std::size_t>(digits, 1));
-    return c;
+    std::string meant;
+    std::size_t length = 0;
+    sh::appendEscape(meant, text, length, sh::Escapes::Quote, sh::Dialect::Ash);
+    // Unlike a shell, a tool drops a backslash that means nothing.
+    if (length == 0 && !text.empty()) meant = text[length++];
+    text.remove_prefix(length);
+    return meant[0];
 }
 
 std::string unescaped(std::string_view text) {
@@ -115,7 +108,7 @@ std::optional<std::int64_t> sizeInBytes(std::string_view text) {
     const std::string_view unit = text.substr(digits);
     if (unit.empty() || unit == "c") return size;
     if (unit == "b") return std::min(size * 512, largest);
-    const std::size_t power = std::string_view("KMGT").find(upperCase(unit[0]));
+    const std::size_t power = std::string_view("KMGT").find(upperCase(unit)[0]);
     const std::string_view rest = unit.substr(1);
     if (power == nowhere || (!rest.empty() && rest != "B" && rest != "iB")) return std::nullopt;
     for (std::size_t i = 0; i <= power; ++i)
@@ -131,13 +124,11 @@ std::string humanSize(const System& system, std::int64_t bytes) {
     for (; bytes / unit >= 1024 && suffix[1] != '\0'; ++suffix) unit *= 1024;
     const std::int64_t tenths = (bytes * 10 + (isGnu(system) ? unit - 1 : unit / 2)) / unit;
     if (isGnu(system) && tenths >= 100) return std::to_string((tenths + 9) / 10) + *suffix;
-    return std::to_string(tenths / 10) + '.' + std::to_string(tenths % 10) + *suffix;
+    return withPoint(tenths, 1) + *suffix;
 }
 
 std::string Wording::about(const System& system, std::string_view subject) const {
-    std::string said(isGnu(system) ? gnu : busybox);
-    const std::size_t place = said.find('%');
-    return place == nowhere ? said : said.replace(place, 1, subject);
+    return base::replaced(isGnu(system) ? gnu : busybox, "%", subject);
 }
 
 int complain(System& system, Wording wording, std::string_view subject, Errno why) {
@@ -169,21 +160,20 @@ Accounts::Accounts(System& system, std::string_view file) {
     for (const std::string_view line : linesOf(content)) {
         const Pieces fields = split(line, ':');
         const auto numberAt = [&](std::size_t i) {
-            return static_cast<std::uint32_t>(wholeNumber(fields[i]).value_or(0));
+            return base::wholeNumber<std::uint32_t>(fields[i]).value_or(0);
         };
         if (fields.size() > 3)
-            entries_.push_back({std::string(fields[0]), numberAt(2), numberAt(3)});
+            entries_.push_back({std::string(fields[0]), numberAt(2), numberAt(3),
+                                std::string(fields.size() > 5 ? fields[5] : "")});
     }
 }
 
 const Accounts::Entry* Accounts::find(std::uint32_t id) const {
-    const auto found = std::ranges::find(entries_, id, &Entry::id);
-    return found == entries_.end() ? nullptr : &*found;
+    return base::findBy(entries_, &Entry::id, id);
 }
 
 const Accounts::Entry* Accounts::find(std::string_view name) const {
-    const auto found = std::ranges::find(entries_, name, &Entry::name);
-    return found == entries_.end() ? nullptr : &*found;
+    return base::findBy(entries_, &Entry::name, name);
 }
 
 std::string Accounts::nameOf(std::uint32_t id) const {
@@ -193,9 +183,7 @@ std::string Accounts::nameOf(std::uint32_t id) const {
 
 std::optional<std::uint32_t> Accounts::idOf(std::string_view nameOrNumber) const {
     if (const Entry* entry = find(nameOrNumber)) return entry->id;
-    const std::int64_t number = wholeNumber(nameOrNumber).value_or(-1);
-    if (number < 0 || number > UINT32_MAX) return std::nullopt;
-    return static_cast<std::uint32_t>(number);
+    return base::wholeNumber<std::uint32_t>(nameOrNumber);
 }
 
 } // namespace maqueta::shell::tools

@@ -1,6 +1,7 @@
 // Helpers with which tools parse and format text, numbers, dates and error messages.
 #pragma once
 
+#include "base/strings.h"
 #include "shell/applets/options.h"
 
 namespace maqueta::shell::tools {
@@ -11,15 +12,8 @@ inline constexpr std::string_view busyboxBanner =
 
 using Pieces = std::vector<std::string_view>;
 
-constexpr bool isDigit(char c) {
-    return c >= '0' && c <= '9';
-}
-constexpr bool isSpace(char c) {
-    return c == ' ' || (c >= '\t' && c <= '\r');
-}
-constexpr char upperCase(char c) {
-    return c >= 'a' && c <= 'z' ? static_cast<char>(c - 'a' + 'A') : c;
-}
+using base::isDigit, base::isListed, base::isSpace, base::split, base::upperCase, base::wordsOf;
+
 constexpr bool isAmong(char c, std::string_view these) {
     return these.find(c) != nowhere;
 }
@@ -28,13 +22,14 @@ std::string concat(std::initializer_list<std::string_view> parts);
 std::string joined(std::span<const std::string> words, std::string_view between = " ");
 // Stops replacing when the result has grown large.
 std::string withReplaced(std::string_view text, std::string_view mark, std::string_view by);
-Pieces split(std::string_view text, char separator);
 Pieces linesOf(std::string_view text); // without line feeds
-Pieces wordsOf(std::string_view text);
+Pieces linesWithFeeds(std::string_view text);
 std::string padLeft(std::string_view text, std::size_t width, char fill = ' ');
 std::string padLeft(std::int64_t number, std::size_t width, char fill = ' ');
 std::string padRight(std::string_view text, std::size_t width);
 std::string inRadix(std::uint64_t number, int radix, std::size_t width = 0);
+// Returns "1.050" for 1050 with three places. The number is not negative.
+std::string withPoint(std::int64_t number, std::size_t places);
 // Takes the escape that follows a backslash, such as "n" or "101", from the front of the text.
 char takeEscape(std::string_view& text);
 std::string unescaped(std::string_view text);
@@ -74,6 +69,7 @@ public:
         std::string name;
         std::uint32_t id = 0;
         std::uint32_t group = 0; // users only
+        std::string home;
     };
     static Accounts users(System& system) { return {system, "/etc/passwd"}; }
     static Accounts groups(System& system) { return {system, "/etc/group"}; }

@@ -5,6 +5,7 @@
 // or renamed file is lost. There are no hard links.
 #pragma once
 
+#include "base/strings.h"
 #include "shell/errno.h"
 #include "shell/files/tree.h"
 
@@ -20,9 +21,7 @@ struct User {
     std::uint32_t gid = 0;
     std::vector<std::uint32_t> groups = {}; // supplementary, such as fsGroup
 
-    bool isIn(std::uint32_t group) const {
-        return group == gid || std::ranges::count(groups, group) > 0;
-    }
+    bool isIn(std::uint32_t group) const { return group == gid || base::isAmong(group, groups); }
 };
 
 inline const User rootUser;

@@ -1,4 +1,5 @@
 // Path resolution through mounts, links and the container's image.
+#include "base/strings.h"
 #include "shell/files/node.h"
 #include "shell/limits.h"
 
@@ -109,7 +110,7 @@ FileSystem::Node FileSystem::nodeAt(std::string path) const {
 
 // The node that it returns need not exist, but its folder does.
 Expected<FileSystem::Node> FileSystem::resolve(std::string_view path, Links links) const {
-    if (path.empty() || path.find('\0') != std::string_view::npos) return Errno::NoEntry;
+    if (path.empty() || base::contains(path, '\0')) return Errno::NoEntry;
     std::string pending = path.starts_with('/') ? std::string(path) : pathIn(p_.workingDir, path);
     std::string_view rest = pending;
     Node node = nodeAt("/");

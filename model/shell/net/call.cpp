@@ -52,10 +52,9 @@ Call::Progress Call::connect(System& system) {
 
 bool isAddress(std::string_view host) {
     if (host == "::1") return true;
-    if (std::ranges::count(host, '.') != 3 || host.find_first_not_of("0123456789.") != host.npos)
-        return false;
+    if (std::ranges::count(host, '.') != 3) return false;
     return std::ranges::all_of(tools::split(host, '.'), [](std::string_view part) {
-        return part.size() <= 3 && wholeNumber(part).value_or(256) < 256;
+        return part.size() <= 3 && base::wholeNumber<std::uint8_t>(part);
     });
 }
 
@@ -63,9 +62,9 @@ Words lineInHosts(System& system, std::string_view host) {
     constexpr std::size_t longestFile = 16 << 10;
     const std::string file = *system.files().read("/etc/hosts", 0, longestFile);
     for (const std::string_view line : tools::linesOf(file)) {
-        if (line.find(host) == line.npos) continue;
+        if (!base::contains(line, host)) continue;
         const tools::Pieces words = tools::wordsOf(line.substr(0, line.find('#')));
-        if (words.size() > 1 && isAddress(words[0]) && std::ranges::count(words, host) > 0)
+        if (words.size() > 1 && isAddress(words[0]) && base::isAmong(host, words))
             return {words.begin(), words.end()};
     }
     return host == "localhost" ? Words{"127.0.0.1", "localhost"} : Words();

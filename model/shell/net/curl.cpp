@@ -18,15 +18,12 @@ constexpr std::string_view curlOptions =
     "no-keepalive V|version";
 
 std::string percentEncoded(std::string_view plain) {
-    constexpr std::string_view digits = "0123456789ABCDEF";
     std::string coded;
     for (const char c : plain) {
-        const auto byte = static_cast<unsigned char>(c);
-        if ((c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9') ||
-            std::string_view("-._~").find(c) != std::string_view::npos)
+        if (base::isLetter(c) || base::isDigit(c) || tools::isAmong(c, "-._~"))
             coded += c;
         else
-            coded += {'%', digits[byte / 16U], digits[byte % 16U]};
+            coded += '%' + base::upperCase(tools::inRadix(c & 0xff, 16, 2));
     }
     return coded;
 }
@@ -117,11 +114,11 @@ private:
         if (next_ == options_.operands.size()) return Next::exit(status_);
         const std::string& given = options_.operands[next_];
         if (!options_.has("g") && given.find_first_of("[{") != given.npos &&
-            given.find("[::") == given.npos)
+            !base::contains(given, "[::"))
             return Next::exit(system.unknown("patterns in curl's addresses"));
         url_ = Url(given);
         if (data_ && options_.has("G"))
-            url_.target += (url_.target.find('?') == given.npos ? '?' : '&') + *data_;
+            url_.target += (!base::contains(url_.target, '?') ? '?' : '&') + *data_;
         // Each -o or -O belongs to one address, in their order.
         output_ = "-";
         std::size_t outputs = 0;
@@ -297,7 +294,7 @@ private:
         constexpr int passing[] = {408, 429, 500, 502, 503, 504};
         constexpr std::int64_t mostDoublings = 9;
         const bool mayPass = code == TimedOut || code == NoHost ||
-                             std::ranges::count(passing, response_.status) > 0 ||
+                             base::isAmong(response_.status, passing) ||
                              (code == NoConnection && options_.has("retry-connrefused")) ||
                              (code != Done && options_.has("retry-all-errors"));
         const std::int64_t left =
@@ -323,9 +320,7 @@ private:
         const sim::Duration took = system.now() - began_;
         if (name == "http_code" || name == "response_code")
             return tools::padLeft(response_.status, 3, '0');
-        if (name.starts_with("time_"))
-            return std::to_string(took.wholeSeconds()) + '.' +
-                   tools::padLeft(took.ns / 1000 % 1'000'000, 6, '0');
+        if (name.starts_with("time_")) return tools::withPoint(took.ns / 1000, 6);
         if (name == "size_download") return std::to_string(response_.body.size());
         if (name == "content_type")
             return std::string(http::header(response_.headers, "Content-Type"));
@@ -347,15 +342,14 @@ private:
         std::string out;
         for (std::size_t at = 0; at < format.size() && out.size() < limits::textBytes; ++at) {
             const std::string_view rest = std::string_view(format).substr(at);
-            if (rest.starts_with("%{") && rest.find('}') != rest.npos) {
+            if (rest.starts_with("%{") && base::contains(rest, '}')) {
                 const std::string name(rest.substr(2, rest.find('}') - 2));
                 const std::optional<std::string> value = variable(system, name, code);
                 if (!value) system.unknown("curl's %{" + name + '}');
                 out += value.value_or("");
                 at += name.size() + 2;
-            } else if (rest.starts_with("\\n") || rest.starts_with("\\t") ||
-                       rest.starts_with("\\r") || rest.starts_with("%%")) {
-                out += rest[1] == 'n' ? '\n' : rest[1] == 't' ? '\t' : rest[1] == 'r' ? '\r' : '%';
+            } else if (base::isListed(rest.substr(0, 2), R"(\n \t \r %%)")) {
+                out += tools::unescaped(rest.substr(0, 2))[0];
                 ++at;
             } else {
                 out += rest[0];

@@ -1,35 +1,20 @@
 #include "shell/net/http.h"
+#include "base/strings.h"
 
 #include <algorithm>
-#include <charconv>
 
 namespace maqueta::shell::http {
 namespace {
 
 bool sameHeaderName(std::string_view one, std::string_view other) {
-    const auto lower = [](char c) { return c >= 'A' && c <= 'Z' ? c + ('a' - 'A') : c; };
-    return std::ranges::equal(one, other, {}, lower, lower);
-}
-
-std::string_view withoutBlanks(std::string_view text) {
-    const size_t first = text.find_first_not_of(" \t\r");
-    if (first == text.npos) return {};
-    return text.substr(first, text.find_last_not_of(" \t\r") - first + 1);
+    return one.size() == other.size() && base::lowerCase(one) == base::lowerCase(other);
 }
 
 // Takes what stands before the separator off the front, and the separator with it.
 std::string_view takeUntil(std::string_view& rest, char separator) {
-    const size_t end = std::min(rest.find(separator), rest.size());
-    const std::string_view taken = rest.substr(0, end);
-    rest.remove_prefix(std::min(end + 1, rest.size()));
-    return withoutBlanks(taken);
-}
-
-template <class Number>
-bool readsAs(std::string_view digits, Number& number, int base = 10) {
-    const char* end = digits.data() + digits.size();
-    const auto [stop, error] = std::from_chars(digits.data(), end, number, base);
-    return error == std::errc() && stop == end;
+    const auto [taken, after] = base::cut(rest, separator);
+    rest = after;
+    return base::trimmed(taken);
 }
 
 // People write messages with echo, so a line may end without a carriage return.
@@ -37,10 +22,10 @@ void readAfterFirstLine(std::string_view rest, Headers& headers, std::string& bo
     constexpr size_t mostHeaders = 100;
     for (auto line = takeUntil(rest, '\n'); !line.empty(); line = takeUntil(rest, '\n')) {
         const std::string_view name = takeUntil(line, ':');
-        if (headers.size() < mostHeaders) headers.emplace_back(name, withoutBlanks(line));
+        if (headers.size() < mostHeaders) headers.emplace_back(name, base::trimmed(line));
     }
-    size_t length = 0;
-    body = readsAs(header(headers, "Content-Length"), length) ? rest.substr(0, length) : rest;
+    body = rest.substr(
+        0, base::wholeNumber<size_t>(header(headers, "Content-Length")).value_or(rest.npos));
 }
 
 void addIfMissing(Headers& headers, std::string_view name, std::string value) {
@@ -74,10 +59,10 @@ std::string Request::path() const {
     const std::string_view coded = std::string_view(target).substr(0, target.find_first_of("?#"));
     std::string plain;
     for (size_t at = 0; at < coded.size(); ++at) {
-        unsigned char byte = 0;
-        if (coded[at] == '%' && at + 2 < coded.size() &&
-            readsAs(coded.substr(at + 1, 2), byte, 16)) {
-            plain += static_cast<char>(byte);
+        const bool escaped = coded[at] == '%' && at + 2 < coded.size();
+        if (const auto byte =
+                base::wholeNumber<std::uint8_t>(escaped ? coded.substr(at + 1, 2) : "", 16)) {
+            plain += static_cast<char>(*byte);
             at += 2;
         } else {
             plain += coded[at];
@@ -146,8 +131,7 @@ std::optional<Request> readRequest(std::string_view bytes) {
     Request request;
     request.method = takeUntil(line, ' ');
     request.target = takeUntil(line, ' ');
-    const bool capitals =
-        std::ranges::all_of(request.method, [](char c) { return c >= 'A' && c <= 'Z'; });
+    const bool capitals = std::ranges::all_of(request.method, base::isUpper);
     // The first HTTP named no version, and people still type "GET /" into nc.
     if (!capitals || !request.target.starts_with('/') ||
         !(line.empty() || line.starts_with("HTTP/")))
@@ -158,11 +142,9 @@ std::optional<Request> readRequest(std::string_view bytes) {
 
 std::optional<Response> readResponse(std::string_view bytes) {
     std::string_view line = takeUntil(bytes, '\n');
-    Response response;
-    if (!takeUntil(line, ' ').starts_with("HTTP/") ||
-        !readsAs(takeUntil(line, ' '), response.status) || response.status < 100 ||
-        response.status > 999)
-        return std::nullopt;
+    const bool isHttp = takeUntil(line, ' ').starts_with("HTTP/");
+    Response response{base::wholeNumber<int>(takeUntil(line, ' ')).value_or(0)};
+    if (!isHttp || response.status < 100 || response.status > 999) return std::nullopt;
     readAfterFirstLine(bytes, response.headers, response.body);
     return response;
 }

@@ -75,8 +75,7 @@ private:
         if (const Errno why = system.changeDir(home); why != Errno::None)
             return Next::exit(
                 system.fail("can't change directory to '" + home + "': " + std::string(text(why))));
-        if (options.has("f") || std::ranges::count(system.openPorts(), port_) > 0)
-            return Next::go();
+        if (options.has("f") || base::isAmong(port_, system.openPorts())) return Next::go();
         // httpd becomes a daemon, so a container that has it as its command exits at once.
         const Redirect detached[] = {{0}, {1}, {2}};
         const Expected<Pid> daemon = system.fork(clone(), detached);

@@ -61,7 +61,7 @@ int ip(System& system) {
         return !object.empty() && whole.starts_with(object);
     };
     std::erase_if(words, [&](const std::string& word) {
-        return word == object || word == "show" || word == "s" || word == "list" || word == "dev";
+        return word == object || base::isListed(word, "show s list dev");
     });
     const std::string address(system.address()), subnet = subnetOf(system);
     if (is("route") && words.empty()) {

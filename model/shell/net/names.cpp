@@ -16,15 +16,8 @@ struct DnsRecord {
     }
 };
 
-std::string inCapitals(std::string word) {
-    std::ranges::transform(word, word.begin(), tools::upperCase);
-    return word;
-}
-
 bool isRecordType(const std::string& word) {
-    constexpr std::string_view types[] = {"A",  "AAAA", "ANY", "CNAME", "MX",
-                                          "NS", "PTR",  "SOA", "SRV",   "TXT"};
-    return std::ranges::count(types, inCapitals(word)) > 0;
+    return base::isListed(base::upperCase(word), "A AAAA ANY CNAME MX NS PTR SOA SRV TXT");
 }
 
 std::string reverseName(std::string_view address) {
@@ -97,9 +90,8 @@ private:
         name_ = key;
         const Words line = key.empty() ? Words() : lineInHosts(system, key);
         if (line.empty()) return std::nullopt;
-        std::string out = tools::padRight(line[0], 15);
-        for (std::size_t i = 1; i < line.size(); ++i) out += ' ' + line[i];
-        system.out(out + '\n');
+        system.out(tools::padRight(line[0], 15) + ' ' + tools::joined(std::span(line).subspan(1)) +
+                   '\n');
         return 0;
     }
 
@@ -108,20 +100,19 @@ private:
         for (std::size_t i = 1; i < args.size(); ++i) {
             const std::string& word = args[i];
             const std::string option = word.substr(0, word.find('='));
-            if (option == "-type" || option == "-query" || option == "-q" ||
-                option == "-querytype" || option == "-t") {
-                type_ = inCapitals(option != word      ? word.substr(option.size() + 1)
-                                   : ++i < args.size() ? args[i]
-                                                       : "A");
+            if (base::isListed(option, "-type -query -q -querytype -t")) {
+                type_ = base::upperCase(option != word      ? word.substr(option.size() + 1)
+                                        : ++i < args.size() ? args[i]
+                                                            : "A");
             } else if (word == "-x") {
                 type_ = "PTR";
-            } else if (word.starts_with('+') || word == "-4" || option == "-timeout" ||
-                       option == "-retry" || word == "-debug") {
+            } else if (word.starts_with('+') ||
+                       base::isListed(option, "-4 -timeout -retry -debug")) {
                 flags_.push_back(word);
             } else if (word.starts_with('-')) {
                 return system.unknown(tool_ + ' ' + word);
             } else if (tool_ == "dig" && isRecordType(word)) {
-                type_ = inCapitals(word);
+                type_ = base::upperCase(word);
             } else if (word.starts_with('@') || (!name_.empty() && tool_ != "dig")) {
                 server_ = word.substr(word.starts_with('@') ? 1 : 0);
             } else if (name_.empty()) {
@@ -132,7 +123,7 @@ private:
         return std::nullopt;
     }
 
-    bool has(std::string_view flag) const { return std::ranges::count(flags_, flag) > 0; }
+    bool has(std::string_view flag) const { return base::isAmong(flag, flags_); }
     std::string missing() const {
         return asked_.ends_with('.') && !name_.ends_with('.') ? asked_.substr(0, asked_.size() - 1)
                                                               : name_;
@@ -212,7 +203,7 @@ private:
     }
 
     int dig(System& system) const {
-        std::string answers, line;
+        std::string answers;
         for (const DnsRecord& record : records_)
             answers += (has("+short") ? "" : record.name + ".\t30\tIN\t" + record.type + '\t') +
                        record.data() + '\n';
@@ -220,7 +211,7 @@ private:
             system.out(has("+short") || has("+answer") ? answers : "");
             return 0;
         }
-        for (std::size_t i = 1; i < system.args().size(); ++i) line += ' ' + system.args()[i];
+        const std::string line = ' ' + tools::joined(std::span(system.args()).subspan(1));
         const std::string& server = call_.result.nameServer;
         system.out("\n; <<>> DiG 9.18 <<>>" + line +
                    "\n;; global options: +cmd\n;; Got answer:\n"

@@ -1,5 +1,6 @@
 // nc and telnet. A simulated connection is one exchange, so they send their input when it has
 // ended. From a terminal, each line or HTTP request gets a connection of its own.
+#include "base/strings.h"
 #include "shell/applets/options.h"
 #include "shell/limits.h"
 #include "shell/net/call.h"
@@ -157,9 +158,8 @@ private:
     Next talk(System& system) {
         const bool ended = readAvailable(system, 0, input_);
         const bool web = http::readRequest(input_).has_value();
-        const bool whole =
-            web ? input_.find("\n\n") != input_.npos || input_.find("\n\r\n") != input_.npos
-                : system.isTerminal(0) && input_.ends_with('\n');
+        const bool whole = web ? base::contains(input_, "\n\n") || base::contains(input_, "\n\r\n")
+                               : system.isTerminal(0) && input_.ends_with('\n');
         const auto limit = timeLimit(options_.value("w"));
         const bool tired = limit && system.now() >= heardAt_ + *limit;
         if (!ended && !whole && !tired)

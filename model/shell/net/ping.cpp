@@ -1,5 +1,5 @@
 // ping, with the messages of BusyBox or of iputils.
-#include "shell/applets/options.h"
+#include "shell/applets/words.h"
 #include "shell/net/call.h"
 #include "shell/net/programs.h"
 
@@ -7,8 +7,7 @@ namespace maqueta::shell::net {
 namespace {
 
 std::string inMilliseconds(sim::Duration length) {
-    return std::to_string(length.ns / 1'000'000) + '.' +
-           std::to_string(1000 + length.ns / 1000 % 1000).substr(1);
+    return tools::withPoint(length.ns / 1000, 3);
 }
 
 class Ping final : public Copyable<Ping> {

@@ -1,6 +1,7 @@
 #include "shell/net/web.h"
 
 #include "base/bytes/base64.h"
+#include "base/strings.h"
 
 namespace maqueta::shell {
 
@@ -18,7 +19,7 @@ Url::Url(std::string_view text) {
         text.remove_prefix(at + 1);
     }
     authority = text;
-    const bool bracketed = text.starts_with('[') && text.find(']') != text.npos;
+    const bool bracketed = text.starts_with('[') && base::contains(text, ']');
     const std::size_t colon = text.find(':', bracketed ? text.find(']') : 0);
     host = bracketed ? text.substr(1, text.find(']') - 1) : text.substr(0, colon);
     const bool usual = colon == text.npos || colon + 1 == text.size();
@@ -43,10 +44,8 @@ Url Url::after(std::string_view location) const {
 
 void setHeaders(http::Request& request, const Words& lines) {
     for (const std::string& line : lines) {
-        const std::size_t colon = line.find(':');
-        if (colon == line.npos) continue;
-        const std::size_t value = std::min(line.find_first_not_of(' ', colon + 1), line.size());
-        http::setHeader(request.headers, line.substr(0, colon), line.substr(value));
+        const auto [name, value] = base::cut(line, ':');
+        if (name != line) http::setHeader(request.headers, name, std::string(base::trimmed(value)));
     }
     std::erase_if(request.headers, [](const auto& one) { return one.second.empty(); });
 }
@@ -68,9 +67,7 @@ std::string headOf(std::string_view bytes, std::string_view before, std::string_
     constexpr std::size_t longestHead = 64 << 10;
     bytes = bytes.substr(0, longestHead);
     std::string head;
-    for (std::size_t at = 0; at < bytes.size();) {
-        std::string_view line = bytes.substr(at, bytes.find('\n', at) - at);
-        at += line.size() + 1;
+    for (std::string_view line : base::split(bytes, '\n')) {
         if (line.ends_with('\r')) line.remove_suffix(1);
         if (line.empty()) break;
         head.append(before).append(line).append(after);

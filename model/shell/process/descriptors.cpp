@@ -1,8 +1,8 @@
 // System calls that open, read and write files, pipes and a session's streams.
+#include "base/strings.h"
 #include "shell/process/kernel.h"
 
 #include <algorithm>
-#include <charconv>
 
 namespace maqueta::shell {
 namespace {
@@ -33,9 +33,7 @@ Expected<int> newDescriptor(SandboxState& state, Process& process, OpenNumber fi
 // Scripts write to /dev/fd/3, and to /proc/1/fd/1 to reach the container's log.
 OpenNumber namedDescriptor(SandboxState& state, const Process& self, std::string_view path) {
     const auto numberIn = [](std::string_view name) {
-        int number = -1;
-        const auto [end, error] = std::from_chars(name.data(), name.data() + name.size(), number);
-        return error == std::errc() && end == name.data() + name.size() ? number : -1;
+        return base::wholeNumber<int>(name).value_or(-1);
     };
     const std::string_view folder = folderOf(path);
     const int descriptor = numberIn(baseName(path));

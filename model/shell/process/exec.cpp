@@ -1,4 +1,5 @@
 // Finds programs and starts them as processes.
+#include "base/strings.h"
 #include "shell/applets/table.h"
 #include "shell/process/kernel.h"
 
@@ -44,9 +45,7 @@ bool haveSamePath(const Environment& a, const Environment& b) {
 // Linux gives the interpreter all that follows its name as one argument.
 Words interpreterOf(std::string_view head) {
     constexpr std::string_view blanks = " \t";
-    std::string_view line = head.substr(2, head.find('\n') - 2);
-    line.remove_prefix(std::min(line.find_first_not_of(blanks), line.size()));
-    line = line.substr(0, line.find_last_not_of(blanks) + 1);
+    const std::string_view line = base::trimmed(head.substr(2, head.find('\n') - 2), blanks);
     const std::size_t gap = line.find_first_of(blanks);
     Words words{std::string(line.substr(0, gap))};
     if (gap != std::string_view::npos)
@@ -59,7 +58,7 @@ std::string startErrorOf(const std::string& name, Errno why) {
     const std::string head = "exec: \"" + name + "\": ";
     if (why == Errno::ExecFormat) return "exec " + name + ": exec format error";
     if (why == Errno::Denied) return head + "permission denied";
-    if (name.find('/') == std::string::npos) return head + "executable file not found in $PATH";
+    if (!base::contains(name, '/')) return head + "executable file not found in $PATH";
     return head + "stat " + name + ": no such file or directory";
 }
 
@@ -79,7 +78,7 @@ Expected<std::string> Kernel::which(const Inherited& asker, std::string_view nam
                                                 : Errno::Denied;
     };
     if (name.empty()) return Errno::NoEntry;
-    if (name.find('/') != std::string_view::npos) {
+    if (base::contains(name, '/')) {
         const Errno why = runs(std::string(name));
         return why == Errno::None ? Expected(std::string(name)) : why;
     }

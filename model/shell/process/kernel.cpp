@@ -1,4 +1,5 @@
 #include "shell/process/kernel.h"
+#include "base/strings.h"
 
 #include <algorithm>
 
@@ -41,14 +42,11 @@ std::optional<std::size_t> SandboxState::indexOf(std::string_view container) con
 }
 
 SessionState* SandboxState::session(SessionNumber number) {
-    const auto found = std::ranges::find(sessions, number, &SessionState::number);
-    return found == sessions.end() ? nullptr : &*found;
+    return base::findBy(sessions, &SessionState::number, number);
 }
 
 SessionState* SandboxState::session(std::string_view id) {
-    for (SessionState& one : sessions)
-        if (one.id == id) return &one;
-    return nullptr;
+    return base::findBy(sessions, &Session::id, id);
 }
 
 bool SandboxState::seeEachOther(const Process& a, const Process& b) const {

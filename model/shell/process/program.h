@@ -63,13 +63,17 @@ public:
 };
 
 // The base of a program whose members are all values.
-template <class Self>
-class Copyable : public Program {
+template <class Self, class Base>
+class Cloned : public Base {
 public:
+    using Base::Base;
     std::unique_ptr<Program> clone() const override {
         return std::make_unique<Self>(static_cast<const Self&>(*this));
     }
 };
+
+template <class Self>
+using Copyable = Cloned<Self, Program>;
 
 // An applet is one row of a table of programs. It has one of the two functions.
 struct Applet {

@@ -1,4 +1,5 @@
 // System calls for the process itself, other processes and the network.
+#include "base/strings.h"
 #include "shell/process/kernel.h"
 
 #include <algorithm>
@@ -198,7 +199,7 @@ std::optional<DialResult> System::result(Ticket ticket) {
 }
 
 Errno System::listen(std::uint16_t port, bool loopbackOnly) {
-    if (std::ranges::count(openPorts(), port) > 0) return Errno::AddressInUse;
+    if (base::isAmong(port, openPorts())) return Errno::AddressInUse;
     self_.sockets.write().ports.push_back({port, loopbackOnly});
     kernel_.state.tellChange();
     return Errno::None;

@@ -43,9 +43,10 @@ std::string replaced(std::string_view value, std::string_view shape, std::string
 
 void changeCase(std::string& value, const Part& part, const std::string& shape, Meter& meter) {
     const Wildcard pattern(shape.empty() ? "?" : shape, meter);
-    const char first = part.op == Op::Upper ? 'a' : 'A';
     for (char& c : value) {
-        if (c >= first && c <= first + ('z' - 'a') && pattern.matches({&c, 1})) c ^= ' ';
+        if ((part.op == Op::Upper ? base::isLower(c) : base::isUpper(c)) &&
+            pattern.matches({&c, 1}))
+            c ^= ' ';
         if (!part.doubled) break;
     }
 }

@@ -18,7 +18,7 @@ std::size_t addClass(ByteSet& set, std::string_view from) {
         {{"[:alnum:]", "09AZaz"},
          {"[:alpha:]", "AZaz"},
          {"[:blank:]", "  \t\t"},
-         {"[:cntrl:]", "\1\37\177\177"},
+         {"[:cntrl:]", {"\0\37\177\177", 4}},
          {"[:digit:]", "09"},
          {"[:graph:]", "!~"},
          {"[:lower:]", "az"},
@@ -111,6 +111,11 @@ std::optional<std::size_t> Wildcard::lengthAt(End end, std::string_view subject,
         }
         if (!any) return found;
     }
+}
+
+bool matchesWildcard(std::string_view pattern, std::string_view subject) {
+    Meter meter;
+    return Wildcard(pattern, meter).matches(subject);
 }
 
 Words pathsMatching(std::string_view pattern, const FileSystem& files, bool withDots,

@@ -34,6 +34,10 @@ private:
     mutable std::vector<char> reached_;
 };
 
+// For programs other than the shell. Pattern and subject have at most limits::pathBytes, so that
+// nothing is thrown.
+bool matchesWildcard(std::string_view pattern, std::string_view subject);
+
 // Returns the paths that match, in order. A pattern without wildcards matches none.
 Words pathsMatching(std::string_view pattern, const FileSystem& files, bool withDots, Meter& meter);
 

@@ -282,7 +282,7 @@ private:
 
     Value call(System& system, const AwkNode& node, const Values& values) {
         const std::string& name = node.kind;
-        std::string text = values[0].text;
+        const std::string& text = values[0].text;
         const auto count = [](std::size_t number) {
             return Value::of(static_cast<double>(number));
         };
@@ -292,13 +292,8 @@ private:
                              ? keysIn(system, node.parts[0].text).size()
                              : text.size());
         if (name.ends_with("printf")) return Value::ofText(formatted(system, values));
-        if (name.starts_with("to")) {
-            for (char& c : text)
-                c = name == "toupper"      ? upperCase(c)
-                    : c >= 'A' && c <= 'Z' ? static_cast<char>(c - 'A' + 'a')
-                                           : c;
-            return Value::ofText(text);
-        }
+        if (name == "toupper") return Value::ofText(upperCase(text));
+        if (name == "tolower") return Value::ofText(base::lowerCase(text));
         if (values.size() < 2 || node.parts.back().pattern)
             return stop(system, "this call of " + name);
         if (name == "index") {

@@ -1,11 +1,8 @@
 #include "shell/applets/awk/script.h"
+#include "shell/sh/syntax/tree.h"
 
 namespace maqueta::shell::tools {
 namespace {
-
-bool isListed(std::string_view word, std::string_view list) {
-    return std::ranges::count(wordsOf(list), word) > 0;
-}
 
 class AwkReader {
 public:
@@ -30,10 +27,6 @@ public:
     }
 
 private:
-    static bool isInName(char c) {
-        return isDigit(c) || c == '_' || (upperCase(c) >= 'A' && upperCase(c) <= 'Z');
-    }
-
     // Skips to the end of the text, so that every parsing loop ends.
     AwkNode refuse() {
         wrong_ = true;
@@ -57,8 +50,8 @@ private:
             length = lengthUpTo('"', 1) + 1;
         else if (isListed(rest_.substr(0, 2), "++ -- += -= *= /= %= == != <= >= && || !~"))
             length = 2;
-        else if (!rest_.empty() && (isInName(rest_[0]) || rest_[0] == '.'))
-            while (length < rest_.size() && (isInName(rest_[length]) || rest_[length] == '.'))
+        else if (!rest_.empty() && (sh::isNamePart(rest_[0]) || rest_[0] == '.'))
+            while (length < rest_.size() && (sh::isNamePart(rest_[length]) || rest_[length] == '.'))
                 ++length;
         token_ = rest_.substr(0, length);
         if (++tokens_ > mostTokens || (!rest_.empty() && length > rest_.size())) refuse();
@@ -148,7 +141,7 @@ private:
             if (!levels[level].empty())
                 return isListed(token_, levels[level]) && !(printing_ && token_ == ">");
             return !token_.empty() && !isListed(token_, "in else") &&
-                   (isInName(token_[0]) || isAmong(token_[0], "\"$("));
+                   (sh::isNamePart(token_[0]) || isAmong(token_[0], "\"$("));
         };
         while (goesOn())
             left =
@@ -188,7 +181,8 @@ private:
         if (word.find_first_not_of("0123456789.") == nowhere) return {"0", {}, word};
         if (isListed(word, "length substr index split int toupper tolower sprintf"))
             return {word, takes("(") && !takes(")") ? listUpTo(")") : std::vector<AwkNode>()};
-        if (!isInName(word[0]) || isDigit(word[0]) || (token_ == "(" && token_.data()[-1] != ' ') ||
+        if (!sh::isNamePart(word[0]) || isDigit(word[0]) ||
+            (token_ == "(" && token_.data()[-1] != ' ') ||
             isListed(word,
                      "function getline delete do break continue return nextfile else print printf "
                      "system RS ARGV ARGC ENVIRON OFMT CONVFMT SUBSEP"))

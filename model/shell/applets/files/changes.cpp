@@ -8,9 +8,8 @@ namespace {
 // Applies "644" or "u+x,go-w" to a file's mode.
 std::optional<std::uint16_t> changedMode(std::string_view change, const Attributes& file,
                                          unsigned umask) {
-    if (const auto octal =
-            isDigit(change.empty() ? ' ' : change[0]) ? wholeNumber(change, 8) : std::nullopt)
-        return *octal <= 07777 ? std::optional(static_cast<std::uint16_t>(*octal)) : std::nullopt;
+    if (const auto octal = base::wholeNumber<std::uint16_t>(change, 8))
+        return *octal <= 07777 ? octal : std::nullopt;
     constexpr unsigned bitsOfWho[] = {04700, 02070, 01007, 07777};
     constexpr unsigned bitsOfRight[] = {0444, 0222, 0111, 06000, 01000};
     unsigned mode = file.mode;
@@ -76,7 +75,7 @@ int removeFolder(System& system, const Options& options, const std::string& path
         const Errno why =
             found && found->type != FileType::Directory ? Errno::NotDirectory : files.remove(one);
         if (complain(system, {"'%'", "failed to remove '%'"}, one, why)) return 1;
-        one = one.substr(0, static_cast<std::size_t>(lastName(one).data() - one.data()));
+        one = one.substr(0, static_cast<std::size_t>(baseName(one).data() - one.data()));
         if (!options.has("p") || one.find_first_not_of('/') == nowhere) return 0;
     }
 }
@@ -89,11 +88,11 @@ int removeOne(System& system, const Options& options, const std::string& path) {
     if (top->type == FileType::Directory && !options.has("r"))
         return system.fail(
             Wording{"'%' is a directory", "cannot remove '%': Is a directory"}.about(system, path));
-    if (lastName(path) == "." || lastName(path) == "..")
+    if (baseName(path) == "." || baseName(path) == "..")
         return system.fail(Wording{"can't remove '.' or '..'",
                                    "refusing to remove '.' or '..' directory: skipping '%'"}
                                .about(system, path));
-    if (isGnu(system) && lastName(path) == "/")
+    if (isGnu(system) && baseName(path) == "/")
         return system.fail("it is dangerous to operate recursively on '/'");
     const std::vector<Found> all = walk(system, path).value;
     int status = 0;
@@ -114,7 +113,7 @@ std::optional<std::string> targetOf(System& system, const Options& options,
     const FileSystem files = system.files();
     if (isFolder(files, last) && !options.has("T") &&
         !(options.has("no-dereference") && files.readLink(last)))
-        return pathIn(last, lastName(source));
+        return pathIn(last, baseName(source));
     if (options.operands.size() == 2) return last;
     system.fail(
         Wording{"'%' is not a directory", "target '%' is not a directory"}.about(system, last));
@@ -251,11 +250,9 @@ int changeMode(System& system, const Options& options, const std::string& path) 
 }
 
 int changeOwner(System& system, const Options& options, const std::string& path) {
-    const bool onlyGroup = lastName(system.args()[0]) == "chgrp";
+    const bool onlyGroup = baseName(system.args()[0]) == "chgrp";
     const std::string owner = (onlyGroup ? ":" : "") + options.operands.front();
-    const std::size_t colon = std::min(owner.find_first_of(":."), owner.size());
-    const std::string user = owner.substr(0, colon);
-    const std::string group = owner.substr(std::min(colon + 1, owner.size()));
+    const auto [user, group] = base::cut(owner, isAmong(':', owner) ? ':' : '.');
     const auto uid = Accounts::users(system).idOf(user), gid = Accounts::groups(system).idOf(group);
     if (!uid && !user.empty())
         return system.fail(Wording{"unknown user %", "invalid user: '%'"}.about(system, user));

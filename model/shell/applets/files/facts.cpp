@@ -83,10 +83,7 @@ int printRealPath(System& system, const Options& /*options*/, const std::string&
 }
 
 int printFolder(System& system, const Options& /*options*/, const std::string& path) {
-    const std::string front =
-        path.substr(0, static_cast<std::size_t>(lastName(path).data() - path.data()));
-    const std::size_t end = front.find_last_not_of('/');
-    system.out((end != nowhere ? front.substr(0, end + 1) : path[0] == '/' ? "/" : ".") + '\n');
+    system.out(concat({folderOf(path), "\n"}));
     return 0;
 }
 
@@ -159,7 +156,7 @@ int basename(System& system) {
     if (!options) return options.status;
     const Words& words = options.operands;
     if (words.empty() || words.size() > 2) return missingOperand(system);
-    std::string_view name = lastName(words[0]);
+    std::string_view name = baseName(words[0]);
     if (words.size() > 1 && name != words[1] && name.ends_with(words[1]))
         name.remove_suffix(words[1].size());
     system.out(concat({name, "\n"}));

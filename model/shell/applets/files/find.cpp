@@ -1,5 +1,5 @@
-#include "shell/applets/pattern.h"
 #include "shell/applets/tools.h"
+#include "shell/sh/wildcard.h"
 
 namespace maqueta::shell::tools {
 namespace {
@@ -25,7 +25,6 @@ private:
     struct Instruction {
         std::string name;
         Words words = {};
-        Pattern pattern = {};
         std::int64_t number = 0; // A test's operand, or a jump's target.
         std::int64_t unit = 1;
         Words batch = {}; // `-exec ... +` collects its files here.
@@ -53,9 +52,8 @@ private:
         return true;
     }
 
-    bool comes(std::string_view one, std::string_view other = {}) const {
-        return word_ < words_.size() &&
-               (words_[word_] == one || (!other.empty() && words_[word_] == other));
+    bool comes(std::string_view these) const {
+        return word_ < words_.size() && isListed(words_[word_], these);
     }
 
     // The jump leaves out the right side where the left one decides.
@@ -69,29 +67,27 @@ private:
 
     bool alternatives(System& system) {
         if (!conditions(system)) return false;
-        if (!comes("-o", "-or")) return true;
+        if (!comes("-o -or")) return true;
         ++word_;
         return rightSide(system, "-o", &Find::alternatives);
     }
 
     bool conditions(System& system) {
         if (!condition(system)) return false;
-        if (word_ == words_.size() || comes("-o", "-or") || comes(")")) return true;
-        word_ += comes("-a", "-and");
+        if (word_ == words_.size() || comes("-o -or )")) return true;
+        word_ += comes("-a -and");
         return rightSide(system, "-a", &Find::conditions);
     }
 
     bool condition(System& system) {
         if (word_ == words_.size()) return false;
         Instruction made{words_[word_++]};
-        const auto isOneOf = [&](std::string_view names) {
-            return std::ranges::count(wordsOf(names), made.name) > 0;
-        };
+        const auto isOneOf = [&](std::string_view names) { return isListed(made.name, names); };
         if (made.name == "(") return alternatives(system) && comes(")") && ++word_ > 0;
         if (isOneOf("! -not")) {
             if (!condition(system)) return false;
         } else if (made.name == "-exec") {
-            while (word_ < words_.size() && !comes(";", "+")) made.words.push_back(words_[word_++]);
+            while (word_ < words_.size() && !comes("; +")) made.words.push_back(words_[word_++]);
             if (made.words.empty() || word_ == words_.size()) return false;
             made.number = words_[word_++] == "+";
         } else if (!isOneOf("-print -print0 -delete -prune -empty -depth -true")) {
@@ -106,9 +102,7 @@ private:
             if (isOneOf("-mmin -mtime")) made.unit = made.name == "-mmin" ? 60 : 86400;
             made.number = wholeNumber(digits).value_or(-1);
             if (isOneOf("-name -iname -path")) {
-                made.pattern =
-                    Pattern(system, translated(value, Syntax::Glob), made.name == "-iname");
-                if (!made.pattern) return false;
+                if (value.size() > limits::nameBytes) return false;
             } else if (made.name == "-user") {
                 const std::optional<std::uint32_t> uid = Accounts::users(system).idOf(value);
                 if (!uid) return false;
@@ -171,8 +165,11 @@ private:
                                  : value == one.number;
         };
         if (name == "!" || name == "-not") return !truth_;
-        if (one.pattern)
-            return one.pattern.matches(system, name == "-path" ? path : lastName(path));
+        if (name == "-path") return sh::matchesWildcard(one.words[0], path);
+        if (name == "-name") return sh::matchesWildcard(one.words[0], baseName(path));
+        if (name == "-iname")
+            return sh::matchesWildcard(base::lowerCase(one.words[0]),
+                                       base::lowerCase(baseName(path)));
         if (name == "-type") return isAmong("fdlc-"[static_cast<int>(file.type)], one.words[0]);
         if (name == "-user") return file.uid == one.number;
         if (name == "-size") return compares((file.size + one.unit - 1) / one.unit);

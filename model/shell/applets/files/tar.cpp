@@ -18,9 +18,7 @@ struct TarField {
         return std::string(field.substr(0, field.find('\0')));
     }
     std::int64_t number(std::string_view header) const {
-        const std::string digits = text(header);
-        const Pieces words = wordsOf(digits);
-        return words.empty() ? 0 : std::max<std::int64_t>(wholeNumber(words[0], 8).value_or(0), 0);
+        return std::max<std::int64_t>(wholeNumber(base::trimmed(text(header)), 8).value_or(0), 0);
     }
     void put(std::string& header, std::string_view text) const { text.copy(&header[at], size); }
     void put(std::string& header, std::int64_t number) const {
@@ -257,9 +255,9 @@ private:
             const auto length =
                 static_cast<std::size_t>(wholeNumber(records.substr(0, gap)).value_or(0));
             if (gap == nowhere || length < gap + 2 || length > records.size()) return;
-            const std::string_view record = records.substr(gap + 1, length - gap - 2);
-            if (record.starts_with("path=")) longName_ = record.substr(record.find('=') + 1);
-            if (record.starts_with("linkpath=")) longLink_ = record.substr(record.find('=') + 1);
+            const auto [key, value] = base::cut(records.substr(gap + 1, length - gap - 2), '=');
+            if (key == "path") longName_ = value;
+            if (key == "linkpath") longLink_ = value;
             records.remove_prefix(length);
         }
     }
@@ -303,7 +301,7 @@ private:
         std::string name = withoutRoot(system, member.name);
         for (auto strip = wholeNumber(options_.value("strip-components")).value_or(0);
              strip > 0 && !name.empty(); --strip)
-            name.erase(0, isAmong('/', name) ? name.find('/') + 1 : nowhere);
+            name = base::cut(name, '/').second;
         if (!name.empty())
             check(system, {"can't open '%'", "%: Cannot open"}, name,
                   extract(system, member, type, placeOf(name), content));

@@ -1,5 +1,6 @@
 // Tools that report a process's user and host.
 #include "shell/applets/tools.h"
+#include "shell/net/call.h"
 
 namespace maqueta::shell::tools {
 namespace {
@@ -69,23 +70,17 @@ int hostname(System& system) {
                                .about(system));
     const char wish = options.lastOf("iIfsd");
     std::string name(system.hostname());
-    if (wish == 'f' || wish == 'd') {
-        const std::string hosts = system.files().read("/etc/hosts", 0, 16 << 10).value;
-        for (const std::string_view line : linesOf(hosts))
-            if (const Pieces words = wordsOf(line);
-                words.size() > 1 && words[0] == system.address())
-                name = words[1];
-    }
-    const std::size_t dot = name.find('.');
-    if (wish == 's') name = name.substr(0, dot);
-    if (wish == 'd') name = dot == nowhere ? "" : name.substr(dot + 1);
+    if (wish == 'f' || wish == 'd')
+        if (const Words line = lineInHosts(system, system.address()); !line.empty()) name = line[1];
+    if (wish == 's') name = base::cut(name, '.').first;
+    if (wish == 'd') name = base::cut(name, '.').second;
     if (wish == 'i' || wish == 'I') name = concat({system.address(), wish == 'I' ? " " : ""});
     system.out(name + '\n');
     return 0;
 }
 
 int id(System& system) {
-    const bool asGroups = lastName(system.args()[0]) == "groups";
+    const bool asGroups = baseName(system.args()[0]) == "groups";
     const Options options(system, "u|user g|group G|groups n|name r|real");
     if (!options) return options.status;
     const Accounts users = Accounts::users(system), groups = Accounts::groups(system);

@@ -9,7 +9,7 @@ namespace {
 // Linux keeps 15 bytes of a program's name. A server that changes its title keeps that name.
 std::string commandOf(const ProcessInfo& process) {
     const std::string_view first = process.args.front();
-    return std::string(lastName(first.substr(0, first.find_first_of(": "))).substr(0, 15));
+    return std::string(baseName(first.substr(0, first.find_first_of(": "))).substr(0, 15));
 }
 
 struct PsColumn {
@@ -40,11 +40,8 @@ std::string cellOf(System& system, const Accounts& users, const ProcessInfo& pro
         return formatDate(sim::unixSeconds(system.date() - (system.now() - process.startedAt)),
                           "%R");
     if (key == "comm" || key == "ucmd") return commandOf(process);
-    if (key == "args" || key == "cmd") {
-        std::string line = joined(process.args).substr(0, 2048);
-        std::ranges::replace(line, '\n', ' ');
-        return line;
-    }
+    if (key == "args" || key == "cmd")
+        return base::replaced(joined(process.args).substr(0, 2048), "\n", " ");
     return key == "tty"       ? "?"
            : key == "c"       ? "0"
            : key == "time"    ? "0:00"
@@ -79,9 +76,8 @@ int ps(System& system) {
                                                 : "pid,tty,cputime,ucmd";
     std::vector<PsColumn> columns;
     for (const std::string_view key : split(keys, ',')) {
-        const auto* const column = std::ranges::find(psColumns, key, &PsColumn::key);
-        if (column == std::end(psColumns) || columns.size() == mostColumns)
-            return system.unknown("ps -o " + keys);
+        const auto* const column = base::findBy(psColumns, &PsColumn::key, key);
+        if (!column || columns.size() == mostColumns) return system.unknown("ps -o " + keys);
         columns.push_back(*column);
         if (!gnu && key.ends_with("pid")) columns.back().width = 5;
     }
@@ -91,8 +87,7 @@ int ps(System& system) {
         for (const PsColumn& column : columns) {
             const std::string cell =
                 process ? cellOf(system, users, *process, column.key) : std::string(column.title);
-            const std::size_t width = column.width < 0 ? static_cast<std::size_t>(-column.width)
-                                                       : static_cast<std::size_t>(column.width);
+            const auto width = static_cast<std::size_t>(std::abs(column.width));
             const bool left = column.width < 0 || (!process && !gnu);
             cells.push_back(!left                        ? padLeft(cell, width)
                             : &column == &columns.back() ? cell
@@ -107,7 +102,7 @@ int ps(System& system) {
 
 int pgrep(System& system) {
     Words args = system.args();
-    const bool kills = lastName(args[0]) == "pkill";
+    const bool kills = baseName(args[0]) == "pkill";
     const Signal signal = kills ? takeSignal(args) : Signal::Term;
     const Options options(system, "f|full x|exact l a c|count n|newest o|oldest", args);
     if (!options) return options.status;
@@ -140,7 +135,7 @@ int pgrep(System& system) {
 
 int pidof(System& system) {
     Words args = system.args();
-    const bool kills = lastName(args[0]) == "killall";
+    const bool kills = baseName(args[0]) == "killall";
     const Signal signal = kills ? takeSignal(args) : Signal::Term;
     const Options options(system, kills ? "q" : "s", args);
     if (!options) return options.status;
@@ -152,7 +147,7 @@ int pidof(System& system) {
     for (const std::string& name : options.operands) {
         const std::size_t before = pids.size();
         for (const ProcessInfo& one : all) {
-            if (one.pid == system.pid() || commandOf(one) != lastName(name).substr(0, 15)) continue;
+            if (one.pid == system.pid() || commandOf(one) != baseName(name).substr(0, 15)) continue;
             pids.push_back(std::to_string(one.pid));
             if (kills)
                 status |= complain(system, {"can't kill pid %", "%"}, pids.back(),

@@ -144,8 +144,7 @@ private:
         due_.reset();
         const std::string command = joined(options_.operands);
         const std::int64_t tenths = pause.ns / sim::milliseconds(100).ns;
-        const std::string title = concat({"Every ", std::to_string(tenths / 10), ".",
-                                          std::to_string(tenths % 10), "s: ", command});
+        const std::string title = concat({"Every ", withPoint(tenths, 1), "s: ", command});
         system.out(clearScreen);
         if (!options_.has("t"))
             system.out(padRight(title, 59) +
@@ -173,9 +172,10 @@ private:
         if (child_.runs(system)) return Next::wait();
         const std::int64_t millis = (system.now() - began_).ns / 1'000'000;
         const auto shown = [&](std::int64_t length) {
-            return concat({std::to_string(length / 60'000), isGnu(system) ? "m" : "m ",
-                           std::to_string(length / 1000 % 60), ".",
-                           padLeft(length % 1000, 3, '0').substr(0, isGnu(system) ? 3 : 2), "s\n"});
+            return concat(
+                {std::to_string(length / 60'000), isGnu(system) ? "m" : "m ",
+                 isGnu(system) ? withPoint(length % 60'000, 3) : withPoint(length % 60'000 / 10, 2),
+                 "s\n"});
         };
         system.err(concat({isGnu(system) ? "\n" : "", "real\t", shown(millis), "user\t", shown(0),
                            "sys\t", shown(0)}));

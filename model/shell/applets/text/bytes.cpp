@@ -65,7 +65,7 @@ std::string md5Of(std::string bytes) {
 }
 
 int printSums(System& system, const Options& /*options*/, const Sources& sources) {
-    const bool md5 = lastName(system.args()[0]) == "md5sum";
+    const bool md5 = baseName(system.args()[0]) == "md5sum";
     for (const Source& one : sources) {
         std::string hex;
         for (const char c : md5 ? md5Of(one.bytes) : base::sha256(one.bytes))
@@ -204,8 +204,7 @@ private:
         const std::string rate = humanSize(system, copied_ / micros * 1'000'000);
         system.err(
             concat({records, " records in\n", records, " records out\n", std::to_string(copied_),
-                    " bytes (", humanSize(system, copied_), "B) copied, ",
-                    std::to_string(micros / 1'000'000), ".", padLeft(micros % 1'000'000, 6, '0'),
+                    " bytes (", humanSize(system, copied_), "B) copied, ", withPoint(micros, 6),
                     isGnu(system) ? " s, " : " seconds, ", rate, "B/s\n"}));
         return Next::exit(status);
     }

@@ -13,13 +13,6 @@ struct Edit {
     std::size_t left = 0, right = 0; // So many lines of each file precede it.
 };
 
-Pieces linesWithFeeds(std::string_view text) {
-    Pieces lines = linesOf(text);
-    for (std::string_view& line : lines)
-        line = text.substr(static_cast<std::size_t>(line.data() - text.data()), line.size() + 1);
-    return lines;
-}
-
 std::vector<Edit> editsBetween(const Pieces& a, const Pieces& b) {
     // Each cell tells how many lines the two files have in common from there on.
     std::vector<std::uint16_t> table((a.size() + 1) * (b.size() + 1));

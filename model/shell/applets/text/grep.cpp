@@ -53,7 +53,7 @@ private:
             operands.erase(operands.begin());
         }
         const char letter = options_.lastOf("EFGP");
-        const char kind = letter ? letter : upperCase(lastName(system.args()[0]).front());
+        const char kind = letter ? letter : upperCase(baseName(system.args()[0]))[0];
         const Syntax syntax = kind == 'E'   ? Syntax::Extended
                               : kind == 'F' ? Syntax::Fixed
                               : kind == 'P' ? Syntax::Perl

@@ -61,8 +61,7 @@ private:
     bool isPast() const { return stride_ < 0 ? at_ < last_ : at_ > last_; }
 
     std::string shown(std::int64_t number) const {
-        std::string digits = padLeft(number < 0 ? -number : number, decimals_ + 1, '0');
-        if (decimals_ > 0) digits.insert(digits.size() - decimals_, ".");
+        const std::string digits = withPoint(std::abs(number), decimals_);
         return number < 0 ? '-' + padLeft(digits, std::max<std::size_t>(width_, 1) - 1, '0')
                           : padLeft(digits, width_, '0');
     }
@@ -111,8 +110,7 @@ private:
             "|", "&", "= == != < <= > >=", "+ -", "* / %", ":"};
         if (tightness == std::size(operators)) return operand();
         std::string left = level(tightness + 1);
-        while (at_ < words_.size() &&
-               std::ranges::count(wordsOf(operators[tightness]), words_[at_])) {
+        while (at_ < words_.size() && isListed(words_[at_], operators[tightness])) {
             const std::string& sign = words_[at_++];
             left = apply(left, sign, level(tightness + 1));
         }

@@ -40,7 +40,7 @@ struct SortKey {
     double numberIn(std::string_view text) const {
         double number = takeDecimal(text);
         if (!text.empty() && isAmong('h', flags))
-            for (auto power = std::string_view("KMGT").find(upperCase(text[0])) + 1; power > 0;
+            for (auto power = std::string_view("KMGT").find(upperCase(text)[0]) + 1; power > 0;
                  --power)
                 number *= 1024;
         return number;
@@ -48,13 +48,8 @@ struct SortKey {
 
     int compare(std::string_view a, std::string_view b) const {
         const auto sign = [](const auto& x, const auto& y) { return x < y ? -1 : y < x ? 1 : 0; };
-        const auto folded = [](std::string_view text) {
-            std::string upper(text);
-            for (char& c : upper) c = upperCase(c);
-            return upper;
-        };
         const int order = flags.find_first_of("nh") != nowhere ? sign(numberIn(a), numberIn(b))
-                          : isAmong('f', flags)                ? sign(folded(a), folded(b))
+                          : isAmong('f', flags)                ? sign(upperCase(a), upperCase(b))
                                                                : sign(a, b);
         return isAmong('r', flags) ? -order : order;
     }

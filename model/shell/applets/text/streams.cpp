@@ -1,5 +1,6 @@
 // Filters that pass their input on as it arrives.
 #include "shell/applets/tools.h"
+#include "shell/sh/wildcard.h"
 
 #include <array>
 #include <bitset>
@@ -116,11 +117,6 @@ private:
 
 // Returns the characters that a set of tr names, in their order.
 std::string membersOf(std::string_view set) {
-    constexpr std::pair<std::string_view, std::string_view> classes[] = {
-        {"[:alpha:]", "A-Za-z"},       {"[:alnum:]", "0-9A-Za-z"},  {"[:digit:]", "0-9"},
-        {"[:lower:]", "a-z"},          {"[:upper:]", "A-Z"},        {"[:space:]", "\t-\r "},
-        {"[:blank:]", "\t "},          {"[:print:]", " -~"},        {"[:graph:]", "!-~"},
-        {"[:punct:]", "!-/:-@[-`{-~"}, {"[:xdigit:]", "0-9A-Fa-f"}, {"[:cntrl:]", "\\0-\\37\\177"}};
     constexpr std::size_t longestSet = 4096;
     const auto takeOne = [&] {
         const char c = set[0];
@@ -129,11 +125,13 @@ std::string membersOf(std::string_view set) {
     };
     std::string members;
     while (!set.empty() && members.size() < longestSet) {
-        const auto* const named = std::ranges::find_if(
-            classes, [&](const auto& one) { return set.starts_with(one.first); });
-        if (named != std::end(classes)) {
-            members += membersOf(named->second);
-            set.remove_prefix(named->first.size());
+        if (const std::size_t end = set.substr(0, 10).find(":]");
+            set.starts_with("[:") && end != nowhere) {
+            const std::string named = concat({"[", set.substr(0, end), ":]]"});
+            for (int c = 0; c < 128; ++c)
+                if (const std::string one{static_cast<char>(c)}; sh::matchesWildcard(named, one))
+                    members += one;
+            set.remove_prefix(end + 2);
             continue;
         }
         int first = takeOne(), last = first;
@@ -203,11 +201,7 @@ private:
                                             : Early();
     }
     void line(System& system, std::string_view text) override {
-        const bool folds = options_.has("i");
-        const auto same = [&](char a, char b) {
-            return folds ? upperCase(a) == upperCase(b) : a == b;
-        };
-        if (!std::ranges::equal(text, last_, same)) closed(system);
+        if (options_.has("i") ? upperCase(text) != upperCase(last_) : text != last_) closed(system);
         if (count_++ == 0) last_ = text;
     }
     void closed(System& /*system*/) override {

@@ -1,7 +1,7 @@
 #include "shell/sh/builtins/builtins.h"
+#include "shell/applets/options.h"
 
 #include <array>
-#include <charconv>
 
 namespace maqueta::shell::sh {
 namespace {
@@ -136,13 +136,7 @@ std::optional<std::string> Flags::value(char letter) const {
 }
 
 std::optional<std::int64_t> integerIn(std::string_view digits) {
-    digits.remove_prefix(std::min(digits.find_first_not_of(" \t\n"), digits.size()));
-    digits = digits.substr(0, digits.find_last_not_of(" \t\n") + 1);
-    if (digits.starts_with('+') && !digits.starts_with("+-")) digits.remove_prefix(1);
-    std::int64_t value = 0;
-    const auto [end, error] = std::from_chars(digits.data(), digits.data() + digits.size(), value);
-    if (error != std::errc() || end != digits.data() + digits.size()) return std::nullopt;
-    return value;
+    return wholeNumber(base::trimmed(digits));
 }
 
 int countIn(const Invocation& call, const std::string& digits) {

@@ -109,9 +109,8 @@ int runDot(Invocation& call) {
     if (call.args.size() < 2) return 2;
     std::string path = call.args[1];
     const std::string_view folders = shell.context.variables.value("PATH").value_or("");
-    for (std::size_t from = 0; from < folders.size() && !isOneOf('/', path);) {
-        const std::string_view folder = folders.substr(from, folders.find(':', from) - from);
-        from += folder.size() + 1;
+    for (const std::string_view folder : base::wordsOf(folders, ":")) {
+        if (isOneOf('/', path)) break;
         shell.meter.spend(256);
         const Expected<Stat> found = call.system.files().stat(pathIn(folder, path));
         if (found && found->type == FileType::Regular) path = pathIn(folder, path);

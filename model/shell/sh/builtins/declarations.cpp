@@ -189,7 +189,7 @@ int runDeclare(Invocation& call) {
         for (const Variable& one : variables.all())
             if (flags.operands.empty()
                     ? as != "local" && (!exports || one.exported) && (!locks || one.readOnly)
-                    : std::ranges::count(flags.operands, one.name.view()) > 0)
+                    : base::isAmong(one.name.view(), flags.operands))
                 all += declarationOf(call, one);
         return all.empty() && !flags.operands.empty() ? call.warn(flags.operands[0] + ": not found")
                                                       : call.print(all);

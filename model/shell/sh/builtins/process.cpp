@@ -1,4 +1,5 @@
 // Builtins for the shell's process: its working directory, signals and jobs.
+#include "shell/applets/words.h"
 #include "shell/sh/builtins/builtins.h"
 #include "shell/sh/syntax/escapes.h"
 
@@ -48,7 +49,7 @@ std::vector<Pid> processesMeant(const Invocation& call, Pid given) {
     for (const ProcessInfo& one : call.system.processes()) {
         call.system.charge(1);
         if (given == -1 ? one.pid != 1 && one.pid != call.system.pid()
-                        : one.pid == leader || std::ranges::count(meant, one.parent) > 0)
+                        : one.pid == leader || base::isAmong(one.parent, meant))
             meant.push_back(one.pid);
     }
     return meant;
@@ -64,10 +65,8 @@ int listSignals(Invocation& call) {
     }
     std::string all;
     for (int number = 1; number < std::ssize(signalNames); ++number)
-        all.append(number < 10 ? " " : "")
-            .append(std::to_string(number))
-            .append(call.bash() ? ") SIG" : ") ")
-            .append(signalNames[static_cast<std::size_t>(number)]) += '\n';
+        all += tools::padLeft(number, 2) + (call.bash() ? ") SIG" : ") ") + nameOfSignal(number) +
+               '\n';
     return call.print(all);
 }
 
@@ -76,7 +75,7 @@ int listSignals(Invocation& call) {
 std::optional<int> signalIn(std::string name, bool takesPrefix) {
     if (const auto number = isNumber(name) ? integerIn(name) : std::nullopt)
         return *number < errorTrap ? std::optional(static_cast<int>(*number)) : std::nullopt;
-    for (char& c : name) c = c >= 'a' && c <= 'z' ? static_cast<char>(c ^ ' ') : c;
+    name = base::upperCase(name);
     if (takesPrefix && name.starts_with("SIG")) name.erase(0, 3);
     const auto* const found = std::ranges::find(signalNames, name);
     return found == signalNames.end()
@@ -85,23 +84,10 @@ std::optional<int> signalIn(std::string name, bool takesPrefix) {
 }
 
 Account accountOf(System& system, std::string_view name) {
-    constexpr std::size_t mostBytes = 16 << 10, homeField = 5;
-    const std::string all = *system.files().read("/etc/passwd", 0, mostBytes);
-    system.charge(1 + std::ssize(all) / 256);
-    Words fields{""};
-    for (const char c : all + '\n') {
-        if (c != '\n') {
-            if (c == ':')
-                fields.emplace_back();
-            else
-                fields.back() += c;
-            continue;
-        }
-        if (fields.size() > homeField &&
-            (name.empty() ? fields[2] == std::to_string(system.user().uid) : fields[0] == name))
-            return {fields[0], fields[homeField]};
-        fields = {""};
-    }
+    system.charge(1);
+    const auto users = tools::Accounts::users(system);
+    if (const auto* user = name.empty() ? users.find(system.user().uid) : users.find(name))
+        return {user->name, user->home};
     return {system.user().uid == 0 ? "root" : "I have no name!"};
 }
 
@@ -142,13 +128,10 @@ int runUmask(Invocation& call) {
     const Flags flags(call, "S");
     const unsigned mask = call.system.umask();
     if (flags.operands.empty()) {
-        std::string shown = flags.has('S') ? "" : "0";
+        if (!flags.has('S')) return call.print(tools::inRadix(mask, 8, 4) + '\n');
+        std::string shown;
         for (int who = 0; who < 3; ++who) {
             const unsigned bits = (mask >> (6 - 3 * who)) & 7U;
-            if (!flags.has('S')) {
-                shown += static_cast<char>('0' + bits);
-                continue;
-            }
             shown.append(who == 0 ? "u=" : who == 1 ? ",g=" : ",o=");
             for (int right = 0; right < 3; ++right)
                 if ((bits & (4U >> right)) == 0) shown += "rwx"[right];
@@ -157,12 +140,9 @@ int runUmask(Invocation& call) {
     }
     const std::string& mode = flags.operands[0];
     if (!isDigit(mode[0])) throw Unknown{"umask with letters"};
-    unsigned wanted = 0;
-    for (const char digit : mode) {
-        if (digitValue(digit) >= 8) throw Failure{"illegal mode: " + mode, call.bash() ? 1 : 2};
-        wanted = wanted * 8 + static_cast<unsigned>(digitValue(digit));
-    }
-    call.system.setUmask(static_cast<std::uint16_t>(wanted));
+    const auto wanted = base::wholeNumber<std::uint16_t>(mode, 8);
+    if (!wanted) throw Failure{"illegal mode: " + mode, call.bash() ? 1 : 2};
+    call.system.setUmask(*wanted);
     return 0;
 }
 

@@ -1,5 +1,5 @@
 // Builtins that read input or arguments into variables.
-#include "shell/applets/options.h"
+#include "shell/applets/words.h"
 #include "shell/sh/builtins/builtins.h"
 
 #include <array>
@@ -130,13 +130,9 @@ int runMapfile(Invocation& call) {
     shell.requireWritable(name);
     shell.context.variables.clear(name);
     std::int64_t index = 0;
-    for (std::size_t from = 0; from < all.size();) {
-        const std::size_t end = std::min(all.find('\n', from), all.size());
-        shell.assign(name,
-                     std::string_view(all).substr(from, end - from + (flags.has('t') ? 0 : 1)),
-                     index++);
-        from = end + 1;
-    }
+    for (const std::string_view line :
+         flags.has('t') ? tools::linesOf(all) : tools::linesWithFeeds(all))
+        shell.assign(name, line, index++);
     return 0;
 }
 

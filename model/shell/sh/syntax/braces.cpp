@@ -2,7 +2,6 @@
 #include "shell/sh/syntax/tree.h"
 
 #include <algorithm>
-#include <charconv>
 #include <optional>
 
 namespace maqueta::shell::sh {
@@ -14,10 +13,7 @@ using SymbolView = std::u32string_view;
 constexpr char32_t firstPartSymbol = 256;
 
 std::optional<std::int64_t> boundOfRange(std::string_view digits) {
-    std::int32_t value = 0;
-    const auto [end, error] = std::from_chars(digits.data(), digits.data() + digits.size(), value);
-    if (error != std::errc() || end != digits.data() + digits.size()) return std::nullopt;
-    return value;
+    return base::wholeNumber<std::int32_t>(digits);
 }
 
 std::vector<Symbols> rangeOf(SymbolView inside, Meter& meter) {

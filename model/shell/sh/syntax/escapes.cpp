@@ -1,4 +1,5 @@
 #include "shell/sh/syntax/escapes.h"
+#include "base/utf8.h"
 
 #include <algorithm>
 
@@ -12,18 +13,11 @@ std::uint32_t takeDigits(std::string_view from, std::size_t& at, int base, int m
     return value;
 }
 
-void appendCodePoint(std::string& to, std::uint32_t code) {
-    const int more = code < 0x80 ? 0 : code < 0x800 ? 1 : code < 0x10000 ? 2 : 3;
-    to += static_cast<char>(more == 0 ? code : (0xFF80U >> more) | (code >> (6 * more)));
-    for (int i = more - 1; i >= 0; --i)
-        to += static_cast<char>(0x80U | ((code >> (6 * i)) & 0x3FU));
-}
-
 } // namespace
 
 int digitValue(char digit) {
     if (isDigit(digit)) return digit - '0';
-    return isNameStart(digit) && digit != '_' ? (digit | ' ') - 'a' + 10 : 99;
+    return base::isLetter(digit) ? (digit | ' ') - 'a' + 10 : 99;
 }
 
 bool appendEscape(std::string& to, std::string_view from, std::size_t& at, Escapes style,
@@ -43,7 +37,7 @@ bool appendEscape(std::string& to, std::string_view from, std::size_t& at, Escap
     } else if (c == 'x' && hexFollows && dialect != Dialect::Dash) {
         to += static_cast<char>(takeDigits(from, ++at, 16, 2));
     } else if (bash && (c == 'u' || c == 'U') && hexFollows) {
-        appendCodePoint(to, takeDigits(from, ++at, 16, c == 'u' ? 4 : 8));
+        base::appendUtf8(to, takeDigits(from, ++at, 16, c == 'u' ? 4 : 8));
     } else if (isOneOf(c, "'\"") &&
                (style == Escapes::Quote || (bash && style == Escapes::Format))) {
         to += from[at++];

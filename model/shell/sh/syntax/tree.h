@@ -2,6 +2,7 @@
 #pragma once
 
 #include "base/ref.h"
+#include "base/strings.h"
 #include "shell/sh/bounds.h"
 
 #include <string_view>
@@ -137,11 +138,10 @@ struct Node : base::RefCounted {
     std::vector<NodeRef> children;
 };
 
-constexpr bool isDigit(int c) {
-    return c >= '0' && c <= '9';
-}
+using base::isDigit, base::isListed;
+
 constexpr bool isNameStart(int c) {
-    return c == '_' || (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z');
+    return c == '_' || base::isLetter(c);
 }
 constexpr bool isNamePart(int c) {
     return isNameStart(c) || isDigit(c);
@@ -161,14 +161,6 @@ constexpr bool isName(std::string_view whole) {
 }
 constexpr bool isNumber(std::string_view whole) {
     return !whole.empty() && whole.find_first_not_of("0123456789") == std::string_view::npos;
-}
-// The list has a blank before and after each of its words.
-constexpr bool isListed(std::string_view word, std::string_view list) {
-    if (word.empty() || isOneOf(' ', word)) return false;
-    for (std::size_t at = list.find(word); at != std::string_view::npos;
-         at = list.find(word, at + 1))
-        if (list[at - 1] == ' ' && list[at + word.size()] == ' ') return true;
-    return false;
 }
 
 // Returns the word with a Break between the words that its braces stand for.
