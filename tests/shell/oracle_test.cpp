@@ -13,49 +13,92 @@ using namespace maqueta;
 class OracleTest : public QObject {
     Q_OBJECT
 
-    static int numberFrom(const char* variable, int usual) {
-        return qEnvironmentVariableIsSet(variable) ? qEnvironmentVariableIntValue(variable) : usual;
-    }
-
-    static std::string ofBusybox(const QString& busybox, const std::string& script) {
+    std::string ofBusybox(const std::string& script) const {
         const QTemporaryDir folder;
         if (!folder.isValid()) return "There is no folder to run in.";
         QProcessEnvironment environment;
-        environment.insert("PATH", "/usr/bin:/bin");
+        environment.insert("PATH", links_.path());
+        environment.insert("TZ", "UTC");
         QProcess process;
         process.setProcessEnvironment(environment);
         process.setWorkingDirectory(folder.path());
         process.setStandardInputFile(QProcess::nullDevice());
-        process.start(busybox, {"sh", "-c", QString::fromStdString(script)});
+        process.start(busybox_, {"sh", "-c", QString::fromStdString(script)});
         if (!process.waitForFinished(tests::waitMs)) return "It did not end.";
         return process.readAllStandardOutput().toStdString() + "\nstatus " +
                std::to_string(process.exitCode());
     }
 
-    static std::string ofOurs(const std::string& script) {
+    static tests::Outcome ofOurs(const std::string& script) {
         tests::LonePod pod("busybox:1.36", {},
                            [](shell::ContainerConfig& config) { config.workingDir = "/tmp/here"; });
-        const tests::Outcome outcome = pod.sh(script);
-        return outcome.out + "\nstatus " + std::to_string(outcome.status) + outcome.unknown;
+        return pod.sh(script);
     }
 
+    bool agrees(const std::string& script, const tests::Outcome& outcome) const {
+        const std::string real = ofBusybox(script);
+        const std::string ours =
+            outcome.out + "\nstatus " + std::to_string(outcome.status) + outcome.unknown;
+        if (real != ours)
+            qWarning("Script:\n%s\n--- BusyBox:\n%s\n--- Ours:\n%s", script.c_str(), real.c_str(),
+                     ours.c_str());
+        return real == ours;
+    }
+
+    const QString busybox_ = QStandardPaths::findExecutable("busybox");
+    const QTemporaryDir links_; // One link for each applet, so that no tool of the host runs.
+    const int seed_ = tests::numberFromEnvironment("MAQUETA_SEED", 1);
+    const int count_ = tests::numberFromEnvironment("MAQUETA_SCRIPTS", 300);
+    const tests::Grammar::Rules tools_ = tests::Grammar::read("tools.txt");
+
 private Q_SLOTS:
+    void initTestCase() {
+        if (busybox_.isEmpty()) QSKIP("BusyBox is not installed.");
+        QVERIFY(links_.isValid() && count_ > 0);
+        QCOMPARE(QProcess::execute(busybox_, {"--install", "-s", links_.path()}), 0);
+        qInfo("The seed is %d, and each test has %d scripts.", seed_, count_);
+    }
+
     void ourShellAgreesWithBusybox() {
-        const QString busybox = QStandardPaths::findExecutable("busybox");
-        if (busybox.isEmpty()) QSKIP("BusyBox is not installed.");
-        const int seed = numberFrom("MAQUETA_SEED", 1), count = numberFrom("MAQUETA_SCRIPTS", 300);
-        qInfo("The seed is %d, and there are %d scripts.", seed, count);
-        QVERIFY(count > 0);
-        tests::RandomScripts scripts(static_cast<std::uint64_t>(seed));
+        tests::Grammar grammar(tests::scriptRules(), seed_);
         int differences = 0;
-        for (int i = 0; i < count; ++i) {
-            const std::string script = scripts.next();
-            const std::string real = ofBusybox(busybox, script), ours = ofOurs(script);
-            if (real == ours) continue;
-            ++differences;
-            qWarning("Script %d:\n%s\n--- BusyBox:\n%s\n--- Ours:\n%s", i, script.c_str(),
-                     real.c_str(), ours.c_str());
+        for (int i = 0; i < count_; ++i) {
+            const std::string script =
+                grammar.expand("~(start)\n~(line)\n~(line)\n~(line)\n~(line)~(end)");
+            differences += !agrees(script, ofOurs(script));
         }
+        QCOMPARE(differences, 0);
+    }
+
+    void toolsAgreeOrSayThatTheyDoNotKnow_data() {
+        QTest::addColumn<QString>("group");
+        for (const std::string& group : tools_.at("groups"))
+            QTest::newRow(group.c_str()) << QString::fromStdString(group);
+    }
+
+    void toolsAgreeOrSayThatTheyDoNotKnow() {
+        QFETCH(const QString, group);
+        tests::Grammar grammar(tools_, seed_);
+        int compared = 0, differences = 0;
+        for (int i = 0; i < count_; ++i) {
+            const std::string script = grammar.expand("~(" + group.toStdString() + ")");
+            const tests::Outcome ours = ofOurs(script);
+            if (!ours.unknown.empty()) continue;
+            ++compared;
+            differences += !agrees(script, ours);
+        }
+        qInfo("%d scripts were compared.", compared);
+        QCOMPARE(differences, 0);
+        QVERIFY2(compared > count_ / 2, "The tools did not know too many of the scripts.");
+    }
+
+    void fixedLinesAgree() {
+        int differences = 0;
+        for (const std::string& script : tools_.at("known"))
+            differences += !agrees(script, ofOurs(script));
+        for (const std::string& script : tools_.at("rare"))
+            if (const tests::Outcome ours = ofOurs(script); ours.unknown.empty())
+                differences += !agrees(script, ours);
         QCOMPARE(differences, 0);
     }
 };

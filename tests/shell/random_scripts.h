@@ -3,43 +3,12 @@
 // end, and their output does not depend on which process runs first.
 #pragma once
 
-#include "sim/rng.h"
-
-#include <algorithm>
-#include <map>
-#include <string>
-#include <vector>
+#include "shell/grammar.h"
 
 namespace maqueta::tests {
 
-class RandomScripts {
-public:
-    explicit RandomScripts(std::uint64_t seed) : rng_(seed) {}
-
-    std::string next() { return expand("~(start)\n~(line)\n~(line)\n~(line)\n~(line)~(end)", 0); }
-
-private:
-    using Choices = std::vector<std::string_view>;
-
-    // A ~(name) stands for one of that rule's choices. Deep down it is one of the first two.
-    std::string expand(std::string_view shape, int depth) {
-        constexpr int deep = 7;
-        std::string made;
-        for (std::size_t at = shape.find("~("); at != shape.npos; at = shape.find("~(")) {
-            const std::size_t end = shape.find(')', at);
-            const Choices& choices = rules_.at(shape.substr(at + 2, end - at - 2));
-            const bool leaf = std::ranges::none_of(
-                choices, [](std::string_view one) { return one.find("~(") != one.npos; });
-            const std::size_t among = depth < deep || leaf ? choices.size() : 2;
-            made.append(shape.substr(0, at))
-                .append(expand(choices[rng_.next() % among], depth + 1));
-            shape.remove_prefix(end + 1);
-        }
-        return made.append(shape);
-    }
-
-    sim::Rng rng_;
-    const std::map<std::string_view, Choices> rules_{
+inline Grammar::Rules scriptRules() {
+    return {
         {"start",
          {"a=~(value) b=~(value) n=2; set -- ~(value) ~(value); ~(files); f() { ~(list); }",
           "a=~(value) c=~(value) n=1 m=7; ~(files); f() { local a=~(word); ~(list); return; }",
@@ -182,6 +151,6 @@ private:
         {"divide", {"/", "%", "&&", "||", ">>"}},
         {"assign", {"=", "+=", "-=", "*=", "|="}},
     };
-};
+}
 
 } // namespace maqueta::tests

@@ -28,6 +28,7 @@ void appendDate(std::string& out, const Moment& at, std::string_view format) {
     const unsigned weekday = std::chrono::weekday(at.day).c_encoding();
     const int year = static_cast<int>(at.date.year());
     const std::int64_t hour = at.ofDay / 3600;
+    const std::int64_t dayOfYear = (at.day - std::chrono::sys_days(at.date.year() / 1 / 0)).count();
     for (std::size_t i = 0; i < format.size(); ++i) {
         if (format[i] != '%' || i + 1 == format.size()) {
             out += format[i];
@@ -58,9 +59,7 @@ void appendDate(std::string& out, const Moment& at, std::string_view format) {
         case 'F': appendDate(out, at, "%Y-%m-%d"); break;
         case 'H': number(hour, 2); break;
         case 'I': number((hour + 11) % 12 + 1, 2); break;
-        case 'j':
-            number((at.day - std::chrono::sys_days(at.date.year() / 1 / 0)).count(), 3);
-            break;
+        case 'j': number(dayOfYear, 3); break;
         case 'k': number(hour, 2, ' '); break;
         case 'l': number((hour + 11) % 12 + 1, 2, ' '); break;
         case 'm': number(month, 2); break;
@@ -80,6 +79,8 @@ void appendDate(std::string& out, const Moment& at, std::string_view format) {
         case 'T':
         case 'X': appendDate(out, at, "%H:%M:%S"); break;
         case 'u': number((weekday + 6) % 7 + 1, 1); break;
+        case 'U': number((dayOfYear + 6 - weekday) / 7, 2); break;
+        case 'W': number((dayOfYear + 6 - (weekday + 6) % 7) / 7, 2); break;
         case 'w': number(weekday, 1); break;
         case 'y': number(year % 100, 2); break;
         case 'Y': number(year, 4); break;

@@ -1,5 +1,6 @@
 #include "shell/applets/options.h"
 #include "base/strings.h"
+#include "shell/applets/rare_uses.h"
 
 #include <tuple>
 
@@ -32,6 +33,7 @@ Options::Options(System& system, std::string_view known, const Words& args) {
     const bool operandEnds = known.starts_with('+');
     known.remove_prefix(operandEnds ? 1 : 0);
     bool ended = false;
+    Words spelled;
     for (std::size_t i = 1; i < args.size(); ++i) {
         const std::string_view word = args[i];
         if (ended || word.size() < 2 || word[0] != '-') {
@@ -61,8 +63,12 @@ Options::Options(System& system, std::string_view known, const Words& args) {
                 return;
             }
             given.emplace_back(option->name, its);
+            spelled.push_back(('-' + given.back().first + '=').append(its));
+            if (isLong) spelled.push_back("--" + name);
         }
     }
+    if (isRareUse(system, std::move(spelled), operands))
+        status = system.unknown(base::joined(args, " "));
 }
 
 bool Options::has(std::string_view name) const {

@@ -7,12 +7,14 @@
 namespace maqueta::shell::tools {
 namespace {
 
+constexpr std::string_view unsupported = "\\g"; // RE2 refuses it.
+
 std::string literally(char c) {
     return isAmong(c, "\\.+*?()|[]{}^$") ? std::string{'\\', c} : std::string{c};
 }
 
 // Consumes what follows a "[". In POSIX a backslash is an ordinary member, and so is a first "]".
-std::string takeBracket(std::string_view& rest) {
+std::string takeBracket(std::string_view& rest, bool readsEscapes) {
     std::string spelled = "[";
     std::size_t i = 0;
     if (rest.starts_with('^')) spelled += '^', ++i;
@@ -21,6 +23,10 @@ std::string takeBracket(std::string_view& rest) {
         if (const std::size_t end = here.find(":]"); here.starts_with("[:") && end != nowhere) {
             spelled += here.substr(0, end + 2);
             i += end + 1;
+        } else if (readsEscapes && isListed(here.substr(0, 2), R"(\n \t \r)")) {
+            spelled += rest.substr(i++, 2);
+        } else if (isListed(here.substr(0, 2), "[= [.")) {
+            spelled += unsupported;
         } else {
             spelled += literally(rest[i]);
         }
@@ -32,7 +38,11 @@ std::string takeBracket(std::string_view& rest) {
 
 } // namespace
 
-std::string translated(std::string_view expression, Syntax syntax) {
+std::string translated(std::string_view expression, Syntax syntax, bool readsEscapes) {
+    // RE2 has only \b, which equals \< before a letter or digit, and \> behind one.
+    static const RE2 beginsWord(R"(^(\\?\()*(\w|\\w|\[(\w(-\w)?|\[:(alpha|alnum|digit):\])+\]))");
+    static const RE2 endsWord(
+        R"(((^|[^\\])\w|\\w|\[(\w(-\w)?|\[:(alpha|alnum|digit):\])+\])([+*)]|\{[\d,]+\})*$)");
     if (syntax == Syntax::Perl) return std::string(expression);
     const bool basic = syntax == Syntax::Basic;
     std::string spelled;
@@ -46,20 +56,30 @@ std::string translated(std::string_view expression, Syntax syntax) {
         if (syntax == Syntax::Fixed) {
             spelled += literally(c);
         } else if (c == '[' && !escaped) {
-            spelled += takeBracket(expression);
+            spelled += takeBracket(expression, readsEscapes);
         } else if (isAmong(c, "(){}|+?")) {
+            if (c == '{' && escaped && basic && !isAmong('}', expression)) spelled += unsupported;
+            // RE2 would read a flag or a lazy repetition.
+            if (c == '?' && escaped == basic && (wasAtStart || spelled.ends_with('+')) &&
+                !spelled.ends_with("\\+"))
+                spelled += unsupported;
             spelled += escaped == basic ? std::string{c} : literally(c);
             if (c == '{' && escaped == basic && expression.starts_with(',')) spelled += '0';
             atStart = escaped == basic && (c == '(' || c == '|');
+        } else if (escaped && isAmong(c, "<>")) {
+            const bool exact =
+                c == '<' ? RE2::PartialMatch({expression.data(), expression.size()}, beginsWord)
+                         : RE2::PartialMatch(spelled, endsWord);
+            spelled += exact ? "\\b" : unsupported;
+        } else if (escaped && isAmong(c, "`'123456789")) {
+            spelled += unsupported;
         } else if (escaped) {
-            spelled += c == '<' || c == '>'                ? "\\b"
-                       : isAmong(c, "wWsSbBntr123456789x") ? std::string{'\\', c}
-                                                           : literally(c);
+            spelled += isAmong(c, readsEscapes ? "wWsSbBntrx" : "wWsSbB") ? std::string{'\\', c}
+                                                                          : literally(c);
         } else {
             const bool atEnd = expression.empty() || expression.starts_with("\\)") ||
                                expression.starts_with("\\|");
-            const bool plain = (c == '*' && wasAtStart) ||
-                               (basic && ((c == '^' && !wasAtStart) || (c == '$' && !atEnd)));
+            const bool plain = basic && (c == (wasAtStart ? '*' : '^') || (c == '$' && !atEnd));
             spelled += plain ? literally(c) : std::string{c};
             atStart = c == '^' && !plain;
         }
@@ -105,7 +125,8 @@ bool Pattern::matches(System& system, std::string_view text) const {
            RE2::PartialMatch({text.data(), text.size()}, *compiled_);
 }
 
-std::vector<Pieces> Pattern::find(System& system, std::string_view text, std::size_t most) const {
+std::vector<Pieces> Pattern::find(System& system, std::string_view text, std::size_t most,
+                                  int counted) const {
     re2::StringPiece groups[10];
     const int count = std::min(compiled_->NumberOfCapturingGroups() + 1, 10);
     std::vector<Pieces> found;
@@ -115,8 +136,8 @@ std::vector<Pieces> Pattern::find(System& system, std::string_view text, std::si
          compiled_->Match({text.data(), text.size()}, from, text.size(), RE2::UNANCHORED, groups,
                           count);) {
         const std::size_t end =
-            static_cast<std::size_t>(groups[0].data() - text.data()) + groups[0].size();
-        from = end + (groups[0].empty() ? 1 : 0);
+            static_cast<std::size_t>(groups[counted].data() - text.data()) + groups[counted].size();
+        from = end + (groups[counted].empty() ? 1 : 0);
         // An empty match does not count right behind another.
         if (std::exchange(lastEnd, end) == end) continue;
         Pieces& match = found.emplace_back();

@@ -11,8 +11,8 @@ namespace maqueta::shell::tools {
 
 enum class Syntax : std::uint8_t { Basic, Extended, Fixed, Perl };
 
-// Returns the expression as RE2 spells it.
-std::string translated(std::string_view expression, Syntax syntax);
+// Returns the expression as RE2 spells it. Only sed and awk read escapes such as "\t" in one.
+std::string translated(std::string_view expression, Syntax syntax, bool readsEscapes = false);
 
 class Pattern {
 public:
@@ -26,7 +26,9 @@ public:
     // A search that would take too long is System::unknown(), and finds nothing more.
     bool matches(System& system, std::string_view text) const;
     // Returns the matches from left to right. Each has the whole match, and then its groups.
-    std::vector<Pieces> find(System& system, std::string_view text, std::size_t most = 1) const;
+    // The search goes on behind the group `counted`.
+    std::vector<Pieces> find(System& system, std::string_view text, std::size_t most = 1,
+                             int counted = 0) const;
 
 private:
     bool affords(System& system, std::size_t bytes, std::int64_t& spent) const;

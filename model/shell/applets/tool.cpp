@@ -93,7 +93,7 @@ Next Filter::work(System& system) {
     if (descriptor_ < 0) {
         if (next_ >= std::max<std::size_t>(options_.operands.size(), 1)) return finish(system);
         open(system);
-        if (descriptor_ < 0) return Next::go();
+        if (descriptor_ < 0) return quits_ ? Next::exit(status_) : Next::go();
     }
     const Input input = skips_ ? Input{{}, true} : system.read(descriptor_);
     if (input.waits()) return Next::wait();

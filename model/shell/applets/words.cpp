@@ -81,22 +81,18 @@ std::string unescaped(std::string_view text) {
     return plain;
 }
 
-double takeDecimal(std::string_view& text) {
-    std::size_t i = std::min(text.find_first_not_of(" \t"), text.size());
-    const bool negative = text.substr(i).starts_with('-');
-    double digits = 0, scale = 1;
-    bool afterPoint = false;
-    for (i += negative; i < text.size(); ++i) {
-        if (text[i] == '.' && !std::exchange(afterPoint, true)) continue;
-        if (!isDigit(text[i])) break;
-        // The bounds keep the number finite.
-        if (digits > 1e300 || scale > 1e300) continue;
-        digits *= 10;
-        digits += text[i] - '0';
-        scale *= afterPoint ? 10 : 1;
-    }
-    text.remove_prefix(i);
-    return (negative ? -digits : digits) / scale;
+double takeNumber(std::string_view& text) {
+    std::string_view digits = base::trimmed(text);
+    const bool negative = digits.starts_with('-');
+    if (negative || digits.starts_with('+')) digits.remove_prefix(1);
+    const bool hex = digits.starts_with("0x");
+    double value = 0;
+    const auto [end, error] =
+        std::from_chars(digits.data() + (hex ? 2 : 0), digits.data() + digits.size(), value,
+                        hex ? std::chars_format::hex : std::chars_format::general);
+    if (error != std::errc() || digits.starts_with('-')) return 0;
+    text = {end, text.data() + text.size()};
+    return negative ? -value : value;
 }
 
 std::optional<std::int64_t> sizeInBytes(std::string_view text) {

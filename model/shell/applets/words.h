@@ -34,8 +34,8 @@ std::string withPoint(std::int64_t number, std::size_t places);
 char takeEscape(std::string_view& text);
 std::string unescaped(std::string_view text);
 
-// Reads the decimal number at the front, as sort and awk do, and takes it off the text.
-double takeDecimal(std::string_view& text);
+// Takes the number off the front, as strtod() does. Without one, returns 0 and leaves the text.
+double takeNumber(std::string_view& text);
 // Parses "512", "4k", "10M" and "1GB". A size is never negative.
 std::optional<std::int64_t> sizeInBytes(std::string_view text);
 std::string humanSize(const System& system, std::int64_t bytes);

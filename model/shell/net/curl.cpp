@@ -17,17 +17,6 @@ constexpr std::string_view curlOptions =
     "no-progress-meter #|progress-bar N|no-buffer 4|ipv4 g|globoff compressed http1.1 noproxy: "
     "no-keepalive V|version";
 
-std::string percentEncoded(std::string_view plain) {
-    std::string coded;
-    for (const char c : plain) {
-        if (base::isLetter(c) || base::isDigit(c) || tools::isAmong(c, "-._~"))
-            coded += c;
-        else
-            coded += '%' + base::upperCase(tools::inRadix(c & 0xff, 16, 2));
-    }
-    return coded;
-}
-
 class Curl final : public Copyable<Curl> {
 public:
     Next step(System& system) override {
@@ -102,7 +91,7 @@ private:
                     std::erase_if(value, [](char c) { return c == '\n' || c == '\r'; });
             }
             if (const std::size_t from = value.find('=') + 1; option == "data-urlencode")
-                value = value.substr(0, from) + percentEncoded(value.substr(from));
+                value = value.substr(0, from) + http::percentEncoded(value.substr(from), "-._~");
             data_ = data_ ? *data_ + '&' + value : value;
             if (data_->size() > limits::textBytes)
                 return Next::exit(system.fail("out of memory", CannotRead));

@@ -1,5 +1,5 @@
 #include "shell/net/http.h"
-#include "base/strings.h"
+#include "shell/applets/words.h"
 
 #include <algorithm>
 
@@ -147,6 +147,17 @@ std::optional<Response> readResponse(std::string_view bytes) {
     if (!isHttp || response.status < 100 || response.status > 999) return std::nullopt;
     readAfterFirstLine(bytes, response.headers, response.body);
     return response;
+}
+
+std::string percentEncoded(std::string_view plain, std::string_view kept) {
+    std::string coded;
+    for (const char c : plain) {
+        if (base::isLetter(c) || base::isDigit(c) || tools::isAmong(c, kept))
+            coded += c;
+        else
+            coded += '%' + base::upperCase(tools::inRadix(c & 0xff, 16, 2));
+    }
+    return coded;
 }
 
 std::string escapeHtml(std::string_view text) {

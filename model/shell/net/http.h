@@ -41,6 +41,8 @@ std::string spell(const Response& response, bool withBody = true);
 std::optional<Request> readRequest(std::string_view bytes);
 std::optional<Response> readResponse(std::string_view bytes);
 
+// Letters and digits are always kept.
+std::string percentEncoded(std::string_view plain, std::string_view kept);
 // Makes a text safe to stand in a page.
 std::string escapeHtml(std::string_view text);
 

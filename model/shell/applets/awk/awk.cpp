@@ -1,8 +1,8 @@
 #include "shell/applets/awk/script.h"
+#include "shell/applets/conversion.h"
 #include "shell/applets/tools.h"
 #include "shell/limits.h"
 
-#include <charconv>
 #include <cmath>
 
 namespace maqueta::shell::tools {
@@ -12,13 +12,6 @@ std::int64_t wholePart(double number) {
     return std::isnan(number) ? 0 : static_cast<std::int64_t>(std::clamp(number, -9e18, 9e18));
 }
 
-std::string withDecimals(double number, std::chars_format format, int decimals) {
-    // The sign of NaN depends on the processor, and its spelling on the standard library.
-    if (std::isnan(number)) return "-nan";
-    char digits[400];
-    return {digits, std::to_chars(digits, std::end(digits), number, format, decimals).ptr};
-}
-
 struct AwkValue {
     std::string text;
     double number = 0;
@@ -26,16 +19,15 @@ struct AwkValue {
 
     static AwkValue of(double number) {
         const std::int64_t whole = wholePart(number);
-        return {static_cast<double>(whole) == number
-                    ? std::to_string(whole)
-                    : withDecimals(number, std::chars_format::general, 6),
+        return {static_cast<double>(whole) == number ? std::to_string(whole)
+                                                     : Conversion{'g'}.ofFraction(number),
                 number};
     }
     static AwkValue ofText(std::string_view text, bool fromInput = false) {
         std::string_view rest = text;
-        const double number = takeDecimal(rest);
+        const double number = takeNumber(rest);
         return {std::string(text), number,
-                fromInput && rest.empty() && std::ranges::any_of(text, isDigit)};
+                fromInput && rest != text && base::trimmed(rest).empty()};
     }
     bool isTrue() const { return numeric ? number != 0 : !text.empty(); }
 };
@@ -58,7 +50,9 @@ private:
         variables_ = {{"FS", Value::ofText(unescaped(options_.value("F", " ")))},
                       {"OFS", Value::ofText(" ")},
                       {"ORS", Value::ofText("\n")},
-                      {"NR", Value::of(0)}};
+                      {"NR", Value::of(0)},
+                      {"FNR", Value::of(0)},
+                      {"NF", Value::of(0)}};
         for (const std::string& given : options_.values("v"))
             variables_[given.substr(0, given.find('='))] =
                 Value::ofText(unescaped(given.substr(given.find('=') + 1)), true);
@@ -84,6 +78,11 @@ private:
         skipFile();
         next_ = nowhere;
     }
+    void failed(System& system, Errno why) override {
+        Filter::failed(system, why);
+        quit(isGnu(system) ? 2 : 1);
+    }
+
     Next finish(System& system) override {
         leaves_ = false;
         run(system, script_->last);
@@ -108,7 +107,7 @@ private:
         if (expression != lastExpression_ || !lastPattern_) {
             spend(system, 8192);
             lastPattern_ =
-                Pattern(system, translated(lastExpression_ = expression, Syntax::Extended));
+                Pattern(system, translated(lastExpression_ = expression, Syntax::Extended, true));
         }
         if (!lastPattern_) stop(system, "the expression " + expression);
         return lastPattern_;
@@ -118,6 +117,7 @@ private:
         spend(system, 16 * text.size());
         if (text.empty() || stopped_) return {};
         Pieces pieces;
+        if (separator.empty()) stop(system, "an empty field separator");
         if (separator.size() == 1) {
             pieces = separator == " " ? wordsOf(text) : split(text, separator[0]);
         } else if (const Pattern pattern = patternOf(system, separator)) {
@@ -155,7 +155,9 @@ private:
     }
 
     Value load(const std::string& key) const {
-        if (const std::optional<std::int64_t> field = wholeNumber(key))
+        // Before any input, a field is like a variable that was never set.
+        if (const std::optional<std::int64_t> field = wholeNumber(key);
+            field && (next_ > 0 || !fields_.empty()))
             return Value::ofText(*field == 0 ? record_
                                  : *field < 0 || *field > std::ssize(fields_)
                                      ? ""
@@ -202,7 +204,7 @@ private:
         } else if (kind == "for") {
             for (const std::string& key : keysIn(system, parts[0].parts[1].text)) {
                 if (leaves_ || stopped_) break;
-                store(system, parts[0].parts[0].text, Value::ofText(key, true));
+                store(system, parts[0].parts[0].text, Value::ofText(key));
                 run(system, parts[1]);
             }
         } else if (kind == "next" || kind == "exit") {
@@ -235,8 +237,13 @@ private:
         if (kind == "\"") return Value::ofText(node.text);
         if (kind == "//")
             return spend(system, record_.size()), Value::of(node.pattern.matches(system, record_));
-        if (kind == "name" || kind == "$") return load(keyOf(system, node));
-        if (kind == "(") return part(0);
+        if (kind == "name" || kind == "$") {
+            const std::string key = keyOf(system, node);
+            // Reading an element creates it.
+            if (kind == "name" && !variables_.contains(key)) store(system, key, {});
+            return key.starts_with('-') ? stop(system, "a negative field") : load(key);
+        }
+        if (kind == "(") return node.parts.size() > 1 ? stop(system, "such a list") : part(0);
         if (kind == "!") return Value::of(!part(0).isTrue());
         if (kind == "?") return part(part(0).isTrue() ? 1 : 2);
         if (kind == "&&") return Value::of(part(0).isTrue() && part(1).isTrue());
@@ -248,12 +255,13 @@ private:
                 node.parts[1].pattern ? node.parts[1].pattern : patternOf(system, part(1).text);
             return Value::of(pattern && pattern.matches(system, part(0).text) == (kind == "~"));
         }
-        if (kind == "=") {
+        if (kind == "=" || kind == "++") {
             const std::string key = keyOf(system, node.parts[0]);
             Value value = part(1);
-            if (!node.text.empty()) value = combine(system, node.text, load(key), value);
+            const Value old = load(key);
+            if (!node.text.empty()) value = combine(system, node.text, old, value);
             store(system, key, value);
-            return value;
+            return kind == "=" ? value : Value::of(old.number);
         }
         Values values;
         for (std::size_t i = 0; i < node.parts.size(); ++i) values.push_back(part(i));
@@ -286,6 +294,8 @@ private:
         const auto count = [](std::size_t number) {
             return Value::of(static_cast<double>(number));
         };
+        if (values.size() > 1 && isListed(name, "int length toupper tolower"))
+            return stop(system, "this call of " + name);
         if (name == "int") return Value::of(std::trunc(values[0].number));
         if (name == "length")
             return count(text.empty() && !node.parts.empty()
@@ -298,7 +308,7 @@ private:
             return stop(system, "this call of " + name);
         if (name == "index") {
             spend(system, text.size() / 64 * values[1].text.size());
-            return count(stopped_ ? 0 : text.find(values[1].text) + 1);
+            return count(stopped_ || values[1].text.empty() ? 0 : text.find(values[1].text) + 1);
         }
         if (name == "substr") {
             const auto from =
@@ -323,29 +333,27 @@ private:
     std::string formatted(System& system, const Values& values) {
         const std::string& format = values[0].text;
         std::string made;
-        for (std::size_t i = 0, used = 1; i < format.size(); ++i) {
-            if (format[i] != '%' || format[++i] == '%') {
-                made += format[i];
+        for (std::size_t i = 0, used = 1; i < format.size();) {
+            if (const char c = format[i++]; c != '%' || format[i] == '%') {
+                made += c;
+                i += c == '%';
                 continue;
             }
-            const std::size_t end =
-                std::min(format.find_first_not_of("-0123456789.", i), format.size());
-            const Pieces sizes = split(std::string_view(format).substr(i, end - i), '.');
-            const std::int64_t width = wholeNumber(sizes[0]).value_or(0);
-            const std::int64_t decimals = sizes.size() > 1 ? wholeNumber(sizes[1]).value_or(0) : -1;
-            if (!isAmong(format[end], "sdif") || used == values.size() || width < -999 ||
-                width > 999 || decimals > 60)
+            const Conversion how = Conversion::read(format, i);
+            if (used == values.size() || how.width > 999 || how.precision > 60U || how.has('#'))
                 return stop(system, "the format " + format).text;
             const Value& value = values[used++];
-            const std::string text =
-                format[end] == 's'   ? value.text.substr(0, static_cast<std::size_t>(decimals))
-                : format[end] == 'f' ? withDecimals(value.number, std::chars_format::fixed,
-                                                    decimals < 0 ? 6 : static_cast<int>(decimals))
-                                     : std::to_string(wholePart(value.number));
-            made += width < 0 ? padRight(text, static_cast<std::size_t>(-width))
-                              : padLeft(text, static_cast<std::size_t>(width),
-                                        format[i] == '0' ? '0' : ' ');
-            i = end;
+            const std::int64_t whole = wholePart(value.number);
+            if (how.letter == 's')
+                made += how.ofText(value.text);
+            else if (isAmong(how.letter, "feEgG"))
+                made += how.ofFraction(value.number);
+            // Beyond 32 bits every awk prints something else.
+            else if (std::abs(whole) <= INT32_MAX &&
+                     isAmong(how.letter, whole < 0 ? "di" : "diouxX"))
+                made += how.ofInteger(whole);
+            else
+                return stop(system, "the format " + format + " for " + value.text).text;
         }
         return made;
     }

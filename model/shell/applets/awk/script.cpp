@@ -12,10 +12,9 @@ public:
         AwkScript made;
         while (skipEnds(), !token_.empty()) {
             made.readsInput |= token_ != "BEGIN";
-            if (takes("BEGIN")) {
-                made.first.parts.push_back(statement());
-            } else if (takes("END")) {
-                made.last.parts.push_back(statement());
+            if (isListed(token_, "BEGIN END")) {
+                AwkNode& block = next() == "BEGIN" ? made.first : made.last;
+                block.parts.push_back(token_ == "{" ? statement() : refuse());
             } else if (token_ == "{") {
                 made.eachLine.parts.push_back(statement());
             } else {
@@ -141,7 +140,7 @@ private:
             if (!levels[level].empty())
                 return isListed(token_, levels[level]) && !(printing_ && token_ == ">");
             return !token_.empty() && !isListed(token_, "in else") &&
-                   (sh::isNamePart(token_[0]) || isAmong(token_[0], "\"$("));
+                   (sh::isNamePart(token_[0]) || isAmong(token_[0], "\"$(.") || token_ == "!");
         };
         while (goesOn())
             left =
@@ -159,9 +158,7 @@ private:
         }
         AwkNode made = primary();
         if (!isListed(token_, "++ --")) return made;
-        // The step is taken back from the result, which leaves the value before it.
-        const std::string sign = next().substr(1);
-        return {sign == "+" ? "-" : "+", {{"=", {place(std::move(made)), one}, sign}, one}};
+        return {"++", {place(std::move(made)), one}, next().substr(1)};
     }
 
     AwkNode primary() {
@@ -170,7 +167,8 @@ private:
         if (token_ == "/") {
             const std::size_t length = lengthUpTo('/', 0);
             if (length >= rest_.size()) return refuse();
-            const Pattern pattern(system_, translated(rest_.substr(0, length), Syntax::Extended));
+            const Pattern pattern(system_,
+                                  translated(rest_.substr(0, length), Syntax::Extended, true));
             rest_.remove_prefix(length + 1);
             next();
             return pattern ? AwkNode{"//", {}, {}, pattern} : refuse();
@@ -178,14 +176,17 @@ private:
         if (token_.empty()) return refuse();
         const std::string word = next();
         if (word[0] == '"') return {"\"", {}, unescaped(word.substr(1, word.size() - 2))};
-        if (word.find_first_not_of("0123456789.") == nowhere) return {"0", {}, word};
+        if (std::string_view rest = word;
+            !base::isLetter(word[0]) && (takeNumber(rest), rest.empty()))
+            return {"0", {}, word};
         if (isListed(word, "length substr index split int toupper tolower sprintf"))
             return {word, takes("(") && !takes(")") ? listUpTo(")") : std::vector<AwkNode>()};
-        if (!sh::isNamePart(word[0]) || isDigit(word[0]) ||
-            (token_ == "(" && token_.data()[-1] != ' ') ||
+        if (!sh::isName(word) || (token_ == "(" && token_.data()[-1] != ' ') ||
             isListed(word,
                      "function getline delete do break continue return nextfile else print printf "
-                     "system RS ARGV ARGC ENVIRON OFMT CONVFMT SUBSEP"))
+                     "system RS ARGV ARGC ENVIRON OFMT CONVFMT SUBSEP IGNORECASE BEGIN END if "
+                     "while for in next exit "
+                     "sub gsub match sqrt exp log sin cos atan2 rand srand close fflush"))
             return refuse();
         AwkNode name{"name", takes("[") ? listUpTo("]") : std::vector<AwkNode>(), word};
         return name.parts.size() > 1 ? refuse() : name;

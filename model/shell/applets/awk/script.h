@@ -8,7 +8,8 @@ namespace maqueta::shell::tools {
 
 struct AwkNode {
     // An operator, a keyword or a function as the script spells it. "0" is a number, "\"" a text,
-    // "//" an expression, "name" a variable or an element, and " " a concatenation.
+    // "//" an expression, "name" a variable or an element, " " a concatenation, and "++" an
+    // assignment that gives the old value.
     std::string kind;
     std::vector<AwkNode> parts = {};
     std::string text = {};

@@ -60,6 +60,8 @@ int makeFolder(System& system, const Options& options, const std::string& path) 
     const auto mode = changedMode(options.value("m", "777"), {FileType::Directory, 0777}, 0);
     if (!mode) return invalidMode(system, options.value("m"));
     if (options.has("p") && isFolder(files, path)) return 0;
+    if (options.has("p") && options.has("v") && !isFolder(files, folderOf(path)))
+        return system.unknown("mkdir -v of several levels");
     Errno why = options.has("p") ? files.makeDirectories(path) : files.makeDirectory(path);
     if (why == Errno::None && options.has("m")) why = files.setMode(path, *mode);
     if (why == Errno::None && options.has("v"))
@@ -101,7 +103,10 @@ int removeOne(System& system, const Options& options, const std::string& path) {
         if (why != Errno::NotEmpty || status == 0)
             status |= cannot(system, "remove", one->path, why);
         if (why == Errno::None && options.has("v"))
-            system.out(concat({"removed '", one->path, "'\n"}));
+            system.out((one->stat.type == FileType::Directory
+                            ? Wording{"removed directory: '%'\n", "removed directory '%'\n"}.about(
+                                  system, one->path)
+                            : "removed '" + one->path + "'\n"));
     }
     return status;
 }
@@ -169,6 +174,8 @@ int copyTree(System& system, const Options& options, const std::string& source,
             Wording{"omitting directory '%'", "-r not specified; omitting directory '%'"}.about(
                 system, source));
     const std::string here = files.plainPath(source), there = files.plainPath(target);
+    if (!isGnu(system) && source != target && isWithin(there, here))
+        return system.unknown("a copy into itself");
     if (here == there)
         return system.fail(concat({"'", source, "' and '", target, "' are the same file"}));
     if (folder && isWithin(there, here))

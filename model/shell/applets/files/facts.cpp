@@ -1,5 +1,6 @@
 // Tools that report on files, their names and their disks.
 #include "base/hash.h"
+#include "shell/applets/conversion.h"
 #include "shell/applets/tools.h"
 #include "shell/limits.h"
 
@@ -49,20 +50,16 @@ int describe(System& system, const Options& options, const std::string& path) {
         }
     };
     std::string out;
-    for (std::size_t i = 0; i < format.size(); ++i) {
-        const std::size_t end =
-            format[i] == '%' ? format.find_first_not_of("-0123456789", i + 1) : nowhere;
-        if (end == nowhere) {
-            out += format[i];
+    for (std::size_t i = 0; i < format.size();) {
+        if (const char c = format[i++]; c != '%') {
+            out += c;
             continue;
         }
-        const std::optional<std::string> said = fact(format[end]);
-        const std::int64_t width = wholeNumber(format.substr(i + 1, end - i - 1)).value_or(0) % 256;
-        if (!said) return system.unknown("stat -c " + format);
-        out += width < 0 ? padRight(*said, static_cast<std::size_t>(-width))
-                         : padLeft(*said, static_cast<std::size_t>(width),
-                                   format[i + 1] == '0' ? '0' : ' ');
-        i = end;
+        const Conversion how = Conversion::read(format, i);
+        const std::optional<std::string> said = fact(how.letter);
+        if (!said || how.precision || how.has('#') || how.width > limits::nameBytes)
+            return system.unknown("stat -c " + format);
+        out += how.padded({}, *said, true);
     }
     system.out(out + '\n');
     return 0;

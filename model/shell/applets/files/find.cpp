@@ -90,6 +90,7 @@ private:
             while (word_ < words_.size() && !comes("; +")) made.words.push_back(words_[word_++]);
             if (made.words.empty() || word_ == words_.size()) return false;
             made.number = words_[word_++] == "+";
+            if (made.number && made.words.back() != "{}") return false;
         } else if (!isOneOf("-print -print0 -delete -prune -empty -depth -true")) {
             if (word_ == words_.size()) return false;
             const std::string& value = made.words.emplace_back(words_[word_++]);
@@ -107,9 +108,11 @@ private:
                 const std::optional<std::uint32_t> uid = Accounts::users(system).idOf(value);
                 if (!uid) return false;
                 made.number = *uid;
-            } else if (made.name != "-type" &&
-                       (made.number < 0 || made.unit < 1 ||
-                        !isOneOf("-size -mmin -mtime -maxdepth -mindepth"))) {
+            } else if (made.name == "-type") {
+                if (!isListed(value, "f d l c b p s") && !(isGnu(system) && isAmong(',', value)))
+                    return false;
+            } else if (made.number < 0 || made.unit < 1 ||
+                       !isOneOf("-size -mmin -mtime -maxdepth -mindepth")) {
                 return false;
             }
         }
@@ -172,6 +175,9 @@ private:
                                        base::lowerCase(baseName(path)));
         if (name == "-type") return isAmong("fdlc-"[static_cast<int>(file.type)], one.words[0]);
         if (name == "-user") return file.uid == one.number;
+        // GNU rounds a size up to whole units. BusyBox compares bytes.
+        if (name == "-size" && !isGnu(system) && file.size % one.unit != 0)
+            return one.words[0][0] == (file.size / one.unit < one.number ? '-' : '+');
         if (name == "-size") return compares((file.size + one.unit - 1) / one.unit);
         if (name == "-mmin" || name == "-mtime")
             return compares((sim::unixSeconds(system.date()) - sim::unixSeconds(file.modified)) /

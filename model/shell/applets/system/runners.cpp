@@ -31,7 +31,12 @@ private:
 
     void take(System& system, std::string_view bytes) override {
         const bool byNull = options_.has("0"), byLine = options_.has("I");
+        const bool readsQuotes = isGnu(system) || !byLine;
+        if (!byNull && isAmong('\0', bytes))
+            return quit(system.unknown("a null byte without xargs -0"));
         for (const char c : bytes) {
+            if (c == '\0' && !inItem_ && readsQuotes) items_.emplace_back();
+            if (!readsQuotes && !inItem_ && isSpace(c)) continue;
             const bool plain =
                 std::exchange(escaped_, false) || (byNull ? c != '\0' : quote_ && c != quote_);
             if (!plain && (byNull || c == '\n' || (isSpace(c) && !(byLine && inItem_)))) {
@@ -39,9 +44,9 @@ private:
                 continue;
             }
             if (!std::exchange(inItem_, true)) items_.emplace_back();
-            if (!plain && c == '\\')
+            if (!plain && readsQuotes && c == '\\')
                 escaped_ = true;
-            else if (!plain && isAmong(c, "'\""))
+            else if (!plain && readsQuotes && isAmong(c, "'\""))
                 quote_ = quote_ ? '\0' : c;
             else
                 items_.back() += c;
@@ -51,6 +56,8 @@ private:
 
     Next finish(System& system) override {
         if (child_.runs(system)) return Next::wait();
+        if (quote_) return Next::exit(system.unknown("an unmatched quote in xargs"));
+        if (!ran_ && !isGnu(system) && !options_.has("0")) std::erase(items_, "");
         if (child_.status == 255)
             return Next::exit(system.fail(command_[0] + ": exited with status 255; aborting", 124));
         if (child_.status != 0) status_ = 123;

@@ -17,6 +17,11 @@ int codeBase64(System& system, const Options& options, const Sources& sources) {
     if (sources.empty()) return 1;
     if (options.has("d")) {
         const std::optional<std::string> plain = base::decodeBase64(sources[0].bytes);
+        // The real ones pass over some characters, and go on behind padding.
+        if (!plain && !std::ranges::all_of(sources[0].bytes, [](char c) {
+                return base::isLetter(c) || isDigit(c) || isAmong(c, "+/\n");
+            }))
+            return system.unknown("such input of base64");
         if (!plain) return system.fail(Wording{"truncated input", "invalid input"}.about(system));
         system.out(*plain);
         return 0;

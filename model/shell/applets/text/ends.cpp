@@ -108,7 +108,12 @@ private:
 
     bool retries() const { return options_.has("F") || options_.has("retry"); }
 
-    void opened(System& /*system*/) override {
+    void opened(System& system) override {
+        // BusyBox names no file when it can open only one.
+        const Words& names = options_.operands;
+        if (names.size() == 2 && !isGnu(system) && !retries() &&
+            !system.files().stat(names[2 - next_]))
+            options_.given.emplace(options_.given.begin(), "q", "");
         announce(name_);
         left_ = std::max<std::size_t>(count_, 1) - 1;
         followed_.push_back({name_});

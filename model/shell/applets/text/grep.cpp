@@ -32,10 +32,11 @@ private:
         if (const Early status = compile(system)) return status;
         Words& files = options_.operands;
         const bool descends = options_.has("r");
-        if (files.empty() && descends) files.emplace_back(".");
+        if (files.empty() && descends && isGnu(system)) files.emplace_back(".");
         const char naming = options_.lastOf("hH");
         showsNames_ = naming ? naming == 'H'
-                             : files.size() > 1 || (descends && isFolder(system.files(), files[0]));
+                             : files.size() > 1 || (descends && !files.empty() &&
+                                                    isFolder(system.files(), files[0]));
         summary_ = options_.has("q") ? 'q' : options_.lastOf("clL");
         return {};
     }
@@ -89,9 +90,9 @@ private:
         return false;
     }
 
-    void opened(System& /*system*/) override {
+    void opened(System& system) override {
         number_ = count_ = owed_ = 0;
-        if (printed_ >= 0) printed_ = INT64_MAX;
+        if (printed_ >= 0 && isGnu(system)) printed_ = INT64_MAX;
         earlier_.clear();
         held_ = 0;
     }
@@ -99,9 +100,7 @@ private:
     std::string shownName() const { return name_ == "-" ? "(standard input)" : name_; }
 
     void show(std::int64_t number, char mark, std::string_view text) {
-        if ((after_ > 0 || before_ > 0) && printed_ >= 0 && printed_ != number - 1 &&
-            printed_ != number)
-            print("--");
+        if ((after_ > 0 || before_ > 0) && printed_ >= 0 && printed_ != number - 1) print("--");
         printed_ = number;
         if (showsNames_) out_ += shownName() + mark;
         if (options_.has("n")) out_ += std::to_string(number) + mark;
@@ -139,7 +138,8 @@ private:
             owed_ = after_;
             return show(number_, ':', text);
         }
-        for (const Pieces& match : pattern_.find(system, text, nowhere))
+        const bool onlyFirst = options_.has("F") && !isGnu(system);
+        for (const Pieces& match : pattern_.find(system, text, onlyFirst ? 1 : nowhere, 1))
             if (!match[1].empty()) show(number_, ':', match[1]);
     }
 
@@ -151,6 +151,7 @@ private:
     }
 
     void failed(System& system, Errno why) override {
+        if (why == Errno::IsDirectory && !isGnu(system)) return closed(system);
         if (!options_.has("s")) complain(system, {}, name_, why);
         status_ = grepTrouble;
     }

@@ -1,5 +1,6 @@
 // Tools that count, repeat and calculate.
 #include "shell/applets/pattern.h"
+#include "shell/applets/rare_uses.h"
 #include "shell/applets/tools.h"
 
 namespace maqueta::shell::tools {
@@ -24,13 +25,14 @@ public:
     Seq() : Cloned("+w|equal-width s|separator:") {}
 
 private:
-    // A negative number is no option.
+    // For GNU a negative number is no option.
     Words arguments(const System& system) const override {
         Words args = system.args();
         const auto first = std::find_if(args.begin() + 1, args.end(), [](const std::string& word) {
             return !word.empty() && isDigit(word[word[0] == '-' ? 1 : 0]);
         });
-        if (first != args.end() && first[-1] != "--" && first[-1] != "-s") args.insert(first, "--");
+        if (isGnu(system) && first != args.end() && first[-1] != "--" && first[-1] != "-s")
+            args.insert(first, "--");
         return args;
     }
 
@@ -52,9 +54,9 @@ private:
             const std::optional<std::int64_t> number = wholeNumber(digits);
             if (!number || word.empty()) return invalidNumber(system, word);
             numbers.push_back(*number);
+            if (options_.has("w")) width_ = std::max(width_, digits.size() + (decimals_ > 0));
         }
         at_ = numbers[0], stride_ = numbers[1], last_ = numbers[2];
-        if (options_.has("w")) width_ = std::max(shown(at_).size(), shown(last_).size());
         return isPast() ? Early(0) : Early();
     }
 
@@ -87,7 +89,8 @@ public:
     int run() {
         // The bound on the words also bounds the recursion.
         constexpr std::size_t mostWords = 200;
-        if (words_.size() > mostWords) return system_.unknown("so long an expression");
+        if (words_.size() > mostWords || isRareUse(system_, {}, words_))
+            return system_.unknown(joined(words_));
         const std::string value = level(0);
         if (at_ < words_.size()) stop("syntax error");
         if (status_ != 0) return status_;

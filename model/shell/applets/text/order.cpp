@@ -1,6 +1,8 @@
 // Tools that reorder lines.
 #include "shell/applets/tools.h"
 
+#include <cmath>
+
 namespace maqueta::shell::tools {
 namespace {
 
@@ -37,8 +39,13 @@ struct SortKey {
         return start < end ? line.substr(start, end - start) : "";
     }
 
-    double numberIn(std::string_view text) const {
-        double number = takeDecimal(text);
+    double numberIn(std::string_view text, bool gnu) const {
+        // GNU reads no exponent and no plus sign.
+        std::string_view digits = text.substr(
+            0, gnu || isAmong('h', flags) ? text.find_first_not_of(" \t-.0123456789") : nowhere);
+        text.remove_prefix(digits.size());
+        double number = takeNumber(digits);
+        if (std::isnan(number)) return 0;
         if (!text.empty() && isAmong('h', flags))
             for (auto power = std::string_view("KMGT").find(upperCase(text)[0]) + 1; power > 0;
                  --power)
@@ -46,17 +53,19 @@ struct SortKey {
         return number;
     }
 
-    int compare(std::string_view a, std::string_view b) const {
+    int compare(std::string_view a, std::string_view b, bool gnu) const {
         const auto sign = [](const auto& x, const auto& y) { return x < y ? -1 : y < x ? 1 : 0; };
-        const int order = flags.find_first_of("nh") != nowhere ? sign(numberIn(a), numberIn(b))
-                          : isAmong('f', flags)                ? sign(upperCase(a), upperCase(b))
-                                                               : sign(a, b);
+        const int order = flags.find_first_of("nh") != nowhere
+                              ? sign(numberIn(a, gnu), numberIn(b, gnu))
+                          : isAmong('f', flags) ? sign(upperCase(a), upperCase(b))
+                                                : sign(a, b);
         return isAmong('r', flags) ? -order : order;
     }
 };
 
 int sortLines(System& system, const Options& options, const Sources& sources) {
     constexpr std::size_t mostKeys = 8;
+    if (sources.size() < options.operands.size()) return 2;
     std::string flags;
     for (const char flag : std::string_view("nhrfb"))
         if (options.has({&flag, 1})) flags += flag;
@@ -73,11 +82,13 @@ int sortLines(System& system, const Options& options, const Sources& sources) {
             return system.unknown("sort -k " + given);
     }
     if (keys.empty()) keys.push_back({.flags = flags});
-    if (!options.lastOf("us")) keys.push_back({.flags = options.has("r") ? "r" : ""});
+    const bool breaksTies = !options.lastOf(isGnu(system) ? "us" : "s");
+    if (breaksTies) keys.push_back({.flags = options.has("r") ? "r" : ""});
     const std::string separator = options.value("t");
     const auto compare = [&](std::string_view a, std::string_view b) {
         for (const SortKey& key : keys)
-            if (const int order = key.compare(key.of(a, separator), key.of(b, separator)))
+            if (const int order =
+                    key.compare(key.of(a, separator), key.of(b, separator), isGnu(system)))
                 return order;
         return 0;
     };
@@ -87,6 +98,7 @@ int sortLines(System& system, const Options& options, const Sources& sources) {
     for (const std::string_view line : lines) longest = std::max(longest, line.size());
     if (longest * lines.size() > std::size_t{1} << 28) return system.unknown("so much to sort");
     std::stable_sort(lines.begin(), lines.end(), [&](auto a, auto b) { return compare(a, b) < 0; });
+    if (breaksTies) keys.pop_back();
     if (options.has("u"))
         lines.erase(
             std::unique(lines.begin(), lines.end(), [&](auto a, auto b) { return !compare(a, b); }),

@@ -21,6 +21,8 @@ struct SedCommand {
     std::size_t number = 0; // The occurrence, the exit status, or the command to go to.
     bool global = false, prints = false;
     std::int64_t since = 0; // The line on which the open range began.
+    bool begun =
+        false; // A range that begins at a line number opens once, even if that line was skipped.
 };
 
 // Cannot tell an invalid script from an unsupported one, so it only reports success or failure.
@@ -35,7 +37,9 @@ public:
         while (!skip(" \t\n;").empty()) {
             if (commands.size() == mostCommands) return false;
             SedCommand& command = commands.emplace_back();
-            if (!address(command.from) || (takes(',') && !address(command.to))) return false;
+            if (!address(command.from) ||
+                (takes(',') && (!address(command.to) || command.to.kind == SedAddress::Kind::None)))
+                return false;
             skip(" ");
             command.negated = takes('!');
             if (skip(" ").empty()) return false;
@@ -78,7 +82,8 @@ private:
     bool until(char end, std::string& text, bool hasBrackets = false) {
         while (!rest_.empty() && rest_[0] != end) {
             const std::size_t close = hasBrackets && rest_[0] == '[' ? rest_.find(']', 2) : nowhere;
-            if (rest_.starts_with(std::string{'\\', end}) && end != '&') next();
+            if (rest_.starts_with(std::string{'\\', end}) && end != '&' && (gnu_ || !hasBrackets))
+                next();
             text += cutAt(close != nowhere ? close + 1 : rest_[0] == '\\' ? 2 : 1);
         }
         return takes(end);
@@ -87,7 +92,7 @@ private:
     // An empty expression stands for the one before it.
     bool compile(const std::string& expression, bool ignoresCase, Pattern& pattern) {
         if (!expression.empty())
-            last_ = Pattern(system_, translated(expression, syntax_), ignoresCase);
+            last_ = Pattern(system_, translated(expression, syntax_, true), ignoresCase);
         return static_cast<bool>(pattern = last_);
     }
 
@@ -98,7 +103,8 @@ private:
         } else if (takes('\\') || rest_.starts_with('/')) {
             made.kind = Match;
             std::string expression;
-            return until(next(), expression, true) && compile(expression, takes('I'), made.pattern);
+            return until(next(), expression, true) &&
+                   compile(expression, gnu_ && takes('I'), made.pattern);
         } else if (const bool further = takes('+'); !rest_.empty() && isDigit(rest_[0])) {
             made.kind = further ? Further : Line;
             return (made.line = number()) > 0;
@@ -116,16 +122,16 @@ private:
             if (takes('\\')) takes('\n');
             until('\n', command.text);
             command.text = unescaped(command.text) + '\n';
-            return true;
+            return gnu_ || letter == 'c' || command.to.kind == SedAddress::Kind::None;
         } else if (isAmong(letter, ":btT")) {
             skip(" ");
             command.text = cutAt(rest_.find_first_of("; \n"));
-        } else if (letter == 'q') {
+        } else if (letter == 'q' && gnu_) {
             skip(" ");
             command.number = static_cast<std::size_t>(number());
         } else if (letter == 's' || letter == 'y') {
             if (!replacement(command)) return false;
-        } else if (!isAmong(letter, "}=dDpPnNhHgGx")) {
+        } else if (!isAmong(letter, "}=dDpPnNhHgGxq")) {
             return false;
         }
         return skip(" ").empty() || isAmong(rest_[0], ";\n}#");
@@ -154,12 +160,19 @@ private:
             else if (const std::int64_t occurrence = number())
                 command.number = static_cast<std::size_t>(occurrence);
             else
-                return compile(from, ignoresCase, command.pattern);
+                break;
         }
+        if (!compile(from, ignoresCase, command.pattern)) return false;
+        // Behind a match, BusyBox forgets whether it is inside a word, and counts empty matches.
+        const bool atWord = isListed(from.substr(0, 2), R"(\< \b)") && !from.ends_with("\\>") &&
+                            !from.ends_with("\\b");
+        if (command.number == 1) return gnu_ || !(command.global && atWord);
+        return gnu_ || !(command.global || atWord || command.pattern.matches(system_, ""));
     }
 
     System& system_;
     std::string_view rest_;
+    bool gnu_ = isGnu(system_);
     Syntax syntax_;
     Pattern last_;
 };
@@ -182,7 +195,10 @@ private:
         const Syntax syntax = options_.has("E") ? Syntax::Extended : Syntax::Basic;
         if (script.size() > longestScript || !SedReader(system, script, syntax).read(commands_))
             return system.unknown("the sed script " + script);
-        inPlace_ = options_.has("i") && !options_.operands.empty();
+        inPlace_ = options_.has("i");
+        if (inPlace_ && options_.operands.empty()) return missingOperand(system);
+        if (options_.operands.size() > 1 && base::findBy(commands_, &SedCommand::letter, 'q'))
+            return system.unknown("sed's q with several files");
         for (const SedCommand& one : commands_)
             looksAhead_ |=
                 one.from.kind == SedAddress::Kind::Last || one.to.kind == SedAddress::Kind::Last;
@@ -222,6 +238,7 @@ private:
             status_ = isGnu(system) ? 4 : 1;
         system.charge(std::ssize(edited_) / limits::bytesPerStep);
         edited_.clear();
+        for (SedCommand& one : commands_) one.begun = false;
         number_ = 0;
         owesFeed_ = ended_ = false;
     }
@@ -258,9 +275,16 @@ private:
     bool selects(System& system, SedCommand& command, bool last) const {
         using enum SedAddress::Kind;
         const SedAddress& to = command.to;
-        if (command.since > 0 && to.kind == Line && number_ > to.line) command.since = 0;
-        const bool begins = command.since == 0;
-        if (begins && !isAt(system, command.from, last)) return false;
+        const bool begins = command.since == 0,
+                   numbered = command.from.kind == Line && to.kind != None;
+        if (begins && (numbered ? command.begun || number_ < command.from.line
+                                : !isAt(system, command.from, last)))
+            return false;
+        command.begun = true;
+        if (isGnu(system) && to.kind == Line && number_ > to.line) {
+            command.since = 0;
+            return isAt(system, command.from, last);
+        }
         if (begins) command.since = number_;
         if (to.kind == Line      ? number_ >= to.line
             : to.kind == Further ? number_ - command.since >= to.line
@@ -289,7 +313,7 @@ private:
                     escaped ? isDigit(c) : c == '&')
                     made += group < match.size() ? match[group] : "";
                 else
-                    made += escaped && c == 'n' ? '\n' : escaped && c == 't' ? '\t' : c;
+                    made += escaped && isAmong(c, "ntr") ? unescaped(std::string{'\\', c})[0] : c;
             }
         }
         space_ = made.append(space_, copied);
@@ -300,7 +324,7 @@ private:
     void cycle(System& system, std::string_view text, bool last) {
         if (ended_) return;
         ++number_;
-        if (awaits_ == 0) replacedAny_ = false;
+        if (awaits_ != 'N') replacedAny_ = false;
         (std::exchange(awaits_, 0) == 'N' ? space_ += '\n' : space_.erase()) += text;
         while (at_ < commands_.size()) {
             const std::size_t held = space_.size() + hold_.size();
@@ -337,7 +361,7 @@ private:
         case 'i': emit(command.text); break;
         case 'h': hold_ = space_; break;
         case 'H': (hold_ += '\n') += space_; break;
-        case 'g': space_ = hold_, bare_ = false; break;
+        case 'g': space_ = hold_, bare_ &= !isGnu(system); break;
         case 'G': (space_ += '\n') += hold_, bare_ = false; break;
         case 'x': space_.swap(hold_), bare_ = false; break;
         case 'b': at_ = command.number; break;

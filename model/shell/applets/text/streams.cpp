@@ -15,7 +15,7 @@ public:
 private:
     void take(System& system, std::string_view bytes) override {
         if (options_.given.empty()) return system.out(bytes);
-        const char numbers = options_.lastOf("nb");
+        const char numbers = options_.has("b") ? 'b' : options_.lastOf("n");
         const bool ends = options_.lastOf("AeE"), tabs = options_.lastOf("AtT");
         const bool controls = options_.lastOf("Aetv");
         for (char c : bytes) {
@@ -29,6 +29,12 @@ private:
             }
             out_ += c;
         }
+    }
+
+    void closed(System& system) override {
+        if (!isGnu(system) && !options_.lastOf("Aetv") && options_.lastOf("nb") &&
+            !std::exchange(atStart_, true))
+            out_ += '\n';
     }
 
     bool atStart_ = true;
@@ -79,15 +85,19 @@ private:
             const std::string_view from = range.substr(0, dash), to = range.substr(dash + 1);
             const std::int64_t first = dash == 0 ? 1 : wholeNumber(from).value_or(0);
             const std::int64_t last = to.empty() ? INT64_MAX : wholeNumber(to).value_or(0);
-            if (first < 1 || last < 1) return invalidNumber(system, range);
+            const auto overlaps = [&](const auto& one) {
+                return one.first <= last && first <= one.second;
+            };
+            if (first < 1 || last < first || ranges_.size() == mostRanges ||
+                (unit == 'f' && std::ranges::any_of(ranges_, overlaps)))
+                return system.unknown("cut with the list " + list);
             ranges_.emplace_back(first, last);
         }
-        if (ranges_.size() > mostRanges) return system.unknown("so many ranges");
         byFields_ = unit == 'f';
         delimiter_ = options_.value("d", "\t")[0];
         return {};
     }
-    void line(System& /*system*/, std::string_view text) override {
+    void line(System& system, std::string_view text) override {
         std::int64_t place = 0;
         const auto nextIsChosen = [&] {
             ++place;
@@ -102,7 +112,10 @@ private:
             bool any = false;
             for (const std::string_view field : split(text, delimiter_))
                 if (nextIsChosen()) out_.append(std::exchange(any, true), delimiter_) += field;
-        } else if (options_.has("s")) {
+            // BusyBox ends with a delimiter when a later range finds no field.
+            if (any && !isGnu(system) && std::ranges::max(ranges_).first > place)
+                out_ += delimiter_;
+        } else if (options_.has("s") && (isGnu(system) || !text.empty())) {
             return;
         } else {
             out_ += text;
@@ -149,7 +162,8 @@ private:
     Early begin(System& system) override {
         const Words sets = std::exchange(options_.operands, {});
         const bool deletes = options_.has("d"), squeezes = options_.has("s");
-        if (sets.size() < (deletes == squeezes ? 2U : 1U)) return missingOperand(system);
+        if (sets.size() < (deletes == squeezes && isGnu(system) ? 2U : 1U))
+            return missingOperand(system);
         std::string from = membersOf(sets[0]);
         if (options_.has("c")) {
             const std::string named = std::exchange(from, {});
@@ -196,10 +210,6 @@ public:
     Uniq() : Cloned("c|count d|repeated u|unique i|ignore-case") {}
 
 private:
-    Early begin(System& system) override {
-        return options_.operands.size() > 1 ? Early(system.unknown("uniq with two files"))
-                                            : Early();
-    }
     void line(System& system, std::string_view text) override {
         if (options_.has("i") ? upperCase(text) != upperCase(last_) : text != last_) closed(system);
         if (count_++ == 0) last_ = text;
@@ -252,6 +262,11 @@ private:
         for (std::size_t i = 0; i < total_.size(); ++i) total_[i] += std::exchange(counts_[i], 0);
         inWord_ = false;
     }
+    void failed(System& system, Errno why) override {
+        Filter::failed(system, why);
+        if (why == Errno::IsDirectory) closed(system);
+    }
+
     Next finish(System& /*system*/) override {
         if (options_.operands.size() > 1) report(total_, "total");
         return Next::exit(status_);

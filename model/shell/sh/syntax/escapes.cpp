@@ -33,7 +33,9 @@ bool appendEscape(std::string& to, std::string_view from, std::size_t& at, Escap
         to += meanings[letters.find(from[at++])];
     } else if (digitValue(c) < 8 && !(bash && style == Escapes::Echo && c != '0')) {
         if (c == '0' && style == Escapes::Echo) ++at;
-        to += static_cast<char>(takeDigits(from, at, 8, 3));
+        // BusyBox stops before the number exceeds a byte.
+        to +=
+            static_cast<char>(takeDigits(from, at, 8, dialect == Dialect::Ash && c > '3' ? 2 : 3));
     } else if (c == 'x' && hexFollows && dialect != Dialect::Dash) {
         to += static_cast<char>(takeDigits(from, ++at, 16, 2));
     } else if (bash && (c == 'u' || c == 'U') && hexFollows) {
