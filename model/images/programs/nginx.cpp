@@ -5,6 +5,8 @@
 #include "images/words.h"
 #include "shell/applets/options.h"
 
+#include <list>
+
 namespace maqueta::images {
 namespace {
 
@@ -12,6 +14,7 @@ using shell::Errno;
 
 constexpr sim::Duration proxyTimeout = sim::seconds(60);
 constexpr std::size_t mostProxied = 32;
+constexpr std::size_t allServers = SIZE_MAX; // As ProxyAttempt::dialed, it gives status 502.
 
 void forEachDirective(const Directive& block, std::string_view name,
                       const std::function<void(const Directive&)>& visit) {
@@ -31,6 +34,7 @@ public:
 private:
     struct Proxied {
         Incoming incoming;
+        ProxyAttempt attempt;
         shell::Call call;
     };
 
@@ -170,11 +174,14 @@ private:
     }
 
     void serve(System& system, const Incoming& incoming) override {
-        NginxRequest request(system, *config_, incoming);
-        std::optional<shell::Dial> dial = request.handle(++requests_);
-        if (dial && proxied_.size() >= mostProxied)
-            return request.passOn({shell::DialResult::Fate::Reset});
-        if (dial) proxied_.push_back({incoming, shell::Call(std::move(*dial), {proxyTimeout})});
+        answer(system, incoming, {++requests_, proxied_.size() < mostProxied ? 0 : allServers});
+    }
+
+    void answer(System& system, const Incoming& incoming, const ProxyAttempt& attempt) {
+        if (auto dial = NginxRequest(system, *config_, incoming, attempt).handle())
+            proxied_.push_back({incoming,
+                                {attempt.turn, attempt.dialed + 1},
+                                shell::Call(std::move(*dial), {proxyTimeout})});
     }
 
     sim::Time tend(System& system) override {
@@ -186,7 +193,8 @@ private:
         sim::Time until = sim::Time::never();
         for (auto one = proxied_.begin(); one != proxied_.end();) {
             if (hasEnded(system, one->call)) {
-                NginxRequest(system, *config_, one->incoming).passOn(one->call.result);
+                one->attempt.result = one->call.result;
+                answer(system, one->incoming, one->attempt);
                 one = proxied_.erase(one);
             } else {
                 until = std::min(until, (one++)->call.wait().until);
@@ -201,7 +209,7 @@ private:
         const sim::Cow<Directive> old = config_;
         if (load(system)) return;
         for (const Proxied& one : std::exchange(proxied_, {}))
-            NginxRequest(system, *old, one.incoming).passOn({shell::DialResult::Fate::Reset});
+            NginxRequest(system, *old, one.incoming, {0, allServers}).handle();
         for (const Port& port : ports_) system.stopListening(port.number);
         ports_ = portsOfConfig();
         openPorts(system);
@@ -239,7 +247,7 @@ private:
     std::string globals_;
     std::size_t lookedUp_ = 0;
     std::optional<shell::Call> lookUp_;
-    std::vector<Proxied> proxied_;
+    std::list<Proxied> proxied_; // Grows while tend() goes through it.
     std::size_t requests_ = 0;
     shell::Pid worker_ = 0;
     bool reloads_ = false;
@@ -300,7 +308,21 @@ http {
 }
 )");
     addFile(files, "/etc/nginx/mime.types",
-            "types {\n    text/html html htm;\n    text/css css;\n    text/plain txt;\n}\n");
+            R"(types {
+    text/html html htm;
+    text/css css;
+    text/xml xml;
+    text/plain txt;
+    application/javascript js;
+    application/json json;
+    application/pdf pdf;
+    image/gif gif;
+    image/jpeg jpeg jpg;
+    image/png png;
+    image/svg+xml svg;
+    image/x-icon ico;
+}
+)");
     addFile(files, "/etc/nginx/conf.d/default.conf", "server {\n    listen " + port + R"(;
     server_name localhost;
 

@@ -4,6 +4,10 @@
 #include "shell/limits.h"
 #include "shell/sh/wildcard.h"
 
+#include <re2/re2.h>
+
+#include <set>
+
 namespace maqueta::images {
 namespace {
 
@@ -18,7 +22,6 @@ struct DirectiveRule {
     std::size_t fewest = 1;
     std::size_t most = 1;
     bool opensBlock = false;
-    bool matters = true;
 };
 
 constexpr std::string_view anyBlock = "main events http server location upstream";
@@ -29,7 +32,8 @@ constexpr DirectiveRule directiveRules[] = {
     {"server", "upstream", 1, many},
     {"upstream", "http", 1, 1, true},
     {"location", "server location", 1, 2, true},
-    {"pid daemon", "main"},
+    {"pid daemon worker_processes worker_rlimit_nofile", "main"},
+    {"worker_connections multi_accept use", "events"},
     {"user", "main", 1, 2},
     {"include", anyBlock},
     {"error_log", anyBlock, 1, 2},
@@ -43,24 +47,51 @@ constexpr DirectiveRule directiveRules[] = {
     {"index access_log", webBlocks, 1, many},
     {"error_page", webBlocks, 2, many},
     {"add_header proxy_set_header", webBlocks, 2, 3},
-    {"types", webBlocks, 0, 0, true, false},
-    {"worker_processes worker_rlimit_nofile worker_connections multi_accept sendfile tcp_nopush "
+    {"types", webBlocks, 0, 0, true},
+    {"sendfile tcp_nopush "
      "tcp_nodelay gzip gzip_vary gzip_comp_level gzip_min_length charset client_max_body_size "
      "client_body_timeout send_timeout types_hash_max_size server_names_hash_bucket_size "
      "keepalive keepalive_requests log_not_found proxy_http_version proxy_buffering "
      "proxy_buffer_size proxy_connect_timeout proxy_read_timeout proxy_send_timeout "
      "proxy_temp_path fastcgi_temp_path uwsgi_temp_path scgi_temp_path ssl_prefer_server_ciphers "
-     "use etag",
-     anyBlock, 1, 1, false, false},
+     "etag",
+     "http server location upstream"},
     {"keepalive_timeout gzip_types gzip_proxied gzip_disable expires proxy_buffers proxy_redirect "
      "proxy_cache_bypass resolver ssl_protocols",
-     anyBlock, 1, many, false, false},
+     "http server location upstream", 1, many},
 };
 
 constexpr std::string_view knownVariables =
     "remote_addr remote_user time_local time_iso8601 request request_method request_uri uri args "
     "query_string is_args status body_bytes_sent request_time host hostname server_addr "
     "server_port server_protocol scheme nginx_version proxy_add_x_forwarded_for";
+
+// Whether the model knows the directive with these arguments. Other forms are wrong, or rare.
+bool hasKnownForm(const Directive& line) {
+    struct Form {
+        std::string_view names;
+        RE2 arguments;
+    };
+    static const Form forms[] = {
+        {"location", R"(((=|\^~) ?)?/\S*)"},
+        {"listen", R"(\S+( (default_server|default|reuseport|ipv6only=on|ipv6only=off))*)"},
+        {"server_name", R"(((\*\.)?[^~*$ ]*(\.\*)?( |$))*)"},
+        {"server", R"(\S*( (max_fails|fail_timeout)=\w+| weight=1)*)"},
+        {"return",
+         R"((?s)[2-9]\d\d .*|[23]\d\d|40[013459]|41[0358]|42[29]|444|50[0-4]|(https?:|\$scheme).*)"},
+        {"error_page", R"(([345]\d\d )+/.*)"},
+        {"try_files", R"(.* (=40[0134]|=410|=50[0-4]|[^=@ ]\S*))"},
+        {"proxy_pass", "http://[^$]+"},
+        {"proxy_redirect", R"(off|default|[^~]\S* \S+)"},
+        {"expires", R"(off|max|epoch|-?\d{1,7}[smhd]?|\d[wMy])"},
+        {"client_max_body_size", R"(\d{1,15}[kKmMgG]?)"},
+        {"autoindex", "off"},
+        {"daemon sendfile tcp_nopush tcp_nodelay gzip server_tokens etag", "on|off"}};
+    return std::ranges::all_of(forms, [&](const Form& form) {
+        return !isListed(line.name, form.names) ||
+               RE2::FullMatch(base::joined(line.args, " "), form.arguments);
+    });
+}
 
 class ConfigReader {
 public:
@@ -155,8 +186,11 @@ private:
             if (words.empty() || end == '}')
                 return refuse(std::string("unexpected \"") + end + '"');
             if (++count_ > mostDirectives) return lack("so long a configuration");
-            if (into.name != "types")
-                add({words.front(), {words.begin() + 1, words.end()}}, end == '{', into, depth);
+            Directive made{words.front(), {words.begin() + 1, words.end()}};
+            if (into.name == "types")
+                into.block.push_back(std::move(made));
+            else
+                add(std::move(made), end == '{', into, depth);
         }
     }
 
@@ -187,39 +221,49 @@ private:
         if (made.args.size() < rule->fewest || made.args.size() > rule->most)
             return refuse("invalid number of arguments in " + quoted + " directive");
         if (made.name == "include") return include(made.args[0], into, depth);
-        if (rule->matters) check(made, into);
+        if (rule->most == 1 && !opensBlock && into.find(made.name))
+            return refuse(quoted + " directive is duplicate");
+        check(made, into);
+        if (made.name == "location" && !stopped()) {
+            const std::string& last = made.args.back();
+            made.args = {made.args[0].starts_with('=') ? "=" : "",
+                         last.substr(std::min(last.find('/'), last.size()))};
+            if (base::findBy(into.block, &Directive::args, made.args))
+                refuse("duplicate location \"" + made.args[1] + '"');
+        }
         if (opensBlock) readBlock(made, depth + 1, true);
-        if (rule->matters) into.block.push_back(std::move(made));
+        if (made.find("root") && made.find("alias")) lack("a root beside an alias");
+        into.block.push_back(std::move(made));
     }
 
     void check(const Directive& made, const Directive& into) {
+        if (isListed(made.name, "gzip_disable proxy_cache_bypass")) return;
+        if (made.name == "listen") checkListen(made, into);
+        if (made.name == "log_format") formats_.insert(made.args[0]);
+        if (made.name == "access_log" && made.args.size() > 1 && !formats_.contains(made.args[1]))
+            refuse("unknown log format \"" + made.args[1] + '"');
         for (const std::string& arg : made.args)
             withVariables(arg, [&](std::string_view name) {
                 if (!isListed(name, knownVariables) && !name.starts_with("http_"))
                     lack("the variable $" + std::string(name));
                 return std::nullopt;
             });
-        const std::string_view first = made.args.empty() ? std::string_view() : made.args[0];
-        if (made.name == "location" &&
-            (first.starts_with('~') || first.starts_with('@') || into.name == "location"))
-            lack("such a location");
-        if (made.name == "error_page" && (!made.args.back().starts_with('/') ||
-                                          made.args[made.args.size() - 2].starts_with('=')))
-            lack("such an error_page");
-        if (made.name == "autoindex" && first == "on") lack("the directive autoindex");
-        if (made.name == "proxy_pass" &&
-            (!first.starts_with("http://") || base::contains(first, '$') ||
-             !addressIn(first.substr(7))))
-            lack("such a proxy_pass");
-        if (made.name == "server" && into.name == "upstream" && !addressIn(first))
-            lack("such an upstream");
-        if (made.name != "listen") return;
-        if (!addressIn(first)) lack("such a listen");
+        if (!hasKnownForm(made) || made.name == into.name ||
+            (made.name == "proxy_pass" && !addressIn(made.args[0].substr(7))) ||
+            (made.name == "server" && into.name == "upstream" && !addressIn(made.args[0])) ||
+            (made.name.ends_with("_header") && made.args.size() == 3 && made.args[2] != "always"))
+            lack("this use of the directive " + made.name);
+    }
+
+    void checkListen(const Directive& made, const Directive& server) {
+        if (!addressIn(made.args[0])) lack("such a listen");
+        for (const Directive* earlier : server.all("listen"))
+            if (earlier->args[0] == made.args[0]) refuse("a duplicate listen " + made.args[0]);
         for (const std::string& arg : std::span(made.args).subspan(1)) {
             if (isListed(arg, "server_name root index location return"))
                 refuse("invalid parameter \"" + arg + '"');
-            else if (!isListed(arg, "default_server default reuseport ipv6only=on ipv6only=off"))
-                lack("the parameter " + arg);
+            if (arg.starts_with("default") && !defaults_.insert(made.args[0]).second)
+                refuse("a duplicate default server for " + made.args[0]);
         }
     }
 
@@ -238,6 +282,8 @@ private:
     System& system_;
     std::string folder_;
     Place place_;
+    std::set<std::string> formats_{"combined"};
+    std::set<std::string> defaults_; // Addresses that have a default server.
     std::size_t count_ = 0;
     std::size_t bytes_ = 0;
 };
@@ -246,6 +292,13 @@ private:
 
 const Directive* Directive::find(std::string_view wanted) const {
     return base::findBy(block, &Directive::name, wanted);
+}
+
+std::vector<const Directive*> Directive::all(std::string_view wanted) const {
+    std::vector<const Directive*> found;
+    for (const Directive& line : block)
+        if (line.name == wanted) found.push_back(&line);
+    return found;
 }
 
 NginxConfig readNginxConfig(System& system, const std::string& path, std::string_view more) {
@@ -270,7 +323,7 @@ withVariables(std::string_view text,
         const std::size_t from = text.starts_with("${") ? 2 : 1;
         const std::size_t to = std::min(text.find_first_not_of(letters, from), text.size());
         const std::size_t end = std::min(to + from - 1, text.size());
-        const auto value = to > from ? valueOf(text.substr(from, to - from)) : std::nullopt;
+        const auto value = valueOf(text.substr(from, to - from));
         out += value ? std::string_view(*value) : text.substr(0, end);
         text.remove_prefix(end);
     }

@@ -14,10 +14,11 @@ struct Directive {
 
     // Returns the first of that name in the block, or nullptr.
     const Directive* find(std::string_view wanted) const;
+    std::vector<const Directive*> all(std::string_view wanted) const;
 };
 
 struct NginxConfig {
-    Directive main; // without the directives that have no effect in the model
+    Directive main; // A location always has two arguments: "=" or "", and its path.
     // At most one of these is set: nginx's error message, or what the model lacks.
     std::string error = {};
     std::string unknown = {};

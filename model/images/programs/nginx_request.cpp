@@ -3,6 +3,8 @@
 #include "images/programs/site.h"
 #include "images/repository.h"
 #include "images/words.h"
+#include "shell/applets/words.h"
+#include "shell/net/web.h"
 
 namespace maqueta::images {
 namespace {
@@ -23,14 +25,35 @@ std::optional<http::Request> requestIn(const Incoming& incoming) {
     return head > longestHead ? std::nullopt : http::readRequest(bytes);
 }
 
-bool isServerName(std::string_view host, std::string_view name) {
-    return name.starts_with("*.") ? host.ends_with(name.substr(1)) : host == name;
+enum class NameMatch : std::uint8_t { None, Port, DefaultServer, Prefix, Suffix, Exact };
+
+NameMatch matchOf(const std::string& host, const std::string& name) {
+    if (name == host) return NameMatch::Exact;
+    if (name.starts_with("*.") && host.ends_with(name.substr(1))) return NameMatch::Suffix;
+    if (name.starts_with('.') && ('.' + host).ends_with(name)) return NameMatch::Suffix;
+    if (name.ends_with(".*") && host.starts_with(base::cut(name, '*').first))
+        return NameMatch::Prefix;
+    return NameMatch::None;
 }
 
-// Returns the path of "location = /a", "location =/a" and "location /a".
-std::string_view pathOfLocation(const Directive& location) {
-    const std::string_view last = location.args.back();
-    return last.substr(last.starts_with('=') ? 1 : 0);
+std::string cacheControlFor(const std::string& expires) {
+    if (expires == "max") return "max-age=315360000";
+    // Weeks, months and years have one digit; see hasKnownForm().
+    constexpr int days[] = {7, 30, 365};
+    const std::size_t unit = std::string_view("wMy").find(expires.back());
+    const auto length = shell::lengthOfTime(
+        unit == expires.npos ? expires : std::to_string((expires[0] - '0') * days[unit]) + 'd');
+    return length ? "max-age=" + std::to_string(length->wholeSeconds()) : "no-cache";
+}
+
+std::string_view titleOfPage(int status) {
+    switch (status) {
+    case 401: return "Authorization Required";
+    case 405: return "Not Allowed";
+    case 503: return "Service Temporarily Unavailable";
+    case 504: return "Gateway Time-out";
+    default: return http::reasonOf(status);
+    }
 }
 
 } // namespace
@@ -59,70 +82,72 @@ void logOfNginx(System& system, const Directive& main, std::string_view level,
 std::vector<Address> serversBehind(const Directive& main, const Directive& proxyPass) {
     const Address target = targetOf(proxyPass);
     std::vector<Address> servers;
-    for (const Directive& upstream : main.find("http")->block)
-        if (upstream.name == "upstream" && upstream.args[0] == target.host)
-            for (const Directive& server : upstream.block)
-                if (server.name == "server") servers.push_back(*addressIn(server.args[0]));
+    for (const Directive* upstream : main.find("http")->all("upstream"))
+        if (upstream->args[0] == target.host)
+            for (const Directive* server : upstream->all("server"))
+                servers.push_back(*addressIn(server->args[0]));
     return servers.empty() ? std::vector{target} : servers;
 }
 
-NginxRequest::NginxRequest(System& system, const Directive& main, const Incoming& incoming)
+NginxRequest::NginxRequest(System& system, const Directive& main, const Incoming& incoming,
+                           ProxyAttempt attempt)
     : system_(system)
     , main_(main)
     , incoming_(incoming)
+    , attempt_(std::move(attempt))
     , read_(requestIn(incoming))
     , request_(read_.value_or(http::Request{}))
-    , address_(plainAddress(request_)) {
+    , address_(plainAddress(request_))
+    , query_(base::cut(request_.target, '?').second) {
     chooseServer();
-    chooseLocation();
 }
 
+// Of equal matches the longest name wins, and then the first server.
 void NginxRequest::chooseServer() {
-    const std::string host = variable("host").value_or("");
-    int best = 0;
-    for (const Directive& server : main_.find("http")->block) {
-        if (server.name != "server") continue;
-        bool listens = !server.find("listen"), isDefault = false, isNamed = false;
-        for (const Directive& line : server.block) {
-            if (line.name == "listen" && addressIn(line.args[0])->port == incoming_.port) {
-                listens = true;
-                isDefault = isDefault || base::isAmong("default_server", line.args);
-            }
-            for (const std::string& name : line.args)
-                isNamed = isNamed || (line.name == "server_name" && isServerName(host, name));
-        }
-        const int rank = !listens ? 0 : isNamed ? 3 : isDefault ? 2 : 1;
-        if (rank > best) server_ = &server;
+    const std::string host = expanded("$host");
+    std::pair<NameMatch, std::size_t> best;
+    for (const Directive* server : main_.find("http")->all("server")) {
+        std::pair<NameMatch, std::size_t> rank;
+        if (!server->find("listen") && incoming_.port == 80) rank.first = NameMatch::Port;
+        for (const Directive* listen : server->all("listen"))
+            if (addressIn(listen->args[0])->port == incoming_.port)
+                for (const std::string& arg : listen->args)
+                    rank.first =
+                        std::max(rank.first, arg.starts_with("default") ? NameMatch::DefaultServer
+                                                                        : NameMatch::Port);
+        if (rank.first == NameMatch::None) continue;
+        for (const Directive* names : server->all("server_name"))
+            for (const std::string& name : names->args)
+                rank = std::max(rank, {matchOf(host, base::lowerCase(name)), name.size()});
+        if (rank > best) server_ = server;
         best = std::max(best, rank);
     }
 }
 
+// A proxied "/api/" also takes "/api", to redirect it, unless that has a location of its own.
 void NginxRequest::chooseLocation() {
-    location_ = nullptr;
-    if (!server_) return;
-    for (const Directive& location : server_->block) {
-        if (location.name != "location") continue;
-        const std::string_view path = pathOfLocation(location);
-        if (location.args[0].starts_with('=')) {
-            if (address_ != path) continue;
-            location_ = &location;
-            return;
-        }
-        if (address_.starts_with(path) &&
-            (!location_ || path.size() > pathOfLocation(*location_).size()))
-            location_ = &location;
+    std::tuple<bool, std::size_t, bool> best;
+    for (const Directive* location : server_->all("location")) {
+        const std::string& path = location->args[1];
+        const bool exact = location->args[0] == "=";
+        const bool matches = (exact ? address_ == path : address_.starts_with(path)) ||
+                             (location->find("proxy_pass") && path == address_ + '/');
+        const std::tuple rank(address_ == path, path.size(), exact);
+        if (!matches || rank <= best) continue;
+        location_ = location;
+        best = rank;
     }
 }
 
-const Directive* NginxRequest::blockWith(std::string_view name) const {
+std::vector<const Directive*> NginxRequest::settings(std::string_view name) const {
     for (const Directive* block : {location_, server_, main_.find("http")})
-        if (block && block->find(name)) return block;
-    return nullptr;
+        if (block && block->find(name)) return block->all(name);
+    return {};
 }
 
-const Directive* NginxRequest::setting(std::string_view name) const {
-    const Directive* block = blockWith(name);
-    return block ? block->find(name) : nullptr;
+std::string NginxRequest::setting(std::string_view name, std::string_view usual) const {
+    const auto lines = settings(name);
+    return std::string(lines.empty() ? usual : lines[0]->args[0]);
 }
 
 std::string NginxRequest::expanded(std::string_view text) const {
@@ -130,10 +155,8 @@ std::string NginxRequest::expanded(std::string_view text) const {
 }
 
 std::optional<std::string> NginxRequest::variable(std::string_view name) const {
-    const std::size_t mark = request_.target.find('?');
     if (name.starts_with("http_")) {
-        std::string field(name.substr(name.find('_') + 1));
-        std::ranges::replace(field, '_', '-');
+        const std::string field = base::replaced(base::cut(name, '_').second, "_", "-");
         const std::string_view value = http::header(request_.headers, field);
         return value.empty() ? std::nullopt : std::optional(std::string(value));
     }
@@ -150,156 +173,222 @@ std::optional<std::string> NginxRequest::variable(std::string_view name) const {
     if (name == "hostname") return std::string(system_.hostname());
     if (name == "server_addr") return std::string(system_.address());
     if (name == "server_port") return std::to_string(incoming_.port);
-    if (name == "server_protocol") return "HTTP/1.1";
+    if (name == "server_protocol")
+        return requestLine(incoming_).ends_with("/1.0") ? "HTTP/1.0" : "HTTP/1.1";
     if (name == "scheme") return "http";
     if (name == "nginx_version") return versionOf(system_.image());
     if (name == "host") {
         const std::string_view host = http::header(request_.headers, "Host");
-        return std::string(host.substr(0, host.find(':')));
+        return base::lowerCase(base::trimmed(base::cut(host, ':').first, "."));
     }
     if (name == "proxy_add_x_forwarded_for") {
         const std::optional<std::string> earlier = variable("http_x_forwarded_for");
         return earlier ? *earlier + ", " + incoming_.from : incoming_.from;
     }
-    if (mark == std::string::npos || name == "remote_user") return std::nullopt;
-    return name == "is_args" ? "?" : request_.target.substr(mark + 1);
+    if (query_.empty() || name == "remote_user") return std::nullopt;
+    return name == "is_args" ? "?" : query_;
 }
 
-std::optional<shell::Dial> NginxRequest::handle(std::size_t turn) {
-    const Directive* atOnce =
-        server_ && server_->find("return") ? server_->find("return") : setting("return");
-    if (!read_)
-        finish(failure(400));
-    else if (atOnce)
-        finish(returned(*atOnce));
-    else if (const Directive* proxyPass = setting("proxy_pass"))
-        return dialFor(*proxyPass, turn);
-    else if (setting("stub_status"))
-        finish({.headers = {{"Content-Type", "text/plain"}},
-                .body = "Active connections: 1 \nserver accepts handled requests\n " +
-                        std::to_string(turn) + ' ' + std::to_string(turn) + ' ' +
-                        std::to_string(turn) + " \nReading: 0 Writing: 1 Waiting: 0 \n"});
-    else
-        finish(file());
-    return std::nullopt;
+std::optional<shell::Dial> NginxRequest::handle() {
+    http::Response response = read_ && server_ ? route() : failure(400);
+    if (!dial_) finish(std::move(response));
+    return dial_;
 }
 
-shell::Dial NginxRequest::dialFor(const Directive& proxyPass, std::size_t turn) const {
-    const Address target = targetOf(proxyPass);
+// The phases of nginx, in their order.
+http::Response NginxRequest::route() {
+    location_ = nullptr;
+    if (const Directive* line = server_->find("return")) return returned(line->args);
+    chooseLocation();
+    if (!request_.body.empty() && status_ == 0) {
+        const auto most = shell::tools::sizeInBytes(setting("client_max_body_size", "1m"));
+        if (most > 0 && std::ssize(request_.body) > most)
+            return failure(413, "client intended to send too large body");
+    }
+    if (location_ && !address_.starts_with(location_->args[1]))
+        return redirect(301, "$uri/$is_args$args");
+    const Directive& block = location_ ? *location_ : *server_;
+    if (const Directive* line = block.find("return")) return returned(line->args);
+    if (const Directive* line = block.find("try_files"))
+        if (std::optional<http::Response> fallback = tryFiles(line->args)) return *fallback;
+    if (const Directive* line = block.find("proxy_pass")) return proxied(*line);
+    if (block.find("stub_status"))
+        return {200,
+                {{"Content-Type", "text/plain"}},
+                base::replaced("Active connections: 1 \nserver accepts handled requests\n # # # "
+                               "\nReading: 0 Writing: 1 Waiting: 0 \n",
+                               "#", std::to_string(attempt_.turn))};
+    if (!isListed(request_.method, "GET HEAD POST")) return failure(405);
+    return address_.ends_with('/') ? index() : file();
+}
+
+http::Response NginxRequest::routeTo(std::string_view target) {
+    constexpr int mostRedirects = 10;
+    if (++internalRedirects_ > mostRedirects || !server_)
+        return failure(500, "rewrite or internal redirection cycle");
+    std::tie(address_, query_) = base::cut(target, '?');
+    return route();
+}
+
+// Returns nothing when a file exists, which then is the request's address.
+std::optional<http::Response> NginxRequest::tryFiles(const Words& names) {
+    const std::string aliased = setting("alias").empty() ? "" : location_->args[1];
+    std::string name;
+    for (const std::string& written : names) {
+        name = expanded(written);
+        if (name != written && name.starts_with(aliased)) name.erase(0, aliased.size());
+        if (&written == &names.back()) break;
+        const bool wantsFolder = written.ends_with('/');
+        if (wantsFolder && !name.empty()) name.pop_back();
+        const auto found = system_.files().stat(fileFor(aliased + name));
+        if (!found || (found->type == shell::FileType::Directory) != wantsFolder) continue;
+        address_ = aliased + name;
+        return std::nullopt;
+    }
+    return name.starts_with('=') ? failure(shell::portNumber(name.substr(1)).value_or(404))
+                                 : routeTo(name);
+}
+
+std::string NginxRequest::requestFor(const Address& target) const {
     http::Request passed = request_;
-    if (target.path)
-        passed.target =
-            *target.path +
-            passed.target.substr(std::min(pathOfLocation(*location_).size(), passed.target.size()));
-    const auto set = [&](const std::string& name, const std::string& value) {
-        std::erase_if(passed.headers, [&](const auto& field) { return field.first == name; });
-        if (!value.empty()) passed.headers.emplace(passed.headers.begin(), name, value);
-    };
-    set("Host", target.port == 80 ? target.host : target.host + ':' + std::to_string(target.port));
-    if (const Directive* block = blockWith("proxy_set_header"))
-        for (const Directive& line : block->block)
-            if (line.name == "proxy_set_header") set(line.args[0], expanded(line.args[1]));
-    const std::vector<Address> servers = serversBehind(main_, proxyPass);
-    const Address& server = servers[turn % servers.size()];
-    return {.host = server.host, .port = server.port, .bytes = http::spell(passed)};
+    if (target.path || internalRedirects_ > 0) {
+        const std::size_t cut =
+            target.path ? std::min(location_->args[1].size(), address_.size()) : 0;
+        passed.target = target.path.value_or("") +
+                        http::percentEncoded(address_.substr(cut), "!$&'()*+,-./:;=@[]_~") +
+                        expanded("$is_args$args");
+    }
+    Words headers{"Host:" + target.host, "Connection:close"};
+    if (target.port != 80) headers[0] += ':' + std::to_string(target.port);
+    for (const Directive* line : settings("proxy_set_header"))
+        headers.push_back(line->args[0] + ':' + expanded(line->args[1]));
+    shell::setHeaders(passed, headers);
+    std::string bytes = http::spell(passed);
+    return bytes.replace(bytes.find("1.1\r\n"), 3, setting("proxy_http_version", "1.0"));
 }
 
-void NginxRequest::passOn(const shell::DialResult& result) {
+http::Response NginxRequest::proxied(const Directive& proxyPass) {
     using Fate = shell::DialResult::Fate;
-    std::optional<http::Response> response = http::readResponse(result.bytes);
-    if (result.fate == Fate::Answered && response) {
+    if (proxyPass_ && proxyPass_->args != proxyPass.args)
+        system_.unknown("an error page of nginx behind a second proxy_pass");
+    proxyPass_ = &proxyPass;
+    const Address target = targetOf(proxyPass);
+    if (std::optional<http::Response> response = http::readResponse(attempt_.result.bytes)) {
         std::erase_if(response->headers,
                       [](const auto& field) { return isListed(field.first, "Server Date"); });
-        return finish(std::move(*response));
+        Words change = target.path ? Words{proxyPass.args[0], location_->args[1]}
+                                   : Words{proxyPass.args[0] + '/', "/"};
+        if (setting("proxy_redirect", "default") != "default")
+            change = settings("proxy_redirect")[0]->args;
+        const std::string from = expanded(change[0]);
+        for (auto& [name, url] : response->headers)
+            if (name == "Location" && change.size() == 2 && url.starts_with(from))
+                url = absoluteUrl(expanded(change[1]) + url.substr(from.size()));
+        return *response;
     }
-    complain(
-        result.fate == Fate::TimedOut
-            ? "upstream timed out (110: Connection timed out) while connecting to upstream"
-        : result.fate == Fate::Refused
+    if (const std::vector<Address> servers = serversBehind(main_, proxyPass);
+        attempt_.dialed < servers.size()) {
+        const Address& server = servers[(attempt_.turn + attempt_.dialed) % servers.size()];
+        dial_ = {.host = server.host, .port = server.port, .bytes = requestFor(target)};
+        return {};
+    }
+    if (attempt_.result.fate == Fate::TimedOut)
+        return failure(
+            504, "upstream timed out (110: Connection timed out) while connecting to upstream");
+    return failure(
+        502,
+        attempt_.result.fate == Fate::Refused
             ? "connect() failed (111: Connection refused) while connecting to upstream"
             : "upstream prematurely closed connection while reading response header from upstream");
-    finish(failure(result.fate == Fate::TimedOut ? 504 : 502));
 }
 
-http::Response NginxRequest::returned(const Directive& directive) const {
-    constexpr int highestStatus = 999;
-    const std::int64_t code = numberIn(directive.args[0]).value_or(302);
-    const int status = static_cast<int>(std::min<std::int64_t>(code, highestStatus));
-    const bool hasText = directive.args.size() > 1 || !numberIn(directive.args[0]);
-    const std::string text = hasText ? expanded(directive.args.back()) : std::string();
-    if (status / 100 == 3 || (status >= 400 && !hasText)) {
-        http::Response page = builtInPage(status);
-        if (hasText) page.headers.emplace_back("Location", text);
-        return page;
-    }
-    const Directive* type = setting("default_type");
-    return {status, {{"Content-Type", type ? type->args[0] : "text/plain"}}, text};
+http::Response NginxRequest::returned(const Words& args) {
+    const std::optional<int> status = base::wholeNumber<int>(args[0]);
+    if (!status) return redirect(302, args[0]);
+    const std::string text = args.size() > 1 ? args[1] : "";
+    if (isListed(args[0], "301 302 303 307 308")) return redirect(*status, text);
+    if (status >= 400 && text.empty()) return failure(*status);
+    return {*status, {{"Content-Type", contentType()}}, expanded(text)};
+}
+
+http::Response NginxRequest::redirect(int status, const std::string& url) {
+    redirectUrl_ = absoluteUrl(expanded(url));
+    return failure(status);
+}
+
+// nginx names the port on which it listens, not the one that the client asked for.
+std::string NginxRequest::absoluteUrl(const std::string& url) const {
+    if (!url.starts_with('/')) return url;
+    return expanded(incoming_.port == 80 ? "http://$host" : "http://$host:$server_port") + url;
+}
+
+std::string NginxRequest::contentType() const {
+    static const Directive builtIn{
+        "types", {}, {{"text/html", {"html"}}, {"image/gif", {"gif"}}, {"image/jpeg", {"jpg"}}}};
+    const std::string ending = base::lowerCase(address_.substr(address_.rfind('.') + 1));
+    std::vector<const Directive*> tables = settings("types");
+    if (tables.empty()) tables = {&builtIn};
+    std::string type = setting("default_type", "text/plain");
+    for (const Directive* table : tables)
+        for (const Directive& line : table->block)
+            if (base::findBy(line.args, base::lowerCase, ending)) type = line.name;
+    return type;
 }
 
 std::string NginxRequest::fileFor(const std::string& address) const {
-    if (const Directive* alias = setting("alias"))
-        return expanded(alias->args[0]) +
-               address.substr(std::min(pathOfLocation(*location_).size(), address.size()));
-    const Directive* root = setting("root");
-    const std::string folder =
-        shell::absolutePath("/etc/nginx", root ? expanded(root->args[0]) : "html");
+    if (const std::string alias = setting("alias"); !alias.empty())
+        return expanded(alias) + address.substr(location_->args[1].size());
+    const std::string folder = shell::absolutePath("/etc/nginx", expanded(setting("root", "html")));
     return folder == "/" ? address : folder + address;
 }
 
+http::Response NginxRequest::index() {
+    const std::string folder = fileFor(address_), query = '?' + query_;
+    Words names;
+    for (const Directive* line : settings("index"))
+        for (const std::string& name : line->args) names.push_back(expanded(name));
+    if (names.empty()) names = {"index.html"};
+    for (const std::string& name : names) {
+        if (name.starts_with('/')) return routeTo(name + query);
+        const auto found = system_.files().stat(folder + name);
+        if (found) return routeTo((address_ + name).append(query));
+        const auto above = system_.files().stat(folder);
+        if (!above || found.error != shell::Errno::NoEntry)
+            return failure(found.error == shell::Errno::Denied ? 403 : 404,
+                           '"' + (folder + name) + "\" is not found (" + numbered(found.error) +
+                               ')');
+        if (above->type != shell::FileType::Directory) return failure(500);
+    }
+    return failure(403, "directory index of \"" + folder + "\" is forbidden");
+}
+
 http::Response NginxRequest::file() {
-    if (const Directive* tries = setting("try_files")) {
-        const auto found =
-            std::find_if(tries->args.begin(), tries->args.end() - 1, [&](const std::string& one) {
-                const auto stat = system_.files().stat(fileFor(expanded(one)));
-                return stat && (stat->type == shell::FileType::Directory) == one.ends_with('/');
-            });
-        if (found->starts_with('='))
-            return failure(shell::portNumber(found->substr(1)).value_or(404));
-        if (*found != "$uri/") address_ = plainAddress({.target = '/' + expanded(*found)});
-        if (found == tries->args.end() - 1) chooseLocation();
-    }
-    const Directive* index = setting("index");
-    Page page =
-        pageAt(system_, fileFor(address_), index ? index->args : Words{"index.html"}, nginxWorker);
-    const std::string quoted = '"' + page.path + '"';
-    switch (page.kind) {
-    case Page::Kind::File: break;
-    case Page::Kind::Missing:
-        complain("open() " + quoted + " failed (" + numbered(shell::Errno::NoEntry) + ')');
-        return failure(404);
-    case Page::Kind::Forbidden:
-        complain("open() " + quoted + " failed (" + numbered(shell::Errno::Denied) + ')');
-        return failure(403);
-    case Page::Kind::WithoutIndex:
-        complain("directory index of " + quoted + " is forbidden");
-        return failure(403);
-    case Page::Kind::WithoutSlash: return returned({"return", {"301", "http://$http_host$uri/"}});
-    }
-    if (!isListed(request_.method, "GET HEAD")) return failure(405);
-    std::string type(mediaTypeOf(page.path));
-    if (const Directive* usual = setting("default_type"); type.empty())
-        type = usual ? usual->args[0] : "text/plain";
-    return {200, {{"Content-Type", type}}, std::move(page.content)};
+    Page page = pageAt(system_, fileFor(address_), {}, nginxWorker);
+    if (page.kind == Page::Kind::Missing)
+        return failure(404, "open() \"" + page.path + "\" failed (2: No such file or directory)");
+    if (page.kind == Page::Kind::Forbidden)
+        return failure(403, "open() \"" + page.path + "\" failed (13: Permission denied)");
+    if (page.kind != Page::Kind::File) return redirect(301, "$uri/$is_args$args");
+    if (request_.method == "POST") return failure(405);
+    return {200, {{"Content-Type", contentType()}}, std::move(page.content)};
 }
 
-http::Response NginxRequest::failure(int status) {
-    const Directive* block = blockWith("error_page");
-    if (!block) return builtInPage(status);
-    for (const Directive& line : block->block) {
-        if (line.name != "error_page" || std::ranges::count(line.args, std::to_string(status)) == 0)
-            continue;
-        address_ = line.args.back();
-        chooseLocation();
-        Page page = pageAt(system_, fileFor(address_), {}, nginxWorker);
-        if (page.kind == Page::Kind::File)
-            return {status, {{"Content-Type", "text/html"}}, std::move(page.content)};
-    }
-    return builtInPage(status);
-}
-
-http::Response NginxRequest::builtInPage(int status) const {
-    const std::string title = (std::to_string(status) + ' ')
-                                  .append(status == 405 ? "Not Allowed" : http::reasonOf(status));
+http::Response NginxRequest::failure(int status, const std::string& complaint) {
+    // What happened before the proxy_pass was logged in the first pass.
+    if (!complaint.empty() && (attempt_.dialed == 0 || proxyPass_))
+        logOfNginx(
+            system_, main_, "error",
+            complaint +
+                expanded(R"(, client: $remote_addr, request: "$request", host: "$http_host")"));
+    const std::string code = std::to_string(status);
+    if (std::exchange(status_, status) == 0)
+        for (const Directive* line : settings("error_page")) {
+            if (!base::isAmong(code, line->args)) continue;
+            if (request_.method != "HEAD") request_.method = "GET";
+            return routeTo(expanded(line->args.back()));
+        }
+    if (isListed(code, "418 422 444")) return {status};
+    const std::string title = (code + ' ').append(titleOfPage(status));
     return {status,
             {{"Content-Type", "text/html"}},
             "<html>\r\n<head><title>" + title + "</title></head>\r\n<body>\r\n<center><h1>" +
@@ -308,35 +397,51 @@ http::Response NginxRequest::builtInPage(int status) const {
 }
 
 std::string NginxRequest::serverName() const {
-    const Directive* tokens = setting("server_tokens");
-    return tokens && tokens->args[0] == "off" ? "nginx" : "nginx/" + versionOf(system_.image());
+    return setting("server_tokens") == "off" ? "nginx" : "nginx/" + versionOf(system_.image());
 }
 
-void NginxRequest::complain(const std::string& what) const {
-    logOfNginx(system_, main_, "error",
-               what +
-                   expanded(R"(, client: $remote_addr, request: "$request", host: "$http_host")"));
+void NginxRequest::addHeaders(http::Headers& headers) const {
+    headers.emplace(headers.begin(), "Server", serverName());
+    if (redirectUrl_) headers.emplace_back("Location", *redirectUrl_);
+    if (const std::string charset = setting("charset", "off");
+        charset != "off" && status_ != 301 && status_ != 302)
+        for (auto& [name, type] : headers)
+            if (name == "Content-Type" &&
+                isListed(type, "text/html text/xml text/plain application/javascript"))
+                type += "; charset=" + charset;
+    const bool succeeded =
+        isListed(std::to_string(status_), "200 201 204 206 301 302 303 304 307 308");
+    if (const std::string expires = setting("expires", "off"); succeeded && expires != "off")
+        http::setHeader(headers, "Cache-Control", cacheControlFor(expires));
+    for (const Directive* line : settings("add_header"))
+        if (const std::string value = expanded(line->args[1]);
+            !value.empty() && (succeeded || line->args.size() == 3))
+            headers.emplace_back(line->args[0], value);
 }
 
 void NginxRequest::finish(http::Response response) {
-    status_ = response.status;
+    constexpr int closeWithoutAnswer = 444;
+    const bool closes = status_ == closeWithoutAnswer;
+    if (status_ == 0) status_ = response.status;
+    response.status = status_;
+    if (status_ == 204 && !proxyPass_) response.headers.clear();
+    if (status_ == 204 || status_ == 304) response.body.clear();
     sent_ = request_.method == "HEAD" ? 0 : response.body.size();
-    response.headers.emplace(response.headers.begin(), "Server", serverName());
-    if (const Directive* block = blockWith("add_header"))
-        for (const Directive& line : block->block)
-            if (line.name == "add_header" && (status_ < 400 || line.args.back() == "always"))
-                response.headers.emplace_back(line.args[0], expanded(line.args[1]));
-    respond(system_, incoming_.ticket, request_, std::move(response));
+    addHeaders(response.headers);
+    if (closes)
+        system_.reply(incoming_.ticket, {});
+    else
+        respond(system_, incoming_.ticket, request_, std::move(response));
 
-    const Directive* log = setting("access_log");
-    if (log && log->args[0] == "off") return;
+    const std::string log = setting("access_log", "/var/log/nginx/access.log");
+    if (log == "off") return;
     std::string format;
-    for (const Directive& line : main_.find("http")->block)
-        if (line.name == "log_format" && log && log->args.size() > 1 &&
-            line.args[0] == log->args[1])
-            for (const std::string& piece : std::span(line.args).subspan(1))
+    for (const Directive* line : main_.find("http")->all("log_format"))
+        if (const auto logs = settings("access_log");
+            !logs.empty() && base::isAmong(line->args[0], logs[0]->args))
+            for (const std::string& piece : std::span(line->args).subspan(1))
                 if (!piece.starts_with("escape=")) format += piece;
-    appendToLog(system_, log ? log->args[0] : "/var/log/nginx/access.log",
+    appendToLog(system_, log,
                 withVariables(format.empty() ? combinedFormat : format, [&](std::string_view name) {
                     return variable(name).value_or("-");
                 }) + '\n');
