@@ -29,4 +29,8 @@ std::string_view text(Errno error) {
     return {};
 }
 
+std::string withReason(std::string what, Errno error) {
+    return what.append(": ").append(text(error));
+}
+
 } // namespace maqueta::shell

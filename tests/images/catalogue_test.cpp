@@ -210,6 +210,10 @@ private Q_SLOTS:
             "location /dead { proxy_pass http://127.0.0.1:82; } "
             "location = /who { return 200 \"$hostname\\n\"; add_header X-Pod yes; } "
             "location / { root /usr/share/nginx/html; try_files $uri /50x.html; } } "
+            "server { listen 90; server_name *.example.com; return 200 wildcard; } "
+            "upstream two { server 127.0.0.1:81; server 127.0.0.1:82; } "
+            "server { listen 90 default_server; location / { try_files $uri /two; } "
+            "location /two { proxy_pass http://two; } location /old { return 301 /new; } } "
             "server { listen 127.0.0.1:81; return 200 $request_uri; } ");
         const Start site{
             .image = "nginx:alpine", .file = "/usr/share/nginx/html/a.txt", .content = "A"};
@@ -227,6 +231,8 @@ private Q_SLOTS:
             {proxy, 8080, "/who", "X-Pod: yes.*\r\nlone\n$"},
             {proxy, 8080, "/any/page", "200 OK.*An error occurred"},
             {proxy, 81, "/", "refused"},
+            {proxy, 90, "/none", "200 OK.*\r\n/two$"},
+            {proxy, 90, "/old", "Location: http://[^/]*:90/new"},
             {{"nginx",
               {},
               "P=90",

@@ -1,4 +1,5 @@
 // Apache httpd, alone and with a PHP application whose pages are not simulated.
+#include "base/strings.h"
 #include "images/catalogue.h"
 #include "images/programs/programs.h"
 #include "images/programs/site.h"
@@ -28,7 +29,7 @@ public:
 
 private:
     std::optional<Next> prepare(System& system) override {
-        const std::string name(shell::baseName(system.args()[0]));
+        const std::string name(system.name());
         hasPhp_ = name == "apache2-foreground";
         const shell::Options options(system, "v D:");
         if (!options) return Next::exit(options.status);
@@ -45,8 +46,7 @@ private:
             const shell::Errno why =
                 system.files().write("/usr/local/apache2/logs/httpd.pid", "1\n");
             if (why != shell::Errno::None) {
-                std::string reason = numbered(why);
-                system.err('(' + reason.replace(reason.find(':'), 2, ")") +
+                system.err('(' + base::replaced(numbered(why), ": ", ")") +
                            ": AH00099: could not create /usr/local/apache2/logs/httpd.pid\n");
                 return Next::exit(1);
             }
@@ -101,7 +101,7 @@ private:
                    hasPhp_ ? Words{"index.php", "index.html"} : Words{"index.html"}, apacheWorker);
         if (page.kind == Page::Kind::File && !(hasPhp_ && page.path.ends_with(".php"))) {
             http::Response response{.body = std::move(page.content)};
-            if (const std::string_view type = mediaTypeOf(page.path); !type.empty())
+            if (const std::string_view type = http::mediaTypeOf(page.path); !type.empty())
                 response.headers.emplace_back("Content-Type", type);
             return response;
         }
@@ -127,12 +127,10 @@ private:
     bool hasPhp_ = false;
 };
 
-constexpr shell::Applet apacheRows[] = {{"apache", nullptr, shell::started<Apache>}};
-
 } // namespace
 
-std::span<const shell::Applet> apachePrograms() {
-    return apacheRows;
+std::vector<shell::Applet> apachePrograms() {
+    return {{"apache", shell::started<Apache>}};
 }
 
 void addApacheFiles(shell::ImageFiles& files) {

@@ -113,9 +113,9 @@ constexpr Engine memcached{.commands = "memcached",
 // Returns the value of one of these options, as in "-p 1", "--port=1" and "-c port=1".
 std::string optionAmong(const Words& args, std::string_view names) {
     for (std::size_t i = 1; i < args.size(); ++i) {
-        const std::size_t sign = args[i].find('=');
-        if (!isListed(std::string_view(args[i]).substr(0, sign), names)) continue;
-        if (sign != std::string::npos) return args[i].substr(sign + 1);
+        const auto [name, value] = base::cut(args[i], '=');
+        if (!isListed(name, names)) continue;
+        if (name != args[i]) return std::string(value);
         if (i + 1 < args.size()) return args[i + 1];
     }
     return {};
@@ -143,8 +143,7 @@ int setUp(System& system, const Engine& engine, const std::string& folder) {
     }
     // The real image names the folder as a volume, so it is writable under a read-only root, too.
     if (why == shell::Errno::None || why == shell::Errno::ReadOnly) return 0;
-    return system.fail("could not write to directory \"" + folder +
-                       "\": " + std::string(text(why)));
+    return system.fail(withReason("could not write to directory \"" + folder + "\"", why));
 }
 
 template <const Engine& Row>
@@ -247,7 +246,7 @@ std::unique_ptr<shell::Program> databaseStarted() {
 class ReadinessClient final : public shell::Copyable<ReadinessClient> {
 public:
     Next step(System& system) override {
-        const bool ofPostgres = shell::baseName(system.args()[0]) == "pg_isready";
+        const bool ofPostgres = system.name() == "pg_isready";
         if (!call_) {
             options_ = shell::Options(
                 system, ofPostgres ? "h|host: port|p: U|username: d|dbname: t|timeout: q|quiet"
@@ -293,24 +292,22 @@ private:
     std::optional<shell::Call> call_;
 };
 
-constexpr shell::Applet databaseRows[] = {
-    {"postgres-entrypoint", enterDatabase<postgres>},
-    {"mysql-entrypoint", enterDatabase<mysql>},
-    {"mariadb-entrypoint", enterDatabase<mariadb>},
-    {"mongo-entrypoint", enterDatabase<mongo>},
-    {"postgres", nullptr, databaseStarted<postgres>},
-    {"mysqld", nullptr, databaseStarted<mysql>},
-    {"mariadbd", nullptr, databaseStarted<mariadb>},
-    {"mongod", nullptr, databaseStarted<mongo>},
-    {"memcached", nullptr, databaseStarted<memcached>},
-    {"pg_isready", nullptr, shell::started<ReadinessClient>},
-    {"mysqladmin", nullptr, shell::started<ReadinessClient>},
-};
-
 } // namespace
 
-std::span<const shell::Applet> databasePrograms() {
-    return databaseRows;
+std::vector<shell::Applet> databasePrograms() {
+    return {
+        {"postgres-entrypoint", enterDatabase<postgres>},
+        {"mysql-entrypoint", enterDatabase<mysql>},
+        {"mariadb-entrypoint", enterDatabase<mariadb>},
+        {"mongo-entrypoint", enterDatabase<mongo>},
+        {"postgres", databaseStarted<postgres>},
+        {"mysqld", databaseStarted<mysql>},
+        {"mariadbd", databaseStarted<mariadb>},
+        {"mongod", databaseStarted<mongo>},
+        {"memcached", databaseStarted<memcached>},
+        {"pg_isready", shell::started<ReadinessClient>},
+        {"mysqladmin", shell::started<ReadinessClient>},
+    };
 }
 
 } // namespace maqueta::images

@@ -13,12 +13,6 @@ int sayHello(System& system) {
     return 0;
 }
 
-class Pause final : public Cloned<Pause> {
-    std::optional<Next> prepare(System& /*system*/) override { return std::nullopt; }
-    int giveUp(System& /*system*/, std::uint16_t /*port*/) override { return 1; }
-    void serve(System& /*system*/, const Incoming& /*incoming*/) override {}
-};
-
 // "create" makes a Secret with a certificate. "patch" needs that Secret, but changes no webhook,
 // because the model calls none.
 class Certgen final : public shell::Copyable<Certgen> {
@@ -101,18 +95,12 @@ private:
     bool posted_ = false;
 };
 
-constexpr shell::Applet jobRows[] = {{"hello", sayHello},
-                                     {"pause", nullptr, pauseStarted},
-                                     {"kube-webhook-certgen", nullptr, shell::started<Certgen>}};
-
 } // namespace
 
-std::unique_ptr<shell::Program> pauseStarted() {
-    return std::make_unique<Pause>();
-}
-
-std::span<const shell::Applet> jobPrograms() {
-    return jobRows;
+std::vector<shell::Applet> jobPrograms() {
+    return {{"hello", sayHello},
+            {"pause", shell::startIdle},
+            {"kube-webhook-certgen", shell::started<Certgen>}};
 }
 
 } // namespace maqueta::images

@@ -20,17 +20,10 @@ public:
     }
 };
 
-class Version final : public shell::Copyable<Version> {
-public:
-    explicit Version(std::string_view pattern) : pattern_(pattern) {}
-    Next step(System& system) override {
-        system.out(filledIn(system, pattern_));
-        return Next::exit(0);
-    }
-
-private:
-    std::string_view pattern_;
-};
+int printVersion(System& system, std::string_view pattern) {
+    system.out(filledIn(system, pattern));
+    return 0;
+}
 
 // Uses Machin's formula, pi = 16 atan(1/5) - 4 atan(1/239), with nine digits in each place.
 std::string digitsOfPi(std::size_t count) {
@@ -92,18 +85,19 @@ private:
     std::optional<sim::Time> until_;
 };
 
-std::unique_ptr<shell::Program> programOfPerl(System& system) {
+int runPerl(System& system) {
     constexpr std::int64_t mostDigits = 5000;
     const Words& args = system.args();
     if (args.size() == 1 || (args.size() == 2 && args[1] == "-de0"))
-        return shell::started<Prompt>();
+        return system.continueAs(shell::started<Prompt>());
     if (args.size() != 4 || args[1] != "-Mbignum=bpi" || !isListed(args[2], "-wle -le -we -e"))
-        return nullptr;
+        return unknownCommand(system);
     const std::vector<std::string_view> words = wordsOf(args[3], " ();");
-    if (words.size() != 3 || words[0] != "print" || words[1] != "bpi") return nullptr;
+    if (words.size() != 3 || words[0] != "print" || words[1] != "bpi")
+        return unknownCommand(system);
     const std::int64_t digits = numberIn(words[2]).value_or(0);
-    if (digits < 1 || digits > mostDigits) return nullptr;
-    return std::make_unique<Pi>(digits, base::contains(args[2], 'l'));
+    if (digits < 1 || digits > mostDigits) return unknownCommand(system);
+    return system.continueAs(std::make_unique<Pi>(digits, base::contains(args[2], 'l')));
 }
 
 class PythonServer final : public Cloned<PythonServer> {
@@ -141,7 +135,7 @@ private:
         Page page = pageAt(system, folder_ + address, {"index.html", "index.htm"}, 0);
         if (page.kind != Page::Kind::File)
             return pageInstead(system, page, address, "Directory listing for ");
-        const std::string type(mediaTypeOf(page.path));
+        const std::string type(http::mediaTypeOf(page.path));
         return {200,
                 {{"Content-type", type.empty() ? "application/octet-stream" : type}},
                 std::move(page.content)};
@@ -160,30 +154,26 @@ private:
     std::string folder_;
 };
 
-std::unique_ptr<shell::Program> programOfPython(System& system) {
+int runPython(System& system) {
     const Words& args = system.args();
-    if (args.size() == 1) return shell::started<Prompt>();
-    if (isListed(args[1], "-V --version")) return std::make_unique<Version>("Python {version}\n");
+    if (args.size() == 1) return system.continueAs(shell::started<Prompt>());
+    if (isListed(args[1], "-V --version")) return printVersion(system, "Python {version}\n");
     const std::size_t at = args[1] == "-u" ? 2 : 1;
     const bool serves = args.size() > at + 1 && args[at] == "-m" &&
                         isListed(args[at + 1], "http.server SimpleHTTPServer");
-    return serves ? shell::started<PythonServer>() : nullptr;
+    return serves ? system.continueAs(shell::started<PythonServer>()) : unknownCommand(system);
 }
 
-std::unique_ptr<shell::Program> programOfNode(System& system) {
-    if (system.args().size() == 1) return shell::started<Prompt>();
-    return isListed(system.args()[1], "-v --version") ? std::make_unique<Version>("v{version}\n")
-                                                      : nullptr;
+int runNode(System& system) {
+    if (system.args().size() == 1) return system.continueAs(shell::started<Prompt>());
+    return isListed(system.args()[1], "-v --version") ? printVersion(system, "v{version}\n")
+                                                      : unknownCommand(system);
 }
-
-constexpr shell::Applet languageRows[] = {{"perl", nullptr, Chooser::started<programOfPerl>},
-                                          {"python", nullptr, Chooser::started<programOfPython>},
-                                          {"node", nullptr, Chooser::started<programOfNode>}};
 
 } // namespace
 
-std::span<const shell::Applet> languagePrograms() {
-    return languageRows;
+std::vector<shell::Applet> languagePrograms() {
+    return {{"perl", runPerl}, {"python", runPython}, {"node", runNode}};
 }
 
 } // namespace maqueta::images

@@ -12,7 +12,6 @@ namespace {
 
 using shell::Errno;
 
-constexpr sim::Duration proxyTimeout = sim::seconds(60);
 constexpr std::size_t mostProxied = 32;
 constexpr std::size_t allServers = SIZE_MAX; // As ProxyAttempt::dialed, it gives status 502.
 
@@ -145,7 +144,7 @@ private:
     std::vector<Port> portsOfConfig() const {
         std::vector<Port> ports;
         const auto add = [&](const Address& address) {
-            const bool loopback = isListed(address.host, "127.0.0.1 localhost [::1]");
+            const bool loopback = isListed(address.host, "127.0.0.1 localhost ::1");
             const auto known = std::ranges::find(ports, address.port, &Port::number);
             if (known == ports.end())
                 ports.push_back({address.port, loopback});
@@ -178,10 +177,8 @@ private:
     }
 
     void answer(System& system, const Incoming& incoming, const ProxyAttempt& attempt) {
-        if (auto dial = NginxRequest(system, *config_, incoming, attempt).handle())
-            proxied_.push_back({incoming,
-                                {attempt.turn, attempt.dialed + 1},
-                                shell::Call(std::move(*dial), {proxyTimeout})});
+        if (auto call = NginxRequest(system, *config_, incoming, attempt).handle())
+            proxied_.push_back({incoming, {attempt.turn, attempt.dialed + 1}, std::move(*call)});
     }
 
     sim::Time tend(System& system) override {
@@ -272,7 +269,7 @@ void fillTemplates(System& system) {
 }
 
 int enterNginx(System& system) {
-    const Words command(system.args().begin() + 1, system.args().end());
+    const Words command = shell::wordsFrom(system.args(), 1);
     if (!command.empty() && isListed(command[0], "nginx nginx-debug") && isAtLeast(system, 1, 18)) {
         if (!system.files().list("/docker-entrypoint.d").value.empty())
             return system.unknown("the scripts in /docker-entrypoint.d");
@@ -307,22 +304,7 @@ http {
     include /etc/nginx/conf.d/*.conf;
 }
 )");
-    addFile(files, "/etc/nginx/mime.types",
-            R"(types {
-    text/html html htm;
-    text/css css;
-    text/xml xml;
-    text/plain txt;
-    application/javascript js;
-    application/json json;
-    application/pdf pdf;
-    image/gif gif;
-    image/jpeg jpeg jpg;
-    image/png png;
-    image/svg+xml svg;
-    image/x-icon ico;
-}
-)");
+    addFile(files, "/etc/nginx/mime.types", std::string(http::mediaTypes));
     addFile(files, "/etc/nginx/conf.d/default.conf", "server {\n    listen " + port + R"(;
     server_name localhost;
 
@@ -353,13 +335,10 @@ http {
     addLink(files, "/var/log/nginx/error.log", "/dev/stderr");
 }
 
-constexpr shell::Applet nginxRows[] = {{"nginx", nullptr, shell::started<Nginx>},
-                                       {"nginx-entrypoint", enterNginx}};
-
 } // namespace
 
-std::span<const shell::Applet> nginxPrograms() {
-    return nginxRows;
+std::vector<shell::Applet> nginxPrograms() {
+    return {{"nginx", shell::started<Nginx>}, {"nginx-entrypoint", enterNginx}};
 }
 
 void addNginxFiles(shell::ImageFiles& files) {

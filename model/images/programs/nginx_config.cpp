@@ -2,6 +2,7 @@
 
 #include "images/words.h"
 #include "shell/limits.h"
+#include "shell/net/web.h"
 #include "shell/sh/wildcard.h"
 
 #include <re2/re2.h>
@@ -85,6 +86,7 @@ bool hasKnownForm(const Directive& line) {
         {"proxy_redirect", R"(off|default|[^~]\S* \S+)"},
         {"expires", R"(off|max|epoch|-?\d{1,7}[smhd]?|\d[wMy])"},
         {"client_max_body_size", R"(\d{1,15}[kKmMgG]?)"},
+        {"proxy_connect_timeout proxy_read_timeout", R"([1-9]\d{0,7}[smhd]?)"},
         {"autoindex", "off"},
         {"daemon sendfile tcp_nopush tcp_nodelay gzip server_tokens etag", "on|off"}};
     return std::ranges::all_of(forms, [&](const Form& form) {
@@ -106,7 +108,7 @@ public:
     }
 
     void readText(std::string_view text, std::string_view file, Directive& into, int depth) {
-        system_.charge(std::ssize(text) / 256);
+        system_.chargeFor(text);
         const Place outer = std::exchange(place_, {text, file});
         readBlock(into, depth, false);
         place_ = outer;
@@ -186,8 +188,8 @@ private:
             if (words.empty() || end == '}')
                 return refuse(std::string("unexpected \"") + end + '"');
             if (++count_ > mostDirectives) return lack("so long a configuration");
-            Directive made{words.front(), {words.begin() + 1, words.end()}};
-            if (into.name == "types")
+            Directive made{words.front(), shell::wordsFrom(words, 1)};
+            if (into.name == "types" && base::contains(made.name, '/'))
                 into.block.push_back(std::move(made));
             else
                 add(std::move(made), end == '{', into, depth);
@@ -333,15 +335,10 @@ withVariables(std::string_view text,
 std::optional<Address> addressIn(std::string_view text) {
     if (const std::optional<std::uint16_t> port = shell::portNumber(text))
         return Address{"*", *port};
-    const std::size_t slash = text.find('/');
-    Address address{std::string(text.substr(0, slash)), 80};
-    if (slash != text.npos) address.path = text.substr(slash);
-    const std::size_t colon = address.host.rfind(':');
-    if (colon != text.npos && !address.host.ends_with(']')) {
-        address.port = shell::portNumber(address.host.substr(colon + 1)).value_or(0);
-        address.host.resize(colon);
-    }
-    return address.port == 0 || address.host.empty() ? std::nullopt : std::optional(address);
+    const shell::Url url(text);
+    if (url.port == 0 || url.host.empty() || url.host == "unix") return std::nullopt;
+    return Address{url.host, url.port,
+                   base::contains(text, '/') ? std::optional(url.target) : std::nullopt};
 }
 
 } // namespace maqueta::images

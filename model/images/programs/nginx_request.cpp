@@ -189,10 +189,10 @@ std::optional<std::string> NginxRequest::variable(std::string_view name) const {
     return name == "is_args" ? "?" : query_;
 }
 
-std::optional<shell::Dial> NginxRequest::handle() {
+std::optional<shell::Call> NginxRequest::handle() {
     http::Response response = read_ && server_ ? route() : failure(400);
-    if (!dial_) finish(std::move(response));
-    return dial_;
+    if (!call_) finish(std::move(response));
+    return call_;
 }
 
 // The phases of nginx, in their order.
@@ -289,7 +289,14 @@ http::Response NginxRequest::proxied(const Directive& proxyPass) {
     if (const std::vector<Address> servers = serversBehind(main_, proxyPass);
         attempt_.dialed < servers.size()) {
         const Address& server = servers[(attempt_.turn + attempt_.dialed) % servers.size()];
-        dial_ = {.host = server.host, .port = server.port, .bytes = requestFor(target)};
+        const auto limit = [&](const char* name) {
+            return *shell::lengthOfTime(setting(name, "60"));
+        };
+        call_ = shell::Call({.host = server.host,
+                             .port = server.port,
+                             .bytes = requestFor(target),
+                             .patience = limit("proxy_connect_timeout")},
+                            {limit("proxy_read_timeout")});
         return {};
     }
     if (attempt_.result.fate == Fate::TimedOut)

@@ -26,7 +26,7 @@ public:
                  ProxyAttempt attempt);
 
     // Answers, or returns the connection that must be made first.
-    std::optional<shell::Dial> handle();
+    std::optional<shell::Call> handle();
 
 private:
     void chooseServer();
@@ -65,7 +65,7 @@ private:
     const Directive* server_ = nullptr;
     const Directive* location_ = nullptr;
     const Directive* proxyPass_ = nullptr; // The one to which attempt_ belongs.
-    std::optional<shell::Dial> dial_;
+    std::optional<shell::Call> call_;
     std::optional<std::string> redirectUrl_;
     int internalRedirects_ = 0;
     int status_ = 0; // Once set by a failure, it overrides the status of the error page.

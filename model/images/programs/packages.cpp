@@ -27,9 +27,9 @@ std::optional<std::string_view> programsOfPackage(std::string_view package) {
 }
 
 int managePackages(shell::System& system) {
-    const std::string name(shell::baseName(system.args().front()));
+    const std::string name(system.name());
     const bool apt = name.starts_with("apt");
-    shell::Words words(system.args().begin() + 1, system.args().end());
+    shell::Words words = shell::wordsFrom(system.args(), 1);
     std::erase_if(words, [](const std::string& word) { return word.starts_with('-'); });
     const std::string verb = words.empty() ? "" : words.front();
     if (!isListed(verb, "update upgrade makecache clean install add"))
@@ -37,8 +37,7 @@ int managePackages(shell::System& system) {
     shell::FileSystem files = system.files();
     if (const shell::Errno why = files.access("/usr/bin", shell::Access::Write);
         why != shell::Errno::None)
-        return system.fail("cannot change the packages: " + std::string(text(why)),
-                           apt ? aptFailed : 1);
+        return system.fail(withReason("cannot change the packages", why), apt ? aptFailed : 1);
     const std::string list = shell::pathIn(aptLists, "packages");
     if (apt && verb == "update" && files.makeDirectories(aptLists) == shell::Errno::None)
         files.touch(list);
@@ -56,7 +55,7 @@ int managePackages(shell::System& system) {
             if (files.stat(path)) continue;
             if (const shell::Errno why = files.write(path, shell::binaryOf(program));
                 why != shell::Errno::None)
-                return system.fail((path + ": ").append(text(why)));
+                return system.fail(withReason(path, why));
             files.setMode(path, 0755);
         }
         system.out("[model] The package " + package + " is installed.\n");
@@ -64,14 +63,11 @@ int managePackages(shell::System& system) {
     return 0;
 }
 
-constexpr shell::Applet packageRows[] = {{"apk", managePackages},      {"apt", managePackages},
-                                         {"apt-get", managePackages},  {"dnf", managePackages},
-                                         {"microdnf", managePackages}, {"yum", managePackages}};
-
 } // namespace
 
-std::span<const shell::Applet> packagePrograms() {
-    return packageRows;
+std::vector<shell::Applet> packagePrograms() {
+    return {{"apk", managePackages}, {"apt", managePackages},      {"apt-get", managePackages},
+            {"dnf", managePackages}, {"microdnf", managePackages}, {"yum", managePackages}};
 }
 
 } // namespace maqueta::images

@@ -34,7 +34,7 @@ constexpr shell::Applet entrypointRows[] = {
 std::span<const shell::Applet> imagePrograms() {
     static const std::vector<shell::Applet> all = [] {
         std::vector<shell::Applet> rows(std::begin(entrypointRows), std::end(entrypointRows));
-        for (const std::span<const shell::Applet> part :
+        for (const std::vector<shell::Applet>& part :
              {nginxPrograms(), apachePrograms(), samplePrograms(), databasePrograms(),
               redisPrograms(), stressPrograms(), languagePrograms(), jobPrograms(),
               packagePrograms()})
@@ -45,7 +45,7 @@ std::span<const shell::Applet> imagePrograms() {
 }
 
 shell::Words commandFor(const shell::System& system, std::string_view program) {
-    shell::Words command(system.args().begin() + 1, system.args().end());
+    shell::Words command = shell::wordsFrom(system.args(), 1);
     if (command.empty() || command[0].starts_with('-')) command.emplace(command.begin(), program);
     return command;
 }

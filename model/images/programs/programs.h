@@ -7,18 +7,15 @@ namespace maqueta::images {
 
 // All rows of the tables below.
 std::span<const shell::Applet> imagePrograms();
-std::span<const shell::Applet> nginxPrograms();
-std::span<const shell::Applet> apachePrograms();
-std::span<const shell::Applet> samplePrograms();
-std::span<const shell::Applet> databasePrograms();
-std::span<const shell::Applet> redisPrograms();
-std::span<const shell::Applet> stressPrograms();
-std::span<const shell::Applet> languagePrograms();
-std::span<const shell::Applet> jobPrograms();
-std::span<const shell::Applet> packagePrograms();
-
-// A program that idles until it is stopped.
-std::unique_ptr<shell::Program> pauseStarted();
+std::vector<shell::Applet> nginxPrograms();
+std::vector<shell::Applet> apachePrograms();
+std::vector<shell::Applet> samplePrograms();
+std::vector<shell::Applet> databasePrograms();
+std::vector<shell::Applet> redisPrograms();
+std::vector<shell::Applet> stressPrograms();
+std::vector<shell::Applet> languagePrograms();
+std::vector<shell::Applet> jobPrograms();
+std::vector<shell::Applet> packagePrograms();
 
 // Returns the command that an entrypoint was given. Options alone are meant for `program`.
 shell::Words commandFor(const shell::System& system, std::string_view program);

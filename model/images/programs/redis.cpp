@@ -115,8 +115,8 @@ class RedisServer final : public Cloned<RedisServer> {
         if (args.size() > 1 && !args[1].starts_with("--")) {
             const auto text = system.files().read(args[at++], 0, 2 * mostRedisBytes);
             if (!text) {
-                tell(system, "Fatal error, can't open config file '" + args[1] +
-                                 "': " + std::string(shell::text(text.error)));
+                tell(system, withReason("Fatal error, can't open config file '" + args[1] + "'",
+                                        text.error));
                 return 1;
             }
             for (const std::string_view line : shell::tools::linesOf(*text))
@@ -347,13 +347,11 @@ private:
     std::optional<shell::Call> call_;
 };
 
-constexpr shell::Applet redisRows[] = {{"redis-server", nullptr, shell::started<RedisServer>},
-                                       {"redis-cli", nullptr, shell::started<RedisClient>}};
-
 } // namespace
 
-std::span<const shell::Applet> redisPrograms() {
-    return redisRows;
+std::vector<shell::Applet> redisPrograms() {
+    return {{"redis-server", shell::started<RedisServer>},
+            {"redis-cli", shell::started<RedisClient>}};
 }
 
 } // namespace maqueta::images

@@ -229,9 +229,7 @@ private:
     };
 
     std::optional<Next> prepare(System& system) override {
-        flags_ = goFlags(
-            system, sample_->flags,
-            {system.args().begin() + static_cast<std::ptrdiff_t>(skipped_), system.args().end()});
+        flags_ = goFlags(system, sample_->flags, shell::wordsFrom(system.args(), skipped_));
         if (!flags_) return Next::exit(flags_.status);
         if (sample_->script.empty() ? !flags_.operands.empty()
                                     : flags_.operands != Words{std::string(sample_->script)})
@@ -302,35 +300,33 @@ std::unique_ptr<shell::Program> sampleStarted() {
 }
 
 // agnhost is many programs in one, and its first argument chooses.
-std::unique_ptr<shell::Program> programOfAgnhost(System& system) {
+int runAgnhost(System& system) {
     const std::string name = system.args().size() > 1 ? system.args()[1] : "";
-    if (name == "netexec") return sampleStarted<netexec, 1>();
-    if (name == "serve-hostname") return sampleStarted<serveHostname, 1>();
-    if (name == "liveness") return sampleStarted<liveness, 1>();
-    if (name != "pause") return nullptr;
+    if (name == "netexec") return system.continueAs(sampleStarted<netexec, 1>());
+    if (name == "serve-hostname") return system.continueAs(sampleStarted<serveHostname, 1>());
+    if (name == "liveness") return system.continueAs(sampleStarted<liveness, 1>());
+    if (name != "pause") return unknownCommand(system);
     system.out("Paused\n");
-    return pauseStarted();
+    return system.continueAs(shell::startIdle());
 }
-
-constexpr shell::Applet sampleRows[] = {
-    {"http-echo", nullptr, sampleStarted<httpEcho>},
-    {"traefik-whoami", nullptr, sampleStarted<whoami>},
-    {"echoserver", nullptr, sampleStarted<echoserver>},
-    {"hello-app", nullptr, sampleStarted<helloApp>},
-    {"bootcamp", nullptr, sampleStarted<bootcamp>},
-    {"node-hello", nullptr, sampleStarted<nodeHello>},
-    {"nodejs-hello-world", nullptr, sampleStarted<nodejsHelloWorld>},
-    {"simpleapp", nullptr, sampleStarted<simpleapp>},
-    {"serve_hostname", nullptr, sampleStarted<serveHostname>},
-    {"liveness", nullptr, sampleStarted<liveness>},
-    {"hpa-example", nullptr, sampleStarted<hpaExample>},
-    {"agnhost", nullptr, Chooser::started<programOfAgnhost>},
-};
 
 } // namespace
 
-std::span<const shell::Applet> samplePrograms() {
-    return sampleRows;
+std::vector<shell::Applet> samplePrograms() {
+    return {
+        {"http-echo", sampleStarted<httpEcho>},
+        {"traefik-whoami", sampleStarted<whoami>},
+        {"echoserver", sampleStarted<echoserver>},
+        {"hello-app", sampleStarted<helloApp>},
+        {"bootcamp", sampleStarted<bootcamp>},
+        {"node-hello", sampleStarted<nodeHello>},
+        {"nodejs-hello-world", sampleStarted<nodejsHelloWorld>},
+        {"simpleapp", sampleStarted<simpleapp>},
+        {"serve_hostname", sampleStarted<serveHostname>},
+        {"liveness", sampleStarted<liveness>},
+        {"hpa-example", sampleStarted<hpaExample>},
+        {"agnhost", runAgnhost},
+    };
 }
 
 void addBootcampFiles(shell::ImageFiles& files) {

@@ -30,21 +30,14 @@ bool hasEnded(System& system, shell::Call& call) {
 }
 
 std::string numbered(shell::Errno error) {
-    using shell::Errno;
-    constexpr std::pair<Errno, int> numbers[] = {
-        {Errno::NoEntry, 2},       {Errno::NoProcess, 3},    {Errno::Denied, 13},
-        {Errno::NotDirectory, 20}, {Errno::IsDirectory, 21}, {Errno::NoSpace, 28},
-        {Errno::ReadOnly, 30},     {Errno::AddressInUse, 98}};
-    const auto* found = base::findBy(numbers, &std::pair<Errno, int>::first, error);
-    return (std::to_string(found ? found->second : 1) + ": ").append(text(error));
+    return withReason(std::to_string(static_cast<int>(error)), error);
 }
 
 bool isAtLeast(const System& system, int major, int minor) {
     const std::string version = versionOf(system.image());
-    std::vector<std::string_view> parts = wordsOf(version, ".");
-    parts.resize(2);
-    return std::pair(numberIn(parts[0]).value_or(0), numberIn(parts[1]).value_or(0)) >=
-           std::pair<std::int64_t, std::int64_t>(major, minor);
+    const auto [first, rest] = base::cut(version, '.');
+    return numberIn(first) == major ? numberIn(base::cut(rest, '.').first).value_or(0) >= minor
+                                    : numberIn(first) > major;
 }
 
 Next Server::step(System& system) {
@@ -67,7 +60,7 @@ Next Server::step(System& system) {
 }
 
 bool Server::catches(Signal signal) {
-    const bool stops = signal == Signal::Term || signal == Signal::Int || signal == Signal::Quit;
+    const bool stops = asksToStop(signal);
     if (stops) stoppedBy_ = signal;
     return stops;
 }
@@ -90,12 +83,9 @@ void respond(System& system, shell::Ticket ticket, const http::Request& request,
     system.reply(ticket, http::spell(response, request.method != "HEAD"));
 }
 
-Next Chooser::step(System& system) {
-    if (!chosen_) chosen_ = choose_(system);
-    if (chosen_) return chosen_->step(system);
-    const std::span<const std::string> args = system.args();
-    return Next::exit(
-        system.unknown(shell::tools::joined(args.first(std::min<std::size_t>(args.size(), 2)))));
+int unknownCommand(System& system) {
+    const Words& args = system.args();
+    return system.unknown(args.size() > 1 ? args[0] + ' ' + args[1] : args[0]);
 }
 
 Next IdleWorker::step(System& system) {

@@ -69,29 +69,8 @@ using Cloned = shell::Cloned<Self, Server>;
 void respond(System& system, shell::Ticket ticket, const http::Request& request,
              http::Response response);
 
-// A Chooser looks at its arguments, and goes on as the program that they ask for.
-class Chooser final : public shell::Copyable<Chooser> {
-public:
-    using Choice = std::unique_ptr<shell::Program> (*)(System& system); // Null means unknown.
-
-    template <Choice Choose>
-    static std::unique_ptr<shell::Program> started() {
-        return std::make_unique<Chooser>(Choose);
-    }
-    explicit Chooser(Choice choose) : choose_(choose) {}
-    Chooser(const Chooser& other)
-        : Cloned(other)
-        , choose_(other.choose_)
-        , chosen_(other.chosen_ ? other.chosen_->clone() : nullptr) {}
-    Chooser& operator=(const Chooser&) = delete;
-
-    Next step(System& system) override;
-    bool catches(Signal signal) override { return chosen_ && chosen_->catches(signal); }
-
-private:
-    Choice choose_;
-    std::unique_ptr<shell::Program> chosen_;
-};
+// System::unknown() for a program with its first argument.
+int unknownCommand(System& system);
 
 // A server's worker process, which exists only to appear in `ps`.
 class IdleWorker final : public shell::Copyable<IdleWorker> {

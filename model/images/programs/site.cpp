@@ -65,18 +65,4 @@ std::string requestLine(const Incoming& incoming) {
     return incoming.bytes.substr(0, std::min(incoming.bytes.find_first_of("\r\n"), longest));
 }
 
-std::string_view mediaTypeOf(std::string_view path) {
-    static constexpr std::pair<std::string_view, std::string_view> types[] = {
-        {".html", "text/html"},        {".htm", "text/html"},
-        {".css", "text/css"},          {".txt", "text/plain"},
-        {".xml", "text/xml"},          {".js", "application/javascript"},
-        {".json", "application/json"}, {".png", "image/png"},
-        {".jpg", "image/jpeg"},        {".jpeg", "image/jpeg"},
-        {".gif", "image/gif"},         {".svg", "image/svg+xml"},
-        {".ico", "image/x-icon"},      {".pdf", "application/pdf"}};
-    for (const auto& [ending, type] : types)
-        if (path.ends_with(ending)) return type;
-    return {};
-}
-
 } // namespace maqueta::images

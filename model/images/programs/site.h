@@ -26,7 +26,5 @@ http::Response pageInstead(System& system, const Page& page, const std::string& 
                            std::string_view heading);
 http::Response pageOfStatus(int status);
 std::string requestLine(const Incoming& incoming); // for the access log
-// Empty for an unknown extension.
-std::string_view mediaTypeOf(std::string_view path);
 
 } // namespace maqueta::images

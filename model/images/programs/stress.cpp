@@ -124,13 +124,10 @@ private:
     bool stops_ = false;
 };
 
-constexpr shell::Applet stressRows[] = {{"stress", nullptr, shell::started<Stress>},
-                                        {"vish-stress", nullptr, shell::started<GradualStress>}};
-
 } // namespace
 
-std::span<const shell::Applet> stressPrograms() {
-    return stressRows;
+std::vector<shell::Applet> stressPrograms() {
+    return {{"stress", shell::started<Stress>}, {"vish-stress", shell::started<GradualStress>}};
 }
 
 } // namespace maqueta::images

@@ -1,7 +1,8 @@
 #include "shell/applets/options.h"
-#include "base/strings.h"
 #include "shell/applets/rare_uses.h"
+#include "shell/applets/words.h"
 
+#include <cmath>
 #include <tuple>
 
 namespace maqueta::shell {
@@ -101,26 +102,13 @@ std::optional<std::int64_t> wholeNumber(std::string_view text, int radix) {
 }
 
 std::optional<sim::Duration> lengthOfTime(std::string_view text) {
-    constexpr sim::Duration longest = sim::seconds(INT32_MAX);
-    if (text == "infinity" || text == "inf") return longest;
-    constexpr std::string_view suffixes = "smhd";
-    constexpr std::int64_t units[] = {1, 60, 3600, 86400};
-    const std::size_t suffix = text.empty() ? std::string_view::npos : suffixes.find(text.back());
-    const std::int64_t unit = suffix == std::string_view::npos ? 1 : units[suffix];
-    text.remove_suffix(suffix == std::string_view::npos ? 0 : 1);
-    if (text.empty() || text == ".") return std::nullopt;
-    std::int64_t whole = 0;
-    sim::Duration fraction, place = sim::seconds(1);
-    bool afterPoint = false;
-    for (const char c : text) {
-        if (c == '.' && !std::exchange(afterPoint, true)) continue;
-        if (!base::isDigit(c)) return std::nullopt;
-        if (afterPoint)
-            fraction = fraction + (place = place / 10) * (c - '0');
-        else
-            whole = std::min<std::int64_t>(whole * 10 + (c - '0'), INT32_MAX);
-    }
-    return std::min(sim::seconds(whole * unit) + fraction * unit, longest);
+    constexpr double units[] = {1, 60, 3600, 86400};
+    std::string_view suffix = text;
+    const double count = tools::takeNumber(suffix);
+    const std::size_t unit = std::string_view("smhd").find(suffix);
+    if (suffix == text || suffix.size() > 1 || unit == text.npos || !(count >= 0))
+        return std::nullopt;
+    return sim::nanoseconds(std::llround(std::min<double>(count * units[unit], INT32_MAX) * 1e9));
 }
 
 } // namespace maqueta::shell

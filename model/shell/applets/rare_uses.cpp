@@ -53,7 +53,7 @@ bool isRareUse(const System& system, Words options, const Words& operands) {
         {"seq", "", R"(\.\d*[1-46-9]\n.*$)"}, // Rounding errors decide about the last number.
         {"sort", "-b=.*-[su]=|r.*-s="}};
 
-    const std::string_view tool = baseName(system.args()[0]);
+    const std::string_view tool = system.name();
     const auto isMet = [&](const RareUse& use) {
         return base::isListed(tool, use.tools) &&
                RE2::PartialMatch(base::joined(options, " "), use.options) &&

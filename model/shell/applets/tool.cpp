@@ -169,6 +169,11 @@ int cannotRun(System& system, std::string_view program, Errno why) {
     return why == Errno::NoEntry ? 127 : 126;
 }
 
+int become(System& system, const Words& args, Environment environment) {
+    const Errno why = system.exec(args, std::move(environment));
+    return why == Errno::None ? 0 : cannotRun(system, args[0], why);
+}
+
 Expected<std::vector<Found>> walk(System& system, const std::string& top, Links links) {
     const FileSystem files = system.files();
     const Expected<Stat> first = files.stat(top, links);

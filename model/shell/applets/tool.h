@@ -101,6 +101,9 @@ public:
 // Prints why a program could not be started, and returns 126 or 127.
 int cannotRun(System& system, std::string_view program, Errno why);
 
+// Replaces the process by another program, or returns what cannotRun() does.
+int become(System& system, const Words& args, Environment environment);
+
 struct Found {
     std::string path;
     Stat stat;

@@ -10,8 +10,8 @@ Started cat(), tee(), cut(), tr(), rev(), uniq(), wc(), head(), tail(), grep();
 // files/ls.cpp and files/changes.cpp
 Started ls(), touch(), mkdir(), rmdir(), rm(), cp(), mv(), ln(), chmod(), chown(), truncate();
 // system/clock.cpp and system/identity.cpp
-Started sleep(), usleep(), env();
-int date(System&), printenv(System&), hostname(System&), id(System&), whoami(System&),
+Started sleep(), usleep();
+int date(System&), env(System&), printenv(System&), hostname(System&), id(System&), whoami(System&),
     uname(System&);
 
 // text/sed.cpp, text/order.cpp, text/numbers.cpp, text/bytes.cpp and text/diff.cpp
@@ -24,7 +24,7 @@ Started awk();
 Started stat(), readlink(), realpath(), dirname(), du(), which(), find(), tar();
 int basename(System&), df(System&), mount(System&), mktemp(System&), sync(System&);
 // system/processes.cpp and system/runners.cpp
-int ps(System&), pgrep(System&), pidof(System&), clear(System&);
-Started xargs(), timeout(), nohup(), watch(), time(), busybox();
+int ps(System&), pgrep(System&), pidof(System&), clear(System&), nohup(System&), busybox(System&);
+Started xargs(), timeout(), watch(), time();
 
 } // namespace maqueta::shell::tools

@@ -8,9 +8,7 @@
 namespace maqueta::shell::tools {
 
 std::string concat(std::initializer_list<std::string_view> parts) {
-    std::string all;
-    for (const std::string_view part : parts) all += part;
-    return all;
+    return base::joined(parts, "");
 }
 
 std::string joined(std::span<const std::string> words, std::string_view between) {
@@ -123,13 +121,45 @@ std::string humanSize(const System& system, std::int64_t bytes) {
     return withPoint(tenths, 1) + *suffix;
 }
 
+std::string reportOfTime(sim::Duration took, bool gnu) {
+    const std::string minutes = std::to_string(took.wholeSeconds() / 60);
+    const std::int64_t millis = took.ns / 1'000'000 % 60'000;
+    return gnu ? "\nreal\t" + minutes + 'm' + withPoint(millis, 3) +
+                     "s\nuser\t0m0.000s\nsys\t0m0.000s\n"
+               : "real\t" + minutes + "m " + withPoint(millis / 10, 2) +
+                     "s\nuser\t0m 0.00s\nsys\t0m 0.00s\n";
+}
+
+std::int64_t calculated(std::int64_t a, char sign, std::int64_t b) {
+    std::int64_t result = 0;
+    if (sign == '+')
+        __builtin_add_overflow(a, b, &result);
+    else if (sign == '-')
+        __builtin_sub_overflow(a, b, &result);
+    else if (sign == '*' || (sign == '/' && b == -1))
+        __builtin_mul_overflow(a, b, &result);
+    else if (b != -1)
+        result = sign == '/' ? a / b : a % b;
+    return result;
+}
+
+bool satisfies(std::partial_ordering order, std::string_view relation) {
+    if (relation == "!=") return std::is_neq(order);
+    return std::is_eq(order) ? relation.ends_with('=')
+                             : relation[0] == (std::is_lt(order) ? '<' : '>');
+}
+
 std::string Wording::about(const System& system, std::string_view subject) const {
     return base::replaced(isGnu(system) ? gnu : busybox, "%", subject);
 }
 
 int complain(System& system, Wording wording, std::string_view subject, Errno why) {
     if (why == Errno::None) return 0;
-    return system.fail(concat({wording.about(system, subject), ": ", text(why)}));
+    return system.fail(withReason(wording.about(system, subject), why));
+}
+
+int complain(System& system, Wording wording, std::string_view subject) {
+    return system.fail(wording.about(system, subject));
 }
 
 int cannot(System& system, std::string_view verb, std::string_view path, Errno why) {
@@ -137,7 +167,7 @@ int cannot(System& system, std::string_view verb, std::string_view path, Errno w
 }
 
 int missingOperand(System& system) {
-    const std::string_view name = baseName(system.args().front());
+    const std::string_view name = system.name();
     if (isGnu(system))
         return system.fail(
             concat({"missing operand\nTry '", name, " --help' for more information."}));
@@ -146,13 +176,13 @@ int missingOperand(System& system) {
 }
 
 int invalidNumber(System& system, std::string_view number) {
-    return system.fail(Wording{"invalid number '%'", "invalid number: '%'"}.about(system, number));
+    return complain(system, {"invalid number '%'", "invalid number: '%'"}, number);
 }
 
 Accounts::Accounts(System& system, std::string_view file) {
     constexpr std::size_t mostRead = 16 << 10;
     const std::string content = system.files().read(file, 0, mostRead).value;
-    system.charge(std::ssize(content) / limits::bytesPerStep);
+    system.chargeFor(content);
     for (const std::string_view line : linesOf(content)) {
         const Pieces fields = split(line, ':');
         const auto numberAt = [&](std::size_t i) {

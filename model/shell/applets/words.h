@@ -39,6 +39,14 @@ double takeNumber(std::string_view& text);
 // Parses "512", "4k", "10M" and "1GB". A size is never negative.
 std::optional<std::int64_t> sizeInBytes(std::string_view text);
 std::string humanSize(const System& system, std::int64_t bytes);
+// What `time` prints. Bash words it as GNU does.
+std::string reportOfTime(sim::Duration took, bool gnu);
+
+// One of + - * / %, wrapping around instead of overflowing. A divisor must not be 0.
+std::int64_t calculated(std::int64_t a, char sign, std::int64_t b);
+// The relation is "<", "<=", "=", "==", "!=", ">=" or ">".
+bool satisfies(std::partial_ordering order, std::string_view relation);
+
 // The format is that of strftime(), and the zone is UTC.
 std::string formatDate(std::int64_t unixSeconds, std::string_view format, std::int64_t nanos = 0);
 // Parses what `date -d` takes, and returns seconds since 1970.
@@ -55,6 +63,8 @@ struct Wording {
 
     std::string about(const System& system, std::string_view subject = {}) const;
 };
+// Prints an error and returns 1.
+int complain(System& system, Wording wording, std::string_view subject = {});
 // Each prints an error and returns 1, or with Errno::None prints nothing and returns 0.
 int complain(System& system, Wording wording, std::string_view subject, Errno why);
 // Prints "can't remove 'x': ..." or "cannot remove 'x': ...".

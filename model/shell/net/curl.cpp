@@ -22,7 +22,8 @@ public:
     Next step(System& system) override {
         switch (stage_) {
         case Stage::New: return begin(system);
-        case Stage::Reads: return readInput(system);
+        case Stage::Reads:
+            return system.readAvailable(0, input_) ? gatherData(system) : Next::wait();
         case Stage::Between: return nextUrl(system);
         case Stage::Pauses: return system.now() < began_ ? Next::wait(began_) : ask(system);
         case Stage::Asks: break;
@@ -67,23 +68,15 @@ private:
         const bool reads =
             std::ranges::any_of(options_.given, [](const auto& one) { return one.second == "@-"; });
         stage_ = Stage::Reads;
-        return reads ? Next::go() : gatherData(system, {});
+        return reads ? Next::go() : gatherData(system);
     }
 
-    Next readInput(System& system) {
-        const Input input = system.read(0);
-        input_ += input.bytes;
-        if (input.ended || input_.size() > limits::textBytes)
-            return gatherData(system, std::exchange(input_, {}));
-        return input.waits() ? Next::wait() : Next::go();
-    }
-
-    Next gatherData(System& system, const std::string& input) {
+    Next gatherData(System& system) {
         for (auto [option, value] : options_.given) {
             if (option != "d" && option != "json" && !option.starts_with("data-")) continue;
             if (option != "data-raw" && value.starts_with('@')) {
                 Expected<std::string> file =
-                    value == "@-" ? input : system.files().read(value.substr(1));
+                    value == "@-" ? input_ : system.files().read(value.substr(1));
                 if (!file)
                     return Next::exit(system.fail("Failed to open " + value.substr(1), CannotRead));
                 value = std::move(*file);

@@ -149,6 +149,14 @@ std::optional<Response> readResponse(std::string_view bytes) {
     return response;
 }
 
+std::string_view mediaTypeOf(std::string_view path) {
+    for (const std::string_view line : base::wordsOf(mediaTypes, "{;")) {
+        const auto [type, endings] = base::cut(base::trimmed(line), ' ');
+        if (base::isListed(path.substr(path.rfind('.') + 1), endings)) return type;
+    }
+    return {};
+}
+
 std::string percentEncoded(std::string_view plain, std::string_view kept) {
     std::string coded;
     for (const char c : plain) {

@@ -41,6 +41,25 @@ std::string spell(const Response& response, bool withBody = true);
 std::optional<Request> readRequest(std::string_view bytes);
 std::optional<Response> readResponse(std::string_view bytes);
 
+// In the form of nginx's mime.types.
+inline constexpr std::string_view mediaTypes = R"(types {
+    text/html html htm;
+    text/css css;
+    text/xml xml;
+    text/plain txt;
+    application/javascript js;
+    application/json json;
+    application/pdf pdf;
+    image/gif gif;
+    image/jpeg jpeg jpg;
+    image/png png;
+    image/svg+xml svg;
+    image/x-icon ico;
+}
+)";
+// Empty for an unknown extension.
+std::string_view mediaTypeOf(std::string_view path);
+
 // Letters and digits are always kept.
 std::string percentEncoded(std::string_view plain, std::string_view kept);
 // Makes a text safe to stand in a page.

@@ -32,9 +32,8 @@ http::Response httpdPage(System& system, const std::optional<http::Request>& req
     Expected<std::string> content = files.read(path);
     if (!content) return httpdError(404, "The requested URL was not found");
     http::Response page{.body = std::move(*content)};
-    if (path.ends_with(".html")) page.headers = {{"Content-type", "text/html"}};
-    if (path.ends_with(".css")) page.headers = {{"Content-type", "text/css"}};
-    if (path.ends_with(".txt")) page.headers = {{"Content-type", "text/plain"}};
+    if (const std::string_view type = http::mediaTypeOf(path); type.starts_with("text/"))
+        page.headers.emplace_back("Content-type", type);
     return page;
 }
 
@@ -44,7 +43,7 @@ public:
         if (port_ == 0) return begin(system);
         if (!std::exchange(listens_, true))
             if (const Errno why = system.listen(port_, loopbackOnly_); why != Errno::None)
-                return Next::exit(system.fail("bind: " + std::string(text(why))));
+                return Next::exit(system.fail(withReason("bind", why)));
         const std::optional<Incoming> incoming = system.accept();
         if (!incoming) return Next::wait();
         const std::optional<http::Request> request = http::readRequest(incoming->bytes);
@@ -74,7 +73,7 @@ private:
         if (port_ == 0) return Next::exit(system.fail("bad port '" + where + "'"));
         if (const Errno why = system.changeDir(home); why != Errno::None)
             return Next::exit(
-                system.fail("can't change directory to '" + home + "': " + std::string(text(why))));
+                system.fail(withReason("can't change directory to '" + home + "'", why)));
         if (options.has("f") || base::isAmong(port_, system.openPorts())) return Next::go();
         // httpd becomes a daemon, so a container that has it as its command exits at once.
         const Redirect detached[] = {{0}, {1}, {2}};

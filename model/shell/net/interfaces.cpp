@@ -31,7 +31,7 @@ int showInterfaces(System& system, std::string_view name, const std::string& lo,
 } // namespace
 
 int netstat(System& system) {
-    const bool ss = baseName(system.args()[0]) == "ss";
+    const bool ss = system.name() == "ss";
     const Options options(system, "t|tcp u|udp l|listening n|numeric a|all p e 4");
     if (!options) return options.status;
     const std::string which = options.has("a")   ? "servers and established"

@@ -34,9 +34,9 @@ public:
             if (const std::optional<int> status = begin(system)) return Next::exit(*status);
         if (call_.advance(system) != Call::Progress::Ended) return call_.wait();
         for (const std::string& line : call_.result.records) {
-            const std::size_t type = line.find(' ') + 1, value = line.find(' ', type) + 1;
-            records_.push_back({line.substr(0, type - 1), line.substr(type, value - type - 1),
-                                line.substr(value)});
+            const auto [name, rest] = base::cut(line, ' ');
+            const auto [type, value] = base::cut(rest, ' ');
+            records_.push_back({std::string(name), std::string(type), std::string(value)});
         }
         if (tool_ == "getent") return Next::exit(getent(system));
         // The documentation of Kubernetes keeps to this old version, which words it all otherwise.
@@ -54,7 +54,7 @@ public:
 private:
     // Returns a status when the program ends here.
     std::optional<int> begin(System& system) {
-        tool_ = baseName(system.args()[0]);
+        tool_ = system.name();
         if (const std::optional<int> status =
                 tool_ == "getent" ? readDatabase(system) : readWords(system))
             return status;
@@ -76,14 +76,15 @@ private:
         const std::string database = args.size() > 1 ? args[1] : "",
                           key = args.size() > 2 ? args[2] : "";
         if (database == "passwd" || database == "group") {
-            const std::string file = '\n' + *system.files().read("/etc/" + database);
-            std::size_t at = file.find('\n' + key + ':');
-            if (wholeNumber(key) && (at = file.find(":x:" + key + ':')) != file.npos)
-                at = file.rfind('\n', at);
-            if (!key.empty() && at == file.npos) return notFound;
-            system.out(key.empty() ? file.substr(1)
-                                   : file.substr(at + 1, file.find('\n', at + 1) - at));
-            return 0;
+            const std::string file = *system.files().read("/etc/" + database);
+            for (const std::string_view line : tools::linesWithFeeds(file)) {
+                if (!key.empty() && !line.starts_with(key + ':') &&
+                    !base::contains(line, ":x:" + key + ':'))
+                    continue;
+                system.out(line);
+                if (!key.empty()) return 0;
+            }
+            return key.empty() ? 0 : notFound;
         }
         if (database != "hosts" && !database.starts_with("ahosts"))
             return system.unknown("getent " + database);

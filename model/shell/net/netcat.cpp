@@ -10,16 +10,6 @@
 namespace maqueta::shell::net {
 namespace {
 
-// Returns whether the input has ended.
-bool readAvailable(System& system, int descriptor, std::string& into) {
-    while (into.size() < limits::textBytes) {
-        const Input input = system.read(descriptor);
-        into += input.bytes;
-        if (input.ended || input.waits()) return input.ended;
-    }
-    return true;
-}
-
 class NetcatListener final : public Copyable<NetcatListener> {
 public:
     NetcatListener(Options options, std::uint16_t port)
@@ -29,12 +19,12 @@ public:
         if (!std::exchange(listens_, true)) {
             if (const Errno why = system.listen(port_, options_.value("s").starts_with("127."));
                 why != Errno::None)
-                return Next::exit(system.fail("bind: " + std::string(text(why))));
+                return Next::exit(system.fail(withReason("bind", why)));
             if (options_.has("v"))
                 system.err("listening on [::]:" + std::to_string(port_) + " ...\n");
             if (const auto limit = timeLimit(options_.value("w"))) until_ = system.now() + *limit;
         }
-        const bool ended = readAvailable(system, source_, answer_);
+        const bool ended = system.readAvailable(source_, answer_);
         if (client_) return ended ? answer(system) : Next::wait();
         std::optional<Incoming> incoming = system.accept();
         if (!incoming)
@@ -57,8 +47,8 @@ private:
         const Words command = options_.values("e");
         const Expected<Pid> child = system.spawn(command, system.environment(), changes);
         if (!child)
-            return Next::exit(system.fail("can't execute '" + command[0] +
-                                          "': " + std::string(text(child.error))));
+            return Next::exit(
+                system.fail(withReason("can't execute '" + command[0] + "'", child.error)));
         system.close(*input);
         system.close(output->writeEnd);
         children_.push_back(*child);
@@ -116,7 +106,7 @@ public:
 
 private:
     Next begin(System& system) {
-        telnet_ = baseName(system.args()[0]) == "telnet";
+        telnet_ = system.name() == "telnet";
         // All that follows -e is the program and its arguments.
         Words args = system.args();
         const auto program = std::ranges::find(args, "-e");
@@ -143,7 +133,7 @@ private:
         lastPort_ = portNumber(operands[1].substr(dash + 1)).value_or(0);
         if (port_ == 0) return Next::exit(system.fail("bad port '" + operands[1] + "'"));
         if (options_.has("z")) return call(Dial::Kind::Connect);
-        lastWords_ = options_.has("d") || readAvailable(system, 0, input_);
+        lastWords_ = options_.has("d") || system.readAvailable(0, input_);
         return call(lastWords_ ? Dial::Kind::Exchange : Dial::Kind::Connect);
     }
 
@@ -156,7 +146,7 @@ private:
     }
 
     Next talk(System& system) {
-        const bool ended = readAvailable(system, 0, input_);
+        const bool ended = system.readAvailable(0, input_);
         const bool web = http::readRequest(input_).has_value();
         const bool whole = web ? base::contains(input_, "\n\n") || base::contains(input_, "\n\r\n")
                                : system.isTerminal(0) && input_.ends_with('\n');

@@ -92,8 +92,8 @@ private:
         stage_ = Stage::Asks;
         say(system, {},
             "--" + clock(system) + "--  " +
-                (tries_ > 1 ? "(try:" + tools::padLeft(std::to_string(tries_), 2) + ")  " : "") +
-                url_.text() + '\n' +
+                (tries_ > 1 ? "(try:" + tools::padLeft(tries_, 2) + ")  " : "") + url_.text() +
+                '\n' +
                 (isAddress(url_.host) ? ""
                                       : "Resolving " + url_.host + " (" + url_.host + ")... "));
         return Next::go();
@@ -201,8 +201,7 @@ private:
             path = wanted + '.' + std::to_string(copy);
         }
         const auto cannot = [&](const std::string& what, Errno why) {
-            return fail(system, Disk, what + ": " + std::string(text(why)),
-                        path + ": " + std::string(text(why)) + '\n');
+            return fail(system, Disk, withReason(what, why), withReason(path, why) + '\n');
         };
         if (!named || !std::exchange(opened_, true))
             if (const Errno why = saveTo(system, path, {}); why != Errno::None)

@@ -120,7 +120,7 @@ Errno System::write(int descriptor, std::string_view bytes) {
     const OpenNumber number = openNumberOf(self_, descriptor);
     if (number == notOpen) return Errno::BadDescriptor;
     const OpenFile& file = openAt(state, number);
-    charge(std::ssize(bytes) / limits::bytesPerStep);
+    chargeFor(bytes);
     state.written = base::hashBytes(bytes, state.written);
     switch (file.kind) {
     case OpenKind::Null:
@@ -158,7 +158,7 @@ Errno System::write(int descriptor, std::string_view bytes) {
 void System::out(std::string_view bytes) {
     if (self_.status) return;
     if (const Errno why = write(1, bytes); why != Errno::None && !self_.status)
-        self_.status = fail("write error: " + std::string(text(why)));
+        self_.status = fail(withReason("write error", why));
 }
 
 int System::fail(std::string_view what, int status) {
@@ -197,8 +197,17 @@ Input System::take(int descriptor, std::size_t most, bool oneLine) {
     case OpenKind::SessionOut:
     case OpenKind::SessionErr: input.error = Errno::BadDescriptor; break;
     }
-    charge(std::ssize(input.bytes) / limits::bytesPerStep);
+    chargeFor(input.bytes);
     return input;
+}
+
+bool System::readAvailable(int descriptor, std::string& into) {
+    while (into.size() < limits::textBytes) {
+        const Input input = read(descriptor);
+        into += input.bytes;
+        if (input.ended || input.waits()) return input.ended;
+    }
+    return true;
 }
 
 bool System::isTerminal(int descriptor) const {

@@ -15,14 +15,13 @@ constexpr std::size_t mostRemembered = 12;
 // Where containers share their processes, the pause container is 1.
 constexpr Pid afterPause = 6;
 
-constexpr Applet unknownProgram{
-    "", [](System& system) { return system.unknown(baseName(system.args().front())); }};
+constexpr Applet unknownProgram{"", [](System& system) { return system.unknown(system.name()); }};
 
-class AssumedProgram final : public Copyable<AssumedProgram> {
+class IdleProgram final : public Copyable<IdleProgram> {
 public:
     Next step(System& /*system*/) override { return stops_ ? Next::exit(0) : Next::wait(); }
     bool catches(Signal signal) override {
-        const bool ends = signal == Signal::Term || signal == Signal::Int || signal == Signal::Quit;
+        const bool ends = asksToStop(signal);
         stops_ = stops_ || ends;
         return ends;
     }
@@ -64,6 +63,10 @@ std::string startErrorOf(const std::string& name, Errno why) {
 
 } // namespace
 
+std::unique_ptr<Program> startIdle() {
+    return started<IdleProgram>();
+}
+
 std::string binaryOf(std::string_view applet) {
     return std::string(binaryMark).append(applet);
 }
@@ -82,9 +85,7 @@ Expected<std::string> Kernel::which(const Inherited& asker, std::string_view nam
         const Errno why = runs(std::string(name));
         return why == Errno::None ? Expected(std::string(name)) : why;
     }
-    for (std::size_t from = 0; from <= path.size();) {
-        const std::string_view folder = path.substr(from, path.find(':', from) - from);
-        from += folder.size() + 1;
+    for (const std::string_view folder : base::split(path, ':')) {
         --state.steps;
         if (std::string file = pathIn(folder.empty() ? "." : folder, name);
             runs(file) == Errno::None)
@@ -166,7 +167,7 @@ Process* Kernel::addProcess(const Inherited& from, Pid parent) {
 }
 
 void Kernel::assumeRunning(Process& process) {
-    process.program = started<AssumedProgram>();
+    process.program = startIdle();
     process.state = Process::State::Ready;
     process.status.reset();
 }

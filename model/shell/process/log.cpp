@@ -1,4 +1,5 @@
 #include "shell/process/log.h"
+#include "base/strings.h"
 
 #include <cstring>
 
@@ -63,9 +64,7 @@ std::vector<Printed> Log::since(Offset from) const {
 }
 
 std::string Log::text() const {
-    std::string all;
-    for (const Printed& printed : since()) all += printed.bytes;
-    return all;
+    return base::joined(since(), "", &Printed::bytes);
 }
 
 } // namespace maqueta::shell

@@ -15,6 +15,10 @@ namespace maqueta::shell {
 
 class System;
 
+inline Words wordsFrom(const Words& words, std::size_t first) {
+    return {words.begin() + static_cast<std::ptrdiff_t>(first), words.end()};
+}
+
 // The numbers are those of Linux. Any other number up to 64 is a signal, too.
 enum class Signal : std::uint8_t {
     Hup = 1,
@@ -32,6 +36,10 @@ enum class Signal : std::uint8_t {
 };
 constexpr int statusOf(Signal signal) {
     return 128 + static_cast<int>(signal);
+}
+
+constexpr bool asksToStop(Signal signal) {
+    return signal == Signal::Term || signal == Signal::Int || signal == Signal::Quit;
 }
 
 // A step ends by saying what comes next.
@@ -77,6 +85,10 @@ using Copyable = Cloned<Self, Program>;
 
 // An applet is one row of a table of programs. It has one of the two functions.
 struct Applet {
+    constexpr Applet(std::string_view called, int (*runs)(System&)) : name(called), run(runs) {}
+    constexpr Applet(std::string_view called, std::unique_ptr<Program> (*starts)())
+        : name(called), start(starts) {}
+
     std::string_view name;
     // Does all its work in one step, reads no input and returns its exit status.
     int (*run)(System& system) = nullptr;
@@ -87,6 +99,9 @@ template <class P>
 std::unique_ptr<Program> started() {
     return std::make_unique<P>();
 }
+
+// A program that idles until it is asked to stop.
+std::unique_ptr<Program> startIdle();
 
 // Whose messages and formats the tools and shells imitate.
 enum class Userland : std::uint8_t { Busybox, Gnu };

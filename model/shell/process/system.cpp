@@ -121,6 +121,12 @@ Errno System::exec(Words args, Environment environment) {
     return why;
 }
 
+int System::continueAs(std::unique_ptr<Program> program) {
+    self_.program = std::move(program);
+    self_.replaced = true;
+    return 0;
+}
+
 Expected<Pid> System::fork(std::unique_ptr<Program> program, std::span<const Redirect> changes) {
     Process* made = kernel_.addProcess(self_, self_.pid);
     if (!made) return Errno::TryAgain;
@@ -221,7 +227,7 @@ std::optional<Incoming> System::accept() {
 }
 
 void System::reply(Ticket ticket, std::string bytes) {
-    charge(std::ssize(bytes) / limits::bytesPerStep);
+    chargeFor(bytes);
     if (std::erase(self_.sockets.write().accepted, ticket) > 0)
         kernel_.state.effects.emplace_back(effect::Replied{ticket, std::move(bytes)});
 }

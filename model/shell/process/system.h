@@ -2,6 +2,7 @@
 // nothing here touches the computer on which the model runs. A System lives for one step.
 #pragma once
 
+#include "shell/limits.h"
 #include "shell/process/environment.h"
 #include "shell/process/program.h"
 #include "shell/process/socket.h"
@@ -53,6 +54,7 @@ public:
 
     // --- The process itself
     const Words& args() const; // The first is the name by which it was called.
+    std::string_view name() const { return baseName(args()[0]); }
     void setTitle(Words args); // as ps shows it
     const Environment& environment() const;
     Pid pid() const;
@@ -85,6 +87,8 @@ public:
     }
     // Returns a whole line with its line feed, or what is left at the end.
     Input readLine(int descriptor) { return take(descriptor, std::string::npos, true); }
+    // Appends all that has come. Returns whether the input has ended, or exceeds limits::textBytes.
+    bool readAvailable(int descriptor, std::string& into);
     bool isTerminal(int descriptor) const;
     // New descriptors are 10 or higher, and children do not get them unless a Redirect says so.
     Expected<int> open(std::string_view path, OpenMode mode);
@@ -103,6 +107,8 @@ public:
                         std::span<const Redirect> changes = {});
     // On success the process is that program from its next step on, so return Next::go().
     Errno exec(Words args, Environment environment);
+    // Lets an Applet::run go on as this program, with the same arguments. Returns 0.
+    int continueAs(std::unique_ptr<Program> program);
     // The child runs the given program with this process's arguments and variables.
     Expected<Pid> fork(std::unique_ptr<Program> program, std::span<const Redirect> changes = {});
     // Ctrl+C does not reach this child and those that it starts.
@@ -132,6 +138,7 @@ public:
     // The processor time that each visit costs the container; see cluster/load/visits.h.
     void setCostOfVisit(sim::Duration cpu);
     void charge(std::int64_t steps);
+    void chargeFor(std::string_view bytes) { charge(std::ssize(bytes) / limits::bytesPerStep); }
     // Reports something that the model lacks: "awk", "ls --sort", "arrays". The command of a
     // container, a probe or a hook is assumed to work from here on, and its processes stop. A
     // person's command is told, and goes on. So return the status that this returns.

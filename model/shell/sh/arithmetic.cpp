@@ -1,4 +1,5 @@
 // Evaluates $((...)), in 64-bit integers that wrap around.
+#include "shell/applets/words.h"
 #include "shell/sh/interpreter.h"
 #include "shell/sh/syntax/escapes.h"
 
@@ -129,14 +130,9 @@ private:
     Number apply(std::string_view op, Number a, Number b) const {
         const auto x = static_cast<Bits>(a), y = static_cast<Bits>(b);
         if (!counts_) return 0;
-        if (op == "+") return static_cast<Number>(x + y);
-        if (op == "-") return static_cast<Number>(x - y);
-        if (op == "*") return static_cast<Number>(x * y);
-        if (op == "/" || op == "%") {
-            if (b == 0) refuse("division by zero", "division by 0", "divide by zero");
-            if (b == -1) return op == "/" ? static_cast<Number>(0 - x) : 0;
-            return op == "/" ? a / b : a % b;
-        }
+        if (b == 0 && isOneOf(op[0], "/%"))
+            refuse("division by zero", "division by 0", "divide by zero");
+        if (op.size() == 1 && isOneOf(op[0], "+-*/%")) return tools::calculated(a, op[0], b);
         if (op == "**") {
             if (b < 0) refuse({}, "exponent less than 0", "exponent less than 0");
             Bits power = 1;
@@ -151,8 +147,7 @@ private:
         if (op == "^") return a ^ b;
         if (op == "&&") return a != 0 && b != 0;
         if (op == "||") return a != 0 || b != 0;
-        if (op == "!=") return a != b;
-        return a == b ? op.ends_with('=') : op[0] == (a < b ? '<' : '>');
+        return tools::satisfies(a <=> b, op);
     }
 
     Number unary() {

@@ -59,7 +59,7 @@ void Interpreter::refuseFork() const {
 
 Pipe Interpreter::openPipe() {
     const Expected<Pipe> made = system.pipe();
-    if (!made) throw Failure{std::string("can't create pipe: ").append(text(made.error))};
+    if (!made) throw Failure{withReason("can't create pipe", made.error)};
     return *made;
 }
 

@@ -1,18 +1,9 @@
 // Runs compound commands. A frame may move when another is pushed, so a push comes last.
+#include "shell/applets/words.h"
 #include "shell/sh/builtins/builtins.h"
 #include "shell/sh/wildcard.h"
 
 namespace maqueta::shell::sh {
-namespace {
-
-std::string reportOfTime(sim::Duration took) {
-    const std::int64_t milli = took.ns / sim::milliseconds(1).ns;
-    return "\nreal\t" + std::to_string(milli / 60'000) + 'm' + std::to_string(milli / 1000 % 60) +
-           '.' + std::to_string(1000 + milli % 1000).substr(1) +
-           "s\nuser\t0m0.000s\nsys\t0m0.000s\n";
-}
-
-} // namespace
 
 void Interpreter::advanceNode(Frame& frame, const Node& node) {
     using Kind = Node::Kind;
@@ -44,7 +35,7 @@ void Interpreter::advanceNode(Frame& frame, const Node& node) {
             frame.began = system.now();
             return push(node.children[0], frame.tested);
         }
-        system.err(reportOfTime(system.now() - frame.began));
+        system.err(tools::reportOfTime(system.now() - frame.began, true));
         return pop();
     case Kind::Brackets: frame.phase = Phase::Finish; return push(node.children[0], true);
     case Kind::Redirected:

@@ -40,7 +40,7 @@ void Interpreter::start(std::optional<Dialect> dialect) {
         read(Script::Of::File, scriptAt(*this, path), 1);
         context.name = context.file = path;
     }
-    context.positional.write().assign(args.begin() + static_cast<std::ptrdiff_t>(at), args.end());
+    context.positional.write() = wordsFrom(args, at);
 }
 
 void Interpreter::setFirstVariables() {

@@ -60,9 +60,7 @@ public:
             (signal == Signal::Term || signal == Signal::Int || signal == Signal::Hup);
         if (trapped ? !trap->second.empty() : cleansUp || (interactive && signal == Signal::Int))
             state_.pendingSignals |= std::uint64_t{1} << ((number - 1) & 63);
-        return trapped || cleansUp ||
-               (interactive &&
-                (signal == Signal::Int || signal == Signal::Term || signal == Signal::Quit));
+        return trapped || cleansUp || (interactive && asksToStop(signal));
     }
 
 private:

@@ -29,10 +29,10 @@ int asProgram(System& system) {
 
 std::span<const Applet> shellApplets() {
     static constexpr std::array<Applet, 12> rows{{
-        {"sh", nullptr, [] { return sh::startShell(std::nullopt); }},
-        {"ash", nullptr, shellOf<sh::Dialect::Ash>},
-        {"dash", nullptr, shellOf<sh::Dialect::Dash>},
-        {"bash", nullptr, shellOf<sh::Dialect::Bash>},
+        {"sh", [] { return sh::startShell(std::nullopt); }},
+        {"ash", shellOf<sh::Dialect::Ash>},
+        {"dash", shellOf<sh::Dialect::Dash>},
+        {"bash", shellOf<sh::Dialect::Bash>},
         {"[", asProgram<sh::runTest>},
         {"echo", asProgram<sh::runEcho>},
         {"false", asProgram<sh::runFalse>},

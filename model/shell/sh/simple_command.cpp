@@ -185,7 +185,7 @@ void Interpreter::dispatch(Frame& frame) {
     Words& fields = work.fields;
     if (bash() || context.settings.interactive) context.lastArgument = fields.back();
     if (const auto found = context.functions->find(fields[0]); found != context.functions->end()) {
-        becomeCaller(Words(fields.begin() + 1, fields.end()));
+        becomeCaller(wordsFrom(fields, 1));
         context.function = found->first;
         if (!ash()) context.loops = 0;
         if (!std::exchange(frame.scoped, true)) context.variables.openScope();

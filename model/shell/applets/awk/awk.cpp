@@ -279,13 +279,8 @@ private:
             return b.number == 0 ? stop(system, "what awk makes of a division by zero")
                                  : Value::of(sign == "/" ? a.number / b.number
                                                          : std::fmod(a.number, b.number));
-        const int order = a.numeric && b.numeric ? (a.number > b.number) - (a.number < b.number)
-                                                 : a.text.compare(b.text);
-        return Value::of(sign == "!=" ? order != 0
-                                      : isAmong(order < 0   ? '<'
-                                                : order > 0 ? '>'
-                                                            : '=',
-                                                sign));
+        return Value::of(
+            satisfies(a.numeric && b.numeric ? a.number <=> b.number : a.text <=> b.text, sign));
     }
 
     Value call(System& system, const AwkNode& node, const Values& values) {

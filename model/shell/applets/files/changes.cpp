@@ -40,7 +40,7 @@ std::optional<std::uint16_t> changedMode(std::string_view change, const Attribut
 }
 
 int invalidMode(System& system, std::string_view mode) {
-    return system.fail(Wording{"invalid mode '%'", "invalid mode: '%'"}.about(system, mode));
+    return complain(system, {"invalid mode '%'", "invalid mode: '%'"}, mode);
 }
 
 int touchOne(System& system, const Options& options, const std::string& path) {
@@ -88,12 +88,12 @@ int removeOne(System& system, const Options& options, const std::string& path) {
     if (top.error == Errno::NoEntry && options.has("force")) return 0;
     if (!top) return cannot(system, "remove", path, top.error);
     if (top->type == FileType::Directory && !options.has("r"))
-        return system.fail(
-            Wording{"'%' is a directory", "cannot remove '%': Is a directory"}.about(system, path));
+        return complain(system, {"'%' is a directory", "cannot remove '%': Is a directory"}, path);
     if (baseName(path) == "." || baseName(path) == "..")
-        return system.fail(Wording{"can't remove '.' or '..'",
-                                   "refusing to remove '.' or '..' directory: skipping '%'"}
-                               .about(system, path));
+        return complain(
+            system,
+            {"can't remove '.' or '..'", "refusing to remove '.' or '..' directory: skipping '%'"},
+            path);
     if (isGnu(system) && baseName(path) == "/")
         return system.fail("it is dangerous to operate recursively on '/'");
     const std::vector<Found> all = walk(system, path).value;
@@ -120,8 +120,7 @@ std::optional<std::string> targetOf(System& system, const Options& options,
         !(options.has("no-dereference") && files.readLink(last)))
         return pathIn(last, baseName(source));
     if (options.operands.size() == 2) return last;
-    system.fail(
-        Wording{"'%' is not a directory", "target '%' is not a directory"}.about(system, last));
+    complain(system, {"'%' is not a directory", "target '%' is not a directory"}, last);
     return std::nullopt;
 }
 
@@ -257,14 +256,14 @@ int changeMode(System& system, const Options& options, const std::string& path) 
 }
 
 int changeOwner(System& system, const Options& options, const std::string& path) {
-    const bool onlyGroup = baseName(system.args()[0]) == "chgrp";
+    const bool onlyGroup = system.name() == "chgrp";
     const std::string owner = (onlyGroup ? ":" : "") + options.operands.front();
     const auto [user, group] = base::cut(owner, isAmong(':', owner) ? ':' : '.');
     const auto uid = Accounts::users(system).idOf(user), gid = Accounts::groups(system).idOf(group);
     if (!uid && !user.empty())
-        return system.fail(Wording{"unknown user %", "invalid user: '%'"}.about(system, user));
+        return complain(system, {"unknown user %", "invalid user: '%'"}, user);
     if (!gid && !group.empty())
-        return system.fail(Wording{"unknown group %", "invalid group: '%'"}.about(system, group));
+        return complain(system, {"unknown group %", "invalid group: '%'"}, group);
     return changeAll(system, options, path,
                      {"%", onlyGroup ? "changing group of '%'" : "changing ownership of '%'"},
                      [&](const Found& one) { return system.files().setOwner(one.path, uid, gid); });
@@ -284,7 +283,7 @@ int resizeOne(System& system, const Options& options, const std::string& path) {
     if (options.has("c") && !files.stat(path)) return 0;
     std::string bytes = files.read(path).value;
     bytes.resize(std::max(static_cast<std::size_t>(*size), allocates ? bytes.size() : 0));
-    system.charge(std::ssize(bytes) / limits::bytesPerStep);
+    system.chargeFor(bytes);
     return complain(system, {"%: open", "cannot open '%' for writing"}, path,
                     files.write(path, bytes));
 }

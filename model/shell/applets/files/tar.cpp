@@ -136,9 +136,8 @@ private:
     }
     int verdict(System& system) const {
         if (status_ != 0 && (isGnu(system) || options_.has("c")))
-            system.fail(Wording{"error exit delayed from previous errors",
-                                "Exiting with failure status due to previous errors"}
-                            .about(system));
+            complain(system, {"error exit delayed from previous errors",
+                              "Exiting with failure status due to previous errors"});
         return status_;
     }
 
@@ -147,9 +146,10 @@ private:
         while (name[start] == '/' || name.compare(start, 3, "../") == 0)
             start = name.find('/', start) + 1;
         if (start > 0 && !std::exchange(warned_, true))
-            system.fail(Wording{"removing leading '%' from member names",
-                                "Removing leading `%' from member names"}
-                            .about(system, name.substr(0, start)));
+            complain(system,
+                     {"removing leading '%' from member names",
+                      "Removing leading `%' from member names"},
+                     name.substr(0, start));
         return name.substr(start);
     }
 
@@ -188,7 +188,7 @@ private:
         archive.resize(
             inBlocks(archive.size() + 2 * tarBlock, isGnu(system) ? 20 * tarBlock : tarBlock));
         if (options_.has("z")) {
-            system.charge(std::ssize(archive) / limits::bytesPerStep);
+            system.chargeFor(archive);
             archive = throughZlib(archive, true).value_or("");
         }
         const Expected<int> file =
@@ -207,7 +207,7 @@ private:
     void closed(System& system) override {
         if (!archive_.starts_with("\x1f\x8b")) return;
         archive_ = throughZlib(archive_, false).value_or("");
-        system.charge(std::ssize(archive_) / limits::bytesPerStep);
+        system.chargeFor(archive_);
         holds(system, archive_.size());
     }
 
@@ -316,7 +316,7 @@ private:
             // The model has no hard links, so a copy stands in for one.
             const std::string bytes =
                 type == '1' ? *files.read(placeOf(member.link)) : std::string(content);
-            system.charge(std::ssize(bytes) / limits::bytesPerStep);
+            system.chargeFor(bytes);
             files.remove(path);
             if (type == '2') return files.makeLink(member.link, path);
             if (const Errno why = files.write(path, bytes); why != Errno::None) return why;

@@ -15,13 +15,11 @@ public:
             sim::Duration sum;
             for (std::size_t i = 1; i < args.size() && sum < sim::longestRun; ++i) {
                 const std::optional<sim::Duration> length = lengthOfTime(args[i]);
-                if (!length && (args[i].starts_with("--") || args[i].starts_with('I') ||
-                                (isDigit(args[i][0]) && isAmong('e', args[i]))))
+                if (!length && args[i].starts_with("--"))
                     return Next::exit(system.unknown("sleep " + args[i]));
                 if (!length)
-                    return Next::exit(system.fail(
-                        Wording{"invalid number '%'", "invalid time interval '%'"}.about(system,
-                                                                                         args[i])));
+                    return Next::exit(complain(
+                        system, {"invalid number '%'", "invalid time interval '%'"}, args[i]));
                 sum = sum + *length / (inMicroseconds_ ? 1'000'000 : 1);
             }
             until_ = sum < sim::longestRun ? system.now() + sum : sim::Time::never();

@@ -19,33 +19,23 @@ int printVariables(System& system, const Environment& environment) {
     return 0;
 }
 
-class Env final : public Cloned<Env, Tool> {
-public:
-    Env() : Cloned("+i|ignore-environment u|unset:") {}
-
-private:
-    Next work(System& system) override {
-        Words& words = options_.operands;
-        auto word = words.begin();
-        const bool dash = word != words.end() && *word == "-";
-        Environment environment = dash || options_.has("i") ? Environment() : system.environment();
-        for (const std::string& name : options_.values("u")) environment.erase(name);
-        for (word += dash; word != words.end() && isAmong('=', *word); ++word)
-            environment.set(word->substr(0, word->find('=')), word->substr(word->find('=') + 1));
-        if (word == words.end()) return Next::exit(printVariables(system, environment));
-        // Without a PATH the C library looks in the usual places.
-        if (const auto file = system.which(*word, "/bin:/usr/bin");
-            file && !environment.find("PATH"))
-            *word = *file;
-        const Errno why = system.exec({word, words.end()}, std::move(environment));
-        return why == Errno::None ? Next::go() : Next::exit(cannotRun(system, *word, why));
-    }
-};
-
 } // namespace
 
-Started env() {
-    return started<Env>();
+int env(System& system) {
+    Options options(system, "+i|ignore-environment u|unset:");
+    if (!options) return options.status;
+    Words& words = options.operands;
+    auto word = words.begin();
+    const bool dash = word != words.end() && *word == "-";
+    Environment environment = dash || options.has("i") ? Environment() : system.environment();
+    for (const std::string& name : options.values("u")) environment.erase(name);
+    for (word += dash; word != words.end() && isAmong('=', *word); ++word)
+        environment.set(word->substr(0, word->find('=')), word->substr(word->find('=') + 1));
+    if (word == words.end()) return printVariables(system, environment);
+    // Without a PATH the C library looks in the usual places.
+    if (const auto file = system.which(*word, "/bin:/usr/bin"); file && !environment.find("PATH"))
+        *word = *file;
+    return become(system, {word, words.end()}, std::move(environment));
 }
 
 int printenv(System& system) {
@@ -65,9 +55,8 @@ int hostname(System& system) {
     const Options options(system, "i|ip-address I|all-ip-addresses f|fqdn|long s|short d|domain");
     if (!options) return options.status;
     if (!options.operands.empty())
-        return system.fail(Wording{"sethostname: Operation not permitted",
-                                   "you must be root to change the host name"}
-                               .about(system));
+        return complain(system, {"sethostname: Operation not permitted",
+                                 "you must be root to change the host name"});
     const char wish = options.lastOf("iIfsd");
     std::string name(system.hostname());
     if (wish == 'f' || wish == 'd')
@@ -80,7 +69,7 @@ int hostname(System& system) {
 }
 
 int id(System& system) {
-    const bool asGroups = baseName(system.args()[0]) == "groups";
+    const bool asGroups = system.name() == "groups";
     const Options options(system, "u|user g|group G|groups n|name r|real");
     if (!options) return options.status;
     const Accounts users = Accounts::users(system), groups = Accounts::groups(system);
@@ -88,8 +77,7 @@ int id(System& system) {
     if (!options.operands.empty()) {
         const Accounts::Entry* named = users.find(options.operands[0]);
         if (!named)
-            return system.fail(
-                Wording{"unknown user %", "'%': no such user"}.about(system, options.operands[0]));
+            return complain(system, {"unknown user %", "'%': no such user"}, options.operands[0]);
         user = {named->id, named->group};
     }
     const char part = asGroups ? 'G' : options.lastOf("ugG");
@@ -100,10 +88,10 @@ int id(System& system) {
         if (!part) return entry ? concat({digits, "(", entry->name, ")"}) : digits;
         if (!options.has("n") && !asGroups) return digits;
         if (entry) return entry->name;
-        status =
-            system.fail(Wording{"unknown ID %", part == 'u' ? "cannot find name for user ID %"
-                                                            : "cannot find name for group ID %"}
-                            .about(system, digits));
+        status = complain(system,
+                          {"unknown ID %", part == 'u' ? "cannot find name for user ID %"
+                                                       : "cannot find name for group ID %"},
+                          digits);
         return digits;
     };
     Words all;
@@ -121,8 +109,8 @@ int whoami(System& system) {
     const Accounts users = Accounts::users(system);
     const std::uint32_t uid = system.user().uid;
     if (!users.find(uid))
-        return system.fail(Wording{"unknown uid %", "cannot find name for user ID %"}.about(
-            system, std::to_string(uid)));
+        return complain(system, {"unknown uid %", "cannot find name for user ID %"},
+                        std::to_string(uid));
     system.out(users.nameOf(uid) + '\n');
     return 0;
 }

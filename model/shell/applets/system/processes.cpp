@@ -156,8 +156,7 @@ int pidof(System& system) {
         if (kills && pids.size() == before)
             status = options.has("q")
                          ? 1
-                         : system.fail(Wording{"%: no process killed", "%: no process found"}.about(
-                               system, name));
+                         : complain(system, {"%: no process killed", "%: no process found"}, name);
     }
     if (!kills && !pids.empty()) system.out((options.has("s") ? pids[0] : joined(pids)) + '\n');
     return pids.empty() ? 1 : status;

@@ -9,11 +9,6 @@ namespace {
 
 constexpr std::string_view clearScreen = "\033[H\033[J";
 
-Next become(System& system, const Words& args) {
-    const Errno why = system.exec(args, system.environment());
-    return why == Errno::None ? Next::go() : Next::exit(cannotRun(system, args[0], why));
-}
-
 class Xargs final : public Cloned<Xargs, Filter> {
 public:
     Xargs() : Cloned("+0|null n|max-args: I: r|no-run-if-empty t|verbose P|max-procs:") {}
@@ -110,7 +105,7 @@ private:
         if (!named) return system.fail("unknown signal '" + options_.value("s") + "'");
         signal_ = static_cast<Signal>(*named);
         if (length->ns > 0) due_ = system.now() + *length;
-        child_.start(system, {words.begin() + 1, words.end()});
+        child_.start(system, wordsFrom(words, 1));
         return {};
     }
 
@@ -177,56 +172,12 @@ private:
     }
     Next work(System& system) override {
         if (child_.runs(system)) return Next::wait();
-        const std::int64_t millis = (system.now() - began_).ns / 1'000'000;
-        const auto shown = [&](std::int64_t length) {
-            return concat(
-                {std::to_string(length / 60'000), isGnu(system) ? "m" : "m ",
-                 isGnu(system) ? withPoint(length % 60'000, 3) : withPoint(length % 60'000 / 10, 2),
-                 "s\n"});
-        };
-        system.err(concat({isGnu(system) ? "\n" : "", "real\t", shown(millis), "user\t", shown(0),
-                           "sys\t", shown(0)}));
+        system.err(reportOfTime(system.now() - began_, isGnu(system)));
         return Next::exit(child_.status);
     }
 
     Child child_;
     sim::Time began_;
-};
-
-class Nohup final : public Cloned<Nohup, Tool> {
-public:
-    Nohup() : Cloned("+") {}
-
-private:
-    Next work(System& system) override {
-        if (options_.operands.empty()) return Next::exit(missingOperand(system));
-        if (const auto file = system.isTerminal(1) ? system.open("nohup.out", OpenMode::Append)
-                                                   : Errno::Invalid) {
-            system.fail(Wording{"appending output to nohup.out",
-                                "ignoring input and appending output to 'nohup.out'"}
-                            .about(system));
-            system.redirect({1, *file});
-        }
-        if (system.isTerminal(2)) system.redirect({2, 1});
-        return become(system, options_.operands);
-    }
-};
-
-class Busybox final : public Copyable<Busybox> {
-public:
-    Next step(System& system) override {
-        const Words& args = system.args();
-        if (args.size() > 1 && !args[1].starts_with('-'))
-            return become(system, {args.begin() + 1, args.end()});
-        const Options options(system, "list help");
-        if (!options) return Next::exit(options.status);
-        if (!options.has("list"))
-            system.out(concat({busyboxBanner, "\nCurrently defined functions:\n"}));
-        for (const Applet& applet : allApplets())
-            if (system.which(applet.name, system.environment().value("PATH")))
-                system.out(concat({options.has("list") ? "" : "\t", applet.name, "\n"}));
-        return Next::exit(0);
-    }
 };
 
 } // namespace
@@ -243,12 +194,35 @@ Started watch() {
 Started time() {
     return started<Stopwatch>();
 }
-Started nohup() {
-    return started<Nohup>();
+
+int nohup(System& system) {
+    const Options options(system, "+");
+    if (!options) return options.status;
+    if (options.operands.empty()) return missingOperand(system);
+    if (const auto file =
+            system.isTerminal(1) ? system.open("nohup.out", OpenMode::Append) : Errno::Invalid) {
+        complain(system, {"appending output to nohup.out",
+                          "ignoring input and appending output to 'nohup.out'"});
+        system.redirect({1, *file});
+    }
+    if (system.isTerminal(2)) system.redirect({2, 1});
+    return become(system, options.operands, system.environment());
 }
-Started busybox() {
-    return started<Busybox>();
+
+int busybox(System& system) {
+    const Words& args = system.args();
+    if (args.size() > 1 && !args[1].starts_with('-'))
+        return become(system, wordsFrom(args, 1), system.environment());
+    const Options options(system, "list help");
+    if (!options) return options.status;
+    if (!options.has("list"))
+        system.out(concat({busyboxBanner, "\nCurrently defined functions:\n"}));
+    for (const Applet& applet : allApplets())
+        if (system.which(applet.name, system.environment().value("PATH")))
+            system.out(concat({options.has("list") ? "" : "\t", applet.name, "\n"}));
+    return 0;
 }
+
 int clear(System& system) {
     system.out(clearScreen);
     return 0;

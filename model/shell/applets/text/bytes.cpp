@@ -22,7 +22,7 @@ int codeBase64(System& system, const Options& options, const Sources& sources) {
                 return base::isLetter(c) || isDigit(c) || isAmong(c, "+/\n");
             }))
             return system.unknown("such input of base64");
-        if (!plain) return system.fail(Wording{"truncated input", "invalid input"}.about(system));
+        if (!plain) return complain(system, {"truncated input", "invalid input"});
         system.out(*plain);
         return 0;
     }
@@ -70,7 +70,7 @@ std::string md5Of(std::string bytes) {
 }
 
 int printSums(System& system, const Options& /*options*/, const Sources& sources) {
-    const bool md5 = baseName(system.args()[0]) == "md5sum";
+    const bool md5 = system.name() == "md5sum";
     for (const Source& one : sources) {
         std::string hex;
         for (const char c : md5 ? md5Of(one.bytes) : base::sha256(one.bytes))
@@ -84,8 +84,8 @@ int printSums(System& system, const Options& /*options*/, const Sources& sources
 int dump(System& system, const Options& options, const Sources& sources,
          const std::function<std::string(std::size_t, std::string_view)>& rowOf) {
     constexpr std::size_t perRow = 16;
-    std::string bytes, out;
-    for (const Source& source : sources) bytes += source.bytes;
+    const std::string bytes = base::joined(sources, "", &Source::bytes);
+    std::string out;
     if (bytes.size() > limits::textBytes / 8) return system.unknown("so long a dump");
     bool starred = false;
     for (std::size_t from = 0; from < bytes.size(); from += perRow) {
@@ -189,7 +189,7 @@ private:
             return report(system, 1);
         if (toSkip_ > 0) {
             toSkip_ -= std::ssize(input.bytes);
-            system.charge(std::ssize(input.bytes) / limits::bytesPerStep);
+            system.chargeFor(input.bytes);
         } else {
             const Errno why = system.write(to_, input.bytes);
             if (why == Errno::BrokenPipe) return Next::exit(1);

@@ -141,7 +141,7 @@ private:
         if (!options_.has("f") && !options_.has("follow") && !options_.has("F"))
             return Next::exit(status_);
         if (followed_.empty())
-            return Next::exit(system.fail(Wording{"no files", "no files remaining"}.about(system)));
+            return Next::exit(complain(system, {"no files", "no files remaining"}));
         if (isGnu(system) && options_.operands.empty()) return Next::exit(status_);
         system.charge(std::ssize(followed_) - 1);
         bool polls = false;

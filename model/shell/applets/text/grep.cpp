@@ -54,7 +54,7 @@ private:
             operands.erase(operands.begin());
         }
         const char letter = options_.lastOf("EFGP");
-        const char kind = letter ? letter : upperCase(baseName(system.args()[0]))[0];
+        const char kind = letter ? letter : upperCase(system.name())[0];
         const Syntax syntax = kind == 'E'   ? Syntax::Extended
                               : kind == 'F' ? Syntax::Fixed
                               : kind == 'P' ? Syntax::Perl

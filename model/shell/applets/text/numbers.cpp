@@ -156,23 +156,12 @@ private:
         if (sign == "&") return isTrue(left) && isTrue(right) ? left : "0";
         if (sign == ":") return match(left, right);
         const std::optional<std::int64_t> a = wholeNumber(left), b = wholeNumber(right);
-        if (isAmong(sign[0], "=!<>")) {
-            const std::strong_ordering order = a && b ? *a <=> *b : left <=> right;
-            const char relation = std::is_lt(order) ? '<' : std::is_gt(order) ? '>' : '=';
-            return (sign == "!=" ? relation != '=' : isAmong(relation, sign)) ? "1" : "0";
-        }
+        if (isAmong(sign[0], "=!<>"))
+            return satisfies(a && b ? *a <=> *b : left <=> right, sign) ? "1" : "0";
         if (!a || !b)
             return stop(Wording{"non-numeric argument", "non-integer argument"}.about(system_));
         if (isAmong(sign[0], "/%") && *b == 0) return stop("division by zero");
-        // Without a sign the numbers wrap around instead of overflowing.
-        const auto x = static_cast<std::uint64_t>(*a), y = static_cast<std::uint64_t>(*b);
-        return std::to_string(static_cast<std::int64_t>(sign == "+"   ? x + y
-                                                        : sign == "-" ? x - y
-                                                        : sign == "*" ? x * y
-                                                        : *b == -1    ? (sign == "/" ? 0 - x : 0)
-                                                        : sign == "/"
-                                                            ? static_cast<std::size_t>(*a / *b)
-                                                            : static_cast<std::size_t>(*a % *b)));
+        return std::to_string(calculated(*a, sign[0], *b));
     }
 
     System& system_;

@@ -131,6 +131,12 @@ private:
             return system.fail("bad range '" + range + "'");
         const std::int64_t count = *high - *low + 1;
         if (std::min(count, most_) > mostNumbers) return system.unknown("so many numbers");
+        first_ = *low;
+        return shuffle(system, count);
+    }
+
+    // Prints lines_, or without any the numbers from first_ on.
+    int shuffle(System& system, std::int64_t count) {
         // Only the places that were swapped are kept, so the range may be of any size.
         std::map<std::int64_t, std::int64_t> swapped;
         const auto at = [&](std::int64_t i) -> auto& {
@@ -139,26 +145,18 @@ private:
         for (std::int64_t i = 0; i < std::min(count, most_); ++i) {
             std::swap(at(i), at(i + static_cast<std::int64_t>(
                                         system.random() % (static_cast<std::size_t>(count - i)))));
-            print(std::to_string(*low + at(i)));
+            print(lines_.empty() ? std::to_string(first_ + at(i)) : lines_.begin()[at(i)]);
         }
         system.charge(std::ssize(swapped) / 8);
-        system.out(out_);
-        return 0;
+        system.out(std::exchange(out_, {}));
+        return status_;
     }
     void line(System& system, std::string_view text) override {
         holds(system, held_ += roomFor(lines_.emplace_back(text) + '\n'));
     }
-    Next finish(System& system) override {
-        std::string all;
-        for (std::size_t i = 0; i < lines_.size() && std::cmp_less(i, most_); ++i) {
-            std::swap(lines_[i], lines_[i + system.random() % (lines_.size() - i)]);
-            all.append(lines_[i]) += '\n';
-        }
-        system.out(all);
-        return Next::exit(status_);
-    }
+    Next finish(System& system) override { return Next::exit(shuffle(system, std::ssize(lines_))); }
 
-    std::int64_t most_ = 0;
+    std::int64_t most_ = 0, first_ = 0;
     Words lines_;
     std::size_t held_ = 0;
 };
@@ -176,11 +174,9 @@ Started shuf() {
 Started tac() {
     return gathering("", [](System& system, const Options&, const Sources& sources) {
         for (const Source& source : sources) {
-            Pieces lines = linesOf(source.bytes);
+            Pieces lines = linesWithFeeds(source.bytes);
             std::ranges::reverse(lines);
-            std::string all = withFeeds(lines);
-            if (!all.empty() && !source.bytes.ends_with('\n')) all.erase(lines[0].size(), 1);
-            system.out(all);
+            system.out(base::joined(lines, ""));
         }
         return 0;
     });

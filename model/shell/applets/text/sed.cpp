@@ -236,7 +236,7 @@ private:
         if (why == Errno::None) files.setOwner(name_, old->uid, old->gid);
         if (complain(system, {"can't create temp file '%XXXXXX'", "couldn't edit %"}, name_, why))
             status_ = isGnu(system) ? 4 : 1;
-        system.charge(std::ssize(edited_) / limits::bytesPerStep);
+        system.chargeFor(edited_);
         edited_.clear();
         for (SedCommand& one : commands_) one.begun = false;
         number_ = 0;

@@ -76,9 +76,8 @@ private:
         constexpr std::size_t mostRanges = 100;
         const char unit = options_.lastOf("bcf");
         if (!unit)
-            return system.fail(Wording{"expected a list of bytes, characters, or fields",
-                                       "you must specify a list of bytes, characters, or fields"}
-                                   .about(system));
+            return complain(system, {"expected a list of bytes, characters, or fields",
+                                     "you must specify a list of bytes, characters, or fields"});
         const std::string list = options_.value({&unit, 1});
         for (const std::string_view range : split(list, ',')) {
             const std::size_t dash = range.find('-');
@@ -131,6 +130,7 @@ private:
 // Returns the characters that a set of tr names, in their order.
 std::string membersOf(std::string_view set) {
     constexpr std::size_t longestSet = 4096;
+    set = set.substr(0, longestSet);
     const auto takeOne = [&] {
         const char c = set[0];
         set.remove_prefix(1);

@@ -88,8 +88,7 @@ const Builtin* findBuiltin(std::string_view name, Dialect dialect) {
 int Invocation::print(std::string_view bytes) {
     const Errno why = bytes.empty() ? Errno::None : system.write(1, bytes);
     if (why == Errno::None) return 0;
-    if (why != Errno::BrokenPipe)
-        return warnAsProgram(std::string("write error: ").append(text(why)));
+    if (why != Errno::BrokenPipe) return warnAsProgram(withReason("write error", why));
     if (shell) shell->endStep(); // SIGPIPE may have ended it.
     return 1;
 }

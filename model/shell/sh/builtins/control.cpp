@@ -118,8 +118,7 @@ int runDot(Invocation& call) {
     if (shell.dash() && !isOneOf('/', path)) throw Failure{path + ": not found"};
     std::string script = scriptAt(shell, path);
     const bool hasArguments = call.args.size() > 2 && !shell.dash();
-    shell.becomeCaller(hasArguments ? std::optional(Words(call.args.begin() + 2, call.args.end()))
-                                    : std::nullopt);
+    shell.becomeCaller(hasArguments ? std::optional(wordsFrom(call.args, 2)) : std::nullopt);
     shell.context.file = path;
     shell.read(Script::Of::Dot, std::move(script), 1);
     return shell.context.status;

@@ -133,8 +133,7 @@ int runSet(Invocation& call) {
     try {
         const std::size_t at = readSettings(*call.shell, call.args, false);
         if (at < call.args.size() || call.args.back() == "--")
-            context.positional = sim::Cow<Words>(
-                Words(call.args.begin() + static_cast<std::ptrdiff_t>(at), call.args.end()));
+            context.positional = sim::Cow<Words>(wordsFrom(call.args, at));
     } catch (const Failure& failure) {
         // Ash outlives a name that it does not know, so scripts can try `set -o`.
         if (failure.status != 1) throw;

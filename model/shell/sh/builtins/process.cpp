@@ -1,5 +1,5 @@
 // Builtins for the shell's process: its working directory, signals and jobs.
-#include "shell/applets/words.h"
+#include "shell/applets/tool.h"
 #include "shell/sh/builtins/builtins.h"
 #include "shell/sh/syntax/escapes.h"
 
@@ -105,9 +105,8 @@ int runCd(Invocation& call) {
     const std::string path = flags.has('P') ? wanted : absolutePath(old, wanted);
     shell.meter.spend(1024);
     if (const Errno why = call.system.changeDir(path); why != Errno::None) {
-        if (call.bash()) throw Failure{(wanted + ": ").append(text(why)), 1};
-        throw Failure{"can't cd to " + wanted +
-                      (shell.ash() ? std::string(": ").append(text(why)) : "")};
+        if (call.bash()) throw Failure{withReason(wanted, why), 1};
+        throw Failure{"can't cd to " + wanted + (shell.ash() ? withReason("", why) : "")};
     }
     shell.context.folder = flags.has('P') ? call.system.workingDir() : path;
     shell.assign("OLDPWD", old);
@@ -129,14 +128,11 @@ int runUmask(Invocation& call) {
     const unsigned mask = call.system.umask();
     if (flags.operands.empty()) {
         if (!flags.has('S')) return call.print(tools::inRadix(mask, 8, 4) + '\n');
-        std::string shown;
-        for (int who = 0; who < 3; ++who) {
-            const unsigned bits = (mask >> (6 - 3 * who)) & 7U;
-            shown.append(who == 0 ? "u=" : who == 1 ? ",g=" : ",o=");
-            for (int right = 0; right < 3; ++right)
-                if ((bits & (4U >> right)) == 0) shown += "rwx"[right];
-        }
-        return call.print(shown + '\n');
+        const std::string rights =
+            tools::modeText({.mode = static_cast<std::uint16_t>(~mask & 0777U)});
+        return call.print(base::replaced("u=" + rights.substr(1, 3) + ",g=" + rights.substr(4, 3) +
+                                             ",o=" + rights.substr(7) + '\n',
+                                         "-", ""));
     }
     const std::string& mode = flags.operands[0];
     if (!isDigit(mode[0])) throw Unknown{"umask with letters"};

@@ -119,13 +119,11 @@ int runMapfile(Invocation& call) {
     const Flags flags(call, "t");
     const std::string name = flags.operands.empty() ? "MAPFILE" : flags.operands[0];
     std::string& all = shell.work.partial;
-    for (Input input; !input.ended;) {
-        input = call.system.read(0);
-        if (input.waits()) {
-            if (!shell.pendingSignal()) shell.block();
-            return shell.context.status;
-        }
-        keepWithin(all.append(input.bytes).size(), bounds::wordBytes);
+    const bool ended = call.system.readAvailable(0, all);
+    keepWithin(all.size(), bounds::wordBytes);
+    if (!ended) {
+        if (!shell.pendingSignal()) shell.block();
+        return shell.context.status;
     }
     shell.requireWritable(name);
     shell.context.variables.clear(name);

@@ -215,7 +215,7 @@ void Parser::unexpected(std::string_view expected) {
 
 void Parser::refuse(std::string_view why) const {
     std::string reason(why);
-    if (dash()) reason[0] = static_cast<char>(reason[0] & ~' '); // Dash begins with a capital.
+    if (dash()) reason[0] = base::upperCase(why)[0]; // Dash begins with a capital.
     throw Failure{(dash() ? "Syntax error: " : "syntax error: ") + reason};
 }
 
