@@ -78,8 +78,8 @@ bool hasKnownForm(const Directive& line) {
         {"listen", R"(\S+( (default_server|default|reuseport|ipv6only=on|ipv6only=off))*)"},
         {"server_name", R"(((\*\.)?[^~*$ ]*(\.\*)?( |$))*)"},
         {"server", R"(\S*( (max_fails|fail_timeout)=\w+| weight=1)*)"},
-        {"return",
-         R"((?s)[2-9]\d\d .*|[23]\d\d|40[013459]|41[0358]|42[29]|444|50[0-4]|(https?:|\$scheme).*)"},
+        {"return", R"((?s)[2-9]\d\d .*|[23]\d\d|40[013459]|41[0358]|42[29]|444|)"
+                   R"(50[0-4]|(https?:|\$scheme).*)"},
         {"error_page", R"(([345]\d\d )+/.*)"},
         {"try_files", R"(.* (=40[0134]|=410|=50[0-4]|[^=@ ]\S*))"},
         {"proxy_pass", "http://[^$]+"},

@@ -22,14 +22,15 @@ bool isRareUse(const System& system, Words options, const Words& operands) {
     static const RareUse everywhere[] = {
         // Assignments without a value, to variables that this awk lacks, or among the files.
         {"awk", R"(-v=(\w*( |$)|(RS|OFMT|CONVFMT|IGNORECASE)=))"},
-        {"awk", "", R"(\n\w+=[^}]*$)"},
+        {"awk", "", R"(\n\w+=[^}]*$|length +\$)"},
         {"base64 date uniq", "", "^[^+].*\n|\n\\+"}, // A second operand.
         {"cut", "-[bc]=.*-[bcdfs]=|-f=.*-f=|-d=\n"},
         {"date", "-I=[^dhmsn ]|-rfc-3339=n"},
         // Conversions, flags and widths that formatDate() lacks.
         {"date", "", "[^%](%%)*%([EGOVgq^#+]|[-_0][^CdeHIjklmMSuUwWy]|[1-9][^N]|:[^z])"},
-        {"expr", "", R"(\nquote\n|\n-?\d{20}|expr\n[-0]0+$)"},
+        {"expr", "", R"(\nquote\n|\n-?\d{20}|\n +\d+$|expr\n[-0]0+$)"},
         {"grep egrep fgrep", "-[Lcl]=.*-[clq]=|-[ABC]=.*-o=|-m=0"},
+        {"head tail", "-c=.*-n="},
         {"od", "-[ct]=.*-t="},
         {"sed", "", "^#n"},
         // An exponent, or an end that would be rounded in the wrong direction.
@@ -46,12 +47,13 @@ bool isRareUse(const System& system, Words options, const Words& operands) {
         {"dirname", "", "\n"},
         {"head", R"(=\+)"},
         {"mktemp", "", "[^X]X{0,5}$"},
-        {"sed", "", R"(\\x)"},
+        {"sed", "", R"(\\x|^\S*[aic] .*\\[abfv])"},
         // What BusyBox does in its own way.
         {"grep egrep fgrep", "-[AC]=.*-m=|(-e=.*-e=|-f=).*-o=|-o=.*-v=|-e= .*-w="},
         {"sed tail", "", "(^|\n)-\n|\n.*\n-$"},
         {"seq", "", R"(\.\d*[1-46-9]\n.*$)"}, // Rounding errors decide about the last number.
-        {"sort", "-b=.*-[su]=|r.*-s="}};
+        {"sort", "-b=.*-[su]=|r.*-s="},
+        {"tr", "", R"(.\\-.)"}};
 
     const std::string_view tool = system.name();
     const auto isMet = [&](const RareUse& use) {

@@ -3,6 +3,7 @@
 #pragma once
 
 #include "shell/files/file_system.h"
+#include "shell/process/environment.h"
 #include "sim/time.h"
 
 #include <cstdint>

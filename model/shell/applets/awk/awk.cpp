@@ -272,6 +272,10 @@ private:
 
     Value combine(System& system, const std::string& sign, const Value& a, const Value& b) {
         if (sign == " ") return Value::ofText(a.text + b.text);
+        // BusyBox reads "010" as octal.
+        for (const Value* one : {&a, &b})
+            if (one->text.starts_with('0') && one->number > 9 && b.numeric && !isGnu(system))
+                return stop(system, "what awk makes of " + one->text);
         if (sign == "+" || sign == "-")
             return Value::of(sign == "+" ? a.number + b.number : a.number - b.number);
         if (sign == "*") return Value::of(a.number * b.number);

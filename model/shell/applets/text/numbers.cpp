@@ -152,7 +152,8 @@ private:
     }
 
     std::string apply(const std::string& left, const std::string& sign, const std::string& right) {
-        if (sign == "|") return isTrue(left) ? left : isTrue(right) ? right : "0";
+        if (sign == "|")
+            return isTrue(left) ? left : isTrue(right) || !isGnu(system_) ? right : "0";
         if (sign == "&") return isTrue(left) && isTrue(right) ? left : "0";
         if (sign == ":") return match(left, right);
         const std::optional<std::int64_t> a = wholeNumber(left), b = wholeNumber(right);
