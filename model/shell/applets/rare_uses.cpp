@@ -30,6 +30,7 @@ bool isRareUse(const System& system, Words options, const Words& operands) {
         {"date", "", "[^%](%%)*%([EGOVgq^#+]|[-_0][^CdeHIjklmMSuUwWy]|[1-9][^N]|:[^z])"},
         {"expr", "", R"(\nquote\n|\n-?\d{20}|\n +\d+$|expr\n[-0]0+$)"},
         {"grep egrep fgrep", "-[Lcl]=.*-[clq]=|-[ABC]=.*-o=|-m=0"},
+        {"grep", "-E=", R"(^[^([\\]*\))"}, // A parenthesis that closes nothing.
         {"head tail", "-c=.*-n="},
         {"od", "-[ct]=.*-t="},
         {"sed", "", "^#n"},
@@ -37,6 +38,7 @@ bool isRareUse(const System& system, Words options, const Words& operands) {
         {"seq", "", R"((?s)\d[ex]|-.*\.\d+$)"},
         {"sort", R"(-t=(\S\S|.*-t=)|-k=\S*,\S*b)"},
         {"touch", "-a=$"},
+        {"wc", "c= -c|l= -l|m= -m|w= -w"},
         {"tr", "", R"(\[=.=\]|\[.\*\d*\])"}};
     static const RareUse inBusybox[] = {
         // What only GNU has.
@@ -49,11 +51,11 @@ bool isRareUse(const System& system, Words options, const Words& operands) {
         {"mktemp", "", "[^X]X{0,5}$"},
         {"sed", "", R"(\\x|^\S*[aic] .*\\[abfv])"},
         // What BusyBox does in its own way.
-        {"grep egrep fgrep", "-[AC]=.*-m=|(-e=.*-e=|-f=).*-o=|-o=.*-v=|-e= .*-w="},
+        {"grep egrep fgrep", "-[AC]=.*-m=|(-e=.*-e=|-f=).*-o=|-o=.*-v="},
         {"sed tail", "", "(^|\n)-\n|\n.*\n-$"},
         {"seq", "", R"(\.\d*[1-46-9]\n.*$)"}, // Rounding errors decide about the last number.
-        {"sort", "-b=.*-[su]=|r.*-s="},
-        {"tr", "", R"(.\\-.)"}};
+        {"sort", "-s=.*-u=|r.*-s="},
+        {"tr", "", R"(.\\-.|\\[^\w\\\n].*\n|\n\\[^\w\\])"}};
 
     const std::string_view tool = system.name();
     const auto isMet = [&](const RareUse& use) {

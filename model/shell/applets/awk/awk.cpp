@@ -157,7 +157,7 @@ private:
     Value load(const std::string& key) const {
         // Before any input, a field is like a variable that was never set.
         if (const std::optional<std::int64_t> field = wholeNumber(key);
-            field && (next_ > 0 || !fields_.empty()))
+            field && (field == 0 || next_ > 0 || !fields_.empty()))
             return Value::ofText(*field == 0 ? record_
                                  : *field < 0 || *field > std::ssize(fields_)
                                      ? ""

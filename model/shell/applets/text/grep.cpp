@@ -69,7 +69,8 @@ private:
                            : options_.has("w") ? "(?:^|\\W)" + any + "(?:\\W|$)"
                                                : any,
                            options_.has("i"), syntax != Syntax::Perl);
-        if (pattern_) return {};
+        // The real ones differ about an empty word.
+        if (pattern_ && !(options_.has("w") && pattern_.matches(system, ""))) return {};
         return system.unknown("the expression " + joined(expressions));
     }
 

@@ -54,6 +54,7 @@ struct SortKey {
     }
 
     int compare(std::string_view a, std::string_view b, bool gnu) const {
+        if (!gnu && isAmong('b', flags)) a = base::trimmed(a), b = base::trimmed(b);
         const auto sign = [](const auto& x, const auto& y) { return x < y ? -1 : y < x ? 1 : 0; };
         const int order = flags.find_first_of("nh") != nowhere
                               ? sign(numberIn(a, gnu), numberIn(b, gnu))

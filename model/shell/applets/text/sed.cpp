@@ -167,7 +167,8 @@ private:
         const bool atWord = isListed(from.substr(0, 2), R"(\< \b)") && !from.ends_with("\\>") &&
                             !from.ends_with("\\b");
         if (command.number == 1) return gnu_ || !(command.global && atWord);
-        return gnu_ || !(command.global || atWord || command.pattern.matches(system_, ""));
+        return gnu_ || !(command.global || atWord || from[0] == '^' ||
+                         command.pattern.matches(system_, ""));
     }
 
     System& system_;
@@ -221,6 +222,7 @@ private:
     void endInput(System& system) {
         if (const auto last = std::exchange(ahead_, {})) cycle(system, *last, true);
         if (std::exchange(awaits_, 0) == 'N') endCycle(true);
+        at_ = 0;
     }
 
     void closed(System& system) override {

@@ -53,7 +53,8 @@ private:
     template <class Number, class Parse>
     Number number(Parse parse) {
         const std::string_view given = next();
-        if (given.empty() && call_.dialect != Dialect::Ash) return 0;
+        if (given.empty() && (call_.dialect != Dialect::Ash || std::is_floating_point_v<Number>))
+            return 0;
         if (given.starts_with('\'') || given.starts_with('"'))
             return given.size() > 1 ? static_cast<unsigned char>(given[1]) : 0;
         std::string_view rest = given;
