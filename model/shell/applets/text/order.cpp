@@ -54,7 +54,7 @@ struct SortKey {
     }
 
     int compare(std::string_view a, std::string_view b, bool gnu) const {
-        if (!gnu && isAmong('b', flags)) a = base::trimmed(a), b = base::trimmed(b);
+        if (isAmong('B', flags)) a = base::trimmed(a), b = base::trimmed(b);
         const auto sign = [](const auto& x, const auto& y) { return x < y ? -1 : y < x ? 1 : 0; };
         const int order = flags.find_first_of("nh") != nowhere
                               ? sign(numberIn(a, gnu), numberIn(b, gnu))
@@ -70,6 +70,7 @@ int sortLines(System& system, const Options& options, const Sources& sources) {
     std::string flags;
     for (const char flag : std::string_view("nhrfb"))
         if (options.has({&flag, 1})) flags += flag;
+    if (options.has("b") && !isGnu(system)) flags += 'B'; // Blanks at the end go, too.
     std::vector<SortKey> keys;
     for (const std::string& given : options.values("k")) {
         SortKey& key = keys.emplace_back();
