@@ -4,10 +4,6 @@
 #include "shell/applets/tools.h"
 #include "shell/limits.h"
 
-#include <array>
-#include <bit>
-#include <cmath>
-
 namespace maqueta::shell::tools {
 namespace {
 
@@ -35,45 +31,11 @@ int codeBase64(System& system, const Options& options, const Sources& sources) {
     return 0;
 }
 
-// RFC 1321 defines it.
-std::string md5Of(std::string bytes) {
-    using Word = std::uint32_t;
-    constexpr int turns[4][4] = {{7, 12, 17, 22}, {5, 9, 14, 20}, {4, 11, 16, 23}, {6, 10, 15, 21}};
-    const auto append = [](std::string& to, std::uint64_t number, int size) {
-        for (int i = 0; i < size; ++i) to += static_cast<char>(number >> 8 * i);
-    };
-    std::array<Word, 64> added{};
-    for (Word i = 0; i < 64; ++i)
-        added[i] = static_cast<Word>(std::ldexp(std::fabs(std::sin(i + 1.0)), 32));
-    const std::uint64_t bits = 8ULL * bytes.size();
-    bytes += '\x80';
-    bytes.resize((bytes.size() + 8 + 63) / 64 * 64 - 8);
-    append(bytes, bits, 8);
-    std::array<Word, 4> state{0x67452301, 0xefcdab89, 0x98badcfe, 0x10325476};
-    for (std::size_t from = 0; from < bytes.size(); from += 64) {
-        std::array<Word, 16> block{};
-        for (std::size_t i = 0; i < 64; ++i)
-            block[i / 4] |= static_cast<Word>(bytes[from + i] & 0xff) << i % 4 * 8;
-        std::array<Word, 4> v = state;
-        for (Word i = 0; i < 64; ++i) {
-            const auto [a, b, c, d] = v;
-            const Word mixed[] = {(b & c) | (~b & d), (d & b) | (~d & c), b ^ c ^ d, c ^ (b | ~d)};
-            const Word taken[] = {i, 5 * i + 1, 3 * i + 5, 7 * i};
-            const Word sum = a + mixed[i / 16] + added[i] + block[taken[i / 16] % 16];
-            v = {d, b + std::rotl(sum, turns[i / 16][i % 4]), b, c};
-        }
-        for (std::size_t i = 0; i < v.size(); ++i) state[i] += v[i];
-    }
-    std::string sum;
-    for (const Word word : state) append(sum, word, 4);
-    return sum;
-}
-
 int printSums(System& system, const Options& /*options*/, const Sources& sources) {
     const bool md5 = system.name() == "md5sum";
     for (const Source& one : sources) {
         std::string hex;
-        for (const char c : md5 ? md5Of(one.bytes) : base::sha256(one.bytes))
+        for (const char c : md5 ? base::md5(one.bytes) : base::sha256(one.bytes))
             hex += inRadix(c & 0xff, 16, 2);
         system.out(concat({hex, "  ", one.name, "\n"}));
     }
