@@ -5,6 +5,7 @@
 #include "api/kinds/network/networking.h"
 #include "api/kinds/network/service.h"
 #include "api/walk.h"
+#include "base/strings.h"
 
 #include <algorithm>
 
@@ -33,11 +34,8 @@ std::optional<Program> programOf(std::string_view image) {
     const std::size_t begin = image.rfind('/') + 1;
     image = image.substr(0, image.find(':', begin));
     const std::string_view last = image.substr(begin);
-    const auto has = [](std::string_view text, std::string_view word) {
-        return text.find(word) != text.npos;
-    };
     if (last == "nginx-ingress-controller" || last.starts_with("ingress-nginx") ||
-        (last.starts_with("controller") && has(image, "ingress-nginx")))
+        (last.starts_with("controller") && base::contains(image, "ingress-nginx")))
         return Program::Nginx;
     if (last.ends_with("traefik")) return Program::Traefik;
     if (last.ends_with("ingress") || last.ends_with("ingress-controller")) return Program::Other;

@@ -2,9 +2,9 @@
 
 #include "api/kinds/network/networking.h"
 #include "api/walk.h"
+#include "base/strings.h"
 
 #include <algorithm>
-#include <charconv>
 #include <tuple>
 
 namespace maqueta::traffic {
@@ -24,11 +24,7 @@ bool nginxFlag(const api::Object& ingress, std::string_view name) {
 }
 
 int nginxNumber(const api::Object& ingress, std::string_view name, int otherwise) {
-    const Text text = nginxNote(ingress, name);
-    const char* end = text.view().data() + text.view().size();
-    int number = 0;
-    const auto read = std::from_chars(text.view().data(), end, number);
-    return read.ec == std::errc() && read.ptr == end ? number : otherwise;
+    return base::wholeNumber<int>(nginxNote(ingress, name)).value_or(otherwise);
 }
 
 HttpBackend backendOf(const api::Object& ingress, const api::IngressBackend& backend) {

@@ -2,6 +2,7 @@
 
 #include "api/codec/codec.h"
 #include "api/kinds/network/networking.h"
+#include "base/strings.h"
 #include "traffic/http/ingress_rules.h"
 
 #include <algorithm>
@@ -81,8 +82,7 @@ int percentOf(std::int64_t weight, std::int64_t all) {
 }
 
 std::string RouterOutline::hostsText() const {
-    std::string text;
-    for (const std::string& host : hosts) text.append(text.empty() ? "" : ", ").append(host);
+    const std::string text = base::joined(hosts, ", ");
     return text.empty() ? "*" : text;
 }
 
