@@ -7,13 +7,13 @@
 
 #            library    unit        level  folders and files
 maqueta_unit(simulation controllers hot    model/controllers)
-maqueta_unit(simulation cluster     hot    model/cluster)
+maqueta_unit(simulation cluster     hot    model/cluster model/machines model/visits model/trace)
 maqueta_unit(simulation objects     hot    model/api model/api/validation/objects)
 maqueta_unit(simulation api_server  hot    model/api/serving model/api/registry model/api/admission model/api/client
                                            model/api/authentication model/api/authorization)
 maqueta_unit(simulation requests    hot    model/api/validation model/api/http model/manifest model/document)
-maqueta_unit(simulation history     hot    model/history model/cluster/picture model/cluster/kubectl model/cluster/query)
-maqueta_unit(simulation scheduler   hot    model/scheduler model/traffic)
+maqueta_unit(simulation history     hot    model/history model/cluster/picture model/kubectl model/cluster/query)
+maqueta_unit(simulation scheduler   hot    model/scheduler model/traffic model/acts)
 maqueta_unit(simulation shell       hot    model/shell model/images)
 maqueta_unit(simulation node        hot    model/node)
 maqueta_unit(simulation store       hot    model/base model/sim model/network model/store)

@@ -76,6 +76,8 @@ void checkArrows(Table& table) {
                 table.findings.push_back({tablePath, layer.line, table.describe(name, below)});
         }
     }
+    // A cycle has an upward arrow, and the search doubles with each layer.
+    if (table.findings.empty()) return;
     for (const auto& [name, layer] : table.layers) {
         std::vector<std::string> path{name};
         findCycles(table, path);

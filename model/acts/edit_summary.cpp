@@ -1,4 +1,4 @@
-#include "cluster/acts/edit_summary.h"
+#include "acts/edit_summary.h"
 
 #include "api/codec/parts.h"
 #include "api/kind.h"

@@ -1,8 +1,8 @@
 // Summaries of an EditObjects action. Its manifests are unchecked, so any value may have any type.
 #pragma once
 
+#include "acts/edit_objects.h"
 #include "base/sentence.h"
-#include "cluster/acts/edit_objects.h"
 
 #include <string>
 #include <vector>

@@ -1,6 +1,6 @@
-#include "cluster/acts/fault.h"
+#include "acts/fault.h"
 
-#include "cluster/acts/fault_effect.h"
+#include "acts/intervention.h"
 
 namespace maqueta::cluster {
 namespace {
@@ -20,7 +20,6 @@ constexpr FaultInfo faults[] = {
                                        "Drop it on a process: it stands still, and nobody is told"),
                .badge = MAQUETA_TEXT("Faults", "paused"),
                .legend = MAQUETA_TEXT("Faults", "stands still")},
-     .effect = &FaultEffect::pause,
      .appliedAtStart = true},
     {.kind = FaultKind::CrashLoop,
      .name = "crash-loop",
@@ -38,7 +37,6 @@ constexpr FaultInfo faults[] = {
                    "Faults", "Drop it on a process: it ends again a while after each start"),
                .badge = MAQUETA_TEXT("Faults", "crashes"),
                .legend = MAQUETA_TEXT("Faults", "ends again and again")},
-     .effect = &FaultEffect::crashLoop,
      .appliedAtStart = true},
     {.kind = FaultKind::ClockSkew,
      .name = "clock-skew",
@@ -54,8 +52,7 @@ constexpr FaultInfo faults[] = {
                .palette = MAQUETA_TEXT("Faults", "Skew a clock"),
                .toolTip = MAQUETA_TEXT("Faults", "Drop it on a machine: its clock runs too fast"),
                .badge = MAQUETA_TEXT("Faults", "clock"),
-               .legend = MAQUETA_TEXT("Faults", "time runs wrong")},
-     .effect = &FaultEffect::clockSkew},
+               .legend = MAQUETA_TEXT("Faults", "time runs wrong")}},
     {.kind = FaultKind::SlowDisk,
      .name = "slow-disk",
      .place = FaultPlace::Machine,
@@ -72,8 +69,7 @@ constexpr FaultInfo faults[] = {
                .toolTip =
                    MAQUETA_TEXT("Faults", "Drop it on a control plane: etcd waits for each sync"),
                .badge = MAQUETA_TEXT("Faults", "slow disk"),
-               .legend = MAQUETA_TEXT("Faults", "each write waits")},
-     .effect = &FaultEffect::slowDisk},
+               .legend = MAQUETA_TEXT("Faults", "each write waits")}},
     {.kind = FaultKind::FullDisk,
      .name = "full-disk",
      .place = FaultPlace::Machine,
@@ -85,8 +81,7 @@ constexpr FaultInfo faults[] = {
                .toolTip = MAQUETA_TEXT(
                    "Faults", "Drop it on a control plane: its etcd ends at the next write"),
                .badge = MAQUETA_TEXT("Faults", "disk full"),
-               .legend = MAQUETA_TEXT("Faults", "etcd ends at each write")},
-     .effect = &FaultEffect::fullDisk},
+               .legend = MAQUETA_TEXT("Faults", "etcd ends at each write")}},
     {.kind = FaultKind::FullStore,
      .name = "full-store",
      .place = FaultPlace::Machine,
@@ -99,8 +94,7 @@ constexpr FaultInfo faults[] = {
                    "Faults",
                    "Drop it on a control plane: etcd's quota is used up, and nobody can write"),
                .badge = MAQUETA_TEXT("Faults", "database full"),
-               .legend = MAQUETA_TEXT("Faults", "etcd takes no writes")},
-     .effect = &FaultEffect::fullStore},
+               .legend = MAQUETA_TEXT("Faults", "etcd takes no writes")}},
     {.kind = FaultKind::LostDisk,
      .name = "lost-disk",
      .place = FaultPlace::Machine,
@@ -112,7 +106,6 @@ constexpr FaultInfo faults[] = {
                .toolTip = MAQUETA_TEXT("Faults", "Drop it on a control plane: etcd's data is gone"),
                .badge = MAQUETA_TEXT("Faults", "disk lost"),
                .legend = MAQUETA_TEXT("Faults", "etcd's data is gone")},
-     .effect = &FaultEffect::lostDisk,
      .destroysData = true},
     {.kind = FaultKind::CorruptLog,
      .name = "corrupt-log",
@@ -126,7 +119,6 @@ constexpr FaultInfo faults[] = {
                    "Faults", "Drop it on a control plane: an entry of etcd's log is corrupted"),
                .badge = MAQUETA_TEXT("Faults", "log damaged"),
                .legend = MAQUETA_TEXT("Faults", "etcd cannot start")},
-     .effect = &FaultEffect::corruptLog,
      .destroysData = true},
     {.kind = FaultKind::Latency,
      .name = "latency",

@@ -17,7 +17,6 @@
 namespace maqueta::cluster {
 
 enum class ProcessKind : std::uint8_t;
-class FaultEffect;
 
 enum class FaultKind : std::uint8_t {
     Pause,       // a process stands still, as after SIGSTOP: it answers nobody, and nobody is told
@@ -65,9 +64,9 @@ struct FaultInfo {
     std::int64_t usual = 0; // what is offered first
     std::int64_t most = 0;
     FaultTexts texts;
-    // A fault of a link has a trouble, which the fabric applies. Every other one has an effect.
+    // A fault of a link has a trouble, which the fabric applies. Every other one has an effect
+    // in machines/processes/fault_effects.cpp.
     void (*trouble)(network::Trouble&, int amount) = nullptr;
-    base::Status (FaultEffect::*effect)() = nullptr;
     // Its process forgets the effect when it ends, so each start of the process applies it again.
     bool appliedAtStart = false;
     // The etcd member has lost its data. The fault ends when it is replaced or restored.

@@ -1,19 +1,14 @@
-#include "cluster/acts/intervention.h"
+#include "acts/intervention.h"
 
+#include "acts/aims.h"
+#include "acts/edit_summary.h"
 #include "api/http/route.h"
 #include "base/overloaded.h"
+#include "base/strings.h"
 #include "base/utf8.h"
-#include "cluster/acts/edit_summary.h"
-#include "cluster/load/visitors.h"
 
 namespace maqueta::cluster {
 namespace {
-
-std::string joined(const std::vector<std::string>& names) {
-    std::string out;
-    for (const std::string& n : names) out += (out.empty() ? "" : ", ") + n;
-    return out;
-}
 
 std::string objectText(const std::string& kind, const std::string& ns, const std::string& name) {
     return kind + " " + (ns.empty() ? "" : ns + "/") + name;
@@ -172,7 +167,7 @@ base::Sentence sentenceOf(const Intervention& act) {
                 return Sentence{
                     a.oneWay ? MAQUETA_TEXT("Interventions", "cut the network from {a} to {b}")
                              : MAQUETA_TEXT("Interventions", "cut the network between {a} and {b}"),
-                    {{"a", joined(a.sideA)}, {"b", joined(a.sideB)}}};
+                    {{"a", base::joined(a.sideA, ", ")}, {"b", base::joined(a.sideB, ", ")}}};
             },
             [](const HealNetwork&) {
                 return Sentence{MAQUETA_TEXT("Interventions", "heal the network")};

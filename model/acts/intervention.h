@@ -5,12 +5,12 @@
 // machines go by name, because names are what a script and a document say.
 #pragma once
 
+#include "acts/container_acts.h"
+#include "acts/edit_objects.h"
+#include "acts/fault.h"
+#include "acts/topology.h"
 #include "base/json.h"
 #include "base/sentence.h"
-#include "cluster/acts/container_acts.h"
-#include "cluster/acts/edit_objects.h"
-#include "cluster/acts/fault.h"
-#include "cluster/topology.h"
 #include "sim/time.h"
 
 #include <memory>
@@ -30,6 +30,7 @@ enum class ProcessKind : std::uint8_t {
     LoadBalancer,
     Client
 };
+inline constexpr std::size_t processKindCount = static_cast<std::size_t>(ProcessKind::Client) + 1;
 // "etcd", "kube-apiserver", "kube-scheduler", ...: the process's own name
 std::string_view text(ProcessKind kind);
 

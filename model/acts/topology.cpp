@@ -1,4 +1,4 @@
-#include "cluster/topology.h"
+#include "acts/topology.h"
 
 #include <algorithm>
 

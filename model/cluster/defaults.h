@@ -3,7 +3,7 @@
 // parts' option structs (options.h); this table reads and changes them.
 #pragma once
 
-#include "cluster/options.h"
+#include "machines/options.h"
 
 #include <map>
 #include <span>

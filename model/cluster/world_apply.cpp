@@ -1,12 +1,10 @@
 // Interventions: each checks first, and only then changes the world.
 #include "api/validation/name_rules.h"
 #include "base/recover.h"
-#include "cluster/containers/exchanges.h"
-#include "cluster/load/visits.h"
-#include "cluster/machines/imported_spec.h"
-#include "cluster/outboxes.h"
-#include "cluster/parts.h"
+#include "cluster/world.h"
+#include "machines/processes/imported_spec.h"
 #include "node/imported.h"
+#include "visits/traffic_step.h"
 
 namespace maqueta::cluster {
 namespace {
@@ -18,8 +16,8 @@ using base::Status;
 // Carries out one act. Every check stands before the first change.
 class Actor {
 public:
-    Actor(World& world, Step& step, std::uint64_t number)
-        : w_(world), step_(step), number_(number) {}
+    Actor(TrafficStep& step, std::uint64_t number)
+        : w_(step.machines()), step_(step), number_(number) {}
 
     Status operator()(const AddMachine& act) {
         MachineSpec spec = act.spec;
@@ -40,7 +38,7 @@ public:
                             {{"machine", spec.like}}});
         if (spec.cpuMilli <= 0 || spec.memoryBytes <= 0)
             return refusal({MAQUETA_TEXT("Refusals", "a machine needs CPU and memory")});
-        step_.hardware().addMachine(spec);
+        step_.supervisor().addMachine(spec);
         return {};
     }
     Status operator()(const RemoveMachine& act) {
@@ -63,7 +61,7 @@ public:
                                  "{machine} cannot be removed: the cluster needs its {what}"),
                     text(role));
             if (member && !act.byForce) return step_.etcdOperator().beginLeaving(id);
-            step_.hardware().removeMachine(id);
+            step_.supervisor().removeMachine(id);
             return {};
         });
     }
@@ -71,7 +69,7 @@ public:
         return onMachine(act.machine, [&](network::MachineId id) -> Status {
             if (!w_.machine(id).on)
                 return about(act.machine, MAQUETA_TEXT("Refusals", "{machine} is off already"));
-            Beat b = machineBeat(id, BeatKind::PowerLost, "loses power");
+            Beat b = step_.reporter().machineBeat(id, BeatKind::PowerLost, "loses power");
             b.fields.emplace_back(field::heldLeases, step_.reporter().leasesHeldOn(id));
             b.fields.emplace_back(field::sinceRenewal, Ages{step_.reporter().sinceRenewalOn(id)});
             b.fields.emplace_back(field::ready, step_.reporter().saidReady(id));
@@ -84,7 +82,7 @@ public:
         return onMachine(act.machine, [&](network::MachineId id) -> Status {
             if (w_.machine(id).on)
                 return about(act.machine, MAQUETA_TEXT("Refusals", "{machine} is on already"));
-            step_.beat(machineBeat(id, BeatKind::PowerBack, "has power again"));
+            step_.beat(step_.reporter().machineBeat(id, BeatKind::PowerBack, "has power again"));
             step_.supervisor().powerOn(id);
             return {};
         });
@@ -95,8 +93,8 @@ public:
                 return about(act.machine,
                              MAQUETA_TEXT("Refusals", "the {what} of {machine} does not run"),
                              text(act.process));
-            Beat b = machineBeat(w_.process(id).machine, BeatKind::ProcessCrashed,
-                                 std::string(text(act.process)) + " crashes");
+            Beat b = step_.reporter().machineBeat(w_.process(id).machine, BeatKind::ProcessCrashed,
+                                                  std::string(text(act.process)) + " crashes");
             b.process = id;
             b.fields.emplace_back(field::process, text(act.process));
             step_.beat(std::move(b));
@@ -130,36 +128,29 @@ public:
     Status operator()(const CutNetwork& act) {
         if (act.sideA.empty() || act.sideB.empty())
             return refusal({MAQUETA_TEXT("Refusals", "a cut needs machines on both sides")});
-        std::vector<network::MachineId> a, b;
-        for (const auto& [names, ids] : {std::pair(&act.sideA, &a), std::pair(&act.sideB, &b)})
-            for (const std::string& name : *names) {
-                const network::MachineId id = w_.findMachine(name);
-                if (!id.valid()) return noSuchMachine(name);
-                ids->push_back(id);
-            }
-        for (const network::MachineId x : a)
-            for (const network::MachineId y : b)
-                if (x == y)
-                    return about(w_.machine(x).spec.name,
-                                 MAQUETA_TEXT("Refusals", "{machine} cannot be on both sides"));
-        for (const CutNetwork& cut : w_.cuts())
-            if (cut == act)
-                return refusal({MAQUETA_TEXT("Refusals", "the network is cut there already")});
-        step_.hardware().cut(act);
+        for (const auto* side : {&act.sideA, &act.sideB})
+            for (const std::string& name : *side)
+                if (!w_.findMachine(name).valid()) return noSuchMachine(name);
+        for (const std::string& name : act.sideA)
+            if (base::isAmong(name, act.sideB))
+                return about(name, MAQUETA_TEXT("Refusals", "{machine} cannot be on both sides"));
+        if (base::isAmong(act, w_.cuts()))
+            return refusal({MAQUETA_TEXT("Refusals", "the network is cut there already")});
+        step_.faults().cut(act);
         return {};
     }
     Status operator()(const HealNetwork&) {
-        if (!step_.hardware().networkBroken())
+        if (!step_.faults().networkBroken())
             return refusal({MAQUETA_TEXT("Refusals", "the network is not cut: nothing to repair")});
-        step_.hardware().healNetwork();
+        step_.faults().healNetwork();
         return {};
     }
-    Status operator()(const HealCut& act) { return step_.hardware().healCut(act.cut); }
-    Status operator()(const InjectFault& act) { return step_.hardware().injectFault(act.fault); }
-    Status operator()(const HealFault& act) { return step_.hardware().healFault(act.fault); }
-    Status operator()(const HealEverything&) { return step_.hardware().healEverything(); }
-    Status operator()(const SetUsage& act) { return step_.hardware().setUsage(act); }
-    Status operator()(const Misbehave& act) { return step_.hardware().misbehave(act); }
+    Status operator()(const HealCut& act) { return step_.faults().healCut(act.cut); }
+    Status operator()(const InjectFault& act) { return step_.faults().injectFault(act.fault); }
+    Status operator()(const HealFault& act) { return step_.faults().healFault(act.fault); }
+    Status operator()(const HealEverything&) { return step_.faults().healEverything(); }
+    Status operator()(const SetUsage& act) { return step_.sandboxes().setUsage(act); }
+    Status operator()(const Misbehave& act) { return step_.sandboxes().misbehave(act); }
     Status operator()(const SetVisitors& act) { return step_.visits().set(act); }
     Status operator()(const SendRequest& act) { return step_.visits().follow(act); }
     Status operator()(const SaveSnapshot& act) {
@@ -191,7 +182,7 @@ public:
     }
     Status operator()(const ChangeMachine& act) {
         return onMachine(act.machine, [&](network::MachineId id) -> Status {
-            step_.hardware().changeMachine(id, act);
+            step_.supervisor().changeMachine(id, act);
             if (!w_.machine(id).on) return {};
             if (Status off = (*this)(PowerOff{act.machine}); !off) return off;
             return (*this)(PowerOn{act.machine});
@@ -200,12 +191,12 @@ public:
     Status operator()(const ClientRequest& request) {
         auto requests = requestsOf(request, number_, w_.storeRoot().table);
         if (!requests) return requests.error();
-        return step_.hardware().ask(*std::move(requests));
+        return step_.supervisor().ask(*std::move(requests));
     }
     Status operator()(const auto& request) {
         auto requests = requestsOf(Intervention(request), number_);
         if (!requests) return requests.error();
-        return step_.hardware().ask(*std::move(requests));
+        return step_.supervisor().ask(*std::move(requests));
     }
 
 private:
@@ -232,14 +223,15 @@ private:
     }
     Status cable(const std::string& name, bool plugged) {
         return onMachine(name, [&](network::MachineId id) -> Status {
-            if (step_.hardware().plugged(id) == plugged)
+            if (w_.plugged(id) == plugged)
                 return about(
                     name,
                     plugged ? MAQUETA_TEXT("Refusals", "the cable of {machine} is plugged already")
                             : MAQUETA_TEXT("Refusals", "the cable of {machine} is out already"));
-            step_.hardware().plug(id, plugged);
-            Beat b = machineBeat(id, plugged ? BeatKind::CablePlugged : BeatKind::CablePulled,
-                                 plugged ? "is plugged in again" : "has its cable pulled");
+            step_.faults().plug(id, plugged);
+            Beat b = step_.reporter().machineBeat(
+                id, plugged ? BeatKind::CablePlugged : BeatKind::CablePulled,
+                plugged ? "is plugged in again" : "has its cable pulled");
             if (!plugged)
                 b.fields.emplace_back(field::sinceRenewal,
                                       Ages{step_.reporter().sinceRenewalOn(id)});
@@ -247,26 +239,13 @@ private:
             return {};
         });
     }
-    Beat machineBeat(network::MachineId id, BeatKind kind, std::string what) const {
-        Beat b;
-        b.kind = kind;
-        b.machine = id;
-        b.part = w_.machine(id).spec.name;
-        b.text = std::move(what);
-        b.fields = {{field::machine, w_.machine(id).spec.name},
-                    {field::role, std::string(text(w_.machine(id).spec.role))}};
-        return b;
-    }
     // No other machine that is still there holds a vote: with it, the data would go.
     bool isLastVoter(network::MachineId id) const {
         const World::Electorate electorate = w_.electorate();
-        for (std::uint32_t i = 0; i < w_.machineCount(); ++i) {
-            const World::Machine& m = w_.machine(network::MachineId{i});
-            if (i != id.value && m.exists &&
-                w_.viewOf(electorate, m.raftId).membership == Membership::Voter)
-                return false;
-        }
-        return true;
+        return std::ranges::none_of(w_.existingMachines(), [&](network::MachineId other) {
+            return other != id &&
+                   w_.viewOf(electorate, w_.raftIdOf(other)).membership == Membership::Voter;
+        });
     }
     // What is not given of a copy is as in the original. Returns false when there is no original.
     bool takeAfterImported(MachineSpec& spec) const {
@@ -287,8 +266,8 @@ private:
         }
     }
 
-    World& w_;
-    Step& step_;
+    const Machines& w_;
+    TrafficStep& step_;
     std::uint64_t number_;
 };
 
@@ -299,15 +278,13 @@ bool canBeAsked(const World& w, const Intervention& act) {
     if (ofClient ? !requestsOf(*ofClient, 0, w.storeRoot().table)
                  : !isRequest(act) || !requestsOf(act, 0))
         return false;
-    for (std::uint32_t i = 0; i < w.processCount(); ++i) {
-        const World::Process& p = w.process(network::ProcessId{i});
-        if (p.kind == ProcessKind::Client && p.running) return true;
-    }
-    return false;
+    return std::ranges::any_of(w.processesOf(ProcessKind::Client),
+                               [&](network::ProcessId id) { return w.process(id).running; });
 }
 
-Status carryOut(World& world, const Intervention& act, std::uint64_t number, Observer& observer) {
-    Step step(world, observer, 0);
+} // namespace
+
+Status World::carryOut(const Intervention& act, std::uint64_t number, Observer& observer) {
     Beat b;
     b.kind = BeatKind::Acted;
     b.part = "you";
@@ -317,24 +294,22 @@ Status carryOut(World& world, const Intervention& act, std::uint64_t number, Obs
     // A refused act must leave no mark, not even a beat: it is tried on a copy first, which costs a
     // few counts. A request that is in order needs no trial, and there the copy would hold all
     // requests that wait.
-    if (!canBeAsked(world, act)) {
-        World trial(world);
+    if (!canBeAsked(*this, act)) {
+        World trial(*this);
         BlindObserver blind;
-        Step trialStep(trial, blind, 0);
-        if (Status status = std::visit(Actor(trial, trialStep, number), act); !status)
-            return status;
+        TrafficStep trialStep = trial.beginStep(blind);
+        if (Status status = std::visit(Actor(trialStep, number), act); !status) return status;
     }
-    Step real(world, observer, continuesSession(act) ? 0 : step.beat(std::move(b)));
-    const Status status = std::visit(Actor(world, real, number), act);
+    TrafficStep real = beginStep(observer);
+    if (!continuesSession(act)) real.setCause(real.beat(std::move(b)));
+    const Status status = std::visit(Actor(real, number), act);
     if (!isRequest(act)) real.reporter().watchWrites();
     return status;
 }
 
-} // namespace
-
 base::Status World::apply(const Intervention& act, std::uint64_t number, Observer& observer) {
     Status status;
-    const auto thrown = base::recover([&] { status = carryOut(*this, act, number, observer); });
+    const auto thrown = base::recover([&] { status = carryOut(act, number, observer); });
     return thrown ? base::internalError(*thrown) : status;
 }
 

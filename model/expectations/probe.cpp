@@ -1,10 +1,10 @@
 #include "expectations/probe.h"
 
-#include "cluster/containers/api_calls.h"
-#include "cluster/load/dns_service.h"
-#include "cluster/load/visits.h"
 #include "expectations/objects.h"
 #include "traffic/internet.h"
+#include "traffic/names.h"
+#include "visits/dns_service.h"
+#include "visits/exchanges/api_calls.h"
 
 namespace maqueta::expectations {
 namespace {
@@ -12,7 +12,15 @@ namespace {
 using cluster::tcpPort;
 using cluster::VisitAim;
 
-constexpr network::Ip visitorAddress = network::ip(203, 0, 113, 1);
+// A world reads its rules only while requests are under way, so its own may be old.
+cluster::TrafficState presentTraffic(const cluster::World& world) {
+    const cluster::TrafficState& own = *world.traffic();
+    cluster::TrafficState present;
+    present.objects = world.storeRoot().table;
+    present.known = own.looks ? own.known : traffic::known(present.objects, own.known);
+    if (own.looks) present.stale = own.stale;
+    return present;
+}
 
 Ways noWay(const char* why, std::string_view name = {}) {
     return {false, {why, {{"name", std::string(name)}}}};
@@ -67,80 +75,31 @@ Address::Address(std::string_view to) : aim(cluster::readAim(to)) {
 
 Probe::Probe(const cluster::World& world)
     : w_(world)
-    , live_(world)
-    , root_(world.storeRoot())
-    , known_(world.traffic()->looks ? world.traffic()->known
-                                    : traffic::known(root_.table, world.traffic()->known)) {}
-
-const traffic::Rules& Probe::rulesOf(std::string_view node) const {
-    return w_.traffic()->looks ? live_.rulesOf(node) : known_->rules;
-}
-
-const api::Pod* Probe::podAt(network::Ip address, std::string_view target) const {
-    if (const std::size_t slash = target.find('/'); slash != std::string_view::npos) {
-        const auto* kv = root_.table.find(
-            api::keyOf(api::Kind::Pod, target.substr(0, slash), target.substr(slash + 1)));
-        return kv ? &api::objectAs<api::Pod>(*kv->value) : nullptr;
-    }
-    const std::string written = address.text();
-    const api::Pod* found = nullptr;
-    eachObject<api::Pod>(root_, {}, [&](const api::Pod& pod) {
-        if (pod.status.podIp == written && !pod.spec->hostNetwork && !pod.finished()) found = &pod;
-    });
-    return found;
-}
-
-const api::Pod* Probe::podOnNode(std::string_view node, const traffic::Port& port) const {
-    const api::Pod* found = nullptr;
-    eachObject<api::Pod>(root_, {}, [&](const api::Pod& pod) {
-        if (found || pod.nodeName != node || pod.finished()) return;
-        for (const api::Container& c : pod.spec->containers)
-            for (const api::ContainerPort& its : c.ports)
-                if (its.hostPort == port.number && its.protocol == port.protocol) found = &pod;
-        const cluster::PodPlace place = placeOf(w_, pod);
-        if (pod.spec->hostNetwork && live_.listener(pod, place.machine, place.record, port,
-                                                    cluster::WorldDataplane::Dialled::Node))
-            found = &pod;
-    });
-    return found;
-}
-
-bool Probe::linked(network::MachineId a, network::MachineId b) const {
-    if (!a.valid() || !b.valid() || !w_.machine(a).on || !w_.machine(b).on) return false;
-    if (a == b) return true;
-    const auto has = [&](const std::vector<std::string>& side, network::MachineId id) {
-        return std::ranges::count(side, w_.machine(id).spec.name) > 0;
-    };
-    // The answer has to come back, so a cut in one direction is enough.
-    return w_.plugged(a) && w_.plugged(b) &&
-           std::ranges::none_of(w_.cuts(), [&](const cluster::CutNetwork& cut) {
-               return (has(cut.sideA, a) && has(cut.sideB, b)) ||
-                      (has(cut.sideA, b) && has(cut.sideB, a));
-           });
-}
+    , traffic_(presentTraffic(world))
+    , known_(*traffic_->known)
+    , dataplane_(world, traffic_) {}
 
 Ways Probe::connect(const traffic::Client& client, network::MachineId machine, network::Ip to,
-                    const traffic::Port& port, const Onward& onward) const {
-    const traffic::Route route = traffic::route(*this, client, to, port);
+                    const traffic::Port& port, std::string_view passesTo) const {
+    const traffic::Route route = traffic::route(dataplane_, client, to, port);
     // The model keeps no endpoints for the Service of the API.
     if (route.fate == traffic::Fate::NoEndpoints &&
         cluster::isApiService(route.service->ns, route.service->name)) {
-        constexpr std::int32_t securePort = 6443;
         const network::ProcessId id = cluster::readyApiServer(w_);
         if (!id.valid() || !w_.process(id).running) return stoppedBy(route.fate);
-        const network::MachineId server = w_.process(id).machine;
-        if (!policies().mayCall({client.pod, client.address}, {nullptr, w_.machine(server).ip},
-                                tcpPort(securePort)))
-            return stoppedBy(traffic::Fate::EgressForbidden);
-        return linked(machine, server) ? Ways{true} : lostOnTheWay();
+        const traffic::Fate fate = endAtApi(w_, known_.policies, client)->fate;
+        if (fate != traffic::Fate::Served) return stoppedBy(fate);
+        return w_.linked(machine, w_.process(id).machine) ? Ways{true} : lostOnTheWay();
     }
     Ways ways;
     if (route.ends.empty() || route.ends.size() < route.among) ways = stoppedBy(route.fate);
     for (const traffic::End& end : route.ends) {
         const bool arrives =
-            end.pod ? linked(machine, w_.findMachine(end.pod->nodeName))
+            end.pod ? w_.linked(machine, w_.findMachine(end.pod->nodeName))
                     : client.pod && traffic::isPublic(end.address) && w_.plugged(machine);
-        ways.add(!arrives ? lostOnTheWay() : onward && end.pod ? onward(*end.pod) : Ways{true});
+        ways.add(!arrives                       ? lostOnTheWay()
+                 : end.pod && !passesTo.empty() ? from(*end.pod, Address(passesTo))
+                                                : Ways{true});
     }
     return ways;
 }
@@ -150,8 +109,8 @@ Ways Probe::from(const api::Pod& pod, const Address& to) const {
     const network::MachineId machine = w_.findMachine(pod.nodeName);
     const std::string& host = to.call.host;
     if (host == "localhost" || host == "127.0.0.1")
-        return live_.listener(pod, machine, placeOf(w_, pod).record, tcpPort(to.call.port),
-                              cluster::WorldDataplane::Dialled::Loopback)
+        return dataplane_.listener(pod, machine, placeOf(w_, pod).record, tcpPort(to.call.port),
+                                   cluster::WorldDataplane::Dialled::Loopback)
                    ? Ways{true}
                    : stoppedBy(traffic::Fate::NobodyListens);
     Ways ways;
@@ -163,7 +122,7 @@ Ways Probe::from(const api::Pod& pod, const Address& to) const {
         if (resolver.asksCluster && cluster::podsServeNames(w_.configuration())) {
             const Ways dns =
                 connect(client, machine, cluster::dnsServiceAddress(w_.configuration()),
-                        {53, base::Text("UDP")});
+                        cluster::dnsPort());
             if (!dns.firstFailure.empty())
                 ways.firstFailure = {MAQUETA_TEXT("Expectations", "DNS does not answer: {why}"),
                                      {},
@@ -171,20 +130,20 @@ Ways Probe::from(const api::Pod& pod, const Address& to) const {
             if (!dns.anyArrives) return ways;
         }
         const auto ask = [&](traffic::RecordType type) {
-            return traffic::resolve(known_->rules, resolver, host, type).records;
+            return traffic::resolve(known_.rules, resolver, host, type).records;
         };
         for (const std::string& record : ask(traffic::RecordType::A))
             addresses.push_back(network::readIp(record));
         if (addresses.empty()) {
             const std::vector<std::string> alias = ask(traffic::RecordType::Cname);
             const network::Ip far =
-                traffic::addressOnInternet(known_->rules, alias.empty() ? host : alias.front());
+                traffic::addressOnInternet(known_.rules, alias.empty() ? host : alias.front());
             if (!far.valid()) return unknownName(host);
             addresses.push_back(far);
         }
     }
     for (const network::Ip address : addresses) {
-        const traffic::Service* service = rulesOf(pod.nodeName).at(address);
+        const traffic::Service* service = dataplane_.rulesOf(pod.nodeName).at(address);
         const std::int32_t usual =
             service && !service->ports.empty() ? service->ports.front().port : 80;
         ways.add(
@@ -193,94 +152,69 @@ Ways Probe::from(const api::Pod& pod, const Address& to) const {
     return ways;
 }
 
-// As visitors do, it takes the node's port where there is one, and else enters as a program there.
-Ways Probe::enter(network::MachineId node, const traffic::Service& service, std::int32_t port,
-                  const Onward& onward, bool proxied) const {
-    const traffic::ServicePort* chosen =
-        port == 0 && !service.ports.empty() ? &service.ports.front() : service.port(port, "TCP");
-    if (!chosen) return stoppedBy(traffic::Fate::NoSuchPort);
-    const cluster::World::Machine& m = w_.machine(node);
-    if (service.balancerSkips(m.spec.name)) return {};
-    if (cluster::entersByNodePort(service, *chosen, proxied))
-        return connect({nullptr, {}, visitorAddress}, node, m.ip, tcpPort(chosen->nodePort),
-                       onward);
-    const traffic::Client client{nullptr, base::Text(m.spec.name), m.ip};
-    if (service.address.valid())
-        return connect(client, node, service.address, tcpPort(chosen->port), onward);
-    for (const traffic::Backend& backend : chosen->backends)
-        if (const traffic::Endpoint& end = service.endpoints[backend.endpoint]; end.ready)
-            return connect(client, node, end.address, tcpPort(backend.port), onward);
-    return stoppedBy(traffic::Fate::NoEndpoints);
+Ways Probe::enter(network::MachineId node, const cluster::Entrance& entrance) const {
+    const cluster::Machine& m = w_.machine(node);
+    if (entrance.service && !servicePortOf(entrance)) return stoppedBy(traffic::Fate::NoSuchPort);
+    if (entrance.service && entrance.service->balancerSkips(m.spec.name)) return {};
+    const auto to = destinationOf(entrance, m);
+    if (!to) return stoppedBy(traffic::Fate::NoEndpoints);
+    const traffic::Client visitor{nullptr, {}, cluster::firstVisitor},
+        onNode{nullptr, m.spec.name, m.ip};
+    return connect(to->fromOutside ? visitor : onNode, node, to->address, tcpPort(to->port),
+                   entrance.passesTo);
 }
 
 Ways Probe::enterByProxy(network::MachineId node, const traffic::Proxy* proxy,
                          const traffic::HttpRequest& request) const {
-    const traffic::Rules& rules = known_->rules;
-    const traffic::Service* controller = proxy ? proxy->serviceIn(rules) : nullptr;
+    const traffic::Rules& rules = known_.rules;
     Ways ways;
     for (const auto& way : traffic::waysOf(proxy ? proxy->ruleFor(request) : nullptr, rules)) {
-        if (!way.service) {
+        if (!proxy || !way.service) {
             ways.add(noWay(
                 MAQUETA_TEXT("Expectations", "no Ingress or route leads from {name} to a Service"),
                 request.host + request.target));
-        } else if (controller) {
-            const Address next(cluster::callTo(*way.service, way.port));
-            ways.add(enter(node, *controller, traffic::httpPortOf(*controller),
-                           [&](const api::Pod& pod) { return from(pod, next); }));
         } else {
-            ways.add(enter(node, *way.service, way.port, {}, true));
+            ways.add(enter(node, cluster::entranceBy(rules, *proxy, way, request.host)));
         }
     }
     return ways;
 }
 
 Ways Probe::enterByHost(network::MachineId node, const traffic::HttpRequest& request) const {
-    return enterByProxy(node, known_->proxies->forVisitor(request), request);
+    return enterByProxy(node, known_.proxies->forVisitor(request), request);
 }
 
 Ways Probe::enterAt(network::MachineId node, const Address& to) const {
-    const traffic::Rules& rules = known_->rules;
+    const traffic::Rules& rules = known_.rules;
     const std::string& host = to.call.host;
     if (to.aim && to.aim->kind == VisitAim::Kind::Ingress)
         return enterByHost(node, {api::lowerCase(host), to.aim->second});
-    if (to.aim && to.aim->kind == VisitAim::Kind::Service) {
-        const traffic::Service* service = rules.find(to.aim->first, to.aim->second);
-        return service ? enter(node, *service, 0) : unknownName(host);
-    }
     if (to.aim) {
-        const auto found = traffic::lookUp(rules, host, traffic::RecordType::A).records;
-        const network::Ip ip = found.empty() ? network::Ip() : network::readIp(found.front());
-        const traffic::Service* named = ip.valid() ? rules.at(ip) : nullptr;
-        rules.forEachService([&](const traffic::Service& service) {
-            for (const traffic::Endpoint& end : service.endpoints)
-                if (!named && service.headless() && end.address == ip) named = &service;
-        });
-        return named ? enter(node, *named, 0) : unknownName(host);
+        cluster::Entrance entrance = entranceTo(rules, *to.aim);
+        if (!entrance.service && !entrance.address.valid()) return unknownName(host);
+        if (!entrance.service) entrance.service = rules.at(entrance.address); // It has no pods.
+        return enter(node, entrance);
     }
     const network::MachineId machine = w_.findMachine(host);
     const network::Ip ip = machine.valid() ? w_.machine(machine).ip : network::readIp(host);
     if (!ip.valid()) return enterByHost(node, {host, to.path});
     const std::int32_t port = to.call.port > 0 ? to.call.port : 80;
-    if (const traffic::Proxy* gateway = known_->proxies->at(ip, port, host))
+    if (const traffic::Proxy* gateway = known_.proxies->at(ip, port, host))
         return enterByProxy(node, gateway, {host, to.path});
     const traffic::Service* service = rules.at(ip);
     if (!service) service = rules.atExternalIp(ip, port, "TCP");
-    const network::MachineId door = service ? node : w_.findMachine(nodeAt(ip));
+    const network::MachineId door = service ? node : w_.findMachine(dataplane_.nodeAt(ip));
     if (!door.valid() || (service && service->address == ip))
         return noWay(MAQUETA_TEXT("Expectations", "{name} is no address for the outside"), host);
-    if (!linked(node, door)) return lostOnTheWay();
-    return connect({nullptr, {}, visitorAddress}, door, ip, tcpPort(port));
+    if (!w_.linked(node, door)) return lostOnTheWay();
+    return connect({nullptr, {}, cluster::firstVisitor}, door, ip, tcpPort(port));
 }
 
 // A request from outside enters through each worker that the load balancer reaches.
 Ways Probe::fromOutside(const Address& to, bool every) const {
-    const network::ProcessId balancer = w_.balancerProcess();
     Ways ways;
-    for (std::uint32_t i = 0; i < w_.machineCount(); ++i) {
-        const network::MachineId node{i};
-        const cluster::World::Machine& m = w_.machine(node);
-        if (m.exists && m.spec.servesPods() &&
-            linked(balancer.valid() ? w_.process(balancer).machine : node, node))
+    for (const network::MachineId node : w_.existingMachines()) {
+        if (w_.machine(node).spec.servesPods() && w_.linked(outsideOf(w_, node), node))
             ways.add(enterAt(node, to));
         if (ways.anyArrives && !every) break;
     }

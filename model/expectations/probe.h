@@ -1,9 +1,10 @@
 // Works out where a connection would end, without making one. It uses the same rules, DNS and
-// policies as visits (traffic/route.h), but tries every pod where a visit picks one at random. It
+// policies as visits (visits/way.h), but tries every pod where a visit picks one at random. It
 // does not run the answering program, follow maqueta.dev/calls, or apply packet loss.
 #pragma once
 
-#include "cluster/load/world_dataplane.h"
+#include "cluster/world.h"
+#include "visits/way.h"
 
 namespace maqueta::expectations {
 
@@ -24,41 +25,29 @@ struct Address {
     explicit Address(std::string_view to);
 };
 
-class Probe final : private traffic::Dataplane {
+class Probe {
 public:
     explicit Probe(const cluster::World& world);
+    Probe(const Probe&) = delete;
 
     Ways from(const api::Pod& pod, const Address& to) const;
     // Without `every`, stops at the first node through which a connection arrives.
     Ways fromOutside(const Address& to, bool every) const;
 
 private:
-    // A world reads its rules only while requests are under way, so WorldDataplane may be stale.
-    const traffic::Rules& rulesOf(std::string_view node) const override;
-    const traffic::Policies& policies() const override { return known_->policies; }
-    api::Text nodeAt(network::Ip address) const override { return live_.nodeAt(address); }
-    const store::Table& objects() const override { return root_.table; }
-    const api::Pod* podAt(network::Ip address, std::string_view target) const override;
-    const api::Pod* podOnNode(std::string_view node, const traffic::Port& port) const override;
-    bool listens(const api::Pod& pod, const traffic::Port& port) const override {
-        return live_.listens(pod, port);
-    }
-
-    using Onward = std::function<Ways(const api::Pod&)>; // The next hop from the pod reached.
-    bool linked(network::MachineId a, network::MachineId b) const;
+    // Each pod that is reached calls `passesTo` in turn, unless that is empty.
     Ways connect(const traffic::Client& client, network::MachineId machine, network::Ip to,
-                 const traffic::Port& port, const Onward& onward = {}) const;
-    Ways enter(network::MachineId node, const traffic::Service& service, std::int32_t port,
-               const Onward& onward = {}, bool proxied = false) const;
+                 const traffic::Port& port, std::string_view passesTo = {}) const;
+    Ways enter(network::MachineId node, const cluster::Entrance& entrance) const;
     Ways enterByProxy(network::MachineId node, const traffic::Proxy* proxy,
                       const traffic::HttpRequest& request) const;
     Ways enterByHost(network::MachineId node, const traffic::HttpRequest& request) const;
     Ways enterAt(network::MachineId node, const Address& to) const;
 
     const cluster::World& w_;
-    cluster::WorldDataplane live_;
-    store::Root root_;
-    base::Ref<const traffic::Known> known_;
+    sim::Cow<cluster::TrafficState> traffic_;
+    const traffic::Known& known_;
+    cluster::WorldDataplane dataplane_;
 };
 
 } // namespace maqueta::expectations

@@ -1,9 +1,10 @@
-#include "cluster/kubectl/dry_run.h"
+#include "kubectl/dry_run.h"
 
 #include "api/codec/codec.h"
 #include "api/custom/writes.h"
 #include "api/discovery.h"
-#include "cluster/kubectl/kubectl_apply.h"
+#include "base/strings.h"
+#include "kubectl/kubectl_apply.h"
 
 #include <algorithm>
 #include <array>
@@ -65,9 +66,7 @@ std::optional<Refusal> DryRun::apply(const KubectlRequest& request) {
 
     const bool namespaced = custom ? custom->namespaced : api::info(request.kind).namespaced;
     const base::Text ns = namespaced ? request.ns : base::Text();
-    const bool ownsNamespaces =
-        std::find(everyClustersNamespaces.begin(), everyClustersNamespaces.end(), ns.view()) !=
-        everyClustersNamespaces.end();
+    const bool ownsNamespaces = base::isAmong(ns.view(), everyClustersNamespaces);
     if (runs_ && !ns.empty() && !ownsNamespaces && !find(Kind::Namespace, {}, ns))
         return Refusal{"metadata.namespace", "namespaces \"" + ns.str() + "\" not found"};
 

@@ -6,7 +6,7 @@
 #pragma once
 
 #include "api/registry/registry.h"
-#include "cluster/kubectl/kubectl_request.h"
+#include "kubectl/kubectl_request.h"
 #include "store/value.h"
 
 #include <optional>

@@ -1,11 +1,11 @@
-#include "cluster/kubectl/kubectl_apply.h"
+#include "kubectl/kubectl_apply.h"
 
 #include "api/codec/parts.h"
 #include "api/defaulting/without_defaults.h"
 #include "api/patching/changes.h"
 #include "api/patching/patch.h"
 #include "base/bytes/base64.h"
-#include "cluster/kubectl/kubectl_request.h"
+#include "kubectl/kubectl_request.h"
 
 namespace maqueta::cluster {
 namespace {

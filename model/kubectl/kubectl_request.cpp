@@ -1,14 +1,14 @@
-#include "cluster/kubectl/kubectl_request.h"
+#include "kubectl/kubectl_request.h"
 
+#include "acts/edit_summary.h"
 #include "api/authorization/rbac.h"
 #include "api/codec/parts.h"
 #include "api/discovery.h"
 #include "api/http/request.h"
 #include "api/registry/limits.h"
 #include "api/serving/failures.h"
-#include "cluster/acts/edit_summary.h"
-#include "cluster/kubectl/dry_run.h"
-#include "cluster/kubectl/kubectl_apply.h"
+#include "kubectl/dry_run.h"
+#include "kubectl/kubectl_apply.h"
 
 #include <algorithm>
 #include <utility>
@@ -41,12 +41,9 @@ KubectlRequest patchRequest(std::uint64_t act, std::string_view kindWord, std::s
 }
 
 base::Result<KubectlRequest> applyRequest(std::uint64_t act, const Json& manifest, bool strict) {
-    const auto text = [&](const Json& at, const char* key) {
-        const auto it = at.find(key);
-        return it != at.end() && it->is_string() ? it->get<std::string>() : std::string();
-    };
-    const std::string apiVersion = text(manifest, "apiVersion");
-    const std::string kind = text(manifest, "kind");
+    using api::codec::textAt;
+    const std::string apiVersion = textAt(manifest, "apiVersion").str();
+    const std::string kind = textAt(manifest, "kind").str();
     const auto meta = manifest.find("metadata");
     if (kind.empty() || apiVersion.empty() || meta == manifest.end() || !meta->is_object())
         return base::refusal(
@@ -56,9 +53,9 @@ base::Result<KubectlRequest> applyRequest(std::uint64_t act, const Json& manifes
     e.validation = strict ? api::FieldValidation::Strict : api::FieldValidation::AsBefore;
     e.apiVersion = apiVersion;
     e.kindName = kind;
-    e.name = text(*meta, "name");
+    e.name = textAt(*meta, "name");
     const bool namespaced = e.kind == api::Kind::Other || api::info(e.kind).namespaced;
-    if (namespaced) e.ns = text(*meta, "namespace");
+    if (namespaced) e.ns = textAt(*meta, "namespace");
     if (namespaced && e.ns.empty()) e.ns = "default";
     const std::string group = apiVersion.find('/') == std::string::npos
                                   ? ""
@@ -76,18 +73,16 @@ bool awaitsDefinition(const KubectlRequest& request, const api::Response& respon
 }
 
 base::Status withinModel(const Json& object) {
-    const auto spec = object.find("spec");
-    if (spec == object.end() || !spec->is_object()) return {};
-    const auto replicas = spec->find("replicas");
-    if (replicas == spec->end() || !replicas->is_number_integer()) return {};
-    const bool fits = replicas->is_number_unsigned()
-                          ? replicas->get<std::uint64_t>() <= std::uint64_t{api::mostReplicas}
-                          : replicas->get<std::int64_t>() <= std::int64_t{api::mostReplicas};
+    const Json& replicas = api::codec::at(object, "spec", "replicas");
+    if (!replicas.is_number_integer()) return {};
+    const bool fits = replicas.is_number_unsigned()
+                          ? replicas.get<std::uint64_t>() <= std::uint64_t{api::mostReplicas}
+                          : replicas.get<std::int64_t>() <= std::int64_t{api::mostReplicas};
     if (fits) return {};
     return base::refusal(
         {MAQUETA_TEXT("Refusals",
                       "spec.replicas: {pods} pods are more than a model holds (at most {most})"),
-         {{"pods", replicas->dump()}, {"most", std::to_string(api::mostReplicas)}}});
+         {{"pods", replicas.dump()}, {"most", std::to_string(api::mostReplicas)}}});
 }
 
 bool comesFirst(const KubectlRequest& e) {
@@ -191,7 +186,7 @@ std::string titleOf(const api::Request& request, const api::http::Resource& reso
                     const std::string& group) {
     std::string name = request.name.str();
     if (name.empty() && request.json)
-        name = api::codec::textAt(api::codec::at(request.json->value, "metadata"), "name").str();
+        name = api::codec::textAt(request.json->value, "metadata", "name").str();
     return api::lowerCase(resource.kindName) + (group.empty() ? "" : "." + group) + "/" + name;
 }
 

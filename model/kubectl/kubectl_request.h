@@ -1,8 +1,8 @@
 // A user's action split into one request for each object. cluster::Person sends them in order.
 #pragma once
 
+#include "acts/intervention.h"
 #include "api/protocol.h"
-#include "cluster/acts/intervention.h"
 
 #include <optional>
 #include <vector>

@@ -1,4 +1,4 @@
-#include "cluster/kubectl/kubectl_rollback.h"
+#include "kubectl/kubectl_rollback.h"
 
 #include "api/codec/codec.h"
 #include "api/kinds/deployment.h"

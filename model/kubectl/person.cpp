@@ -1,10 +1,10 @@
-#include "cluster/kubectl/person.h"
+#include "kubectl/person.h"
 
 #include "api/codec/codec.h"
 #include "api/kinds/deployment.h"
 #include "base/recover.h"
-#include "cluster/kubectl/kubectl_apply.h"
-#include "cluster/kubectl/kubectl_rollback.h"
+#include "kubectl/kubectl_apply.h"
+#include "kubectl/kubectl_rollback.h"
 
 namespace maqueta::cluster {
 
@@ -96,6 +96,15 @@ void Person::send(base::Ref<api::Request> request, PersonOutbox& out) {
     client_.call(request, awaited_, out);
 }
 
+void Person::sendPatch(api::PatchType type, base::JsonRef patch, PersonOutbox& out) {
+    auto request = base::makeRef<api::Request>();
+    request->verb = api::Verb::Patch;
+    request->patchType = type;
+    request->json = std::move(patch);
+    stage_ = Stage::Writing;
+    send(std::move(request), out);
+}
+
 void Person::begin(PersonOutbox& out) {
     const KubectlRequest& e = front();
     auto request = base::makeRef<api::Request>();
@@ -168,12 +177,7 @@ void Person::onReply(const api::Response& response, PersonOutbox& out) {
         const Json live = api::encode(response.object);
         const Json patch = e.ofEdit ? editPatch(e, live) : patchFor(e, live);
         if (patch.empty()) return finish(response, "unchanged", out);
-        auto request = base::makeRef<api::Request>();
-        request->verb = api::Verb::Patch;
-        request->patchType = api::PatchType::Merge;
-        request->json = base::shareJson(patch);
-        stage_ = Stage::Writing;
-        return send(std::move(request), out);
+        return sendPatch(api::PatchType::Merge, base::shareJson(patch), out);
     }
     if (stage_ == Stage::Reading && response.code == 404 && e.type == KubectlRequest::Type::Apply) {
         auto request = base::makeRef<api::Request>();
@@ -199,12 +203,7 @@ void Person::undoRollout(const api::Response& listed, PersonOutbox& out) {
         same.object = deployment_;
         return finish(same, plan.skipped, out);
     }
-    auto request = base::makeRef<api::Request>();
-    request->verb = api::Verb::Patch;
-    request->patchType = api::PatchType::Json;
-    request->json = plan.patch;
-    stage_ = Stage::Writing;
-    send(std::move(request), out);
+    sendPatch(api::PatchType::Json, plan.patch, out);
 }
 
 void Person::pause(sim::Duration length, PersonOutbox& out) {
@@ -242,12 +241,7 @@ void Person::setImage(const api::Response& read, PersonOutbox& out) {
     }
     Json patch;
     patch[path] = Json::array({{{"name", name}, {"image", e.image.str()}}});
-    auto request = base::makeRef<api::Request>();
-    request->verb = api::Verb::Patch;
-    request->patchType = api::PatchType::StrategicMerge;
-    request->json = base::shareJson(std::move(patch));
-    stage_ = Stage::Writing;
-    send(std::move(request), out);
+    sendPatch(api::PatchType::StrategicMerge, base::shareJson(std::move(patch)), out);
 }
 
 void Person::finish(const api::Response& response, std::string_view verb, PersonOutbox& out) {
@@ -278,7 +272,7 @@ void Person::finish(const api::Response& response, std::string_view verb, Person
     attempt_ = 0;
     drain_ = {};
     awaitedByPod_.clear();
-    out.ended(end);
+    out.record(std::move(end));
     if (!queue_.empty()) return begin(out);
     out.disconnect(); // kubectl ends, and its connection with it
 }

@@ -2,16 +2,16 @@
 // balancer, one after another, as kubectl does, and reports how each ended.
 //
 // Owned by the cluster. Each terminal is a process of the client's machine with a connection of its
-// own; the cluster opens as many as there are commands at a time (hardware_acts_terminals.cpp), so
+// own; the cluster opens as many as there are commands at a time (supervisor_terminals.cpp), so
 // that none holds up another. A command that loses its connection before an answer came tries again
 // for a while when repeating it is harmless (apply, get, scale to a number, set image, delete by
 // name, undo of a rollout), as a person would: unless its client has done so already.
 #pragma once
 
 #include "api/client/client.h"
-#include "cluster/kubectl/drain_progress.h"
-#include "cluster/kubectl/kubectl_request.h"
-#include "cluster/kubectl/options.h"
+#include "kubectl/drain_progress.h"
+#include "kubectl/kubectl_request.h"
+#include "kubectl/options.h"
 #include "sim/persistent_map.h"
 
 #include <vector>
@@ -35,11 +35,12 @@ struct KubectlRequestEnd {
     std::vector<base::Text> warnings{}; // From the API server.
 };
 
+// EvictionBlocked is told once for each pod, when its budget first forbids that it goes.
+using PersonNote = std::variant<KubectlRequestEnd, EvictionBlocked>;
+
 class PersonOutbox : public api::Outbox {
 public:
-    virtual void ended(const KubectlRequestEnd& end) = 0;
-    // Told once for each pod, when its budget first forbids that it goes.
-    virtual void blocked(const EvictionBlocked& blocked) = 0;
+    virtual void record(PersonNote note) = 0;
 };
 
 class Person final {
@@ -47,6 +48,7 @@ public:
     Person() = default;
     Person(PersonOptions options, sim::Rng rng);
 
+    void start(PersonOutbox&) {} // A terminal waits for its first command.
     void ask(std::vector<KubectlRequest> requests, PersonOutbox& out);
     void onMessage(const api::ToClient& message, PersonOutbox& out);
     void onConnectionLost(api::ConnectionEnd how, PersonOutbox& out);
@@ -85,6 +87,7 @@ private:
     void finish(const api::Response& response, std::string_view verb, PersonOutbox& out);
     void send(base::Ref<api::Request> request, PersonOutbox& out);
 
+    void sendPatch(api::PatchType type, base::JsonRef patch, PersonOutbox& out);
     // Of a drain (person_drain.cpp).
     void drain(const api::Response& listed, PersonOutbox& out);
     void evict(std::uint32_t pod, PersonOutbox& out);

@@ -1,7 +1,8 @@
 // `kubectl drain` once the node is cordoned: every pod of it is evicted at once, asked for again
 // while a budget forbids it, and waited for until it is gone (kubectl/pkg/drain/drain.go).
 #include "api/kinds/pod.h"
-#include "cluster/kubectl/person.h"
+#include "base/strings.h"
+#include "kubectl/person.h"
 
 namespace maqueta::cluster {
 namespace {
@@ -128,7 +129,7 @@ void Person::onPodReply(std::uint32_t pod, const api::Response& response, Person
                                       .message = p.message,
                                       .cause = budgetCause(response.failure)};
         pausePod(pod, options_.evictionRetry, out);
-        if (!told) out.blocked(blocked);
+        if (!told) out.record(blocked);
         return;
     }
     const std::string waiting = "error when waiting for pod \"" + p.name.str() +
@@ -151,14 +152,14 @@ void Person::leave(std::uint32_t pod, std::string error, PersonOutbox& out) {
     --drain_.left;
     if (error.empty()) {
         const KubectlRequest of = requestFor(front().act, "Pod", p.ns, p.name);
-        out.ended({.act = of.act, .title = of.title, .verb = "evicted", .ok = true, .code = 200});
+        out.record(KubectlRequestEnd{
+            .act = of.act, .title = of.title, .verb = "evicted", .ok = true, .code = 200});
     } else {
         drain_.errors.write().push_back(std::move(error));
     }
     if (drain_.left > 0) return;
     if (drain_.errors->empty()) return finish(api::Response(), "drained", out);
-    std::string all;
-    for (const std::string& each : *drain_.errors) all += (all.empty() ? "" : ", ") + each;
+    std::string all = base::joined(*drain_.errors, ", ");
     if (drain_.errors->size() > 1) all = "[" + all + "]";
     refuse(drain_.timedOut ? 504 : 500, drain_.timedOut ? "Timeout" : "InternalError", all, out);
 }

@@ -1,5 +1,5 @@
-// Hands checks, injects and heals the faults of the table (fault.h) and the cuts of the network.
-#include "cluster/acts/fault_effect.h"
+// Checks, injects and heals the faults of the table (fault.h) and the cuts of the network.
+#include "machines/parts.h"
 
 #include <algorithm>
 
@@ -7,7 +7,7 @@ namespace maqueta::cluster {
 
 using base::Status;
 
-Status HardwareActs::checkFault(const Fault& f) const {
+Status Faults::checkFault(const Fault& f) const {
     const FaultInfo& row = info(f.kind);
     const auto refuse = [&](const char* pattern, base::SentenceFields more = {}) {
         more.emplace_back("machine", f.machine);
@@ -38,7 +38,7 @@ Status HardwareActs::checkFault(const Fault& f) const {
                 {MAQUETA_TEXT("Refusals", "{machine} has no power: there is nothing to disturb"),
                  {{"machine", f.other}}});
     }
-    for (const Fault& there : *w_.faults_)
+    for (const Fault& there : *own_.faults)
         if (samePlace(there, f) && there.amount == f.amount)
             return base::refusal({MAQUETA_TEXT("Refusals", "it is so already: {fault}"),
                                   {},
@@ -56,10 +56,10 @@ Status HardwareActs::checkFault(const Fault& f) const {
     return {};
 }
 
-Status HardwareActs::injectFault(Fault f) {
+Status Faults::injectFault(Fault f) {
     if (f.amount == 0) f.amount = info(f.kind).usual;
     if (Status status = checkFault(f); !status) return status;
-    std::vector<Fault>& list = w_.faults_.write();
+    std::vector<Fault>& list = own_.faults.write();
     std::erase_if(list, [&](const Fault& there) { return samePlace(there, f); });
     list.push_back(f);
     Beat b;
@@ -70,32 +70,21 @@ Status HardwareActs::injectFault(Fault f) {
     b.fields.emplace_back(field::fault, info(f.kind).name);
     beat(std::move(b));
     if (info(f.kind).place == FaultPlace::Link) troubleWays();
-    return applyFault(f, true);
+    return supervisor().applyFault(f, true);
 }
 
-Status HardwareActs::applyFault(const Fault& f, bool active) {
-    const auto effect = info(f.kind).effect;
-    const network::MachineId machine = w_.findMachine(f.machine);
-    // A saved state comes from a file, so it may name a machine or a process that is not there.
-    if (!effect || !machine.valid()) return {};
-    const std::optional<ProcessKind> target = targetProcess(f);
-    const network::ProcessId p = target ? w_.findProcess(machine, *target) : network::ProcessId{};
-    if (target && !p.valid()) return {};
-    return (FaultEffect(step_, machine, p, f.amount, active).*effect)();
-}
-
-void HardwareActs::applyFaultsAtStart(network::ProcessId id) {
+void Faults::applyFaultsAtStart(network::ProcessId id) {
     const ProcessKind kind = w_.process(id).kind;
     const network::MachineId machine = w_.process(id).machine;
-    const std::vector<Fault> present = *w_.faults_; // An effect may change the list.
+    const std::vector<Fault> present = *own_.faults; // An effect may change the list.
     for (const Fault& f : present)
         if (info(f.kind).appliedAtStart && targetProcess(f) == kind &&
             f.machine == w_.machine(machine).spec.name)
-            (void)applyFault(f, true);
+            (void)supervisor().applyFault(f, true);
 }
 
-Status HardwareActs::healFault(const Fault& wanted) {
-    const std::vector<Fault>& list = *w_.faults_;
+Status Faults::healFault(const Fault& wanted) {
+    const std::vector<Fault>& list = *own_.faults;
     const auto found = std::find_if(list.begin(), list.end(),
                                     [&](const Fault& f) { return samePlace(f, wanted); });
     if (found == list.end())
@@ -103,8 +92,8 @@ Status HardwareActs::healFault(const Fault& wanted) {
             {MAQUETA_TEXT("Refusals", "there is no such fault to repair: {fault} on {machine}"),
              {{"fault", std::string(info(wanted.kind).name)}, {"machine", wanted.machine}}});
     const Fault fault(*found); // it goes from the list
-    if (Status status = applyFault(fault, false); !status) return status;
-    std::erase_if(w_.faults_.write(), [&](const Fault& f) { return samePlace(f, fault); });
+    if (Status status = supervisor().applyFault(fault, false); !status) return status;
+    forget([&](const Fault& f) { return samePlace(f, fault); });
     if (info(fault.kind).place == FaultPlace::Link) troubleWays();
     Beat b;
     b.kind = BeatKind::FaultHealed;
@@ -118,25 +107,22 @@ Status HardwareActs::healFault(const Fault& wanted) {
     return {};
 }
 
-Status HardwareActs::healCut(const CutNetwork& wanted) {
-    std::vector<CutNetwork>& cuts = w_.cuts_.write();
+Status Faults::healCut(const CutNetwork& wanted) {
+    std::vector<CutNetwork>& cuts = own_.cuts.write();
     if (std::erase(cuts, wanted) == 0)
         return base::refusal({MAQUETA_TEXT("Refusals", "the network is not cut there")});
     troubleWays();
-    Beat b;
-    b.kind = BeatKind::NetworkHealed;
-    b.part = "network";
-    b.text = cuts.empty() ? "is not cut any more" : "has one cut less";
-    b.fields = {{field::cuts, cuts.size()}};
-    beat(std::move(b));
+    beat(plainBeat(BeatKind::NetworkHealed, "network", {},
+                   cuts.empty() ? "is not cut any more" : "has one cut less",
+                   {{field::cuts, cuts.size()}}));
     return {};
 }
 
-Status HardwareActs::healEverything() {
+Status Faults::healEverything() {
     bool healed = networkBroken();
     if (healed) healNetwork();
     Status left = base::refusal({MAQUETA_TEXT("Refusals", "nothing is broken")});
-    const std::vector<Fault> present = *w_.faults_;
+    const std::vector<Fault> present = *own_.faults;
     // What cannot be healed, because nobody holds the data, stays and says so in the picture.
     for (const Fault& f : present) {
         if (Status done = healFault(f); done)
@@ -144,23 +130,23 @@ Status HardwareActs::healEverything() {
         else
             left = done;
     }
-    for (std::uint32_t i = 0; i < w_.machines_.size(); ++i) {
-        const World::Machine& m = w_.machines_[i];
-        if (!m.exists || m.on) continue;
+    for (const network::MachineId id : w_.existingMachines()) {
+        const Machine& m = w_.machine(id);
+        if (m.on) continue;
         Beat b;
         b.kind = BeatKind::PowerBack;
-        b.machine = network::MachineId{i};
+        b.machine = id;
         b.part = m.spec.name;
         b.text = "has power again";
         b.fields = {{field::machine, m.spec.name}};
         beat(std::move(b));
-        supervisor().powerOn(network::MachineId{i});
+        supervisor().powerOn(id);
         healed = true;
     }
-    for (std::uint32_t i = 0; i < w_.processes_.size(); ++i) {
-        const World::Process& p = w_.processes_[i];
+    for (std::uint32_t i = 0; i < w_.processCount(); ++i) {
+        const Process& p = w_.process({i});
         if (!etcdOperator().restoreLets(p.kind)) continue; // a restore starts what it has stopped
-        const World::Machine& m = w_.machine(p.machine);
+        const Machine& m = w_.machine(p.machine);
         if (!m.exists || !m.on || p.running || p.wanted) continue;
         supervisor().startWanted(network::ProcessId{i});
         healed = true;
@@ -168,40 +154,86 @@ Status HardwareActs::healEverything() {
     return healed ? Status() : left;
 }
 
-void HardwareActs::forgetFaultsOf(std::string_view machine) {
+void Faults::forgetFaultsOf(std::string_view machine) {
     const auto concerns = [&](const Fault& f) {
         return f.machine == machine || f.other == machine;
     };
-    std::erase_if(w_.faults_.write(), concerns);
-    for (CutNetwork& cut : w_.cuts_.write()) {
+    forget(concerns);
+    for (CutNetwork& cut : own_.cuts.write()) {
         std::erase(cut.sideA, machine);
         std::erase(cut.sideB, machine);
     }
-    std::erase_if(w_.cuts_.write(),
+    std::erase_if(own_.cuts.write(),
                   [](const CutNetwork& c) { return c.sideA.empty() || c.sideB.empty(); });
     troubleWays();
 }
 
-void HardwareActs::troubleWays() {
-    w_.fabric_.healCuts();
-    w_.fabric_.healTroubles();
-    for (const CutNetwork& cut : *w_.cuts_)
+void Faults::troubleWays() {
+    carrier().fabric().healCuts();
+    carrier().fabric().healTroubles();
+    for (const CutNetwork& cut : *own_.cuts)
         for (const std::string& a : cut.sideA)
             for (const std::string& b : cut.sideB) {
                 const network::MachineId x = w_.findMachine(a), y = w_.findMachine(b);
-                w_.fabric_.cut(x, y);
-                if (!cut.oneWay) w_.fabric_.cut(y, x);
+                carrier().fabric().cut(x, y);
+                if (!cut.oneWay) carrier().fabric().cut(y, x);
             }
-    for (const Fault& f : *w_.faults_) {
+    for (const Fault& f : *own_.faults) {
         if (info(f.kind).place != FaultPlace::Link) continue;
         const network::MachineId a = w_.findMachine(f.machine);
         const network::MachineId b =
             f.other.empty() ? network::MachineId{} : w_.findMachine(f.other);
         network::Trouble trouble;
         info(f.kind).trouble(trouble, static_cast<int>(f.amount));
-        w_.fabric_.trouble(a, b, trouble);
-        if (!f.oneWay) w_.fabric_.trouble(b, a, trouble);
+        carrier().fabric().trouble(a, b, trouble);
+        if (!f.oneWay) carrier().fabric().trouble(b, a, trouble);
     }
+}
+
+void Faults::plug(network::MachineId machine, bool plugged) {
+    carrier().fabric().plug(machine, plugged);
+    if (!plugged) carrier().watchBrokenConnections();
+}
+
+void Faults::cut(const CutNetwork& cut) {
+    own_.cuts.write().push_back(cut);
+    const Names silent = reporter().silencedBy(cut);
+    Names leases;
+    Ages sinceRenewal; // of each of the silent
+    for (const std::string& name : silent) {
+        const network::MachineId machine = w_.findMachine(name);
+        for (std::string& held : reporter().leasesHeldOn(machine))
+            leases.push_back(std::move(held));
+        sinceRenewal.push_back(reporter().sinceRenewalOn(machine));
+    }
+    troubleWays();
+    beat(plainBeat(BeatKind::NetworkCut, "network", {},
+                   cut.oneWay ? "is cut: messages from one side to the other are lost"
+                              : "is cut: messages between the two sides are lost",
+                   {{field::sideA, cut.sideA},
+                    {field::sideB, cut.sideB},
+                    {field::oneWay, cut.oneWay},
+                    {field::silent, silent},
+                    {field::sinceRenewal, sinceRenewal},
+                    {field::heldLeases, leases}}));
+    carrier().watchBrokenConnections();
+}
+
+bool Faults::networkBroken() const {
+    bool broken = !own_.cuts->empty();
+    for (const Fault& f : *own_.faults) broken = broken || info(f.kind).place == FaultPlace::Link;
+    for (std::uint32_t i = 0; i < w_.machineCount(); ++i)
+        broken = broken || (w_.machine({i}).exists && !w_.plugged(network::MachineId{i}));
+    return broken;
+}
+
+void Faults::healNetwork() {
+    own_.cuts.write().clear();
+    forget([](const Fault& f) { return info(f.kind).place == FaultPlace::Link; });
+    troubleWays();
+    for (std::uint32_t i = 0; i < w_.machineCount(); ++i)
+        if (w_.machine({i}).exists) carrier().fabric().plug(network::MachineId{i}, true);
+    beat(plainBeat(BeatKind::NetworkHealed, "network", {}, "is whole again"));
 }
 
 } // namespace maqueta::cluster

@@ -1,6 +1,6 @@
-#include "cluster/options.h"
+#include "machines/options.h"
 
-#include "cluster/picture/timeouts.h"
+#include "machines/timeouts.h"
 
 namespace maqueta::cluster {
 

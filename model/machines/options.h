@@ -3,9 +3,9 @@
 #pragma once
 
 #include "api/serving/options.h"
-#include "cluster/kubectl/options.h"
-#include "cluster/transport/load_balancer.h"
 #include "controllers/options.h"
+#include "kubectl/options.h"
+#include "machines/transport/load_balancer.h"
 #include "network/fabric.h"
 #include "node/options.h"
 #include "scheduler/options.h"

@@ -1,36 +1,46 @@
-// The outboxes that the cluster hands to each kind of part for one step, and withPart(), which
-// finds the part and its outbox by process.
+// The outboxes that the cluster hands to each kind of part for one step.
 #pragma once
 
-#include "cluster/containers/exchanges.h"
-#include "cluster/machines/supervisor.h"
-#include "cluster/trace/reporter.h"
-#include "cluster/transport/carrier.h"
+#include "machines/containers/sandboxes.h"
+#include "machines/processes/supervisor.h"
+#include "machines/reporter/reporter.h"
+#include "machines/transport/carrier.h"
 #include "node/outbox.h"
 
 namespace maqueta::cluster {
 
-// For a part that is a client of the API: scheduler, controller manager, kubelet.
-template <class Base, class Note>
-class ClientPartOutbox : public Base {
+template <class Base>
+class ProcessOutbox : public Base {
 public:
-    ClientPartOutbox(Step& step, network::ProcessId self) : step_(step), self_(self) {}
+    ProcessOutbox(Step& step, network::ProcessId self) : step_(step), self_(self) {}
     sim::Time now() const override { return step_.localNow(self_); }
+    void setTimer(sim::Time at, std::uint64_t token) override {
+        step_.supervisor().setTimer(self_, at, token);
+    }
+
+protected:
+    Step& step_;
+    network::ProcessId self_;
+};
+
+// For a part that is a client of the API: scheduler, controller manager, kubelet, kubectl.
+template <class Base, class Note>
+class ClientPartOutbox : public ProcessOutbox<Base> {
+public:
+    using ProcessOutbox<Base>::ProcessOutbox;
     void sendToApi(api::ToServer message, sim::Duration after) override {
         std::visit([&](auto& m) { step_.carrier().sendAsClient(self_, Body(std::move(m)), after); },
                    message);
-    }
-    void setTimer(sim::Time at, std::uint64_t token) override {
-        step_.supervisor().setTimer(self_, at, token);
     }
     void record(Note note) override { step_.reporter().note(self_, note); }
     void repeats(const api::Repeat& repeat) override { step_.reporter().repeatBeat(self_, repeat); }
     void disconnect() override { step_.carrier().disconnect(self_); }
 
 protected:
-    Step& step_;
-    network::ProcessId self_;
+    using ProcessOutbox<Base>::step_;
+    using ProcessOutbox<Base>::self_;
 };
+using PersonPartOutbox = ClientPartOutbox<PersonOutbox, PersonNote>;
 using SchedulerOutbox = ClientPartOutbox<scheduler::Outbox, scheduler::Note>;
 using ControllersOutbox = ClientPartOutbox<controllers::Outbox, controllers::Note>;
 
@@ -38,43 +48,20 @@ class KubeletOutbox final : public ClientPartOutbox<node::Outbox, node::Note> {
 public:
     using ClientPartOutbox::ClientPartOutbox;
     shell::Host host() override { return step_.sandboxes().hostOn(machine()); }
-    store::Table objects() override { return step_.world().storeRoot().table; }
+    store::Table objects() override { return step_.machines().storeRoot().table; }
     void wakeSandbox(std::int32_t inside) override { step_.sandboxes().wake({machine(), inside}); }
 
 private:
-    network::MachineId machine() const { return step_.world().process(self_).machine; }
+    network::MachineId machine() const { return step_.machines().process(self_).machine; }
 };
 
-class PersonPartOutbox final : public PersonOutbox {
+class ApiServerOutbox final : public ProcessOutbox<api::ServerOutbox> {
 public:
-    PersonPartOutbox(Step& step, network::ProcessId self) : step_(step), self_(self) {}
-    sim::Time now() const override { return step_.localNow(self_); }
-    void sendToApi(api::ToServer message, sim::Duration after) override {
-        std::visit([&](auto& m) { step_.carrier().sendAsClient(self_, Body(std::move(m)), after); },
-                   message);
-    }
-    void setTimer(sim::Time at, std::uint64_t token) override {
-        step_.supervisor().setTimer(self_, at, token);
-    }
-    void ended(const KubectlRequestEnd& end) override { step_.reporter().note(self_, end); }
-    void blocked(const EvictionBlocked& blocked) override { step_.reporter().note(self_, blocked); }
-    void repeats(const api::Repeat& repeat) override { step_.reporter().repeatBeat(self_, repeat); }
-    void disconnect() override { step_.carrier().disconnect(self_); }
-
-private:
-    Step& step_;
-    network::ProcessId self_;
-};
-
-class ApiServerOutbox final : public api::ServerOutbox {
-public:
-    ApiServerOutbox(Step& step, network::ProcessId self) : step_(step), self_(self) {}
-    sim::Time now() const override { return step_.localNow(self_); }
+    using ProcessOutbox::ProcessOutbox;
     void sendToClient(network::ProcessId client, api::ToClient message,
                       sim::Duration after) override {
-        // The server is its own client when it works for a pod (containers/api_calls.cpp).
-        if (client == self_)
-            return step_.exchanges().apiAnswered(std::get<api::ReplyMessage>(message));
+        // The server is its own client when it works for a pod (api_calls.cpp).
+        if (client == self_) return step_.apiAnswered(std::get<api::ReplyMessage>(message));
         std::visit(
             [&](auto& m) {
                 step_.carrier().sendAsServer(self_, client, Body(std::move(m)), after);
@@ -88,18 +75,30 @@ public:
         std::visit([&](auto& m) { step_.carrier().sendAsClient(self_, Body(std::move(m)), {}); },
                    message);
     }
-    void setTimer(sim::Time at, std::uint64_t token) override {
-        step_.supervisor().setTimer(self_, at, token);
-    }
     void record(api::Note note) override {
         step_.reporter().note(self_, note);
         if (const auto* written = std::get_if<api::ObjectWritten>(&note))
             step_.sandboxes().onWritten(*written);
     }
+};
 
-private:
-    Step& step_;
-    network::ProcessId self_;
+class MemberOutbox final : public ProcessOutbox<store::Outbox> {
+public:
+    using ProcessOutbox::ProcessOutbox;
+    void sendPeer(store::PeerMessage message) override {
+        const std::uint64_t to = message.to;
+        step_.carrier().sendToPeer(self_, to, std::move(message));
+    }
+    void sendClient(network::ProcessId client, store::ToClient message) override {
+        std::visit(
+            [&](auto& m) { step_.carrier().sendAsServer(self_, client, Body(std::move(m)), {}); },
+            message);
+    }
+    void sync(std::size_t bytes, std::uint64_t token) override {
+        step_.supervisor().syncDisk(self_, bytes, token);
+    }
+    void record(store::Note note) override { step_.reporter().note(self_, note); }
+    store::ApplyMemo& memo() override { return step_.memo(); }
 };
 
 } // namespace maqueta::cluster

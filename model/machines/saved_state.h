@@ -6,7 +6,7 @@
 // again. Containers go on with their files and logs, and their commands begin again.
 #pragma once
 
-#include "cluster/world.h"
+#include "machines/machines.h"
 
 #include <cstdint>
 #include <vector>

@@ -1,7 +1,7 @@
 // Words made from what a beat says.
 #pragma once
 
-#include "cluster/trace/trace.h"
+#include "trace/trace.h"
 
 #include <string>
 #include <string_view>

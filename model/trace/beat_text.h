@@ -2,6 +2,7 @@
 #pragma once
 
 #include "api/object.h"
+#include "base/strings.h"
 
 #include <string>
 #include <utility>
@@ -22,9 +23,7 @@ inline std::string objectText(const api::Object& object) {
 
 // "a, b and c" would have to be translated: "a, b, c"
 inline std::string listText(const std::vector<std::string>& names) {
-    std::string out;
-    for (const std::string& name : names) out += (out.empty() ? "" : ", ") + name;
-    return out;
+    return base::joined(names, ", ");
 }
 
 } // namespace maqueta::cluster

@@ -1,6 +1,6 @@
-#include "cluster/trace/because_memory.h"
+#include "trace/because_memory.h"
 
-#include "cluster/trace/beat_object.h"
+#include "trace/beat_object.h"
 
 namespace maqueta::cluster {
 namespace {

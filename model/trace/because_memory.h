@@ -2,8 +2,8 @@
 // sees everything. Parts never read it; it never alters a run. Owned by the world, copied with it.
 #pragma once
 
-#include "cluster/trace/trace.h"
 #include "sim/persistent_map.h"
+#include "trace/trace.h"
 
 #include "base/text.h"
 

@@ -1,4 +1,4 @@
-#include "cluster/trace/causes.h"
+#include "trace/causes.h"
 
 #include <algorithm>
 #include <array>

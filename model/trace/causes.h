@@ -1,7 +1,7 @@
 // The chain of causes behind a beat, back to the act that began it.
 #pragma once
 
-#include "cluster/trace/trace.h"
+#include "trace/trace.h"
 
 #include <cstddef>
 #include <vector>

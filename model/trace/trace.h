@@ -6,12 +6,12 @@
 // data, so that it can leave the world's thread.
 #pragma once
 
+#include "acts/intervention.h"
 #include "base/ref.h"
-#include "cluster/acts/intervention.h"
-#include "cluster/trace/beat_field.h"
 #include "network/address.h"
 #include "network/fabric.h"
 #include "sim/time.h"
+#include "trace/beat_field.h"
 
 #include <array>
 #include <cstdint>
@@ -219,6 +219,10 @@ struct Beat {
     // What a person did is said by the act's own sentence; the trace carries it.
     void setSentence(base::Sentence sentence);
 };
+
+// A beat of no process and no machine.
+Beat plainBeat(BeatKind kind, std::string part, std::string object, std::string what,
+               Fields fields = {});
 
 struct Envelope;
 

@@ -1,4 +1,4 @@
-#include "cluster/load/day_curve.h"
+#include "visits/day_curve.h"
 
 #include <algorithm>
 #include <array>

@@ -2,7 +2,7 @@
 // at midnight.
 #pragma once
 
-#include "cluster/acts/intervention.h"
+#include "acts/intervention.h"
 #include "sim/time.h"
 
 namespace maqueta::cluster {

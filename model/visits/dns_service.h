@@ -3,7 +3,7 @@
 #pragma once
 
 #include "api/kinds/network/pod_dns.h"
-#include "cluster/options.h"
+#include "machines/options.h"
 
 namespace maqueta::cluster {
 

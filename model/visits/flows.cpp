@@ -1,4 +1,4 @@
-#include "cluster/load/flows.h"
+#include "visits/flows.h"
 
 #include <algorithm>
 #include <tuple>

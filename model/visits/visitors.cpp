@@ -1,4 +1,4 @@
-#include "cluster/load/visitors.h"
+#include "visits/visitors.h"
 #include "traffic/names.h"
 
 #include <algorithm>
@@ -57,67 +57,6 @@ VisitCounts VisitorGroup::lately(sim::Time now) const {
         sum.refused += each.refused;
     }
     return sum;
-}
-
-std::optional<VisitAim> readAim(std::string_view to) {
-    const std::size_t slash = to.find('/');
-    if (slash == std::string_view::npos || slash + 1 == to.size()) return std::nullopt;
-    const std::string_view kind = to.substr(0, slash), rest = to.substr(slash + 1);
-    if (kind == "name") return VisitAim{VisitAim::Kind::Name, std::string(rest), {}};
-    const std::size_t next = rest.find('/');
-    const std::string first(rest.substr(0, next));
-    const std::string second(next == std::string_view::npos ? "" : rest.substr(next + 1));
-    if (first.empty()) return std::nullopt;
-    if (kind == "ingress") return VisitAim{VisitAim::Kind::Ingress, first, "/" + second};
-    if (kind != "service" || second.empty() || second.find('/') != std::string::npos)
-        return std::nullopt;
-    return VisitAim{VisitAim::Kind::Service, first, second};
-}
-
-base::Status checkAim(std::string_view to) {
-    if (readAim(to)) return {};
-    return base::refusal({MAQUETA_TEXT("Refusals", "visitors cannot go to \"{where}\": write "
-                                                   "service/NAMESPACE/NAME, ingress/HOST/PATH or "
-                                                   "name/NAME"),
-                          {{"where", std::string(to)}}});
-}
-
-std::string nameOfAim(std::string_view to) {
-    const auto destination = readAim(to);
-    if (!destination) return std::string(to);
-    return destination->kind == VisitAim::Kind::Service ? destination->second : destination->first;
-}
-
-std::vector<std::string_view> splitCalls(std::string_view rest) {
-    std::vector<std::string_view> calls;
-    while (!rest.empty()) {
-        const std::size_t comma = std::min(rest.find(','), rest.size());
-        std::string_view one = rest.substr(0, comma);
-        while (one.starts_with(' ')) one.remove_prefix(1);
-        while (one.ends_with(' ')) one.remove_suffix(1);
-        if (!one.empty()) calls.push_back(one);
-        rest.remove_prefix(std::min(comma + 1, rest.size()));
-    }
-    return calls;
-}
-
-CallAim readCall(std::string_view to) {
-    CallAim destination;
-    for (const auto& [scheme, port] :
-         {std::pair<std::string_view, std::int32_t>{"http://", 80}, {"https://", 443}})
-        if (to.starts_with(scheme)) {
-            to.remove_prefix(scheme.size());
-            destination.port = port;
-        }
-    to = to.substr(0, to.find('/'));
-    const std::size_t colon = to.rfind(':');
-    destination.host = to.substr(0, colon);
-    if (colon == std::string_view::npos) return destination;
-    destination.port = 0;
-    for (const char c : to.substr(colon + 1))
-        if (c >= '0' && c <= '9' && destination.port < 100'000)
-            destination.port = destination.port * 10 + (c - '0');
-    return destination;
 }
 
 ServingPod::ServingPod(const api::Pod& pod, network::MachineId on)

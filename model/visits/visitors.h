@@ -5,16 +5,17 @@
 // several.
 #pragma once
 
+#include "acts/aims.h"
+#include "acts/intervention.h"
 #include "api/kinds/pod.h"
-#include "cluster/acts/intervention.h"
-#include "cluster/load/flows.h"
-#include "cluster/load/followed.h"
 #include "network/address.h"
 #include "sim/cow.h"
 #include "sim/persistent_map.h"
 #include "sim/rng.h"
 #include "sim/time.h"
 #include "traffic/known.h"
+#include "visits/flows.h"
+#include "visits/followed.h"
 
 #include <array>
 #include <map>
@@ -71,15 +72,6 @@ struct VisitorGroup {
     VisitCounts lately(sim::Time now) const;
 };
 
-// An address that a program calls: "db", "db:5432", "http://db.shop/path".
-struct CallAim {
-    std::string host;
-    std::int32_t port = 0; // 0 means the Service's first port.
-};
-CallAim readCall(std::string_view to);
-// Splits a list such as "db:5432, cart".
-std::vector<std::string_view> splitCalls(std::string_view calls);
-
 // What visits need to know of a pod, read once for each version of the pod.
 struct ServingPod : base::RefCounted {
     ServingPod(const api::Pod& pod, network::MachineId on);
@@ -117,7 +109,7 @@ struct Visit {
     base::Text serviceNs, service; // The Service called last.
     bool blamed = false;           // The flow log already has its failure.
     bool seeksServer = false;      // No server has received its exchange yet.
-    std::uint64_t exchange = 0;    // The connection carried (containers/exchange.h).
+    std::uint64_t exchange = 0;    // The connection carried (exchanges/exchange.h).
 };
 
 // A node whose kube-proxy gets no updates, because it is down or unreachable. Its last rules stay
@@ -167,17 +159,9 @@ struct TrafficState {
     std::uint16_t followed = 0;      // Its number.
 };
 
-// A destination is written "service/default/web", "ingress/shop.example.com/cart",
-// "name/web.default.svc.cluster.local"
-struct VisitAim {
-    enum class Kind : std::uint8_t { Service, Ingress, Name } kind = Kind::Service;
-    std::string first;  // Namespace, host or DNS name.
-    std::string second; // Service name or path.
+struct VisitsState {
+    sim::Cow<TrafficState> traffic;
+    sim::Slab<Visit, 64> underWay;
 };
-std::optional<VisitAim> readAim(std::string_view to);
-// A refusal lists the valid forms.
-base::Status checkAim(std::string_view to);
-// Returns "web" for "service/default/web", as captions say it.
-std::string nameOfAim(std::string_view to);
 
 } // namespace maqueta::cluster

@@ -1,10 +1,8 @@
-#include "cluster/load/visits.h"
+#include "visits/traffic_step.h"
 
 #include "api/kinds/pod.h"
 #include "api/names.h"
-#include "cluster/containers/exchanges.h"
-#include "cluster/load/day_curve.h"
-#include "cluster/load/world_dataplane.h"
+#include "visits/day_curve.h"
 
 #include <algorithm>
 
@@ -37,33 +35,30 @@ base::Status Visits::set(const SetVisitors& wish) {
 // Rules are read, and nodes looked at, only while somebody asks for something.
 void Visits::begin() {
     if (state().looks) return;
-    state().rng = sim::Rng::stream(w_.seed_ ^ static_cast<std::uint64_t>(now().ns), "visitors");
+    state().rng = sim::Rng::stream(w_.seed() ^ static_cast<std::uint64_t>(now().ns), "visitors");
     state().charged = now();
     readRules();
     state().looks = true;
     lookAtNodes();
-    w_.queue_.push({.at = now() + sim::seconds(1),
-                    .kind = static_cast<std::uint16_t>(World::EventKind::TrafficLook)});
+    schedule(EventKind::TrafficLook, now() + sim::seconds(1));
 }
 
 std::int64_t Visits::standsFor() const {
     std::int64_t all = 0;
-    for (const VisitorGroup& group : w_.traffic_->groups) all += group.wish.perSecond;
+    for (const VisitorGroup& group : seen().groups) all += group.wish.perSecond;
     return std::max<std::int64_t>(1, (all + mostVisitsPerSecond - 1) / mostVisitsPerSecond);
 }
 
 void Visits::planArrival(std::uint32_t index) {
-    const VisitorGroup& group = w_.traffic_->groups[index];
+    const VisitorGroup& group = seen().groups[index];
     if (group.wish.perSecond <= 0) return;
     const std::int64_t mean = 1'000'000'000 * standsFor() / rateOf(group.wish, now());
-    w_.queue_.push({.at = now() + sim::nanoseconds(state().rng.between(0, 2 * mean)),
-                    .kind = static_cast<std::uint16_t>(World::EventKind::VisitorComes),
-                    .epoch = group.life,
-                    .payload = index});
+    schedule(EventKind::VisitorComes, now() + sim::nanoseconds(state().rng.between(0, 2 * mean)),
+             index, 0, group.life);
 }
 
 void Visits::arrive(std::uint32_t index, std::uint16_t life) {
-    if (index >= w_.traffic_->groups.size() || w_.traffic_->groups[index].life != life) return;
+    if (index >= seen().groups.size() || seen().groups[index].life != life) return;
     planArrival(index);
     VisitorGroup& group = state().groups[index];
     Visit visit;
@@ -77,25 +72,23 @@ void Visits::arrive(std::uint32_t index, std::uint16_t life) {
 
 void Visits::wait(Visit&& visit, Visit::Stage stage, sim::Time at) {
     visit.stage = stage;
-    const std::uint32_t slot = w_.visits_.put(std::move(visit));
-    w_.queue_.push({.at = std::max(at, now()),
-                    .kind = static_cast<std::uint16_t>(World::EventKind::VisitGoesOn),
-                    .payload = slot});
+    const std::uint32_t slot = own_.underWay.put(std::move(visit));
+    schedule(EventKind::VisitGoesOn, std::max(at, now()), slot);
 }
 
 void Visits::giveUp(Visit&& visit) {
-    if (visit.exchange != 0) step_.exchanges().lost(visit);
+    if (visit.exchange != 0) exchanges().lost(visit);
     const sim::Time at = visit.began + visitTimeout;
     wait(std::move(visit), Visit::Stage::GivesUp, at);
 }
 
 void Visits::goOn(std::uint32_t slot) {
-    Visit visit = w_.visits_.take(slot);
+    Visit visit = own_.underWay.take(slot);
     switch (visit.stage) {
     case Visit::Stage::GivesUp: return end(visit, VisitEnd::TimedOut, now());
     case Visit::Stage::Arrives: return atPod(std::move(visit));
     case Visit::Stage::Works: return worked(std::move(visit));
-    case Visit::Stage::Leaves: return step_.exchanges().beyondPods(std::move(visit));
+    case Visit::Stage::Leaves: return exchanges().beyondPods(std::move(visit));
     }
 }
 
@@ -104,7 +97,7 @@ void Visits::end(const Visit& visit, VisitEnd how, sim::Time at) {
     if (how == VisitEnd::Answered && visit.exchange == 0 && at > visit.began + visitTimeout)
         how = VisitEnd::TimedOut;
     tellEnd(visit, how, at);
-    if (visit.exchange != 0) step_.exchanges().ended(visit, how, at);
+    if (visit.exchange != 0) exchanges().ended(visit, how, at);
     if (visit.group == Visit::nobody) return;
     VisitorGroup& group = state().groups[visit.group];
     for (VisitCounts* counts : {&group.all, &group.countsAt(now())})
@@ -120,17 +113,13 @@ void Visits::end(const Visit& visit, VisitEnd how, sim::Time at) {
     if (!group.failing || now() < group.lastFailure + calm) return;
     group.failing = false;
     const bool late = group.lastWhy == VisitEnd::TimedOut;
-    Beat b;
-    b.kind = BeatKind::VisitsAnswered;
-    b.part = "visitors";
-    b.object = group.wish.to;
-    b.text = "are all answered again: " + std::to_string(group.failures) +
-             (late ? " were not in time" : " were refused");
-    b.fields = {{field::name, nameOfAim(group.wish.to)},
-                {field::count, group.failures},
-                {field::reason, late ? "late" : "refused"}};
+    beat(plainBeat(BeatKind::VisitsAnswered, "visitors", group.wish.to,
+                   "are all answered again: " + std::to_string(group.failures) +
+                       (late ? " were not in time" : " were refused"),
+                   {{field::name, nameOfAim(group.wish.to)},
+                    {field::count, group.failures},
+                    {field::reason, late ? "late" : "refused"}}));
     group.failures = 0;
-    beat(std::move(b));
 }
 
 void Visits::noteFlow(Visit& visit, std::size_t callers, std::string_view to, FlowEnd end) {
@@ -153,14 +142,10 @@ void Visits::tellFailure(VisitorGroup& group, VisitEnd how) {
     group.lastWhy = how;
     if (std::exchange(group.failing, true)) return;
     const bool late = how == VisitEnd::TimedOut;
-    Beat b;
-    b.kind = BeatKind::VisitsFail;
-    b.part = "visitors";
-    b.object = group.wish.to;
-    b.text = late ? "get no answer in time" : "are refused";
-    b.fields = {{field::name, nameOfAim(group.wish.to)},
-                {field::reason, late ? "late" : "refused"}};
-    beat(std::move(b));
+    beat(plainBeat(
+        BeatKind::VisitsFail, "visitors", group.wish.to,
+        late ? "get no answer in time" : "are refused",
+        {{field::name, nameOfAim(group.wish.to)}, {field::reason, late ? "late" : "refused"}}));
 }
 
 void Visits::look() {
@@ -169,40 +154,36 @@ void Visits::look() {
         group.flows.add(std::exchange(group.flowing, {}));
         if (group.wish.perSecond == 0) group.flows = {};
     }
-    const auto& groups = w_.traffic_->groups;
+    const auto& groups = seen().groups;
     if (std::none_of(groups.begin(), groups.end(),
                      [](const VisitorGroup& g) { return g.wish.perSecond > 0; }) &&
-        w_.visits_.used() == 0 && w_.traffic_->work.empty()) {
+        own_.underWay.used() == 0 && seen().work.empty()) {
         state().looks = false;
         return;
     }
     lookAtNodes();
     readRules();
     charge();
-    w_.queue_.push({.at = now() + sim::seconds(1),
-                    .kind = static_cast<std::uint16_t>(World::EventKind::TrafficLook)});
+    schedule(EventKind::TrafficLook, now() + sim::seconds(1));
 }
 
 void Visits::lookAtNodes() {
-    const network::ProcessId balancer = w_.balancerProcess();
-    for (std::uint32_t i = 0; i < w_.machines_.size(); ++i) {
-        const World::Machine& m = w_.machines_[i];
-        if (!m.exists || !m.spec.servesPods()) continue;
-        const network::MachineId from =
-            balancer.valid() ? w_.process(balancer).machine : network::MachineId{i};
-        const bool reached = reaches(from, {i});
-        if (reached && proxyRuns({i})) {
-            state().stale.erase(i);
+    for (const network::MachineId id : w_.existingMachines()) {
+        const Machine& m = w_.machine(id);
+        if (!m.spec.servesPods()) continue;
+        const bool reached = w_.linked(outsideOf(w_, id), id);
+        if (reached && proxyRuns(id)) {
+            state().stale.erase(id.value);
             continue;
         }
         sim::Time& since =
-            state().stale.try_emplace(i, StaleNode{w_.traffic_->known}).first->second.silentSince;
+            state().stale.try_emplace(id.value, StaleNode{seen().known}).first->second.silentSince;
         since = reached ? sim::Time::never() : std::min(since, now());
     }
 }
 
 bool Visits::proxyRuns(network::MachineId machine) const {
-    if (!w_.configuration_.apiServer.addOns) return true; // it is no pod
+    if (!w_.configuration().apiServer.addOns) return true; // it is no pod
     const auto& pods = w_.runtime(machine).pods();
     return std::any_of(pods.begin(), pods.end(), [&](const auto& pod) {
         return pod->workload == "kube-proxy" && pod->ns == api::names::systemNamespace &&
@@ -215,10 +196,10 @@ bool Visits::proxyRuns(network::MachineId machine) const {
 void Visits::readRules() {
     constexpr std::size_t mostRemembered = 500; // More pods would cost more than they save.
     const store::Root* newest = nullptr;
-    for (std::size_t i = 0; i < w_.processes_.size(); ++i) {
-        const World::Process& p = w_.processes_[i];
-        if (p.kind != ProcessKind::ApiServer || !p.running) continue;
-        const store::Root& root = w_.apiServers_[p.index]->picture();
+    for (const network::ProcessId id : w_.processesOf(ProcessKind::ApiServer)) {
+        const Process& p = w_.process(id);
+        if (!p.running) continue;
+        const store::Root& root = w_.apiServer(p).picture();
         if (root.table.empty()) continue; // it has just started, and serves nothing yet
         if (!newest || root.revision > newest->revision) newest = &root;
     }
@@ -230,12 +211,11 @@ void Visits::readRules() {
     const auto before = std::exchange(now.known, traffic::known(now.objects, now.known));
     if (before.get() != now.known.get()) now.names.clear();
     auto older = std::exchange(now.pods, {});
-    const WorldDataplane dataplane(w_);
     now.known->rules.forEachService([&](const traffic::Service& service) {
         for (const traffic::Endpoint& each : service.endpoints) {
             if (now.pods.size() >= mostRemembered) return;
             if (each.target.empty() || now.pods.contains(each.address)) continue;
-            const api::Pod* pod = dataplane.podAt(each.address, each.target);
+            const api::Pod* pod = dataplane().podAt(each.address, each.target);
             if (!pod) continue;
             const network::MachineId machine = w_.findMachine(pod->nodeName);
             auto old = older.extract(each.address);
@@ -264,7 +244,7 @@ void Visits::writeLogs() {
 // What visits cost becomes the measured use of the pods.
 void Visits::charge() {
     constexpr sim::Duration every = sim::seconds(5);
-    const sim::Duration passed = now() - w_.traffic_->charged;
+    const sim::Duration passed = now() - seen().charged;
     if (passed < every) return;
     state().charged = now();
     state().median = state().latencies.percentile(50);
@@ -275,13 +255,11 @@ void Visits::charge() {
     for (auto it = all.begin(); it != all.end();) {
         PodWork& work = it->second;
         const auto used = static_cast<std::int32_t>(work.cpuSinceCharge.ns * 1000 / passed.ns);
-        const node::PodRecord* record = w_.runtimes_[work.machine.value]->find(it->first);
+        const node::PodRecord* record = w_.runtime(work.machine).find(it->first);
         const node::ContainerRecord* server = record ? record->find(work.container) : nullptr;
         const bool runs = server && w_.machine(work.machine).on;
         if (runs && server->visitsCpuMilli != used)
-            w_.runtimes_.write(work.machine.value)
-                .write()
-                .setVisitsUse(it->first, work.container, used);
+            sandboxes().runtime(work.machine).setVisitsUse(it->first, work.container, used);
         const bool over = !runs || (used == 0 && work.freeAt < now());
         work.lately = 0;
         work.cpuSinceCharge = {};

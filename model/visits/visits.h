@@ -2,30 +2,24 @@
 // rules of its kube-proxy to a pod, from there to the pods that this one calls, and back.
 #pragma once
 
-#include "cluster/load/visitors.h"
-#include "cluster/step.h"
+#include "machines/step.h"
 #include "traffic/names.h"
-#include "traffic/route.h"
+#include "visits/way.h"
 
 namespace maqueta::cluster {
 
 inline constexpr sim::Duration visitTimeout = sim::seconds(5); // For the whole answer.
 inline constexpr sim::Duration cpuPerAnswer = sim::milliseconds(5);
 
-traffic::Port tcpPort(std::int32_t number);
-traffic::Client clientOf(const ServingPod& pod);
-// Returns what a program would call to reach that port, as readCall() takes it.
-std::string callTo(const traffic::Service& service, std::int32_t port);
-// A proxy knows the endpoints, so the policy Local does not tie its requests to a node.
-bool entersByNodePort(const traffic::Service& service, const traffic::ServicePort& port,
-                      bool proxied);
-bool isApiService(std::string_view ns, std::string_view name);
 // Returns how much longer than usual the pod's answers take.
 sim::Duration latenessOf(const node::PodRecord& record, sim::Time now);
 
-class Visits final : public StepPart {
+class Exchanges;
+class TrafficStep;
+
+class Visits final : public OwnerOf<VisitsState> {
 public:
-    using StepPart::StepPart;
+    Visits(TrafficStep& step, VisitsState& own);
 
     base::Status set(const SetVisitors& wish);
     base::Status follow(const SendRequest& wish);
@@ -38,22 +32,6 @@ public:
 private:
     friend class Exchanges; // The connections of programs travel as visits.
 
-    struct Destination {
-        network::Ip address;
-        std::int32_t port = 0;
-        bool fromOutside = false; // Arrives by a node port, as from a load balancer.
-        const traffic::Service* service = nullptr;
-    };
-    // Where a visit from outside heads: a Service, or else an address.
-    struct Entrance {
-        std::string name = {}; // The name that the visitor asks for.
-        const traffic::Service* service = nullptr;
-        std::int32_t port = 0; // 0 means the Service's first one.
-        network::Ip address = {};
-        const traffic::Proxy* proxy = nullptr; // The proxy that chose `way`.
-        traffic::HttpWay way = {};
-        base::Text passesTo = {}; // The backend that an Ingress controller forwards to.
-    };
     // The result of a DNS lookup.
     struct NameAnswer {
         std::vector<network::Ip> addresses = {};
@@ -76,12 +54,8 @@ private:
     Entrance entranceOf(std::string_view to, std::int32_t port);
     traffic::HttpWay drawWay(const traffic::Proxy& proxy, const traffic::HttpRequest& request,
                              std::optional<std::size_t> turn = {});
-    Entrance entranceBy(const traffic::Proxy& proxy, const traffic::HttpWay& way,
-                        std::string_view host) const;
     void enter(Visit&& visit, const Entrance& entrance);
     network::MachineId entryNode(const traffic::Service* service);
-    std::optional<Destination> destinationOf(const Entrance& entrance,
-                                             network::MachineId entry) const;
     // Routes one connection of this client. A turn takes the place of kube-proxy's draw.
     traffic::Route routeOf(const traffic::Client& client, network::Ip to, const traffic::Port& port,
                            std::optional<std::size_t> turn = {});
@@ -101,7 +75,6 @@ private:
     void giveUp(Visit&& visit); // Nobody answers, so the visit times out.
     void end(const Visit& visit, VisitEnd how, sim::Time at);
     void tellFailure(VisitorGroup& group, VisitEnd how);
-    bool reaches(network::MachineId from, network::MachineId to) const;
     // Returns when a packet that is sent then arrives, or nothing when it is lost.
     std::optional<sim::Time> carry(network::MachineId from, network::MachineId to, sim::Time at);
     std::optional<sim::Time> workOff(const Visit& visit, const node::PodRecord& record,
@@ -131,11 +104,12 @@ private:
     void tellEnd(const Visit& visit, VisitEnd how, sim::Time at);
     RequestLeg* legOf(const Visit& visit) const;
     void plan(const Visit& visit, Question question, bool good, base::Sentence says, sim::Time at);
-    TrafficState& state() const { return w_.traffic_.write(); }
-};
+    TrafficState& state() const { return own_.traffic.write(); }
+    const TrafficState& seen() const { return *own_.traffic; }
+    WorldDataplane dataplane() const { return {w_, own_.traffic}; }
+    Exchanges exchanges() const;
 
-inline Visits Step::visits() {
-    return Visits(*this);
-}
+    TrafficStep& trafficStep_;
+};
 
 } // namespace maqueta::cluster

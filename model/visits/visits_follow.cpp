@@ -3,10 +3,8 @@
 // it then. For all other visits these functions do nothing.
 #include "api/codec/codec.h"
 #include "api/kinds/pod.h"
-#include "cluster/acts/hardware_acts.h"
-#include "cluster/load/visits.h"
-#include "cluster/load/world_dataplane.h"
 #include "traffic/http/router_outline.h"
+#include "visits/traffic_step.h"
 
 #include <algorithm>
 
@@ -42,15 +40,15 @@ base::Status Visits::follow(const SendRequest& wish) {
         enter(std::move(visit), entranceOf(wish.to, 0));
         return {};
     }
-    const auto pods = hardware().runningPods(wish.ns, wish.pod, wish.workload);
-    if (pods.empty()) return hardware().refuseTarget(wish.ns, wish.pod, wish.workload);
+    const auto pods = sandboxes().runningPods(wish.ns, wish.pod, wish.workload);
+    if (pods.empty()) return sandboxes().refuseTarget(wish.ns, wish.pod, wish.workload);
     begin();
     readRules();
     const network::MachineId from = pods.front().machine;
     const node::PodRecord& record = *w_.runtime(from).find(pods.front().uid);
-    const api::Pod* pod = WorldDataplane(w_).podNamed(record.ns, record.name);
+    const api::Pod* pod = dataplane().podNamed(record.ns, record.name);
     if (!pod || pod->meta.uid != record.uid)
-        return hardware().refuseTarget(wish.ns, wish.pod, wish.workload);
+        return sandboxes().refuseTarget(wish.ns, wish.pod, wish.workload);
     followAnew(visit);
     visit.entry = from;
     ask(std::move(visit), ServingPod(*pod, from), from, readCall(wish.to));
@@ -64,13 +62,13 @@ void Visits::followAnew(Visit& visit) {
 }
 
 RequestLeg* Visits::legOf(const Visit& visit) const {
-    if (visit.leg < 0 || visit.followed != w_.traffic_->followed) return nullptr;
+    if (visit.leg < 0 || visit.followed != seen().followed) return nullptr;
     return &state().request[static_cast<std::size_t>(visit.leg)];
 }
 
 void Visits::beginLeg(Visit& visit, const api::Pod* pod, network::MachineId from,
                       std::string_view asks) {
-    if (visit.followed == 0 || visit.followed != w_.traffic_->followed) return;
+    if (visit.followed == 0 || visit.followed != seen().followed) return;
     std::vector<RequestLeg>& legs = state().request;
     visit.leg = -1;
     if (legs.size() >= mostLegs) return;
@@ -108,16 +106,15 @@ void Visits::plan(const Visit& visit, Question question, bool good, base::Senten
                          [&](const auto& each) { return each.first == fact.first; }))
             says.fields.push_back(fact);
     leg[question] = {at, good, std::move(says)};
-    w_.queue_.push({.at = at,
-                    .kind = static_cast<std::uint16_t>(World::EventKind::RequestTold),
-                    .epoch = visit.followed,
-                    .payload = static_cast<std::uint64_t>(visit.leg) * questionCount +
-                               static_cast<std::uint64_t>(question)});
+    schedule(EventKind::RequestTold, at,
+             static_cast<std::uint64_t>(visit.leg) * questionCount +
+                 static_cast<std::uint64_t>(question),
+             0, visit.followed);
 }
 
 void Visits::tell(std::uint64_t answer, std::uint16_t life) {
-    if (life != w_.traffic_->followed) return;
-    const RequestLeg& leg = w_.traffic_->request[answer / questionCount];
+    if (life != seen().followed) return;
+    const RequestLeg& leg = seen().request[answer / questionCount];
     const auto question = static_cast<std::int64_t>(answer % questionCount);
     const RequestAnswer& given = leg.answers[static_cast<std::size_t>(question)];
     Beat b;
@@ -204,7 +201,7 @@ void Visits::tellWhere(const Visit& visit, const NameAnswer& name, std::string_v
     }
     if (!name.addresses.empty()) leg->address = name.addresses.front().text();
     const bool ofService =
-        !name.addresses.empty() && w_.traffic_->known->rules.at(name.addresses.front());
+        !name.addresses.empty() && seen().known->rules.at(name.addresses.front());
     switch (name.trouble) {
     case NameTrouble::None:
         return plan(visit, Question::Where, true,
@@ -307,7 +304,7 @@ void Visits::tellAllowed(const Visit& visit, const traffic::Client& client,
                          const traffic::End& chosen, sim::Time at) {
     using traffic::Fate;
     if (!legOf(visit)) return;
-    const traffic::Policies& policies = w_.traffic_->known->policies;
+    const traffic::Policies& policies = seen().known->policies;
     using Way = traffic::Policies::Way;
     const std::string in = policies.firstJudging(chosen.pod, Way::In).str();
     const std::string sent = policies.firstJudging(client.pod, Way::Out).str();
@@ -357,7 +354,7 @@ void Visits::tellLost(const Visit& visit, network::MachineId machine) {
             at);
     const char* pattern =
         !w_.machine(machine).on ? MAQUETA_TEXT("Interventions", "nothing: {machine} has no power")
-        : !w_.fabric_.plugged(machine)
+        : !w_.plugged(machine)
             ? MAQUETA_TEXT("Interventions", "nothing: the cable of {machine} is out")
             : MAQUETA_TEXT("Interventions", "nothing: {machine} cannot be reached");
     plan(visit, Question::Back, false,

@@ -1,12 +1,10 @@
 // Moves one visit from node to node, and from pod to pod.
 #include "api/kinds/pod.h"
 #include "base/hash.h"
-#include "cluster/containers/api_calls.h"
-#include "cluster/containers/exchanges.h"
-#include "cluster/load/dns_service.h"
-#include "cluster/load/visits.h"
-#include "cluster/load/world_dataplane.h"
 #include "traffic/internet.h"
+#include "visits/dns_service.h"
+#include "visits/exchanges/api_calls.h"
+#include "visits/traffic_step.h"
 
 #include <algorithm>
 
@@ -17,43 +15,7 @@ constexpr std::size_t messageBytes = 800;
 constexpr std::uint32_t mostPods = 12; // A chain of calls is at most this long.
 constexpr std::size_t usualPods = 4;
 
-traffic::Port dnsPort() {
-    static const base::Text udp = base::Text::constant("UDP");
-    return {53, udp};
-}
-
-// The model keeps no endpoints for the Service of the API, so its end is found here.
-std::optional<traffic::End> endAtApi(const World& world, const traffic::Client& client) {
-    constexpr std::int32_t securePort = 6443;
-    const network::ProcessId server = readyApiServer(world);
-    if (!server.valid()) return std::nullopt;
-    const network::Ip address = world.machine(world.process(server).machine).ip;
-    const bool allowed = WorldDataplane(world).policies().mayCall(
-        {client.pod, client.address}, {nullptr, address}, tcpPort(securePort));
-    return traffic::End{nullptr, address, securePort,
-                        allowed ? traffic::Fate::Served : traffic::Fate::EgressForbidden};
-}
-
 } // namespace
-
-traffic::Port tcpPort(std::int32_t number) {
-    static const base::Text tcp = base::Text::constant("TCP");
-    return {number, tcp};
-}
-
-traffic::Client clientOf(const ServingPod& pod) {
-    return {pod.object.get(), pod.object->nodeName, pod.address};
-}
-
-std::string callTo(const traffic::Service& service, std::int32_t port) {
-    return (service.address.valid() ? service.address.text()
-                                    : service.name.str() + "." + service.ns.str()) +
-           ":" + std::to_string(port);
-}
-
-bool isApiService(std::string_view ns, std::string_view name) {
-    return ns == "default" && name == "kubernetes";
-}
 
 sim::Duration latenessOf(const node::PodRecord& record, sim::Time now) {
     sim::Duration late;
@@ -62,17 +24,11 @@ sim::Duration latenessOf(const node::PodRecord& record, sim::Time now) {
     return late;
 }
 
-bool Visits::reaches(network::MachineId from, network::MachineId to) const {
-    return w_.machine(to).on && w_.machine(from).on &&
-           w_.fabric_.stillArrives(from, to) == network::Loss::None &&
-           w_.fabric_.stillArrives(to, from) == network::Loss::None;
-}
-
 std::optional<sim::Time> Visits::carry(network::MachineId from, network::MachineId to,
                                        sim::Time at) {
-    if (!reaches(from, to)) return std::nullopt;
+    if (!w_.linked(from, to)) return std::nullopt;
     const network::Delivery way =
-        w_.fabric_.send(from, to, messageBytes, network::Carriage::Stream, at, state().rng);
+        carrier().fabric().send(from, to, messageBytes, network::Carriage::Stream, at, state().rng);
     return way.loss == network::Loss::None ? std::optional(way.at) : std::nullopt;
 }
 
@@ -81,7 +37,7 @@ std::optional<sim::Time> Visits::carry(network::MachineId from, network::Machine
 traffic::Route Visits::routeOf(const traffic::Client& client, network::Ip to,
                                const traffic::Port& port, std::optional<std::size_t> turn) {
     return traffic::route(
-        WorldDataplane(w_), client, to, port, [&](std::size_t all, bool sticky) -> std::size_t {
+        dataplane(), client, to, port, [&](std::size_t all, bool sticky) -> std::size_t {
             if (turn) return sticky ? 0 : *turn % all;
             return sticky ? base::mix(client.address.value) % all : state().rng.below(all);
         });
@@ -89,15 +45,14 @@ traffic::Route Visits::routeOf(const traffic::Client& client, network::Ip to,
 
 void Visits::send(Visit&& visit, const traffic::Client& client, network::MachineId from,
                   const Destination& destination, sim::Time at) {
-    const auto* exchange = visit.seeksServer ? w_.exchanges().open.find(visit.exchange) : nullptr;
     traffic::Route way = routeOf(client, destination.address, tcpPort(destination.port),
-                                 exchange ? (*exchange)->turn : std::nullopt);
+                                 visit.seeksServer ? exchanges().turnOf(visit) : std::nullopt);
     const traffic::Service* service = way.service ? way.service : destination.service;
     visit.serviceNs = service ? service->ns : base::Text();
     visit.service = service ? service->name : base::Text();
     const bool toApi = visit.seeksServer && way.fate == traffic::Fate::NoEndpoints &&
                        isApiService(visit.serviceNs, visit.service);
-    if (toApi) way.drawn = endAtApi(w_, client);
+    if (toApi) way.drawn = endAtApi(w_, dataplane().policies(), client);
     if (!way.drawn) {
         tellWhich(visit, way, nullptr, at);
         const bool empty =
@@ -153,7 +108,7 @@ void Visits::leave(Visit&& visit, const traffic::Client& client, network::Machin
 
 ServingPodRef Visits::servingPod(const traffic::End& end) const {
     if (!end.pod) return nullptr;
-    const auto& pods = w_.traffic_->pods;
+    const auto& pods = seen().pods;
     if (const auto found = pods.find(end.address); found != pods.end()) {
         const ServingPod& known = *found->second;
         if (known.object.get() == end.pod && known.machine.valid() &&
@@ -165,7 +120,7 @@ ServingPodRef Visits::servingPod(const traffic::End& end) const {
 
 bool Visits::refresh(VisitedPod& visited) const {
     const ServingPod& old = *visited.pod;
-    const api::Pod* object = WorldDataplane(w_).podAt(old.address, old.target);
+    const api::Pod* object = dataplane().podAt(old.address, old.target);
     if (object == old.object.get()) return true;
     if (!object || object->meta.uid != old.object->meta.uid) return false;
     visited.pod = servingPod({object, old.address});
@@ -185,13 +140,13 @@ void Visits::atPod(Visit&& visit) {
     const node::PodRecord* record = w_.runtime(pod.machine).find(pod.pod->object->meta.uid);
     const node::ContainerRecord* server =
         refresh(pod)
-            ? WorldDataplane(w_).listener(*pod.pod->object, pod.machine, record, tcpPort(pod.port))
+            ? dataplane().listener(*pod.pod->object, pod.machine, record, tcpPort(pod.port))
             : nullptr;
     if (!server) {
         note(FlowEnd::Lost);
         return end(visit, VisitEnd::Refused, now());
     }
-    if (visit.seeksServer) return step_.exchanges().atServer(std::move(visit), *record, *server);
+    if (visit.seeksServer) return exchanges().atServer(std::move(visit), *record, *server);
     const std::optional<sim::Time> done = workOff(visit, *record, *server);
     note(done && *done <= visit.began + visitTimeout ? FlowEnd::Served : FlowEnd::Lost);
     if (!done) return giveUp(std::move(visit));
@@ -263,7 +218,7 @@ void Visits::ask(Visit&& visit, const ServingPod& pod, network::MachineId from,
                             false};
     if (destination.port == 0) {
         const traffic::Service* service =
-            WorldDataplane(w_).rulesOf(pod.object->nodeName).at(destination.address);
+            dataplane().rulesOf(pod.object->nodeName).at(destination.address);
         if (service && !service->ports.empty()) destination.port = service->ports.front().port;
     }
     send(std::move(visit), clientOf(pod), from, destination, name.at);
@@ -278,7 +233,7 @@ Visits::NameAnswer Visits::resolve(const ServingPod& pod, network::MachineId fro
         return out;
     }
     const bool asksCluster = pod.usualResolver || traffic::resolverOf(*pod.object).asksCluster;
-    if (asksCluster && podsServeNames(w_.configuration_) && !reachDns(pod, from, out)) return out;
+    if (asksCluster && podsServeNames(w_.configuration()) && !reachDns(pod, from, out)) return out;
     out.addresses = addressesOf(pod, host);
     if (out.addresses.empty()) out.trouble = NameAnswer::Trouble::Unknown;
     return out;
@@ -289,7 +244,7 @@ bool Visits::reachDns(const ServingPod& pod, network::MachineId from, NameAnswer
     using NameTrouble = NameAnswer::Trouble;
     constexpr sim::Duration lookUpTime = sim::microseconds(100);
     const traffic::Route way =
-        routeOf(clientOf(pod), dnsServiceAddress(w_.configuration_), dnsPort());
+        routeOf(clientOf(pod), dnsServiceAddress(w_.configuration()), dnsPort());
     if (!way.drawn) {
         out.trouble = NameTrouble::NoServer;
         return false;
@@ -305,9 +260,9 @@ bool Visits::reachDns(const ServingPod& pod, network::MachineId from, NameAnswer
     out.at = back.value_or(out.at);
     if (!back)
         out.trouble = NameTrouble::Silent;
-    else if (!WorldDataplane(w_).listener(*server.pod, machine,
-                                          w_.runtime(machine).find(server.pod->meta.uid),
-                                          {server.port, dnsPort().protocol}))
+    else if (!dataplane().listener(*server.pod, machine,
+                                   w_.runtime(machine).find(server.pod->meta.uid),
+                                   {server.port, dnsPort().protocol}))
         out.trouble = NameTrouble::NoServer;
     return out.trouble == NameTrouble::None;
 }
@@ -319,7 +274,7 @@ std::vector<network::Ip> Visits::addressesOf(const ServingPod& pod, std::string_
         return known->second;
     std::vector<network::Ip> addresses;
     for (const std::string& record :
-         traffic::resolve(w_.traffic_->known->rules, traffic::resolverOf(*pod.object), host,
+         traffic::resolve(seen().known->rules, traffic::resolverOf(*pod.object), host,
                           traffic::RecordType::A)
              .records)
         addresses.push_back(network::readIp(record));

@@ -1,7 +1,6 @@
-#include "cluster/load/world_dataplane.h"
+#include "visits/world_dataplane.h"
 
 #include "api/kinds/pod_rest.h"
-#include "cluster/load/visitors.h"
 #include "images/catalogue.h"
 #include "node/images.h"
 
@@ -32,7 +31,7 @@ bool opens(const api::Container& container, const traffic::Port& port) {
 } // namespace
 
 const traffic::Rules& WorldDataplane::rulesOf(std::string_view node) const {
-    const TrafficState& state = *w_.traffic();
+    const TrafficState& state = *traffic_;
     if (state.stale.empty()) return state.known->rules;
     const network::MachineId machine = w_.findMachine(node);
     const auto stale = machine.valid() ? state.stale.find(machine.value) : state.stale.end();
@@ -40,24 +39,24 @@ const traffic::Rules& WorldDataplane::rulesOf(std::string_view node) const {
 }
 
 const traffic::Policies& WorldDataplane::policies() const {
-    return w_.traffic()->known->policies;
+    return traffic_->known->policies;
 }
 
 api::Text WorldDataplane::nodeAt(network::Ip address) const {
     for (std::uint32_t i = 0; i < w_.machineCount(); ++i) {
-        const World::Machine& m = w_.machine({i});
+        const Machine& m = w_.machine({i});
         if (m.ip == address && m.exists) return m.spec.name;
     }
     return {};
 }
 
 const api::Pod* WorldDataplane::podNamed(std::string_view ns, std::string_view name) const {
-    const auto* entry = w_.traffic()->objects.find(api::keyOf(api::Kind::Pod, ns, name));
+    const auto* entry = traffic_->objects.find(api::keyOf(api::Kind::Pod, ns, name));
     return entry ? &api::objectAs<api::Pod>(*entry->value) : nullptr;
 }
 
 const api::Pod* WorldDataplane::podAt(network::Ip address, std::string_view target) const {
-    const auto& known = w_.traffic()->pods;
+    const auto& known = traffic_->pods;
     if (const auto found = known.find(address);
         found != known.end() && found->second->target == target)
         return found->second->object.get();

@@ -1,19 +1,21 @@
 // WorldDataplane shows the running cluster as a packet meets it (traffic/route.h).
 #pragma once
 
-#include "cluster/world.h"
+#include "machines/machines.h"
 #include "traffic/route.h"
+#include "visits/visitors.h"
 
 namespace maqueta::cluster {
 
 class WorldDataplane final : public traffic::Dataplane {
 public:
-    explicit WorldDataplane(const World& world) : w_(world) {}
+    WorldDataplane(const Machines& machines, const sim::Cow<TrafficState>& traffic)
+        : w_(machines), traffic_(traffic) {}
 
     const traffic::Rules& rulesOf(std::string_view node) const override;
     const traffic::Policies& policies() const override;
     api::Text nodeAt(network::Ip address) const override;
-    const store::Table& objects() const override { return w_.traffic()->objects; }
+    const store::Table& objects() const override { return traffic_->objects; }
     const api::Pod* podAt(network::Ip address, std::string_view target) const override;
     const api::Pod* podOnNode(std::string_view node, const traffic::Port& port) const override;
     // A pod on a machine that is off counts as listening, because what is sent there is lost on the
@@ -28,7 +30,8 @@ public:
     const api::Pod* podNamed(std::string_view ns, std::string_view name) const;
 
 private:
-    const World& w_;
+    const Machines& w_;
+    const sim::Cow<TrafficState>& traffic_;
 };
 
 } // namespace maqueta::cluster

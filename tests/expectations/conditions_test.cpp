@@ -1,8 +1,11 @@
 // Every expectation is asked about a small shop, and about what becomes of it.
+#include "expectations/probe.h"
 #include "expectations/trial.h"
 #include "test_program.h"
 
 #include <QTest>
+
+#include <set>
 
 using namespace maqueta;
 using base::Json;
@@ -135,6 +138,57 @@ private Q_SLOTS:
         qInfo("seed %d", int(shopSeed));
         shop_.runUntil(sim::Time{} + sim::seconds(20), nobody_);
         act(shop_, cluster::ApplyObjects{.objects = shopObjects(), .title = "shop"}, 60);
+    }
+
+    void reachesAgreesWithVisitors() {
+        const auto apply = [](Json object) {
+            return cluster::ApplyObjects{.objects = {std::move(object)}, .title = "change"};
+        };
+        const auto front = [&](const std::string& spec) {
+            return apply(objectOf("v1", "Service", "front",
+                                  "'spec': {'selector': {'app': 'web'}, " + spec + "}"));
+        };
+        const std::vector<cluster::Intervention> fronts{
+            front("'ports': [{'port': 80}]"), front("'ports': [{'port': 81}]"),
+            front("'ports': [{'port': 80}], 'clusterIP': 'None'"),
+            front("'ports': [{'port': 80}], 'type': 'NodePort'"),
+            front("'ports': [{'port': 80}], 'type': 'NodePort', 'externalTrafficPolicy': 'Local'")};
+        const std::vector<cluster::Intervention> changes{
+            cluster::PowerOff{"worker-1"},
+            cluster::PullCable{"worker-2"},
+            cluster::CutNetwork{{"worker-1"}, {"worker-3"}, true},
+            cluster::ScaleObject{"Deployment", "default", "web", 0},
+            cluster::ScaleObject{"Deployment", "default", "web", 1},
+            apply(objectOf("networking.k8s.io/v1", "NetworkPolicy", "closed",
+                           "'spec': {'podSelector': {}}"))};
+        std::set<std::pair<bool, bool>> outcomes;
+        for (std::uint64_t seed = 1; seed <= 20; ++seed) {
+            sim::Rng rng(seed);
+            cluster::World changed = shop_;
+            act(changed, fronts[rng.below(fronts.size())], 2);
+            for (const cluster::Intervention& change : changes)
+                if (rng.below(4) == 0) act(changed, change, 2);
+            // The load balancer notices a silent node only while visitors come.
+            act(changed, cluster::SetVisitors{.name = "early", .to = "name/none", .perSecond = 1},
+                90);
+            for (const std::string to :
+                 {"service/default/front", "service/default/db", "service/default/none",
+                  "name/front.default.svc.cluster.local", "ingress/shop.test/buy",
+                  "ingress/shop.test/other"}) {
+                const expectations::Ways ways =
+                    expectations::Probe(changed).fromOutside(expectations::Address(to), true);
+                cluster::World world = changed;
+                act(world, cluster::SetVisitors{.name = "counted", .to = to, .perSecond = 40}, 8);
+                const cluster::VisitCounts& seen = world.traffic()->groups.back().all;
+                const std::pair outcome(seen.answered > 0, seen.refused + seen.timedOut > 0);
+                const std::string told =
+                    "seed " + std::to_string(seed) + ", " + to + ": " + ways.firstFailure.text();
+                QVERIFY2(outcome == std::pair(ways.anyArrives, !ways.firstFailure.empty()),
+                         told.c_str());
+                outcomes.insert(outcome);
+            }
+        }
+        QCOMPARE(outcomes.size(), 3U); // All, some and none arrive.
     }
 
     void fieldsAreFoundAsKubectlFindsThem() {

@@ -1,5 +1,6 @@
 // Faults that last: what each does, how it shows, and that healing it brings the cluster back.
-#include "cluster/saved_state.h"
+#include "cluster/world.h"
+#include "machines/saved_state.h"
 #include "scheduler/scheduler.h"
 #include "store/member.h"
 #include "stories/story.h"
@@ -402,7 +403,6 @@ private Q_SLOTS:
             QVERIFY2(&cluster::info(row.kind) == &row, row.name.data());
             const bool link = row.place == cluster::FaultPlace::Link;
             QVERIFY2((row.trouble != nullptr) == link, row.name.data());
-            QVERIFY2((row.effect != nullptr) != link, row.name.data());
         }
     }
 

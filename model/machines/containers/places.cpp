@@ -1,10 +1,10 @@
-#include "cluster/containers/places.h"
+#include "machines/containers/places.h"
 
 #include "api/kinds/pod.h"
 
 namespace maqueta::cluster {
 
-PodPlace findPod(const World& world, std::string_view ns, std::string_view name) {
+PodPlace findPod(const Machines& world, std::string_view ns, std::string_view name) {
     PodPlace found;
     const auto take = [&](network::MachineId machine, const node::PodRecord& record) {
         found = {machine, &record, world.runtime(machine).sandboxOf(record)};

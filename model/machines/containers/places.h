@@ -1,7 +1,7 @@
 // Finds a pod's sandbox in a world, for reading.
 #pragma once
 
-#include "cluster/world.h"
+#include "machines/machines.h"
 
 namespace maqueta::cluster {
 
@@ -19,6 +19,6 @@ struct PodPlace {
 };
 
 // The API's object says which pod has the name. Without one, the newest on any machine has it.
-PodPlace findPod(const World& world, std::string_view ns, std::string_view name);
+PodPlace findPod(const Machines& world, std::string_view ns, std::string_view name);
 
 } // namespace maqueta::cluster

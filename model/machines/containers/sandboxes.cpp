@@ -1,17 +1,15 @@
-#include "cluster/containers/sandboxes.h"
+#include "machines/parts.h"
 
-#include "cluster/containers/exchanges.h"
-#include "cluster/parts.h"
 #include "node/inside/volume_names.h"
 
 namespace maqueta::cluster {
 
 shell::Host Sandboxes::hostOn(network::MachineId machine) {
-    return {now(), w_.localTime(machine), w_.volumes_};
+    return {now(), w_.localTime(machine), own_.volumes};
 }
 
 node::Inside& Sandboxes::insideAt(SandboxPlace place) {
-    return w_.runtimes_.write(place.machine.value).write().editInside(place.inside);
+    return runtime(place.machine).editInside(place.inside);
 }
 
 shell::Sandbox& Sandboxes::edit(SandboxPlace place) {
@@ -21,10 +19,8 @@ shell::Sandbox& Sandboxes::edit(SandboxPlace place) {
 void Sandboxes::plan(SandboxPlace place, node::Inside& inside, sim::Time at) {
     if (at >= inside.wakeAt) return;
     inside.wakeAt = at;
-    w_.queue_.push({.at = at,
-                    .target = place.machine.value,
-                    .kind = static_cast<std::uint16_t>(World::EventKind::SandboxWakes),
-                    .payload = static_cast<std::uint64_t>(place.inside)});
+    schedule(EventKind::SandboxWakes, at, static_cast<std::uint64_t>(place.inside),
+             place.machine.value);
 }
 
 void Sandboxes::wake(SandboxPlace place) {
@@ -44,7 +40,7 @@ void Sandboxes::run(SandboxPlace place) {
     if (inside.uid.empty() || !w_.machine(place.machine).on) return;
     std::vector<shell::Effect> effects;
     plan(place, inside, inside.sandbox.run(hostOn(place.machine), effects));
-    w_.fingerprint_.add(inside.sandbox.digest());
+    step_.fingerprint().add(inside.sandbox.digest());
     if (effects.empty()) return;
     const base::Text uid = inside.uid;
     for (const shell::Effect& effect : effects) handOn(place, uid, effect);
@@ -52,14 +48,13 @@ void Sandboxes::run(SandboxPlace place) {
 
 void Sandboxes::handOn(SandboxPlace place, const base::Text& uid, const shell::Effect& effect) {
     if (const auto* dialed = std::get_if<shell::effect::Dialed>(&effect))
-        return step_.exchanges().dial(place, *dialed);
+        return step_.dial(place, *dialed);
     if (const auto* replied = std::get_if<shell::effect::Replied>(&effect);
         replied && !(replied->ticket & node::kubeletTicket))
-        return step_.exchanges().replied(place, *replied);
+        return step_.replied(place, *replied);
     if (const auto* exited = std::get_if<shell::effect::Exited>(&effect))
-        w_.fingerprint_.add(static_cast<std::uint64_t>(exited->status));
-    if (!w_.runtimes_.write(place.machine.value).write().take(uid, effect, hostOn(place.machine)))
-        return;
+        step_.fingerprint().add(static_cast<std::uint64_t>(exited->status));
+    if (!runtime(place.machine).take(uid, effect, hostOn(place.machine))) return;
     supervisor().withKubelet(
         place.machine, [&](node::Kubelet& kubelet, node::Runtime& runtime, KubeletOutbox& out) {
             kubelet.onSandbox(uid, effect, runtime, out);
@@ -69,7 +64,7 @@ void Sandboxes::handOn(SandboxPlace place, const base::Text& uid, const shell::E
 void Sandboxes::onWritten(const api::ObjectWritten& written) {
     const api::Object& object = *written.now.object;
     if (object.kind == api::Kind::PersistentVolume && written.deleted)
-        w_.volumes_.erase(node::persistentVolumeName(object.meta.uid));
+        own_.volumes.erase(node::persistentVolumeName(object.meta.uid));
     if (object.kind != api::Kind::ConfigMap && object.kind != api::Kind::Secret) return;
     for (std::uint32_t i = 0; i < w_.machineCount(); ++i)
         if (!w_.runtime({i}).insides().empty())
@@ -82,10 +77,10 @@ base::Status Sandboxes::publish(const PublishImage& act) {
     if (!node::referenceError(act.image).empty())
         return base::refusal(
             {MAQUETA_TEXT("Refusals", "\"{image}\" cannot name an image"), {{"image", act.image}}});
-    node::ImageTable& images = w_.kubeletOptions_.write().images;
+    node::ImageTable& images = own_.kubeletOptions.write().images;
     images.publish(act.image);
-    for (std::size_t i = 0; i < w_.kubelets_.size(); ++i)
-        w_.kubelets_.write(i).write().setImages(images);
+    for (const network::ProcessId id : w_.processesOf(ProcessKind::Kubelet))
+        supervisor().kubelet(id).setImages(images);
     return {};
 }
 

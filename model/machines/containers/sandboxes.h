@@ -2,15 +2,17 @@
 // keep running while its kubelet is down.
 #pragma once
 
-#include "cluster/containers/places.h"
-#include "cluster/step.h"
+#include "machines/step.h"
 
 namespace maqueta::cluster {
 
-class Sandboxes final : public StepPart {
+class Sandboxes final : public OwnerOf<SandboxesState> {
 public:
-    using StepPart::StepPart;
+    using OwnerOf::OwnerOf;
 
+    node::Runtime& addRuntime() { return own_.runtimes.push_back({}).write(); } // of a new machine
+    node::Runtime& runtime(network::MachineId id) { return own_.runtimes.write(id.value).write(); }
+    const sim::Cow<node::KubeletOptions>& sharedOptions() const { return own_.kubeletOptions; }
     shell::Host hostOn(network::MachineId machine);
     // The reference holds until the next run. Whoever changes the sandbox calls wake() or run().
     shell::Sandbox& edit(SandboxPlace place);
@@ -25,14 +27,34 @@ public:
     base::Status exec(const ExecInContainer& act, std::uint64_t number);
     base::Status write(const WriteToContainer& act);
 
+    // sandboxes_applications.cpp
+    struct RunningPod {
+        network::MachineId machine;
+        base::Text uid;
+    };
+    std::vector<RunningPod> runningPods(const std::string& ns, const std::string& pod,
+                                        const std::string& workload) const;
+    base::Status refuseTarget(const std::string& ns, const std::string& pod,
+                              const std::string& workload) const;
+    base::Status setUsage(const SetUsage& act);
+    base::Status misbehave(const Misbehave& act);
+    void shareLoads();
+
 private:
+    bool changeContainer(
+        const RunningPod& pod, const std::string& container,
+        const std::function<void(node::Runtime&, const base::Text&, sim::Time)>& change);
     node::Inside& insideAt(SandboxPlace place);
     void plan(SandboxPlace place, node::Inside& inside, sim::Time at);
     void handOn(SandboxPlace place, const base::Text& uid, const shell::Effect& effect);
 };
 
 inline Sandboxes Step::sandboxes() {
-    return Sandboxes(*this);
+    return {*this, w_.sandboxes_};
+}
+
+inline Sandboxes StepPart::sandboxes() const {
+    return step_.sandboxes();
 }
 
 } // namespace maqueta::cluster

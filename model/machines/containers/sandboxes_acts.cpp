@@ -1,9 +1,7 @@
 // People run commands in containers, and type into them. Each act runs the sandbox at once, so a
 // command that waits for nothing has answered although the clock stands.
-#include "cluster/containers/exchanges.h"
-#include "cluster/containers/sandboxes.h"
-#include "cluster/containers/sessions.h"
-#include "cluster/parts.h"
+#include "machines/containers/sessions.h"
+#include "machines/parts.h"
 
 namespace maqueta::cluster {
 namespace {
@@ -13,7 +11,7 @@ base::Error aboutPod(const char* pattern, const auto& act, const std::string& co
 }
 
 // The runtime lists init containers, too, so the first of the pod is found in its object.
-std::string firstContainerOf(const World& world, const node::PodRecord& record) {
+std::string firstContainerOf(const Machines& world, const node::PodRecord& record) {
     const store::Root root = world.storeRoot();
     if (const auto* entry = root.table.find(api::keyOf(api::Kind::Pod, record.ns, record.name)))
         return api::objectAs<api::Pod>(*entry->value).spec->containers.front().name.str();
@@ -53,7 +51,7 @@ base::Status Sandboxes::exec(const ExecInContainer& act, std::uint64_t number) {
     if (!sandbox.exec(id, name, {.args = act.command, .opensStdin = act.opensStdin, .tty = act.tty},
                       hostOn(pod.machine)))
         return aboutPod(MAQUETA_TEXT("Refusals", "too many commands run in the pod {pod}"), act);
-    step_.exchanges().expectPerson();
+    step_.expectPerson();
     run(place);
     return {};
 }
@@ -73,7 +71,7 @@ base::Status Sandboxes::write(const WriteToContainer& act) {
     case WriteToContainer::Then::Interrupt: sandbox.interrupt(id, now()); break;
     case WriteToContainer::Then::HangUp: sandbox.hangUp(id); break;
     }
-    step_.exchanges().expectPerson();
+    step_.expectPerson();
     run(place);
     return {};
 }

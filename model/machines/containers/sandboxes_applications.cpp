@@ -1,7 +1,5 @@
 // What a person does to programs in containers: their load, and how they misbehave.
-#include "cluster/acts/hardware_acts.h"
-#include "cluster/outboxes.h"
-#include "cluster/parts.h"
+#include "machines/parts.h"
 
 #include <algorithm>
 
@@ -11,24 +9,18 @@ namespace {
 // The loads of workloads are shared out anew at most this often.
 constexpr sim::Duration shareEvery = sim::seconds(1);
 
-bool runsAny(const node::PodRecord& pod, sim::Time now) {
-    return std::any_of(pod.containers.begin(), pod.containers.end(),
-                       [&](const node::ContainerRecord& c) { return c.current.running(now); });
-}
-
 } // namespace
 
 // The pods of that name, or of that workload, that have running containers.
-std::vector<HardwareActs::RunningPod> HardwareActs::runningPods(const std::string& ns,
-                                                                const std::string& pod,
-                                                                const std::string& workload) const {
+std::vector<Sandboxes::RunningPod> Sandboxes::runningPods(const std::string& ns,
+                                                          const std::string& pod,
+                                                          const std::string& workload) const {
     std::vector<RunningPod> found;
-    for (std::uint32_t i = 0; i < w_.machines_.size(); ++i) {
-        const network::MachineId machine{i};
-        for (const auto& record : w_.runtimes_[i]->pods()) {
+    for (const network::MachineId machine : w_.existingMachines()) {
+        for (const auto& record : w_.runtime(machine).pods()) {
             const bool wanted =
                 workload.empty() ? record->name == pod : record->workload == workload;
-            if (wanted && record->ns == ns && runsAny(*record, w_.localTime(machine)))
+            if (wanted && record->ns == ns && record->anyRunning(w_.localTime(machine)))
                 found.push_back({machine, record->uid});
         }
     }
@@ -36,28 +28,27 @@ std::vector<HardwareActs::RunningPod> HardwareActs::runningPods(const std::strin
 }
 
 // Does something to one container of a pod, "" = the first that runs, and lets the kubelet notice.
-bool HardwareActs::changeContainer(
+bool Sandboxes::changeContainer(
     const RunningPod& pod, const std::string& container,
     const std::function<void(node::Runtime&, const base::Text&, sim::Time)>& change) {
-    const std::uint32_t i = pod.machine.value;
     const sim::Time now = w_.localTime(pod.machine);
-    const node::PodRecord* record = w_.runtimes_[i]->find(pod.uid);
+    const node::PodRecord* record = w_.runtime(pod.machine).find(pod.uid);
     base::Text name;
     for (const node::ContainerRecord& c : record->containers)
         if (name.empty() && c.current.running(now) && (container.empty() || c.name == container))
             name = c.name;
     if (name.empty()) return false;
     const std::int32_t inside = record->inside;
-    change(w_.runtimes_.write(i).write(), name, now);
-    if (inside >= 0) step_.sandboxes().wake({pod.machine, inside});
+    change(runtime(pod.machine), name, now);
+    if (inside >= 0) wake({pod.machine, inside});
     supervisor().withKubelet(pod.machine, [&](auto& kubelet, auto& runtime, auto& out) {
         kubelet.onRuntimeChanged(pod.uid, runtime, out);
     });
     return true;
 }
 
-base::Status HardwareActs::refuseTarget(const std::string& ns, const std::string& pod,
-                                        const std::string& workload) const {
+base::Status Sandboxes::refuseTarget(const std::string& ns, const std::string& pod,
+                                     const std::string& workload) const {
     if (pod.empty() == workload.empty())
         return base::refusal({MAQUETA_TEXT("Refusals", "name either a pod or a workload")});
     if (workload.empty())
@@ -67,17 +58,17 @@ base::Status HardwareActs::refuseTarget(const std::string& ns, const std::string
                           {{"workload", ns + "/" + workload}}});
 }
 
-base::Status HardwareActs::setUsage(const SetUsage& act) {
+base::Status Sandboxes::setUsage(const SetUsage& act) {
     const std::vector<RunningPod> pods = runningPods(act.ns, act.pod, act.workload);
     if (act.pod.empty() == act.workload.empty() || (pods.empty() && act.workload.empty()))
         return refuseTarget(act.ns, act.pod, act.workload);
     if (!act.workload.empty()) {
-        auto& loads = w_.loads_.write();
+        auto& loads = own_.loads.write();
         std::erase_if(loads, [&](const SetUsage& load) {
             return load.ns == act.ns && load.workload == act.workload;
         });
         loads.push_back(act);
-        w_.loadsSharedAt_ = {};
+        own_.loadsSharedAt = {};
         shareLoads();
         return {};
     }
@@ -95,11 +86,11 @@ base::Status HardwareActs::setUsage(const SetUsage& act) {
 
 // The load of a workload falls on all of its pods that run now. Whoever measures asks for this
 // first, so that new pods carry their share.
-void HardwareActs::shareLoads() {
-    if (w_.loads_->empty()) return;
-    if (w_.loadsSharedAt_ != sim::Time() && now() - w_.loadsSharedAt_ < shareEvery) return;
-    w_.loadsSharedAt_ = now();
-    const std::vector<SetUsage> loads = *w_.loads_;
+void Sandboxes::shareLoads() {
+    if (own_.loads->empty()) return;
+    if (own_.loadsSharedAt != sim::Time() && now() - own_.loadsSharedAt < shareEvery) return;
+    own_.loadsSharedAt = now();
+    const std::vector<SetUsage> loads = *own_.loads;
     for (const SetUsage& load : loads) {
         const std::vector<RunningPod> pods = runningPods(load.ns, {}, load.workload);
         const auto count = static_cast<std::int64_t>(std::max<std::size_t>(pods.size(), 1));
@@ -116,7 +107,7 @@ void HardwareActs::shareLoads() {
     }
 }
 
-base::Status HardwareActs::misbehave(const Misbehave& act) {
+base::Status Sandboxes::misbehave(const Misbehave& act) {
     const std::vector<RunningPod> pods = runningPods(act.ns, act.pod, act.workload);
     if (act.pod.empty() == act.workload.empty() || pods.empty())
         return refuseTarget(act.ns, act.pod, act.workload);

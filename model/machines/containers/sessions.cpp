@@ -1,4 +1,4 @@
-#include "cluster/containers/sessions.h"
+#include "machines/containers/sessions.h"
 
 #include <set>
 
@@ -12,7 +12,7 @@ std::string sessionOfAct(std::uint64_t number) {
     return "act-" + std::to_string(number);
 }
 
-std::vector<std::string> completionsOf(const World& world, const PodPlace& pod,
+std::vector<std::string> completionsOf(const Machines& world, const PodPlace& pod,
                                        std::string_view session, std::string_view word,
                                        bool isCommand) {
     const shell::Session* found = pod.sandbox ? pod.sandbox->session(session) : nullptr;

@@ -1,7 +1,7 @@
 // Reads the sessions of commands that users run in containers.
 #pragma once
 
-#include "cluster/containers/places.h"
+#include "machines/containers/places.h"
 
 namespace maqueta::cluster {
 
@@ -12,7 +12,7 @@ std::string sessionOfAct(std::uint64_t number);
 
 // Returns the names that Tab offers for the beginning of a word, each as the whole word. That of a
 // folder ends with a slash. `session` is the sandbox's id.
-std::vector<std::string> completionsOf(const World& world, const PodPlace& pod,
+std::vector<std::string> completionsOf(const Machines& world, const PodPlace& pod,
                                        std::string_view session, std::string_view word,
                                        bool isCommand);
 

@@ -11,13 +11,13 @@
 // members and the seed; each restore gives a new one.
 #pragma once
 
-#include "cluster/step.h"
+#include "machines/step.h"
 
 namespace maqueta::cluster {
 
-class EtcdOperator final : public StepPart {
+class EtcdOperator final : public OwnerOf<EtcdOperatorState> {
 public:
-    using StepPart::StepPart;
+    using OwnerOf::OwnerOf;
 
     void watchMembership(); // look at it from now on until it equals the machines
     void lookAtMembership();
@@ -33,23 +33,20 @@ public:
 
 private:
     network::ProcessId memberToSave(const std::string& machineName) const;
-    void stopAll(ProcessKind kind);
-    void startAll(ProcessKind kind);
     Fields comparedWithSnapshot() const;
     store::Snapshot restoredContent() const;
     void rebuildMembers();
     bool storeLeads() const; // some member is Raft leader
-    store::ConfChangeRef nextMembershipChange(const World::Electorate& now, bool& settled) const;
+    store::ConfChangeRef nextMembershipChange(const Machines::Electorate& now, bool& settled) const;
     bool improveMembership(); // true when it equals the machines
     void afterParting(const store::ConfState& conf);
-    void startEmptyMember(network::MachineId machine); // under a new id
 };
 
 inline EtcdOperator Step::etcdOperator() {
-    return EtcdOperator(*this);
+    return {*this, w_.etcd_};
 }
 inline EtcdOperator StepPart::etcdOperator() const {
-    return EtcdOperator(step_);
+    return step_.etcdOperator();
 }
 
 } // namespace maqueta::cluster

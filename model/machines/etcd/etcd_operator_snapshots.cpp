@@ -1,7 +1,6 @@
 // What comes to the snapshot shelf: a picture of the store that a member saves, or a file.
-#include "cluster/etcd/snapshot_bytes.h"
-#include "cluster/parts.h"
-#include "cluster/trace/beat_text.h"
+#include "machines/etcd/snapshot_bytes.h"
+#include "machines/parts.h"
 
 namespace maqueta::cluster {
 
@@ -9,15 +8,14 @@ namespace maqueta::cluster {
 network::ProcessId EtcdOperator::memberToSave(const std::string& machineName) const {
     network::ProcessId from;
     const auto rank = [&](const store::Member& m) { return std::pair(m.leads(), m.term()); };
-    for (std::uint32_t i = 0; i < w_.processes_.size(); ++i) {
-        const World::Process& p = w_.processes_[i];
-        if (p.kind != ProcessKind::Etcd || !p.running || p.paused) continue;
+    for (const network::ProcessId id : w_.processesOf(ProcessKind::Etcd)) {
+        const Process& p = w_.process(id);
+        if (!p.running || p.paused) continue;
         if (!machineName.empty() && w_.machine(p.machine).spec.name != machineName) continue;
         const store::Member& m = w_.member(p);
         // One that has just been added has no data yet.
         if (m.panicked() || !m.membership().contains(m.id())) continue;
-        if (!from.valid() || rank(m) > rank(w_.member(w_.process(from))))
-            from = network::ProcessId{i};
+        if (!from.valid() || rank(m) > rank(w_.member(w_.process(from)))) from = id;
     }
     return from;
 }
@@ -31,8 +29,8 @@ base::Status EtcdOperator::saveSnapshot(const std::string& machineName) {
                  : MAQUETA_TEXT("Refusals",
                                 "no etcd member that has the data answers on {machine}"),
              {{"machine", machineName}}});
-    const World::Process& p = w_.process(from);
-    ShelfSnapshot shelf{.number = static_cast<std::uint32_t>(w_.shelf_.size() + 1),
+    const Process& p = w_.process(from);
+    ShelfSnapshot shelf{.number = static_cast<std::uint32_t>(own_.shelf.size() + 1),
                         .machine = w_.machine(p.machine).spec.name,
                         .taken = now(),
                         .content = w_.member(p).saveSnapshot()};
@@ -45,12 +43,12 @@ base::Status EtcdOperator::saveSnapshot(const std::string& machineName) {
                 {field::bytes, shelf.content.bytes},
                 {field::machine, shelf.machine}};
     beat(std::move(b));
-    w_.shelf_.push_back(std::move(shelf));
+    own_.shelf.push_back(std::move(shelf));
     return {};
 }
 
-base::Status World::accepts(const ShelfSnapshot& snapshot, const std::string& file) const {
-    for (const std::uint64_t id : *etcdClusterIds_)
+base::Status Machines::accepts(const ShelfSnapshot& snapshot, const std::string& file) const {
+    for (const std::uint64_t id : *etcd_.clusterIds)
         if (id == snapshot.content.clusterId) return {};
     return base::refusal(
         {MAQUETA_TEXT("Refusals",
@@ -58,7 +56,7 @@ base::Status World::accepts(const ShelfSnapshot& snapshot, const std::string& fi
                       "etcd would restore it all the same; here it is loaded only on purpose "
                       "(anyCluster)"),
          {{"other", hexText(snapshot.content.clusterId)},
-          {"own", hexText(etcdClusterIds_->back())}}},
+          {"own", hexText(etcd_.clusterIds->back())}}},
         file);
 }
 
@@ -67,20 +65,17 @@ base::Status EtcdOperator::loadSnapshot(const LoadSnapshot& act) {
     if (!shelf) return shelf.error();
     if (!act.anyCluster)
         if (base::Status own = w_.accepts(*shelf, act.file); !own) return own;
-    shelf->number = static_cast<std::uint32_t>(w_.shelf_.size() + 1);
+    shelf->number = static_cast<std::uint32_t>(own_.shelf.size() + 1);
     shelf->file = act.file;
-    Beat b;
-    b.kind = BeatKind::SnapshotLoaded;
-    b.part = "you";
-    b.text = "load snapshot " + std::to_string(shelf->number) + " from " + act.file +
-             ": revision " + std::to_string(shelf->content.revision);
-    b.fields = {{field::number, shelf->number},
-                {field::file, act.file},
-                {field::revision, shelf->content.revision},
-                {field::keys, shelf->content.keys},
-                {field::bytes, shelf->content.bytes}};
-    beat(std::move(b));
-    w_.shelf_.push_back(*std::move(shelf));
+    beat(plainBeat(BeatKind::SnapshotLoaded, "you", {},
+                   "load snapshot " + std::to_string(shelf->number) + " from " + act.file +
+                       ": revision " + std::to_string(shelf->content.revision),
+                   {{field::number, shelf->number},
+                    {field::file, act.file},
+                    {field::revision, shelf->content.revision},
+                    {field::keys, shelf->content.keys},
+                    {field::bytes, shelf->content.bytes}}));
+    own_.shelf.push_back(*std::move(shelf));
     return {};
 }
 

@@ -11,11 +11,6 @@
 
 namespace maqueta::cluster {
 
-struct Picture;
-struct ProcessPicture;
-struct AddMachine;
-struct RemoveMachine;
-
 // The voting members, as the leader counts them; without one, as the member that knows most does.
 struct Quorum {
     std::size_t voters = 0;
@@ -26,16 +21,6 @@ struct Quorum {
     std::size_t needed() const { return voters / 2 + 1; }
     bool holds() const { return voters > 0 && answering >= needed(); }
 };
-
-Quorum quorumOf(const Picture& now);
-
-// Whether that member of etcd could acknowledge what the leader sends, as it is and not as the
-// leader believes: it runs, both have a cable, and no cut lies between them in either direction.
-// Without a leader nobody is reached.
-bool leaderReaches(const Picture& now, const ProcessPicture& member);
-// The voting members that the leader reaches; without one, those that run and were
-// heard of.
-std::size_t inTouch(const Picture& now);
 
 // What a member is to the others.
 enum class Membership : std::uint8_t { None, Learner, Voter };
@@ -48,10 +33,8 @@ struct MemberView {
 // --strict-reconfig-check, which is on unless somebody turns it off. Nothing when it would.
 std::optional<base::Sentence> whyItStays(const Quorum& now, const MemberView& member,
                                          const std::string& machine);
-std::optional<base::Sentence> whyItStays(const Picture& now, const std::string& machine);
 
-// What a person should know before that act; nothing when there is nothing to say.
-std::optional<base::Sentence> warningBefore(const Picture& now, const AddMachine& act);
-std::optional<base::Sentence> warningBefore(const Picture& now, const RemoveMachine& act);
+// The numbers, for a sentence about the member on that machine.
+base::SentenceFields fieldsOf(const Quorum& q, const std::string& machine);
 
 } // namespace maqueta::cluster

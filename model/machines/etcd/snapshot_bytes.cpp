@@ -1,10 +1,10 @@
-#include "cluster/etcd/snapshot_bytes.h"
+#include "machines/etcd/snapshot_bytes.h"
 
 #include "api/packing/pack.h"
 #include "base/fields.h"
 #include "base/hash.h"
 #include "base/json.h"
-#include "cluster/etcd/shelf_snapshot.h"
+#include "machines/etcd/shelf_snapshot.h"
 
 #include <charconv>
 

@@ -1,20 +1,24 @@
-// FaultEffect has one function for each fault of a machine or a process. The function makes the
-// world match the fault, or undoes that when the fault is healed. Only HardwareActs::applyFault
-// calls it.
+// The supervisor's side of a fault of a machine or a process. Each function makes the machine match
+// the fault, or undoes that when the fault is healed.
 //
 // After a saved state is loaded, an effect runs again: before any process runs, or when its
 // process starts if the row says appliedAtStart.
-#pragma once
 
-#include "cluster/parts.h"
+#include "machines/parts.h"
 
 namespace maqueta::cluster {
 
-class FaultEffect final : public StepPart {
+namespace {
+
+class FaultEffect final : public OwnerOf<SupervisorState> {
 public:
-    FaultEffect(Step& step, network::MachineId machine, network::ProcessId process,
-                std::int64_t amount, bool active)
-        : StepPart(step), machine_(machine), process_(process), amount_(amount), active_(active) {}
+    FaultEffect(Step& step, SupervisorState& own, network::MachineId machine,
+                network::ProcessId process, std::int64_t amount, bool active)
+        : OwnerOf(step, own)
+        , machine_(machine)
+        , process_(process)
+        , amount_(amount)
+        , active_(active) {}
 
     base::Status pause() {
         if (w_.process(process_).paused != active_) supervisor().pause(process_, active_);
@@ -23,20 +27,17 @@ public:
 
     base::Status crashLoop() {
         if (!active_) {
-            w_.processes_.write(process_.value).crashes = 0;
+            own_.processes.write(process_.value).crashes = 0;
             if (!running()) supervisor().startWanted(process_);
         } else {
-            w_.queue_.push({.at = now() + sim::milliseconds(amount_),
-                            .target = process_.value,
-                            .kind = static_cast<std::uint16_t>(World::EventKind::LoopCrash),
-                            .epoch = w_.process(process_).epoch});
+            scheduleFor(process_, EventKind::LoopCrash, now() + sim::milliseconds(amount_));
         }
         return {};
     }
 
     base::Status clockSkew() {
         Clock& clock = host().clock;
-        w_.anyClockTrouble_ = true;
+        own_.anyClockTrouble = true;
         // A saved clock is skewed already. Setting it again would round its time differently.
         if (!active_)
             clock.heal(now());
@@ -54,7 +55,7 @@ public:
         host().diskFull = active_;
         if (running()) etcd().setDiskFull(active_);
         if (active_) return {};
-        w_.processes_.write(process_.value).crashes = 0;
+        own_.processes.write(process_.value).crashes = 0;
         if (!running() && w_.process(process_).wanted) supervisor().startWanted(process_);
         return {};
     }
@@ -88,14 +89,42 @@ public:
 
 private:
     bool running() const { return w_.process(process_).running; }
-    World::Machine& host() { return w_.machines_.write(machine_.value); }
-    store::Member& etcd() { return w_.members_.write(w_.process(process_).index).write(); }
-    store::Disk& restingDisk() { return w_.memberDisks_.write(w_.process(process_).index); }
+    Machine& host() { return own_.machines.write(machine_.value); }
+    store::Member& etcd() { return supervisor().member(process_); }
+    store::Disk& restingDisk() { return own_.memberDisks.write(w_.process(process_).index); }
 
     network::MachineId machine_;
     network::ProcessId process_; // Invalid when the fault needs no process.
     std::int64_t amount_;
     bool active_; // False when the fault is being repaired.
 };
+
+} // namespace
+
+base::Status Supervisor::applyFault(const Fault& f, bool active) {
+    const network::MachineId machine = w_.findMachine(f.machine);
+    // A saved state comes from a file, so it may name a machine or a process that is not there.
+    if (!machine.valid()) return {};
+    const std::optional<ProcessKind> target = targetProcess(f);
+    const network::ProcessId p = target ? w_.findProcess(machine, *target) : network::ProcessId{};
+    if (target && !p.valid()) return {};
+    FaultEffect effect(step_, own_, machine, p, f.amount, active);
+    switch (f.kind) {
+    case FaultKind::Pause: return effect.pause();
+    case FaultKind::CrashLoop: return effect.crashLoop();
+    case FaultKind::ClockSkew: return effect.clockSkew();
+    case FaultKind::SlowDisk: return effect.slowDisk();
+    case FaultKind::FullDisk: return effect.fullDisk();
+    case FaultKind::FullStore: return effect.fullStore();
+    case FaultKind::LostDisk: return effect.lostDisk();
+    case FaultKind::CorruptLog: return effect.corruptLog();
+    case FaultKind::Latency:
+    case FaultKind::Loss:
+    case FaultKind::Duplication:
+    case FaultKind::Reordering:
+    case FaultKind::Bandwidth: break; // Faults::troubleWays() applies the faults of links.
+    }
+    return {};
+}
 
 } // namespace maqueta::cluster

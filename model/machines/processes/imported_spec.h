@@ -1,9 +1,9 @@
 // The spec of an imported machine: name, zone and size come from its Node.
 #pragma once
 
+#include "acts/topology.h"
 #include "api/kinds/node.h"
 #include "api/names.h"
-#include "cluster/topology.h"
 
 namespace maqueta::cluster {
 

@@ -5,15 +5,44 @@
 // doubles up to 300 s.
 #pragma once
 
-#include "cluster/step.h"
+#include "machines/step.h"
+#include "node/kubelet.h"
 
 namespace maqueta::cluster {
 
-class Supervisor final : public StepPart {
+struct SavedMachine;
+
+class Supervisor final : public OwnerOf<SupervisorState> {
 public:
-    using StepPart::StepPart;
+    using OwnerOf::OwnerOf;
 
     enum class Ending : std::uint8_t { Crash, PowerCut };
+    // supervisor_machines.cpp. An installed machine makes no beat, and starts no process.
+    network::MachineId install(const MachineSpec& spec);
+    void install(const SavedMachine& saved);
+    // `who` names the component that did it; empty for the user.
+    network::MachineId addMachine(const MachineSpec& spec, std::string_view who = {});
+    void removeMachine(network::MachineId machine, std::string_view who = {});
+    void changeMachine(network::MachineId id, const ChangeMachine& act);
+    void serve(const controllers::CloudRequest& request); // as the cloud
+    void setParting(network::MachineId id, Parting parting) {
+        own_.machines.write(id.value).parting = parting;
+    }
+    // Every member that has its disk gets that store, and a log that begins there.
+    void restoreMembers(const store::Snapshot& content);
+    void replaceDisk(network::ProcessId member); // by an empty one, without the old one's faults
+    void startEmptyMember(network::MachineId machine); // under a new id
+
+    base::Status ask(std::vector<KubectlRequest> requests); // supervisor_terminals.cpp
+    // Runs the fault's effect, or undoes it (fault_effects.cpp).
+    base::Status applyFault(const Fault& f, bool active);
+
+    // The component that a process runs, to give it an input.
+    store::Member& member(network::ProcessId id) { return partIn(own_.members, id); }
+    api::ApiServer& apiServer(network::ProcessId id) { return partIn(own_.apiServers, id); }
+    LoadBalancer& balancer(network::ProcessId id) { return partIn(own_.balancers, id); }
+    node::Kubelet& kubelet(network::ProcessId id) { return partIn(own_.kubelets, id); }
+
     void setTimer(network::ProcessId self, sim::Time at, std::uint64_t token);
     void syncDisk(network::ProcessId self, std::size_t bytes, std::uint64_t token);
     void powerOn(network::MachineId machine);
@@ -25,6 +54,8 @@ public:
     void stopProcess(network::ProcessId id, Ending ending);
     void crash(network::ProcessId id, bool staysDown);
     void startWanted(network::ProcessId id);
+    void stopAll(ProcessKind kind);
+    void startAll(ProcessKind kind);
     // An event ended in an exception. The process that was handling it crashes, as a Go program
     // does that panics, so that nothing goes on from a state that is half changed.
     void panic(const sim::Event& event);
@@ -46,6 +77,14 @@ public:
     void diskSynced(network::ProcessId id, std::uint64_t token);
 
 private:
+    template <class Part, std::size_t chunk>
+    Part& partIn(sim::CowVector<sim::Cow<Part>, chunk>& parts, network::ProcessId id) {
+        return parts.write(w_.process(id).index).write();
+    }
+    network::ProcessId addProcess(network::MachineId machine, ProcessKind kind);
+    void unlist(network::MachineId id);
+    network::ProcessId openTerminal(network::MachineId machine);
+    void goOnBehindDrain(network::ProcessId terminal);
     void startAfter(network::ProcessId id, sim::Duration delay);
     // The supervisor's part: starts an ended process again after its back-off.
     void restartLater(network::ProcessId id);
@@ -56,10 +95,10 @@ private:
 };
 
 inline Supervisor Step::supervisor() {
-    return Supervisor(*this);
+    return {*this, w_.supervisor_};
 }
 inline Supervisor StepPart::supervisor() const {
-    return Supervisor(step_);
+    return step_.supervisor();
 }
 
 } // namespace maqueta::cluster

@@ -1,5 +1,5 @@
 // Builds the parts: what each is told when its process starts.
-#include "cluster/parts.h"
+#include "machines/parts.h"
 #include "node/imported.h"
 
 #include <algorithm>
@@ -11,8 +11,8 @@ namespace {
 // A process's own stream of chance: another one in each of its lives, and on each machine, also
 // when it has the name of one that was taken away. Else the uids of its predecessor would come
 // again.
-sim::Rng streamOf(const World& w, network::ProcessId id) {
-    const World::Process& p = w.process(id);
+sim::Rng streamOf(const Machines& w, network::ProcessId id) {
+    const Process& p = w.process(id);
     const std::string& machine = w.machine(p.machine).spec.name;
     std::string name = machine + "/" + std::string(text(p.kind)) + "/" + std::to_string(p.epoch);
     int earlier = 0;
@@ -23,23 +23,21 @@ sim::Rng streamOf(const World& w, network::ProcessId id) {
 }
 
 // "control-plane-1_<uid>", as client-go names the candidates of an election.
-base::Text identityOf(const World& w, network::ProcessId id, sim::Rng& rng) {
+base::Text identityOf(const Machines& w, network::ProcessId id, sim::Rng& rng) {
     static constexpr char digits[] = "0123456789abcdef";
     std::string uid;
     for (int i = 0; i < 32; ++i) {
         if (i == 8 || i == 12 || i == 16 || i == 20) uid += '-';
         uid += digits[rng.below(16)];
     }
-    return w.machine(w.process(id).machine).spec.name + "_" + uid;
+    return w.hostOf(id).spec.name + "_" + uid;
 }
 
 // "room 1" is what a person calls a zone; as the value of a label it is "room-1", since the API
 // would refuse the node otherwise (api::labelValueErrors).
 std::string labelOfZone(std::string_view zone) {
     constexpr std::size_t longest = 63;
-    const auto plain = [](char c) {
-        return (c >= '0' && c <= '9') || (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z');
-    };
+    const auto plain = [](char c) { return base::isDigit(c) || base::isLetter(c); };
     std::string label;
     for (const char c : zone) {
         const bool allowed = plain(c) || c == '-' || c == '_' || c == '.';
@@ -53,8 +51,7 @@ std::string labelOfZone(std::string_view zone) {
     return label;
 }
 
-sim::Cow<node::NodeConfig> nodeConfig(const World::Machine& machine,
-                                      const node::Imported* imported) {
+sim::Cow<node::NodeConfig> nodeConfig(const Machine& machine, const node::Imported* imported) {
     node::NodeConfig config;
     config.name = machine.spec.name;
     config.ip = machine.ip;
@@ -73,56 +70,56 @@ sim::Cow<node::NodeConfig> nodeConfig(const World::Machine& machine,
 } // namespace
 
 void Supervisor::buildPart(network::ProcessId id) {
-    const World::Process& p = w_.process(id);
-    const Configuration& c = w_.configuration_;
+    const Process& p = w_.process(id);
+    const Configuration& c = w_.configuration();
     sim::Rng rng = streamOf(w_, id);
     switch (p.kind) {
     case ProcessKind::Etcd:
-        w_.members_.write(p.index) = sim::Cow<store::Member>(
-            store::Member(memberOptions(id), w_.memberDisks_[p.index], rng));
+        own_.members.write(p.index) = sim::Cow<store::Member>(
+            store::Member(memberOptions(id), own_.memberDisks[p.index], rng));
         break;
     case ProcessKind::ApiServer:
-        w_.apiServers_.write(p.index) = sim::Cow<api::ApiServer>(api::ApiServer(c.apiServer, rng));
+        own_.apiServers.write(p.index) = sim::Cow<api::ApiServer>(api::ApiServer(c.apiServer, rng));
         break;
     case ProcessKind::Scheduler: {
         scheduler::SchedulerOptions options = c.scheduler;
         options.identity = identityOf(w_, id, rng);
-        w_.schedulers_.write(p.index) =
+        own_.schedulers.write(p.index) =
             sim::Cow<scheduler::Scheduler>(scheduler::Scheduler(std::move(options), rng));
         break;
     }
     case ProcessKind::ControllerManager: {
         controllers::Options options = c.controllers;
         options.identity = identityOf(w_, id, rng);
-        w_.controllerManagers_.write(p.index) = sim::Cow<controllers::ControllerManager>(
+        own_.controllerManagers.write(p.index) = sim::Cow<controllers::ControllerManager>(
             controllers::ControllerManager(std::move(options), rng));
         break;
     }
     case ProcessKind::Kubelet:
-        w_.kubelets_.write(p.index) = sim::Cow<node::Kubelet>(
-            node::Kubelet(nodeConfig(w_.machine(p.machine), w_.kubeletOptions_->imported.get()),
-                          w_.kubeletOptions_, rng));
+        own_.kubelets.write(p.index) = sim::Cow<node::Kubelet>(
+            node::Kubelet(nodeConfig(w_.machine(p.machine), w_.kubeletOptions().imported.get()),
+                          sandboxes().sharedOptions(), rng));
         break;
     case ProcessKind::LoadBalancer: {
         LoadBalancer balancer;
-        for (const network::ProcessId server : *w_.serverProcesses_)
-            if (w_.machine(w_.process(server).machine).exists) balancer.addBackend(server);
-        w_.balancers_.write(p.index) = sim::Cow<LoadBalancer>(std::move(balancer));
+        for (const network::ProcessId server : w_.processesOf(ProcessKind::ApiServer))
+            if (w_.hostOf(server).exists) balancer.addBackend(server);
+        own_.balancers.write(p.index) = sim::Cow<LoadBalancer>(std::move(balancer));
         break;
     }
     case ProcessKind::Client:
-        w_.persons_.write(p.index) = sim::Cow<Person>(Person(c.person, rng));
+        own_.persons.write(p.index) = sim::Cow<Person>(Person(c.person, rng));
         break;
     }
 }
 
 store::MemberOptions Supervisor::memberOptions(network::ProcessId id) const {
-    store::MemberOptions options = w_.configuration_.etcd;
+    store::MemberOptions options = w_.configuration().etcd;
     options.id = w_.raftIdOf(w_.process(id).machine);
-    options.voters = *w_.initialMembers_;
-    options.clusterId = w_.etcdClusterIds_->back();
-    options.diskFull = w_.machine(w_.process(id).machine).diskFull;
-    options.storeFull = w_.machine(w_.process(id).machine).storeFull;
+    options.voters = *own_.initialMembers;
+    options.clusterId = w_.etcdClusterId();
+    options.diskFull = w_.hostOf(id).diskFull;
+    options.storeFull = w_.hostOf(id).storeFull;
     return options;
 }
 

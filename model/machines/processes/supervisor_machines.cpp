@@ -1,59 +1,157 @@
-// Actions on the hardware, and how a request reaches the person's own process.
-#include "cluster/parts.h"
-#include "cluster/trace/beat_text.h"
+// Machines come, change and go.
+#include "api/system_objects.h"
+#include "machines/parts.h"
+#include "machines/saved_state.h"
+#include "node/imported.h"
 
 #include <algorithm>
 
 namespace maqueta::cluster {
+namespace {
 
-network::MachineId HardwareActs::addMachine(const MachineSpec& spec, std::string_view who) {
-    const network::MachineId id = w_.addMachine(spec);
-    Beat b;
-    b.kind = BeatKind::MachineAdded;
-    b.machine = id;
-    b.part = spec.name;
-    b.text = "is added";
-    b.fields = {{field::machine, spec.name},
-                {field::role, std::string(text(spec.role))},
-                {field::hostsMember, spec.role == w_.etcdRole()}};
+std::vector<ProcessKind> kindsOn(Role role, Role etcdRole) {
+    switch (role) {
+    case Role::ControlPlane:
+        if (etcdRole == Role::Etcd)
+            return {ProcessKind::ApiServer, ProcessKind::Scheduler, ProcessKind::ControllerManager,
+                    ProcessKind::Kubelet};
+        return {ProcessKind::Etcd, ProcessKind::ApiServer, ProcessKind::Scheduler,
+                ProcessKind::ControllerManager, ProcessKind::Kubelet};
+    case Role::Etcd: return {ProcessKind::Etcd};
+    case Role::Worker: return {ProcessKind::Kubelet};
+    case Role::LoadBalancer: return {ProcessKind::LoadBalancer};
+    case Role::Client: return {ProcessKind::Client};
+    }
+    return {};
+}
+
+// Node addresses: 10.0.0.0/16; the load balancer .10, control planes from .11, workers from .21 as
+// long as these ranges last, machines of etcd from .231, then one after another from 10.0.1.1.
+network::Ip addressFor(Role role, std::size_t nth, std::size_t machineIndex) {
+    const auto n = static_cast<unsigned>(nth);
+    if (role == Role::Client && n < 5) return network::ip(10, 0, 0, 2 + n);
+    if (role == Role::LoadBalancer && n == 0) return network::ip(10, 0, 0, 10);
+    if (role == Role::ControlPlane && n < 10) return network::ip(10, 0, 0, 11 + n);
+    if (role == Role::Worker && n < 200) return network::ip(10, 0, 0, 21 + n);
+    if (role == Role::Etcd && n < 20) return network::ip(10, 0, 0, 231 + n);
+    return {network::ip(10, 0, 1, 1).value + static_cast<std::uint32_t>(machineIndex)};
+}
+
+} // namespace
+
+network::MachineId Supervisor::install(const MachineSpec& spec) {
+    const network::MachineId id{static_cast<std::uint32_t>(own_.machines.size())};
+    std::size_t nth = 0;
+    for (std::size_t i = 0; i < own_.machines.size(); ++i)
+        nth += own_.machines[i].spec.role == spec.role;
+    const node::Imported* imported = w_.kubeletOptions().imported.get();
+    own_.machines.push_back({.spec = spec,
+                             .ip = imported ? imported->addressOfMachine(id.value)
+                                            : addressFor(spec.role, nth, id.value),
+                             .raftId = id.value + 1ULL,
+                             .clock = {},
+                             .diskBusyUntil = {},
+                             .syncTrouble = {},
+                             .processes = {}});
+    own_.byName.set(spec.name, id);
+    own_.existing.write().push_back(id);
+    carrier().fabric().addMachine(id, w_.configuration().machines.cable);
+    node::Runtime& runtime = sandboxes().addRuntime();
+    if (w_.configuration().apiServer.addOns && spec.isNode())
+        for (const api::SystemImage& image : api::systemImages())
+            runtime.addImage({image.name, image.bytes, {}});
+    for (const ProcessKind kind : kindsOn(spec.role, w_.etcdRole())) {
+        if (kind == ProcessKind::Kubelet && !spec.isNode()) continue;
+        addProcess(id, kind);
+    }
+    return id;
+}
+
+network::ProcessId Supervisor::addProcess(network::MachineId machine, ProcessKind kind) {
+    const network::ProcessId id{static_cast<std::uint32_t>(own_.processes.size())};
+    const std::size_t index = w_.processesOf(kind).size();
+    own_.byKind[static_cast<std::size_t>(kind)].write().push_back(id);
+    own_.machines.write(machine.value).processes.push_back(id);
+    switch (kind) {
+    case ProcessKind::Etcd:
+        own_.members.push_back({});
+        own_.memberDisks.push_back({});
+        own_.memberProcesses.set(w_.raftIdOf(machine), id);
+        break;
+    case ProcessKind::ApiServer:
+        own_.apiServers.push_back({});
+        for (std::uint32_t i = 0; i < own_.balancers.size(); ++i)
+            own_.balancers.write(i).write().addBackend(id);
+        break;
+    case ProcessKind::Scheduler: own_.schedulers.push_back({}); break;
+    case ProcessKind::ControllerManager: own_.controllerManagers.push_back({}); break;
+    case ProcessKind::Kubelet: own_.kubelets.push_back({}); break;
+    case ProcessKind::LoadBalancer: own_.balancers.push_back({}); break;
+    case ProcessKind::Client: own_.persons.push_back({}); break;
+    }
+    own_.processes.push_back({.kind = kind,
+                              .machine = machine,
+                              .index = static_cast<std::uint32_t>(index),
+                              .startedAt = {},
+                              .connection = carrier().addConnection(id)});
+    return id;
+}
+
+void Supervisor::install(const SavedMachine& saved) {
+    const network::MachineId id = install(saved.spec);
+    Machine& m = own_.machines.write(id.value);
+    m.ip = saved.ip;
+    m.on = saved.exists && saved.on;
+    m.parting = saved.leaving ? Parting::MachineGoes : Parting::None;
+    m.life = 1;
+    m.clock = saved.clock;
+    m.diskBusyUntil = now();
+    own_.anyClockTrouble = own_.anyClockTrouble || !m.clock.isTrue(now());
+    carrier().fabric().plug(id, saved.plugged);
+    sandboxes().runtime(id) = saved.runtime;
+    // A state that was never a file still has its processes, and no event to wake them.
+    for (std::size_t i = 0; i < saved.runtime.insides().size(); ++i) {
+        node::Inside& inside = sandboxes().runtime(id).editInside(static_cast<std::int32_t>(i));
+        inside.wakeAt = sim::Time::never();
+        inside.sandbox.suspend();
+    }
+    if (!saved.exists) unlist(id);
+}
+
+network::MachineId Supervisor::addMachine(const MachineSpec& spec, std::string_view who) {
+    const network::MachineId id = install(spec);
+    Beat b = reporter().machineBeat(id, BeatKind::MachineAdded, "is added");
+    b.fields.emplace_back(field::hostsMember, spec.role == w_.etcdRole());
     if (!who.empty()) b.fields.emplace_back(field::writer, std::string(who));
     beat(std::move(b));
-    supervisor().powerOn(id);
+    powerOn(id);
     etcdOperator().watchMembership();
     return id;
 }
 
-void HardwareActs::removeMachine(network::MachineId id, std::string_view who) {
-    Beat b;
-    b.kind = BeatKind::MachineRemoved;
-    b.machine = id;
-    b.part = w_.machine(id).spec.name;
-    b.text = "is taken away, with its disk";
-    b.fields = {{field::machine, b.part},
-                {field::role, std::string(text(w_.machine(id).spec.role))}};
+void Supervisor::removeMachine(network::MachineId id, std::string_view who) {
+    Beat b = reporter().machineBeat(id, BeatKind::MachineRemoved, "is taken away, with its disk");
     if (!who.empty()) b.fields.emplace_back(field::writer, std::string(who));
     beat(std::move(b));
     const bool on = w_.machine(id).on;
-    World::Machine& machine = w_.machines_.write(id.value);
-    machine.exists = false;
-    const std::vector<network::ProcessId> processes = machine.processes;
-    forgetFaultsOf(machine.spec.name);
-    w_.byName_.erase(w_.machine(id).spec.name);
-    if (on) supervisor().powerOff(id);
+    const std::vector<network::ProcessId> processes = w_.machine(id).processes;
+    unlist(id);
+    faults().forgetFaultsOf(w_.machine(id).spec.name);
+    if (on) powerOff(id);
     for (const network::ProcessId p : processes) {
-        w_.processes_.write(p.value).wanted = false;
-        for (std::uint32_t i = 0; i < w_.balancers_.size(); ++i)
+        own_.processes.write(p.value).wanted = false;
+        for (std::uint32_t i = 0; i < own_.balancers.size(); ++i)
             if (w_.process(p).kind == ProcessKind::ApiServer)
-                w_.balancers_.write(i).write().removeBackend(p);
+                own_.balancers.write(i).write().removeBackend(p);
         if (w_.process(p).kind == ProcessKind::Etcd)
-            w_.memberDisks_.write(w_.process(p).index) = store::Disk{};
+            own_.memberDisks.write(w_.process(p).index) = store::Disk{};
     }
-    w_.runtimes_.write(id.value) = {};
+    sandboxes().runtime(id) = {};
     etcdOperator().watchMembership();
 }
 
 // A name that a person has used meanwhile is left to that machine.
-void HardwareActs::serve(const controllers::CloudRequest& request) {
+void Supervisor::serve(const controllers::CloudRequest& request) {
     constexpr std::string_view autoscaler = "cluster-autoscaler";
     const network::MachineId there = w_.findMachine(request.machine);
     if (request.takesBack && there.valid()) removeMachine(there, autoscaler);
@@ -65,62 +163,51 @@ void HardwareActs::serve(const controllers::CloudRequest& request) {
                    autoscaler);
 }
 
-void HardwareActs::plug(network::MachineId machine, bool plugged) {
-    w_.fabric_.plug(machine, plugged);
-    if (!plugged) carrier().watchBrokenConnections();
-}
-
-void HardwareActs::cut(const CutNetwork& cut) {
-    w_.cuts_.write().push_back(cut);
-    const Names silent = reporter().silencedBy(cut);
-    Names leases;
-    Ages sinceRenewal; // of each of the silent
-    for (const std::string& name : silent) {
-        const network::MachineId machine = w_.findMachine(name);
-        for (std::string& held : reporter().leasesHeldOn(machine))
-            leases.push_back(std::move(held));
-        sinceRenewal.push_back(reporter().sinceRenewalOn(machine));
-    }
-    troubleWays();
-    Beat cutBeat;
-    cutBeat.kind = BeatKind::NetworkCut;
-    cutBeat.part = "network";
-    cutBeat.text = cut.oneWay ? "is cut: messages from one side to the other are lost"
-                              : "is cut: messages between the two sides are lost";
-    cutBeat.fields = {{field::sideA, cut.sideA},           {field::sideB, cut.sideB},
-                      {field::oneWay, cut.oneWay},         {field::silent, silent},
-                      {field::sinceRenewal, sinceRenewal}, {field::heldLeases, leases}};
-    beat(std::move(cutBeat));
-    carrier().watchBrokenConnections();
-}
-
-bool HardwareActs::networkBroken() const {
-    bool broken = !w_.cuts_->empty();
-    for (const Fault& f : *w_.faults_) broken = broken || info(f.kind).place == FaultPlace::Link;
-    for (std::uint32_t i = 0; i < w_.machines_.size(); ++i)
-        broken = broken || (w_.machines_[i].exists && !w_.plugged(network::MachineId{i}));
-    return broken;
-}
-
-void HardwareActs::healNetwork() {
-    w_.cuts_.write().clear();
-    std::erase_if(w_.faults_.write(),
-                  [](const Fault& f) { return info(f.kind).place == FaultPlace::Link; });
-    troubleWays();
-    for (std::uint32_t i = 0; i < w_.machines_.size(); ++i)
-        if (w_.machines_[i].exists) w_.fabric_.plug(network::MachineId{i}, true);
-    Beat b;
-    b.kind = BeatKind::NetworkHealed;
-    b.part = "network";
-    b.text = "is whole again";
-    beat(std::move(b));
-}
-
-void HardwareActs::changeMachine(network::MachineId id, const ChangeMachine& act) {
-    MachineSpec& spec = w_.machines_.write(id.value).spec;
+void Supervisor::changeMachine(network::MachineId id, const ChangeMachine& act) {
+    MachineSpec& spec = own_.machines.write(id.value).spec;
     if (!act.zone.empty()) spec.zone = act.zone;
     if (act.cpuMilli > 0) spec.cpuMilli = act.cpuMilli;
     if (act.memoryBytes > 0) spec.memoryBytes = act.memoryBytes;
+}
+
+void Supervisor::unlist(network::MachineId id) {
+    own_.machines.write(id.value).exists = false;
+    own_.byName.erase(w_.machine(id).spec.name);
+    std::erase(own_.existing.write(), id);
+}
+
+void Supervisor::restoreMembers(const store::Snapshot& content) {
+    own_.initialMembers = {};
+    const std::vector<network::ProcessId>& members = w_.processesOf(ProcessKind::Etcd);
+    for (const network::ProcessId id : members)
+        if (w_.hostOf(id).exists) own_.initialMembers.write().push_back(w_.hostOf(id).raftId);
+    for (const network::ProcessId id : members)
+        if (w_.hostOf(id).exists && !w_.hostOf(id).diskLost)
+            own_.memberDisks.write(w_.process(id).index) =
+                store::freshFromSnapshot(content, memberOptions(id));
+}
+
+void Supervisor::replaceDisk(network::ProcessId member) {
+    const Process& p = w_.process(member);
+    Machine& m = own_.machines.write(p.machine.value);
+    m.diskLost = false;
+    own_.memberDisks.write(p.index) = store::Disk{};
+    faults().forget(
+        [&](const Fault& f) { return f.machine == m.spec.name && info(f.kind).destroysData; });
+}
+
+void Supervisor::startEmptyMember(network::MachineId id) {
+    const network::ProcessId process = w_.findProcess(id, ProcessKind::Etcd);
+    if (w_.process(process).running) stopProcess(process, Ending::Crash);
+    Machine& m = own_.machines.write(id.value);
+    own_.memberProcesses.erase(m.raftId);
+    m.raftId += memberGeneration;
+    own_.memberProcesses.set(m.raftId, process);
+    if (m.parting == Parting::MemberIsReplaced) m.parting = Parting::None;
+    replaceDisk(process);
+    own_.processes.write(process.value).crashes = 0;
+    if (m.on) startWanted(process);
+    etcdOperator().watchMembership();
 }
 
 } // namespace maqueta::cluster

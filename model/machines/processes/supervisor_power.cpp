@@ -1,7 +1,6 @@
 // Machines get and lose power; processes start, end and are started again.
 #include "api/kinds/node.h"
-#include "cluster/outboxes.h"
-#include "cluster/parts.h"
+#include "machines/parts.h"
 
 #include <algorithm>
 
@@ -27,69 +26,61 @@ constexpr sim::Duration calmTime = sim::minutes(10);
 } // namespace
 
 void Supervisor::powerOn(network::MachineId id) {
-    World::Machine& machine = w_.machines_.write(id.value);
+    Machine& machine = own_.machines.write(id.value);
     machine.on = true;
     ++machine.life;
     machine.diskBusyUntil = now();
-    w_.runtimes_.write(id.value).write().powerOn();
+    sandboxes().runtime(id).powerOn();
     startProcesses(id);
 }
 
 void Supervisor::startProcesses(network::MachineId id) {
-    const MachineOptions& options = w_.configuration_.machines;
+    const MachineOptions& options = w_.configuration().machines;
     const std::vector<network::ProcessId> processes = w_.machine(id).processes;
     for (const network::ProcessId p : processes) {
         if (w_.isFurtherTerminal(p)) continue;
-        w_.processes_.write(p.value).wanted = true;
+        own_.processes.write(p.value).wanted = true;
         const sim::Duration base = bootTime(options, w_.process(p).kind);
         const sim::Duration jitter =
-            base.ns == 0 ? base : sim::nanoseconds(w_.rng_.between(0, options.bootJitter.ns));
+            base.ns == 0 ? base : sim::nanoseconds(step_.rng().between(0, options.bootJitter.ns));
         startAfter(p, base + jitter);
     }
 }
 
 void Supervisor::powerOff(network::MachineId id) {
-    w_.machines_.write(id.value).on = false;
+    own_.machines.write(id.value).on = false;
     const std::vector<network::ProcessId> processes = w_.machine(id).processes;
     for (const network::ProcessId p : processes) stopProcess(p, Ending::PowerCut);
-    w_.runtimes_.write(id.value).write().cutPower(w_.localTime(id));
+    sandboxes().runtime(id).cutPower(w_.localTime(id));
     carrier().watchBrokenConnections();
 }
 
 void Supervisor::startAfter(network::ProcessId id, sim::Duration delay) {
-    World::Process& p = w_.processes_.write(id.value);
+    Process& p = own_.processes.write(id.value);
     ++p.epoch;
-    w_.queue_.push({.at = now() + delay,
-                    .target = id.value,
-                    .kind = static_cast<std::uint16_t>(World::EventKind::StartProcess),
-                    .epoch = p.epoch});
+    scheduleFor(id, EventKind::StartProcess, now() + delay);
 }
 
 void Supervisor::startProcess(network::ProcessId id) {
-    World::Process& p = w_.processes_.write(id.value);
+    Process& p = own_.processes.write(id.value);
     if (p.running || !p.wanted || !w_.machine(p.machine).on) return;
     if (!etcdOperator().restoreLets(p.kind)) return; // it starts what it needs, when it is time
     if (p.kind == ProcessKind::Etcd && !storeCanStart(id)) return;
     p.running = true;
-    Connection& own = w_.connections_.write(p.connection.value);
-    own.open = false;
-    own.server = {};
+    carrier().forgetServer(id);
     p.startedAt = now();
-    p.campaigns = false;
     buildPart(id);
-    Beat b =
-        reporter().partBeat(id, BeatKind::ProcessStarted, std::string(text(p.kind)), {}, "starts");
-    beat(std::move(b));
+    reporter().started(id);
     switch (w_.process(id).kind) {
     case ProcessKind::Etcd: {
         MemberOutbox out(step_, id);
-        w_.members_.write(w_.process(id).index).write().start(out);
+        member(id).start(out);
         afterMember(id);
         break;
     }
     case ProcessKind::ApiServer: {
         ApiServerOutbox out(step_, id);
-        w_.apiServers_.write(w_.process(id).index).write().start(out);
+        apiServer(id).start(out);
         break;
     }
     case ProcessKind::LoadBalancer:
@@ -99,21 +90,23 @@ void Supervisor::startProcess(network::ProcessId id) {
     case ProcessKind::Scheduler:
     case ProcessKind::ControllerManager:
     case ProcessKind::Kubelet:
-    case ProcessKind::Client: clientPart(id, [](auto& part, auto& out) { part.start(out); }); break;
+    case ProcessKind::Client:
+        clientPart(id, [](auto& part, auto&... rest) { part.start(rest...); });
+        break;
     }
-    hardware().applyFaultsAtStart(id);
+    faults().applyFaultsAtStart(id);
     tellStaticPods(w_.process(id).machine);
     if (isOfWrites(id)) reporter().watchWrites();
 }
 
 // The parts of a control plane are static pods: its kubelet shows them in the API.
 void Supervisor::tellStaticPods(network::MachineId id) {
-    const World::Machine& machine = w_.machine(id);
-    if (machine.spec.role != Role::ControlPlane || !w_.configuration_.apiServer.addOns) return;
+    const Machine& machine = w_.machine(id);
+    if (machine.spec.role != Role::ControlPlane || !w_.configuration().apiServer.addOns) return;
     if (!machine.spec.like.empty()) return; // It has the mirrors of its dump.
     std::vector<node::StaticPod> pods;
     for (const network::ProcessId each : machine.processes) {
-        const World::Process& p = w_.process(each);
+        const Process& p = w_.process(each);
         if (p.kind == ProcessKind::Kubelet) continue;
         pods.push_back(
             {base::Text(text(p.kind)), p.running, p.running ? p.startedAt : now(), p.crashes});
@@ -130,27 +123,26 @@ bool Supervisor::isOfWrites(network::ProcessId id) const {
 
 // A member whose data is gone does not begin anew: that would forget what it had promised.
 bool Supervisor::storeCanStart(network::ProcessId id) {
-    if (!w_.machine(w_.process(id).machine).diskLost) return true;
-    Beat b = reporter().partBeat(
+    if (!w_.hostOf(id).diskLost) return true;
+    beat(reporter().partBeat(
         id, BeatKind::ProcessExited, "etcd", {},
-        "ends itself: its data is gone, and the member has already been bootstrapped");
-    b.fields.emplace_back(field::why, "data");
-    beat(std::move(b));
-    w_.processes_.write(id.value).startedAt = now();
+        "ends itself: its data is gone, and the member has already been bootstrapped",
+        {{field::why, "data"}}));
+    own_.processes.write(id.value).startedAt = now();
     restartLater(id);
     return false;
 }
 
 void Supervisor::stopProcess(network::ProcessId id, Ending ending) {
-    World::Process& p = w_.processes_.write(id.value);
+    Process& p = own_.processes.write(id.value);
     ++p.epoch; // a start that was planned is off, too
     if (!p.running) return;
     p.running = false;
-    w_.connections_.write(p.connection.value).open = false;
+    carrier().close(id);
     if (p.paused) dropHeld(id);
     if (p.kind == ProcessKind::Etcd) {
-        const store::Disk disk = w_.members_[p.index]->disk();
-        w_.memberDisks_.write(p.index) =
+        const store::Disk disk = own_.members[p.index]->disk();
+        own_.memberDisks.write(p.index) =
             ending == Ending::Crash ? disk.afterCrash() : disk.afterPowerCut();
     }
     if (ending == Ending::PowerCut) return; // nobody is told
@@ -168,8 +160,8 @@ void Supervisor::stopProcess(network::ProcessId id, Ending ending) {
 }
 
 void Supervisor::restartLater(network::ProcessId id) {
-    World::Process& p = w_.processes_.write(id.value);
-    const MachineOptions& options = w_.configuration_.machines;
+    Process& p = own_.processes.write(id.value);
+    const MachineOptions& options = w_.configuration().machines;
     if (now() - p.startedAt > calmTime) p.crashes = 0;
     sim::Duration pause = options.restartFirst;
     for (int i = 0; i < p.crashes && pause < options.restartMax; ++i)
@@ -179,7 +171,7 @@ void Supervisor::restartLater(network::ProcessId id) {
 }
 
 void Supervisor::afterMember(network::ProcessId id) {
-    const World::Process& p = w_.process(id);
+    const Process& p = w_.process(id);
     if (!p.running || !w_.member(p).panicked()) return;
     stopProcess(id, Ending::Crash);
     reporter().watchWrites();
@@ -187,16 +179,16 @@ void Supervisor::afterMember(network::ProcessId id) {
 }
 
 void Supervisor::afterPart(network::ProcessId id) {
-    const World::Process& p = w_.process(id);
+    const Process& p = w_.process(id);
     if (!p.running) return;
-    if (p.kind == ProcessKind::Client) return hardware().goOnBehindDrain(id);
-    if (p.kind == ProcessKind::ControllerManager && w_.controllerManagers_[p.index]->asksCloud())
+    if (p.kind == ProcessKind::Client) return goOnBehindDrain(id);
+    if (p.kind == ProcessKind::ControllerManager && own_.controllerManagers[p.index]->asksCloud())
         for (const controllers::CloudRequest& request :
-             w_.controllerManagers_.write(p.index).write().takeCloudRequests())
-            hardware().serve(request);
+             own_.controllerManagers.write(p.index).write().takeCloudRequests())
+            serve(request);
     const bool exits =
-        (p.kind == ProcessKind::Scheduler && w_.schedulers_[p.index]->wantsExit()) ||
-        (p.kind == ProcessKind::ControllerManager && w_.controllerManagers_[p.index]->wantsExit());
+        (p.kind == ProcessKind::Scheduler && own_.schedulers[p.index]->wantsExit()) ||
+        (p.kind == ProcessKind::ControllerManager && own_.controllerManagers[p.index]->wantsExit());
     if (!exits) return;
     beat(reporter().partBeat(id, BeatKind::ProcessExited, std::string(text(p.kind)), {},
                              "ends itself: it lost its Lease"));
@@ -205,15 +197,27 @@ void Supervisor::afterPart(network::ProcessId id) {
 }
 
 void Supervisor::crash(network::ProcessId id, bool staysDown) {
-    w_.processes_.write(id.value).wanted = !staysDown;
+    own_.processes.write(id.value).wanted = !staysDown;
     stopProcess(id, Ending::Crash);
     if (isOfWrites(id)) reporter().watchWrites();
     if (!staysDown) restartLater(id);
 }
 
 void Supervisor::startWanted(network::ProcessId id) {
-    w_.processes_.write(id.value).wanted = true;
+    own_.processes.write(id.value).wanted = true;
     startAfter(id, {});
+}
+
+void Supervisor::stopAll(ProcessKind kind) {
+    for (const network::ProcessId id : w_.processesOf(kind)) {
+        own_.processes.write(id.value).wanted = false;
+        stopProcess(id, Ending::Crash);
+    }
+}
+
+void Supervisor::startAll(ProcessKind kind) {
+    for (const network::ProcessId id : w_.processesOf(kind))
+        if (w_.hostOf(id).exists) startWanted(id);
 }
 
 } // namespace maqueta::cluster

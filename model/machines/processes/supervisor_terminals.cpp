@@ -1,25 +1,23 @@
 // The person's terminals. A command runs in one of them, as a kubectl process with a connection of
 // its own, so that a drain that a budget blocks holds up nothing else. What is typed at once after
 // a command is meant to follow it (apply, then scale) and waits for its end in the same terminal.
-#include "cluster/acts/hardware_acts.h"
-#include "cluster/machines/supervisor.h"
-#include "cluster/parts.h"
+#include "machines/parts.h"
 
 #include <cassert>
 
 namespace maqueta::cluster {
 
-base::Status HardwareActs::ask(std::vector<KubectlRequest> requests) {
+base::Status Supervisor::ask(std::vector<KubectlRequest> requests) {
     network::ProcessId first, idle, last, editing;
-    for (const network::ProcessId id : *w_.terminals_) {
-        const World::Process& p = w_.process(id);
+    for (const network::ProcessId id : w_.processesOf(ProcessKind::Client)) {
+        const Process& p = w_.process(id);
         if (!p.running || (first.valid() && p.machine != w_.process(first).machine)) continue;
         if (!first.valid()) first = id;
-        const Person& person = *w_.persons_[p.index];
+        const Person& person = *own_.persons[p.index];
         if (!idle.valid() && !person.busy()) idle = id;
         if (person.edits()) editing = id;
         const auto asked = [&](network::ProcessId terminal) {
-            return w_.persons_[w_.process(terminal).index]->lastAsked();
+            return own_.persons[w_.process(terminal).index]->lastAsked();
         };
         if (!last.valid() || asked(id) >= asked(last)) last = id;
     }
@@ -33,36 +31,32 @@ base::Status HardwareActs::ask(std::vector<KubectlRequest> requests) {
     // An edit builds on the one before it, however long that one waits for its answer.
     if (editing.valid() && !requests.empty() && requests.front().ofEdit) {
         terminal = editing;
-    } else if (ofClient || !w_.persons_[w_.process(last).index]->followed(step_.localNow(last))) {
+    } else if (ofClient || !own_.persons[w_.process(last).index]->followed(step_.localNow(last))) {
         terminal = idle.valid() ? idle : openTerminal(w_.process(first).machine);
-        w_.connections_.write(w_.process(terminal).connection.value).open =
-            false; // each command dials anew
+        carrier().close(terminal); // each command dials anew
     }
     PersonPartOutbox out(step_, terminal);
-    w_.persons_.write(w_.process(terminal).index).write().ask(std::move(requests), out);
+    partIn(own_.persons, terminal).ask(std::move(requests), out);
     return {};
 }
 
-network::ProcessId HardwareActs::openTerminal(network::MachineId machine) {
+network::ProcessId Supervisor::openTerminal(network::MachineId machine) {
     network::ProcessId id;
     for (const network::ProcessId known : w_.machine(machine).processes) // of an earlier power-on
         if (!id.valid() && w_.isFurtherTerminal(known) && !w_.process(known).running) id = known;
-    if (!id.valid()) {
-        id = w_.addProcess(machine, ProcessKind::Client);
-        w_.machines_.write(machine.value).processes.push_back(id);
-    }
-    World::Process& p = w_.processes_.write(id.value);
+    if (!id.valid()) id = addProcess(machine, ProcessKind::Client);
+    Process& p = own_.processes.write(id.value);
     p.running = true;
     p.startedAt = now();
-    supervisor().buildPart(id);
+    buildPart(id);
     return id;
 }
 
 // Nobody waits at the prompt until a drain has ended: what was typed behind it goes on elsewhere.
-void HardwareActs::goOnBehindDrain(network::ProcessId terminal) {
+void Supervisor::goOnBehindDrain(network::ProcessId terminal) {
     const std::uint32_t index = w_.process(terminal).index;
-    if (!w_.persons_[index]->hasMoreBehindDrain()) return;
-    std::vector<KubectlRequest> behind = w_.persons_.write(index).write().takeBehindDrain();
+    if (!own_.persons[index]->hasMoreBehindDrain()) return;
+    std::vector<KubectlRequest> behind = own_.persons.write(index).write().takeBehindDrain();
     const base::Status status = ask(std::move(behind));
     assert(status.ok()); // this terminal runs, so another can be opened
     static_cast<void>(status);

@@ -1,9 +1,8 @@
-#include "cluster/kubectl/drains.h"
+#include "machines/reporter/drains.h"
 
 #include "api/kinds/pod.h"
 #include "api/kinds/pod_disruption_budget.h"
-#include "cluster/trace/beat_text.h"
-#include "cluster/trace/reporter.h"
+#include "machines/parts.h"
 
 namespace maqueta::cluster {
 namespace {
@@ -25,19 +24,18 @@ std::string budgetOver(const store::Table& objects, const base::Text& ns, const 
 
 void Reporter::note(network::ProcessId self, const EvictionBlocked& blocked) {
     const std::string budget = budgetOver(w_.storeRoot().table, blocked.ns, blocked.pod);
-    Beat b = partBeat(
+    beat(partBeat(
         self, BeatKind::EvictionBlocked, "kubectl", objectText("Pod", blocked.ns, blocked.pod),
         "stays on " + blocked.node.str() + ", whose drain waits for it: " + blocked.message.str() +
-            " (budget " + budget + ")");
-    b.fields.insert(b.fields.end(), {{field::act, blocked.act},
-                                     {field::node, blocked.node.str()},
-                                     {field::budget, budget},
-                                     {field::message, blocked.message.str()},
-                                     {field::cause, blocked.cause.str()}});
-    beat(std::move(b));
+            " (budget " + budget + ")",
+        {{field::act, blocked.act},
+         {field::node, blocked.node.str()},
+         {field::budget, budget},
+         {field::message, blocked.message.str()},
+         {field::cause, blocked.cause.str()}}));
 }
 
-std::vector<DrainPicture> drainsOf(const World& world) {
+std::vector<DrainPicture> drainsOf(const Machines& world) {
     std::vector<DrainPicture> drains;
     world.forEachDrain([&](const KubectlRequest& request, const DrainProgress* progress) {
         DrainPicture drain{.act = request.act, .node = request.name.str(), .blocked = {}};

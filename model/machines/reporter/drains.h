@@ -10,7 +10,7 @@
 
 namespace maqueta::cluster {
 
-class World;
+class Machines;
 
 struct DrainPicture {
     struct Blocked {
@@ -25,7 +25,7 @@ struct DrainPicture {
     std::vector<Blocked> blocked; // of these
 };
 
-std::vector<DrainPicture> drainsOf(const World& world);
+std::vector<DrainPicture> drainsOf(const Machines& world);
 // "worker-1 is not drained yet: Cannot evict pod as it would violate the pod's disruption budget.
 // (pod default/web-1, budget web)"
 base::Sentence sentenceOf(const DrainPicture& drain);

@@ -1,9 +1,8 @@
 // Beats as such, and those that the notes of etcd and of the person become.
-#include "cluster/trace/reporter.h"
 #include "api/codec/codec.h"
 #include "api/system_objects.h"
 #include "api/treatment.h"
-#include "cluster/trace/beat_text.h"
+#include "machines/parts.h"
 
 #include <algorithm>
 #include <utility>
@@ -11,7 +10,7 @@
 namespace maqueta::cluster {
 namespace {
 
-std::string memberName(const World& w, std::uint64_t raftId) {
+std::string memberName(const Machines& w, std::uint64_t raftId) {
     return w.machine(w.machineOfMember(raftId)).spec.name;
 }
 
@@ -21,16 +20,14 @@ struct MemberChange {
     store::MemberId member = 0;
 };
 MemberChange changeBetween(const store::ConfState& before, const store::ConfState& after) {
-    const auto in = [](const std::vector<store::MemberId>& list, store::MemberId id) {
-        return std::find(list.begin(), list.end(), id) != list.end();
-    };
     for (const store::MemberId id : after.voters)
-        if (!in(before.voters, id)) return {"voter", id};
+        if (!base::isAmong(id, before.voters)) return {"voter", id};
     for (const store::MemberId id : after.learners)
-        if (!in(before.learners, id)) return {"learner", id};
+        if (!base::isAmong(id, before.learners)) return {"learner", id};
     for (const auto* list : {&before.voters, &before.learners})
         for (const store::MemberId id : *list)
-            if (!in(after.voters, id) && !in(after.learners, id)) return {"removed", id};
+            if (!base::isAmong(id, after.voters) && !base::isAmong(id, after.learners))
+                return {"removed", id};
     return {};
 }
 
@@ -39,12 +36,12 @@ MemberChange changeBetween(const store::ConfState& before, const store::ConfStat
 constexpr sim::Duration electionNews = sim::seconds(1);
 
 // The voting members, as the leader knows them: how many there are, and how many must agree.
-Fields quorumFields(const World& w) {
+Fields quorumFields(const Machines& w) {
     std::size_t members = 0;
     std::uint64_t term = 0;
-    for (std::uint32_t i = 0; i < w.processCount(); ++i) {
-        const World::Process& p = w.process(network::ProcessId{i});
-        if (p.kind != ProcessKind::Etcd || !p.running) continue;
+    for (const network::ProcessId id : w.processesOf(ProcessKind::Etcd)) {
+        const Process& p = w.process(id);
+        if (!p.running) continue;
         const store::Member& m = w.member(p);
         if (!m.leads() || m.term() < term) continue;
         term = m.term();
@@ -55,42 +52,6 @@ Fields quorumFields(const World& w) {
 }
 
 } // namespace
-
-std::string_view text(BeatKind kind) {
-    switch (kind) {
-#define MAQUETA_NAME(name)                                                                         \
-    case BeatKind::name: return #name;
-        MAQUETA_BEAT_KINDS(MAQUETA_NAME)
-#undef MAQUETA_NAME
-    }
-    return {};
-}
-
-std::optional<BeatKind> beatKindNamed(std::string_view name) {
-#define MAQUETA_NAMED(kind)                                                                        \
-    if (name == #kind) return BeatKind::kind;
-    MAQUETA_BEAT_KINDS(MAQUETA_NAMED)
-#undef MAQUETA_NAMED
-    return std::nullopt;
-}
-
-const std::string* Beat::field(std::string_view name) const {
-    for (const BeatField& one : fields)
-        if (one.name == name) return &one.text;
-    return nullptr;
-}
-
-void Beat::setSentence(base::Sentence sentence) {
-    text = sentence.text();
-    // One within another, such as "heal: {sentence}", has no fields of its own.
-    const bool within = !sentence.parts.empty();
-    const char* around = sentence.pattern;
-    if (within) sentence = base::Sentence(sentence.parts.front().value);
-    fields.clear();
-    for (auto& one : sentence.fields) fields.push_back(BeatField::ofText(std::move(one)));
-    fields.emplace_back(field::sentence, sentence.pattern);
-    if (within) fields.emplace_back(field::around, around);
-}
 
 namespace {
 
@@ -129,49 +90,49 @@ bool isBookkeeping(const KubectlRequestEnd& end) {
 
 RecordSeq Step::beat(Beat b) {
     if (isOfSystem(b) || isBookkeeping(b)) return cause_;
-    b.seq = w_.queue_.takeSeq();
+    b.seq = queue().takeSeq();
     b.at = now();
     b.cause = cause_;
-    if (b.because[0] == 0) b.because = w_.because_.why(b);
-    w_.fingerprint_.add(b.seq);
-    w_.fingerprint_.add(static_cast<std::uint64_t>(b.at.ns));
-    w_.fingerprint_.add(static_cast<std::uint64_t>(b.kind) << 32 | b.process.value);
-    w_.fingerprint_.add(b.part);
-    w_.fingerprint_.add(b.object);
-    w_.fingerprint_.add(b.text);
-    w_.because_.remember(b);
+    if (b.because[0] == 0) b.because = w_.run_.because.why(b);
+    fingerprint().add(b.seq);
+    fingerprint().add(static_cast<std::uint64_t>(b.at.ns));
+    fingerprint().add(static_cast<std::uint64_t>(b.kind) << 32 | b.process.value);
+    fingerprint().add(b.part);
+    fingerprint().add(b.object);
+    fingerprint().add(b.text);
+    w_.run_.because.remember(b);
     observer_.onBeat(b);
     return b.seq;
 }
 
 Beat Reporter::partBeat(network::ProcessId self, BeatKind kind, std::string part,
-                        std::string object, std::string what) const {
-    Beat b;
-    b.kind = kind;
+                        std::string object, std::string what, Fields fields) const {
+    fields.emplace(fields.begin(), field::machine, w_.hostOf(self).spec.name);
+    Beat b =
+        plainBeat(kind, std::move(part), std::move(object), std::move(what), std::move(fields));
     b.process = self;
     b.machine = w_.process(self).machine;
-    b.part = std::move(part);
-    b.object = std::move(object);
-    b.text = std::move(what);
-    b.fields = {{field::machine, w_.machine(b.machine).spec.name}};
     return b;
 }
 
+void Reporter::started(network::ProcessId id) {
+    own_.campaigning.erase(id);
+    beat(partBeat(id, BeatKind::ProcessStarted, std::string(text(w_.process(id).kind)), {},
+                  "starts"));
+}
+
 void Reporter::note(network::ProcessId self, const store::Note& note) {
-    const std::string here = w_.machine(w_.process(self).machine).spec.name;
     const auto say = [&](BeatKind kind, std::string what, Fields fields) {
-        Beat b = partBeat(self, kind, "etcd", {}, std::move(what));
-        b.fields.insert(b.fields.end(), fields.begin(), fields.end());
-        beat(std::move(b));
+        beat(partBeat(self, kind, "etcd", {}, std::move(what), std::move(fields)));
     };
     if (const auto* pre = std::get_if<store::BecamePreCandidate>(&note)) {
         // It asks every second or two until there is a leader: told once.
-        if (std::exchange(w_.processes_.write(self.value).campaigns, true)) return;
+        if (!own_.campaigning.insert(self).second) return;
         say(BeatKind::ElectionStarted, "asks whether it would be elected (pre-vote)",
             {{field::term, pre->term + 1}});
     } else if (const auto* leader = std::get_if<store::BecameLeader>(&note)) {
-        w_.electedAt_ = now();
-        w_.processes_.write(self.value).campaigns = false;
+        own_.electedAt = now();
+        own_.campaigning.erase(self);
         say(BeatKind::LeaderElected,
             "is the leader of term " + std::to_string(leader->term) + " with " +
                 std::to_string(leader->votes) + " votes",
@@ -222,18 +183,14 @@ std::string Reporter::whyUnserved(network::ProcessId client, const KubectlReques
         std::string_view::npos)
         return "no-space";
     if (end.code != 0 && end.code < 500) return {};
-    const auto away = [&](network::ProcessId id) {
-        const World::Process& p = w_.process(id);
-        return !p.running || p.paused || !w_.fabric_.plugged(p.machine);
-    };
-    if (away(client)) return "cable";
-    if (const auto balancer = w_.balancerProcess(); balancer.valid() && away(balancer))
+    if (!w_.works(client)) return "cable";
+    if (const auto balancer = w_.balancerProcess(); balancer.valid() && !w_.works(balancer))
         return "balancer";
     if (!quorum.holds()) return "no-quorum";
     if (!quorum.led) return "no-leader";
-    const auto& servers = w_.serverProcesses_.read();
+    const auto& servers = w_.processesOf(ProcessKind::ApiServer);
     const bool anyReady = std::any_of(servers.begin(), servers.end(), [&](network::ProcessId id) {
-        return !away(id) && w_.apiServer(w_.process(id)).ready();
+        return w_.works(id) && w_.apiServer(w_.process(id)).ready();
     });
     return anyReady ? std::string() : "no-server";
 }
@@ -241,23 +198,21 @@ std::string Reporter::whyUnserved(network::ProcessId client, const KubectlReques
 // A member that was away follows again: what it missed, and what it has that was never committed.
 void Reporter::rejoined(network::ProcessId self, std::uint64_t leaderId, std::uint64_t term) {
     if (leaderId == 0) return;
-    w_.processes_.write(self.value).campaigns = false;
+    own_.campaigning.erase(self);
     const network::ProcessId at = w_.memberProcess(leaderId);
     if (at == self || !at.valid() || !w_.process(at).running) return;
-    if (now() - w_.electedAt_ < electionNews) return;
+    if (now() - own_.electedAt < electionNews) return;
     const store::Member& leader = w_.member(w_.process(at));
     const store::Member& member = w_.member(w_.process(self));
     const std::uint64_t behind =
         leader.commitIndex() - std::min(leader.commitIndex(), member.commitIndex());
-    Beat b = partBeat(self, BeatKind::MemberRejoined, "etcd", {},
-                      "follows " + memberName(w_, leaderId) + " in term " + std::to_string(term) +
-                          ", and copies " + std::to_string(behind) + " entries that it missed");
-    b.fields.insert(b.fields.end(),
-                    {{field::leader, memberName(w_, leaderId)},
-                     {field::term, term},
-                     {field::behind, behind},
-                     {field::uncommitted, member.lastIndex() - member.commitIndex()}});
-    beat(std::move(b));
+    beat(partBeat(self, BeatKind::MemberRejoined, "etcd", {},
+                  "follows " + memberName(w_, leaderId) + " in term " + std::to_string(term) +
+                      ", and copies " + std::to_string(behind) + " entries that it missed",
+                  {{field::leader, memberName(w_, leaderId)},
+                   {field::term, term},
+                   {field::behind, behind},
+                   {field::uncommitted, member.lastIndex() - member.commitIndex()}}));
 }
 
 void Reporter::note(network::ProcessId self, const KubectlRequestEnd& end) {

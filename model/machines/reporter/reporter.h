@@ -1,14 +1,14 @@
 // Writes the beats of the trace from what the parts note.
 #pragma once
 
-#include "cluster/step.h"
+#include "machines/step.h"
 #include "node/note.h"
 
 namespace maqueta::cluster {
 
-class Reporter final : public StepPart {
+class Reporter final : public OwnerOf<ReporterState> {
 public:
-    using StepPart::StepPart;
+    using OwnerOf::OwnerOf;
 
     // The Leases that processes on the machine hold.
     Names leasesHeldOn(network::MachineId machine) const;
@@ -24,12 +24,19 @@ public:
     void note(network::ProcessId self, const node::Note& note);
     void note(network::ProcessId self, const KubectlRequestEnd& end);
     void note(network::ProcessId self, const EvictionBlocked& blocked); // drains.cpp
+    void note(network::ProcessId self, const PersonNote& any) {
+        std::visit([&](const auto& one) { note(self, one); }, any);
+    }
+    void started(network::ProcessId id);
     void repeatBeat(network::ProcessId self, const api::Repeat& repeat);
     // Tells when nothing can be changed any more, and when it can again: after each act, and after
     // a member of etcd or an API server has started or ended.
     void watchWrites();
+    // A beat of a process has the field `machine`, and then these.
     Beat partBeat(network::ProcessId self, BeatKind kind, std::string part, std::string object,
-                  std::string text) const;
+                  std::string what, Fields fields = {}) const;
+    // A beat of a machine has the fields `machine` and `role`.
+    Beat machineBeat(network::MachineId id, BeatKind kind, std::string what) const;
 
 private:
     void decided(network::ProcessId self, const scheduler::Decided& d);
@@ -42,8 +49,6 @@ private:
                             const Quorum& quorum) const;
     std::optional<sim::Duration> sinceRenewal(std::string_view node) const;
     Names silentNodes() const;
-    bool works(network::ProcessId id) const;
-    bool cutApart(network::ProcessId one, network::ProcessId other) const;
     // Voting members that hear each other, of the side that has most of them.
     std::size_t largestSide(const store::ConfState& conf) const;
     void leaseBeat(network::ProcessId self, const api::LeaseTaken& taken);
@@ -51,10 +56,10 @@ private:
 };
 
 inline Reporter Step::reporter() {
-    return Reporter(*this);
+    return {*this, w_.reporter_};
 }
 inline Reporter StepPart::reporter() const {
-    return Reporter(step_);
+    return step_.reporter();
 }
 
 } // namespace maqueta::cluster

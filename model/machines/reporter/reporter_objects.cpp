@@ -1,8 +1,7 @@
 // The API server's notes become beats: what a write changed, when a person would name it.
 #include "api/authentication/namespace_objects.h"
 #include "cluster/picture/workload_picture_maker.h"
-#include "cluster/trace/beat_text.h"
-#include "cluster/trace/reporter.h"
+#include "machines/parts.h"
 
 #include "api/kinds/deployment.h"
 #include "api/kinds/lease.h"
@@ -71,7 +70,7 @@ Change nodeChange(const api::Node* before, const api::Node& now) {
     return {};
 }
 
-Change podChange(const World& world, const api::Pod* before, const api::Pod& now) {
+Change podChange(const Machines& world, const api::Pod* before, const api::Pod& now) {
     Change c;
     if (!before) {
         c = {BeatKind::PodCreated,
@@ -181,7 +180,7 @@ Change deletion(const api::Object& object) {
     return c;
 }
 
-Change changeOf(const World& world, const api::ObjectWritten& written) {
+Change changeOf(const Machines& world, const api::ObjectWritten& written) {
     const api::Object& now = *written.now.object;
     if (written.deleted) return deletion(now);
     if (const auto* node = api::objectCast<api::Node>(&now))
@@ -216,12 +215,11 @@ std::optional<sim::Duration> Reporter::sinceRenewal(std::string_view node) const
 void Reporter::note(network::ProcessId self, const api::Note& note) {
     if (const auto* written = std::get_if<api::ObjectWritten>(&note)) {
         const api::Object& now = *written->now.object;
-        w_.fingerprint_.add(now.digest());
+        step_.fingerprint().add(now.digest());
         Change c = changeOf(w_, *written);
         if (!c.worthABeat) return;
-        Beat b =
-            partBeat(self, c.kind, written->userAgent.str(), objectText(now), std::move(c.text));
-        b.fields.insert(b.fields.end(), c.fields.begin(), c.fields.end());
+        Beat b = partBeat(self, c.kind, written->userAgent.str(), objectText(now),
+                          std::move(c.text), std::move(c.fields));
         b.fields.emplace_back(field::name, now.meta.name.str());
         if (written->client.valid()) // where the part is that asked for it
             b.fields.emplace_back(field::writer,
@@ -235,11 +233,10 @@ void Reporter::note(network::ProcessId self, const api::Note& note) {
             b.fields.emplace_back(field::owner, objectText(owner->kind, now.meta.ns, owner->name));
         beat(std::move(b));
     } else if (const auto* ready = std::get_if<api::ServerReady>(&note)) {
-        Beat b = partBeat(self, ready->ready ? BeatKind::ServerReady : BeatKind::ServerNotReady,
-                          "kube-apiserver", {},
-                          ready->ready ? "is ready" : "is not ready: " + ready->reason.str());
-        b.fields.emplace_back(field::reason, ready->reason.str());
-        beat(std::move(b));
+        beat(partBeat(self, ready->ready ? BeatKind::ServerReady : BeatKind::ServerNotReady,
+                      "kube-apiserver", {},
+                      ready->ready ? "is ready" : "is not ready: " + ready->reason.str(),
+                      {{field::reason, ready->reason.str()}}));
     } else if (const auto* taken = std::get_if<api::LeaseTaken>(&note)) {
         leaseBeat(self, *taken);
     } else if (const auto* lost = std::get_if<api::LeaseLost>(&note)) {
@@ -251,11 +248,11 @@ void Reporter::note(network::ProcessId self, const api::Note& note) {
 Names Reporter::silentNodes() const {
     constexpr std::int64_t longestPause = 10'400; // ms between two renewals
     Names out;
-    for (std::uint32_t i = 0; i < w_.machines_.size(); ++i) {
+    for (std::uint32_t i = 0; i < w_.machineCount(); ++i) {
         const network::MachineId id{i};
-        if (w_.machines_[i].exists && saidReady(id) &&
+        if (w_.machine({i}).exists && saidReady(id) &&
             sinceRenewalOn(id).value_or(0) > longestPause)
-            out.push_back(w_.machines_[i].spec.name);
+            out.push_back(w_.machine({i}).spec.name);
     }
     return out;
 }
@@ -271,24 +268,22 @@ void Reporter::repeatBeat(network::ProcessId self, const api::Repeat& repeat) {
     const std::string seconds = std::to_string(repeat.wait.wholeSeconds());
     const std::string number = std::to_string(repeat.number);
     const std::string most = std::to_string(api::Repeat::most);
-    Beat b = partBeat(self, BeatKind::RequestRepeated, std::string(text(w_.process(self).kind)), {},
-                      "waits " + seconds + " s and asks again, " + number + " of " + most + " (" +
-                          request +
-                          "): " + (reset ? "the connection was reset" : repeat.why.message.str()));
-    b.fields.insert(b.fields.end(),
-                    {{field::request, request},
-                     {field::seconds, repeat.wait.wholeSeconds()},
-                     {field::number, repeat.number},
-                     {field::most, api::Repeat::most},
-                     {field::why, reset ? "reset" : std::to_string(repeat.why.code)},
-                     {field::message, repeat.why.message.str()}});
-    beat(std::move(b));
+    beat(partBeat(self, BeatKind::RequestRepeated, std::string(text(w_.process(self).kind)), {},
+                  "waits " + seconds + " s and asks again, " + number + " of " + most + " (" +
+                      request +
+                      "): " + (reset ? "the connection was reset" : repeat.why.message.str()),
+                  {{field::request, request},
+                   {field::seconds, repeat.wait.wholeSeconds()},
+                   {field::number, repeat.number},
+                   {field::most, api::Repeat::most},
+                   {field::why, reset ? "reset" : std::to_string(repeat.why.code)},
+                   {field::message, repeat.why.message.str()}}));
 }
 
 void Reporter::leaseBeat(network::ProcessId self, const api::LeaseTaken& taken) {
-    const std::string before = w_.because_.holder(taken.lease).str();
-    Beat b = partBeat(self, BeatKind::LeaseTaken, taken.lease.str(), {}, "takes the Lease");
-    b.fields.insert(b.fields.end(), {{field::lease, taken.lease.str()}, {field::before, before}});
+    const std::string before = step_.because().holder(taken.lease).str();
+    Beat b = partBeat(self, BeatKind::LeaseTaken, taken.lease.str(), {}, "takes the Lease",
+                      {{field::lease, taken.lease.str()}, {field::before, before}});
     if (taken.lease.view() == "kube-controller-manager") {
         b.fields.emplace_back(field::silent, silentNodes());
         b.fields.emplace_back(field::patience, w_.timeouts().nodeGrace.wholeSeconds());
@@ -297,11 +292,9 @@ void Reporter::leaseBeat(network::ProcessId self, const api::LeaseTaken& taken) 
 }
 
 void Reporter::leaseBeat(network::ProcessId self, const api::LeaseLost& lost) {
-    Beat b = partBeat(self, BeatKind::LeaseLost, lost.lease.str(), {},
-                      "leads no longer: " + lost.reason.str());
-    b.fields.insert(b.fields.end(),
-                    {{field::lease, lost.lease.str()}, {field::reason, lost.reason.str()}});
-    beat(std::move(b));
+    beat(partBeat(self, BeatKind::LeaseLost, lost.lease.str(), {},
+                  "leads no longer: " + lost.reason.str(),
+                  {{field::lease, lost.lease.str()}, {field::reason, lost.reason.str()}}));
 }
 
 } // namespace maqueta::cluster

@@ -1,22 +1,17 @@
 // Notes of the scheduler, the controllers and the kubelets become beats.
-#include "cluster/trace/beat_text.h"
-#include "cluster/trace/reporter.h"
+#include "machines/parts.h"
 
 #include "api/kinds/deployment.h"
 #include "api/kinds/pod.h"
 #include "api/kinds/replica_set.h"
+#include "base/overloaded.h"
 
 #include <algorithm>
 
 namespace maqueta::cluster {
 namespace {
 
-template <class... F>
-struct Cases : F... {
-    using F::operator()...;
-};
-template <class... F>
-Cases(F...) -> Cases<F...>;
+using base::Overloaded;
 
 std::string oneDecimal(sim::Duration d) {
     const std::int64_t tenths = (d.ns + 50'000'000) / 100'000'000;
@@ -83,32 +78,30 @@ std::optional<std::int64_t> Reporter::deadlineOf(const node::PodName& name) cons
 void Reporter::note(network::ProcessId self, const scheduler::Note& note) {
     const auto say = [&](BeatKind kind, const scheduler::PodRef& pod, std::string what,
                          Fields fields) {
-        Beat b =
-            partBeat(self, kind, "scheduler", objectText("Pod", pod.ns, pod.name), std::move(what));
-        b.fields.insert(b.fields.end(), fields.begin(), fields.end());
-        beat(std::move(b));
+        beat(partBeat(self, kind, "scheduler", objectText("Pod", pod.ns, pod.name), std::move(what),
+                      std::move(fields)));
     };
     std::visit(
-        Cases{[&](const scheduler::PodQueued&) {}, // routine of the queue; shown by its own panel
-              [&](const scheduler::Decided& d) { decided(self, d); },
-              [&](const scheduler::Unschedulable& u) {
-                  say(BeatKind::PodUnschedulable, u.pod, "fits nowhere: " + u.message.str(),
-                      {{field::message, u.message.str()},
-                       {field::nominated, u.nominatedNode.str()}});
-              },
-              [&](const scheduler::PodPreempted& p) {
-                  say(BeatKind::PodPreempted, p.victim,
-                      "makes room on " + p.node.str() + " for " + p.preemptor.name.str(),
-                      {{field::node, p.node.str()},
-                       {field::preemptor, p.preemptor.name.str()},
-                       {field::preemptorNamespace, p.preemptor.ns.str()}});
-              },
-              [&](const scheduler::BindFailed& f) {
-                  say(BeatKind::PodUnschedulable, f.pod, "was not bound: " + f.message.str(),
-                      {{field::message, f.message.str()}, {field::bound, false}});
-              },
-              [&](const api::LeaseTaken& l) { leaseBeat(self, l); },
-              [&](const api::LeaseLost& l) { leaseBeat(self, l); }},
+        Overloaded{
+            [&](const scheduler::PodQueued&) {}, // routine of the queue; shown by its own panel
+            [&](const scheduler::Decided& d) { decided(self, d); },
+            [&](const scheduler::Unschedulable& u) {
+                say(BeatKind::PodUnschedulable, u.pod, "fits nowhere: " + u.message.str(),
+                    {{field::message, u.message.str()}, {field::nominated, u.nominatedNode.str()}});
+            },
+            [&](const scheduler::PodPreempted& p) {
+                say(BeatKind::PodPreempted, p.victim,
+                    "makes room on " + p.node.str() + " for " + p.preemptor.name.str(),
+                    {{field::node, p.node.str()},
+                     {field::preemptor, p.preemptor.name.str()},
+                     {field::preemptorNamespace, p.preemptor.ns.str()}});
+            },
+            [&](const scheduler::BindFailed& f) {
+                say(BeatKind::PodUnschedulable, f.pod, "was not bound: " + f.message.str(),
+                    {{field::message, f.message.str()}, {field::bound, false}});
+            },
+            [&](const api::LeaseTaken& l) { leaseBeat(self, l); },
+            [&](const api::LeaseLost& l) { leaseBeat(self, l); }},
         note);
 }
 
@@ -117,10 +110,8 @@ void Reporter::note(network::ProcessId self, const scheduler::Note& note) {
 void Reporter::decided(network::ProcessId self, const scheduler::Decided& d) {
     const scheduler::Decision& decision = *d.decision;
     const auto say = [&](BeatKind kind, std::string what, Fields fields) {
-        Beat b = partBeat(self, kind, "scheduler", objectText("Pod", d.pod.ns, d.pod.name),
-                          std::move(what));
-        b.fields.insert(b.fields.end(), fields.begin(), fields.end());
-        beat(std::move(b));
+        beat(partBeat(self, kind, "scheduler", objectText("Pod", d.pod.ns, d.pod.name),
+                      std::move(what), std::move(fields)));
     };
     std::optional<std::int64_t> points; // the best
     if (!decision.scored.empty()) points = decision.scored.front().total;
@@ -157,63 +148,62 @@ void Reporter::decided(network::ProcessId self, const scheduler::Decided& d) {
 void Reporter::note(network::ProcessId self, const controllers::Note& note) {
     const auto say = [&](BeatKind kind, std::string_view part, std::string object, std::string what,
                          Fields fields) {
-        Beat b = partBeat(self, kind, std::string(part), std::move(object), std::move(what));
-        b.fields.insert(b.fields.end(), fields.begin(), fields.end());
-        beat(std::move(b));
+        beat(partBeat(self, kind, std::string(part), std::move(object), std::move(what),
+                      std::move(fields)));
     };
     // Creations, deletions and conditions are beats of the write itself; here only what no write
     // tells.
     std::visit(
-        Cases{[&](const controllers::ReplicaSetScaled& s) {
-                  say(BeatKind::ReplicasChanged, "deployment-controller",
-                      objectText("ReplicaSet", s.ns, s.replicaSet),
-                      s.created ? "is created for " + std::to_string(s.to) + " pods"
-                                : "goes from " + std::to_string(s.from) + " to " +
-                                      std::to_string(s.to) + " pods",
-                      {{field::owner, objectText("Deployment", s.ns, s.deployment)},
-                       {field::from, s.from},
-                       {field::to, s.to},
-                       {field::created, s.created},
-                       {field::image, imageOf(s.ns, s.replicaSet)}});
-              },
-              [&](const controllers::PodEvicted& e) {
-                  say(BeatKind::PodEvicted, "taint-eviction-controller",
-                      objectText("Pod", e.ns, e.pod), "is evicted from " + e.node.str(),
-                      {{field::node, e.node.str()}});
-              },
-              [&](const controllers::PodEvictionPlanned& e) {
-                  const std::int64_t seconds = (e.at - now()).wholeSeconds();
-                  say(BeatKind::EvictionPlanned, "taint-eviction-controller",
-                      objectText("Pod", e.ns, e.pod),
-                      e.cancelled ? "may stay on " + e.node.str() + " after all"
-                                  : "may stay on " + e.node.str() + " for " +
-                                        std::to_string(seconds) + " s more",
-                      {{field::node, e.node.str()},
-                       {field::seconds, e.cancelled ? std::optional<std::int64_t>() : seconds},
-                       {field::cancelled, e.cancelled}});
-              },
-              [&](const controllers::RolloutComplete& r) {
-                  say(BeatKind::RolloutComplete, "deployment-controller",
-                      objectText("Deployment", r.ns, r.deployment), "is rolled out",
-                      {{field::replicaSet, r.replicaSet.str()},
-                       {field::image, imageOf(r.ns, r.replicaSet)}});
-              },
-              [&](const controllers::RolloutDeadlineExceeded& r) {
-                  say(BeatKind::RolloutFailed, "deployment-controller",
-                      objectText("Deployment", r.ns, r.deployment),
-                      "made no progress within its deadline",
-                      {{field::replicaSet, r.replicaSet.str()},
-                       {field::image, imageOf(r.ns, r.replicaSet)},
-                       {field::reason, "ProgressDeadlineExceeded"},
-                       {field::seconds, deadlineOf(r.ns, r.deployment)}});
-              },
-              [&](const api::LeaseTaken& l) { leaseBeat(self, l); },
-              [&](const api::LeaseLost& l) { leaseBeat(self, l); }, [](const auto&) {}},
+        Overloaded{[&](const controllers::ReplicaSetScaled& s) {
+                       say(BeatKind::ReplicasChanged, "deployment-controller",
+                           objectText("ReplicaSet", s.ns, s.replicaSet),
+                           s.created ? "is created for " + std::to_string(s.to) + " pods"
+                                     : "goes from " + std::to_string(s.from) + " to " +
+                                           std::to_string(s.to) + " pods",
+                           {{field::owner, objectText("Deployment", s.ns, s.deployment)},
+                            {field::from, s.from},
+                            {field::to, s.to},
+                            {field::created, s.created},
+                            {field::image, imageOf(s.ns, s.replicaSet)}});
+                   },
+                   [&](const controllers::PodEvicted& e) {
+                       say(BeatKind::PodEvicted, "taint-eviction-controller",
+                           objectText("Pod", e.ns, e.pod), "is evicted from " + e.node.str(),
+                           {{field::node, e.node.str()}});
+                   },
+                   [&](const controllers::PodEvictionPlanned& e) {
+                       const std::int64_t seconds = (e.at - now()).wholeSeconds();
+                       say(BeatKind::EvictionPlanned, "taint-eviction-controller",
+                           objectText("Pod", e.ns, e.pod),
+                           e.cancelled ? "may stay on " + e.node.str() + " after all"
+                                       : "may stay on " + e.node.str() + " for " +
+                                             std::to_string(seconds) + " s more",
+                           {{field::node, e.node.str()},
+                            {field::seconds, e.cancelled ? std::optional<std::int64_t>() : seconds},
+                            {field::cancelled, e.cancelled}});
+                   },
+                   [&](const controllers::RolloutComplete& r) {
+                       say(BeatKind::RolloutComplete, "deployment-controller",
+                           objectText("Deployment", r.ns, r.deployment), "is rolled out",
+                           {{field::replicaSet, r.replicaSet.str()},
+                            {field::image, imageOf(r.ns, r.replicaSet)}});
+                   },
+                   [&](const controllers::RolloutDeadlineExceeded& r) {
+                       say(BeatKind::RolloutFailed, "deployment-controller",
+                           objectText("Deployment", r.ns, r.deployment),
+                           "made no progress within its deadline",
+                           {{field::replicaSet, r.replicaSet.str()},
+                            {field::image, imageOf(r.ns, r.replicaSet)},
+                            {field::reason, "ProgressDeadlineExceeded"},
+                            {field::seconds, deadlineOf(r.ns, r.deployment)}});
+                   },
+                   [&](const api::LeaseTaken& l) { leaseBeat(self, l); },
+                   [&](const api::LeaseLost& l) { leaseBeat(self, l); }, [](const auto&) {}},
         note);
 }
 
 void Reporter::note(network::ProcessId self, const node::Note& note) {
-    const std::string here = w_.machine(w_.process(self).machine).spec.name;
+    const std::string here = w_.hostOf(self).spec.name;
     const auto say = [&](BeatKind kind, const node::PodName& pod, std::string what, Fields fields) {
         Beat b =
             partBeat(self, kind, "kubelet", objectText("Pod", pod.ns, pod.name), std::move(what));
@@ -222,87 +212,87 @@ void Reporter::note(network::ProcessId self, const node::Note& note) {
         beat(std::move(b));
     };
     std::visit(
-        Cases{[&](const node::NodeRegistered& n) {
-                  Beat b = partBeat(
-                      self, BeatKind::NodeRegistered, "kubelet", objectText("Node", {}, n.node),
-                      n.existed ? "is known to the API server again" : "is registered");
-                  b.fields.emplace_back(field::existed, n.existed);
-                  beat(std::move(b));
-              },
-              [&](const node::PodSeen& p) {
-                  say(BeatKind::PodHeard, p.pod, "is heard of by its kubelet", {});
-              },
-              [&](const node::PodRejected& p) {
-                  say(BeatKind::PodRejected, p.pod, p.reason.str() + ": " + p.message.str(),
-                      {{field::reason, p.reason.str()}, {field::message, p.message.str()}});
-              },
-              [&](const node::SandboxStarted& p) {
-                  say(BeatKind::SandboxStarted, p.pod, "has the address " + p.ip.text(),
-                      {{field::ip, p.ip.text()}});
-              },
-              [&](const node::ImagePulling& p) {
-                  say(BeatKind::ImagePulling, p.pod,
-                      "pulls " + p.image.str() + ", " + megabytes(p.bytes),
-                      {{field::image, p.image.str()}, {field::size, megabytes(p.bytes)}});
-              },
-              [&](const node::ImagePulled& p) {
-                  say(BeatKind::ImagePulled, p.pod,
-                      "has pulled " + p.image.str() + " in " + oneDecimal(p.took) + " s",
-                      {{field::image, p.image.str()}, {field::took, oneDecimal(p.took)}});
-              },
-              [&](const node::ImagePullFailed& p) {
-                  say(BeatKind::ImagePullFailed, p.pod, p.message.str(),
-                      {{field::image, p.image.str()},
-                       {field::reason, p.reason.str()},
-                       {field::message, p.message.str()},
-                       {field::deadline, deadlineOf(p.pod)}});
-              },
-              [&](const node::ContainerStarted& p) {
-                  say(BeatKind::ContainerStarted, p.pod,
-                      "starts its container " + p.container.str() +
-                          (p.restartCount > 0 ? ", restart " + std::to_string(p.restartCount) : ""),
-                      {{field::container, p.container.str()}, {field::restarts, p.restartCount}});
-              },
-              [&](const node::ContainerEnded& p) {
-                  say(BeatKind::ContainerEnded, p.pod,
-                      std::string("has its ") + (p.init ? "init container " : "container ") +
-                          p.container.str() + " end with code " + std::to_string(p.exitCode) +
-                          (p.assumed ? ", as the model assumes" : "") +
-                          (p.assumed && !p.unknown.empty() ? ": it does not know " + p.unknown.str()
-                                                           : ""),
-                      {{field::container, p.container.str()},
-                       {field::code, p.exitCode},
-                       {field::reason, p.reason.str()},
-                       {field::init, p.init},
-                       {field::how,
-                        std::string(p.init ? "init" : "") + (p.assumed ? " assumed" : "")},
-                       {field::assumed, p.assumed}});
-              },
-              [&](const node::BackOffStarted& p) {
-                  say(BeatKind::BackOff, p.pod,
-                      p.reason.str() + " until " + sim::clockText(p.until, 1),
-                      {{field::container, p.container.str()},
-                       {field::image, p.image.str()},
-                       {field::reason, p.reason.str()},
-                       {field::until, sim::clockText(p.until, 1)},
-                       {field::seconds, p.length.wholeSeconds()}});
-              },
-              [&](const node::ProbeFailed& p) {
-                  say(BeatKind::ProbeFailed, p.pod, "does not answer",
-                      {{field::container, p.container.str()}, {field::probe, p.probe.str()}});
-              },
-              [&](const node::PodStopping& p) {
-                  say(BeatKind::PodStopping, p.pod, "gets SIGTERM",
-                      {{field::seconds, (p.killAt - now()).wholeSeconds()}});
-              },
-              [&](const node::OrphanEnded& p) {
-                  say(BeatKind::OrphanEnded, p.pod, "is ended: the API has no such pod", {});
-              },
-              [&](const node::PodEvicted& p) {
-                  say(BeatKind::PodEvicted, p.pod, p.message.str(),
-                      {{field::message, p.message.str()}});
-              },
-              [](const auto&) {}},
+        Overloaded{
+            [&](const node::NodeRegistered& n) {
+                beat(partBeat(self, BeatKind::NodeRegistered, "kubelet",
+                              objectText("Node", {}, n.node),
+                              n.existed ? "is known to the API server again" : "is registered",
+                              {{field::existed, n.existed}}));
+            },
+            [&](const node::PodSeen& p) {
+                say(BeatKind::PodHeard, p.pod, "is heard of by its kubelet", {});
+            },
+            [&](const node::PodRejected& p) {
+                say(BeatKind::PodRejected, p.pod, p.reason.str() + ": " + p.message.str(),
+                    {{field::reason, p.reason.str()}, {field::message, p.message.str()}});
+            },
+            [&](const node::SandboxStarted& p) {
+                say(BeatKind::SandboxStarted, p.pod, "has the address " + p.ip.text(),
+                    {{field::ip, p.ip.text()}});
+            },
+            [&](const node::ImagePulling& p) {
+                say(BeatKind::ImagePulling, p.pod,
+                    "pulls " + p.image.str() + ", " + megabytes(p.bytes),
+                    {{field::image, p.image.str()}, {field::size, megabytes(p.bytes)}});
+            },
+            [&](const node::ImagePulled& p) {
+                say(BeatKind::ImagePulled, p.pod,
+                    "has pulled " + p.image.str() + " in " + oneDecimal(p.took) + " s",
+                    {{field::image, p.image.str()}, {field::took, oneDecimal(p.took)}});
+            },
+            [&](const node::ImagePullFailed& p) {
+                say(BeatKind::ImagePullFailed, p.pod, p.message.str(),
+                    {{field::image, p.image.str()},
+                     {field::reason, p.reason.str()},
+                     {field::message, p.message.str()},
+                     {field::deadline, deadlineOf(p.pod)}});
+            },
+            [&](const node::ContainerStarted& p) {
+                say(BeatKind::ContainerStarted, p.pod,
+                    "starts its container " + p.container.str() +
+                        (p.restartCount > 0 ? ", restart " + std::to_string(p.restartCount) : ""),
+                    {{field::container, p.container.str()}, {field::restarts, p.restartCount}});
+            },
+            [&](const node::ContainerEnded& p) {
+                say(BeatKind::ContainerEnded, p.pod,
+                    std::string("has its ") + (p.init ? "init container " : "container ") +
+                        p.container.str() + " end with code " + std::to_string(p.exitCode) +
+                        (p.assumed ? ", as the model assumes" : "") +
+                        (p.assumed && !p.unknown.empty() ? ": it does not know " + p.unknown.str()
+                                                         : ""),
+                    {{field::container, p.container.str()},
+                     {field::code, p.exitCode},
+                     {field::reason, p.reason.str()},
+                     {field::init, p.init},
+                     {field::how,
+                      std::string(p.init ? "init" : "") + (p.assumed ? " assumed" : "")},
+                     {field::assumed, p.assumed}});
+            },
+            [&](const node::BackOffStarted& p) {
+                say(BeatKind::BackOff, p.pod,
+                    p.reason.str() + " until " + sim::clockText(p.until, 1),
+                    {{field::container, p.container.str()},
+                     {field::image, p.image.str()},
+                     {field::reason, p.reason.str()},
+                     {field::until, sim::clockText(p.until, 1)},
+                     {field::seconds, p.length.wholeSeconds()}});
+            },
+            [&](const node::ProbeFailed& p) {
+                say(BeatKind::ProbeFailed, p.pod, "does not answer",
+                    {{field::container, p.container.str()}, {field::probe, p.probe.str()}});
+            },
+            [&](const node::PodStopping& p) {
+                say(BeatKind::PodStopping, p.pod, "gets SIGTERM",
+                    {{field::seconds, (p.killAt - now()).wholeSeconds()}});
+            },
+            [&](const node::OrphanEnded& p) {
+                say(BeatKind::OrphanEnded, p.pod, "is ended: the API has no such pod", {});
+            },
+            [&](const node::PodEvicted& p) {
+                say(BeatKind::PodEvicted, p.pod, p.message.str(),
+                    {{field::message, p.message.str()}});
+            },
+            [](const auto&) {}},
         note);
 }
 

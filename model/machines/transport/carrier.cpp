@@ -1,6 +1,6 @@
 // How messages get from part to part: connections, the load balancer's hop, loss, and resets.
 #include "base/overloaded.h"
-#include "cluster/parts.h"
+#include "machines/parts.h"
 
 #include <concepts>
 
@@ -20,7 +20,7 @@ std::uint32_t shortId(std::uint64_t clusterId) {
 
 // The API server that a client talks to without a balancer, or an API server's member, when it has
 // one on its own machine.
-network::ProcessId straightTarget(const World& w, const World::Process& client) {
+network::ProcessId straightTarget(const Machines& w, const Process& client) {
     const ProcessKind wanted =
         client.kind == ProcessKind::ApiServer ? ProcessKind::Etcd : ProcessKind::ApiServer;
     return w.findProcess(client.machine, wanted);
@@ -39,26 +39,27 @@ struct NeverSentHere {
 } // namespace
 
 void Carrier::transmit(Envelope&& envelope, sim::Duration after) {
-    if (!w_.stalls_.empty() && waitsBehind(envelope)) return;
+    if (!own_.stalls.empty() && waitsBehind(envelope)) return;
     if (std::holds_alternative<ConnectionReset>(envelope.body) && envelope.connection.number != 0 &&
         envelope.to == envelope.origin)
-        w_.connections_.write(envelope.connection.id.value).closed = envelope.connection.number;
+        own_.connections.write(envelope.connection.id.value).closed = envelope.connection.number;
     const bool peers = std::holds_alternative<store::PeerMessage>(envelope.body);
     const Appearance look =
         appearance(envelope.body,
                    peers ? &w_.member(w_.process(envelope.from.process())).raft().log() : nullptr);
     envelope.bytes = static_cast<std::uint32_t>(wireSize(envelope.body));
     envelope.routine = look.routine;
-    const network::Delivery way = w_.fabric_.send(
-        w_.machineOf(envelope.from), w_.machineOf(envelope.to), envelope.bytes,
-        peers ? network::Carriage::Datagram : network::Carriage::Stream, now() + after, w_.rng_);
-    envelope.seq = w_.queue_.takeSeq();
-    w_.fingerprint_.add(envelope.seq);
-    w_.fingerprint_.add(static_cast<std::uint64_t>(way.at.ns));
-    w_.fingerprint_.add(static_cast<std::uint64_t>(envelope.from.number()) << 32 |
-                        envelope.to.number());
-    w_.fingerprint_.add(static_cast<std::uint64_t>(envelope.bytes) << 8 |
-                        static_cast<std::uint64_t>(way.loss));
+    const network::Delivery way =
+        own_.fabric.send(w_.machineOf(envelope.from), w_.machineOf(envelope.to), envelope.bytes,
+                         peers ? network::Carriage::Datagram : network::Carriage::Stream,
+                         now() + after, step_.rng());
+    envelope.seq = step_.queue().takeSeq();
+    step_.fingerprint().add(envelope.seq);
+    step_.fingerprint().add(static_cast<std::uint64_t>(way.at.ns));
+    step_.fingerprint().add(static_cast<std::uint64_t>(envelope.from.number()) << 32 |
+                            envelope.to.number());
+    step_.fingerprint().add(static_cast<std::uint64_t>(envelope.bytes) << 8 |
+                            static_cast<std::uint64_t>(way.loss));
     if (observer().wantsTransits())
         observer().onTransit({.seq = envelope.seq,
                               .cause = cause(),
@@ -82,30 +83,23 @@ void Carrier::transmit(Envelope&& envelope, sim::Duration after) {
 
 void Carrier::arrive(Envelope&& envelope, sim::Time at) {
     const std::uint32_t target = envelope.to.process().value;
-    const std::uint32_t slot = w_.envelopes_.put(std::move(envelope));
-    w_.queue_.push({.at = at,
-                    .target = target,
-                    .kind = static_cast<std::uint16_t>(World::EventKind::Deliver),
-                    .payload = slot});
+    const std::uint32_t slot = own_.envelopes.put(std::move(envelope));
+    schedule(EventKind::Deliver, at, slot, target);
 }
 
 // The member that an API server turns to where etcd is external. etcd's client dials all of
 // --etcd-servers at once and uses those that answer; here each server begins at another one, keeps
 // to it while the connection lasts, and then takes the next.
 network::ProcessId Carrier::memberToDial(network::ProcessId self) const {
-    const World::Process& client = w_.process(self);
-    const World::Electorate electorate = w_.electorate();
+    const Process& client = w_.process(self);
+    const Machines::Electorate electorate = w_.electorate();
     std::vector<network::ProcessId> voters, reached;
     for (const store::MemberId id : electorate.conf.voters) {
         const network::ProcessId member = w_.memberProcess(id);
-        if (!member.valid() || !w_.machine(w_.process(member).machine).exists) continue;
+        if (!member.valid() || !w_.hostOf(member).exists) continue;
         voters.push_back(member);
-        const World::Process& p = w_.process(member);
-        const auto arrives = [&](network::MachineId a, network::MachineId b) {
-            return w_.fabric_.stillArrives(a, b) == network::Loss::None;
-        };
-        if (p.running && !p.paused && arrives(client.machine, p.machine) &&
-            arrives(p.machine, client.machine))
+        const Process& p = w_.process(member);
+        if (p.running && !p.paused && w_.linked(client.machine, p.machine))
             reached.push_back(member);
     }
     const std::vector<network::ProcessId>& choice = reached.empty() ? voters : reached;
@@ -114,10 +108,10 @@ network::ProcessId Carrier::memberToDial(network::ProcessId self) const {
 }
 
 void Carrier::sendAsClient(network::ProcessId self, Body body, sim::Duration after) {
-    const World::Process& client = w_.process(self);
+    const Process& client = w_.process(self);
     const bool apart = client.kind == ProcessKind::ApiServer && w_.etcdRole() == Role::Etcd;
     if (!w_.connectionOf(client).open) {
-        Connection& c = w_.connections_.write(client.connection.value);
+        Connection& c = own_.connections.write(client.connection.value);
         c.open = true;
         ++c.life.number;
         c.server = apart ? network::End(memberToDial(self)) : network::End();
@@ -179,10 +173,11 @@ bool Carrier::dialled(const Envelope& e) const {
 }
 
 void Carrier::deliver(Envelope&& envelope) {
-    const World::Process& to = w_.process(envelope.to.process());
-    const World::Machine& machine = w_.machine(to.machine);
+    step_.setCause(envelope.seq);
+    const Process& to = w_.process(envelope.to.process());
+    const Machine& machine = w_.machine(to.machine);
     if (!machine.on) return stall(envelope);
-    if (w_.fabric_.stillArrives(w_.machineOf(envelope.from), to.machine) != network::Loss::None)
+    if (own_.fabric.stillArrives(w_.machineOf(envelope.from), to.machine) != network::Loss::None)
         return stall(envelope);
     if (!to.running) {
         const bool answerable = !std::holds_alternative<ConnectionReset>(envelope.body) &&
@@ -215,7 +210,7 @@ bool Carrier::accept(const Envelope& envelope) {
     if (envelope.connection != c.life) return false;
     if (!c.isAccepted()) {
         serverSideLost(envelope.origin.process(), self);
-        Connection& fresh = w_.connections_.write(envelope.connection.id.value);
+        Connection& fresh = own_.connections.write(envelope.connection.id.value);
         fresh.accepted = envelope.connection.number;
         fresh.serverEpoch = w_.process(self).epoch;
         fresh.server = envelope.to;
@@ -224,17 +219,13 @@ bool Carrier::accept(const Envelope& envelope) {
     const bool known =
         c.server == envelope.to && c.serverEpoch == w_.process(self).epoch && !c.isClosed();
     if (known) return true;
-    transmit({.from = envelope.to,
-              .to = envelope.from,
-              .origin = envelope.origin,
-              .connection = envelope.connection,
-              .body = ConnectionReset{}});
+    sendReset(envelope.to, envelope.from, envelope.connection);
     return false;
 }
 
 void Carrier::deliverToServer(Envelope& envelope) {
     const network::ProcessId self = envelope.to.process();
-    api::ApiServer& server = w_.apiServers_.write(w_.process(self).index).write();
+    api::ApiServer& server = supervisor().apiServer(self);
     ApiServerOutbox out(step_, self);
     if (std::holds_alternative<HealthProbe>(envelope.body))
         return transmit({.from = self,
@@ -273,7 +264,7 @@ void Carrier::deliverToServer(Envelope& envelope) {
 void Carrier::deliverToMember(Envelope& envelope) {
     const network::ProcessId self = envelope.to.process();
     MemberOutbox out(step_, self);
-    store::Member& member = w_.members_.write(w_.process(self).index).write();
+    store::Member& member = supervisor().member(self);
     if (auto* peer = std::get_if<store::PeerMessage>(&envelope.body)) {
         // "request cluster ID mismatch": it comes from before a restore.
         if (envelope.cluster != shortId(member.clusterId())) return;
@@ -300,8 +291,8 @@ void Carrier::deliverToMember(Envelope& envelope) {
 void Carrier::deliverToClient(Envelope& envelope) {
     const network::ProcessId self = envelope.to.process();
     if (auto* scrape = std::get_if<api::MetricsScrape>(&envelope.body)) {
-        hardware().shareLoads();
-        const World::Process& p = w_.process(self);
+        sandboxes().shareLoads();
+        const Process& p = w_.process(self);
         const sim::Time now = w_.localTime(p.machine);
         const node::Runtime& runtime = w_.runtime(p.machine);
         return transmit(
@@ -315,7 +306,8 @@ void Carrier::deliverToClient(Envelope& envelope) {
     if (!c.open || envelope.connection != c.life) return;
     if (std::holds_alternative<ConnectionReset>(envelope.body)) return onConnectionReset(envelope);
     const auto hear = [&](auto& m) {
-        supervisor().clientPart(self, [&](auto& part, auto& out) { part.message(m, out); });
+        supervisor().clientPart(self,
+                                [&](auto& part, auto&... rest) { part.onMessage(m, rest...); });
     };
     std::visit(base::Overloaded{
                    [&](api::ReplyMessage& m) { hear(m); }, [&](api::WatchMessage& m) { hear(m); },
@@ -333,12 +325,12 @@ void Carrier::deliverToClient(Envelope& envelope) {
 void Carrier::deliverToBalancer(Envelope& envelope) {
     const network::ProcessId self = envelope.to.process();
     const bool fromServer = w_.process(envelope.from.process()).kind == ProcessKind::ApiServer;
-    LoadBalancer& balancer = w_.balancers_.write(w_.process(self).index).write();
+    LoadBalancer& balancer = supervisor().balancer(self);
     if (fromServer && envelope.origin == network::End(self)) { // about its own probe
         const auto* answer = std::get_if<HealthAnswer>(&envelope.body);
         const bool good = answer && answer->ready;
         const network::ProcessId server = envelope.from.process();
-        const auto verdict = balancer.onAnswer(server, good, w_.configuration_.loadBalancer);
+        const auto verdict = balancer.onAnswer(server, good, w_.configuration().loadBalancer);
         if (verdict != LoadBalancer::Change::Same)
             backendChanged(self, server, good, answer ? "is not ready" : "refuses connections");
         return;
@@ -347,16 +339,9 @@ void Carrier::deliverToBalancer(Envelope& envelope) {
     // A connection of an earlier life of this process: nobody here knows it.
     const bool unknown = c.closed == envelope.connection.number ||
                          (c.server.valid() && c.balancerEpoch != w_.process(self).epoch);
-    const auto reset = [&](network::End to) {
-        transmit({.from = self,
-                  .to = to,
-                  .origin = envelope.origin,
-                  .connection = envelope.connection,
-                  .body = ConnectionReset{}});
-    };
     if (fromServer) {
         if (envelope.connection != c.life) return;
-        if (unknown) return reset(envelope.from);
+        if (unknown) return sendReset(self, envelope.from, envelope.connection);
         envelope.from = self;
         envelope.to = envelope.origin;
         return transmit(std::move(envelope));
@@ -370,12 +355,12 @@ void Carrier::deliverToBalancer(Envelope& envelope) {
         return;
     }
     if (envelope.connection != c.life) return;
-    if (unknown) return reset(envelope.origin);
+    if (unknown) return sendReset(self, envelope.origin, envelope.connection);
     network::ProcessId server = c.server.process();
     if (!server.valid()) {
         server = balancer.choose();
-        if (!server.valid()) return reset(envelope.origin);
-        Connection& chosen = w_.connections_.write(envelope.connection.id.value);
+        if (!server.valid()) return sendReset(self, envelope.origin, envelope.connection);
+        Connection& chosen = own_.connections.write(envelope.connection.id.value);
         chosen.server = server;
         chosen.balancerEpoch = w_.process(self).epoch;
     }
@@ -388,18 +373,15 @@ void Carrier::forwardToServer(network::ProcessId balancer, Envelope envelope,
     envelope.to = server;
     if (w_.connection(envelope.connection.id).accepted != envelope.connection.number) {
         // The server has not answered this connection yet: keep the message until it did.
-        const std::uint32_t slot = w_.envelopes_.put(envelope);
-        w_.queue_.push({.at = now() + w_.configuration_.loadBalancer.connectTimeout,
-                        .target = balancer.value,
-                        .kind = static_cast<std::uint16_t>(World::EventKind::ConnectTimeout),
-                        .epoch = w_.process(balancer).epoch,
-                        .payload = slot});
+        const std::uint32_t slot = own_.envelopes.put(envelope);
+        scheduleFor(balancer, EventKind::ConnectTimeout,
+                    now() + w_.configuration().loadBalancer.connectTimeout, slot);
     }
     transmit(std::move(envelope));
 }
 
 void Carrier::connectTimeout(network::ProcessId balancer, std::uint32_t slot) {
-    Envelope waiting = w_.envelopes_.take(slot);
+    Envelope waiting = own_.envelopes.take(slot);
     const Connection& c = w_.connection(waiting.connection.id);
     if (!c.open || c.life != waiting.connection) return;
     network::ProcessId server = c.server.process();
@@ -408,35 +390,27 @@ void Carrier::connectTimeout(network::ProcessId balancer, std::uint32_t slot) {
     if (accepted && server == asked) return;
     // This message was sent after another one to a server that never answered. It goes to the
     // server that the other one was given to.
-    if (!accepted && server == asked)
-        server = w_.balancers_.write(w_.process(balancer).index).write().choose(asked);
-    if (!server.valid())
-        return transmit({.from = balancer,
-                         .to = waiting.origin,
-                         .origin = waiting.origin,
-                         .connection = waiting.connection,
-                         .body = ConnectionReset{}});
-    w_.connections_.write(waiting.connection.id.value).server = server;
+    if (!accepted && server == asked) server = supervisor().balancer(balancer).choose(asked);
+    if (!server.valid()) return sendReset(balancer, waiting.origin, waiting.connection);
+    own_.connections.write(waiting.connection.id.value).server = server;
     forwardToServer(balancer, std::move(waiting), server);
 }
 
 void Carrier::probeRound(network::ProcessId balancer) {
-    LoadBalancer& part = w_.balancers_.write(w_.process(balancer).index).write();
-    const auto takenOut = part.beginRound(w_.configuration_.loadBalancer);
+    LoadBalancer& part = supervisor().balancer(balancer);
+    const auto takenOut = part.beginRound(w_.configuration().loadBalancer);
     for (const network::ProcessId server : takenOut)
         backendChanged(balancer, server, false, "does not answer");
-    for (const LoadBalancer::Backend& b : w_.balancers_[w_.process(balancer).index]->backends())
+    for (const LoadBalancer::Backend& b : w_.balancer(w_.process(balancer)).backends())
         transmit({.from = balancer, .to = b.server, .origin = balancer, .body = HealthProbe{}});
-    w_.queue_.push({.at = now() + w_.configuration_.loadBalancer.checkInterval,
-                    .target = balancer.value,
-                    .kind = static_cast<std::uint16_t>(World::EventKind::ProbeRound),
-                    .epoch = w_.process(balancer).epoch});
+    scheduleFor(balancer, EventKind::ProbeRound,
+                now() + w_.configuration().loadBalancer.checkInterval);
 }
 
 void Carrier::backendChanged(network::ProcessId balancer, network::ProcessId server, bool up,
                              std::string_view why) {
-    const std::string name = w_.machine(w_.process(server).machine).spec.name;
-    const bool again = w_.balancers_[w_.process(balancer).index]->wasUp(server);
+    const std::string name = w_.hostOf(server).spec.name;
+    const bool again = w_.balancer(w_.process(balancer)).wasUp(server);
     Beat b = reporter().partBeat(balancer, up ? BeatKind::BackendUp : BeatKind::BackendDown,
                                  "load-balancer", {},
                                  up ? "sends requests to " + name + (again ? " again" : "")

@@ -12,13 +12,21 @@
 // heartbeat in a row fails.
 #pragma once
 
-#include "cluster/step.h"
+#include "machines/step.h"
 
 namespace maqueta::cluster {
 
-class Carrier final : public StepPart {
+class Carrier final : public OwnerOf<CarrierState> {
 public:
-    using StepPart::StepPart;
+    using OwnerOf::OwnerOf;
+
+    network::Fabric& fabric() { return own_.fabric; }
+    // The message that an event was to deliver.
+    Envelope take(std::uint32_t slot) { return own_.envelopes.take(slot); }
+    ConnectionId addConnection(network::ProcessId id);
+    // After either, the client's next message dials anew. Nobody is told.
+    void close(network::ProcessId client);
+    void forgetServer(network::ProcessId client);
 
     void sendAsClient(network::ProcessId self, Body body, sim::Duration after);
     void sendAsServer(network::ProcessId self, network::ProcessId client, Body body,
@@ -49,6 +57,7 @@ private:
     void forwardToServer(network::ProcessId balancer, Envelope envelope, network::ProcessId server);
     void backendChanged(network::ProcessId balancer, network::ProcessId server, bool up,
                         std::string_view why);
+    void sendReset(network::End from, network::End to, ConnectionLife life);
     void onConnectionReset(const Envelope& envelope);
     void checkLater(ConnectionLife life, const network::End& client, sim::Duration after);
     bool pathWorks(const Connection& c) const;
@@ -76,10 +85,10 @@ private:
 };
 
 inline Carrier Step::carrier() {
-    return Carrier(*this);
+    return {*this, w_.carrier_};
 }
 inline Carrier StepPart::carrier() const {
-    return Carrier(step_);
+    return step_.carrier();
 }
 
 } // namespace maqueta::cluster

@@ -1,6 +1,6 @@
 // TCP streams that cannot get through: what was sent is not lost but sent again, after pauses that
 // double, until it arrives or one end gives the connection up.
-#include "cluster/parts.h"
+#include "machines/parts.h"
 
 #include <algorithm>
 
@@ -34,7 +34,7 @@ bool Carrier::ofCurrentConnection(const Envelope& e) const {
 }
 
 std::uint64_t Carrier::stallOf(const Envelope& e) const {
-    for (auto it = w_.stalls_.begin(); !it.atEnd(); ++it) {
+    for (auto it = own_.stalls.begin(); !it.atEnd(); ++it) {
         const Envelope& first = it.value()->waiting.front();
         if (first.from == e.from && first.to == e.to && first.origin == e.origin &&
             first.connection == e.connection)
@@ -47,7 +47,7 @@ bool Carrier::waitsBehind(const Envelope& e) {
     if (!repeated(e.body)) return false;
     const std::uint64_t stall = stallOf(e);
     if (stall == 0) return false;
-    w_.stalls_.write(stall).write().waiting.push_back(e);
+    own_.stalls.write(stall).write().waiting.push_back(e);
     return true;
 }
 
@@ -56,23 +56,21 @@ void Carrier::stall(const Envelope& e) {
     if (!repeated(e.body) || !ofCurrentConnection(e)) return;
     if (const std::uint64_t known = stallOf(e); known != 0) {
         // One that was under way when the way broke was sent before those that wait.
-        std::vector<Envelope>& waiting = w_.stalls_.write(known).write().waiting;
+        std::vector<Envelope>& waiting = own_.stalls.write(known).write().waiting;
         const auto behind = std::find_if(waiting.begin(), waiting.end(), [&](const Envelope& w) {
             return e.seq != 0 && (w.seq == 0 || w.seq > e.seq);
         });
         waiting.insert(behind, e);
         return;
     }
-    const std::uint64_t number = ++w_.stallNumber_;
-    w_.stalls_.set(number, sim::Cow<World::Stall>({{e}, now(), firstTimeout}));
+    const std::uint64_t number = ++own_.stallNumber;
+    own_.stalls.set(number, sim::Cow<Stall>({{e}, now(), firstTimeout}));
     tryAgain(number, firstTimeout);
     checkAfterSilence(e);
 }
 
 void Carrier::tryAgain(std::uint64_t stall, sim::Duration after) {
-    w_.queue_.push({.at = now() + after,
-                    .kind = static_cast<std::uint16_t>(World::EventKind::Retransmit),
-                    .payload = stall});
+    schedule(EventKind::Retransmit, now() + after, stall);
 }
 
 void Carrier::checkAfterSilence(const Envelope& e) {
@@ -80,15 +78,15 @@ void Carrier::checkAfterSilence(const Envelope& e) {
 }
 
 void Carrier::retransmit(std::uint64_t number) {
-    World::Stall stalled = **w_.stalls_.find(number);
+    Stall stalled = **own_.stalls.find(number);
     const Envelope first = stalled.waiting.front();
     std::erase_if(stalled.waiting, [&](const Envelope& e) { return !ofCurrentConnection(e); });
-    const World::Machine& there = w_.machine(w_.machineOf(first.to));
+    const Machine& there = w_.machine(w_.machineOf(first.to));
     const network::Loss loss =
-        w_.fabric_.stillArrives(w_.machineOf(first.from), w_.machineOf(first.to));
+        own_.fabric.stillArrives(w_.machineOf(first.from), w_.machineOf(first.to));
     const bool through = there.on && loss == network::Loss::None;
     if (stalled.waiting.empty() || through) {
-        w_.stalls_.erase(number);
+        own_.stalls.erase(number);
         for (Envelope& e : stalled.waiting) {
             e.seq = 0;
             transmit(std::move(e));
@@ -97,20 +95,20 @@ void Carrier::retransmit(std::uint64_t number) {
     }
     stalled.timeout = std::min(stalled.timeout * 2, longestTimeout);
     tryAgain(number, stalled.timeout);
-    w_.stalls_.set(number, sim::Cow<World::Stall>(std::move(stalled)));
+    own_.stalls.set(number, sim::Cow<Stall>(std::move(stalled)));
 }
 
 // A server ended, or could keep no more, before it read this: its machine had taken the message, so
 // nobody sends it again, and the connection that it came on does not go on as if nothing happened.
 void Carrier::leftUnread(const Envelope& e) {
     if (!repeated(e.body) || e.to == e.origin || !ofCurrentConnection(e)) return;
-    w_.connections_.write(e.connection.id.value).closed = e.connection.number;
+    own_.connections.write(e.connection.id.value).closed = e.connection.number;
 }
 
 // Something of this connection has been waiting for longer than HTTP/2's health check does.
 bool Carrier::stalledLong(ConnectionLife life) const {
-    for (auto it = w_.stalls_.begin(); !it.atEnd(); ++it) {
-        const World::Stall& s = *it.value();
+    for (auto it = own_.stalls.begin(); !it.atEnd(); ++it) {
+        const Stall& s = *it.value();
         for (const Envelope& e : s.waiting)
             if (e.connection == life && now() - s.since >= pingTimeout(e.origin)) return true;
     }

@@ -1,4 +1,4 @@
-#include "cluster/transport/load_balancer.h"
+#include "machines/transport/load_balancer.h"
 
 #include <algorithm>
 
@@ -21,12 +21,6 @@ network::ProcessId LoadBalancer::choose(network::ProcessId except) {
         return candidate.server;
     }
     return {};
-}
-
-bool LoadBalancer::isUp(network::ProcessId server) const {
-    const auto& all = backends_.read();
-    return std::any_of(all.begin(), all.end(),
-                       [&](const Backend& b) { return b.server == server && b.up; });
 }
 
 bool LoadBalancer::wasUp(network::ProcessId server) const {

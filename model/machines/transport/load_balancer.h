@@ -38,7 +38,6 @@ public:
 
     // The next healthy server in turn, leaving out `except`; invalid when there is none.
     network::ProcessId choose(network::ProcessId except = {});
-    bool isUp(network::ProcessId server) const;
     bool wasUp(network::ProcessId server) const;
 
     // A round of probes goes out: those of the last round that were not answered count as failed.

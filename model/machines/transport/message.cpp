@@ -1,4 +1,4 @@
-#include "cluster/transport/message.h"
+#include "machines/transport/message.h"
 
 #include "base/sentence.h"
 

@@ -4,11 +4,11 @@
 
 #include "api/metrics/node_metrics.h"
 #include "api/protocol.h"
-#include "cluster/trace/trace.h"
-#include "cluster/transport/connection.h"
+#include "machines/transport/connection.h"
 #include "network/address.h"
 #include "store/member.h"
 #include "store/protocol.h"
+#include "trace/trace.h"
 
 #include <variant>
 

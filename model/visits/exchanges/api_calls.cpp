@@ -1,7 +1,7 @@
 // The server takes a pod's request as a call of its own process, numbered with the ticket of the
 // exchange. So it goes through admission and etcd like any other, and the world needs no more
 // state.
-#include "cluster/containers/api_calls.h"
+#include "visits/exchanges/api_calls.h"
 
 #include "api/authentication/tokens.h"
 #include "api/http/access.h"
@@ -12,8 +12,7 @@
 #include "api/serving/failures.h"
 #include "api/validation/field_error.h"
 #include "base/utf8.h"
-#include "cluster/containers/exchanges.h"
-#include "cluster/outboxes.h"
+#include "visits/traffic_step.h"
 
 namespace maqueta::cluster {
 namespace {
@@ -173,7 +172,7 @@ private:
 void Exchanges::askApi(shell::Ticket ticket, const Exchange& exchange) {
     const network::ProcessId id = readyApiServer(w_);
     if (!id.valid() || !w_.process(id).running) return replied({}, {ticket, std::nullopt});
-    const World::Process& process = w_.process(id);
+    const Process& process = w_.process(id);
     if (process.paused) return; // The client waits until it gives up.
     auto http = shell::http::readRequest(exchange.dial.bytes);
     if (!http || !exchange.dial.tls)
@@ -181,7 +180,7 @@ void Exchanges::askApi(shell::Ticket ticket, const Exchange& exchange) {
             {}, {ticket,
                  shell::http::spell(shell::http::Response{
                      .status = 400, .body = "Client sent an HTTP request to an HTTPS server.\n"})});
-    api::ApiServer& server = w_.apiServers_.write(process.index).write();
+    api::ApiServer& server = supervisor().apiServer(id);
     const store::Table objects = server.picture().table;
     // A server that has not read etcd yet knows no account, and would take every token for false.
     if (objects.empty()) return replied({}, {ticket, std::nullopt});

@@ -4,18 +4,18 @@
 #pragma once
 
 #include "api/serving/server.h"
-#include "cluster/world.h"
+#include "machines/machines.h"
 
 namespace maqueta::cluster {
 
 // The Service leads to the first server that is ready. When none is, it leads to any.
-inline network::ProcessId readyApiServer(const World& world) {
+inline network::ProcessId readyApiServer(const Machines& world) {
     for (std::uint32_t i = 0; i < world.machineCount(); ++i) {
-        const World::Machine& machine = world.machine({i});
+        const Machine& machine = world.machine({i});
         if (machine.spec.role != Role::ControlPlane || !machine.exists || !world.plugged({i}))
             continue;
         const network::ProcessId id = world.findProcess({i}, ProcessKind::ApiServer);
-        const World::Process& server = world.process(id);
+        const Process& server = world.process(id);
         if (server.running && !server.paused && world.apiServer(server).ready()) return id;
     }
     return world.anyApiServer();

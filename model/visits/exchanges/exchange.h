@@ -1,7 +1,8 @@
 // Plain data for the open connections of programs, and for the results of the user's own.
 #pragma once
 
-#include "cluster/containers/places.h"
+#include "machines/containers/places.h"
+#include "visits/visitors.h"
 
 #include <deque>
 #include <map>
@@ -48,9 +49,5 @@ struct ExchangeState {
         std::uint16_t followed = 0;
     } lookedUp;
 };
-
-// Returns what came of a ConnectToPod, or nullptr while it is under way. Only the newest results
-// are kept.
-const shell::DialResult* resultOf(const World& world, std::string_view ticket);
 
 } // namespace maqueta::cluster

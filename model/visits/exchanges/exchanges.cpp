@@ -1,7 +1,5 @@
 // Keeps the exchanges that are open, and brings each one's result to its client.
-#include "cluster/containers/exchanges.h"
-
-#include "cluster/load/visits.h"
+#include "visits/traffic_step.h"
 
 namespace maqueta::cluster {
 namespace {
@@ -16,15 +14,8 @@ constexpr std::size_t mostResultBytes = 32 << 20;
 
 } // namespace
 
-const shell::DialResult* resultOf(const World& world, std::string_view ticket) {
-    const auto& all = world.exchanges().ofPeople;
-    const auto found = std::find_if(all.rbegin(), all.rend(),
-                                    [&](const auto& one) { return one->personTicket == ticket; });
-    return found == all.rend() ? nullptr : &(*found)->result;
-}
-
 Exchange* Exchanges::find(shell::Ticket ticket) const {
-    const auto* found = w_.exchanges_->open.find(ticket);
+    const auto* found = own_->open.find(ticket);
     return found && !(*found)->over ? &state().open.write(ticket).write() : nullptr;
 }
 
@@ -50,9 +41,7 @@ Visit Exchanges::open(Exchange exchange) {
 }
 
 void Exchanges::plan(shell::Ticket ticket, sim::Time at) {
-    w_.queue_.push({.at = std::max(at, now()),
-                    .kind = static_cast<std::uint16_t>(World::EventKind::ExchangeGoesOn),
-                    .payload = ticket});
+    schedule(EventKind::ExchangeGoesOn, std::max(at, now()), ticket);
 }
 
 void Exchanges::finish(shell::Ticket ticket, Fate fate, sim::Time at) {
@@ -77,15 +66,15 @@ bool Exchanges::isThere(const ExchangeEnd& end) const {
 }
 
 void Exchanges::handOver(shell::Ticket ticket) {
-    const auto* found = w_.exchanges_->open.find(ticket);
+    const auto* found = own_->open.find(ticket);
     if (!found) return;
     sim::Cow<Exchange> exchange = *found;
     state().open.erase(ticket);
     if (const ExchangeEnd client = exchange->client; !client.uid.empty()) {
         if (!isThere(client)) return;
         shell::DialResult result = std::move(exchange.write().result);
-        step_.sandboxes().edit(client.place()).answer(exchange->clientTicket, std::move(result));
-        return step_.sandboxes().wake(client.place());
+        sandboxes().edit(client.place()).answer(exchange->clientTicket, std::move(result));
+        return sandboxes().wake(client.place());
     }
     auto& kept = state().ofPeople;
     std::size_t bytes = 0;
@@ -97,7 +86,7 @@ void Exchanges::handOver(shell::Ticket ticket) {
 
 // A server that loses its power, or its pod, tells nobody.
 void Exchanges::sweep() {
-    const auto all = w_.exchanges_->open;
+    const auto all = own_->open;
     for (const auto& [ticket, exchange] : all) {
         if (exchange->over) continue;
         const bool vanished = !exchange->server.uid.empty() && !isThere(exchange->server);
@@ -107,7 +96,7 @@ void Exchanges::sweep() {
             continue;
         }
         find(ticket)->waiting.reset();
-        step_.visits().end(*exchange->waiting, VisitEnd::TimedOut, now());
+        visits_.end(*exchange->waiting, VisitEnd::TimedOut, now());
     }
     state().sweeps = !all.empty();
     if (state().sweeps) plan(sweepTicket, now() + betweenSweeps);
@@ -134,6 +123,11 @@ void Exchanges::ended(const Visit& visit, VisitEnd how, sim::Time at) {
     }
     if (!late) return finish(visit.exchange, visit.seeksServer ? Fate::Refused : Fate::Reset, at);
     finish(visit.exchange, Fate::TimedOut, exchange->began + exchange->dial.patience);
+}
+
+std::optional<std::size_t> Exchanges::turnOf(const Visit& visit) const {
+    const auto* exchange = own_->open.find(visit.exchange);
+    return exchange ? (*exchange)->turn : std::nullopt;
 }
 
 } // namespace maqueta::cluster

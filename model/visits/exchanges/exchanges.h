@@ -1,5 +1,5 @@
 // Exchanges carries the connections of programs and people over the model's network. Each travels
-// as a visit (cluster/load/visits.h), so both meet the same rules. Only the end differs:
+// as a visit (visits/visits.h), so both meet the same rules. Only the end differs:
 //
 // * A program that listens in the pod's sandbox replies itself. Visitors do not run it.
 // * An assumed container serves images::standInPage() on its declared ports, or on any port when it
@@ -14,16 +14,15 @@
 // client times out. The loopback needs no visit.
 #pragma once
 
-#include "cluster/containers/exchange.h"
-#include "cluster/containers/sandboxes.h"
 #include "shell/net/http.h"
-#include "traffic/route.h"
+#include "visits/exchanges/exchange.h"
+#include "visits/visits.h"
 
 namespace maqueta::cluster {
 
-class Exchanges final : public StepPart {
+class Exchanges final : public OwnerOf<sim::Cow<ExchangeState>> {
 public:
-    using StepPart::StepPart;
+    Exchanges(TrafficStep& step, sim::Cow<ExchangeState>& own);
 
     void dial(SandboxPlace from, const shell::effect::Dialed& dialed);
     void replied(SandboxPlace at, const shell::effect::Replied& replied);
@@ -37,6 +36,7 @@ public:
                   const node::ContainerRecord& server);
     // Under the policy Local the server sees the visitor's own address.
     void keepSource(const Visit& visit, network::Ip visitor);
+    std::optional<std::size_t> turnOf(const Visit& visit) const;
     void beyondPods(Visit&& visit);
     void lost(const Visit& visit);
     void ended(const Visit& visit, VisitEnd how, sim::Time at);
@@ -45,7 +45,7 @@ public:
 private:
     using Fate = shell::DialResult::Fate;
 
-    ExchangeState& state() const { return w_.exchanges_.write(); }
+    ExchangeState& state() const { return own_.write(); }
     Exchange* find(shell::Ticket ticket) const; // nullptr once the exchange is over
     Visit open(Exchange exchange);
     void plan(shell::Ticket ticket, sim::Time at);
@@ -77,14 +77,12 @@ private:
 
     // Answers through replied(), at once or later (api_calls.cpp).
     void askApi(shell::Ticket ticket, const Exchange& exchange);
+
+    Visits visits_;
 };
 
 // nginx's page for an error or a redirect.
 std::string gatewayError(int status, const std::string& location = {});
 std::string_view hostOf(const shell::http::Request& request);
-
-inline Exchanges Step::exchanges() {
-    return Exchanges(*this);
-}
 
 } // namespace maqueta::cluster

@@ -1,11 +1,8 @@
 // Sends an exchange on its way: from a program in a pod, or from a person's computer.
-#include "cluster/acts/hardware_acts.h"
-#include "cluster/containers/api_calls.h"
-#include "cluster/containers/exchanges.h"
-#include "cluster/load/dns_service.h"
-#include "cluster/load/visits.h"
-#include "cluster/load/world_dataplane.h"
 #include "traffic/internet.h"
+#include "visits/dns_service.h"
+#include "visits/exchanges/api_calls.h"
+#include "visits/traffic_step.h"
 
 namespace maqueta::cluster {
 namespace {
@@ -63,7 +60,7 @@ void readRecords(const traffic::Rules& rules, const traffic::Resolver& resolver,
 } // namespace
 
 void Exchanges::expectPerson() {
-    if (w_.exchanges_->followedInRow > 0) state().followedInRow = 0;
+    if (own_->followedInRow > 0) state().followedInRow = 0;
 }
 
 void Exchanges::dial(SandboxPlace from, const shell::effect::Dialed& dialed) {
@@ -78,16 +75,15 @@ void Exchanges::dial(SandboxPlace from, const shell::effect::Dialed& dialed) {
     if (local && overLoopback(ticket, from.machine, *record)) return;
     if (local && !record->hostNetwork) return finish(ticket, Fate::Refused, now());
 
-    Visits visits = step_.visits();
     const auto known = [&] {
-        const api::Pod* pod = WorldDataplane(w_).podNamed(record->ns, record->name);
+        const api::Pod* pod = visits_.dataplane().podNamed(record->ns, record->name);
         return pod && pod->meta.uid == uid ? pod : nullptr;
     };
-    visits.begin();
+    visits_.begin();
     if (now() > state().lastByPerson + endOfRow) expectPerson();
     if (dialed.byPerson) state().lastByPerson = now();
     const bool watched = dialed.byPerson && state().followedInRow < mostFollowedInRow;
-    if (watched || !known()) visits.readRules();
+    if (watched || !known()) visits_.readRules();
     base::Ref<const api::Pod> object(known());
     if (!object) { // The API has forgotten the pod, and it still runs.
         const base::Ref<api::Pod> bare(new api::Pod);
@@ -112,21 +108,21 @@ void Exchanges::dial(SandboxPlace from, const shell::effect::Dialed& dialed) {
     if (visit.followed != 0) ++state().followedInRow;
     const network::Ip to = network::readIp(address);
     if (dial.kind == DialKind::Ping) return ping(ticket, pod, to, at);
-    if (w_.traffic_->known->proxies->isGatewayAddress(to))
+    if (visits_.seen().known->proxies->isGatewayAddress(to))
         return enterByGateway(std::move(visit), clientOf(pod), to);
-    visits.send(std::move(visit), clientOf(pod), from.machine, {to, dial.port}, at);
+    visits_.send(std::move(visit), clientOf(pod), from.machine, {to, dial.port}, at);
 }
 
 void Exchanges::follow(Visit& visit, const ServingPod& pod) {
     const Exchange& exchange = *find(visit.exchange);
     const ExchangeState::LookedUp& before = state().lookedUp;
     if (before.uid == exchange.client.uid && before.address == exchange.dial.host &&
-        before.followed == w_.traffic_->followed) {
+        before.followed == visits_.seen().followed) {
         visit.followed = before.followed;
         visit.leg = 0;
     } else {
-        step_.visits().followAnew(visit);
-        step_.visits().beginLeg(visit, pod.object.get(), pod.machine, exchange.dial.host);
+        visits_.followAnew(visit);
+        visits_.beginLeg(visit, pod.object.get(), pod.machine, exchange.dial.host);
     }
     state().lookedUp = {};
 }
@@ -134,7 +130,6 @@ void Exchanges::follow(Visit& visit, const ServingPod& pod) {
 // Returns whether the exchange goes on, and from when. Its result then has the address.
 bool Exchanges::lookUp(Visit& visit, const ServingPod& pod, sim::Time& at) {
     using NameTrouble = Visits::NameAnswer::Trouble;
-    Visits visits = step_.visits();
     Exchange& exchange = *find(visit.exchange);
     const shell::Dial& dial = exchange.dial;
     shell::DialResult& result = exchange.result;
@@ -143,17 +138,17 @@ bool Exchanges::lookUp(Visit& visit, const ServingPod& pod, sim::Time& at) {
     const bool asksOutside = chosen == api::machinesDnsAddress || traffic::isPublic(chosen);
     Visits::NameAnswer name{.at = now()};
     if (!chosen.valid())
-        name = visits.resolve(pod, pod.machine, dial.host);
+        name = visits_.resolve(pod, pod.machine, dial.host);
     else if (!asksOutside)
-        visits.reachDns(pod, pod.machine, name);
+        visits_.reachDns(pod, pod.machine, name);
     const bool answers = name.trouble == NameTrouble::None || name.trouble == NameTrouble::Unknown;
     if (wantsRecords || (answers && name.addresses.empty())) {
         traffic::Resolver resolver = traffic::resolverOf(*pod.object);
-        if (resolver.asksCluster) resolver.server = dnsServiceAddress(w_.configuration_);
+        if (resolver.asksCluster) resolver.server = dnsServiceAddress(w_.configuration());
         if (chosen.valid()) resolver.asksCluster = !asksOutside;
         result.nameServer = (chosen.valid() ? chosen : resolver.server).text();
         if (answers)
-            readRecords(w_.traffic_->known->rules, resolver, dial.host,
+            readRecords(visits_.seen().known->rules, resolver, dial.host,
                         wantsRecords ? std::string_view(dial.bytes) : "A", result);
     }
     if (name.addresses.empty() && !result.records.empty()) {
@@ -164,16 +159,16 @@ bool Exchanges::lookUp(Visit& visit, const ServingPod& pod, sim::Time& at) {
     if (!name.addresses.empty()) {
         name.trouble = NameTrouble::None;
         std::swap(name.addresses.front(),
-                  name.addresses[visits.state().rng.below(name.addresses.size())]);
+                  name.addresses[visits_.state().rng.below(name.addresses.size())]);
         result.address = name.addresses.front().text();
     }
-    visits.tellWhere(visit, name, dial.host);
+    visits_.tellWhere(visit, name, dial.host);
     at = name.at;
     if (wantsRecords ? !result.name.empty() : !name.addresses.empty()) return true;
     if (visit.followed != 0) ++state().followedInRow;
-    visits.tellEnd(visit,
-                   name.trouble == NameTrouble::Silent ? VisitEnd::TimedOut : VisitEnd::Refused,
-                   name.trouble == NameTrouble::Silent ? now() + resolverPatience : at);
+    visits_.tellEnd(visit,
+                    name.trouble == NameTrouble::Silent ? VisitEnd::TimedOut : VisitEnd::Refused,
+                    name.trouble == NameTrouble::Silent ? now() + resolverPatience : at);
     finish(visit.exchange, answers ? Fate::NoSuchName : Fate::NoNameServer,
            answers ? at : now() + resolverPatience);
     return false;
@@ -182,10 +177,9 @@ bool Exchanges::lookUp(Visit& visit, const ServingPod& pod, sim::Time& at) {
 // kube-proxy has rules for ports alone, so a Service's address does not answer. A policy that
 // isolates a pod drops a ping, as Calico's and Cilium's do.
 void Exchanges::ping(shell::Ticket ticket, const ServingPod& pod, network::Ip to, sim::Time at) {
-    Visits visits = step_.visits();
     const traffic::Port icmp{0, "ICMP"};
-    const traffic::Route way = visits.routeOf(clientOf(pod), to, icmp);
-    const WorldDataplane dataplane(w_);
+    const traffic::Route way = visits_.routeOf(clientOf(pod), to, icmp);
+    const WorldDataplane dataplane = visits_.dataplane();
     const bool passes = way.drawn ? way.drawn->fate == traffic::Fate::Served
                                   : dataplane.policies().mayCall({pod.object.get(), pod.address},
                                                                  {nullptr, to}, icmp);
@@ -193,8 +187,8 @@ void Exchanges::ping(shell::Ticket ticket, const ServingPod& pod, network::Ip to
         way.drawn && way.drawn->pod ? way.drawn->pod->nodeName : dataplane.nodeAt(to));
     std::optional<sim::Time> back;
     if (passes && machine.valid()) {
-        if (const auto there = visits.carry(pod.machine, machine, at))
-            back = visits.carry(machine, pod.machine, *there);
+        if (const auto there = visits_.carry(pod.machine, machine, at))
+            back = visits_.carry(machine, pod.machine, *there);
     } else if (passes && !way.service && traffic::isPublic(to) && w_.plugged(pod.machine)) {
         back = at + traffic::internetRoundTrip;
     }
@@ -206,7 +200,7 @@ base::Status Exchanges::connect(const ConnectToPod& act) {
     using Way = ConnectToPod::Way;
     const bool toPod = act.way == Way::PortForward || (act.way == Way::Proxy && act.to.empty());
     const PodPlace place = toPod ? findPod(w_, act.ns, act.pod) : PodPlace();
-    if (toPod && !place.record) return hardware().refuseTarget(act.ns, act.pod, {});
+    if (toPod && !place.record) return sandboxes().refuseTarget(act.ns, act.pod, {});
     if (!toPod)
         if (base::Status known = checkAim(act.to); !known) return known;
     const auto port = static_cast<std::uint16_t>(std::clamp<std::int32_t>(act.port, 0, UINT16_MAX));
@@ -221,8 +215,8 @@ base::Status Exchanges::connect(const ConnectToPod& act) {
             finish(ticket, Fate::Refused, now());
         return {};
     }
-    step_.visits().begin();
-    step_.visits().readRules();
+    visits_.begin();
+    visits_.readRules();
     if (act.way == Way::Outside) {
         fromOutside(std::move(visit), act);
     } else if (toPod) {
@@ -230,7 +224,7 @@ base::Status Exchanges::connect(const ConnectToPod& act) {
                       place.record->hostNetwork ? w_.machine(place.machine).ip : place.record->ip,
                       port != 0 ? port : 80);
     } else if (const auto service =
-                   step_.visits().destinationOf(step_.visits().entranceOf(act.to, port), {0})) {
+                   destinationOf(visits_.entranceOf(act.to, port), w_.machine({0}))) {
         fromApiServer(std::move(visit), service->address, service->port);
     } else {
         finish(ticket, Fate::NoSuchName, now());
@@ -242,11 +236,11 @@ void Exchanges::fromApiServer(Visit&& visit, network::Ip to, std::int32_t port) 
     const network::ProcessId server = readyApiServer(w_);
     if (!server.valid() || !to.valid()) return finish(visit.exchange, Fate::Refused, now());
     const network::MachineId from = visit.entry = w_.process(server).machine;
-    const World::Machine& machine = w_.machine(from);
+    const Machine& machine = w_.machine(from);
     find(visit.exchange)->from = machine.ip.text();
     find(visit.exchange)->result.address = to.text();
-    step_.visits().send(std::move(visit), {nullptr, machine.spec.name, machine.ip}, from,
-                        {to, port}, now());
+    visits_.send(std::move(visit), {nullptr, machine.spec.name, machine.ip}, from, {to, port},
+                 now());
 }
 
 void Exchanges::fromOutside(Visit&& visit, const ConnectToPod& act) {
@@ -258,13 +252,13 @@ void Exchanges::fromOutside(Visit&& visit, const ConnectToPod& act) {
     std::size_t& turn = state().turns[act.to];
     if (purpose.empty() || purpose == "document") {
         ++turn;
-        step_.visits().followAnew(visit);
+        visits_.followAnew(visit);
     }
     exchange.turn = turn;
     if (const VisitAim aim = *readAim(act.to); aim.kind == VisitAim::Kind::Ingress && request)
         return enterByHost(std::move(visit), aim.first);
-    const Visits::Entrance entrance = step_.visits().entranceOf(act.to, exchange.dial.port);
-    step_.visits().enter(std::move(visit), entrance);
+    const Entrance entrance = visits_.entranceOf(act.to, exchange.dial.port);
+    visits_.enter(std::move(visit), entrance);
 }
 
 } // namespace maqueta::cluster

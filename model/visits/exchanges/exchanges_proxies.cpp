@@ -1,6 +1,5 @@
 // Takes an exchange through an Ingress controller or a Gateway.
-#include "cluster/containers/exchanges.h"
-#include "cluster/load/visits.h"
+#include "visits/traffic_step.h"
 
 namespace maqueta::cluster {
 namespace {
@@ -37,35 +36,36 @@ void Exchanges::enterByHost(Visit&& visit, const std::string& host) {
         shell::http::readRequest(exchange.dial.bytes).value_or(shell::http::Request());
     shell::http::setHeader(request.headers, "Host", host);
     exchange.dial.bytes = shell::http::spell(request);
-    enterBy(std::move(visit), w_.traffic_->known->proxies->forVisitor(asRulesSeeIt(request)), host);
+    enterBy(std::move(visit), visits_.seen().known->proxies->forVisitor(asRulesSeeIt(request)),
+            host);
 }
 
 // A Gateway stands outside, so a pod's request leaves the cluster and comes back as a visitor's.
 void Exchanges::enterByGateway(Visit&& visit, const traffic::Client& client, network::Ip address) {
-    const traffic::Known& known = *w_.traffic_->known;
+    const traffic::Known& known = *visits_.seen().known;
     const shell::Dial& dial = find(visit.exchange)->dial;
     const auto request = shell::http::readRequest(dial.bytes);
     const std::string host = request ? asRulesSeeIt(*request).host : "";
     const traffic::Proxy* proxy = known.proxies->at(address, dial.port, host);
     if (!known.policies.mayCall({client.pod, client.address}, {nullptr, address},
                                 tcpPort(dial.port)))
-        return step_.visits().giveUp(std::move(visit));
-    if (!proxy) return step_.visits().end(visit, VisitEnd::Refused, now());
+        return visits_.giveUp(std::move(visit));
+    if (!proxy) return visits_.end(visit, VisitEnd::Refused, now());
     if (dial.kind == shell::Dial::Kind::Connect)
         return finish(visit.exchange, Fate::Answered, now());
-    if (visit.followed != 0) step_.visits().followAnew(visit);
+    if (visit.followed != 0) visits_.followAnew(visit);
     enterBy(std::move(visit), proxy, host);
 }
 
 void Exchanges::enterBy(Visit&& visit, const traffic::Proxy* proxy, const std::string& host) {
-    Visits visits = step_.visits();
     // A controller's pod reads the rules when the request arrives there.
-    if (const auto* pods = proxy ? proxy->serviceIn(w_.traffic_->known->rules) : nullptr)
-        return visits.enter(std::move(visit), {host, pods, traffic::httpPortOf(*pods)});
+    if (const auto* pods = proxy ? proxy->serviceIn(visits_.seen().known->rules) : nullptr)
+        return visits_.enter(std::move(visit), {host, pods, traffic::httpPortOf(*pods)});
     const traffic::HttpWay way = passProxy(*find(visit.exchange), proxy);
     if (!way.hasEndpoints()) finish(visit.exchange, Fate::Answered, now());
-    visits.enter(std::move(visit),
-                 proxy ? visits.entranceBy(*proxy, way, host) : Visits::Entrance{host});
+    visits_.enter(std::move(visit), proxy
+                                        ? entranceBy(visits_.seen().known->rules, *proxy, way, host)
+                                        : Entrance{host});
 }
 
 traffic::HttpWay Exchanges::passProxy(Exchange& exchange, const traffic::Proxy* proxy) {
@@ -77,7 +77,7 @@ traffic::HttpWay Exchanges::passProxy(Exchange& exchange, const traffic::Proxy* 
         return {};
     }
     const traffic::HttpRequest asked = asRulesSeeIt(*request);
-    const traffic::HttpWay way = step_.visits().drawWay(*proxy, asked, exchange.turn);
+    const traffic::HttpWay way = visits_.drawWay(*proxy, asked, exchange.turn);
     if (!way.hasEndpoints()) {
         exchange.result.bytes = gatewayError(
             way.service ? 503 : way.status,

@@ -1,9 +1,7 @@
 // Decides who answers an exchange: a program, a page that stands in for one,
 // the API, or the internet.
-#include "cluster/containers/exchanges.h"
-#include "cluster/load/visits.h"
-#include "cluster/load/world_dataplane.h"
 #include "images/catalogue.h"
+#include "visits/traffic_step.h"
 
 namespace maqueta::cluster {
 namespace {
@@ -36,7 +34,7 @@ bool Exchanges::overLoopback(shell::Ticket ticket, network::MachineId machine,
         const store::Root root = w_.storeRoot();
         const auto* entry = root.table.find(api::keyOf(api::Kind::Pod, record.ns, record.name));
         const api::Pod forgotten{};
-        const node::ContainerRecord* server = WorldDataplane(w_).listener(
+        const node::ContainerRecord* server = visits_.dataplane().listener(
             entry ? api::objectAs<api::Pod>(*entry->value) : forgotten, machine, &record,
             tcpPort(dial.port), WorldDataplane::Dialled::Loopback);
         if (!server) return false;
@@ -60,9 +58,9 @@ bool Exchanges::deliver(shell::Ticket ticket, network::MachineId machine,
         return false;
     exchange.server = {{machine, record.inside}, record.uid};
     const SandboxPlace place = exchange.server.place();
-    if (step_.sandboxes().edit(place).deliver(
+    if (sandboxes().edit(place).deliver(
             {ticket, exchange.from, port, std::move(exchange.dial.bytes)}, fromLoopback))
-        step_.sandboxes().wake(place);
+        sandboxes().wake(place);
     else // Too many wait for it already.
         replied(place, {ticket, std::nullopt});
     return true;
@@ -70,24 +68,23 @@ bool Exchanges::deliver(shell::Ticket ticket, network::MachineId machine,
 
 void Exchanges::atServer(Visit&& visit, const node::PodRecord& record,
                          const node::ContainerRecord& server) {
-    Visits visits = step_.visits();
     const shell::Ticket ticket = visit.exchange;
     Exchange* exchange = find(ticket);
     if (!exchange) return;
     const VisitedPod pod = visit.pods.back();
     visit.seeksServer = false;
-    if (exchange->dial.kind == shell::Dial::Kind::Connect) return visits.answer(std::move(visit));
+    if (exchange->dial.kind == shell::Dial::Kind::Connect) return visits_.answer(std::move(visit));
     // A visitor's address is lost on the way in, as kube-proxy masquerades it.
     if (exchange->from.empty()) exchange->from = w_.machine(visit.entry).ip.text();
-    const traffic::Known& known = *w_.traffic_->known;
+    const traffic::Known& known = *visits_.seen().known;
     if (const traffic::Proxy* proxy = known.proxies->inPod(pod.pod->target, pod.port, known.rules);
         proxy && !exchange->toIngress) {
         const traffic::HttpWay way = passProxy(*exchange, proxy);
-        if (!way.hasEndpoints()) return visits.answer(std::move(visit));
+        if (!way.hasEndpoints()) return visits_.answer(std::move(visit));
         visit.passesTo = callTo(*way.service, way.port);
         exchange->from = pod.pod->address.text();
         exchange->asksOthers = visit.seeksServer = true;
-        return visits.worked(std::move(visit));
+        return visits_.worked(std::move(visit));
     }
     exchange->waiting = visit;
     if (deliver(ticket, pod.machine, record, static_cast<std::uint16_t>(pod.port), false)) return;
@@ -95,9 +92,9 @@ void Exchanges::atServer(Visit&& visit, const node::PodRecord& record,
     exchange->asksOthers = exchange->asksOthers || !pod.pod->calls.empty();
     exchange->result.bytes =
         answerTo(exchange->dial.bytes, images::standInPage(record.name, server.image));
-    if (const std::optional<sim::Time> done = visits.workOff(visit, record, server))
-        return visits.wait(std::move(visit), Visit::Stage::Works, *done);
-    visits.giveUp(std::move(visit));
+    if (const std::optional<sim::Time> done = visits_.workOff(visit, record, server))
+        return visits_.wait(std::move(visit), Visit::Stage::Works, *done);
+    visits_.giveUp(std::move(visit));
 }
 
 void Exchanges::keepSource(const Visit& visit, network::Ip visitor) {
@@ -128,15 +125,14 @@ void Exchanges::replied(SandboxPlace at, const shell::effect::Replied& replied) 
     if (!exchange->waiting)
         return finish(replied.ticket, replied.bytes ? Fate::Answered : Fate::Reset,
                       done + loopbackTime);
-    Visits visits = step_.visits();
     Visit visit = *std::exchange(exchange->waiting, std::nullopt);
-    if (!replied.bytes) return visits.end(visit, VisitEnd::Refused, now());
+    if (!replied.bytes) return visits_.end(visit, VisitEnd::Refused, now());
     if (uid.empty()) {
-        visits.tellAnswer(visit, now());
-        return visits.end(visit, VisitEnd::Answered, now());
+        visits_.tellAnswer(visit, now());
+        return visits_.end(visit, VisitEnd::Answered, now());
     }
     exchange->asksOthers = exchange->asksOthers || !visit.pods.back().pod->calls.empty();
-    visits.wait(std::move(visit), Visit::Stage::Works, done);
+    visits_.wait(std::move(visit), Visit::Stage::Works, done);
 }
 
 } // namespace maqueta::cluster

@@ -1,0 +1,125 @@
+#include "machines/machines.h"
+#include "base/hash.h"
+#include "machines/parts.h"
+
+namespace maqueta::cluster {
+
+Machines::Machines(Configuration configuration, std::uint64_t seed)
+    : seed_(seed), configuration_(std::move(configuration)) {
+    reseed(seed);
+    sandboxes_.kubeletOptions.write() = configuration_.kubelet;
+}
+
+void Machines::build(const Topology& topology, Step& step) {
+    etcdRole_ = etcdRoleIn(topology);
+    // etcd makes it of the first members and a token (etcdserver/api/membership, genID).
+    std::uint64_t clusterId = run_.rng.next();
+    for (const MachineSpec& spec : topology.machines) {
+        const network::MachineId id = step.supervisor().install(spec);
+        if (spec.role != etcdRole_) continue;
+        supervisor_.initialMembers.write().push_back(raftIdOf(id));
+        clusterId = base::mix(clusterId, base::hashBytes(spec.name));
+    }
+    etcd_.clusterIds.write().push_back(clusterId);
+    for (const network::MachineId id : existingMachines()) step.supervisor().powerOn(id);
+}
+
+network::ProcessId Machines::firstExisting(ProcessKind kind) const {
+    for (const network::ProcessId id : processesOf(kind))
+        if (hostOf(id).exists) return id;
+    return {};
+}
+
+bool Machines::works(network::ProcessId id) const {
+    const Process& p = process(id);
+    return p.running && !p.paused && plugged(p.machine);
+}
+
+bool Machines::linked(network::MachineId a, network::MachineId b) const {
+    return a.valid() && b.valid() && machine(a).on && machine(b).on &&
+           carrier_.fabric.stillArrives(a, b) == network::Loss::None &&
+           carrier_.fabric.stillArrives(b, a) == network::Loss::None;
+}
+
+network::MachineId Machines::findMachine(std::string_view name) const {
+    const auto* id = supervisor_.byName.find(name);
+    return id && supervisor_.machines[id->value].exists ? *id : network::MachineId{};
+}
+
+network::ProcessId Machines::findProcess(network::MachineId machine, ProcessKind kind) const {
+    for (const network::ProcessId p : supervisor_.machines[machine.value].processes)
+        if (supervisor_.processes[p.value].kind == kind) return p;
+    return {};
+}
+
+network::ProcessId Machines::memberProcess(std::uint64_t raftId) const {
+    const auto* id = supervisor_.memberProcesses.find(raftId);
+    return id ? *id : network::ProcessId{};
+}
+
+Topology Machines::topology() const {
+    Topology t;
+    for (const network::MachineId id : existingMachines()) t.machines.push_back(machine(id).spec);
+    return t;
+}
+
+bool Machines::personBusy() const {
+    return std::ranges::any_of(processesOf(ProcessKind::Client), [&](network::ProcessId id) {
+        const Process& p = process(id);
+        return supervisor_.persons[p.index]->busy() && (p.running || !isFurtherTerminal(id));
+    });
+}
+
+store::Root Machines::storeRoot() const {
+    store::Root best;
+    for (const auto& [raftId, id] : supervisor_.memberProcesses) {
+        const Process& p = process(id);
+        if (!machine(p.machine).exists) continue;
+        const store::Root root = p.running ? member(p).store().root() : restingDisk(p).store.root();
+        if (root.revision > best.revision) best = root;
+    }
+    return best;
+}
+
+void Machines::forEachDrain(
+    const std::function<void(const KubectlRequest&, const DrainProgress*)>& f) const {
+    for (const network::ProcessId id : processesOf(ProcessKind::Client))
+        if (process(id).running) supervisor_.persons[process(id).index]->forEachDrain(f);
+}
+
+const store::Member& Machines::member(const Process& p) const {
+    return *supervisor_.members[p.index];
+}
+
+const api::ApiServer& Machines::apiServer(const Process& p) const {
+    return *supervisor_.apiServers[p.index];
+}
+
+const scheduler::Scheduler& Machines::schedulerOf(const Process& p) const {
+    return *supervisor_.schedulers[p.index];
+}
+
+const controllers::ControllerManager& Machines::controllerManagerOf(const Process& p) const {
+    return *supervisor_.controllerManagers[p.index];
+}
+
+const node::Kubelet& Machines::kubelet(const Process& p) const {
+    return *supervisor_.kubelets[p.index];
+}
+
+bool Machines::leading(const Process& p) const {
+    if (p.kind == ProcessKind::Scheduler) return schedulerOf(p).leading();
+    return p.kind == ProcessKind::ControllerManager && controllerManagerOf(p).leading();
+}
+
+const api::Client* Machines::clientOf(const Process& p) const {
+    switch (p.kind) {
+    case ProcessKind::Scheduler: return &supervisor_.schedulers[p.index]->client();
+    case ProcessKind::ControllerManager:
+        return &supervisor_.controllerManagers[p.index]->state().client;
+    case ProcessKind::Client: return &supervisor_.persons[p.index]->client();
+    default: return nullptr;
+    }
+}
+
+} // namespace maqueta::cluster

@@ -1,0 +1,170 @@
+// What each part of the machines keeps. Machines holds these states privately, and a Step hands
+// each to its owner alone (step.h). Everybody else reads through Machines, and asks the owner for a
+// change.
+#pragma once
+
+#include "machines/etcd/restore_cost.h"
+#include "machines/etcd/shelf_snapshot.h"
+#include "machines/options.h"
+#include "machines/processes/clock.h"
+#include "machines/transport/connection.h"
+#include "node/runtime.h"
+#include "sim/event_queue.h"
+#include "sim/fingerprint.h"
+#include "trace/because_memory.h"
+
+#include <set>
+
+// The parts are only declared, so that a change of one recompiles only the code that reads it.
+namespace maqueta::api {
+class ApiServer;
+class Client;
+} // namespace maqueta::api
+namespace maqueta::controllers {
+class ControllerManager;
+}
+namespace maqueta::node {
+class Kubelet;
+}
+namespace maqueta::scheduler {
+class Scheduler;
+}
+namespace maqueta::store {
+class Member;
+}
+
+namespace maqueta::cluster {
+
+class Person;
+
+struct Process {
+    ProcessKind kind = ProcessKind::Kubelet;
+    network::MachineId machine;
+    std::uint16_t epoch = 0; // counts its lives; timers of an earlier one are dropped
+    bool running = false;
+    bool paused = false;     // stands still: what comes for it waits
+    bool wanted = true;      // its supervisor starts it again
+    std::uint32_t index = 0; // among the parts of its kind
+    int crashes = 0;         // in a row, for the back-off
+    sim::Time startedAt;
+    // As a client: to an API server (through the load balancer or straight), or of an API
+    // server to its etcd member.
+    ConnectionId connection;
+};
+// What happens once its member has left etcd, in order.
+enum class Parting : std::uint8_t { None, MachineGoes, MemberIsReplaced };
+struct Machine {
+    MachineSpec spec;
+    network::Ip ip;
+    bool exists = true;
+    bool on = false;
+    Parting parting = Parting::None;
+    std::uint16_t life = 0;   // counts its power-ons
+    std::uint64_t raftId = 0; // of its etcd member; never used twice
+    Clock clock;
+    sim::Time diskBusyUntil;
+    sim::Duration syncTrouble; // what each sync takes longer
+    bool diskFull = false;
+    bool storeFull = false;
+    bool diskLost = false; // etcd's data is gone
+    std::vector<network::ProcessId> processes;
+};
+
+// Member ids of one machine lie this far apart: machines are fewer.
+inline constexpr std::uint64_t memberGeneration = 1ULL << 16;
+
+// Owned by Step.
+struct RunState {
+    sim::Rng rng;
+    sim::Time now;
+    std::uint64_t events = 0;
+    sim::EventQueue queue;
+    sim::Fingerprint fingerprint;
+    BecauseMemory because;
+    store::ApplyMemo memo;
+};
+
+struct SupervisorState {
+    sim::CowVector<Machine, 16> machines;
+    sim::Cow<std::vector<network::MachineId>> existing;
+    sim::PersistentMap<base::Text, network::MachineId> byName;
+    sim::CowVector<Process, 64> processes;
+    std::array<sim::Cow<std::vector<network::ProcessId>>, processKindCount> byKind;
+    sim::PersistentMap<std::uint64_t, network::ProcessId> memberProcesses; // by Raft id
+    sim::Cow<std::vector<std::uint64_t>> initialMembers; // of the etcd cluster, when it is new
+    // Timers of machines whose clock is or was wrong, by the event's seq: when they are due by that
+    // clock. It may have changed its speed since they were set.
+    sim::PersistentMap<std::uint64_t, sim::Time> localTimers;
+    bool anyClockTrouble = false; // some clock is or was not the true one
+                                  // What arrived for a paused process, in order.
+    sim::PersistentMap<std::uint32_t, sim::Cow<std::vector<sim::Event>>> held;
+    sim::CowVector<sim::Cow<store::Member>, 8> members;
+    sim::CowVector<store::Disk, 8> memberDisks; // of members that do not run
+    sim::CowVector<sim::Cow<api::ApiServer>, 8> apiServers;
+    sim::CowVector<sim::Cow<scheduler::Scheduler>, 8> schedulers;
+    sim::CowVector<sim::Cow<controllers::ControllerManager>, 8> controllerManagers;
+    sim::CowVector<sim::Cow<node::Kubelet>, 64> kubelets;
+    sim::CowVector<sim::Cow<LoadBalancer>, 4> balancers;
+    sim::CowVector<sim::Cow<Person>, 4> persons;
+};
+
+// What one connection could not deliver on one hop: the sender's kernel sends it again.
+struct Stall {
+    std::vector<Envelope> waiting; // in the order in which they were sent
+    sim::Time since;
+    sim::Duration timeout; // until the next attempt
+};
+struct CarrierState {
+    network::Fabric fabric;
+    sim::Slab<Envelope, 64> envelopes;
+    sim::CowVector<Connection, 64> connections;
+    sim::PersistentMap<std::uint64_t, sim::Cow<Stall>> stalls; // by number
+    std::uint64_t stallNumber = 0;
+};
+
+struct FaultsState {
+    sim::Cow<std::vector<Fault>> faults; // that last, in order of injection
+    sim::Cow<std::vector<CutNetwork>> cuts;
+};
+
+struct SandboxesState {
+    sim::CowVector<sim::Cow<node::Runtime>, 64> runtimes; // by machine
+    shell::Volumes volumes;
+    sim::Cow<node::KubeletOptions> kubeletOptions; // one for all kubelets, with the images
+    sim::Cow<std::vector<SetUsage>> loads;         // of whole workloads, the latest last
+    sim::Time loadsSharedAt;                       // among their pods
+};
+
+struct Restore {
+    enum class Stage : std::uint8_t {
+        None,
+        StopServers,
+        StopStore,
+        Rebuild,
+        StartStore,
+        StartServers,
+        RestartOthers
+    } stage = Stage::None;
+    std::uint32_t snapshot = 0;
+    std::int64_t bumpRevision = 0;
+    bool restartOthers = true;
+    store::Root before;      // the store, until the snapshot has taken its place
+    std::size_t watches = 0; // that were open
+    RestoreCost done;        // measured
+};
+struct EtcdOperatorState {
+    sim::Cow<std::vector<std::uint64_t>> clusterIds; // the last is the one in use
+    bool membershipWatched = false;
+    sim::CowVector<ShelfSnapshot, 4> shelf;
+    Restore restore;
+};
+
+struct ReporterState {
+    // Members that asked for votes, and have heard of no leader since.
+    std::set<network::ProcessId> campaigning;
+    sim::Time electedAt; // when etcd's last leader was
+    // Whether the cluster takes changes, as was told last.
+    enum class Writes : std::uint8_t { NotYet, Taken, Stopped } writes = Writes::NotYet;
+};
+
+} // namespace maqueta::cluster
