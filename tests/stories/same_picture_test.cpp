@@ -1,6 +1,7 @@
 // A picture that shares what did not change with the last one is the picture that one would make
 // anew: through faults, restores, undone acts and jumps in time.
-#include "cluster/picture/picture_maker.h"
+#include "picture/picture.h"
+#include "picture/picture_maker.h"
 #include "stories/plain_pods.h"
 #include "stories/story.h"
 #include "test_program.h"
@@ -26,7 +27,7 @@ class SamePictureTest : public QObject {
             if (pod.onlyRunning) continue;
             QCOMPARE(kept.podIndex(pod.ns, pod.name), std::int32_t(i));
         }
-        const cluster::Picture anew = world.picture();
+        const cluster::Picture anew = cluster::pictureOf(world);
         for (std::size_t i = 0; i < plain.pods.size(); ++i)
             QCOMPARE(kept.why(kept.pods[i]).text(), anew.why(anew.pods[i]).text());
         QCOMPARE(kept.machines.size(), anew.machines.size());

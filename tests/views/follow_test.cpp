@@ -1,6 +1,6 @@
 // A scene that follows a cluster from picture to picture looks like one that sees the last picture
 // only, whatever it left standing on the way.
-#include "cluster/picture/picture_maker.h"
+#include "picture/picture_maker.h"
 #include "test_program.h"
 #include "tests/views/stage.h"
 #include "views/canvas/canvas_scene.h"

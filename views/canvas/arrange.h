@@ -2,8 +2,8 @@
 // arrangements of all machines. Pure functions of what is on the picture.
 #pragma once
 
-#include "cluster/picture/picture.h"
 #include "diagram/layout/layout.h"
+#include "picture/picture.h"
 
 #include <QLineF>
 #include <QPointF>

@@ -2,7 +2,7 @@
 // canvases when two branches are compared.
 #pragma once
 
-#include "cluster/picture/picture.h"
+#include "picture/picture.h"
 #include "views/canvas/part.h"
 #include "views/style/drawing.h"
 

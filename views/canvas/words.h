@@ -1,9 +1,9 @@
 // The canvas's own words: names of parts, states and times as people read them.
 #pragma once
 
-#include "cluster/picture/picture.h"
 #include "diagram/motion/director.h"
 #include "diagram/motion/pose.h"
+#include "picture/picture.h"
 #include "views/canvas/frame.h"
 #include "views/canvas/part.h"
 #include "views/style/colours.h"

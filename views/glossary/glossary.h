@@ -2,7 +2,7 @@
 // where the pointer rests, in the inspector, and in the glossary's box.
 #pragma once
 
-#include "cluster/picture/picture.h"
+#include "picture/picture.h"
 #include "views/canvas/part.h"
 
 #include <QString>

@@ -1,7 +1,7 @@
 // The list shows labels and selectors as chips, in rows with a name. One chip at most is pressed.
 #pragma once
 
-#include "cluster/picture/picture.h"
+#include "picture/picture.h"
 #include "views/inspector/facts.h"
 #include "views/inspector/flow_box.h"
 

@@ -1,8 +1,8 @@
 // What is known about one part, as the inspector shows it. Plain data.
 #pragma once
 
-#include "cluster/picture/pod_picture.h"
 #include "cluster/trace/causes.h"
+#include "picture/pod_picture.h"
 #include "views/canvas/part.h"
 
 #include <QMetaType>

@@ -1,7 +1,7 @@
 // What the window shows of a lesson: plain data, in the person's language.
 #pragma once
 
-#include "cluster/picture/subject.h"
+#include "picture/subject.h"
 #include "views/canvas/part.h"
 
 #include <QString>

@@ -2,7 +2,7 @@
 // picture. A press on one goes back to the moment of its answer.
 #pragma once
 
-#include "cluster/picture/picture.h"
+#include "picture/picture.h"
 
 #include <QAbstractButton>
 #include <QHBoxLayout>

@@ -1,8 +1,8 @@
 #include "diagram/board/survey.h"
 
-#include "cluster/picture/pod_table.h"
-#include "cluster/picture/workload_trouble.h"
 #include "diagram/layout/calls.h"
+#include "picture/pod_table.h"
+#include "picture/workload_trouble.h"
 
 #include <set>
 

@@ -2,7 +2,7 @@
 // Services in maqueta.dev/calls.
 #pragma once
 
-#include "cluster/picture/picture.h"
+#include "picture/picture.h"
 
 #include <cstddef>
 #include <map>

@@ -6,8 +6,6 @@
 // (room.h). Positions that the user gave win.
 #pragma once
 
-#include "cluster/picture/picture.h"
-#include "cluster/picture/subject.h"
 #include "diagram/layout/fleet/fleet.h"
 #include "diagram/layout/room.h"
 #include "diagram/layout/subjects/application_layout.h"
@@ -15,6 +13,8 @@
 #include "diagram/layout/subjects/traffic_layout.h"
 #include "diagram/layout/subjects/workloads_layout.h"
 #include "diagram/notes/note.h"
+#include "picture/picture.h"
+#include "picture/subject.h"
 
 #include <functional>
 #include <map>

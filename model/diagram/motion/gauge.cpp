@@ -1,6 +1,6 @@
 #include "diagram/motion/gauge.h"
 
-#include "cluster/picture/pod_table.h"
+#include "picture/pod_table.h"
 
 #include <map>
 #include <string_view>

@@ -3,7 +3,7 @@
 // function of a Picture.
 #pragma once
 
-#include "cluster/picture/picture.h"
+#include "picture/picture.h"
 
 #include <optional>
 

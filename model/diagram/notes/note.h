@@ -2,8 +2,8 @@
 // cluster. It is attached to a thing in the diagram, and moves with it.
 #pragma once
 
-#include "cluster/picture/subject.h"
 #include "diagram/layout/geometry.h"
+#include "picture/subject.h"
 
 #include <cstddef>
 #include <cstdint>

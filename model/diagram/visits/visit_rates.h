@@ -9,7 +9,7 @@
 // Tiles and the Application view show losses but no rates. Print layouts show no visits.
 #pragma once
 
-#include "cluster/picture/picture.h"
+#include "picture/picture.h"
 
 #include <map>
 #include <string_view>

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "application/wiring/wire.h"
-#include "cluster/picture/picture.h"
+#include "picture/picture.h"
 #include "views/canvas/drag/drag_item.h"
 #include "views/canvas/part.h"
 

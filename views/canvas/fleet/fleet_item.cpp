@@ -1,6 +1,6 @@
 #include "views/canvas/fleet/fleet_item.h"
 
-#include "cluster/picture/pod_table.h"
+#include "picture/pod_table.h"
 #include "views/canvas/canvas_scene.h"
 #include "views/canvas/fleet/fleet_painter.h"
 #include "views/canvas/fleet/fleet_words.h"

@@ -5,8 +5,8 @@
 // whole.
 #pragma once
 
-#include "cluster/picture/picture.h"
 #include "diagram/layout/layout.h"
+#include "picture/picture.h"
 #include "views/canvas/items/part_item.h"
 
 #include <optional>

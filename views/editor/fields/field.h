@@ -3,7 +3,7 @@
 #pragma once
 
 #include "application/graph.h"
-#include "cluster/picture/picture.h"
+#include "picture/picture.h"
 #include "views/editor/fields/paths.h"
 #include "views/inspector/facts.h"
 

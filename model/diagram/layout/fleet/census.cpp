@@ -1,7 +1,7 @@
 #include "diagram/layout/fleet/census.h"
 
-#include "cluster/picture/pod_table.h"
 #include "diagram/layout/fleet/what_if_marks.h"
+#include "picture/pod_table.h"
 
 #include <algorithm>
 #include <set>

@@ -6,7 +6,7 @@
 // nodes' sizes. Then tiles shrink and become bars, and last, small pools merge into "4 more pools".
 // Every node keeps a tile under its bar, so zooming in moves nothing.
 //
-// No frame may read every pod: use cluster/picture/pod_table.h. Messages, visitors and moving pods
+// No frame may read every pod: use picture/pod_table.h. Messages, visitors and moving pods
 // do not enter the cards of a close-up.
 #pragma once
 

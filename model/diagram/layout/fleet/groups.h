@@ -2,8 +2,8 @@
 // Outside a what-if, a machine whose Node is deleted loses its labels and may change its pool.
 #pragma once
 
-#include "cluster/picture/picture.h"
 #include "diagram/layout/fleet/fleet_labels.h"
+#include "picture/picture.h"
 
 #include <span>
 

@@ -2,7 +2,7 @@
 // hit. The frame's own picture is the cluster afterwards.
 #pragma once
 
-#include "cluster/picture/picture.h"
+#include "picture/picture.h"
 
 #include <memory>
 #include <string>

@@ -1,10 +1,10 @@
 #include "diagram/layout/subjects/plate.h"
 
 #include "api/system_objects.h"
-#include "cluster/picture/pod_table.h"
-#include "cluster/picture/workload_trouble.h"
 #include "diagram/layout/layout.h"
 #include "diagram/layout/word_width.h"
+#include "picture/pod_table.h"
+#include "picture/workload_trouble.h"
 
 #include <algorithm>
 #include <map>

@@ -7,9 +7,9 @@
 // have one line and come last.
 #pragma once
 
-#include "cluster/picture/picture.h"
 #include "diagram/layout/room.h"
 #include "diagram/layout/subjects/plate_grid.h"
+#include "picture/picture.h"
 
 #include <string>
 

@@ -6,8 +6,8 @@
 // room 60, and a print layout all.
 #pragma once
 
-#include "cluster/picture/picture.h"
 #include "diagram/layout/signs.h"
+#include "picture/picture.h"
 
 namespace maqueta::application {
 struct Graph;

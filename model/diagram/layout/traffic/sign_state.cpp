@@ -1,9 +1,9 @@
 #include "diagram/layout/traffic/sign_state.h"
 
 #include "application/graph.h"
-#include "cluster/picture/pod_table.h"
-#include "cluster/picture/workload_trouble.h"
 #include "diagram/layout/calls.h"
+#include "picture/pod_table.h"
+#include "picture/workload_trouble.h"
 
 #include <algorithm>
 #include <array>

@@ -1,8 +1,8 @@
 // Finds whose pods stand behind each Service, and what is wrong with a Service or a router.
 #pragma once
 
-#include "cluster/picture/picture.h"
 #include "diagram/layout/signs.h"
+#include "picture/picture.h"
 
 namespace maqueta::application {
 struct Graph;

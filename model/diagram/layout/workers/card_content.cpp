@@ -1,7 +1,7 @@
 #include "diagram/layout/workers/card_content.h"
 
-#include "cluster/picture/pod_table.h"
 #include "diagram/layout/word_width.h"
+#include "picture/pod_table.h"
 
 #include <algorithm>
 #include <map>

@@ -6,8 +6,8 @@
 // because it runs pods; in the Control plane view only if its taints admit any.
 #pragma once
 
-#include "cluster/picture/picture.h"
 #include "diagram/layout/workers/pod_slot.h"
+#include "picture/picture.h"
 
 #include <span>
 

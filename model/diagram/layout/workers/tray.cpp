@@ -1,7 +1,7 @@
 #include "diagram/layout/workers/tray.h"
 
-#include "cluster/picture/pod_table.h"
 #include "diagram/layout/workers/card_content.h"
+#include "picture/pod_table.h"
 
 #include <algorithm>
 #include <cmath>

@@ -2,9 +2,9 @@
 // through stand behind them, without words.
 #pragma once
 
-#include "cluster/picture/picture.h"
 #include "diagram/layout/band.h"
 #include "diagram/layout/workers/pod_slot.h"
+#include "picture/picture.h"
 
 namespace maqueta::diagram {
 

@@ -1,6 +1,6 @@
 #include "views/canvas/items/application/worker_line.h"
 
-#include "cluster/picture/pod_table.h"
+#include "picture/pod_table.h"
 #include "views/canvas/canvas_scene.h"
 #include "views/canvas/items/application/board_items.h"
 #include "views/canvas/items/application/board_painter.h"

@@ -2,7 +2,7 @@
 // takes the place of the drop, and says whether that pod tolerates it.
 #pragma once
 
-#include "cluster/picture/picture.h"
+#include "picture/picture.h"
 #include "views/style/drawing.h"
 
 #include <optional>

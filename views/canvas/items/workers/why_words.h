@@ -2,7 +2,7 @@
 // "report · Pending: no node has 8 CPUs free".
 #pragma once
 
-#include "cluster/picture/pod_picture.h"
+#include "picture/pod_picture.h"
 #include "views/style/drawing.h"
 
 namespace maqueta::views {

@@ -3,7 +3,7 @@
 // that it took.
 #pragma once
 
-#include "cluster/picture/picture.h"
+#include "picture/picture.h"
 #include "views/style/drawing.h"
 
 namespace maqueta::views {

@@ -3,7 +3,7 @@
 // is done, and red with a cross when it fails.
 #pragma once
 
-#include "cluster/picture/pod_picture.h"
+#include "picture/pod_picture.h"
 #include "views/style/drawing.h"
 
 namespace maqueta::views {

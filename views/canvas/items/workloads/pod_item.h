@@ -1,8 +1,8 @@
 // The item shows a pod in its slot, with its name and what is wrong with it.
 #pragma once
 
-#include "cluster/picture/picture.h"
 #include "diagram/layout/layout.h"
+#include "picture/picture.h"
 #include "views/canvas/items/part_item.h"
 #include "views/canvas/items/workloads/pod_painter.h"
 

@@ -6,7 +6,7 @@
 // workload.
 #pragma once
 
-#include "cluster/picture/picture.h"
+#include "picture/picture.h"
 #include "views/canvas/items/workloads/pod_signs.h"
 
 namespace maqueta::views {

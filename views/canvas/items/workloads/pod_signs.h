@@ -3,7 +3,7 @@
 // adds.
 #pragma once
 
-#include "cluster/picture/picture.h"
+#include "picture/picture.h"
 #include "views/style/drawing.h"
 
 namespace maqueta::views {

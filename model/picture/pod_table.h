@@ -3,7 +3,7 @@
 // thread.
 #pragma once
 
-#include "cluster/picture/picture.h"
+#include "picture/picture.h"
 
 #include <span>
 

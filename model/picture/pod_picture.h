@@ -2,7 +2,7 @@
 #pragma once
 
 #include "base/sentence.h"
-#include "cluster/picture/labels_picture.h"
+#include "picture/labels_picture.h"
 #include "sim/time.h"
 
 #include <cstdint>

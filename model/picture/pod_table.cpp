@@ -1,4 +1,4 @@
-#include "cluster/picture/pod_table.h"
+#include "picture/pod_table.h"
 
 #include <functional>
 #include <numeric>

@@ -8,9 +8,9 @@
 
 #include "api/kinds/pod.h"
 #include "api/object.h"
-#include "cluster/picture/kept/machine_pictures.h"
-#include "cluster/picture/pod_table.h"
 #include "node/runtime.h"
+#include "picture/kept/machine_pictures.h"
+#include "picture/pod_table.h"
 #include "store/value.h"
 #include "traffic/known.h"
 

@@ -2,7 +2,7 @@
 // controller's complaint, a pod's problem, a pause, its autoscaler.
 #pragma once
 
-#include "cluster/picture/picture.h"
+#include "picture/picture.h"
 
 #include <span>
 

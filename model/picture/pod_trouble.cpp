@@ -1,4 +1,4 @@
-#include "cluster/picture/pod_trouble.h"
+#include "picture/pod_trouble.h"
 
 #include "api/kinds/event.h"
 #include "api/kinds/pod_rest.h"

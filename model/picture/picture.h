@@ -9,15 +9,15 @@
 #include "cluster/acts/intervention.h"
 #include "cluster/etcd/quorum.h"
 #include "cluster/kubectl/drains.h"
-#include "cluster/picture/machine_picture.h"
-#include "cluster/picture/pod_picture.h"
-#include "cluster/picture/queue_picture.h"
-#include "cluster/picture/shared_list.h"
 #include "cluster/picture/timeouts.h"
-#include "cluster/picture/traffic_picture.h"
-#include "cluster/picture/workload_picture.h"
 #include "cluster/topology.h"
 #include "network/address.h"
+#include "picture/machine_picture.h"
+#include "picture/pod_picture.h"
+#include "picture/queue_picture.h"
+#include "picture/shared_list.h"
+#include "picture/traffic_picture.h"
+#include "picture/workload_picture.h"
 #include "sim/time.h"
 
 #include <cstdint>
@@ -29,6 +29,7 @@
 namespace maqueta::cluster {
 
 class PodTable;
+class World;
 
 struct ProcessPicture {
     network::ProcessId id;
@@ -189,5 +190,8 @@ struct Picture {
     // fewest, of those that the cluster's workers have. The world names it.
     MachineSpec another(Role role) const;
 };
+
+// A single picture. For a series, a PictureMaker is much faster.
+Picture pictureOf(const World& world, const PictureScope& scope = {});
 
 } // namespace maqueta::cluster

@@ -1,4 +1,4 @@
-#include "cluster/picture/kept/machine_pictures.h"
+#include "picture/kept/machine_pictures.h"
 
 #include "api/kinds/lease.h"
 #include "api/names.h"

@@ -1,4 +1,4 @@
-#include "cluster/picture/queue_picture.h"
+#include "picture/queue_picture.h"
 
 #include "base/sentence.h"
 #include "cluster/world.h"

@@ -1,7 +1,7 @@
 // The search finds nodes, workloads and pods by a part of their name, or by a selector of labels.
 #pragma once
 
-#include "cluster/picture/picture.h"
+#include "picture/picture.h"
 
 namespace maqueta::cluster {
 

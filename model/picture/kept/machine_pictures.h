@@ -4,7 +4,7 @@
 #pragma once
 
 #include "api/kinds/node.h"
-#include "cluster/picture/picture.h"
+#include "picture/picture.h"
 #include "store/value.h"
 
 #include <functional>

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "cluster/load/visitors.h"
-#include "cluster/picture/picture.h"
+#include "picture/picture.h"
 
 namespace maqueta::cluster {
 

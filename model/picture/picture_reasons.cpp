@@ -2,7 +2,7 @@
 //
 // What is comes first: a machine without power explains more than the condition that the API shows
 // of it a minute later. Where nothing is broken, Kubernetes' own message says it best.
-#include "cluster/picture/pod_table.h"
+#include "picture/pod_table.h"
 
 #include <algorithm>
 

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "api/kinds/pod.h"
-#include "cluster/picture/picture.h"
+#include "picture/picture.h"
 #include "store/value.h"
 
 namespace maqueta::cluster {

@@ -1,9 +1,9 @@
 // A machine and its Node in a Picture.
 #pragma once
 
-#include "cluster/picture/labels_picture.h"
 #include "cluster/topology.h"
 #include "network/address.h"
+#include "picture/labels_picture.h"
 #include "sim/time.h"
 
 #include <cstdint>

@@ -1,6 +1,6 @@
 // The scheduler's message lists a reason for each node. This file says them in a few words.
 #include "base/quantity.h"
-#include "cluster/picture/pod_trouble.h"
+#include "picture/pod_trouble.h"
 
 #include <algorithm>
 #include <charconv>

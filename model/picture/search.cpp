@@ -1,4 +1,4 @@
-#include "cluster/picture/search.h"
+#include "picture/search.h"
 
 #include "api/selectors/selector.h"
 

@@ -1,10 +1,10 @@
-#include "cluster/query/who_talks.h"
+#include "picture/query/who_talks.h"
 
 #include "api/kinds/pod.h"
 #include "api/system_objects.h"
 #include "api/walk.h"
 #include "cluster/containers/places.h"
-#include "cluster/picture/workload_picture_maker.h"
+#include "picture/workload_picture_maker.h"
 #include "traffic/policies.h"
 
 #include <algorithm>

@@ -1,4 +1,4 @@
-#include "cluster/picture/picture.h"
+#include "picture/picture.h"
 
 #include "api/system_objects.h"
 

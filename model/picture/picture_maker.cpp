@@ -1,4 +1,4 @@
-#include "cluster/picture/picture_maker.h"
+#include "picture/picture_maker.h"
 
 #include "api/authorization/bootstrap_policy.h"
 #include "api/authorization/rules.h"
@@ -7,11 +7,11 @@
 #include "api/serving/server.h"
 #include "api/treatment.h"
 #include "api/walk.h"
-#include "cluster/picture/traffic_picture_maker.h"
-#include "cluster/picture/workload_picture_maker.h"
 #include "cluster/world.h"
 #include "controllers/autoscaling/node_groups.h"
 #include "controllers/controller_manager.h"
+#include "picture/traffic_picture_maker.h"
+#include "picture/workload_picture_maker.h"
 #include "scheduler/scheduler.h"
 #include "store/member.h"
 
@@ -265,10 +265,10 @@ Picture PictureMaker::make(const World& world, const PictureScope& scope) {
     return Painter(world, root, machines_).paint(pods_, traffic_, signs_, scope);
 }
 
-Picture World::picture(const PictureScope& scope) const {
+Picture pictureOf(const World& world, const PictureScope& scope) {
     PictureMaker maker;
     maker.setScope(scope);
-    return maker.make(*this);
+    return maker.make(world);
 }
 
 } // namespace maqueta::cluster

@@ -1,6 +1,6 @@
-#include "cluster/picture/workload_trouble.h"
+#include "picture/workload_trouble.h"
 
-#include "cluster/picture/pod_table.h"
+#include "picture/pod_table.h"
 namespace maqueta::cluster {
 namespace {
 

@@ -1,4 +1,4 @@
-#include "cluster/picture/workload_picture_maker.h"
+#include "picture/workload_picture_maker.h"
 
 #include "api/kinds/deployment.h"
 #include "api/kinds/event.h"

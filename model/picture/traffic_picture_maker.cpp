@@ -1,11 +1,11 @@
-#include "cluster/picture/traffic_picture_maker.h"
+#include "picture/traffic_picture_maker.h"
 
 #include "api/kinds/network/gateway_objects.h"
 #include "api/kinds/pod.h"
 #include "api/names.h"
 #include "api/walk.h"
 #include "cluster/load/day_curve.h"
-#include "cluster/picture/workload_picture_maker.h"
+#include "picture/workload_picture_maker.h"
 
 #include <algorithm>
 

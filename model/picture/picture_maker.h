@@ -4,8 +4,8 @@
 // on the thread of its worlds; its pictures go wherever they are wanted.
 #pragma once
 
-#include "cluster/picture/kept/pod_pictures.h"
-#include "cluster/picture/traffic_picture_maker.h"
+#include "picture/kept/pod_pictures.h"
+#include "picture/traffic_picture_maker.h"
 #include "traffic/known.h"
 
 namespace maqueta::cluster {

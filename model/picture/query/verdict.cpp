@@ -1,4 +1,4 @@
-#include "cluster/query/verdict.h"
+#include "picture/query/verdict.h"
 
 #include "api/kinds/pod.h"
 #include "cluster/world.h"

@@ -3,7 +3,7 @@
 #pragma once
 
 #include "api/kinds/pod.h"
-#include "cluster/picture/pod_picture.h"
+#include "picture/pod_picture.h"
 #include "store/value.h"
 
 namespace maqueta::cluster {

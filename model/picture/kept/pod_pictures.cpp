@@ -1,14 +1,14 @@
-#include "cluster/picture/kept/pod_pictures.h"
+#include "picture/kept/pod_pictures.h"
 
 #include "api/kinds/attachments.h"
 #include "api/kinds/pod.h"
 #include "api/kinds/volumes.h"
 #include "api/names.h"
 #include "cluster/load/visitors.h"
-#include "cluster/picture/pod_trouble.h"
-#include "cluster/picture/workload_picture_maker.h"
 #include "cluster/world.h"
 #include "node/pod/needs.h"
+#include "picture/pod_trouble.h"
+#include "picture/workload_picture_maker.h"
 #include "scheduler/framework/registry.h"
 #include "store/difference.h"
 
