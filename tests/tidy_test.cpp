@@ -1,7 +1,7 @@
 // Small by habit, as a test: no source over 600 lines (the aim is 500), no line over 100 columns,
 // no folder over 30 files, no mark of unfinished work in what ships, no class of app or views in
-// several .cpp files, and no test that waits by the clock. Each rule is itself tested on a planted
-// bad file.
+// several .cpp files, no test that waits by the clock, and no code that compares the program's own
+// sentences. Each rule is itself tested on a planted bad file.
 #include "source_tree.h"
 #include "test_program.h"
 
@@ -108,6 +108,38 @@ void checkClasses(const std::vector<SourceFile>& files, std::vector<Finding>& fi
     }
 }
 
+// Rewording a sentence must not change behaviour, so code asks an enum. Kubernetes' messages may be
+// searched, and they share terms of up to two words with our texts.
+void checkSentences(const std::vector<SourceFile>& files, std::vector<Finding>& findings) {
+    static const QString literal = R"re(\s*"((?:\\.|[^"\\\n])*)")re";
+    static const QString search = R"((?:r?find|contains|indexOf|(?:starts|ends)(?:_w|W)ith)\()";
+    static const QRegularExpression marked(R"((?:\btr\(|MAQUETA_TEXT\(\s*"\w+",))" + literal);
+    static const QRegularExpression compared("(?:[=!]=|" + search +
+                                             R"((?:[\w.>()-]+,)?)\s*(?:u|tr\(|Q\w+\()?)" + literal);
+    static const QRegularExpression ofPattern(
+        R"((?:\.pattern\)?|field::sentence\))\s*(?:[=!]=|\.)" + search + ")" + literal);
+    static const QRegularExpression continued(R"("\n\s*")");
+    std::map<std::string, QString> sources;
+    QString own;
+    for (const SourceFile& file : files) {
+        if (!isCpp(file.path) || file.path.starts_with("tests/")) continue;
+        QString& code = sources[file.path];
+        for (const CodeLine& line : codeLines(file.text))
+            code += QString::fromStdString(line.code + '\n');
+        const QString joined = QString(code).remove(continued);
+        for (const auto& match : marked.globalMatch(joined)) own += match.captured(1) + '\n';
+    }
+    for (const auto& [path, code] : sources)
+        for (const QRegularExpression* rule : {&compared, &ofPattern})
+            for (const auto& match : rule->globalMatch(code)) {
+                const QString words = match.captured(1);
+                if (rule == &ofPattern ||
+                    (words.simplified().count(' ') >= 2 && own.contains(words)))
+                    findings.push_back({path, int(code.left(match.capturedStart()).count('\n')) + 1,
+                                        "compares a sentence: " + words.toStdString()});
+            }
+}
+
 std::vector<Finding> check(const std::vector<SourceFile>& files) {
     std::vector<Finding> findings;
     for (const SourceFile& file : files) {
@@ -117,6 +149,7 @@ std::vector<Finding> check(const std::vector<SourceFile>& files) {
     }
     checkFolders(files, findings);
     checkClasses(files, findings);
+    checkSentences(files, findings);
     if (files.empty()) findings.push_back({".", 0, "no files found"});
     return findings;
 }
@@ -198,6 +231,18 @@ private Q_SLOTS:
                                          "// void Lane::paint()\n"
                                          "void Lane::Painter::paint() {}\n")
                     .empty());
+    }
+
+    void aComparedSentenceIsReported() {
+        const SourceFile home{"model/a.cpp",
+                              "MAQUETA_TEXT(\"Reasons\", \"its disk \"\n \"is full now\")"};
+        for (const char* bad :
+             {"said ==\n \"its disk is full now\"", "said.starts_with(\"its disk is\")",
+              "base::contains(why.text(), \"disk is full\")",
+              "said.endsWith(QLatin1String(\"is full now\"))",
+              "b.get(field::sentence).starts_with(\"add \")"})
+            QVERIFY2(check({home, {"views/b.cpp", bad}}).size() == 1, bad);
+        QVERIFY(check({home, {"views/b.cpp", "message.find(\"low on resource\")"}}).empty());
     }
 
     void aWaitByTheClockIsReported() {

@@ -108,6 +108,9 @@ struct PictureScope {
     friend bool operator==(const PictureScope&, const PictureScope&) = default;
 };
 
+// An exact reason quotes what the API holds. A plain one is short enough for a card.
+enum class Wording : std::uint8_t { Exact, Plain };
+
 struct Picture {
     Picture();
     // Defined in one file: who holds a copy need not compile the copying of all that is in it.
@@ -161,9 +164,9 @@ struct Picture {
 
     // Why a pod is not Running yet, and why a node is not Ready: by what is, and where that tells
     // nothing by what the API says. Empty for one that runs or is Ready. Every list, label and
-    // export says it in these words (reasons.cpp).
+    // export says it in these words (picture_reasons.cpp).
     base::Sentence why(const PodPicture& pod) const;
-    base::Sentence why(const MachinePicture& node) const;
+    base::Sentence why(const MachinePicture& node, Wording wording = Wording::Exact) const;
     // It is empty for a pod that runs, or is on its usual way there.
     Trouble troubleOf(const PodPicture& pod) const;
     // Returns the revision that a pod wears while its workload has pods of several, and else 0.

@@ -2,6 +2,7 @@
 //
 // What is comes first: a machine without power explains more than the condition that the API shows
 // of it a minute later. Where nothing is broken, Kubernetes' own message says it best.
+#include "base/strings.h"
 #include "picture/pod_table.h"
 
 #include <algorithm>
@@ -87,15 +88,20 @@ std::string MachinePicture::status() const {
     return std::string(ready ? "Ready" : "NotReady") + (unschedulable ? ",SchedulingDisabled" : "");
 }
 
-Sentence Picture::why(const MachinePicture& node) const {
+Sentence Picture::why(const MachinePicture& node, Wording wording) const {
     if (node.ready || (!node.spec.isNode() && !node.registered)) return {};
     if (Sentence outage = outageOf(*this, node); !outage.empty()) return outage;
     if (!anyOf(*this, ProcessKind::ApiServer, [](const ProcessPicture& p) { return p.healthy; }))
         return {MAQUETA_TEXT("Reasons", "no API server is ready to hear of it")};
     if (!node.registered) return {MAQUETA_TEXT("Reasons", "its kubelet has not registered it yet")};
-    if (node.readyReason == "NodeStatusUnknown")
+    if (node.readyReason == "NodeStatusUnknown") {
+        // A kubelet renews its Lease every 10 s, and may do so before it reports its state.
+        constexpr sim::Duration justHeard = sim::seconds(15);
+        if (wording == Wording::Plain && now - node.lastRenewal < justHeard)
+            return {MAQUETA_TEXT("Reasons", "its kubelet is back and will report soon")};
         return {MAQUETA_TEXT("Reasons", "its kubelet is silent, last heard of {seconds} s ago"),
                 {{"seconds", std::to_string((now - node.lastRenewal).wholeSeconds())}}};
+    }
     if (node.podCidr.empty()) {
         if (Sentence vacancy = vacancyOf(*this, ProcessKind::ControllerManager); !vacancy.empty())
             return {
@@ -107,6 +113,8 @@ Sentence Picture::why(const MachinePicture& node) const {
     }
     if (node.readyReason.empty() && node.readyMessage.empty())
         return {MAQUETA_TEXT("Reasons", "its kubelet has not reported its state yet")};
+    if (wording == Wording::Plain && base::contains(node.readyMessage, "NetworkPluginNotReady"))
+        return {MAQUETA_TEXT("Reasons", "its pod network is not ready yet")};
     return theirWords(node.readyMessage.empty() ? node.readyReason : std::string(),
                       node.readyMessage);
 }

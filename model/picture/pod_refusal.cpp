@@ -1,5 +1,6 @@
 // The scheduler's message lists a reason for each node. This file says them in a few words.
 #include "base/quantity.h"
+#include "base/strings.h"
 #include "picture/pod_trouble.h"
 
 #include <algorithm>
@@ -8,16 +9,18 @@
 namespace maqueta::cluster {
 namespace {
 
+using Cause = SchedulerRefusal::Cause;
+
 struct RefusalCause {
     std::string_view mark;       // The scheduler's reason has these letters.
     const char* alone;           // The text when all nodes have this one reason.
     const char* among = nullptr; // Continues "every node". Null for a reason of the pod.
+    Cause kind = Cause::Other;
 };
 
 constexpr const char* noNodeReady = MAQUETA_TEXT("Trouble", "no node is ready");
 constexpr const char* isNotReady = MAQUETA_TEXT("Trouble", "is not ready");
 constexpr const char* lacksMemory = MAQUETA_TEXT("Trouble", "lacks memory");
-constexpr const char* noNodeWanted = MAQUETA_TEXT("Trouble", "no node has the labels it asks for");
 constexpr const char* lacksLabel = MAQUETA_TEXT("Trouble", "lacks a label");
 constexpr const char* volumeElsewhere = MAQUETA_TEXT("Trouble", "no node can reach its volume");
 constexpr const char* lacksVolume = MAQUETA_TEXT("Trouble", "cannot reach its volume");
@@ -50,11 +53,12 @@ constexpr RefusalCause refusalCauses[] = {
     {"were unschedulable", allCordoned, isCordoned},
     {"volume node affinity", volumeElsewhere, lacksVolume},
     {"no available volume zone", volumeElsewhere, lacksVolume},
-    {"node affinity/selector", noNodeWanted, lacksLabel},
+    {"node affinity/selector", MAQUETA_TEXT("Trouble", "no node has the labels it asks for"),
+     lacksLabel, Cause::NoLabels},
     {"missing required label", MAQUETA_TEXT("Trouble", "no node has the label it spreads by"),
      lacksLabel},
     {"satisfy plugin", MAQUETA_TEXT("Trouble", "the node it asks for is not there"),
-     MAQUETA_TEXT("Trouble", "is not the one it asks for")},
+     MAQUETA_TEXT("Trouble", "is not the one it asks for"), Cause::OtherNode},
     {"requested node name", MAQUETA_TEXT("Trouble", "the node it asks for is not there"),
      MAQUETA_TEXT("Trouble", "is not the one it asks for")},
     {"affinity terms conflict",
@@ -71,16 +75,17 @@ constexpr RefusalCause refusalCauses[] = {
      MAQUETA_TEXT("Trouble", "is full of volumes")},
     {"no available disk", diskInUse, MAQUETA_TEXT("Trouble", "has its volume in use")},
     {"ReadWriteOncePod", diskInUse, MAQUETA_TEXT("Trouble", "has its volume in use")},
-    {"available persistent volumes", noVolume, MAQUETA_TEXT("Trouble", "has no volume for it")},
+    {"available persistent volumes", noVolume, MAQUETA_TEXT("Trouble", "has no volume for it"),
+     Cause::NoVolume},
     {"non-existent p", volumeGone},
     {"is being deleted", MAQUETA_TEXT("Trouble", "its claim {name} is being deleted")},
     {"pod is not owner", MAQUETA_TEXT("Trouble", "its claim belongs to another pod")},
     {"ephemeral volume controller", MAQUETA_TEXT("Trouble", "its claim has not been made yet")},
     {"persistentvolumeclaim \"", MAQUETA_TEXT("Trouble", "its claim {name} is missing")},
-    {"PersistentVolume", noVolume},
+    {"PersistentVolume", noVolume, nullptr, Cause::NoVolume},
     {"persistentvolume", volumeGone},
-    {"StorageClass", noVolume},
-    {"storageclass", noVolume},
+    {"StorageClass", noVolume, nullptr, Cause::NoVolume},
+    {"storageclass", noVolume, nullptr, Cause::NoVolume},
     {"no nodes available", noWorker}};
 
 base::Sentence cpusInWords(std::int64_t milli) {
@@ -104,11 +109,14 @@ struct FoundCause {
              {"rest", std::string(reason.substr(reason.find(cause->mark) + cause->mark.size()))}},
             {{"cpu", cpusInWords(pod.cpuMilli)}}};
     }
+    SchedulerRefusal alone(const PodPicture& pod) const {
+        return {said(cause->alone, pod), cause->kind};
+    }
 };
 
 } // namespace
 
-base::Sentence plainRefusal(std::string_view message, const PodPicture& pod) {
+SchedulerRefusal plainRefusal(std::string_view message, const PodPicture& pod) {
     constexpr std::string_view opening = "nodes are available: ";
     message = message.substr(0, message.find(" preemption:"));
     if (const std::size_t at = message.find(opening); at != message.npos)
@@ -119,16 +127,16 @@ base::Sentence plainRefusal(std::string_view message, const PodPicture& pod) {
     while (!message.empty()) {
         const std::string_view reason = message.substr(0, message.find(", "));
         message.remove_prefix(std::min(reason.size() + 2, message.size()));
-        if (reason.find("{node-role.kubernetes.io/control-plane") != reason.npos) continue;
+        if (base::contains(reason, "{node-role.kubernetes.io/control-plane")) continue;
         const auto* cause =
             std::find_if(std::begin(refusalCauses), std::end(refusalCauses),
-                         [&](const RefusalCause& c) { return reason.find(c.mark) != reason.npos; });
+                         [&](const RefusalCause& c) { return base::contains(reason, c.mark); });
         if (cause == std::end(refusalCauses)) {
             strange = true;
             continue;
         }
         FoundCause one{cause, reason, 0};
-        if (!cause->among) return one.said(cause->alone, pod);
+        if (!cause->among) return one.alone(pod);
         std::from_chars(reason.data(), reason.data() + reason.size(), one.nodes);
         const auto same = std::find_if(found.begin(), found.end(), [&](const FoundCause& other) {
             return std::string_view(other.cause->among) == cause->among;
@@ -138,12 +146,12 @@ base::Sentence plainRefusal(std::string_view message, const PodPicture& pod) {
         else
             same->nodes += one.nodes;
     }
-    if (strange) return {MAQUETA_TEXT("Trouble", "no node can take it")};
+    if (strange) return {{MAQUETA_TEXT("Trouble", "no node can take it")}};
     // A pod that names its node, as a DaemonSet's does, is kept out by that node's reason alone.
-    const auto elsewhere = [](const FoundCause& f) { return f.cause->mark == "satisfy plugin"; };
+    const auto elsewhere = [](const FoundCause& f) { return f.cause->kind == Cause::OtherNode; };
     const bool named = found.size() > 1 && std::erase_if(found, elsewhere) > 0;
-    if (found.empty()) return {noWorker};
-    if (found.size() == 1 && !named) return found.front().said(found.front().cause->alone, pod);
+    if (found.empty()) return {{noWorker}};
+    if (found.size() == 1 && !named) return found.front().alone(pod);
     std::stable_sort(found.begin(), found.end(),
                      [](const FoundCause& a, const FoundCause& b) { return a.nodes > b.nodes; });
     base::Sentence list = found.front().said(found.front().cause->among, pod);
@@ -152,10 +160,10 @@ base::Sentence plainRefusal(std::string_view message, const PodPicture& pod) {
                                      : MAQUETA_TEXT("Trouble", "{one} or {other}"),
                 {},
                 {{"one", list}, {"other", found[i].said(found[i].cause->among, pod)}}};
-    return {named ? MAQUETA_TEXT("Trouble", "its node {reasons}")
-                  : MAQUETA_TEXT("Trouble", "every node {reasons}"),
-            {},
-            {{"reasons", std::move(list)}}};
+    return {{named ? MAQUETA_TEXT("Trouble", "its node {reasons}")
+                   : MAQUETA_TEXT("Trouble", "every node {reasons}"),
+             {},
+             {{"reasons", std::move(list)}}}};
 }
 
 } // namespace maqueta::cluster

@@ -4,6 +4,7 @@
 #include "api/kinds/pod_rest.h"
 #include "api/printing/pod_row.h"
 #include "api/walk.h"
+#include "base/strings.h"
 #include "images/catalogue.h"
 #include "node/images.h"
 #include "node/pod/needs.h"
@@ -20,53 +21,44 @@ using StateType = api::ContainerState::Type;
 constexpr sim::Duration volumePatience = sim::seconds(15);
 
 constexpr const char* startupFails = MAQUETA_TEXT("Trouble", "its startup probe fails");
-constexpr const char* keyMissing = MAQUETA_TEXT("Trouble", "its {kind} {name} has no key {key}");
 constexpr const char* cannotStart = MAQUETA_TEXT("Trouble", "it cannot start");
 constexpr const char* commandMissing = MAQUETA_TEXT("Trouble", "its command was not found");
 constexpr const char* commandDenied = MAQUETA_TEXT("Trouble", "its command may not be run");
 
-bool mentions(std::string_view text, std::string_view part) {
-    return text.find(part) != text.npos;
-}
-
-base::Sentence missingObject(std::string_view kind, std::string_view name) {
-    return {MAQUETA_TEXT("Trouble", "its {kind} {name} is missing"),
-            {{"kind", std::string(kind)}, {"name", std::string(name)}}};
-}
-
 // The kubelet says `secret "db" not found` or `couldn't find key url in Secret shop/db`.
 base::Sentence plainLack(std::string_view message) {
-    if (mentions(message, "runAsNonRoot") || mentions(message, "non-root policy"))
+    if (base::contains(message, "runAsNonRoot") || base::contains(message, "non-root policy"))
         return {MAQUETA_TEXT("Trouble", "it may not run as root")};
-    if (!mentions(message, "not found") && !mentions(message, "couldn't find"))
-        return {cannotStart};
     constexpr std::string_view opening = "couldn't find key ";
     if (message.starts_with(opening)) {
         message.remove_prefix(opening.size());
         return {keyMissing,
-                {{"kind", mentions(message, " in Secret ") ? "Secret" : "ConfigMap"},
+                {{"kind", base::contains(message, " in Secret ") ? "Secret" : "ConfigMap"},
                  {"name", std::string(message.substr(message.rfind('/') + 1))},
                  {"key", std::string(message.substr(0, message.find(' ')))}}};
     }
-    const std::string_view quoted = message.substr(message.find('"') + 1);
-    return missingObject(message.starts_with("secret") ? "Secret" : "ConfigMap",
-                         quoted.substr(0, quoted.find('"')));
+    const auto [kind, quoted] = base::cut(message, '"');
+    if (!base::isAmong(kind, {"secret ", "configmap "}) || !quoted.ends_with(" not found"))
+        return {cannotStart};
+    return missingObject(kind == "secret " ? "Secret" : "ConfigMap", base::cut(quoted, '"').first);
 }
 
 base::Sentence plainEnd(const api::Container& container, const api::ContainerState& end,
                         bool again) {
     if (end.reason == "OOMKilled") {
         const base::Quantity* limit = container.limits.find("memory");
-        if (!limit) return {MAQUETA_TEXT("Trouble", "its node ran out of memory")};
+        if (!limit) return {MAQUETA_TEXT("Trouble", "it ran out of memory")};
         return {MAQUETA_TEXT("Trouble", "it needs more memory than {limit}"),
                 {{"limit", limit->text()}}};
     }
     if (end.reason == "Unknown" || end.reason == "ContainerStatusUnknown")
-        return {MAQUETA_TEXT("Trouble", "it was lost when its node stopped")};
-    if (end.exitCode == 0) return {MAQUETA_TEXT("Trouble", "its program keeps ending")};
+        return {MAQUETA_TEXT("Trouble", "its container ended for an unknown reason")};
+    if (end.type == StateType::Terminated && end.exitCode == 0)
+        return {MAQUETA_TEXT("Trouble", "its program keeps ending")};
     if (end.reason == "StartError")
-        return {mentions(end.message, "permission denied") ? commandDenied
-                : mentions(end.message, "not found") || mentions(end.message, "no such file")
+        return {base::contains(end.message, "permission denied") ? commandDenied
+                : base::contains(end.message, "not found") ||
+                        base::contains(end.message, "no such file")
                     ? commandMissing
                     : cannotStart};
     // A shell ends with these two codes when it cannot run a program.
@@ -77,42 +69,68 @@ base::Sentence plainEnd(const api::Container& container, const api::ContainerSta
             {{"code", std::to_string(end.exitCode)}}};
 }
 
-// The kubelet has ended the whole pod, or has not let it in.
-base::Sentence plainVerdict(const api::PodStatus& status) {
-    const std::string_view reason = status.reason.view();
-    if (reason == "Evicted" && mentions(status.message, "EmptyDir"))
-        return {MAQUETA_TEXT("Trouble", "its emptyDir grew too large")};
-    if (reason == "Evicted") return {MAQUETA_TEXT("Trouble", "its node ran out of memory")};
-    if (reason == "DeadlineExceeded") return {MAQUETA_TEXT("Trouble", "its time ran out")};
-    if (reason == "OutOfcpu") return {MAQUETA_TEXT("Trouble", "its node has too little CPU free")};
-    if (reason == "OutOfmemory")
-        return {MAQUETA_TEXT("Trouble", "its node has too little memory free")};
-    if (reason.starts_with("OutOf")) return {MAQUETA_TEXT("Trouble", "its node is full")};
-    if (reason == "NodeAffinity")
-        return {MAQUETA_TEXT("Trouble", "its node lacks a label it asks for")};
-    if (reason == "NodePorts") return {MAQUETA_TEXT("Trouble", "its host port is taken")};
-    if (reason == "TaintToleration")
-        return {MAQUETA_TEXT("Trouble", "it does not tolerate its node's taint")};
+// Why a whole pod was ended or not let in, after pkg/kubelet/eviction, nodeshutdown and lifecycle.
+struct EndCause {
+    std::string_view reason; // The beginning of Kubernetes' reason.
+    std::string_view mark;   // A part of its message.
+    const char* plain;
+};
+
+constexpr const char* storageExceeded =
+    MAQUETA_TEXT("Trouble", "it used more disk space than its limit");
+constexpr const char* nodeShutDown = MAQUETA_TEXT("Trouble", "its node was shut down");
+constexpr const char* taintNotTolerated =
+    MAQUETA_TEXT("Trouble", "it does not tolerate its node's taint");
+
+// The first that fits counts.
+constexpr EndCause endCauses[] = {
+    {"Evicted", "resource: memory", MAQUETA_TEXT("Trouble", "its node ran out of memory")},
+    {"Evicted", "resource: ephemeral-storage",
+     MAQUETA_TEXT("Trouble", "its node ran out of disk space")},
+    {"Evicted", "resource: inodes", MAQUETA_TEXT("Trouble", "its node ran out of inodes")},
+    {"Evicted", "resource: pids", MAQUETA_TEXT("Trouble", "its node ran out of process IDs")},
+    {"Evicted", "EmptyDir", MAQUETA_TEXT("Trouble", "its emptyDir grew too large")},
+    {"Evicted", "ephemeral local storage", storageExceeded},
+    {"Evicted", "local ephemeral storage", storageExceeded},
+    {"Evicted", "had condition: [", MAQUETA_TEXT("Trouble", "its node had {conditions}")},
+    {"Evict", "", MAQUETA_TEXT("Trouble", "it was evicted")},
+    {"Preempt", "", MAQUETA_TEXT("Trouble", "it made room for a more important pod")},
+    {"Terminated", "node shutdown", nodeShutDown},
+    {"NodeShutdown", "", nodeShutDown},
+    {"Shutdown", "", nodeShutDown},
+    {"NodeLost", "", MAQUETA_TEXT("Trouble", "its node does not answer")},
+    {"DeadlineExceeded", "", MAQUETA_TEXT("Trouble", "its time ran out")},
+    {"OutOfcpu", "", MAQUETA_TEXT("Trouble", "its node has too little CPU free")},
+    {"OutOfmemory", "", MAQUETA_TEXT("Trouble", "its node has too little memory free")},
+    {"OutOf", "", MAQUETA_TEXT("Trouble", "its node is full")},
+    {"NodeAffinity", "", MAQUETA_TEXT("Trouble", "its node lacks a label it asks for")},
+    {"NodePorts", "", MAQUETA_TEXT("Trouble", "its host port is taken")},
+    {"TaintToleration", "", taintNotTolerated},
+    {"DeletionByTaintManager", "", taintNotTolerated}};
+
+base::Sentence plainVerdict(std::string_view reason, std::string_view message) {
+    const std::string conditions(base::cut(base::cut(message, '[').second, ']').first);
+    for (const EndCause& cause : endCauses)
+        if (reason.starts_with(cause.reason) && base::contains(message, cause.mark))
+            return {cause.plain, {{"conditions", conditions}}};
     return {MAQUETA_TEXT("Trouble", "it has failed")};
 }
 
 // The scheduler's message names neither the class nor the label that somebody may have misspelt.
-base::Sentence withMistakeNamed(base::Sentence plain, const api::Pod& pod,
-                                const PodPicture& known) {
-    const std::string_view said = plain.pattern;
-    if (said == "its claim has no volume")
-        for (const auto& [field, value] : known.obstacle.fields)
-            if (field == "class") return missingObject("StorageClass", value);
-    if (said != "no node has the labels it asks for" || pod.spec->nodeSelector.empty() ||
+base::Sentence withMistakeNamed(const SchedulerRefusal& refusal, const api::Pod& pod,
+                                const base::Sentence& missing) {
+    if (refusal.cause == SchedulerRefusal::Cause::NoVolume && !missing.empty()) return missing;
+    if (refusal.cause != SchedulerRefusal::Cause::NoLabels || pod.spec->nodeSelector.empty() ||
         pod.spec->nodeAffinity->required)
-        return plain;
-    std::string labels;
-    for (const auto& [key, value] : pod.spec->nodeSelector)
-        labels += (labels.empty() ? "" : ",") + key.str() + '=' + value.str();
+        return refusal.plain;
+    const std::string labels = base::joined(pod.spec->nodeSelector, ",", [](const auto& label) {
+        return label.first + "=" + label.second;
+    });
     return {MAQUETA_TEXT("Trouble", "no node has {labels}"), {{"labels", labels}}};
 }
 
-TimedTrouble troubleWithoutNode(const api::Pod& pod, const PodPicture& known) {
+TimedTrouble troubleWithoutNode(const api::Pod& pod, const PodPicture& known,
+                                const base::Sentence& missing) {
     if (!scheduler::profileOf(pod))
         return {{"Pending",
                  {MAQUETA_TEXT("Trouble", "its scheduler {name} is missing"),
@@ -125,24 +143,20 @@ TimedTrouble troubleWithoutNode(const api::Pod& pod, const PodPicture& known) {
     if (known.message.empty()) {
         if (known.obstacle.empty()) return {};
         const base::Sentence plain{MAQUETA_TEXT("Trouble", "its claim has no volume")};
-        return {{"Pending", withMistakeNamed(plain, pod, known)}, late};
+        return {{"Pending", missing.empty() ? plain : missing}, late};
     }
-    const bool usual = mentions(known.message, "unbound immediate") ||
-                       mentions(known.message, "ephemeral volume controller");
-    return {{"Pending", withMistakeNamed(plainRefusal(known.message, known), pod, known)},
+    const bool usual = base::contains(known.message, "unbound immediate") ||
+                       base::contains(known.message, "ephemeral volume controller");
+    return {{"Pending", withMistakeNamed(plainRefusal(known.message, known), pod, missing)},
             usual ? late : sim::Time{}};
 }
 
-TimedTrouble troubleOfVolumes(const store::Root& root, const api::Pod& pod,
-                              const PodPicture& known) {
+TimedTrouble troubleOfVolumes(const api::Pod& pod, const base::Sentence& missing) {
     const std::string word = api::printing::rowOf(pod).reason;
-    for (const node::Need& need : node::needsOf(*pod.spec))
-        if (!need.volume.empty() && !root.table.find(api::keyOf(need.kind, pod.meta.ns, need.name)))
-            return {{word, missingObject(api::info(need.kind).name, need.name)}};
-    for (const auto& field : known.obstacle.fields)
-        if (field.first == "key") return {{word, {keyMissing, known.obstacle.fields}}};
+    if (!missing.empty()) return {{word, missing}};
     return {{word, {MAQUETA_TEXT("Trouble", "its volume is not attached")}},
-            (pod.status.startTime ? *pod.status.startTime : known.created) + volumePatience};
+            (pod.status.startTime ? *pod.status.startTime : pod.meta.creationTime) +
+                volumePatience};
 }
 
 // A container that runs is in trouble when a probe has failed as often as it may. One that has
@@ -176,9 +190,8 @@ TimedTrouble troubleOfContainers(const store::Root& root, const api::Pod& pod) {
         const auto& containers = init ? pod.spec->initContainers : pod.spec->containers;
         for (const api::ContainerStatus& status :
              init ? *pod.status.initContainerStatuses : *pod.status.containerStatuses) {
-            const auto c = std::find_if(containers.begin(), containers.end(),
-                                        [&](const auto& one) { return one.name == status.name; });
-            if (c == containers.end()) continue;
+            const api::Container* c = base::findBy(containers, &api::Container::name, status.name);
+            if (!c) continue;
             const bool stays = init ? c->restartPolicy == "Always" && !pod.finished()
                                     : pod.spec->restartPolicy == "Always";
             const bool ended =
@@ -208,6 +221,11 @@ TimedTrouble troubleOfContainers(const store::Root& root, const api::Pod& pod) {
 
 } // namespace
 
+base::Sentence missingObject(std::string_view kind, std::string_view name) {
+    return {MAQUETA_TEXT("Trouble", "its {kind} {name} is missing"),
+            {{"kind", std::string(kind)}, {"name", std::string(name)}}};
+}
+
 bool waitsInVain(const api::ContainerStatus& status) {
     const api::Text& reason = status.state.reason;
     return status.state.type == StateType::Waiting && !reason.empty() &&
@@ -217,15 +235,16 @@ bool waitsInVain(const api::ContainerStatus& status) {
 bool probeFailedSince(const store::Root& root, const api::Pod& pod,
                       const api::ContainerStatus& status, std::string_view probe, sim::Time since) {
     bool failed = false;
-    api::forEachKey(root.table, api::keyOf(api::Kind::Event, pod.meta.ns, pod.meta.name + "."),
-                    [&](const base::Text&, const store::KeyValue& entry) {
-                        const auto& event = api::objectAs<api::Event>(*entry.value);
-                        if (event.involvedObject.uid == pod.meta.uid &&
-                            event.reason == "Unhealthy" && event.lastTimestamp >= since &&
-                            mentions(event.involvedObject.fieldPath, "{" + status.name + "}") &&
-                            event.message.view().starts_with(probe))
-                            failed = true;
-                    });
+    api::forEachKey(
+        root.table, api::keyOf(api::Kind::Event, pod.meta.ns, pod.meta.name + "."),
+        [&](const base::Text&, const store::KeyValue& entry) {
+            const auto& event = api::objectAs<api::Event>(*entry.value);
+            if (event.involvedObject.uid == pod.meta.uid && event.reason == "Unhealthy" &&
+                event.lastTimestamp >= since &&
+                base::contains(event.involvedObject.fieldPath, "{" + status.name + "}") &&
+                event.message.view().starts_with(probe))
+                failed = true;
+        });
     return failed;
 }
 
@@ -233,7 +252,7 @@ std::string_view fatalProbeOf(const store::Root& root, const api::Pod& pod,
                               const api::ContainerStatus& status) {
     const api::ContainerState& end =
         status.state.type == StateType::Terminated ? status.state : status.lastState;
-    if (!end.startedAt || !end.finishedAt) return {};
+    if (!end.startedAt || !end.finishedAt || end.reason == "OOMKilled") return {};
     // A liveness probe is asked only after the startup probe has passed.
     for (const std::string_view probe : {"Liveness", "Startup"})
         if (probeFailedSince(root, pod, status, probe, *end.startedAt)) return probe;
@@ -257,7 +276,7 @@ base::Sentence plainFailure(const store::Root& root, const api::Pod& pod,
         return {MAQUETA_TEXT("Trouble", "its image's name is not valid")};
     if (state.reason == "ErrImageNeverPull")
         return {MAQUETA_TEXT("Trouble", "its image is not on its node")};
-    if (mentions(state.message, "no command specified"))
+    if (base::contains(state.message, "no command specified"))
         return {MAQUETA_TEXT("Trouble", "it has no command")};
     if (state.reason == "PostStartHookError")
         return {MAQUETA_TEXT("Trouble", "its postStart hook fails")};
@@ -275,16 +294,23 @@ std::string unpublishedImageOf(const Trouble& trouble) {
     return {};
 }
 
-TimedTrouble ownTroubleOf(const store::Root& root, const api::Pod& pod, const PodPicture& known) {
+TimedTrouble ownTroubleOf(const store::Root& root, const api::Pod& pod, const PodPicture& known,
+                          const base::Sentence& missing) {
     if (known.look == PodLook::Succeeded || pod.meta.terminating()) return {};
-    if (known.look == PodLook::Waiting) return troubleWithoutNode(pod, known);
+    if (known.look == PodLook::Waiting) return troubleWithoutNode(pod, known, missing);
     const bool failed = known.look == PodLook::Failed;
     if (failed && !pod.status.reason.empty())
-        return {{pod.status.reason.str(), plainVerdict(pod.status)}};
+        return {{pod.status.reason.str(), plainVerdict(pod.status.reason, pod.status.message)}};
+    // The exit code of a container that was told to stop is no cause.
+    const api::Condition* disruption =
+        api::findCondition(pod.status.conditions, "DisruptionTarget");
+    if (failed && disruption && disruption->status == api::ConditionStatus::True)
+        return {{api::printing::rowOf(pod).reason,
+                 plainVerdict(disruption->reason, disruption->message)}};
     if (known.look == PodLook::Starting && !known.obstacle.empty())
-        return troubleOfVolumes(root, pod, known);
+        return troubleOfVolumes(pod, missing);
     TimedTrouble found = troubleOfContainers(root, pod);
-    if (failed && found.trouble.empty()) return {{"Failed", plainVerdict(pod.status)}};
+    if (failed && found.trouble.empty()) return {{"Failed", plainVerdict({}, {})}};
     return found;
 }
 

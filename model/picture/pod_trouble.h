@@ -15,12 +15,26 @@ struct TimedTrouble {
     sim::Time until = sim::Time::never();
 };
 
-// `known` is the pod's picture without its trouble.
-TimedTrouble ownTroubleOf(const store::Root& root, const api::Pod& pod, const PodPicture& known);
+base::Sentence missingObject(std::string_view kind, std::string_view name);
+inline constexpr const char* keyMissing =
+    MAQUETA_TEXT("Trouble", "its {kind} {name} has no key {key}");
+
+// `known` is the pod's picture without its trouble. `missing` names the object or key that the
+// store lacks for it, if any.
+TimedTrouble ownTroubleOf(const store::Root& root, const api::Pod& pod, const PodPicture& known,
+                          const base::Sentence& missing);
+
+struct SchedulerRefusal {
+    // The causes that code tells apart.
+    enum class Cause : std::uint8_t { Other, NoVolume, NoLabels, OtherNode };
+
+    base::Sentence plain;
+    Cause cause = Cause::Other;
+};
 
 // Shortens the scheduler's message to a few words. Ignores the control-plane nodes, which ordinary
 // pods never use.
-base::Sentence plainRefusal(std::string_view message, const PodPicture& pod);
+SchedulerRefusal plainRefusal(std::string_view message, const PodPicture& pod);
 
 // Returns whether a container waits for another reason than that its turn has not come.
 bool waitsInVain(const api::ContainerStatus& status);

@@ -1,5 +1,6 @@
 #include "picture/workload_trouble.h"
 
+#include "base/strings.h"
 #include "picture/pod_table.h"
 namespace maqueta::cluster {
 namespace {
@@ -14,12 +15,12 @@ std::string wordBehind(const std::string& text, std::string_view mark, const cha
 
 // The whole list is too long for a caption, and the details of the pod's owner have it.
 std::string firstViolation(const std::string& message) {
-    const std::string first = wordBehind(message.substr(message.find("PodSecurity ")), "\": ", "(");
-    return first.substr(0, first.find_last_not_of(' ') + 1);
+    return std::string(
+        base::trimmed(wordBehind(message.substr(message.find("PodSecurity ")), "\": ", "(")));
 }
 
 base::Sentence refusalInPlainWords(const std::string& message) {
-    const auto has = [&](const char* words) { return message.find(words) != std::string::npos; };
+    const auto has = [&](const char* words) { return base::contains(message, words); };
     if (has("exceeded quota: "))
         return {MAQUETA_TEXT("Reasons", "exceeded quota: the namespace allows only {limit}"),
                 {{"limit", wordBehind(message, "limited: ", ", ")}}};
@@ -28,12 +29,12 @@ base::Sentence refusalInPlainWords(const std::string& message) {
             MAQUETA_TEXT("Reasons", "its namespace allows only {level} pods (Pod Security): {why}"),
             {{"level", wordBehind(message, "PodSecurity \"", ":")},
              {"why", firstViolation(message)}}};
-    if (has("pod rejected: RuntimeClass "))
+    if (has("pod rejected: RuntimeClass ") && has("not found"))
         return {MAQUETA_TEXT("Reasons", "its RuntimeClass does not exist")};
-    if (has("must specify "))
+    if (has("failed quota: ") && has("must specify "))
         return {MAQUETA_TEXT("Reasons", "the quota wants each pod to state {resource}"),
                 {{"resource", wordBehind(message, "must specify ", " ")}}};
-    if (has("service account "))
+    if (has("error looking up service account "))
         return {MAQUETA_TEXT("Reasons", "its ServiceAccount does not exist")};
     if (has("no PriorityClass "))
         return {MAQUETA_TEXT("Reasons", "its PriorityClass does not exist")};

@@ -7,29 +7,14 @@
 
 namespace maqueta::diagram::conditions {
 
+using cluster::ActEffect;
 using cluster::Beat;
 namespace field = cluster::field;
 
-inline bool isRequest(const Beat& b) {
-    return b.get(field::isRequest);
-}
-inline constexpr char visitorsCome[] = "{count} visits a second";
-inline constexpr char visitorsLeave[] = "send the visitors";
-inline constexpr char loadChanges[] = "set the load";
-inline constexpr char programHangs[] = "make {object} stop";
-template <const char* beginning>
+// Every action without a beat of its own has a caption, so that an earlier caption never stays.
+template <ActEffect effect>
 bool isAct(const Beat& b) {
-    return b.get(field::sentence).starts_with(beginning);
-}
-// Actions on machines, links, faults and snapshots get their caption from the beat that follows at
-// once. Every other action has its own, so that an earlier caption never stays.
-inline bool hasNoBeatOfItsOwn(const Beat& b) {
-    constexpr std::string_view told[] = {"add ",       "remove ",   "cut the ",  "switch ",
-                                         "crash the ", "pull the ", "plug ",     "heal the n",
-                                         "follow a ",  "save a s",  "load the ", "restore "};
-    const std::string_view act = b.get(field::sentence);
-    return b.get(field::around).empty() &&
-           std::ranges::none_of(told, [&](std::string_view t) { return act.starts_with(t); });
+    return effectOf(b) == effect;
 }
 // An init container that has done its job is routine.
 inline bool isNotableEnd(const Beat& b) {
@@ -41,43 +26,17 @@ inline bool accepted(const Beat& b) {
 inline bool isWarnedOf(const Beat& b) {
     return accepted(b) && !b.get(field::warnings).empty();
 }
-inline bool isStoredOnly(const Beat& b) {
-    return b.get(field::stored);
-}
-inline bool isHalfSimulated(const Beat& b) {
-    return !b.get(field::lacks).empty();
-}
-inline constexpr char fullDisk[] = "no-space";
-inline constexpr char noQuorum[] = "no-quorum";
-inline constexpr char noLeader[] = "no-leader";
-inline constexpr char noServer[] = "no-server";
-inline constexpr char noBalancer[] = "balancer";
-inline constexpr char lostData[] = "data";
-inline constexpr char noCable[] = "cable";
 inline bool byYou(const Beat& b) {
     return b.part == "kubectl";
 }
-template <const char* why>
-bool because(const Beat& b) {
-    return b.get(field::why) == why;
-}
-inline bool isAgain(const Beat& b) {
-    return b.get(field::again);
-}
 inline bool ofControlPlane(const Beat& b) {
     return b.get(field::role) == "control-plane";
-}
-inline bool ofEtcd(const Beat& b) {
-    return b.get(field::role) == "etcd";
 }
 inline bool withoutMember(const Beat& b) {
     return ofControlPlane(b) && !b.get(field::hostsMember);
 }
 inline bool ofWorker(const Beat& b) {
     return b.get(field::role) == "worker";
-}
-inline bool byNeed(const Beat& b) {
-    return b.get(field::writer) == "cluster-autoscaler";
 }
 inline bool ofReadyWorker(const Beat& b) {
     return ofWorker(b) && b.get(field::ready);
@@ -91,9 +50,6 @@ inline bool byLongSilence(const Beat& b) {
     return bySilence(b) &&
            *b.get(field::silence) > b.get(field::patience).value_or(0) + betweenLooks;
 }
-inline bool countsAnew(const Beat& b) {
-    return !b.get(field::silent).empty();
-}
 inline bool withoutPods(const Beat& b) {
     return b.get(field::runningPods).value_or(0) == 0;
 }
@@ -106,32 +62,14 @@ inline bool isPatient(const Beat& b) {
 inline bool ofReplicaSet(const Beat& b) {
     return objectKind(b) == "ReplicaSet";
 }
-inline constexpr char stopServers[] = "stop-servers";
-inline constexpr char stopStore[] = "stop-store";
-inline constexpr char rebuild[] = "rebuild";
-inline constexpr char startStore[] = "start-store";
-inline constexpr char startServers[] = "start-servers";
-template <const char* stage>
-bool atStage(const Beat& b) {
-    return b.get(field::stage) == stage;
-}
 inline bool isBumped(const Beat& b) {
-    return atStage<rebuild>(b) && b.get(field::bump) != 0;
-}
-inline constexpr char learnerJoins[] = "learner";
-inline constexpr char memberVotes[] = "voter";
-template <const char* change>
-bool isChange(const Beat& b) {
-    return b.get(field::change) == change;
+    return b.get(field::stage) == "rebuild" && b.get(field::bump) != 0;
 }
 inline bool byAutoscaler(const Beat& b) {
     return b.part == "horizontal-pod-autoscaler";
 }
 inline bool addsPods(const Beat& b) {
     return byAutoscaler(b) && b.get(field::to) > b.get(field::from);
-}
-inline bool isLate(const Beat& b) {
-    return b.get(field::reason) == "late";
 }
 // A request that somebody follows, at one of its four questions.
 template <int question>
@@ -144,12 +82,6 @@ bool answersBadly(const Beat& b) {
 }
 inline bool fromOutside(const Beat& b) {
     return answersWell<1>(b) && b.get(field::how) == "outside";
-}
-inline bool passesGateway(const Beat& b) {
-    return b.get(field::how) == "gateway";
-}
-inline bool endsAtRule(const Beat& b) {
-    return b.get(field::how) == "rule";
 }
 template <int question>
 bool passesNoService(const Beat& b) {
@@ -168,12 +100,6 @@ inline bool ofOnePod(const Beat& b) {
 inline bool isLost(const Beat& b) {
     return answersBadly<4>(b) && b.get(field::why) == "lost";
 }
-inline bool handsOver(const Beat& b) {
-    return !b.get(field::nextLeader).empty();
-}
-inline bool isCordoned(const Beat& b) {
-    return b.get(field::cordoned);
-}
 // Kubernetes' own taints follow from a node's state, which has its own sentence.
 inline bool isTaintedByHand(const Beat& b) {
     const auto added = b.get(field::added);
@@ -181,12 +107,6 @@ inline bool isTaintedByHand(const Beat& b) {
 }
 inline bool hadNoChoice(const Beat& b) {
     return !b.get(field::points) || b.get(field::feasible).value_or(1) <= 1;
-}
-inline bool ofReadiness(const Beat& b) {
-    return b.get(field::probe) == "Readiness";
-}
-inline bool onANode(const Beat& b) {
-    return !b.get(field::node).empty();
 }
 
 } // namespace maqueta::diagram::conditions

@@ -15,6 +15,7 @@
 #pragma once
 
 #include "cluster/trace/trace.h"
+#include "diagram/text/beat_condition.h"
 
 #include <string>
 #include <string_view>
@@ -23,7 +24,7 @@ namespace maqueta::diagram {
 
 struct CaptionRule {
     cluster::BeatKind kind;
-    bool (*applies)(const cluster::Beat&); // null = always
+    When when;
     const char* bold;
     const char* rest;
     bool always = false;  // told each time, not once a story

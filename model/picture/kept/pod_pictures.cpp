@@ -58,13 +58,18 @@ const api::Object* objectAt(const store::Root& root, const base::Text& key) {
     return kv ? static_cast<const api::Object*>(kv->value.get()) : nullptr;
 }
 
+struct Obstacle {
+    base::Sentence says = {};
+    base::Sentence missing = {}; // In few words, if an object or a key is missing.
+};
+
 // What the store has in the way of a pod without a node; asked after reasonOf.
-base::Sentence obstacleOf(const store::Root& root, const api::Pod& pod, const PodPicture& known) {
+Obstacle obstacleOf(const store::Root& root, const api::Pod& pod, const PodPicture& known) {
     if (!scheduler::profileOf(pod))
         return {
-            MAQUETA_TEXT("Reasons",
-                         "it asks for the scheduler {scheduler}, but no scheduler has that name"),
-            {{"scheduler", pod.spec->schedulerName.str()}}};
+            {MAQUETA_TEXT("Reasons",
+                          "it asks for the scheduler {scheduler}, but no scheduler has that name"),
+             {{"scheduler", pod.spec->schedulerName.str()}}}};
     for (const api::Text& name : api::claimsOf(pod)) {
         const api::Object* object =
             objectAt(root, api::keyOf(api::Kind::PersistentVolumeClaim, pod.meta.ns, name));
@@ -74,9 +79,10 @@ base::Sentence obstacleOf(const store::Root& root, const api::Pod& pod, const Po
         const api::Object* its =
             objectAt(root, api::keyOf(api::Kind::StorageClass, {}, claim.className));
         if (!its && !claim.className.empty() && claim.volumeName.empty())
-            return {MAQUETA_TEXT("Reasons", "its claim {claim} waits for a PersistentVolume of "
-                                            "the class {class}, and nothing makes one"),
-                    {{"claim", name.str()}, {"class", claim.className.str()}}};
+            return {{MAQUETA_TEXT("Reasons", "its claim {claim} waits for a PersistentVolume of "
+                                             "the class {class}, and nothing makes one"),
+                     {{"claim", name.str()}, {"class", claim.className.str()}}},
+                    missingObject("StorageClass", claim.className)};
         const api::StorageClass storage = its ? api::readStorageClass(*its) : api::StorageClass{};
         // Such a claim asks for its volume once the pod has been given a node.
         if (storage.waitsForConsumer() &&
@@ -84,19 +90,19 @@ base::Sentence obstacleOf(const store::Root& root, const api::Pod& pod, const Po
             continue;
         if (storage.provisions() && !api::knownDriver(storage.provisioner) &&
             !objectAt(root, api::keyOf(api::Kind::CSIDriver, {}, storage.provisioner)))
-            return {MAQUETA_TEXT("Reasons",
-                                 "its claim {claim} waits for a volume that {provisioner} would "
-                                 "make; that is not simulated: apply a PersistentVolume for it"),
-                    {{"claim", name.str()}, {"provisioner", storage.provisioner.str()}}};
+            return {{MAQUETA_TEXT("Reasons",
+                                  "its claim {claim} waits for a volume that {provisioner} would "
+                                  "make; that is not simulated: apply a PersistentVolume for it"),
+                     {{"claim", name.str()}, {"provisioner", storage.provisioner.str()}}}};
         if (known.message.empty())
-            return {MAQUETA_TEXT("Reasons", "its claim {claim} waits for a volume"),
-                    {{"claim", name.str()}}};
+            return {{MAQUETA_TEXT("Reasons", "its claim {claim} waits for a volume"),
+                     {{"claim", name.str()}}}};
     }
     return {};
 }
 
 // A volume that the pod's node cannot fill.
-base::Sentence missingVolumeOf(const store::Root& root, const api::Pod& pod, bool withFiles) {
+Obstacle missingVolumeOf(const store::Root& root, const api::Pod& pod, bool withFiles) {
     for (const node::Need& need : node::needsOf(*pod.spec, withFiles)) {
         if (need.volume.empty()) continue;
         const api::Object* object = objectAt(root, api::keyOf(need.kind, pod.meta.ns, need.name));
@@ -104,19 +110,21 @@ base::Sentence missingVolumeOf(const store::Root& root, const api::Pod& pod, boo
         base::SentenceFields named{{"kind", std::string(api::info(need.kind).name)},
                                    {"name", need.name.str()}};
         if (!object)
-            return {MAQUETA_TEXT("Reasons", "it waits for the {kind} {name}, which is not there"),
-                    named};
+            return {{MAQUETA_TEXT("Reasons", "it waits for the {kind} {name}, which is not there"),
+                     named},
+                    missingObject(api::info(need.kind).name, need.name)};
         named.emplace_back("key", need.key.str());
-        return {MAQUETA_TEXT("Reasons", "it waits for the key {key} of the {kind} {name}"), named};
+        return {{MAQUETA_TEXT("Reasons", "it waits for the key {key} of the {kind} {name}"), named},
+                {keyMissing, named}};
     }
     const auto find = [&](api::Kind kind, const api::Text& ns, const api::Text& name) {
         return objectAt(root, api::keyOf(kind, ns, name));
     };
     for (const api::Text& claim : api::claimsOf(pod))
         if (!api::canMount(pod.meta.ns, claim, pod.nodeName, find))
-            return {MAQUETA_TEXT("Reasons",
-                                 "the volume of its claim {claim} is not attached to {node} yet"),
-                    {{"claim", claim.str()}, {"node", pod.nodeName.str()}}};
+            return {{MAQUETA_TEXT("Reasons",
+                                  "the volume of its claim {claim} is not attached to {node} yet"),
+                     {{"claim", claim.str()}, {"node", pod.nodeName.str()}}}};
     return {};
 }
 
@@ -158,7 +166,7 @@ std::vector<ContainerPicture> containersOf(const api::Pod& pod) {
 }
 
 PodPicture pictureOf(const store::Root& root, const api::Pod& pod, std::int32_t machine,
-                     bool nodeReady, bool running, bool withFiles) {
+                     bool nodeReady, bool running) {
     PodPicture out;
     out.ns = pod.meta.ns.str();
     out.name = pod.meta.name.str();
@@ -175,8 +183,6 @@ PodPicture pictureOf(const store::Root& root, const api::Pod& pod, std::int32_t 
     out.phase = api::text(pod.status.phase);
     out.running = running;
     reasonOf(pod, out);
-    if (pod.nodeName.empty() && !pod.finished()) out.obstacle = obstacleOf(root, pod, out);
-    if (out.look == PodLook::Starting) out.obstacle = missingVolumeOf(root, pod, withFiles);
     const api::ResourceList requests = api::podRequests(*pod.spec);
     out.cpuMilli = requests.milliCpu();
     out.memory = requests.value(api::names::memory);
@@ -289,8 +295,7 @@ void PodPictures::readPod(const World& world, const store::Root& root, const Nam
     if (!fresh) return;
     const api::Pod& object = read();
     const auto picture = std::make_shared<PodPicture>(
-        pictureOf(root, object, pod.machine, host && host->ready, pod.running,
-                  world.configuration().kubelet.readsCommands));
+        pictureOf(root, object, pod.machine, host && host->ready, pod.running));
     std::vector<std::string>& policies = picture->policies;
     for (const auto way : {traffic::Policies::Way::In, traffic::Policies::Way::Out})
         for (const api::Text& policy : known_->policies.judging(object, way))
@@ -302,7 +307,13 @@ void PodPictures::readPod(const World& world, const store::Root& root, const Nam
         labels_ = same ? pod.picture->labels : LabelsPicture::of(labelled_);
     }
     picture->labels = labels_;
-    TimedTrouble found = ownTroubleOf(root, object, *picture);
+    Obstacle obstacle;
+    if (object.nodeName.empty() && !object.finished())
+        obstacle = obstacleOf(root, object, *picture);
+    if (picture->look == PodLook::Starting)
+        obstacle = missingVolumeOf(root, object, world.configuration().kubelet.readsCommands);
+    picture->obstacle = std::move(obstacle.says);
+    TimedTrouble found = ownTroubleOf(root, object, *picture, obstacle.missing);
     pod.since = {};
     pod.until = sim::Time::never();
     for (const sim::Time at : {found.from, found.until})

@@ -121,6 +121,62 @@ private Q_SLOTS:
         comesTo("calm", "Running 1/2: its readiness probe fails (container app)");
     }
 
+    // An imported pod may have any status that a real kubelet writes.
+    void anEndedPodShowsTheCauseInItsStatus() {
+        const auto plain = [](const char* reason, const std::string& message,
+                              const char* disruption = nullptr) {
+            api::Pod pod;
+            pod.status.reason = reason;
+            pod.status.message = message;
+            if (disruption) {
+                api::Condition condition;
+                condition.type = "DisruptionTarget";
+                condition.status = api::ConditionStatus::True;
+                condition.reason = disruption;
+                pod.status.conditions = std::vector{condition};
+            }
+            cluster::PodPicture known;
+            known.look = cluster::PodLook::Failed;
+            return cluster::ownTroubleOf({}, pod, known, {}).trouble.plain.text();
+        };
+        const std::string low = "The node was low on resource: ";
+        QCOMPARE(plain("Evicted", low + "memory. "), "its node ran out of memory");
+        QCOMPARE(plain("Evicted", low + "ephemeral-storage. Container memory was using 2Gi"),
+                 "its node ran out of disk space");
+        QCOMPARE(plain("Evicted", low + "inodes. "), "its node ran out of inodes");
+        QCOMPARE(plain("Evicted", low + "pids. "), "its node ran out of process IDs");
+        QCOMPARE(plain("Evicted", "Usage of EmptyDir volume \"v\" exceeds the limit \"1Mi\". "),
+                 "its emptyDir grew too large");
+        for (const char* own : {"Pod ephemeral local storage usage exceeds the total limit",
+                                "Container app exceeded its local ephemeral storage limit"})
+            QCOMPARE(plain("Evicted", own), "it used more disk space than its limit");
+        QCOMPARE(plain("Evicted", "Pod was rejected: The node had condition: [DiskPressure]. "),
+                 "its node had DiskPressure");
+        QCOMPARE(plain("Evicted", ""), "it was evicted");
+        QCOMPARE(plain("Terminated", "Pod was terminated in response to imminent node shutdown."),
+                 "its node was shut down");
+        QCOMPARE(plain("Preempting", ""), "it made room for a more important pod");
+        QCOMPARE(plain("", "", "PreemptionByScheduler"), "it made room for a more important pod");
+        QCOMPARE(plain("UnexpectedAdmissionError", "no memory"), "it has failed");
+    }
+
+    void aContainerGetsNoCauseThatItsStatusLacks() {
+        using Type = api::ContainerState::Type;
+        const auto plain = [](Type type, const char* reason, const char* message = "") {
+            api::ContainerStatus status;
+            status.state.type = type;
+            status.state.reason = reason;
+            status.state.message = message;
+            return cluster::plainFailure({}, api::Pod(), {}, status).text();
+        };
+        QCOMPARE(plain(Type::Terminated, "OOMKilled"), "it ran out of memory");
+        QCOMPARE(plain(Type::Terminated, "ContainerStatusUnknown"),
+                 "its container ended for an unknown reason");
+        QCOMPARE(plain(Type::Waiting, "CrashLoopBackOff"), "it keeps crashing");
+        QCOMPARE(plain(Type::Waiting, "CreateContainerConfigError", "image \"a\" not found"),
+                 "it cannot start");
+    }
+
     void theSchedulersReasonsAreSaidTogether() {
         const auto plain = [](const std::string& reasons) {
             cluster::PodPicture pod;
@@ -132,7 +188,7 @@ private Q_SLOTS:
                         "}. "
                         "preemption: 0/7 nodes are available: 4 No preemption victims found.",
                     pod)
-                    .text());
+                    .plain.text());
         };
         QCOMPARE(plain(""), "there is no worker");
         QCOMPARE(plain("4 Insufficient cpu, "), "no node has 500m of CPU free");

@@ -54,7 +54,7 @@ QString MachineItem::spoken() const {
         facts << (!m.registered ? CanvasText::tr("not a Node yet")
                   : m.ready     ? saysReady()
                                 : CanvasText::tr("the API says NotReady"));
-    if (const base::Sentence why = diagram::plainWhyOf(canvas().picture(), m);
+    if (const base::Sentence why = canvas().picture().why(m, cluster::Wording::Plain);
         !why.empty() && m.on && m.plugged)
         facts << sentenceText(why);
     if (m.unschedulable) facts << CanvasText::tr("cordoned");

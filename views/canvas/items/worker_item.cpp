@@ -197,7 +197,7 @@ void WorkerItem::drawNotes(Drawing& d, const diagram::WorkerCard& card) {
         drawWhy(d, b, toQString(who), trouble);
     };
     const bool joins = !machine().registered;
-    draw(card.why, {}, {joins ? "" : "NotReady", diagram::plainWhyOf(picture, machine())},
+    draw(card.why, {}, {joins ? "" : "NotReady", picture.why(machine(), cluster::Wording::Plain)},
          isStarting() ? Tone::Pending : Tone::Failed);
     for (const diagram::TroubleNote& note : card.notes) {
         const cluster::PodPicture& pod = picture.pods[note.pod];

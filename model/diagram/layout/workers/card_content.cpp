@@ -136,7 +136,7 @@ CardContent contentOf(const Picture& picture, std::uint32_t machine, std::vector
     CardContent card;
     card.machine = machine;
     card.all = podSetOf(picture, tenants);
-    if (const base::Sentence why = plainWhyOf(picture, node); !why.empty())
+    if (const base::Sentence why = picture.why(node, cluster::Wording::Plain); !why.empty())
         card.why = noteWidth({}, {"NotReady", why});
     card.notes = notesOf(picture, tenants);
     card.name = smallWidth(hostOf(node.spec.name));
@@ -176,18 +176,6 @@ double noteWidth(std::string_view who, const cluster::Trouble& trouble) {
     constexpr double signs = 2, longestWho = 12, otherLanguage = 1.2;
     return std::min(smallWidth(who), longestWho) + signs + smallWidth(trouble.word) +
            otherLanguage * smallWidth(trouble.plain.text());
-}
-
-base::Sentence plainWhyOf(const Picture& picture, const cluster::MachinePicture& node) {
-    // A kubelet renews its Lease every 10 s, and may do so before it reports its state.
-    constexpr sim::Duration justHeard = sim::seconds(15);
-    base::Sentence why = picture.why(node);
-    const std::string said = why.text();
-    if (said.find("NetworkPluginNotReady") != said.npos)
-        return {MAQUETA_TEXT("Reasons", "its pod network is not ready yet")};
-    if (said.starts_with("its kubelet is silent") && picture.now - node.lastRenewal < justHeard)
-        return {MAQUETA_TEXT("Reasons", "its kubelet is back and will report soon")};
-    return why;
 }
 
 std::vector<std::string> ownTaintsOf(const cluster::MachinePicture& node) {

@@ -22,9 +22,6 @@ double smallWidth(std::string_view text);
 // Returns the width of "who · word: plain" in the same way, with room for a longer language.
 double noteWidth(std::string_view who, const cluster::Trouble& trouble);
 
-// Says in a few words why a node is not Ready, where Picture::why() quotes what the API holds.
-base::Sentence plainWhyOf(const cluster::Picture& picture, const cluster::MachinePicture& node);
-
 // A large pod has its name below it.
 struct NamedPod {
     PodSlot slot;

@@ -1,0 +1,28 @@
+// Chooses among the captions or sentences of one kind of beat.
+#pragma once
+
+#include "cluster/trace/trace.h"
+
+namespace maqueta::diagram {
+
+// A function, or the text that one field must have. With neither it always holds.
+class When {
+public:
+    constexpr When(bool (*test)(const cluster::Beat&) = nullptr) : test_(test) {}
+    // "" stands for an empty or absent field, and "*" for a filled one.
+    template <class T>
+    constexpr When(cluster::BeatKey<T> key, std::string_view value)
+        : field_(key.name), value_(value) {}
+
+    bool holds(const cluster::Beat& beat) const {
+        if (field_.empty()) return !test_ || test_(beat);
+        const std::string_view text = beat.get(cluster::BeatKey<std::string>{field_});
+        return value_ == "*" ? !text.empty() : text == value_;
+    }
+
+private:
+    bool (*test_)(const cluster::Beat&) = nullptr;
+    std::string_view field_, value_;
+};
+
+} // namespace maqueta::diagram
