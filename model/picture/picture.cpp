@@ -1,19 +1,12 @@
 #include "picture/picture.h"
 
 #include "api/system_objects.h"
+#include "base/strings.h"
+#include "picture/indices.h"
 
 #include <algorithm>
 
 namespace maqueta::cluster {
-namespace {
-
-const RolloutPicture* rolloutWith(const std::vector<RolloutPicture>& all, const PodPicture& pod) {
-    for (const RolloutPicture& r : all)
-        if (r.name == pod.workload && r.ns == pod.ns && r.kind == pod.workloadKind) return &r;
-    return nullptr;
-}
-
-} // namespace
 
 bool PictureScope::shows(std::string_view in, std::string_view name) const {
     if (!ns.empty()) return in == ns;
@@ -48,10 +41,10 @@ std::int32_t Picture::podIndex(std::string_view ns, std::string_view name) const
             if (mine == pod.ns.end() && its == ns.end()) return pod.name < name;
             return (mine == pod.ns.end() ? '/' : *mine) < (its == ns.end() ? '/' : *its);
         };
-        const auto end = pods.begin() + static_cast<std::ptrdiff_t>(recorded);
-        const auto at = std::partition_point(pods.begin(), end, before);
-        if (at != end && at->name == name && at->ns == ns)
-            return static_cast<std::int32_t>(at - pods.begin());
+        const std::size_t at =
+            partitionPoint(recorded, [&](std::size_t i) { return before(pods[i]); });
+        if (at < recorded && pods[at].name == name && pods[at].ns == ns)
+            return static_cast<std::int32_t>(at);
         from = recorded;
     }
     for (std::size_t i = from; i < pods.size(); ++i)
@@ -59,25 +52,27 @@ std::int32_t Picture::podIndex(std::string_view ns, std::string_view name) const
     return -1;
 }
 
-const MachinePicture* Picture::machine(std::string_view name) const {
-    const std::int32_t at = machineIndex(name);
-    return at < 0 ? nullptr : &machines[static_cast<std::size_t>(at)];
+const ProcessPicture* Picture::processOn(const MachinePicture* machine, ProcessKind kind) const {
+    for (const ProcessPicture& p : processes)
+        if (p.kind == kind && &machines[p.machine] == machine) return &p;
+    return nullptr;
 }
 
-const PodPicture* Picture::pod(std::string_view ns, std::string_view name) const {
-    const std::int32_t at = podIndex(ns, name);
-    return at < 0 ? nullptr : &pods[static_cast<std::size_t>(at)];
+const RolloutPicture* Picture::rolloutOf(const WorkloadKey& workload) const {
+    for (const RolloutPicture& r : rollouts)
+        if (WorkloadKey{r.kind, r.ns, r.name} == workload) return &r;
+    return nullptr;
 }
 
 std::int64_t Picture::versionOf(const PodPicture& pod) const {
-    const RolloutPicture* rollout = rolloutWith(rollouts, pod);
+    const RolloutPicture* rollout = rolloutOf(pod.workloadKey());
     if (!rollout) return 0;
     const auto known = rollout->numbers.find(pod.revision);
     return known == rollout->numbers.end() ? 0 : known->second;
 }
 
 bool Picture::isOld(const PodPicture& pod) const {
-    const RolloutPicture* rollout = rolloutWith(rollouts, pod);
+    const RolloutPicture* rollout = rolloutOf(pod.workloadKey());
     return rollout && rollout->revision != pod.revision;
 }
 
@@ -132,22 +127,18 @@ VisitsPicture Picture::visits(std::string_view name) const {
 }
 
 MachineSpec Picture::another(Role role) const {
-    std::vector<std::pair<std::string_view, std::size_t>> zones; // as they came, with their workers
+    using Zone = std::pair<std::string, std::size_t>;
+    std::vector<Zone> zones; // as they came, with their workers
     for (const MachinePicture& m : machines) {
         if (m.spec.role != role || role != Role::Worker || m.spec.zone.empty()) continue;
-        const auto at = std::find_if(zones.begin(), zones.end(),
-                                     [&](const auto& z) { return z.first == m.spec.zone; });
-        if (at == zones.end())
-            zones.emplace_back(m.spec.zone, 1);
+        if (Zone* zone = base::findBy(zones, &Zone::first, m.spec.zone))
+            ++zone->second;
         else
-            ++at->second;
+            zones.emplace_back(m.spec.zone, 1);
     }
-    const auto fewest =
-        std::min_element(zones.begin(), zones.end(),
-                         [](const auto& a, const auto& b) { return a.second < b.second; });
     return {.name = {},
             .role = role,
-            .zone = fewest == zones.end() ? std::string() : std::string(fewest->first)};
+            .zone = zones.empty() ? "" : std::ranges::min(zones, {}, &Zone::second).first};
 }
 
 Picture::Picture() = default;

@@ -159,8 +159,21 @@ struct Picture {
     // Where somebody of that name stands; -1 when nobody does.
     std::int32_t machineIndex(std::string_view name) const;
     std::int32_t podIndex(std::string_view ns, std::string_view name) const;
-    const MachinePicture* machine(std::string_view name) const;
-    const PodPicture* pod(std::string_view ns, std::string_view name) const;
+    const MachinePicture* machine(std::string_view name) const {
+        return machineAt(machineIndex(name));
+    }
+    const PodPicture* pod(std::string_view ns, std::string_view name) const {
+        return podAt(podIndex(ns, name));
+    }
+    // Null for the index -1.
+    const MachinePicture* machineAt(std::int32_t index) const {
+        return index < 0 ? nullptr : &machines[static_cast<std::size_t>(index)];
+    }
+    const PodPicture* podAt(std::int32_t index) const {
+        return index < 0 ? nullptr : &pods[static_cast<std::size_t>(index)];
+    }
+    const ProcessPicture* processOn(const MachinePicture* machine, ProcessKind kind) const;
+    const RolloutPicture* rolloutOf(const WorkloadKey& workload) const;
 
     // Why a pod is not Running yet, and why a node is not Ready: by what is, and where that tells
     // nothing by what the API says. Empty for one that runs or is Ready. Every list, label and

@@ -162,29 +162,27 @@ private:
         });
     }
 
-    void broken(base::Sentence says, std::size_t machine, Intervention heal,
-                network::ProcessId process = {}) {
-        FaultPicture out;
+    FaultPicture& broken(base::Sentence says, const std::vector<std::string>& machines,
+                         Intervention heal) {
+        FaultPicture& out = picture_.faults.emplace_back();
         out.says = std::move(says);
-        out.machines = {static_cast<std::uint32_t>(machine)};
-        out.process = process;
+        out.machines = indices(machines);
         out.heal = std::move(heal);
-        picture_.faults.push_back(std::move(out));
+        return out;
     }
 
     void faults() {
-        for (std::size_t i = 0; i < picture_.machines.size(); ++i) {
-            const MachinePicture& m = picture_.machines[i];
+        for (const MachinePicture& m : picture_.machines) {
             const std::string& name = m.spec.name;
             if (!m.exists) continue;
             if (!m.on)
                 broken(
                     {MAQUETA_TEXT("Interventions", "{machine} has no power"), {{"machine", name}}},
-                    i, PowerOn{name});
+                    {name}, PowerOn{name});
             if (!m.plugged)
                 broken({MAQUETA_TEXT("Interventions", "the cable of {machine} is out"),
                         {{"machine", name}}},
-                       i, PlugCable{name});
+                       {name}, PlugCable{name});
         }
         for (const ProcessPicture& p : picture_.processes) {
             const MachinePicture& m = picture_.machines[p.machine];
@@ -192,29 +190,22 @@ private:
             if (down)
                 broken({MAQUETA_TEXT("Interventions", "the {process} of {machine} is stopped"),
                         {{"process", std::string(text(p.kind))}, {"machine", m.spec.name}}},
-                       p.machine, StartProcess{m.spec.name, p.kind}, p.id);
+                       {m.spec.name}, StartProcess{m.spec.name, p.kind})
+                    .process = p.id;
         }
         for (const CutNetwork& cut : w_.cuts()) {
-            FaultPicture out;
-            out.says = sentenceOf(Intervention(cut));
-            out.machines = indices(cut.sideA);
+            FaultPicture& out = broken(sentenceOf(Intervention(cut)), cut.sideA, HealCut{cut});
             out.others = indices(cut.sideB);
             out.oneWay = cut.oneWay;
-            out.heal = HealCut{cut};
-            picture_.faults.push_back(std::move(out));
         }
         for (const Fault& f : w_.faults()) {
-            FaultPicture out;
-            out.says = sentenceOf(f);
+            FaultPicture& out = broken(sentenceOf(f), {f.machine}, HealFault{f});
             out.kind = f.kind;
             out.amount = f.amount;
-            out.machines = indices({f.machine});
             if (!f.other.empty()) out.others = indices({f.other});
             if (info(f.kind).place == FaultPlace::Process)
                 out.process = w_.findProcess(w_.findMachine(f.machine), f.process);
             out.oneWay = f.oneWay;
-            out.heal = HealFault{f};
-            picture_.faults.push_back(std::move(out));
         }
     }
     std::vector<std::uint32_t> indices(const std::vector<std::string>& names) const {

@@ -12,12 +12,6 @@ namespace {
 
 using base::Sentence;
 
-const ProcessPicture* processOf(const Picture& picture, ProcessKind kind, std::uint32_t machine) {
-    for (const ProcessPicture& p : picture.processes)
-        if (p.kind == kind && p.machine == machine) return &p;
-    return nullptr;
-}
-
 bool anyOf(const Picture& picture, ProcessKind kind, bool (*holds)(const ProcessPicture&)) {
     return std::any_of(
         picture.processes.begin(), picture.processes.end(),
@@ -29,8 +23,7 @@ Sentence outageOf(const Picture& picture, const MachinePicture& m) {
     if (!m.exists) return {MAQUETA_TEXT("Reasons", "no machine stands behind this Node")};
     if (!m.on) return {MAQUETA_TEXT("Reasons", "it has no power")};
     if (!m.plugged) return {MAQUETA_TEXT("Reasons", "its network cable is out")};
-    const auto index = static_cast<std::uint32_t>(&m - picture.machines.data());
-    const ProcessPicture* kubelet = processOf(picture, ProcessKind::Kubelet, index);
+    const ProcessPicture* kubelet = picture.processOn(&m, ProcessKind::Kubelet);
     if (!kubelet || !kubelet->running) return {MAQUETA_TEXT("Reasons", "its kubelet does not run")};
     if (kubelet->paused) return {MAQUETA_TEXT("Reasons", "its kubelet stands still")};
     return {};
@@ -129,7 +122,7 @@ Sentence Picture::why(const PodPicture& pod) const {
     if (pod.phase == "Failed") return ofContainers();
     const bool pending = pod.phase == "Pending";
     if (pod.machine < 0) return pending ? whyWithoutNode(*this, pod) : Sentence{};
-    const MachinePicture& node = machines[static_cast<std::size_t>(pod.machine)];
+    const MachinePicture& node = *machineAt(pod.machine);
     if (pod.look == PodLook::Ready && node.on && node.plugged && node.ready) return {};
     Sentence lost = outageOf(*this, node);
     if (lost.empty()) lost = why(node);
@@ -147,8 +140,7 @@ Trouble Picture::troubleOf(const PodPicture& pod) const {
     if (pod.look == PodLook::Waiting && pod.reason.empty() && !pod.trouble &&
         !vacancyOf(*this, ProcessKind::Scheduler).empty())
         return {"Pending", {MAQUETA_TEXT("Trouble", "no scheduler is at work")}};
-    const MachinePicture* node =
-        pod.machine < 0 ? nullptr : &machines[static_cast<std::size_t>(pod.machine)];
+    const MachinePicture* node = machineAt(pod.machine);
     if (pod.look == PodLook::Unknown)
         return {pod.phase == "Pending" ? "Pending" : "Unknown",
                 {node ? MAQUETA_TEXT("Trouble", "its node is not ready")
@@ -162,9 +154,8 @@ Trouble Picture::troubleOf(const PodPicture& pod) const {
 
 std::string_view Picture::phaseOf(const PodPicture& pod) const {
     if (pod.phase != "Running") return pod.phase;
-    if (pod.machine < 0) return "Unknown"; // its Node is gone
-    const MachinePicture& node = machines[static_cast<std::size_t>(pod.machine)];
-    return node.on && node.ready ? std::string_view(pod.phase) : "Unknown";
+    const MachinePicture* node = machineAt(pod.machine); // Null when its Node is gone.
+    return node && node->on && node->ready ? std::string_view(pod.phase) : "Unknown";
 }
 
 PodCounts Picture::podCounts() const {

@@ -5,6 +5,7 @@
 #include "picture/labels_picture.h"
 #include "sim/time.h"
 
+#include <array>
 #include <cstdint>
 #include <memory>
 #include <optional>
@@ -59,6 +60,9 @@ struct TolerationPicture {
     std::string text() const;                     // As `kubectl describe` prints it.
 };
 
+// Kind, namespace and name. Points into the picture.
+using WorkloadKey = std::array<std::string_view, 3>;
+
 struct PodPicture {
     std::string ns;
     std::string name;
@@ -92,6 +96,8 @@ struct PodPicture {
     // The problem in the pod's own status, or null. Picture::troubleOf adds other causes.
     std::shared_ptr<const Trouble> trouble;
 
+    bool isFine() const { return look == PodLook::Ready || look == PodLook::Succeeded; }
+    WorkloadKey workloadKey() const { return {workloadKind, ns, workload}; }
     bool tolerates(std::string_view taint) const; // The taint reads "key=value:Effect".
 };
 

@@ -50,10 +50,20 @@ std::vector<std::uint32_t> podsOfWorkload(const Picture& picture, std::string_vi
     std::vector<std::uint32_t> pods;
     const auto table = podTableOf(picture);
     for (const PodRun& run : table->runs())
-        if (const PodPicture& pod = picture.pods[run.first];
-            pod.workload == name && pod.ns == ns && pod.workloadKind == kind)
+        if (picture.pods[run.first].workloadKey() == WorkloadKey{kind, ns, name})
             for (std::uint32_t i = run.first; i < run.end; ++i) pods.push_back(i);
     return pods;
+}
+
+PodsByWorkload podsByWorkload(const Picture& picture) {
+    PodsByWorkload all;
+    auto last = all.end(); // The runs of a workload mostly follow one another.
+    const auto table = podTableOf(picture);
+    for (const PodRun& run : table->runs()) {
+        last = all.try_emplace(last, picture.pods[run.first].workloadKey());
+        for (std::uint32_t i = run.first; i < run.end; ++i) last->second.push_back(i);
+    }
+    return all;
 }
 
 std::shared_ptr<const PodTable> podTableOf(const Picture& picture) {

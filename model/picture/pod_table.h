@@ -51,6 +51,9 @@ private:
 std::vector<std::uint32_t> podsOfWorkload(const Picture& picture, std::string_view kind,
                                           std::string_view ns, std::string_view name);
 
+using PodsByWorkload = std::map<WorkloadKey, std::vector<std::uint32_t>>;
+PodsByWorkload podsByWorkload(const Picture& picture);
+
 // Returns the picture's own table. A picture whose pods somebody has changed gets a fresh one.
 std::shared_ptr<const PodTable> podTableOf(const Picture& picture);
 

@@ -1,6 +1,7 @@
 #include "picture/search.h"
 
 #include "api/selectors/selector.h"
+#include "base/strings.h"
 
 #include <algorithm>
 #include <array>
@@ -8,10 +9,6 @@
 
 namespace maqueta::cluster {
 namespace {
-
-char inLowerCase(char letter) {
-    return letter >= 'A' && letter <= 'Z' ? static_cast<char>(letter - 'A' + 'a') : letter;
-}
 
 // Keeps the first few hits of each grade. Grade 0 is the best.
 class GradedHits {
@@ -36,21 +33,13 @@ using Grade = std::optional<std::size_t>;
 
 class NameJudge {
 public:
-    explicit NameJudge(std::string_view text) : words_(1) {
-        for (const char letter : text) {
-            if (letter == ' ')
-                words_.emplace_back();
-            else
-                words_.back() += inLowerCase(letter);
-        }
-        std::erase(words_, std::string());
-    }
+    explicit NameJudge(std::string_view lowerText) : words_(base::wordsOf(lowerText, " ")) {}
 
     Grade operator()(std::string_view kind, std::string_view ns, std::string_view name,
                      const LabelsPicture*) const {
         Grade best;
         for (std::string_view word : words_) {
-            if (std::ranges::equal(word, kind, {}, {}, inLowerCase)) continue;
+            if (word.size() == kind.size() && word == base::lowerCase(kind)) continue;
             const std::size_t slash = word.find('/');
             if (slash != word.npos) {
                 if (!ns.ends_with(word.substr(0, slash))) return {};
@@ -64,7 +53,7 @@ public:
     }
 
 private:
-    std::vector<std::string> words_;
+    std::vector<std::string_view> words_;
 };
 
 class LabelJudge {
@@ -124,9 +113,8 @@ SearchResult searchWith(const Picture& picture, Judge judge, bool byLabel, std::
         if (byLabel && pod.workloadKind != "Pod")
             offer(pod.workloadKind, pod.ns, pod.workload, grade);
         if (pods.takes(*grade))
-            pods.add(*grade,
-                     {"Pod", pod.ns, pod.name,
-                      pod.machine < 0 ? "" : picture.machines[std::size_t(pod.machine)].spec.name});
+            pods.add(*grade, {"Pod", pod.ns, pod.name,
+                              pod.machine < 0 ? "" : picture.machineAt(pod.machine)->spec.name});
     }
     for (GradedHits* sort : {&nodes, &workloads, &pods}) sort->moveInto(result.hits);
     return result;
@@ -136,7 +124,7 @@ SearchResult searchWith(const Picture& picture, Judge judge, bool byLabel, std::
 
 SearchResult searchPicture(const Picture& picture, std::string_view text, std::size_t most) {
     if (text.find_first_of("=!(<>") == text.npos) {
-        SearchResult named = searchWith(picture, NameJudge(text), false, most);
+        SearchResult named = searchWith(picture, NameJudge(base::lowerCase(text)), false, most);
         if (!named.hits.empty()) return named;
     }
     const auto selector = api::parseLabelSelector(text);

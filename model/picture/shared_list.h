@@ -30,7 +30,7 @@ class SharedList {
         using List = std::conditional_t<writes, SharedList, const SharedList>;
 
     public:
-        using iterator_category = std::random_access_iterator_tag;
+        using iterator_category = std::forward_iterator_tag;
         using value_type = T;
         using difference_type = std::ptrdiff_t;
         using reference = std::conditional_t<writes, T&, const T&>;
@@ -41,24 +41,12 @@ class SharedList {
 
         reference operator*() const { return (*list_)[at_]; }
         pointer operator->() const { return &(*list_)[at_]; }
-        reference operator[](difference_type by) const { return *(*this + by); }
-        Place& operator+=(difference_type by) {
-            at_ = static_cast<std::size_t>(static_cast<difference_type>(at_) + by);
+        Place& operator++() {
+            ++at_;
             return *this;
         }
-        Place& operator-=(difference_type by) { return *this += -by; }
-        Place& operator++() { return *this += 1; }
-        Place& operator--() { return *this -= 1; }
-        Place operator++(int) { return std::exchange(*this, *this + 1); }
-        Place operator--(int) { return std::exchange(*this, *this - 1); }
-        friend Place operator+(Place place, difference_type by) { return place += by; }
-        friend Place operator+(difference_type by, Place place) { return place += by; }
-        friend Place operator-(Place place, difference_type by) { return place -= by; }
-        friend difference_type operator-(const Place& a, const Place& b) {
-            return static_cast<difference_type>(a.at_) - static_cast<difference_type>(b.at_);
-        }
+        Place operator++(int) { return {list_, at_++}; }
         friend bool operator==(const Place& a, const Place& b) { return a.at_ == b.at_; }
-        friend auto operator<=>(const Place& a, const Place& b) { return a.at_ <=> b.at_; }
 
     private:
         List* list_ = nullptr;

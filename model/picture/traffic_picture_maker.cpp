@@ -4,6 +4,7 @@
 #include "api/kinds/pod.h"
 #include "api/names.h"
 #include "api/walk.h"
+#include "base/strings.h"
 #include "cluster/load/day_curve.h"
 #include "picture/workload_picture_maker.h"
 
@@ -59,8 +60,7 @@ RequestLeg seenAt(RequestLeg leg, sim::Time now) {
 } // namespace
 
 bool ServicePicture::leadsTo(std::string_view podNs, std::string_view workload) const {
-    return ns == podNs &&
-           std::find(workloads.begin(), workloads.end(), workload) != workloads.end();
+    return ns == podNs && base::isAmong(workload, workloads);
 }
 
 Signs signsOf(const traffic::Rules& rules, const store::Root& root) {

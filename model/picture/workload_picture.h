@@ -76,6 +76,9 @@ struct WorkloadPicture {
     std::optional<sim::Time> last;
     std::optional<sim::Time> next;
     Complaint complaint = {};
+
+    // What counts towards `wanted`.
+    std::int32_t achieved() const { return kind == "Job" ? succeeded : ready; }
     friend bool operator==(const WorkloadPicture&, const WorkloadPicture&) = default;
 };
 

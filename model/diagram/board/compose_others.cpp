@@ -133,7 +133,7 @@ void Composer::rules(std::size_t arch) {
                 (!exit.edge || (rule.port != 0 && graph_.problems[index].port == rule.port)))
                 exit.problem = index;
         if (exit.problem) exit.edge.reset();
-        exit.to = exit.problem ? keyOf(graph_.problems[*exit.problem]) : service.text();
+        exit.to = exit.problem ? unitKeyOf(graph_.problems[*exit.problem]) : service.text();
         if (exit.edge || exit.problem) piece_.exits.push_back(std::move(exit));
     }
 }

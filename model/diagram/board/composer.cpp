@@ -133,7 +133,7 @@ void Composer::leave(std::size_t element, Point tail) {
                 piece_.exits.push_back({element, tail, graph_.edges[edge].to.text(), edge});
     for (const std::size_t index : plan_.apart)
         if (!taken(&Piece::Exit::problem, index))
-            piece_.exits.push_back({element, tail, keyOf(graph_.problems[index]), {}, index});
+            piece_.exits.push_back({element, tail, unitKeyOf(graph_.problems[index]), {}, index});
 }
 
 void Composer::problem(std::size_t index, double x) {

@@ -1,7 +1,6 @@
 #include "diagram/board/survey.h"
 
 #include "diagram/layout/calls.h"
-#include "picture/pod_table.h"
 #include "picture/workload_trouble.h"
 
 #include <set>
@@ -27,9 +26,15 @@ bool standsApart(const application::Graph& graph, const application::Problem& pr
     }
 }
 
+template <class T>
+std::optional<T> lookUp(const std::map<ObjectId, T>& map, const ObjectId& id) {
+    const auto found = map.find(id);
+    return found == map.end() ? std::nullopt : std::optional(found->second);
+}
+
 } // namespace
 
-std::string keyOf(const application::Problem& problem) {
+std::string unitKeyOf(const application::Problem& problem) {
     return "Problem/" + problem.object.text() + '/' + problem.target.text() + ':' +
            std::to_string(problem.port);
 }
@@ -48,10 +53,6 @@ Survey::Survey(const application::Graph& graph, const cluster::Picture* picture,
     planObjects();
     planGroups();
     planProblems();
-}
-
-std::string Survey::say(const base::Sentence& sentence) const {
-    return options_.local && !sentence.empty() ? sentence.text(options_.local) : sentence.text();
 }
 
 std::string Survey::count(std::size_t n, const char* one, const char* several) const {
@@ -75,11 +76,6 @@ std::vector<std::size_t> Survey::to(const ObjectId& id, EdgeType type) const {
     return ofType(to_, id, type);
 }
 
-std::optional<std::size_t> Survey::homeOf(const ObjectId& id) const {
-    const auto found = homes_.find(id);
-    return found == homes_.end() ? std::nullopt : std::optional(found->second);
-}
-
 const application::Node* Survey::volumeOf(const ObjectId& claim) const {
     const application::Node* node = graph_.find(claim);
     const auto* facts = node ? node->as<application::Claim>() : nullptr;
@@ -88,13 +84,12 @@ const application::Node* Survey::volumeOf(const ObjectId& claim) const {
 }
 
 std::span<const std::uint32_t> Survey::podsOf(const ObjectId& workload) const {
-    const auto found = pods_.find(workload);
+    const auto found = pods_.find({workload.kind, workload.ns, workload.name});
     return found == pods_.end() ? std::span<const std::uint32_t>() : found->second;
 }
 
 std::optional<Tally> Survey::tallyOf(const ObjectId& workload) const {
-    const auto found = tallies_.find(workload);
-    return found == tallies_.end() ? std::nullopt : std::optional(found->second);
+    return lookUp(tallies_, workload);
 }
 
 const cluster::Trouble* Survey::troubleOf(const ObjectId& workload) const {
@@ -103,49 +98,28 @@ const cluster::Trouble* Survey::troubleOf(const ObjectId& workload) const {
 }
 
 int Survey::hueOf(const ObjectId& workload) const {
-    const auto found = hues_.find(workload);
-    return found == hues_.end() ? 0 : found->second;
+    return lookUp(hues_, workload).value_or(0);
 }
 
 void Survey::readPicture() {
     const cluster::Picture& now = *picture_;
-    for (const cluster::DeploymentPicture& d : now.deployments)
-        tallies_[{"Deployment", d.ns, d.name}] = {d.ready, d.replicas};
-    for (const cluster::WorkloadPicture& w : now.workloads)
-        if (w.kind != "CronJob")
-            tallies_[{w.kind, w.ns, w.name}] = {w.kind == "Job" ? w.succeeded : w.ready, w.wanted};
-    // The pods of a workload mostly follow one another, which spares most of the searches.
-    auto last = pods_.end();
+    pods_ = cluster::podsByWorkload(now);
     const auto table = cluster::podTableOf(now);
-    for (const cluster::PodRun& run : table->runs()) {
-        const cluster::PodPicture& pod = now.pods[run.first];
-        if (last == pods_.end() || last->first.name != pod.workload || last->first.ns != pod.ns ||
-            last->first.kind != pod.workloadKind)
-            last = pods_.try_emplace({pod.workloadKind, pod.ns, pod.workload}).first;
-        for (std::uint32_t i = run.first; i < run.end; ++i) last->second.push_back(i);
-        if (pod.workloadKind == "Pod")
-            tallies_[last->first] = {
-                pod.look == cluster::PodLook::Ready || pod.look == cluster::PodLook::Succeeded, 1};
-    }
     constexpr std::size_t mostInRow = 200; // A unit only counts more pods than these.
     // The pods of a StatefulSet keep the order of their names.
     for (auto& [workload, pods] : pods_)
-        if (workload.kind != "StatefulSet" && pods.size() <= mostInRow)
+        if (workload[0] != "StatefulSet" && pods.size() <= mostInRow)
             std::ranges::stable_sort(pods, {},
                                      [&](std::uint32_t pod) { return table->rows()[pod].created; });
-    findTroubles();
-    if (now.visitors.empty() || onPaper()) return;
-    for (const std::optional<std::size_t>& sign : whoAsks(now).visitors) {
-        ObjectId& aim = aims_.emplace_back();
-        if (!sign) continue;
-        if (const cluster::RouterPicture* router = routerAt(now, *sign))
-            aim = application::drawnId(router->kind, router->ns, router->name);
-        else
-            aim = {"Service", now.services[*sign].ns, now.services[*sign].name};
+    readStates();
+    if (onPaper()) return;
+    for (const cluster::VisitorsPicture& visitors : now.visitors) {
+        const auto sign = aimedAt(now, visitors.to);
+        aims_.push_back(sign ? idOfSign(now, *sign) : ObjectId());
     }
 }
 
-void Survey::findTroubles() {
+void Survey::readStates() {
     const cluster::Picture& now = *picture_;
     const auto keep = [&](const ObjectId& id, cluster::Trouble trouble) {
         if (!trouble.empty()) troubles_[id] = std::move(trouble);
@@ -153,13 +127,20 @@ void Survey::findTroubles() {
     for (const cluster::DeploymentPicture& d : now.deployments) {
         const ObjectId id{"Deployment", d.ns, d.name};
         keep(id, cluster::troubleOfWorkload(now, d, podsOf(id)));
+        tallies_[id] = {d.ready, d.replicas};
     }
     for (const cluster::WorkloadPicture& w : now.workloads) {
         const ObjectId id{w.kind, w.ns, w.name};
         keep(id, cluster::troubleOfWorkload(now, w, podsOf(id)));
+        if (w.kind != "CronJob") tallies_[id] = {w.achieved(), w.wanted};
     }
-    for (const auto& [id, pods] : pods_)
-        if (id.kind == "Pod") keep(id, cluster::troubleAmong(now, pods, true));
+    for (const auto& [workload, pods] : pods_) {
+        const cluster::PodPicture& pod = now.pods[pods.back()];
+        if (pod.workloadKind != "Pod") continue;
+        const ObjectId id{"Pod", pod.ns, pod.workload};
+        keep(id, cluster::troubleAmong(now, pods, true));
+        tallies_[id] = {pod.isFine(), 1};
+    }
 }
 
 // Those that call most come first, so that their lines differ in hue.
@@ -272,13 +253,14 @@ void Survey::planProblems() {
         // A refusal is told at the fence where the call ends.
         const bool refusal =
             problem.kind == application::Problem::Kind::Policy && problem.target.kind == "Service";
-        const auto home = homeOf(refusal ? problem.target : problem.object);
+        const auto home = lookUp(homes_, refusal ? problem.target : problem.object);
         if (home && !standsApart(graph_, problem)) {
             plans_[*home].problems.push_back(i);
-        } else if (keys.insert(keyOf(problem)).second) {
+        } else if (keys.insert(unitKeyOf(problem)).second) {
             if (home) plans_[*home].apart.push_back(i);
-            plans_.push_back(
-                {.key = keyOf(problem), .group = home ? plans_[*home].group : "", .problems = {i}});
+            plans_.push_back({.key = unitKeyOf(problem),
+                              .group = home ? plans_[*home].group : "",
+                              .problems = {i}});
         }
     }
 }

@@ -8,6 +8,7 @@
 
 #include "application/graph.h"
 #include "diagram/layout/layout.h"
+#include "picture/pod_table.h"
 
 #include <span>
 
@@ -48,14 +49,14 @@ public:
     const cluster::Picture* picture() const { return picture_; }
     const LayoutOptions& options() const { return options_; }
     bool onPaper() const { return options_.pageWidth > 0; }
-    std::string say(const base::Sentence& sentence) const;
+    std::string say(const base::Sentence& sentence) const {
+        return localText(sentence, options_.local);
+    }
     // Fills the {n} of the pattern that fits the number.
     std::string count(std::size_t n, const char* one, const char* several) const;
 
     const std::vector<Plan>& plans() const { return plans_; }
     const std::map<std::string, GroupPlan>& groups() const { return groups_; }
-    // Returns the index of the first plan that shows the object.
-    std::optional<std::size_t> homeOf(const application::ObjectId& id) const;
 
     // Indices into Graph::edges.
     std::vector<std::size_t> from(const application::ObjectId& id,
@@ -78,7 +79,7 @@ private:
     std::vector<std::size_t> ofType(const EdgeIndex& index, const application::ObjectId& id,
                                     application::EdgeType type) const;
     void readPicture();
-    void findTroubles();
+    void readStates();
     void chooseHues();
     void planUnitOf(const application::Node& node);
     void planObjects();
@@ -90,17 +91,17 @@ private:
     const cluster::Picture* picture_;
     const LayoutOptions& options_;
     EdgeIndex from_, to_;
-    std::map<application::ObjectId, std::vector<std::uint32_t>> pods_;
+    cluster::PodsByWorkload pods_;
     std::map<application::ObjectId, Tally> tallies_;
     std::map<application::ObjectId, cluster::Trouble> troubles_;
     std::map<application::ObjectId, int> hues_;
-    std::map<application::ObjectId, std::size_t> homes_;
+    std::map<application::ObjectId, std::size_t> homes_; // The first plan that shows each.
     std::vector<application::ObjectId> aims_;
     std::vector<Plan> plans_;
     std::map<std::string, GroupPlan> groups_;
 };
 
 // Returns the key of the unit of a problem that stands apart.
-std::string keyOf(const application::Problem& problem);
+std::string unitKeyOf(const application::Problem& problem);
 
 } // namespace maqueta::diagram

@@ -40,7 +40,7 @@ double machinesInRow(const Outline& outline, const Family& family,
 
 } // namespace
 
-Family::Family(const Outline& outline) : children(outline.shapes.size()) {
+Family::Family(const Outline& outline) : children(outline.shapes.size()), shapes(outline.shapes) {
     for (std::size_t i = 0; i < outline.shapes.size(); ++i) {
         if (outline.shapes[i].kind == ShapeKind::Zone)
             continue; // an area without anything of its own
@@ -71,7 +71,7 @@ Below rowsWithin(const Shape& group, const std::vector<std::size_t>& children) {
     return out;
 }
 
-Below rowsOfUnits(const Outline& outline, const Family& family) {
+static Below rowsOfUnits(const Outline& outline, const Family& family) {
     constexpr double unitsInRow = 4;
     std::vector<bool> joined(outline.shapes.size());
     for (const Line& line : outline.lines) {
@@ -93,12 +93,8 @@ Below rowsOfUnits(const Outline& outline, const Family& family) {
     return out;
 }
 
-Below rowsOfMachines(const Outline& outline, const Family& family) {
-    const auto isFull = [&](std::size_t shape) {
-        return isGroup(outline.shapes[shape]) && !family.children[shape].empty();
-    };
-    const auto topOf = [&](std::size_t s) { return isFull(s) ? family.children[s].front() : s; };
-    const auto bottomOf = [&](std::size_t s) { return isFull(s) ? family.children[s].back() : s; };
+Below rowsOf(const Outline& outline, const Family& family) {
+    if (outline.directed) return rowsOfUnits(outline, family);
     std::vector<std::size_t> above, below; // the network
     Below out;
     std::vector<bool> reached(outline.shapes.size());
@@ -109,7 +105,8 @@ Below rowsOfMachines(const Outline& outline, const Family& family) {
             reached[line.to] = true;
             next[line.from] = line.to;
         }
-        if (isFull(line.from)) out.emplace_back(bottomOf(line.from), topOf(line.to));
+        if (family.isFilledGroup(line.from))
+            out.emplace_back(family.bottomOf(line.from), family.topOf(line.to));
         const bool fromNetwork = outline.shapes[line.from].kind == ShapeKind::Network;
         const bool toNetwork = outline.shapes[line.to].kind == ShapeKind::Network;
         if (fromNetwork && isGroup(outline.shapes[line.to])) below.push_back(line.to);
@@ -118,7 +115,8 @@ Below rowsOfMachines(const Outline& outline, const Family& family) {
     Below machines;
     for (const auto& row : {above, below})
         inRows(row, machinesInRow(outline, family, row), machines);
-    for (const auto& [upper, lower] : machines) out.emplace_back(bottomOf(upper), topOf(lower));
+    for (const auto& [upper, lower] : machines)
+        out.emplace_back(family.bottomOf(upper), family.topOf(lower));
     // Plates follow in rows of their own; those that are asked stand below whoever asks them.
     constexpr std::size_t platesInRow = 5;
     std::vector<std::size_t> plates;
@@ -137,7 +135,7 @@ Below rowsOfMachines(const Outline& outline, const Family& family) {
             const std::size_t upper = plates[i - platesInRow];
             out.emplace_back(next.contains(upper) ? next[upper] : upper, plates[i]);
         } else if (!below.empty()) {
-            out.emplace_back(bottomOf(*fullest), plates[i]);
+            out.emplace_back(family.bottomOf(*fullest), plates[i]);
         }
     }
     return out;

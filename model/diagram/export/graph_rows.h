@@ -10,14 +10,23 @@
 
 namespace maqueta::diagram {
 
+bool isGroup(const Shape& shape);
+
 // The tree of shapes, without those that only draw.io shows.
 struct Family {
     explicit Family(const Outline& outline);
     std::vector<std::vector<std::size_t>> children;
     std::vector<std::size_t> roots;
+    const std::vector<Shape>& shapes;
+
+    bool isFilledGroup(std::size_t shape) const {
+        return isGroup(shapes[shape]) && !children[shape].empty();
+    }
+    // The first and the last shape in such a group. Any other shape stands for itself.
+    std::size_t topOf(std::size_t s) const { return isFilledGroup(s) ? children[s].front() : s; }
+    std::size_t bottomOf(std::size_t s) const { return isFilledGroup(s) ? children[s].back() : s; }
 };
 
-bool isGroup(const Shape& shape);
 // Returns the name, the detail and the rows.
 std::vector<std::string> linesOf(const Shape& shape);
 
@@ -26,9 +35,8 @@ using Below = std::vector<std::pair<std::size_t, std::size_t>>;
 
 Below rowsWithin(const Shape& group, const std::vector<std::size_t>& children);
 // Units that no arrow joins to another stand in rows.
-Below rowsOfUnits(const Outline& outline, const Family& family);
 // The machines stand in rows above and below the network. What a machine's line leads to stands
 // below all that is in the machine.
-Below rowsOfMachines(const Outline& outline, const Family& family);
+Below rowsOf(const Outline& outline, const Family& family);
 
 } // namespace maqueta::diagram

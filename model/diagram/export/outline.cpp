@@ -1,10 +1,12 @@
 #include "diagram/export/outline.h"
 
 #include "base/sentence.h"
+#include "base/strings.h"
 #include "base/utf8.h"
 #include "diagram/export/outline_draft.h"
 #include "diagram/layout/calls.h"
 #include "diagram/layout/workers/pod_grid.h"
+#include "picture/pod_table.h"
 
 #include <algorithm>
 #include <map>
@@ -45,7 +47,6 @@ public:
 
 private:
     void machines() {
-        countPods();
         if (only_.empty() && !layout_.fleetAlone()) {
             zones();
             network_ = add({.id = "network",
@@ -61,7 +62,7 @@ private:
         if (only_.empty()) outlineStructure(draft_, picture_, options_);
     }
     std::string say(const base::Sentence& sentence) const {
-        return options_.local ? sentence.text(options_.local) : sentence.text();
+        return localText(sentence, options_.local);
     }
     const MachinePicture& machineAt(std::uint32_t index) const { return picture_.machines[index]; }
     bool wanted(const std::string& name) const { return only_.empty() || only_.contains(name); }
@@ -77,9 +78,8 @@ private:
     // Nothing gets to it: its cable is out, or a cut of the network runs through its ramp.
     bool cutOff(std::uint32_t index) const {
         if (!machineAt(index).plugged) return true;
-        return std::any_of(layout_.gaps.begin(), layout_.gaps.end(), [&](const Gap& cut) {
-            return std::find(cut.ramps.begin(), cut.ramps.end(), index) != cut.ramps.end();
-        });
+        return std::any_of(layout_.gaps.begin(), layout_.gaps.end(),
+                           [&](const Gap& cut) { return base::isAmong(index, cut.ramps); });
     }
 
     void zones() {
@@ -121,9 +121,7 @@ private:
                     .state = ShapeState::Good,
                     .name = m.spec.name,
                     .detail = m.ip,
-                    .box = box,
-                    .parent = {},
-                    .workload = {}};
+                    .box = box};
         // What has no power is off, whatever else is wrong with it.
         const auto tell = [&](ShapeState state, const base::Sentence& what) {
             if (shape.state != ShapeState::Off) shape.state = state;
@@ -203,41 +201,16 @@ private:
     // signs begin at `first`.
     void calls(const SignBand& band, std::size_t first) {
         const std::string asks = say({MAQUETA_TEXT("Outline", "asks")});
-        const Asking asking =
-            options_.graph ? whoAsks(picture_, *options_.graph) : whoAsks(picture_);
-        std::map<std::size_t, std::size_t> places; // It maps a number of Asking to its sign.
-        for (std::size_t i = 0; i < band.signs.size(); ++i)
-            if (band.signs[i].kind != Sign::Kind::Visitors) places[band.signs[i].number] = i;
-        const auto arrow = [&](std::size_t from, std::size_t number) {
-            const auto to = places.find(number);
-            if (to == places.end()) return;
-            const Road road = roadOf(band, from, to->second);
-            const auto share = band.signs[from].kind == Sign::Kind::Router
-                                   ? asking.percents.find({band.signs[from].number, number})
-                                   : asking.percents.end();
-            draft_.add(Line{.id = "asks/" + draft_.outline.shapes[first + from].id + "/" +
-                                  band.signs[to->second].name,
-                            .from = first + from,
-                            .to = first + to->second,
-                            .road = road,
-                            .says = share == asking.percents.end()
-                                        ? asks
-                                        : std::to_string(share->second) + " %",
+        for (const CallEdge& call : band.callEdges)
+            draft_.add(Line{.id = "asks/" + draft_.outline.shapes[first + call.from].id + "/" +
+                                  band.signs[call.to].name,
+                            .from = first + call.from,
+                            .to = first + call.to,
+                            .road = call.road,
+                            .says = call.percent ? std::to_string(*call.percent) + " %" : asks,
                             .kind = LineKind::Asks,
                             // Arrows that go over other signs lie too close together for a word.
-                            .quiet = road.points.size() > 2});
-        };
-        for (std::size_t i = 0; i < std::min(band.signs.size(), asking.visitors.size()); ++i)
-            if (band.signs[i].kind == Sign::Kind::Visitors && asking.visitors[i])
-                arrow(i, *asking.visitors[i]);
-        for (const auto& [from, to] : asking.asks)
-            if (const auto found = places.find(from); found != places.end())
-                arrow(found->second, to);
-    }
-    static Road roadOf(const SignBand& band, std::size_t from, std::size_t to) {
-        for (const CallEdge& edge : band.callEdges)
-            if (edge.from == from && edge.to == to) return edge.road;
-        return {};
+                            .quiet = call.road.points.size() > 2});
     }
     std::string readiness(std::int64_t ready, std::int64_t all) const {
         return say({MAQUETA_TEXT("Outline", "{ready} of {all} ready"),
@@ -268,10 +241,8 @@ private:
                         .kind = ShapeKind::Process,
                         .state = ShapeState::Good,
                         .name = name,
-                        .detail = {},
                         .box = box,
-                        .parent = parent,
-                        .workload = {}};
+                        .parent = parent};
             if (!p.running) {
                 shape.state = ShapeState::Off;
                 shape.detail = say({MAQUETA_TEXT("Outline", "does not run")});
@@ -297,14 +268,11 @@ private:
         if (!wanted(machineAt(card.machine).spec.name)) return;
         const std::string& name = machineAt(card.machine).spec.name;
         const std::size_t at = add(machineShape(card.machine, card.box));
-        constexpr std::pair<ProcessKind, const char*> chips[chipCount] = {
-            {ProcessKind::ApiServer, "API server"},
-            {ProcessKind::Etcd, "etcd"},
-            {ProcessKind::Scheduler, "Scheduler"},
-            {ProcessKind::ControllerManager, "Controller Manager"}};
+        constexpr const char* names[chipCount] = {"API server", "etcd", "Scheduler",
+                                                  "Controller Manager"};
         for (std::size_t i = 0; i < chipCount; ++i)
             if (!card.chips[i].empty())
-                process(at, card.machine, chips[i].first, chips[i].second, card.chips[i]);
+                process(at, card.machine, processOfChip[i], names[i], card.chips[i]);
         const bool broken = cutOff(card.machine);
         line("ramp/" + name, at, network_, card.ramp, broken);
         if (!card.store)
@@ -389,10 +357,12 @@ private:
     }
     // Of many workers: how many pods of which workload, as one note.
     void counted(const WorkerCard& card, std::size_t at) {
-        const auto found = podsOf_.find(card.machine);
-        if (found == podsOf_.end()) return;
+        std::map<std::string, int> counts;
+        for (const std::uint32_t index : pods_->on(card.machine))
+            ++counts[picture_.pods[index].workload];
+        if (counts.empty()) return;
         std::string all;
-        for (const auto& [workload, count] : found->second) {
+        for (const auto& [workload, count] : counts) {
             if (!all.empty()) all += ", ";
             all += workload;
             if (count > 1) all += " ×" + std::to_string(count);
@@ -403,16 +373,12 @@ private:
              .box = card.podArea.empty() ? card.box : card.podArea,
              .parent = at});
     }
-    void countPods() {
-        for (const PodPicture& pod : picture_.pods)
-            if (pod.machine >= 0) ++podsOf_[static_cast<std::uint32_t>(pod.machine)][pod.workload];
-    }
 
     const Picture& picture_;
     const Layout& layout_;
     const OutlineOptions& options_;
     std::set<std::string> only_;
-    std::map<std::uint32_t, std::map<std::string, int>> podsOf_;
+    std::shared_ptr<const cluster::PodTable> pods_ = cluster::podTableOf(picture_);
     std::optional<std::size_t> network_;
     std::optional<std::size_t> balancer_;
     OutlineDraft draft_;
@@ -427,30 +393,25 @@ Outline outlineOf(const Picture& picture, const Layout& layout, const OutlineOpt
 std::string plainText(std::string_view text) {
     constexpr std::string_view replacement = "\xEF\xBF\xBD"; // U+FFFD
     std::string out;
-    while (!text.empty()) {
-        const std::size_t good = std::min(base::invalidUtf8At(text), text.size());
-        for (std::size_t i = 0; i < good; ++i) {
-            const char c = text[i];
-            const auto byte = static_cast<unsigned char>(c);
-            const std::string_view three = text.substr(i, std::min<std::size_t>(3, good - i));
-            if (c == '\n' || c == '\r' || c == '\t') {
-                out += ' ';
-            } else if (byte < 0x20 || byte == 0x7f) {
-                out += replacement;
-            } else if (byte == 0xC2 && static_cast<unsigned char>(three[1]) < 0xA0) {
-                out += replacement; // U+0080 to U+009F are control characters, too
-                i += 1;
-            } else if (three == "\xEF\xBF\xBE" || three == "\xEF\xBF\xBF") {
-                out += replacement; // U+FFFE, U+FFFF: no characters
-                i += 2;
-            } else {
-                out += c;
-            }
+    const std::string valid = base::validUtf8(text);
+    text = valid;
+    for (std::size_t i = 0; i < text.size(); ++i) {
+        const char c = text[i];
+        const auto byte = static_cast<unsigned char>(c);
+        const std::string_view three = text.substr(i, 3);
+        if (c == '\n' || c == '\r' || c == '\t') {
+            out += ' ';
+        } else if (byte < 0x20 || byte == 0x7f) {
+            out += replacement;
+        } else if (byte == 0xC2 && static_cast<unsigned char>(three[1]) < 0xA0) {
+            out += replacement; // U+0080 to U+009F are control characters, too
+            i += 1;
+        } else if (three == "\xEF\xBF\xBE" || three == "\xEF\xBF\xBF") {
+            out += replacement; // U+FFFE, U+FFFF: no characters
+            i += 2;
+        } else {
+            out += c;
         }
-        text.remove_prefix(good);
-        if (text.empty()) break;
-        out += replacement;
-        text.remove_prefix(1);
     }
     return out;
 }

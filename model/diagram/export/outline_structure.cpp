@@ -94,17 +94,16 @@ private:
     }
 
     void problem(const application::Problem& told) {
-        const auto say = [&](const base::Sentence& sentence) {
-            return options_.layout.local ? sentence.text(options_.layout.local) : sentence.text();
-        };
+        const LocalPattern& local = options_.layout.local;
         const std::optional<std::size_t> owner = plateOf(told.object);
         if (!owner) return;
         join(owner,
-             addBelow({.id = "problem/" + told.object.text(),
-                       .kind = ShapeKind::Problem,
-                       .state = ShapeState::Trouble,
-                       .name = say(told.title),
-                       .detail = told.details.empty() ? "" : say(told.details.front())}),
+             addBelow(
+                 {.id = "problem/" + told.object.text(),
+                  .kind = ShapeKind::Problem,
+                  .state = ShapeState::Trouble,
+                  .name = localText(told.title, local),
+                  .detail = told.details.empty() ? "" : localText(told.details.front(), local)}),
              {.broken = true, .kind = LineKind::Arrow});
     }
 

@@ -1,30 +1,21 @@
+#include "base/strings.h"
 #include "diagram/export/graph_rows.h"
 #include "diagram/export/write_text.h"
 
 namespace maqueta::diagram {
 namespace {
 
+std::string dotEscaped(std::string_view text) {
+    return base::replaced(base::replaced(text, "\\", "\\\\"), "\"", "\\\"");
+}
+
 std::string dotString(std::string_view text) {
-    std::string out = "\"";
-    for (const char c : text) {
-        if (c == '"' || c == '\\') out += '\\';
-        out += c;
-    }
-    return out + "\"";
+    return '"' + dotEscaped(text) + '"';
 }
 
 // In labels Graphviz also reads entities: "&amp;".
 std::string dotLabel(const std::vector<std::string>& lines) {
-    std::string out;
-    for (const std::string& line : lines) {
-        if (!out.empty()) out += "\\n";
-        for (const char c : line) {
-            if (c == '"' || c == '\\') out += '\\';
-            out += c;
-            if (c == '&') out += "amp;";
-        }
-    }
-    return '"' + out + '"';
+    return '"' + base::replaced(base::joined(lines, "\\n", dotEscaped), "&", "&amp;") + '"';
 }
 
 const char* dotLookOf(ShapeKind kind) {
@@ -56,18 +47,13 @@ public:
             "fontsize=11, color=\"#7A8699\"];\n"
             "    edge [color=\"#7A8AA0\", fontname=\"Inter,sans-serif\", fontsize=10];\n";
         for (const std::size_t root : family_.roots) shape(root, "    ");
-        unseen(outline_.directed ? rowsOfUnits(outline_, family_)
-                                 : rowsOfMachines(outline_, family_),
-               "    ");
+        unseen(rowsOf(outline_, family_), "    ");
         for (const Line& each : outline_.lines)
             if (each.shown != Shown::WherePlaced) line(each);
         return out_ + "}\n";
     }
 
 private:
-    bool isCluster(std::size_t index) const {
-        return isGroup(outline_.shapes[index]) && !family_.children[index].empty();
-    }
     static std::string clusterName(std::size_t index) {
         return dotString("cluster_" + std::to_string(index));
     }
@@ -85,7 +71,7 @@ private:
         const std::string label = "label=" + dotLabel(linesOf(shown));
         const std::string colour = std::string("color=\"") + colourOf(shown.state) + '"';
         const char* dashed = "style=\"rounded,dashed\"";
-        if (!isCluster(index)) {
+        if (!family_.isFilledGroup(index)) {
             out_ += indent + dotString(shown.id) + " [" + label + dotLookOf(shown.kind);
             if (shown.state != ShapeState::Good) out_ += ", " + colour;
             if (shown.state == ShapeState::Off) out_.append(", ").append(dashed);
@@ -107,8 +93,8 @@ private:
     void line(const Line& shown) {
         std::string how;
         const auto add = [&](const std::string& what) { how += (how.empty() ? "" : ", ") + what; };
-        if (isCluster(shown.from)) add("ltail=" + clusterName(shown.from));
-        if (isCluster(shown.to)) add("lhead=" + clusterName(shown.to));
+        if (family_.isFilledGroup(shown.from)) add("ltail=" + clusterName(shown.from));
+        if (family_.isFilledGroup(shown.to)) add("lhead=" + clusterName(shown.to));
         if (shown.kind == LineKind::Road) add("penwidth=3");
         // A tie that counted in the layout would shuffle the machines.
         if (shown.kind == LineKind::Tie) add("style=dotted, constraint=false");
@@ -119,9 +105,7 @@ private:
         else if (shown.hue)
             add(std::string("color=\"") + colourOfHue(*shown.hue) + '"');
         if (!shown.says.empty()) add("label=" + dotLabel({' ' + shown.says}));
-        out_ += "    " +
-                link(isCluster(shown.from) ? family_.children[shown.from].back() : shown.from,
-                     isCluster(shown.to) ? family_.children[shown.to].front() : shown.to) +
+        out_ += "    " + link(family_.bottomOf(shown.from), family_.topOf(shown.to)) +
                 (how.empty() ? "" : " [" + how + "]") + ";\n";
     }
 

@@ -1,4 +1,5 @@
 #include "base/bytes/base64.h"
+#include "base/strings.h"
 #include "diagram/export/graph_rows.h"
 #include "diagram/export/write_text.h"
 
@@ -166,10 +167,7 @@ std::string labelOf(const Shape& shape) {
     if (shape.kind == ShapeKind::Pod)
         return shape.label == PodName::None ? std::string() : shape.shortName;
     if (shape.words) return shape.words->text.empty() ? shape.name : shape.words->text;
-    std::string label;
-    for (const std::string& line : linesOf(shape))
-        label.append(label.empty() ? "" : "\n").append(line);
-    return label;
+    return base::joined(linesOf(shape), "\n");
 }
 
 std::string styleOf(const Line& line) {
@@ -261,8 +259,7 @@ private:
             const bool same =
                 line.kind != LineKind::Road || distance(points.front(), from.box.centre()) <=
                                                    distance(points.front(), to.box.centre());
-            const std::vector<Point> walk =
-                same ? points : std::vector<Point>(points.rbegin(), points.rend());
+            const std::vector<Point> walk = same ? points : line.road.reversed().points;
             style += meets("exit", from.box, walk.front()) + meets("entry", to.box, walk.back());
             for (std::size_t i = 1; i + 1 < walk.size(); ++i)
                 way += "<mxPoint x=\"" + number(walk[i].x) + "\" y=\"" + number(walk[i].y) + "\"/>";

@@ -69,8 +69,7 @@ std::string writeJson(const Board& board, const LocalPattern& local) {
     }
     for (const application::Problem& problem : graph.problems)
         problems.push_back(
-            {{"object", problem.object.text()},
-             {"message", local ? problem.message.text(local) : problem.message.text()}});
+            {{"object", problem.object.text()}, {"message", localText(problem.message, local)}});
     leftOut.reserve(graph.leftOut.size());
     for (const application::ObjectId& id : graph.leftOut) leftOut.emplace_back(id.text());
     return "{\n" + jsonListOf("nodes", nodes) + ",\n" + jsonListOf("edges", edges) + ",\n" +

@@ -1,3 +1,4 @@
+#include "base/strings.h"
 #include "diagram/export/graph_rows.h"
 #include "diagram/export/write_text.h"
 
@@ -25,9 +26,8 @@ std::string mermaidText(std::string_view text) {
     std::string out;
     for (const char c : text) {
         const auto byte = static_cast<unsigned char>(c);
-        const bool plain = (c >= '0' && c <= '9') || (c >= 'a' && c <= 'z') ||
-                           (c >= 'A' && c <= 'Z') || byte >= 0x80 ||
-                           std::string_view(" -_./:,+()").find(c) != std::string_view::npos;
+        const bool plain = base::isDigit(c) || base::isLetter(c) || byte >= 0x80 ||
+                           base::contains(" -_./:,+()", c);
         if (plain)
             out += c;
         else
@@ -38,9 +38,7 @@ std::string mermaidText(std::string_view text) {
 
 // `between`: the second line of a group's title would lie under what stands in the group.
 std::string mermaidLabel(const Shape& shape, const char* between = "<br/>") {
-    std::string label;
-    for (const std::string& line : linesOf(shape))
-        label.append(label.empty() ? "" : between).append(mermaidText(line));
+    const std::string label = base::joined(linesOf(shape), between, mermaidText);
     return "\"" + (label.empty() ? " " : label) + "\"";
 }
 
@@ -70,7 +68,7 @@ std::string mermaidShape(const Outline& outline, const Family& family, std::size
                          const std::string& indent) {
     const Shape& shape = outline.shapes[index];
     const std::vector<std::size_t>& children = family.children[index];
-    if (!isGroup(shape) || children.empty()) return indent + mermaidNode(shape, index) + "\n";
+    if (!family.isFilledGroup(index)) return indent + mermaidNode(shape, index) + "\n";
     if (shape.kind == ShapeKind::Unit && children.size() == 1)
         return mermaidShape(outline, family, children.front(), indent);
     const std::string inner = indent + "    ";
@@ -103,8 +101,7 @@ std::string writeMermaid(const Outline& outline) {
     for (const Line& line : outline.lines)
         if (line.shown != Shown::WherePlaced)
             out += "    " + numbered(line.from) + mermaidLink(line) + numbered(line.to) + "\n";
-    for (const auto& [upper, lower] :
-         outline.directed ? rowsOfUnits(outline, family) : rowsOfMachines(outline, family))
+    for (const auto& [upper, lower] : rowsOf(outline, family))
         out += "    " + numbered(upper) + " ~~~ " + numbered(lower) + "\n";
     if (outline.directed) out += "    classDef unit fill:none,stroke:none\n";
     const auto look = [&](const char* name, ShapeState state, const char* more) {

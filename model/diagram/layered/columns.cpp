@@ -1,6 +1,6 @@
 #include "diagram/layered/columns.h"
+#include "picture/indices.h"
 
-#include <numeric>
 #include <set>
 
 namespace maqueta::diagram::layered {
@@ -56,12 +56,6 @@ Piles pilesOf(const Digraph& graph, const std::vector<Below>& below, double step
     return piles;
 }
 
-std::vector<bool> linkedOf(const Digraph& graph) {
-    std::vector<bool> linked(graph.vertices.size());
-    for (const Arc& arc : graph.arcs) linked[arc.from] = linked[arc.to] = true;
-    return linked;
-}
-
 struct Plan {
     Piles piles;
     std::vector<Arc> arcs; // Acyclic.
@@ -92,9 +86,8 @@ void spreadLonePiles(Plan& plan, double highest, std::size_t mostColumns) {
     for (const double height : heights) lone -= highest - height;
     for (; lone > 0 && heights.size() < mostColumns; lone -= highest) heights.push_back(0);
     // The highest says most, and so it comes first.
-    std::vector<std::size_t> order(piles.size());
-    std::iota(order.begin(), order.end(), std::size_t{0});
-    std::ranges::stable_sort(order, {}, [&](std::size_t v) { return -piles[v].height; });
+    const std::vector<std::size_t> order =
+        cluster::indicesBy(piles.size(), [&](std::size_t v) { return -piles[v].height; });
     for (const std::size_t v : order) {
         if (linked[v]) continue;
         const auto lowest = std::ranges::min_element(heights);

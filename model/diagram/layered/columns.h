@@ -40,6 +40,13 @@ struct Digraph {
     std::vector<Arc> arcs;
 };
 
+// Whether each vertex has an arc.
+inline std::vector<bool> linkedOf(const Digraph& graph) {
+    std::vector<bool> linked(graph.vertices.size());
+    for (const Arc& arc : graph.arcs) linked[arc.from] = linked[arc.to] = true;
+    return linked;
+}
+
 // Returns the arcs without those of a vertex to itself. One that closes a cycle is reversed.
 std::vector<Arc> withoutCircles(const Digraph& graph);
 // Returns the column of each vertex: the longest path that leads to it. A column that would be

@@ -1,7 +1,7 @@
 #include "diagram/layered/maze.h"
+#include "picture/indices.h"
 
 #include <map>
-#include <numeric>
 #include <queue>
 
 namespace maqueta::diagram::layered {
@@ -166,9 +166,7 @@ void Maze::occupy(const std::vector<Fork>& forks) {
 }
 
 std::vector<Road> Maze::tree(Point tail, const std::vector<Point>& heads) {
-    std::vector<std::size_t> order(heads.size());
-    std::iota(order.begin(), order.end(), std::size_t{0});
-    std::ranges::stable_sort(order, {}, [&](std::size_t h) {
+    const std::vector<std::size_t> order = cluster::indicesBy(heads.size(), [&](std::size_t h) {
         return std::tuple(heads[h].x < tail.x, heads[h].x, std::abs(heads[h].y - tail.y),
                           heads[h].y);
     });

@@ -1,8 +1,8 @@
 // Places the blocks: each group alone and then the groups, or around the places that are
 // given.
 #include "diagram/layered/columns.h"
+#include "picture/indices.h"
 
-#include <numeric>
 #include <optional>
 #include <set>
 
@@ -192,12 +192,9 @@ private:
     void shelveOnPage(const Digraph& graph) {
         constexpr double apart = 2 * gridStep;
         const Indices ranks = ranksOf(graph.vertices, withoutCircles(graph));
-        std::vector<bool> linked(parties_.size());
-        for (const Arc& arc : graph.arcs) linked[arc.from] = linked[arc.to] = true;
-        Indices order(parties_.size());
-        std::iota(order.begin(), order.end(), std::size_t{0});
-        std::ranges::stable_sort(order, {},
-                                 [&](std::size_t p) { return std::pair(!linked[p], ranks[p]); });
+        const std::vector<bool> linked = linkedOf(graph);
+        const Indices order = cluster::indicesBy(
+            parties_.size(), [&](std::size_t p) { return std::pair(!linked[p], ranks[p]); });
         Point at;
         double bottom = -apart;
         for (const std::size_t p : order) {
@@ -252,10 +249,8 @@ private:
     }
 
     void pushPartiesApart() {
-        Indices all(parties_.size());
-        std::iota(all.begin(), all.end(), std::size_t{0});
         pushApart(
-            all, [&](std::size_t p) { return boxOf(parties_[p]); },
+            cluster::allIndices(parties_.size()), [&](std::size_t p) { return boxOf(parties_[p]); },
             [&](std::size_t p, Point by) { move(parties_[p], by); });
     }
 

@@ -1,6 +1,5 @@
 #include "diagram/layered/columns.h"
-
-#include <numeric>
+#include "picture/indices.h"
 
 namespace maqueta::diagram::layered {
 namespace {
@@ -39,12 +38,6 @@ std::vector<std::size_t> postOrder(const std::vector<std::vector<std::size_t>>& 
     return order;
 }
 
-std::vector<std::size_t> allIndices(std::size_t count) {
-    std::vector<std::size_t> all(count);
-    std::iota(all.begin(), all.end(), std::size_t{0});
-    return all;
-}
-
 } // namespace
 
 std::vector<Arc> withoutCircles(const Digraph& graph) {
@@ -52,8 +45,7 @@ std::vector<Arc> withoutCircles(const Digraph& graph) {
     std::vector<int> in(count), out(count);
     for (const Arc& arc : graph.arcs) ++in[arc.to], ++out[arc.from];
     // A circle is entered where the visitors enter it, or else where it has its busiest caller.
-    std::vector<std::size_t> starts = allIndices(count);
-    std::ranges::stable_sort(starts, {}, [&](std::size_t v) {
+    const std::vector<std::size_t> starts = cluster::indicesBy(count, [&](std::size_t v) {
         return std::tuple(in[v] > 0, !graph.vertices[v].calledFromOutside, in[v] - out[v]);
     });
     std::vector<std::size_t> left(count);
@@ -71,16 +63,15 @@ std::vector<std::size_t> ranksOf(const std::vector<Vertex>& vertices, const std:
                                  double highest) {
     const std::size_t count = vertices.size();
     const auto next = successorsOf(count, arcs);
-    std::vector<std::size_t> order = postOrder(next, allIndices(count));
+    std::vector<std::size_t> order = postOrder(next, cluster::allIndices(count));
     std::vector<std::size_t> behind(count); // The longest path from a vertex has so many arcs.
     for (const std::size_t v : order)
         for (const std::size_t child : next[v]) behind[v] = std::max(behind[v], behind[child] + 1);
     // Long paths choose first, so a full column passes on a vertex that ends one, with few lines.
     std::vector<int> callers(count);
     for (const Arc& arc : arcs) ++callers[arc.to];
-    order = allIndices(count);
-    std::ranges::stable_sort(order, std::greater(),
-                             [&](std::size_t v) { return std::pair(behind[v], callers[v]); });
+    order = cluster::indicesBy(
+        count, [&](std::size_t v) { return std::pair(behind[v], callers[v]); }, std::greater());
 
     std::vector<std::size_t> ranks(count);
     std::vector<double> heights;

@@ -1,5 +1,6 @@
 #include "diagram/layered/tracks.h"
 
+#include "base/strings.h"
 #include "diagram/layered/columns.h"
 #include "diagram/layered/maze.h"
 
@@ -81,7 +82,7 @@ void join(Run& run, const Run& more) {
     run.points.insert(run.points.end(), more.points.begin(), more.points.end());
     for (const auto side : {&Run::toLeft, &Run::toRight})
         for (const double y : more.*side)
-            if (std::ranges::find(run.*side, y) == (run.*side).end()) (run.*side).push_back(y);
+            if (!base::isAmong(y, run.*side)) (run.*side).push_back(y);
 }
 
 std::vector<Run> runsOf(std::vector<Wire>& wires, bool level) {

@@ -8,10 +8,7 @@ namespace maqueta::diagram {
 using cluster::Picture;
 
 std::string groupOf(const cluster::MachinePicture& machine, std::string_view label) {
-    if (label.empty()) return machine.spec.zone;
-    for (const auto& [key, value] : machine.labels)
-        if (key == label) return value;
-    return {};
+    return label.empty() ? machine.spec.zone : std::string(machine.labels.valueOf(label));
 }
 
 std::vector<std::string> labelsThatTellApart(const Picture& picture) {

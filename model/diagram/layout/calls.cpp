@@ -1,6 +1,6 @@
 #include "diagram/layout/calls.h"
 
-#include "application/graph.h"
+#include "base/strings.h"
 #include "cluster/load/visitors.h"
 #include "traffic/http/http_rule.h"
 
@@ -12,18 +12,11 @@
 namespace maqueta::diagram {
 namespace {
 
-// In a larger cluster nobody could follow the arrows.
-constexpr std::size_t mostPods = 3000;
-
 // The Service that a program in that namespace means.
 std::optional<std::size_t> serviceNamed(const cluster::Picture& picture, std::string_view ns,
                                         std::string_view host) {
-    const std::size_t dot = std::min(host.find('.'), host.size());
-    const std::string_view name = host.substr(0, dot);
-    if (dot < host.size()) {
-        const std::string_view rest = host.substr(dot + 1);
-        ns = rest.substr(0, rest.find('.'));
-    }
+    const auto [name, domain] = base::cut(host, '.');
+    if (name != host) ns = base::cut(domain, '.').first;
     for (std::size_t i = 0; i < picture.services.size(); ++i)
         if (picture.services[i].ns == ns && picture.services[i].name == name) return i;
     return std::nullopt;
@@ -59,6 +52,8 @@ std::optional<std::size_t> routerFor(const cluster::Picture& picture, std::strin
            (front == all.end() ? *found : static_cast<std::size_t>(front - all.begin()));
 }
 
+} // namespace
+
 std::optional<std::size_t> aimedAt(const cluster::Picture& picture, std::string_view to) {
     using Kind = cluster::VisitAim::Kind;
     const auto aim = cluster::readAim(to);
@@ -71,102 +66,55 @@ std::optional<std::size_t> aimedAt(const cluster::Picture& picture, std::string_
     return std::nullopt;
 }
 
-// A port that goes by its name has the number 0 here.
-bool offersPort(const cluster::ServicePicture& service, std::int32_t port) {
-    const std::string wanted = std::to_string(port) + '/';
-    return port == 0 || service.ports.empty() ||
-           std::any_of(service.ports.begin(), service.ports.end(),
-                       [&](const std::string& each) { return each.starts_with(wanted); });
-}
-
-class Asked {
-public:
-    explicit Asked(const cluster::Picture& picture) : picture_(picture) {}
-
-    void add(std::size_t from, std::optional<std::size_t> to, bool refused = false) {
-        if (!to) return;
-        const bool first = known_.insert({from, *to}).second;
-        if (first) out_.asks.emplace_back(from, *to);
-        if (first && refused) out_.refused.insert({from, *to});
-        if (!refused) out_.refused.erase({from, *to});
-    }
-    // The Services of a pod's workload ask whom the pod calls.
-    void calls() {
-        if (picture_.services.empty() || picture_.pods.size() > mostPods) return;
-        std::set<std::pair<std::string_view, std::string_view>> seen;
-        for (const cluster::PodPicture& pod : picture_.pods) {
-            if (pod.calls.empty() || !seen.insert({pod.ns, pod.workload}).second) continue;
-            for (const std::string_view one : cluster::splitCalls(pod.calls)) {
-                const auto to = serviceNamed(picture_, pod.ns, cluster::readCall(one).host);
-                for (std::size_t i = 0; i < picture_.services.size(); ++i)
-                    if (picture_.services[i].leadsTo(pod.ns, pod.workload)) add(i, to);
-            }
-        }
-    }
-    // Calls f(from, to, line) for each line of a router that leads to a Service.
-    void forEachLine(const auto& f) const {
-        for (std::size_t i = 0; i < picture_.routers.size(); ++i)
-            for (const cluster::RouterLine& line : picture_.routers[i].lines)
-                if (const auto to = serviceNamed(picture_, line.ns, line.service);
-                    to && offersPort(picture_.services[*to], line.port))
-                    f(picture_.services.size() + i, *to, line);
-    }
-    void routers() {
-        const std::size_t first = picture_.services.size(), count = picture_.routers.size();
-        for (std::size_t i = 0; i < count; ++i)
-            for (std::size_t front = 0; front < count; ++front)
-                if (picture_.routers[i].standsBehind(picture_.routers[front]))
-                    add(first + front, first + i);
-        forEachLine([&](std::size_t from, std::size_t to, const auto&) { add(from, to); });
-    }
-    Asking take() {
-        forEachLine([&](std::size_t from, std::size_t to, const cluster::RouterLine& line) {
-            if (line.percent) out_.percents.try_emplace({from, to}, *line.percent);
-        });
-        for (const cluster::VisitorsPicture& visitors : picture_.visitors)
-            out_.visitors.push_back(aimedAt(picture_, visitors.to));
-        return std::move(out_);
-    }
-
-private:
-    const cluster::Picture& picture_;
-    Asking out_;
-    std::set<std::pair<std::size_t, std::size_t>> known_;
-};
-
-} // namespace
-
-Asking whoAsks(const cluster::Picture& picture) {
-    Asked asked(picture);
-    asked.routers();
-    asked.calls();
-    return asked.take();
-}
-
 Asking whoAsks(const cluster::Picture& picture, const application::Graph& graph) {
     using application::EdgeType;
     std::map<application::ObjectId, std::size_t> numbers;
-    for (const cluster::ServicePicture& service : picture.services)
-        numbers.emplace(application::ObjectId{"Service", service.ns, service.name}, numbers.size());
-    for (const cluster::RouterPicture& router : picture.routers)
-        numbers.emplace(application::drawnId(router.kind, router.ns, router.name), numbers.size());
+    for (std::size_t i = 0; i < picture.services.size() + picture.routers.size(); ++i)
+        numbers.emplace(idOfSign(picture, i), i);
     // A router asks through its own sign, and a workload through the first of its Services.
-    std::map<application::ObjectId, std::vector<std::size_t>> signsOf;
-    for (const auto& [id, number] : numbers) signsOf[id] = {number};
+    Asking out;
+    for (const auto& [id, number] : numbers) out.signsOf[id] = {number};
     for (const application::Edge& edge : graph.edges)
         if (edge.type == EdgeType::Selects && numbers.contains(edge.from))
-            signsOf[edge.to].push_back(numbers[edge.from]);
-    Asked asked(picture);
-    for (const application::Edge& edge : graph.edges)
-        if ((edge.type == EdgeType::Calls || edge.type == EdgeType::Routes) &&
-            numbers.contains(edge.to) && !signsOf[edge.from].empty())
-            asked.add(signsOf[edge.from].front(), numbers[edge.to], !edge.refusedBy.empty());
-    return asked.take();
+            out.signsOf[edge.to].push_back(numbers[edge.from]);
+    std::set<std::pair<std::size_t, std::size_t>> known;
+    for (const application::Edge& edge : graph.edges) {
+        if ((edge.type != EdgeType::Calls && edge.type != EdgeType::Routes) ||
+            !numbers.contains(edge.to) || out.signsOf[edge.from].empty())
+            continue;
+        const std::pair call{out.signsOf[edge.from].front(), numbers[edge.to]};
+        if (known.insert(call).second) out.asks.push_back(call);
+        if (edge.refusedBy.empty()) out.allowed.insert(call);
+    }
+    for (std::size_t i = 0; i < picture.routers.size(); ++i)
+        for (const cluster::RouterLine& line : picture.routers[i].lines)
+            if (line.percent && leadsToService(picture, line))
+                out.percents.try_emplace(
+                    {picture.services.size() + i, numbers[{"Service", line.ns, line.service}]},
+                    *line.percent);
+    for (const cluster::VisitorsPicture& visitors : picture.visitors)
+        out.visitors.push_back(aimedAt(picture, visitors.to));
+    return out;
 }
 
 const cluster::RouterPicture* routerAt(const cluster::Picture& picture, std::size_t sign) {
     const std::size_t services = picture.services.size();
     return sign < services ? nullptr : &picture.routers[sign - services];
+}
+
+bool leadsToService(const cluster::Picture& picture, const cluster::RouterLine& line) {
+    // A port that goes by its name has the number 0 here.
+    const auto asked = [&](const std::string& port) {
+        return line.port == 0 || port.starts_with(std::to_string(line.port) + '/');
+    };
+    const cluster::ServicePicture* service = picture.service(line.ns, line.service);
+    return service && (service->ports.empty() || std::ranges::any_of(service->ports, asked));
+}
+
+application::ObjectId idOfSign(const cluster::Picture& picture, std::size_t sign) {
+    if (const cluster::RouterPicture* router = routerAt(picture, sign))
+        return application::drawnId(router->kind, router->ns, router->name);
+    return {"Service", picture.services[sign].ns, picture.services[sign].name};
 }
 
 } // namespace maqueta::diagram

@@ -1,7 +1,7 @@
-// Who calls whom: visitors call a router or a Service, a router its backends, and programs the
-// Services in maqueta.dev/calls.
+// Who calls whom among the signs. All calls but the visitors' come from the application's graph.
 #pragma once
 
+#include "application/graph.h"
 #include "picture/picture.h"
 
 #include <cstddef>
@@ -11,10 +11,6 @@
 #include <utility>
 #include <vector>
 
-namespace maqueta::application {
-struct Graph;
-}
-
 namespace maqueta::diagram {
 
 // Signs are numbered: first the picture's Services, then its routers.
@@ -22,14 +18,20 @@ struct Asking {
     // From sign to sign, each once; those of one sign in the order in which it asks them.
     std::vector<std::pair<std::size_t, std::size_t>> asks;
     std::vector<std::optional<std::size_t>> visitors; // whom each of the picture's visitors ask
-    std::set<std::pair<std::size_t, std::size_t>> refused;       // Calls that policies block.
+    std::set<std::pair<std::size_t, std::size_t>> allowed;       // Calls that no policy blocks.
     std::map<std::pair<std::size_t, std::size_t>, int> percents; // Calls that get only a share.
+    // The sign of a Service or router, and the Services of a workload.
+    std::map<application::ObjectId, std::vector<std::size_t>> signsOf;
 };
-Asking whoAsks(const cluster::Picture& picture);
-// Uses the graph, which knows more calls than the pods do and omits broken references.
 Asking whoAsks(const cluster::Picture& picture, const application::Graph& graph);
 
 // Returns the router of that number, or null for a Service.
 const cluster::RouterPicture* routerAt(const cluster::Picture& picture, std::size_t sign);
+
+application::ObjectId idOfSign(const cluster::Picture& picture, std::size_t sign);
+// The sign at which visitors with this aim come in.
+std::optional<std::size_t> aimedAt(const cluster::Picture& picture, std::string_view to);
+// Whether the line's Service exists and has its port.
+bool leadsToService(const cluster::Picture& picture, const cluster::RouterLine& line);
 
 } // namespace maqueta::diagram

@@ -75,7 +75,7 @@ public:
     const cluster::Picture& picture;
     const LayoutOptions& options;
     const double words;                        // Largest size of small text.
-    const application::Graph* graph = nullptr; // A page takes its calls from here.
+    const application::Graph* graph = nullptr; // The source of the calls between signs.
     Counted& counted;
     bool measuring = false; // Only the bounds will be read, so pods and ramps get no places.
     Stretch::Rows measured; // Filled by placeWorkers().

@@ -6,14 +6,6 @@
 namespace maqueta::diagram {
 namespace {
 
-std::optional<double> rampOf(const Layout& layout, std::uint32_t machine) {
-    const ControlPlaneCard* plane = layout.controlPlane(machine);
-    const WorkerCard* worker = layout.worker(machine);
-    const Road* ramp = plane ? &plane->ramp : worker ? &worker->ramp : nullptr;
-    if (!ramp || ramp->points.empty()) return {};
-    return ramp->points.back().x;
-}
-
 // The machines of a side that have a ramp, and how far those spread.
 struct Reach {
     double low = 1e9;
@@ -24,9 +16,9 @@ struct Reach {
 Reach reachOf(const Layout& layout, const std::vector<std::uint32_t>& side) {
     Reach out;
     for (const std::uint32_t m : side)
-        if (const auto x = rampOf(layout, m)) {
-            out.low = std::min(out.low, *x);
-            out.high = std::max(out.high, *x);
+        if (const Road ramp = layout.rampOf(m); !ramp.points.empty()) {
+            out.low = std::min(out.low, ramp.points.back().x);
+            out.high = std::max(out.high, ramp.points.back().x);
             out.machines.push_back(m);
         }
     return out;

@@ -1,5 +1,6 @@
 #include "diagram/layout/layout.h"
 
+#include "base/strings.h"
 #include "diagram/board/board.h"
 #include "diagram/layout/frame_builder.h"
 #include "diagram/notes/placed_note.h"
@@ -76,9 +77,8 @@ std::span<const ControlPlaneCard> Layout::controlPlanes() const {
 }
 
 const ControlPlaneCard* Layout::controlPlane(std::uint32_t machine) const {
-    for (const ControlPlaneCard& card : controlPlanes())
-        if (card.machine == machine) return &card;
-    return nullptr;
+    const auto cards = controlPlanes();
+    return base::findBy(cards, &ControlPlaneCard::machine, machine);
 }
 
 const WorkerCard* Layout::worker(std::uint32_t machine) const {
@@ -87,6 +87,12 @@ const WorkerCard* Layout::worker(std::uint32_t machine) const {
         std::lower_bound(workers.begin(), workers.end(), machine,
                          [](const WorkerCard& c, std::uint32_t m) { return c.machine < m; });
     return at == workers.end() || at->machine != machine ? nullptr : &*at;
+}
+
+Road Layout::rampOf(std::uint32_t machine) const {
+    if (const ControlPlaneCard* card = controlPlane(machine)) return card->ramp;
+    if (const WorkerCard* card = worker(machine)) return card->ramp;
+    return {};
 }
 
 Box Layout::boxOf(std::uint32_t machine) const {

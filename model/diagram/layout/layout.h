@@ -37,6 +37,10 @@ struct WhatIfMarks;
 // Returns the pattern of a sentence in the reader's language.
 using LocalPattern = std::function<std::string(const char*)>;
 
+inline std::string localText(const base::Sentence& sentence, const LocalPattern& local) {
+    return local && !sentence.empty() ? sentence.text(local) : sentence.text();
+}
+
 struct LayoutOptions {
     // Top left corners that the user chose, by a machine's name or a unit's key.
     std::map<std::string, Point> positions;
@@ -111,13 +115,19 @@ struct Layout {
     std::span<const ControlPlaneCard> controlPlanes() const;
     const ControlPlaneCard* controlPlane(std::uint32_t machine) const;
     const WorkerCard* worker(std::uint32_t machine) const;
+    // For an index that may be -1, such as a pod's machine.
+    const WorkerCard* workerOrNone(std::int32_t machine) const {
+        return worker(static_cast<std::uint32_t>(machine));
+    }
+    // From a machine's edge to the highway; empty when it has none.
+    Road rampOf(std::uint32_t machine) const;
     // The zones and pools of a large cluster have the picture to themselves, without a network.
     bool fleetAlone() const { return fleet && highway.empty(); }
     // Returns the card, pill or tile of a machine, or an empty box when it has none.
     Box boxOf(std::uint32_t machine) const;
 };
 
-// Only the Application view reads the graph. Without one its board is empty.
+// Without a graph the board is empty, and Services have no calls, policies or broken references.
 Layout layoutOf(const cluster::Picture& picture, const LayoutOptions& options = {},
                 const std::shared_ptr<const application::Graph>& graph = {});
 

@@ -68,8 +68,7 @@ bool sameWorkloads(const Picture& before, const Picture& now) {
 bool sameOnBoard(const Picture& before, const Picture& now) {
     return podsStand(before, now) && before.deployments == now.deployments &&
            before.workloads == now.workloads && before.autoscalers == now.autoscalers &&
-           std::ranges::equal(before.machines, now.machines,
-                              [](const auto& a, const auto& b) { return stands(a, b); }) &&
+           allStand(before.machines, now.machines) &&
            std::ranges::equal(before.visitors, now.visitors, [](const auto& a, const auto& b) {
                return a.name == b.name && a.to == b.to && a.perSecond == b.perSecond &&
                       a.answeredOfThousand == b.answeredOfThousand;

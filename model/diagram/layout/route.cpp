@@ -1,4 +1,5 @@
 #include "diagram/layout/route.h"
+#include "base/strings.h"
 
 #include <algorithm>
 
@@ -14,20 +15,19 @@ constexpr double besideLane = 4;
 constexpr double alongEdge = 5;  // of a card, inside: no words stand there
 constexpr double beforeGap = 16; // of a cut: a token's half, and the teeth of its edge
 
-// Where a chip opens to its card's inner road, and that road's x.
-Point doorOf(const ControlPlaneCard& card, const Box& chip) {
-    if (card.store) return {chip.centre().x, chip.bottom()};
-    if (card.slim) return {chip.x, chip.centre().y};
-    const double middle = card.box.centre().x;
-    return {chip.centre().x < middle ? chip.right() : chip.x, chip.centre().y};
-}
 double innerRoadX(const ControlPlaneCard& card) {
     if (card.store) return card.exit.x;
     return card.slim ? card.box.x + 5 : card.box.centre().x;
 }
-// It has no chip: at the upper end of the inner road, above what is written there.
-Point kubeletOf(const ControlPlaneCard& card) {
-    return {innerRoadX(card), card.box.y + alongEdge};
+
+// Where a chip opens to its card's inner road.
+Point doorOf(const ControlPlaneCard& card, const Box& chip) {
+    // The kubelet has no chip: it is at the road's upper end, above what is written there.
+    if (chip.empty()) return {innerRoadX(card), card.box.y + alongEdge};
+    if (card.store) return {chip.centre().x, chip.bottom()};
+    if (card.slim) return {chip.x, chip.centre().y};
+    const double middle = card.box.centre().x;
+    return {chip.centre().x < middle ? chip.right() : chip.x, chip.centre().y};
 }
 
 // Returns the first pod of its row. No words stand left of that one.
@@ -65,19 +65,6 @@ Road roadToPod(const WorkerCard& card, const PodSlot& slot) {
     return {{{x - besidePod, above}, {x - besidePod, first.at.y}, {x - 2, first.at.y}}};
 }
 
-std::optional<Chip> chipFor(ProcessKind kind) {
-    switch (kind) {
-    case ProcessKind::ApiServer: return Chip::ApiServer;
-    case ProcessKind::Etcd: return Chip::Etcd;
-    case ProcessKind::Scheduler: return Chip::Scheduler;
-    case ProcessKind::ControllerManager: return Chip::ControllerManager;
-    case ProcessKind::Kubelet:
-    case ProcessKind::LoadBalancer:
-    case ProcessKind::Client: break;
-    }
-    return {};
-}
-
 const ProcessPicture* Router::process(network::ProcessId id) const {
     // The picture has processes in the order of their ids.
     const auto at =
@@ -87,9 +74,10 @@ const ProcessPicture* Router::process(network::ProcessId id) const {
 }
 
 Box Router::chipOf(const ProcessPicture& process) const {
-    const auto chip = chipFor(process.kind);
     const ControlPlaneCard* card = layout_.controlPlane(process.machine);
-    return chip && card ? card->chips[static_cast<std::size_t>(*chip)] : Box{};
+    for (std::size_t i = 0; card && i < chipCount; ++i)
+        if (processOfChip[i] == process.kind) return card->chips[i];
+    return {};
 }
 
 Road Router::wayOut(const ProcessPicture& process, bool up) const {
@@ -109,9 +97,8 @@ Road Router::wayOut(const ProcessPicture& process, bool up) const {
         road.to(card->entry);
     } else if (const ControlPlaneCard* plane = layout_.controlPlane(process.machine)) {
         const Point edge = up ? plane->entry : plane->exit;
-        const Box chip = chipOf(process);
         const double x = innerRoadX(*plane);
-        const Point door = chip.empty() ? kubeletOf(*plane) : doorOf(*plane, chip);
+        const Point door = doorOf(*plane, chipOf(process));
         road.to(door);
         road.to({x, door.y});
         if (plane->slim) road.to({x, edge.y});
@@ -120,23 +107,13 @@ Road Router::wayOut(const ProcessPicture& process, bool up) const {
     return road;
 }
 
-Road Router::ramp(std::uint32_t machine) const {
-    if (const ControlPlaneCard* card = layout_.controlPlane(machine)) return card->ramp;
-    if (const WorkerCard* card = layout_.worker(machine)) return card->ramp;
-    return {};
-}
-
 Road Router::inner(const ProcessPicture& from, const ProcessPicture& to) const {
     Road road;
     const ControlPlaneCard* card = layout_.controlPlane(from.machine);
     if (!card) return road;
     const double x = innerRoadX(*card);
-    const auto door = [&](const ProcessPicture& p) {
-        const Box chip = chipOf(p);
-        return chip.empty() ? kubeletOf(*card) : doorOf(*card, chip);
-    };
-    const Point a = door(from);
-    const Point b = door(to);
+    const Point a = doorOf(*card, chipOf(from));
+    const Point b = doorOf(*card, chipOf(to));
     road.to(a);
     road.to({x, a.y});
     road.to({x, b.y});
@@ -156,7 +133,7 @@ Road Router::toBalancer(const ControlPlaneLayout& plane, const ProcessPicture& p
         return road;
     }
     road.to(wayOut(process, false));
-    road.to(ramp(process.machine));
+    road.to(layout_.rampOf(process.machine));
     leaves = road.length();
     if (road.points.empty()) return road;
     road.to({road.points.back().x, layout_.machineLane + besideLane});
@@ -196,9 +173,9 @@ Route Router::route(network::ProcessId fromId, network::ProcessId toId) const {
         if (!client(*from)) std::swap(leaves, other);
     } else {
         Road start = wayOut(*from, false);
-        start.to(ramp(from->machine));
+        start.to(layout_.rampOf(from->machine));
         Road end = wayOut(*to, false);
-        end.to(ramp(to->machine));
+        end.to(layout_.rampOf(to->machine));
         if (start.points.empty() || end.points.empty()) return out;
         const double lane =
             layout_.machineLane +
@@ -217,13 +194,8 @@ Route Router::route(network::ProcessId fromId, network::ProcessId toId) const {
 
 Road Router::between(std::uint32_t from, std::uint32_t to) const {
     // What a message of any of their processes takes, without what is inside of the machines.
-    const auto some = [&](std::uint32_t machine) -> const ProcessPicture* {
-        for (const ProcessPicture& p : picture_.processes)
-            if (p.machine == machine) return &p;
-        return nullptr;
-    };
-    const ProcessPicture* a = some(from);
-    const ProcessPicture* b = some(to);
+    const ProcessPicture* a = base::findBy(picture_.processes, &ProcessPicture::machine, from);
+    const ProcessPicture* b = base::findBy(picture_.processes, &ProcessPicture::machine, to);
     if (!a || !b || from == to) return {};
     const Road whole = route(a->id, b->id).road;
     const auto outside = [](const ProcessPicture& p) {

@@ -28,8 +28,6 @@ public:
     // The way between two machines, from the edge of the one to the edge of the other; empty when
     // there is none in the picture.
     Road between(std::uint32_t from, std::uint32_t to) const;
-    // From a machine's edge to the highway; empty when it has none.
-    Road ramp(std::uint32_t machine) const;
     // How far a message gets that is lost; 1 = it is not.
     double reach(const Route& route, network::ProcessId from, network::ProcessId to,
                  network::Loss loss) const;
@@ -55,7 +53,5 @@ private:
 const PodSlot* slotFor(const cluster::Picture& picture, const WorkerCard& card, std::uint32_t pod);
 // Leads from above a card's pods to this one, or to its row, clear of names and of other pods.
 Road roadToPod(const WorkerCard& card, const PodSlot& slot);
-
-std::optional<Chip> chipFor(cluster::ProcessKind kind);
 
 } // namespace maqueta::diagram

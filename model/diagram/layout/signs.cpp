@@ -66,9 +66,8 @@ public:
         return width;
     }
     double width(const PolicySign& policy) const {
-        const LocalPattern& local = frame_.options.local;
         const double first = (signLead + 1) * w_ + name(policy.title, 1);
-        const double says = small(local ? policy.says.text(local) : policy.says.text()) + w_;
+        const double says = small(localText(policy.says, frame_.options.local)) + w_;
         if (!form_.roomy) return first + says;
         const double kind = small("NetworkPolicy") + w_;
         return policy.lines == 1 ? first + kind + says : std::max(first + kind, says + w_);
@@ -344,7 +343,8 @@ SignList signsThatFit(const FrameBuilder& frame, const Band& band, const SignLis
 
 const SignList& keptSignList(FrameBuilder& frame) {
     return frame.counted.once<SignList>([&] {
-        SignList all = signListOf(frame.picture, frame.graph);
+        const application::Graph none;
+        SignList all = signListOf(frame.picture, frame.graph ? *frame.graph : none);
         const bool whole =
             frame.options.onPaper || frame.onPage() || frame.layout.as<TrafficLayout>();
         return whole ? std::move(all) : all.behindGateways();

@@ -1,4 +1,5 @@
 #include "diagram/layout/word_width.h"
+#include "base/strings.h"
 
 #include <algorithm>
 
@@ -8,11 +9,11 @@ namespace maqueta::diagram {
 double wordWidth(std::string_view word, double px, double larger) {
     double width = 0;
     for (const char c : word) {
-        if (std::string_view("ijl.:'").find(c) != std::string_view::npos)
+        if (base::contains("ijl.:'", c))
             width += 3.2;
-        else if (std::string_view("-frt ").find(c) != std::string_view::npos)
+        else if (base::contains("-frt ", c))
             width += 5;
-        else if (c == 'm' || c == 'w' || (c >= 'A' && c <= 'Z'))
+        else if (c == 'm' || c == 'w' || base::isUpper(c))
             width += 9.8;
         else
             width += 7.1;
@@ -24,8 +25,7 @@ double titleWidth(std::string_view name, double px, double words) {
     constexpr double bold = 1.06;
     // Names that differ in digits alone are fitted alike, by the widest digit.
     constexpr double widerDigit = 0.07;
-    const auto digits =
-        std::count_if(name.begin(), name.end(), [](char c) { return c >= '0' && c <= '9'; });
+    const auto digits = std::ranges::count_if(name, base::isDigit);
     const double size = std::max(px * projectorWords, words);
     return wordWidth(name, size, bold) + widerDigit * size * static_cast<double>(digits);
 }

@@ -1,4 +1,5 @@
 #include "diagram/motion/film.h"
+#include "picture/indices.h"
 
 #include <algorithm>
 #include <array>
@@ -14,20 +15,6 @@ constexpr std::array clockSpeeds = {0.01, 0.1, 1.0, 10.0, 60.0, 100.0, 1000.0};
 constexpr double quickHoldMs = 120; // of one beat among several at one instant
 constexpr sim::Duration retryGap = sim::seconds(1);
 constexpr std::size_t lateKnots = 512; // that every copy has for itself, up to twice as many
-
-// The first index that is not before what is looked for.
-template <class Before>
-std::size_t firstOf(std::size_t size, Before before) {
-    std::size_t low = 0;
-    while (low < size) {
-        const std::size_t middle = low + (size - low) / 2;
-        if (before(middle))
-            low = middle + 1;
-        else
-            size = middle;
-    }
-    return low;
-}
 
 double ms(sim::Duration d) {
     return static_cast<double>(d.ns) / nsPerMs;
@@ -219,11 +206,12 @@ MovieMap MovieMap::carrying(const std::vector<cluster::Beat>& beats) const {
 }
 
 std::size_t MovieMap::knotAfter(double movie) const {
-    return firstOf(knots_.size(), [&](std::size_t i) { return knots_[i].movie <= movie; });
+    return cluster::partitionPoint(knots_.size(),
+                                   [&](std::size_t i) { return knots_[i].movie <= movie; });
 }
 
 std::size_t MovieMap::knotAt(sim::Time at) const {
-    return firstOf(knots_.size(), [&](std::size_t i) { return knots_[i].at < at; });
+    return cluster::partitionPoint(knots_.size(), [&](std::size_t i) { return knots_[i].at < at; });
 }
 
 sim::Time MovieMap::simulatedAt(double movie) const {
@@ -282,7 +270,8 @@ std::optional<double> MovieMap::nextBeat(double movie) const {
 }
 
 std::optional<double> MovieMap::previousBeat(double movie) const {
-    std::size_t i = firstOf(knots_.size(), [&](std::size_t k) { return knots_[k].movie < movie; });
+    std::size_t i = cluster::partitionPoint(knots_.size(),
+                                            [&](std::size_t k) { return knots_[k].movie < movie; });
     while (i-- > 0)
         if (knots_[i].seq != 0) return knots_[i].movie;
     return {};

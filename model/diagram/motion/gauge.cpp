@@ -18,7 +18,7 @@ using cluster::PodPicture;
 bool runsUnheard(const cluster::Picture& picture, const cluster::PodRow& pod) {
     if (pod.onlyRunning) return true;
     return pod.look == PodLook::Terminating && pod.machine >= 0 &&
-           !picture.machines[static_cast<std::size_t>(pod.machine)].ready;
+           !picture.machineAt(pod.machine)->ready;
 }
 
 // Of each Deployment, in one walk: pods of one stand together in their order of names.

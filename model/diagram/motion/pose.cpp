@@ -1,7 +1,9 @@
 #include "diagram/motion/pose.h"
 
+#include "base/strings.h"
 #include "cluster/trace/beat_object.h"
 #include "diagram/motion/tokens.h"
+#include "diagram/visits/visit_rates.h"
 
 #include <algorithm>
 #include <cmath>
@@ -82,12 +84,7 @@ private:
 
     std::int32_t machineIndex(std::string_view name) const { return m_.picture.machineIndex(name); }
     std::int32_t podIndex(const Beat& b) const {
-        const std::string_view object = b.object;
-        const std::size_t space = object.find(' ');
-        const std::size_t slash = object.find('/');
-        if (space == std::string_view::npos || slash == std::string_view::npos) return -1;
-        return m_.picture.podIndex(object.substr(space + 1, slash - space - 1),
-                                   object.substr(slash + 1));
+        return podCalled(m_.picture, base::cut(b.object, ' ').second);
     }
 
     void readBeats() {
@@ -120,12 +117,11 @@ private:
         const cluster::PodPicture& picture = m_.picture.pods[pod];
         if (b.at < picture.created) return; // of an earlier pod with this name
         if (picture.look == PodLook::Assigned) out_.heard.push_back(pod);
-        if (picture.machine < 0 || ms >= podFlightMs || ms < 0 || m_.stillLife) return;
-        const WorkerCard* card = m_.layout.worker(static_cast<std::uint32_t>(picture.machine));
+        if (ms >= podFlightMs || ms < 0 || m_.stillLife) return;
+        const WorkerCard* card = m_.layout.workerOrNone(picture.machine);
         if (!card) return;
-        const auto slot = std::find_if(card->pods.begin(), card->pods.end(),
-                                       [&](const PodSlot& s) { return s.pod == pod; });
-        if (slot == card->pods.end()) return;
+        const PodSlot* slot = base::findBy(card->pods, &PodSlot::pod, pod);
+        if (!slot) return;
         // A kubelet that starts again hears of its pods again. They do not move.
         const bool again = std::any_of(past_.begin(), past_.end(), [&](const Beat& other) {
             return other.kind == BeatKind::PodHeard && other.seq < b.seq &&
@@ -213,9 +209,7 @@ private:
         return {chip.right() + at.x, chip.y + at.y};
     }
     const ProcessPicture* processOn(std::string_view machine, ProcessKind kind) const {
-        for (const ProcessPicture& p : m_.picture.processes)
-            if (p.kind == kind && m_.picture.machines[p.machine].spec.name == machine) return &p;
-        return nullptr;
+        return m_.picture.processOn(m_.picture.machine(machine), kind);
     }
 
     // A glyph above `head`, or on its way there from the head before.
@@ -288,35 +282,26 @@ private:
         for (std::uint32_t i = 0; i < processes.size(); ++i) {
             const ProcessPicture& p = processes[i];
             if (!p.running || p.paused) continue;
-            const auto corners = cornersOf(p);
-            if (!corners) continue;
+            if (router_.chipOf(p).empty()) continue;
             if (p.repeats > 0)
                 out_.hourglasses.push_back(
-                    {i, corners->foot, leftOf(p.repeatWait - p.repeatLeft, p.repeatWait)});
+                    {i, footOf(p), leftOf(p.repeatWait - p.repeatLeft, p.repeatWait)});
             if (p.kind != ProcessKind::Etcd) continue;
             if (p.electionTimeout.ns > 0 && p.leaderSilence.ns * share >= p.electionTimeout.ns)
-                out_.timers.push_back(
-                    {i, corners->head, leftOf(p.leaderSilence, p.electionTimeout)});
+                out_.timers.push_back({i, headOf(p), leftOf(p.leaderSilence, p.electionTimeout)});
             if (p.oldestRequest >= noticed)
-                out_.hourglasses.push_back(
-                    {i, corners->foot, leftOf(p.oldestRequest, requestTimeout)});
+                out_.hourglasses.push_back({i, footOf(p), leftOf(p.oldestRequest, requestTimeout)});
         }
     }
     static double leftOf(sim::Duration passed, sim::Duration all) {
         return std::clamp(1 - passed.seconds() / all.seconds(), 0.0, 1.0);
     }
-    // Of a chip: where its crown or key is, and the place below it; on a slim one, beside it.
-    struct Corners {
-        Point head;
-        Point foot;
-    };
-    std::optional<Corners> cornersOf(const ProcessPicture& p) const {
-        const Box chip = router_.chipOf(p);
-        const ControlPlaneCard* card = m_.layout.controlPlane(p.machine);
-        if (!card || chip.empty()) return {};
+    // The place below a chip's crown or key; on a slim chip, beside it.
+    Point footOf(const ProcessPicture& p) const {
+        const ControlPlaneCard& card = *m_.layout.controlPlane(p.machine);
         const Point head = headOf(p);
-        return Corners{head, card->slim || card->low ? Point{head.x - 24, head.y}
-                                                     : Point{head.x, chip.y + 37}};
+        if (card.slim || card.low) return {head.x - 24, head.y};
+        return {head.x, router_.chipOf(p).y + 37};
     }
 
     void rings() {
@@ -351,7 +336,7 @@ private:
             if (m_.layout.fleet && m_.layout.worker(p.machine)) continue; // Tiles share a road.
             const cluster::MachinePicture& machine = m_.picture.machines[p.machine];
             const std::int64_t count = (now - machine.lastRenewal).ns / renewalDue.ns;
-            const Road ramp = router_.ramp(p.machine);
+            const Road ramp = m_.layout.rampOf(p.machine);
             if (count <= 0 || ramp.points.size() < 2) continue;
             const double since = m_.movie - m_.film.movieAt(machine.lastRenewal + renewalDue);
             out_.missed.push_back({.machine = p.machine,
@@ -376,8 +361,7 @@ private:
             if (b->kind != BeatKind::NodesFiltered && b->kind != BeatKind::NodesScored) continue;
             if (pod.empty()) pod = b->object;
             if (b->object == pod) said.push_back(&*b);
-            if (ms < busyMs && std::find(lately.begin(), lately.end(), b->object) == lately.end())
-                lately.push_back(b->object);
+            if (ms < busyMs && !base::isAmong(b->object, lately)) lately.push_back(b->object);
         }
         if (lately.size() >= busyPods) return;
         for (const Beat* b : said) {
@@ -387,9 +371,9 @@ private:
             const bool scored = b->kind == BeatKind::NodesScored;
             const std::size_t first = out_.verdicts.size();
             const auto add = [&](std::string_view node, NodeMark verdict) {
-                const std::int32_t machine = machineIndex(node);
-                if (machine < 0 || !m_.layout.worker(static_cast<std::uint32_t>(machine))) return;
-                verdict.machine = static_cast<std::uint32_t>(machine);
+                const WorkerCard* card = m_.layout.workerOrNone(machineIndex(node));
+                if (!card) return;
+                verdict.machine = card->machine;
                 out_.verdicts.push_back(std::move(verdict));
             };
             int withMost = 0; // also nodes that are no workers
@@ -424,13 +408,11 @@ bool mayBeMissed(const cluster::Picture& picture, const cluster::ProcessPicture&
 }
 
 const PodFlight* Pose::flightOf(std::uint32_t pod) const {
-    const auto found = std::ranges::find(pods, pod, &PodFlight::pod);
-    return found == pods.end() ? nullptr : &*found;
+    return base::findBy(pods, &PodFlight::pod, pod);
 }
 
 const MachinePose* Pose::ofMachine(std::uint32_t machine) const {
-    const auto found = std::ranges::find(machines, machine, &MachinePose::machine);
-    return found == machines.end() ? nullptr : &*found;
+    return base::findBy(machines, &MachinePose::machine, machine);
 }
 
 bool Pose::heardOf(std::uint32_t pod) const {

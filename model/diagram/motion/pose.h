@@ -22,7 +22,6 @@ inline constexpr double burstMs = 300;
 inline constexpr double podFlightMs = 700;
 inline constexpr double glyphFlightMs = 500;
 inline constexpr double flashMs = 700; // two of 350
-inline constexpr double stateMs = 200; // a state's colour
 inline constexpr double appearMs = 250;
 inline constexpr double fadeMs = 150; // instead of a move
 inline constexpr double photoFlightMs = 900;

@@ -23,7 +23,7 @@ public:
 
     RequestPath find() {
         out_.deciding = picture_.machineIndex(leg_.node);
-        const WorkerCard* node = cardOf(out_.deciding);
+        const WorkerCard* node = layout_.workerOrNone(out_.deciding);
         if (!node || node->proxy.empty()) return out_;
         out_.from = leg_.pod.empty() ? -1 : picture_.podIndex(leg_.ns, leg_.pod);
         begin(*node);
@@ -37,9 +37,6 @@ public:
     }
 
 private:
-    const WorkerCard* cardOf(std::int32_t machine) const {
-        return machine < 0 ? nullptr : layout_.worker(static_cast<std::uint32_t>(machine));
-    }
     const PodSlot* slotOf(const WorkerCard& card, std::int32_t pod) const {
         return pod < 0 ? nullptr : slotFor(picture_, card, static_cast<std::uint32_t>(pod));
     }
@@ -64,7 +61,7 @@ private:
 
     // From there to the pod that gets it.
     void end(const WorkerCard& node) {
-        const WorkerCard* card = cardOf(out_.towards);
+        const WorkerCard* card = layout_.workerOrNone(out_.towards);
         if (!card) return;
         const PodSlot* slot = slotOf(*card, out_.to);
         if (card == &node) {
@@ -93,7 +90,7 @@ private:
     void marks(const WorkerCard& node) {
         const std::vector<Sign>& signs = traffic_.band.signs;
         // Who answers for the cluster's DNS; or the name that visitors know.
-        if (const WorkerCard* home = cardOf(dnsMachine()))
+        if (const WorkerCard* home = layout_.workerOrNone(picture_.machineIndex(leg_.dnsNode)))
             mark(Question::Where, {home->proxy.right() - 3, home->proxy.centre().y});
         else if (!leg_.dnsNode.empty())
             mark(Question::Where,
@@ -101,13 +98,10 @@ private:
         else if (leg_.pod.empty() && !signs.empty())
             mark(Question::Where, {signs.front().box.right() - 6, signs.front().box.y + 3});
         mark(Question::Which, {node.proxy.right() - (node.dns ? dnsRoom : 0), node.proxy.y + 2});
-        const WorkerCard* card = cardOf(out_.towards);
+        const WorkerCard* card = layout_.workerOrNone(out_.towards);
         if (const PodSlot* slot = card ? slotOf(*card, out_.to) : nullptr)
             mark(Question::Allowed, {slot->at.x + slot->radius, slot->at.y - slot->radius});
         if (lost() && out_.towards >= 0 && card) mark(Question::Back, {card->entry.x, lane()});
-    }
-    std::int32_t dnsMachine() const {
-        return leg_.dnsNode.empty() ? -1 : picture_.machineIndex(leg_.dnsNode);
     }
     bool lost() const {
         const cluster::RequestAnswer& back = leg_[Question::Back];

@@ -1,5 +1,6 @@
 #include "diagram/motion/waits.h"
 
+#include "base/strings.h"
 #include "cluster/trace/beat_object.h"
 
 #include <algorithm>
@@ -10,18 +11,15 @@ namespace {
 // Whether a taint ends pods that do not tolerate it.
 bool endsPods(const cluster::Beat& beat) {
     const auto taints = beat.get(cluster::field::taints);
-    return std::any_of(taints.begin(), taints.end(), [](std::string_view taint) {
-        return taint.find(":NoExecute") != std::string_view::npos;
-    });
+    return std::any_of(taints.begin(), taints.end(),
+                       [](std::string_view taint) { return base::contains(taint, ":NoExecute"); });
 }
 
 bool isCutOff(const cluster::Picture& picture, std::uint32_t one, std::uint32_t other) {
-    const auto has = [](const std::vector<std::uint32_t>& side, std::uint32_t machine) {
-        return std::find(side.begin(), side.end(), machine) != side.end();
-    };
     return std::any_of(picture.faults.begin(), picture.faults.end(), [&](const auto& fault) {
-        return fault.isCut() && ((has(fault.machines, one) && has(fault.others, other)) ||
-                                 (has(fault.machines, other) && has(fault.others, one)));
+        return fault.isCut() &&
+               ((base::isAmong(one, fault.machines) && base::isAmong(other, fault.others)) ||
+                (base::isAmong(other, fault.machines) && base::isAmong(one, fault.others)));
     });
 }
 
@@ -152,10 +150,6 @@ sim::Duration Waits::inForce(sim::Time at) const {
     for (const Wait& w : all_)
         if (w.runs(at) && at < w.until()) longest = std::max(longest, w.length);
     return longest;
-}
-
-void Waits::forgetBefore(sim::Time at) {
-    std::erase_if(all_, [at](const Wait& w) { return w.ended < at; });
 }
 
 } // namespace maqueta::diagram

@@ -42,8 +42,6 @@ public:
     const std::vector<Wait>& all() const { return all_; }
     // The longest one that still runs and is not yet due at that moment; zero when there is none.
     sim::Duration inForce(sim::Time at) const;
-    // Forgets those that ended before that moment.
-    void forgetBefore(sim::Time at);
 
 private:
     void open(Wait::Kind kind, std::string_view subject, sim::Time from, sim::Duration length);

@@ -1,6 +1,7 @@
 #include "diagram/notes/placed_note.h"
 
 #include "application/graph.h"
+#include "base/strings.h"
 #include "diagram/notes/wrap_text.h"
 
 #include <algorithm>
@@ -49,7 +50,7 @@ private:
         const std::vector<std::string> names = thingsHeldBy(note);
         return things_.boxOf(names).empty() &&
                std::ranges::any_of(things_.graph->nodes, [&](const application::Node& node) {
-                   return std::ranges::find(names, node.id.text()) != names.end();
+                   return base::isAmong(node.id.text(), names);
                });
     }
 
@@ -79,7 +80,7 @@ private:
             if (things_.find(name) || name.starts_with("Note/")) continue;
             const base::Sentence away{MAQUETA_TEXT("Board", "{name} is not in the diagram."),
                                       {{"name", name.substr(name.rfind('/') + 1)}}};
-            return options_.local ? away.text(options_.local) : away.text();
+            return localText(away, options_.local);
         }
         return {};
     }
@@ -283,8 +284,7 @@ std::vector<PlacedNote> placeNotes(Things things, const LayoutOptions& options, 
 
 std::vector<PlacedNote> placeNotes(const cluster::Picture& picture, const Layout& layout,
                                    const LayoutOptions& options, double px) {
-    if (std::ranges::find(options.notes, options.subject, &Note::subject) == options.notes.end())
-        return {};
+    if (!base::findBy(options.notes, &Note::subject, options.subject)) return {};
     return placeNotes(thingsOf(picture, layout), options, px);
 }
 

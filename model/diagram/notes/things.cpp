@@ -1,5 +1,6 @@
 #include "diagram/notes/things.h"
 
+#include "base/strings.h"
 #include "diagram/board/board.h"
 #include "diagram/layout/layout.h"
 
@@ -67,14 +68,11 @@ private:
     }
     void machines() {
         using cluster::ProcessKind;
-        constexpr std::array<ProcessKind, chipCount> ofChip{
-            ProcessKind::ApiServer, ProcessKind::Etcd, ProcessKind::Scheduler,
-            ProcessKind::ControllerManager};
         for (std::uint32_t i = 0; i < picture_.machines.size(); ++i)
             add("Machine/" + picture_.machines[i].spec.name, layout_.boxOf(i));
         for (const ControlPlaneCard& card : layout_.controlPlanes())
             for (std::size_t i = 0; i < chipCount; ++i)
-                process(card.machine, ofChip[i], card.chips[i]);
+                process(card.machine, processOfChip[i], card.chips[i]);
         for (const WorkerCard& card : layout_.workers) {
             if (card.look != WorkerLook::Cards) continue;
             process(card.machine, ProcessKind::Kubelet,
@@ -118,8 +116,7 @@ Things thingsOf(const Board& board) {
 }
 
 const Thing* Things::find(std::string_view name) const {
-    const auto found = std::ranges::find(all, name, &Thing::name);
-    return found == all.end() ? nullptr : &*found;
+    return base::findBy(all, &Thing::name, name);
 }
 
 const Thing* Things::at(Point point) const {

@@ -1,5 +1,6 @@
 #include "diagram/notes/wrap_text.h"
 
+#include "base/strings.h"
 #include "diagram/layout/word_width.h"
 
 #include <algorithm>
@@ -18,8 +19,8 @@ double widthOfCharacter(std::string_view character, double px) {
     constexpr double twoBytes = 0.75, moreBytes = 1.25, widest = 1, digit = 0.66, space = 0.3;
     if (character == " ") return px * space;
     if (character.size() > 1) return px * (character.size() == 2 ? twoBytes : moreBytes);
-    if (std::string_view("MW@%m").find(character) != std::string_view::npos) return px * widest;
-    if (character[0] >= '0' && character[0] <= '9') return px * digit;
+    if (base::contains("MW@%m", character)) return px * widest;
+    if (base::isDigit(character[0])) return px * digit;
     return wordWidth(character, px, 1.02);
 }
 

@@ -1,6 +1,7 @@
 #include "diagram/text/captions.h"
 
 #include "base/sentence.h"
+#include "base/strings.h"
 #include "diagram/text/caption_conditions.h"
 
 #include <algorithm>
@@ -410,9 +411,8 @@ std::string fillCaption(std::string_view pattern, const cluster::Beat& beat,
                         std::string_view text) {
     std::string said(text);
     const bool beginsASentence =
-        pattern.starts_with("{text}") || pattern.find("? {text}") != std::string_view::npos;
-    if (beginsASentence && said[0] >= 'a' && said[0] <= 'z')
-        said[0] = static_cast<char>(said[0] - 'a' + 'A');
+        pattern.starts_with("{text}") || base::contains(pattern, "? {text}");
+    if (beginsASentence && base::isLower(said[0])) said[0] = static_cast<char>(said[0] - 'a' + 'A');
     std::string out = base::fillSentence(pattern, [&](std::string_view name) {
         return name == "text" ? said : valueOf(name, beat);
     });

@@ -57,9 +57,8 @@ std::optional<VisitDot> dotOnItsWay(const cluster::Picture& picture, const Road&
                  .call = podCalled(picture, step.from) >= 0};
     if (ageMs < takes) return dot;
     // The log is a second behind, but a machine without power answers nobody from the first moment.
-    const std::int32_t machine =
-        dot.pod < 0 ? -1 : picture.pods[static_cast<std::size_t>(dot.pod)].machine;
-    const bool dark = machine >= 0 && !picture.machines[static_cast<std::size_t>(machine)].on;
+    const cluster::PodPicture* pod = picture.podAt(dot.pod);
+    const bool dark = pod && pod->machine >= 0 && !picture.machineAt(pod->machine)->on;
     if ((step.end == FlowEnd::Served && !dark) || ageMs >= takes + lostDotMs) return std::nullopt;
     dot.lost = (ageMs - takes) / lostDotMs;
     return dot;

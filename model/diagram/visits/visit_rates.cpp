@@ -1,4 +1,5 @@
 #include "diagram/visits/visit_rates.h"
+#include "base/strings.h"
 
 #include <algorithm>
 #include <set>
@@ -25,16 +26,10 @@ struct VisitTally {
     }
 };
 
-std::pair<std::string_view, std::string_view> splitAtSlash(std::string_view name) {
-    const std::size_t slash = name.find('/');
-    if (slash == std::string_view::npos) return {};
-    return {name.substr(0, slash), name.substr(slash + 1)};
-}
-
 } // namespace
 
 std::int32_t podCalled(const cluster::Picture& picture, std::string_view name) {
-    const auto [ns, pod] = splitAtSlash(name);
+    const auto [ns, pod] = base::cut(name, '/');
     return pod.empty() ? -1 : picture.podIndex(ns, pod);
 }
 
@@ -104,7 +99,7 @@ VisitRates visitRatesOf(const cluster::Picture& picture) {
     }
     std::ranges::stable_sort(out.losses, std::greater(), &VisitLoss::perSecond);
     for (const std::string_view each : services) {
-        const auto [ns, name] = splitAtSlash(each);
+        const auto [ns, name] = base::cut(each, '/');
         if (const auto* service = picture.service(ns, name)) out.asked.push_back(service);
     }
     return out;

@@ -18,18 +18,10 @@ struct PodPlace {
 PodPlace placeOfPod(const cluster::Picture& picture, const Layout& layout, std::string_view name) {
     const std::int32_t index = podCalled(picture, name);
     if (index < 0) return {};
-    const cluster::PodPicture& pod = picture.pods[static_cast<std::size_t>(index)];
-    const WorkerCard* card =
-        pod.machine < 0 ? nullptr : layout.worker(static_cast<std::uint32_t>(pod.machine));
+    const WorkerCard* card = layout.workerOrNone(picture.podAt(index)->machine);
     if (!card) return {};
     if (card->look != WorkerLook::Cards) return {card};
     return {card, slotFor(picture, *card, static_cast<std::uint32_t>(index))};
-}
-
-const WorkerCard* workerCalled(const cluster::Picture& picture, const Layout& layout,
-                               std::string_view name) {
-    const std::int32_t index = picture.machineIndex(name);
-    return index < 0 ? nullptr : layout.worker(static_cast<std::uint32_t>(index));
 }
 
 bool isCalled(std::string_view whole, const std::string& ns, const std::string& name) {
@@ -74,7 +66,7 @@ Road wayOverRoad(const cluster::Picture& picture, const Layout& layout, const Vi
     Road last; // From the network to the destination.
     PodPlace to;
     if (step.end == FlowEnd::NodeLost) {
-        to.card = workerCalled(picture, layout, step.to);
+        to.card = layout.workerOrNone(picture.machineIndex(step.to));
     } else if (step.end == FlowEnd::NoEndpoints) {
         if (const Sign* sign = signCalled(layout, step.service))
             last.points = {{tipOfSign(*sign).x, layout.highway.y}, tipOfSign(*sign)};
@@ -147,10 +139,8 @@ const Element* podOnBoard(const cluster::Picture& picture, const Board& board,
 Road wayOverBoard(const cluster::Picture& picture, const Board& board,
                   const cluster::VisitorsPicture& visitors, const VisitStep& step) {
     application::ObjectId from{"Visitors", "", visitors.name};
-    if (const std::int32_t index = podCalled(picture, step.from); index >= 0) {
-        const cluster::PodPicture& pod = picture.pods[static_cast<std::size_t>(index)];
-        from = {pod.workloadKind, pod.ns, pod.workload};
-    }
+    if (const cluster::PodPicture* pod = picture.podAt(podCalled(picture, step.from)))
+        from = {pod->workloadKind, pod->ns, pod->workload};
     Road road = alongArrows(board, from, step.service);
     if (const Element* pod = podOnBoard(picture, board, step.to); pod && !road.points.empty()) {
         road.to({pod->box.centre().x, road.points.back().y});
@@ -193,7 +183,7 @@ std::optional<Point> placeOfLoss(const cluster::Picture& picture, const Layout& 
         return tipOfSign(*sign);
     }
     const PodPlace place = step.end == FlowEnd::NodeLost
-                               ? PodPlace{workerCalled(picture, layout, step.to)}
+                               ? PodPlace{layout.workerOrNone(picture.machineIndex(step.to))}
                                : placeOfPod(picture, layout, blamedPod(step));
     if (!place.card) return std::nullopt;
     if (place.slot) return shoulderOf(place.slot->at, place.slot->radius);

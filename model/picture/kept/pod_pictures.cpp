@@ -4,6 +4,7 @@
 #include "api/kinds/pod.h"
 #include "api/kinds/volumes.h"
 #include "api/names.h"
+#include "base/strings.h"
 #include "cluster/load/visitors.h"
 #include "cluster/world.h"
 #include "node/pod/needs.h"
@@ -13,6 +14,7 @@
 #include "store/difference.h"
 
 #include <algorithm>
+#include <set>
 #include <utility>
 
 namespace maqueta::cluster {
@@ -197,12 +199,10 @@ PodPicture pictureOf(const store::Root& root, const api::Pod& pod, std::int32_t 
 } // namespace
 
 bool TolerationPicture::tolerates(std::string_view taint) const {
-    const std::size_t colon = std::min(taint.rfind(':'), taint.size());
-    const std::string_view pair = taint.substr(0, colon);
-    const std::size_t equals = std::min(pair.find('='), pair.size());
-    return (effect.empty() || effect == taint.substr(std::min(colon + 1, taint.size()))) &&
-           (key.empty() || key == pair.substr(0, equals)) &&
-           (!value || *value == pair.substr(std::min(equals + 1, pair.size())));
+    const auto [pair, itsEffect] = base::cut(taint, ':');
+    const auto [itsKey, itsValue] = base::cut(pair, '=');
+    return (effect.empty() || effect == itsEffect) && (key.empty() || key == itsKey) &&
+           (!value || *value == itsValue);
 }
 
 std::string TolerationPicture::text() const {
@@ -250,17 +250,13 @@ void PodPictures::readHosts(const World& world, std::vector<MachinePicture>& mac
         if (!m.on) continue;
         const node::Runtime& now = world.runtime(m.id);
         const sim::Time local = world.localTime(m.id);
-        if (host.changed || &now.pods() != &host.runtime.pods() || local < host.since ||
-            local >= host.until) {
+        if (host.changed || &now.pods() != &host.runtime.pods() || !host.valid.contains(local)) {
             host.changed = true;
             host.runtime = now;
-            host.since = {};
-            host.until = sim::Time::never();
+            host.valid = {};
             for (const auto& pod : now.pods())
                 for (const node::ContainerRecord& c : pod->containers)
-                    for (const sim::Time at : {c.current.startedAt, c.current.endsAt})
-                        at <= local ? host.since = std::max(host.since, at)
-                                    : host.until = std::min(host.until, at);
+                    host.valid.narrow(local, {c.current.startedAt, c.current.endsAt});
             host.usedCpuMilli = now.usedCpuMilli(local);
             host.usedMemory = now.usedMemoryBytes(local);
         }
@@ -275,7 +271,7 @@ void PodPictures::readPod(const World& world, const store::Root& root, const Nam
     // Most pods need no look at their object, which is seldom in the cache.
     const auto read = [&]() -> const api::Pod& { return api::objectAs<api::Pod>(*pod.object); };
     const sim::Time now = world.now();
-    bool fresh = !same || pod.waitsForOthers || judged_ || now < pod.since || now >= pod.until;
+    bool fresh = !same || pod.waitsForOthers || judged_ || !pod.valid.contains(now);
     if (!same || renumbered_) {
         const auto at = names.find(read().nodeName.view());
         const std::int32_t machine = at == names.end() ? -1 : at->second;
@@ -299,8 +295,7 @@ void PodPictures::readPod(const World& world, const store::Root& root, const Nam
     std::vector<std::string>& policies = picture->policies;
     for (const auto way : {traffic::Policies::Way::In, traffic::Policies::Way::Out})
         for (const api::Text& policy : known_->policies.judging(object, way))
-            if (std::find(policies.begin(), policies.end(), policy.view()) == policies.end())
-                policies.push_back(policy.str());
+            if (!base::isAmong(policy.view(), policies)) policies.push_back(policy.str());
     shareTolerations(*object.spec, *picture);
     if (same || !(labelled_ == object.meta.labels)) {
         labelled_ = object.meta.labels;
@@ -314,10 +309,8 @@ void PodPictures::readPod(const World& world, const store::Root& root, const Nam
         obstacle = missingVolumeOf(root, object, world.configuration().kubelet.readsCommands);
     picture->obstacle = std::move(obstacle.says);
     TimedTrouble found = ownTroubleOf(root, object, *picture, obstacle.missing);
-    pod.since = {};
-    pod.until = sim::Time::never();
-    for (const sim::Time at : {found.from, found.until})
-        at <= now ? pod.since = std::max(pod.since, at) : pod.until = std::min(pod.until, at);
+    pod.valid = {};
+    pod.valid.narrow(now, {found.from, found.until});
     if (!found.trouble.empty() && found.from <= now && now < found.until)
         picture->trouble = std::make_shared<const Trouble>(std::move(found.trouble));
     pod.picture = picture;
@@ -331,44 +324,29 @@ void PodPictures::readPod(const World& world, const store::Root& root, const Nam
 
 // Containers that run although the API has no such pod.
 void PodPictures::findStrangers(const World& world) {
-    struct Found {
-        const node::PodRecord* record;
-        std::size_t machine;
-        bool known;
-    };
     strangers_.clear();
-    std::vector<Found> found;
+    std::vector<std::pair<const node::PodRecord*, std::size_t>> found; // With their machines.
     for (std::size_t i = 0; i < hosts_.size(); ++i) {
         const Host& host = hosts_[i];
         // As many as the API's pods there: they are these.
         if (!host.on || host.recorded == host.runtime.pods().size()) continue;
         for (const auto& record : host.runtime.pods())
-            if (record->anyRunning(world.localTime(host.id)))
-                found.push_back({&record.read(), i, false});
+            if (record->anyRunning(world.localTime(host.id))) found.emplace_back(&record.read(), i);
     }
     if (found.empty()) return;
     // A pod of the API may have run elsewhere before a snapshot was restored.
-    std::vector<Found*> byUid;
-    for (Found& each : found) byUid.push_back(&each);
-    const auto uidOf = [](const Found* each) { return each->record->uid.view(); };
-    std::stable_sort(byUid.begin(), byUid.end(),
-                     [&](const Found* a, const Found* b) { return uidOf(a) < uidOf(b); });
-    for (const Pod& pod : pods_) {
-        const std::string_view uid = pod.object->meta.uid.view();
-        auto at = std::lower_bound(
-            byUid.begin(), byUid.end(), uid,
-            [&](const Found* each, std::string_view other) { return uidOf(each) < other; });
-        for (; at != byUid.end() && uidOf(*at) == uid; ++at) (*at)->known = true;
-    }
-    for (const Found& each : found) {
-        if (each.known) continue;
+    std::set<std::string_view> unknown;
+    for (const auto& [record, machine] : found) unknown.insert(record->uid);
+    for (const Pod& pod : pods_) unknown.erase(pod.object->meta.uid);
+    for (const auto& [record, machine] : found) {
+        if (!unknown.contains(record->uid)) continue;
         const auto out = std::make_shared<PodPicture>();
-        out->ns = each.record->ns.str();
-        out->name = each.record->name.str();
-        out->uid = each.record->uid.str();
-        out->workload = each.record->workload.str();
-        out->ip = each.record->ip.text();
-        out->machine = static_cast<std::int32_t>(each.machine);
+        out->ns = record->ns.str();
+        out->name = record->name.str();
+        out->uid = record->uid.str();
+        out->workload = record->workload.str();
+        out->ip = record->ip.text();
+        out->machine = static_cast<std::int32_t>(machine);
         out->look = PodLook::Unknown;
         out->running = true;
         out->onlyRunning = true;
@@ -377,14 +355,13 @@ void PodPictures::findStrangers(const World& world) {
 }
 
 bool PodPictures::podsMayDiffer(const store::Table& table, sim::Time now) const {
-    if (judged_ || renumbered_ || now < since_ || now >= until_ ||
+    if (judged_ || renumbered_ || !valid_.contains(now) ||
         (waitsForOthers_ && !table_.shares(table)) ||
         std::ranges::any_of(hosts_, [](const Host& host) { return host.changed || host.turned; }))
         return true;
-    const base::Text prefix = api::prefixOf(api::Kind::Pod);
     bool differs = false;
-    store::forEachDifference(table_, table, prefix, api::prefixEnd(prefix),
-                             [&](const store::Value*, const store::Value*) { differs = true; });
+    api::forEachChanged(table_, table, api::Kind::Pod,
+                        [&](const auto*, const auto*) { differs = true; });
     return differs;
 }
 
@@ -394,8 +371,7 @@ void PodPictures::readPods(const World& world, const store::Root& root,
         host.cpuMilli = host.memory = host.devices = host.pods = 0;
         host.recorded = 0;
     }
-    since_ = {};
-    until_ = sim::Time::never();
+    valid_ = {};
     waitsForOthers_ = false;
     const base::Text prefix = api::prefixOf(api::Kind::Pod);
     const std::size_t count = root.table.rank(api::prefixEnd(prefix)) - root.table.rank(prefix);
@@ -426,8 +402,7 @@ void PodPictures::readPods(const World& world, const store::Root& root,
         }
         readPod(world, root, names, same, pod);
         if (!known) pod.shown = scope_.shows(pod.picture->ns, pod.picture->name);
-        since_ = std::max(since_, pod.since);
-        until_ = std::min(until_, pod.until);
+        valid_.narrow(world.now(), {pod.valid.since, pod.valid.until});
         waitsForOthers_ = waitsForOthers_ || pod.waitsForOthers;
         if (pod.machine < 0) continue;
         Host& host = hosts_[static_cast<std::size_t>(pod.machine)];

@@ -26,6 +26,17 @@ public:
                const base::Ref<const traffic::Known>& known, Picture& picture);
 
 private:
+    struct Span {
+        sim::Time since = {};
+        sim::Time until = sim::Time::never();
+
+        bool contains(sim::Time at) const { return since <= at && at < until; }
+        // Keeps the part around `now` in which none of the changes lies.
+        void narrow(sim::Time now, std::initializer_list<sim::Time> changes) {
+            for (const sim::Time at : changes)
+                at <= now ? since = std::max(since, at) : until = std::min(until, at);
+        }
+    };
     struct Host {
         std::string name;
         network::MachineId id;
@@ -33,8 +44,7 @@ private:
         bool ready = false;
         node::Runtime runtime;
         // By its clock: when a container that it has starts or ends by itself.
-        sim::Time since;
-        sim::Time until;
+        Span valid;
         std::int64_t usedCpuMilli = 0;
         std::int64_t usedMemory = 0;
         std::int64_t cpuMilli = 0, memory = 0, devices = 0; // Requested by its pods.
@@ -52,8 +62,7 @@ private:
         bool running = false;
         bool waitsForOthers = false; // Its picture also depends on other objects.
         // The span in which its picture is valid: a long wait becomes a problem.
-        sim::Time since = {};
-        sim::Time until = sim::Time::never();
+        Span valid = {};
         std::int64_t cpuMilli = 0;
         std::int64_t memory = 0;
         std::int64_t devices = 0;
@@ -83,8 +92,7 @@ private:
     std::vector<SharedList<PodPicture>::Element> strangers_;
     store::Table table_; // The source of the pods.
     // The span in which all pictures of pods are valid.
-    sim::Time since_ = {};
-    sim::Time until_ = {};
+    Span valid_{.until = {}};
     bool waitsForOthers_ = false; // True if set for any pod.
     PictureScope scope_;
     Listing scoped_, whole_;

@@ -1,6 +1,7 @@
 #include "picture/query/verdict.h"
 
 #include "api/kinds/pod.h"
+#include "base/strings.h"
 #include "cluster/world.h"
 #include "node/kubelet.h"
 #include "scheduler/explain/cluster_input.h"
@@ -111,9 +112,7 @@ base::Ref<const api::Pod> unbound(const api::Pod& pod) {
 } // namespace
 
 const NodeVerdict* Verdict::find(std::string_view wanted) const {
-    const auto at = std::find_if(nodes.begin(), nodes.end(),
-                                 [wanted](const NodeVerdict& each) { return each.node == wanted; });
-    return at == nodes.end() ? nullptr : &*at;
+    return base::findBy(nodes, &NodeVerdict::node, wanted);
 }
 
 std::vector<std::string> Verdict::decisive() const {

@@ -68,7 +68,7 @@ Line workloadsLine(const cluster::Picture& now) {
     for (const cluster::DeploymentPicture& d : now.deployments)
         if (d.available < d.replicas) return lacks(d.name, d.available, d.replicas);
     for (const cluster::WorkloadPicture& w : now.workloads) {
-        const int has = w.kind == "Job" ? w.succeeded : w.ready;
+        const int has = w.achieved();
         if (w.kind != "CronJob" && has < w.wanted) return lacks(w.name, has, w.wanted);
     }
     // Pods that none of these keeps have plates, too.

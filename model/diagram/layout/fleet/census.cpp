@@ -1,6 +1,7 @@
 #include "diagram/layout/fleet/census.h"
 
 #include "diagram/layout/fleet/what_if_marks.h"
+#include "diagram/layout/workers/card_content.h"
 #include "picture/pod_table.h"
 
 #include <algorithm>
@@ -25,14 +26,6 @@ std::pair<double, double> amountsOf(const MachinePicture& node, NodeResource res
     if (node.device.empty() || node.device.ends_with("gpu") != (resource == NodeResource::Gpus))
         return {};
     return {double(node.requestedDevices), double(node.allocatableDevices)};
-}
-
-bool isOwnTaint(std::string_view taint) {
-    constexpr std::string_view ofStates[] = {
-        "node.kubernetes.io/not-ready:", "node.kubernetes.io/unreachable:",
-        "node.kubernetes.io/unschedulable:"};
-    return std::none_of(std::begin(ofStates), std::end(ofStates),
-                        [&](std::string_view key) { return taint.starts_with(key); });
 }
 
 // The side with fewer control planes, or else the smaller one.
@@ -126,7 +119,7 @@ std::vector<bool> hostsOfWorkload(const cluster::Picture& then, const cluster::P
     for (const std::uint32_t pod : cluster::podsOfWorkload(then, kind, ns, name)) {
         std::int32_t machine = table->rows()[pod].machine;
         if (machine >= 0 && &then != &now)
-            machine = now.machineIndex(then.machines[std::size_t(machine)].spec.name);
+            machine = now.machineIndex(then.machineAt(machine)->spec.name);
         if (machine >= 0) hosts[std::size_t(machine)] = true;
     }
     return hosts;
@@ -245,7 +238,7 @@ FleetCensus censusOf(const cluster::Picture& picture, const Fleet& fleet,
         tile.off = node.exists && !node.on;
         tile.cutOff = tile.cutOff || (node.exists && !node.plugged);
         tile.cordoned = node.unschedulable;
-        tile.tainted = std::any_of(node.taints.begin(), node.taints.end(), isOwnTaint);
+        tile.tainted = !std::ranges::all_of(node.taints, followsFromStatus);
         countTile(node, tile, census.zones[zone]);
         countTile(node, tile, census.pools[pool]);
         countTile(node, tile, census.cells[pool * fleet.zones.size() + zone]);

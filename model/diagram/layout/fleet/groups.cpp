@@ -3,10 +3,10 @@
 #include "api/names.h"
 #include "api/selectors/node_place.h"
 #include "diagram/layout/fleet/census.h"
+#include "picture/indices.h"
 
 #include <algorithm>
 #include <map>
-#include <numeric>
 
 namespace maqueta::diagram {
 namespace {
@@ -86,18 +86,15 @@ FleetAxis axisOf(const std::vector<GroupMember>& members, bool largestFirst) {
 
 FleetAxis FleetAxis::atMost(std::size_t count) const {
     if (groups.size() <= count) return *this;
-    std::vector<std::uint32_t> kept(groups.size());
-    std::iota(kept.begin(), kept.end(), 0);
-    std::stable_sort(kept.begin(), kept.end(), [&](std::uint32_t a, std::uint32_t b) {
-        return std::pair(groups[a].urgent, groups[a].nodes) >
-               std::pair(groups[b].urgent, groups[b].nodes);
-    });
+    std::vector<std::size_t> kept = cluster::indicesBy(
+        groups.size(), [&](std::size_t i) { return std::pair(groups[i].urgent, groups[i].nodes); },
+        std::greater());
     kept.resize(count - 1);
     std::sort(kept.begin(), kept.end());
     FleetAxis fewer;
     FleetGroup rest{.nodes = groupOf.size(), .merged = groups.size() - kept.size()};
     std::vector<std::uint32_t> places(groups.size(), static_cast<std::uint32_t>(kept.size()));
-    for (const std::uint32_t group : kept) {
+    for (const std::size_t group : kept) {
         places[group] = static_cast<std::uint32_t>(fewer.groups.size());
         fewer.groups.push_back(groups[group]);
         rest.nodes -= groups[group].nodes;

@@ -4,6 +4,7 @@
 #pragma once
 
 #include "diagram/layout/workers/pod_slot.h"
+#include "picture/picture.h"
 
 #include <array>
 
@@ -14,6 +15,9 @@ class FrameBuilder;
 // The four chips of a control-plane card, in their order.
 enum class Chip : std::uint8_t { ApiServer, Etcd, Scheduler, ControllerManager };
 inline constexpr std::size_t chipCount = 4;
+inline constexpr std::array processOfChip{
+    cluster::ProcessKind::ApiServer, cluster::ProcessKind::Etcd, cluster::ProcessKind::Scheduler,
+    cluster::ProcessKind::ControllerManager};
 inline constexpr std::size_t mostPhotos = 3;
 
 // A control-plane machine, or one that hosts a member of external etcd and nothing else.

@@ -1,6 +1,7 @@
 #include "diagram/layout/subjects/plate.h"
 
 #include "api/system_objects.h"
+#include "base/strings.h"
 #include "diagram/layout/layout.h"
 #include "diagram/layout/word_width.h"
 #include "picture/pod_table.h"
@@ -39,25 +40,8 @@ std::string_view plateNameOf(const cluster::Picture& picture, const cluster::Pod
     const std::string_view name = pod.workload;
     if (pod.machine < 0 || pod.workloadKind != "Pod" || !api::isSystemObject(pod.ns, name))
         return name;
-    const std::string node =
-        "-" + picture.machines[static_cast<std::size_t>(pod.machine)].spec.name;
+    const std::string node = "-" + picture.machineAt(pod.machine)->spec.name;
     return name.ends_with(node) ? name.substr(0, name.size() - node.size()) : name;
-}
-
-void countPods(const cluster::Picture& picture, WorkloadPlate& plate) {
-    if (const cluster::DeploymentPicture* d = plate.deployment(picture)) {
-        plate.ready = d->available;
-        plate.wanted = d->replicas;
-    } else if (const cluster::WorkloadPicture* w = plate.workload(picture)) {
-        plate.ready = w->kind == "Job" ? w->succeeded : w->ready;
-        plate.wanted = w->wanted;
-    } else {
-        for (const std::uint32_t pod : plate.pods) {
-            const cluster::PodLook look = picture.pods[pod].look;
-            plate.ready += look == cluster::PodLook::Ready || look == cluster::PodLook::Succeeded;
-            plate.wanted += look != cluster::PodLook::Terminating;
-        }
-    }
 }
 
 } // namespace
@@ -80,40 +64,49 @@ cluster::Trouble WorkloadPlate::trouble(const cluster::Picture& picture) const {
 
 std::vector<WorkloadPlate> platesOf(const cluster::Picture& picture) {
     std::vector<WorkloadPlate> out;
-    using Key = std::tuple<std::string_view, std::string_view, std::string_view>;
-    std::map<Key, std::size_t> known;
+    std::map<cluster::WorkloadKey, std::size_t> known;
     std::int32_t index = 0;
     for (const cluster::DeploymentPicture& d : picture.deployments) {
         known[{"Deployment", d.ns, d.name}] = out.size();
-        out.push_back(
-            {.ns = d.ns, .name = d.name, .kind = "Deployment", .deploymentIndex = index++});
+        out.push_back({.ns = d.ns,
+                       .name = d.name,
+                       .kind = "Deployment",
+                       .deploymentIndex = index++,
+                       .ready = d.available,
+                       .wanted = d.replicas});
     }
     index = 0;
     for (const cluster::WorkloadPicture& w : picture.workloads) {
         known[{w.kind, w.ns, w.name}] = out.size();
-        out.push_back({.ns = w.ns, .name = w.name, .kind = w.kind, .workloadIndex = index++});
+        out.push_back({.ns = w.ns,
+                       .name = w.name,
+                       .kind = w.kind,
+                       .workloadIndex = index++,
+                       .ready = w.achieved(),
+                       .wanted = w.wanted});
     }
-    auto last = known.end(); // The pods of a workload stand together.
+    const std::size_t counted = out.size(); // Plates from here on have nothing but their pods.
+    auto last = known.end();                // The pods of a workload stand together.
     const auto table = cluster::podTableOf(picture);
     for (const cluster::PodRun& run : table->runs()) {
         const cluster::PodPicture& pod = picture.pods[run.first];
         const std::string_view name = plateNameOf(picture, pod);
-        if (const Key key{pod.workloadKind, pod.ns, name};
-            last == known.end() || last->first != key)
-            last = known.try_emplace(key, out.size()).first;
+        last = known.try_emplace(last, {pod.workloadKind, pod.ns, name}, out.size());
         if (last->second == out.size())
             out.push_back({.ns = pod.ns, .name = std::string(name), .kind = pod.workloadKind});
         for (std::uint32_t i = run.first; i < run.end; ++i) out[last->second].pods.push_back(i);
     }
-    for (WorkloadPlate& plate : out) countPods(picture, plate);
+    for (WorkloadPlate& plate : std::span(out).subspan(counted))
+        for (const std::uint32_t pod : plate.pods) {
+            plate.ready += picture.pods[pod].isFine();
+            plate.wanted += picture.pods[pod].look != cluster::PodLook::Terminating;
+        }
     return out;
 }
 
 std::vector<VersionCount> versionsOn(const cluster::Picture& picture, const WorkloadPlate& plate) {
-    const auto rollout = std::ranges::find_if(picture.rollouts, [&](const auto& r) {
-        return r.name == plate.name && r.ns == plate.ns && r.kind == plate.kind;
-    });
-    if (rollout == picture.rollouts.end()) return {};
+    const auto* rollout = picture.rolloutOf({plate.kind, plate.ns, plate.name});
+    if (!rollout) return {};
     std::map<std::int64_t, int> pods;
     const auto add = [&](const std::string& label, int count) {
         if (const auto number = rollout->numbers.find(label); number != rollout->numbers.end())
@@ -137,7 +130,7 @@ PlateSizer::PlateSizer(const cluster::Picture& picture, const LayoutOptions& opt
                    true);
     if (const cluster::Trouble trouble = plate_.trouble(picture); !trouble.empty()) {
         word_ = emsOf(trouble.word, true);
-        plain_ = emsOf(options.local ? trouble.plain.text(options.local) : trouble.plain.text());
+        plain_ = emsOf(localText(trouble.plain, options.local));
     }
     const std::vector<VersionCount> versions = versionsOn(picture, plate_);
     for (const VersionCount& version : versions)
@@ -150,8 +143,9 @@ PlateSizer::PlateSizer(const cluster::Picture& picture, const LayoutOptions& opt
     std::vector<std::size_t> empty;
     for (std::size_t i = 0; i < d->replicaSets.size(); ++i) {
         const cluster::ReplicaSetPicture& set = d->replicaSets[i];
-        const auto isIts = [&](const VersionCount& v) { return v.revision == set.revision; };
-        (i == 0 || set.wanted > 0 || std::ranges::any_of(versions, isIts) ? sets_ : empty)
+        (i == 0 || set.wanted > 0 || base::findBy(versions, &VersionCount::revision, set.revision)
+             ? sets_
+             : empty)
             .push_back(i);
     }
     // A rollout keeps the row that it came from, even when that is empty.

@@ -1,7 +1,7 @@
 #include "diagram/layout/traffic/sign_arrows.h"
+#include "picture/indices.h"
 
 #include <algorithm>
-#include <numeric>
 
 namespace maqueta::diagram {
 namespace {
@@ -48,9 +48,8 @@ private:
 std::vector<int> lanesOverRow(const std::vector<CallEdge>& calls) {
     const auto first = [&](std::size_t i) { return std::min(calls[i].from, calls[i].to); };
     const auto last = [&](std::size_t i) { return std::max(calls[i].from, calls[i].to); };
-    std::vector<std::size_t> order(calls.size());
-    std::iota(order.begin(), order.end(), std::size_t{0});
-    std::ranges::stable_sort(order, {}, [&](std::size_t i) { return last(i) - first(i); });
+    const std::vector<std::size_t> order =
+        cluster::indicesBy(calls.size(), [&](std::size_t i) { return last(i) - first(i); });
     std::vector<int> lanes(calls.size());
     for (const std::size_t i : order) {
         if (calls[i].to == calls[i].from + 1) continue;

@@ -1,11 +1,12 @@
 #include "diagram/layout/traffic/sign_list.h"
 
 #include "application/graph.h"
+#include "base/strings.h"
 #include "diagram/layout/calls.h"
 #include "diagram/layout/traffic/sign_state.h"
+#include "picture/indices.h"
 
 #include <algorithm>
-#include <numeric>
 #include <set>
 
 namespace maqueta::diagram {
@@ -95,33 +96,25 @@ int urgencyOf(const cluster::Picture& picture, const Sign& sign) {
 base::Sentence guardsWhom(const std::vector<application::ObjectId>& workloads) {
     constexpr std::size_t mostNames = 2;
     if (workloads.empty()) return {MAQUETA_TEXT("Application", "protects no pod")};
-    std::string names;
-    for (std::size_t i = 0; i < std::min(workloads.size(), mostNames); ++i)
-        names += (i > 0 ? ", " : "") + workloads[i].name;
+    std::string names =
+        base::joined(std::span(workloads).first(std::min(workloads.size(), mostNames)), ", ",
+                     &application::ObjectId::name);
     if (workloads.size() > mostNames) names += " +" + std::to_string(workloads.size() - mostNames);
     return {MAQUETA_TEXT("Application", "protects {names}"), {{"names", names}}};
 }
 
-void addPolicies(const application::Graph& graph, SignList& list) {
+void addPolicies(const application::Graph& graph, Asking& asking, SignList& list) {
     using application::ObjectId;
-    std::map<ObjectId, std::size_t> numbers;
-    for (std::size_t i = list.pills; i < list.signs.size(); ++i)
-        numbers[{list.signs[i].kindName(), list.signs[i].ns, list.signs[i].name}] =
-            list.signs[i].number;
     std::map<ObjectId, std::vector<ObjectId>> guarded;
-    std::map<ObjectId, SignOrder> signsOf;
-    for (const application::Edge& edge : graph.edges) {
+    for (const application::Edge& edge : graph.edges)
         if (edge.type == application::EdgeType::Protects) guarded[edge.from].push_back(edge.to);
-        if (edge.type == application::EdgeType::Selects && numbers.contains(edge.from))
-            signsOf[edge.to].push_back(numbers[edge.from]);
-    }
     for (const application::Node& node : graph.nodes) {
         const auto* facts = node.as<application::Policy>();
         if (!facts) continue;
         PolicySign policy{node.id.ns, node.id.name, node.id.name, {"{whom} · {rule}"}};
         policy.says.parts = {{"whom", guardsWhom(guarded[node.id])}, {"rule", facts->says}};
         for (const ObjectId& workload : guarded[node.id])
-            for (const std::size_t sign : signsOf[workload]) policy.guarded.push_back(sign);
+            for (const std::size_t sign : asking.signsOf[workload]) policy.guarded.push_back(sign);
         list.policies.push_back(std::move(policy));
     }
 }
@@ -133,7 +126,7 @@ void addCallEdges(const Asking& asking, SignList& list) {
         if (asking.visitors[i]) list.calls.push_back({i, place[*asking.visitors[i]]});
     for (const auto& [from, to] : asking.asks) {
         if (from == to) continue;
-        list.calls.push_back({place[from], place[to], asking.refused.contains({from, to})});
+        list.calls.push_back({place[from], place[to], !asking.allowed.contains({from, to})});
         if (const auto share = asking.percents.find({from, to}); share != asking.percents.end())
             list.calls.back().percent = share->second;
     }
@@ -171,8 +164,7 @@ SignList SignList::behindGateways() const {
 
 SignList SignList::only(std::size_t mostPills, std::size_t mostSigns,
                         std::size_t mostPolicies) const {
-    SignOrder kept(signs.size());
-    std::iota(kept.begin(), kept.end(), std::size_t{0});
+    SignOrder kept = cluster::allIndices(signs.size());
     const auto others = kept.begin() + static_cast<std::ptrdiff_t>(pills);
     std::stable_sort(others, kept.end(), [&](auto a, auto b) { return urgency[a] > urgency[b]; });
     kept.resize(std::min(kept.size() - pills, mostSigns) + pills);
@@ -188,8 +180,8 @@ SignList SignList::only(std::size_t mostPills, std::size_t mostSigns,
     return out;
 }
 
-SignList signListOf(const cluster::Picture& picture, const application::Graph* graph) {
-    const Asking asking = graph ? whoAsks(picture, *graph) : whoAsks(picture);
+SignList signListOf(const cluster::Picture& picture, const application::Graph& graph) {
+    Asking asking = whoAsks(picture, graph);
     SignOrder order = asRequestsCome(asking, picture.services.size() + picture.routers.size());
     if (order.size() <= mostSignsInRow) untangle(order, asking);
 
@@ -208,7 +200,7 @@ SignList signListOf(const cluster::Picture& picture, const application::Graph* g
                      [&](const Sign& a, const Sign& b) { return spaces[a.ns] < spaces[b.ns]; });
     addCallEdges(asking, list);
 
-    if (graph) addPolicies(*graph, list);
+    addPolicies(graph, asking, list);
     addSignStates(picture, graph, list.signs);
     for (const Sign& sign : list.signs) list.urgency.push_back(urgencyOf(picture, sign));
     list.namespaces = spaces.size();

@@ -34,7 +34,6 @@ struct SignList {
     SignList behindGateways() const;
 };
 
-// Without a graph there are no policies, and only the calls that the pods know.
-SignList signListOf(const cluster::Picture& picture, const application::Graph* graph);
+SignList signListOf(const cluster::Picture& picture, const application::Graph& graph);
 
 } // namespace maqueta::diagram

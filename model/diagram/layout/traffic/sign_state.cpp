@@ -1,6 +1,7 @@
 #include "diagram/layout/traffic/sign_state.h"
 
 #include "application/graph.h"
+#include "base/strings.h"
 #include "diagram/layout/calls.h"
 #include "picture/pod_table.h"
 #include "picture/workload_trouble.h"
@@ -37,14 +38,6 @@ SignTrouble signTroubleOf(const Problem& problem) {
             problem.message};
 }
 
-bool leadsToService(const cluster::Picture& picture, const cluster::RouterLine& line) {
-    const auto asked = [&](const std::string& port) {
-        return line.port == 0 || port.starts_with(std::to_string(line.port) + '/');
-    };
-    const cluster::ServicePicture* service = picture.service(line.ns, line.service);
-    return service && std::ranges::any_of(service->ports, asked);
-}
-
 // A router with several lines says which of them names the missing Service.
 SignTrouble routerTroubleOf(const cluster::Picture& picture, const cluster::RouterPicture& router,
                             const Problem& problem) {
@@ -54,10 +47,9 @@ SignTrouble routerTroubleOf(const cluster::Picture& picture, const cluster::Rout
     if (router.lines.size() < 2) return trouble;
     trouble.partial = std::ranges::any_of(
         router.lines, [&](const auto& line) { return leadsToService(picture, line); });
-    const auto broken =
-        std::ranges::find(router.lines, problem.target.name, &cluster::RouterLine::service);
-    if (problem.kind == Problem::Kind::Service && broken != router.lines.end() &&
-        !broken->path.empty())
+    const auto* broken =
+        base::findBy(router.lines, &cluster::RouterLine::service, problem.target.name);
+    if (problem.kind == Problem::Kind::Service && broken && !broken->path.empty())
         trouble.plain = {"{path}: {what}", {{"path", broken->path}}, {{"what", trouble.plain}}};
     return trouble;
 }
@@ -75,12 +67,11 @@ SignTrouble withoutReadyPod(const Sign& sign, const cluster::Trouble& ofPod) {
 
 class SignStates {
 public:
-    SignStates(const cluster::Picture& picture, const application::Graph* graph)
+    SignStates(const cluster::Picture& picture, const application::Graph& graph)
         : picture_(picture) {
-        if (!graph) return;
-        for (const Problem& problem : graph->problems)
+        for (const Problem& problem : graph.problems)
             problems_.try_emplace(problem.object, &problem);
-        for (const application::Edge& edge : graph->edges)
+        for (const application::Edge& edge : graph.edges)
             if (edge.type == application::EdgeType::Selects) selected_[edge.from].insert(edge.to);
     }
 
@@ -101,40 +92,27 @@ public:
         sign.pods = service.all;
         if (service.ready > 0 || service.type == "ExternalName") return;
         // A pod without an address is no endpoint yet, but it is the one that people look for.
+        if (pods_.empty()) pods_ = cluster::podsByWorkload(picture_);
         std::vector<std::uint32_t> pods;
         for (const ObjectId& workload : workloads)
-            for (const std::uint32_t pod : podsOf(workload)) pods.push_back(pod);
+            for (const std::uint32_t pod : pods_[{workload.kind, workload.ns, workload.name}])
+                if (base::isAmong(picture_.pods[pod].phase, {"Pending", "Running"}))
+                    pods.push_back(pod);
         sign.pods = std::max(sign.pods, static_cast<std::int32_t>(pods.size()));
         if (sign.trouble.empty())
             sign.trouble = withoutReadyPod(sign, cluster::troubleAmong(picture_, pods));
     }
 
 private:
-    // The pods are looked through once, and only when some Service has no endpoints.
-    const std::vector<std::uint32_t>& podsOf(const ObjectId& workload) {
-        if (pods_.empty()) {
-            const auto table = cluster::podTableOf(picture_);
-            for (const cluster::PodRun& run : table->runs()) {
-                const cluster::PodPicture& first = picture_.pods[run.first];
-                auto& its = pods_[{first.workloadKind, first.ns, first.workload}];
-                for (std::uint32_t i = run.first; i < run.end; ++i)
-                    if (table->rows()[i].well || picture_.pods[i].phase == "Pending" ||
-                        picture_.pods[i].phase == "Running")
-                        its.push_back(i);
-            }
-        }
-        return pods_[{workload.kind, workload.ns, workload.name}];
-    }
-
     const cluster::Picture& picture_;
     std::map<ObjectId, const Problem*> problems_;
     std::map<ObjectId, std::set<ObjectId>> selected_;
-    std::map<std::array<std::string_view, 3>, std::vector<std::uint32_t>> pods_;
+    cluster::PodsByWorkload pods_; // Filled only when some Service has no endpoints.
 };
 
 } // namespace
 
-void addSignStates(const cluster::Picture& picture, const application::Graph* graph,
+void addSignStates(const cluster::Picture& picture, const application::Graph& graph,
                    std::vector<Sign>& signs) {
     SignStates states(picture, graph);
     for (Sign& sign : signs) states.fill(sign);

@@ -10,8 +10,8 @@ struct Graph;
 
 namespace maqueta::diagram {
 
-// Fills `workload`, `pods` and `trouble`. Without a graph it knows only the endpoints.
-void addSignStates(const cluster::Picture& picture, const application::Graph* graph,
+// Fills `workload`, `pods` and `trouble`.
+void addSignStates(const cluster::Picture& picture, const application::Graph& graph,
                    std::vector<Sign>& signs);
 
 } // namespace maqueta::diagram

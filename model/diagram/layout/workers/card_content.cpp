@@ -1,5 +1,6 @@
 #include "diagram/layout/workers/card_content.h"
 
+#include "base/strings.h"
 #include "diagram/layout/word_width.h"
 #include "picture/pod_table.h"
 
@@ -28,8 +29,7 @@ double brokenWidth(std::string_view name) {
     std::size_t best = 0;
     const auto off = [&](std::size_t at) { return std::max(at, name.size() - at); };
     for (std::size_t at = 1; at < name.size(); ++at)
-        if (std::string_view("-./").find(name[at - 1]) != name.npos && off(at) < off(best))
-            best = at;
+        if (base::contains("-./", name[at - 1]) && off(at) < off(best)) best = at;
     return std::max(smallWidth(name.substr(0, best)), smallWidth(name.substr(best)));
 }
 
@@ -71,9 +71,7 @@ PodSet podSetOf(const Picture& picture, std::span<const Tenant> tenants) {
         set.pods.push_back({below, smallWidth(name), brokenWidth(name), tenant.visited});
         if (pod.look != PodLook::Terminating) ++set.staying;
         const auto sameWorkload = [&](const auto& group) {
-            const PodPicture& other = picture.pods[group.front()->slot.pod];
-            return other.workload == pod.workload && other.ns == pod.ns &&
-                   other.workloadKind == pod.workloadKind;
+            return picture.pods[group.front()->slot.pod].workloadKey() == pod.workloadKey();
         };
         // The versions of a workload stand below one another.
         auto group = std::find_if(groups.begin(), groups.end(), sameWorkload);
@@ -178,12 +176,14 @@ double noteWidth(std::string_view who, const cluster::Trouble& trouble) {
            otherLanguage * smallWidth(trouble.plain.text());
 }
 
+bool followsFromStatus(std::string_view taint) {
+    return taint == cordonTaint || taint.starts_with("node.kubernetes.io/not-ready:") ||
+           taint.starts_with("node.kubernetes.io/unreachable:");
+}
+
 std::vector<std::string> ownTaintsOf(const cluster::MachinePicture& node) {
     std::vector<std::string> taints = node.taints;
-    std::erase_if(taints, [&](const std::string& taint) {
-        return taint == cordonTaint || taint.starts_with("node.kubernetes.io/not-ready:") ||
-               taint.starts_with("node.kubernetes.io/unreachable:");
-    });
+    std::erase_if(taints, followsFromStatus);
     return taints;
 }
 

@@ -76,6 +76,7 @@ CardContents contentsOf(const cluster::Picture& picture, std::span<const std::ui
 
 // Kubernetes puts this taint on a cordoned node.
 inline constexpr std::string_view cordonTaint = "node.kubernetes.io/unschedulable:NoSchedule";
+bool followsFromStatus(std::string_view taint);
 // Returns the taints of a node without those that Kubernetes derives from what its status says.
 std::vector<std::string> ownTaintsOf(const cluster::MachinePicture& node);
 

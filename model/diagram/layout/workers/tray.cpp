@@ -23,7 +23,7 @@ constexpr std::size_t mostStuckGroups = 24;
 // hear, it stands in its slot alone.
 bool waitsInTray(const Picture& picture, const cluster::PodRow& pod) {
     if (pod.machine < 0) return pod.look != PodLook::Succeeded && pod.look != PodLook::Failed;
-    const cluster::MachinePicture& node = picture.machines[static_cast<std::size_t>(pod.machine)];
+    const cluster::MachinePicture& node = *picture.machineAt(pod.machine);
     return pod.look == PodLook::Assigned && node.on && node.plugged;
 }
 
