@@ -7,6 +7,7 @@
 #include "api/serving/server.h"
 #include "api/treatment.h"
 #include "api/walk.h"
+#include "base/strings.h"
 #include "cluster/world.h"
 #include "controllers/autoscaling/node_groups.h"
 #include "controllers/controller_manager.h"
@@ -127,11 +128,9 @@ private:
         picture_.etcdQuorum = picture_.etcdMembers / 2 + 1;
         picture_.etcdRevision = root_.revision;
         const auto holder = [&](std::string_view lease) -> std::string {
-            const auto* kv =
-                root_.table.find(api::keyOf(api::Kind::Lease, api::names::systemNamespace, lease));
-            if (!kv) return {};
-            const std::string identity = api::objectAs<api::Lease>(*kv->value).holderIdentity.str();
-            return identity.substr(0, identity.find('_'));
+            const auto* found =
+                api::ClusterView(root_).get<api::Lease>(api::names::systemNamespace, lease);
+            return std::string(found ? base::cut(found->holderIdentity, '_').first : "");
         };
         picture_.schedulerHolder = holder(api::names::schedulerLease);
         picture_.controllerManagerHolder = holder(api::names::controllerManagerLease);
@@ -252,7 +251,8 @@ bool LabelsPicture::operator==(const LabelsPicture& other) const {
 Picture PictureMaker::make(const World& world, const PictureScope& scope) {
     const store::Root root = world.storeRoot();
     const auto before = std::exchange(traffic_, traffic::known(root.table, traffic_));
-    if (before.get() != traffic_.get()) signs_ = signsOf(traffic_->rules, root);
+    if (pods_.followOwners(root.table) || before.get() != traffic_.get())
+        signs_ = signsOf(traffic_->rules, root);
     return Painter(world, root, machines_).paint(pods_, traffic_, signs_, scope);
 }
 

@@ -29,18 +29,15 @@ ServicePicture pictureOf(const traffic::Service& service, const store::Root& roo
     out.ready = static_cast<std::int32_t>(
         std::count_if(service.endpoints.begin(), service.endpoints.end(),
                       [](const traffic::Endpoint& each) { return each.ready; }));
+    const api::ClusterView view(root);
+    WorkloadFinder workloads(root);
     constexpr std::size_t looked = 100; // endpoints: nearly always they are of one workload
     for (std::size_t i = 0; i < std::min(service.endpoints.size(), looked); ++i) {
-        const std::string target = service.endpoints[i].target.str();
-        const std::size_t slash = target.find('/');
-        const auto* kv =
-            root.table.find(api::keyOf(api::Kind::Pod, target.substr(0, slash),
-                                       slash < target.size() ? target.substr(slash + 1) : ""));
-        const api::Pod* pod = kv ? &api::objectAs<api::Pod>(*kv->value) : nullptr;
-        std::string name = pod ? ownerOf(root, *pod).name : std::string();
-        if (pod &&
-            std::find(out.workloads.begin(), out.workloads.end(), name) == out.workloads.end())
-            out.workloads.push_back(std::move(name));
+        const auto [ns, name] = base::cut(service.endpoints[i].target, '/');
+        const auto* pod = view.get<api::Pod>(ns, name);
+        if (!pod) continue;
+        const std::string& workload = workloads.of(*pod).name;
+        if (!base::isAmong(workload, out.workloads)) out.workloads.push_back(workload);
     }
     return out;
 }

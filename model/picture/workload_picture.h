@@ -1,6 +1,7 @@
 // Workloads in a Picture.
 #pragma once
 
+#include "api/kind.h"
 #include "sim/time.h"
 
 #include <cstdint>
@@ -10,6 +11,20 @@
 #include <vector>
 
 namespace maqueta::cluster {
+
+// How a workload is drawn follows from the row of its kind (api/kind.cpp).
+inline bool hasOrdinals(std::string_view kind) {
+    return api::info(kind).workload.pods == api::Pods::Ordinals;
+}
+inline bool runsOnEachNode(std::string_view kind) {
+    return api::info(kind).workload.pods == api::Pods::OnePerNode;
+}
+inline bool runsOnSchedule(std::string_view kind) {
+    return api::info(kind).workload.makes == api::Kind::Job;
+}
+inline bool runsOnce(std::string_view kind) {
+    return api::info(kind).workload.pods == api::Pods::ToCompletion && !runsOnSchedule(kind);
+}
 
 // What blocks a controller, as it reported in a condition or an event. workload_trouble.h puts it
 // into plain words.
@@ -78,7 +93,7 @@ struct WorkloadPicture {
     Complaint complaint = {};
 
     // What counts towards `wanted`.
-    std::int32_t achieved() const { return kind == "Job" ? succeeded : ready; }
+    std::int32_t achieved() const { return runsOnce(kind) ? succeeded : ready; }
     friend bool operator==(const WorkloadPicture&, const WorkloadPicture&) = default;
 };
 

@@ -1,7 +1,6 @@
 #include "picture/workload_picture_maker.h"
 
 #include "api/kinds/deployment.h"
-#include "api/kinds/event.h"
 #include "api/kinds/replica_set.h"
 #include "api/kinds/resource_quota.h"
 #include "api/kinds/workloads/apps.h"
@@ -9,7 +8,8 @@
 #include "api/kinds/workloads/batch.h"
 #include "api/names.h"
 #include "api/schedule.h"
-#include "api/walk.h"
+#include "api/view/workloads.h"
+#include "base/strings.h"
 
 #include <algorithm>
 #include <map>
@@ -25,6 +25,11 @@ constexpr const char* formerNumbers = "deployment.kubernetes.io/revision-history
 // The API keeps these numbers in 32 bits; the readers widen them for the sums of controllers.
 std::int32_t toInt32(std::int64_t number) {
     return static_cast<std::int32_t>(number);
+}
+
+std::string imageOf(const api::Object& workload) {
+    const auto& containers = api::templateOf(workload).spec->containers;
+    return containers.empty() ? "" : containers.front().image.str();
 }
 
 // The last number, if the annotation holds a list.
@@ -49,10 +54,9 @@ Complaint complaintIn(const api::Conditions& conditions, std::string_view type,
 // A rollout keeps one of these reasons until all of its pods are new and available.
 bool isRolling(const api::Deployment& d) {
     const api::Condition* progress = api::findCondition(d.status.conditions, "Progressing");
-    if (!progress) return false;
-    const api::Text& reason = progress->reason;
-    return reason == "NewReplicaSetCreated" || reason == "FoundNewReplicaSet" ||
-           reason == "ReplicaSetUpdated" || reason == "ProgressDeadlineExceeded";
+    return progress &&
+           base::isAmong(progress->reason, {"NewReplicaSetCreated", "FoundNewReplicaSet",
+                                            "ReplicaSetUpdated", "ProgressDeadlineExceeded"});
 }
 
 // One number of a metric, as people read it, and as one can compare it.
@@ -71,32 +75,34 @@ Measure measureIn(const api::MetricValue& value) {
 
 class WorkloadPainter {
 public:
-    WorkloadPainter(const store::Root& root, Picture& picture) : root_(root), picture_(picture) {}
+    WorkloadPainter(const store::Root& root, Picture& picture) : view_(root), picture_(picture) {}
 
     void paint() {
-        for (const Kind kind : {Kind::ReplicaSet, Kind::ControllerRevision, Kind::Job})
-            api::forEachObject(root_.table, kind, {}, [&](const api::Object& object) {
-                if (const api::OwnerReference* owner = object.meta.controller())
-                    owned_[owner->uid.view()].push_back(&object);
-            });
-        each(Kind::Deployment, [&](const api::Object& object) {
-            if (const auto* found = api::objectCast<api::Deployment>(&object)) deployment(*found);
-        });
-        for (const Kind kind : {Kind::CronJob, Kind::DaemonSet, Kind::Job, Kind::ReplicaSet,
-                                Kind::ReplicationController, Kind::StatefulSet})
-            each(kind, [&](const api::Object& object) { workload(kind, object); });
-        each(Kind::HorizontalPodAutoscaler, [&](const api::Object& object) {
-            picture_.autoscalers.push_back(autoscalerPictureOf(object));
-        });
-        each(Kind::ResourceQuota, [&](const api::Object& object) { quota(object); });
+        std::vector<Kind> kinds = api::workloadKinds();
+        std::ranges::sort(kinds, {}, [](Kind kind) { return api::info(kind).name; });
+        noteOwners(Kind::ControllerRevision);
+        for (const Kind kind : kinds) noteOwners(kind);
+        for (const Kind kind : kinds)
+            for (const api::Object* object : shown(kind)) workload(*object);
+        for (const api::Object* object : shown(Kind::HorizontalPodAutoscaler))
+            picture_.autoscalers.push_back(autoscalerPictureOf(*object));
+        for (const api::Object* object : shown(Kind::ResourceQuota)) quota(*object);
     }
 
 private:
-    template <class F>
-    void each(Kind kind, F&& f) {
-        api::forEach(root_.table, kind, {}, [&](const api::Versioned& v) {
-            if (picture_.scope.shows(v->meta.ns, v->meta.name)) f(*v.object);
+    // ClusterView::controlledBy() would read the namespace once for each workload.
+    void noteOwners(Kind kind) {
+        for (const api::Object* object : view_.all(kind))
+            if (const api::OwnerReference* owner = object->meta.controller())
+                owned_[owner->uid.view()].push_back(object);
+    }
+
+    std::vector<const api::Object*> shown(Kind kind) const {
+        std::vector<const api::Object*> all = view_.all(kind);
+        std::erase_if(all, [&](const api::Object* object) {
+            return !picture_.scope.shows(object->meta.ns, object->meta.name);
         });
+        return all;
     }
 
     // Pods that are ending count, too, although the owner's status leaves them out.
@@ -104,21 +110,18 @@ private:
     bool hasPod(const api::Object& owner, const Holds& holds) const {
         constexpr std::size_t keptOfName = 58; // The API cuts a name before it adds five letters.
         const std::string begins = (owner.meta.name.str() + "-").substr(0, keptOfName);
-        bool found = false;
-        api::forEachKey(root_.table, api::keyOf(Kind::Pod, owner.meta.ns, begins),
-                        [&](const api::Text&, const store::KeyValue& stored) {
-                            const auto& pod = api::objectAs<api::Pod>(*stored.value);
-                            const api::OwnerReference* its = pod.meta.controller();
-                            found = found || (its && its->uid == owner.meta.uid && holds(pod));
-                        });
-        return found;
+        return std::ranges::any_of(view_.all<api::Pod>(owner.meta.ns, begins),
+                                   [&](const api::Pod* pod) {
+                                       const api::OwnerReference* its = pod->meta.controller();
+                                       return its && its->uid == owner.meta.uid && holds(*pod);
+                                   });
     }
 
     void deployment(const api::Deployment& d) {
         const api::Deployment::Slack slack = d.slack();
         DeploymentPicture out{.ns = d.meta.ns.str(),
                               .name = d.meta.name.str(),
-                              .image = firstImage(*d.podTemplate->spec),
+                              .image = imageOf(d),
                               .replicas = d.replicas,
                               .updated = d.status.updatedReplicas,
                               .ready = d.status.readyReplicas,
@@ -140,7 +143,7 @@ private:
             out.replicaSets.push_back({.name = set->meta.name.str(),
                                        .hash = labelIn(*set, api::names::labelPodTemplateHash),
                                        .revision = numberIn(*set, revisionNumber),
-                                       .image = firstImage(*set->podTemplate->spec),
+                                       .image = imageOf(*set),
                                        .wanted = set->replicas,
                                        .ready = set->status.readyReplicas,
                                        .formerly = numberIn(*set, formerNumbers)});
@@ -158,51 +161,34 @@ private:
         picture_.deployments.push_back(std::move(out));
     }
 
-    void workload(Kind kind, const api::Object& object) {
+    void workload(const api::Object& object) {
+        if (const auto* d = api::objectCast<api::Deployment>(&object)) return deployment(*d);
         if (object.meta.controller()) return; // its owner tells of it
         WorkloadPicture out;
         out.ns = object.meta.ns.str();
         out.name = object.meta.name.str();
-        out.kind = std::string(api::info(kind).name);
-        if (const auto* set = api::objectCast<api::ReplicaSet>(&object)) {
-            out.image = firstImage(*set->podTemplate->spec);
-            out.wanted = set->replicas;
-            out.ready = set->status.readyReplicas;
-            out.complaint =
-                complaintIn(set->status.conditions, "ReplicaFailure", api::ConditionStatus::True);
-        } else if (kind == Kind::DaemonSet) {
-            const auto [spec, status] = api::readDaemonSet(object);
-            out.image = spec.podTemplate.firstImage().str();
-            out.wanted = status.desiredNumberScheduled;
-            out.ready = status.numberReady;
-            if (status.currentNumberScheduled < out.wanted) out.complaint = refusalOf(object);
-            rollout(object, out, status.updatedNumberScheduled < status.currentNumberScheduled);
-        } else if (kind == Kind::Job) {
-            job(object, out);
-        } else if (kind == Kind::CronJob) {
-            cronJob(object, out);
-        } else {
-            // A ReplicationController has these fields, too, and no revisions.
-            const auto [spec, status] = api::readStatefulSet(object);
-            out.image = spec.podTemplate.firstImage().str();
-            out.wanted = toInt32(spec.replicas);
-            out.ready = status.readyReplicas;
-            if (status.replicas < out.wanted) out.complaint = refusalOf(object);
-            rollout(object, out, status.updateRevision != status.currentRevision);
-        }
+        out.kind = api::info(object.kind).name;
+        out.image = imageOf(object);
+        const api::PodCounts counts = api::countsOf(object);
+        out.wanted = toInt32(counts.wanted);
+        out.ready = toInt32(counts.ready);
+        out.complaint = complaintOf(object, counts);
+        if (runsOnce(out.kind)) job(object, out);
+        if (runsOnSchedule(out.kind)) cronJob(object, out);
+        if (api::info(object.kind).workload.rollsOut) rollout(object, out, counts);
         picture_.workloads.push_back(std::move(out));
     }
 
     // StatefulSets and DaemonSets keep their templates as ControllerRevisions.
-    void rollout(const api::Object& set, const WorkloadPicture& of, bool underWay) {
+    void rollout(const api::Object& set, const WorkloadPicture& of, const api::PodCounts& counts) {
         const std::vector<const api::Object*>& revisions = owned_[set.meta.uid.view()];
         if (revisions.size() < 2) return;
         RolloutPicture out{of.ns, of.kind, of.name, {}};
+        const bool byName = set.kind == Kind::StatefulSet; // Its pods carry the revision's name.
         std::int64_t newest = -1;
         for (const api::Object* revision : revisions) {
-            const std::string label = set.kind == Kind::DaemonSet
-                                          ? labelIn(*revision, api::names::labelRevisionHash)
-                                          : revision->meta.name.str();
+            const std::string label = byName ? revision->meta.name.str()
+                                             : labelIn(*revision, api::names::labelRevisionHash);
             const std::int64_t number = api::readControllerRevision(*revision).revision;
             out.numbers[label] = number;
             if (number > newest) out.revision = label;
@@ -212,48 +198,35 @@ private:
             const api::Text* label = pod.meta.labels.find(api::names::labelRevisionHash);
             return label && label->view() != out.revision;
         };
+        bool underWay = counts.updated < counts.current;
+        if (byName) {
+            const auto status = api::readStatefulSet(set).status;
+            underWay = status.updateRevision != status.currentRevision;
+        }
         if (underWay || hasPod(set, isOlder)) picture_.rollouts.push_back(std::move(out));
     }
 
-    // For kinds with no condition for a refusal. The event counts until a later pod is created.
-    Complaint refusalOf(const api::Object& owner) const {
-        const api::Event* refused = nullptr;
-        sim::Time created;
-        api::forEachKey(root_.table, api::keyOf(Kind::Event, owner.meta.ns, owner.meta.name + "."),
-                        [&](const api::Text&, const store::KeyValue& stored) {
-                            const auto& event = api::objectAs<api::Event>(*stored.value);
-                            if (event.involvedObject.uid != owner.meta.uid) return;
-                            if (event.reason == "SuccessfulCreate")
-                                created = std::max(created, event.lastTimestamp);
-                            else if (event.reason == "FailedCreate" &&
-                                     (!refused || refused->lastTimestamp <= event.lastTimestamp))
-                                refused = &event;
-                        });
-        if (!refused || refused->lastTimestamp < created) return {};
-        return {refused->reason.str(), refused->message.str()};
+    Complaint complaintOf(const api::Object& object, const api::PodCounts& counts) const {
+        if (const auto* set = api::objectCast<api::ReplicaSet>(&object))
+            return complaintIn(set->status.conditions, "ReplicaFailure",
+                               api::ConditionStatus::True);
+        if (object.kind == Kind::Job) {
+            const auto status = api::readJob(object).status;
+            if (const api::JobCondition* failed = status.condition("Failed"))
+                return {failed->reason.str(), failed->message.str()};
+        }
+        // The other kinds have no condition for a refusal.
+        const api::Event* refused =
+            counts.current < counts.wanted ? view_.failedCreateOf(object) : nullptr;
+        return refused ? Complaint{refused->reason.str(), refused->message.str()} : Complaint{};
     }
 
-    Complaint complaintOfJob(const api::Object& object, const api::Job& job) const {
-        if (const api::JobCondition* failed = job.status.condition("Failed"))
-            return {failed->reason.str(), failed->message.str()};
-        const std::int64_t left = job.spec.completions
-                                      ? *job.spec.completions - job.status.succeeded
-                                      : job.spec.parallelism;
-        const bool lacksPods = !job.status.finished() && !job.spec.suspend &&
-                               job.status.active < std::min(left, job.spec.parallelism);
-        return lacksPods ? refusalOf(object) : Complaint{};
-    }
-
-    void job(const api::Object& object, WorkloadPicture& out) const {
-        const api::Job found = api::readJob(object);
-        const auto& [spec, status] = found;
-        out.complaint = complaintOfJob(object, found);
-        out.image = spec.podTemplate.firstImage().str();
+    static void job(const api::Object& object, WorkloadPicture& out) {
+        const auto [spec, status] = api::readJob(object);
         out.wanted = toInt32(spec.completions.value_or(spec.parallelism));
         out.running = toInt32(status.active);
         out.succeeded = toInt32(status.succeeded);
         out.failed = toInt32(status.failed);
-        out.ready = toInt32(status.ready);
         out.suspended = spec.suspend;
         out.ended = status.finished() != nullptr;
     }
@@ -263,8 +236,7 @@ private:
         const api::Object* last = nullptr;
         for (const api::Object* job : owned_[object.meta.uid.view()])
             if (!last || last->meta.creationTime <= job->meta.creationTime) last = job;
-        if (last) out.complaint = complaintOfJob(*last, api::readJob(*last));
-        out.image = spec.jobSpec.parse().podTemplate.firstImage().str();
+        if (last) out.complaint = complaintOf(*last, api::countsOf(*last));
         out.schedule = spec.schedule.str();
         out.running = toInt32(std::ssize(status.active));
         out.last = status.lastScheduleTime;
@@ -298,35 +270,13 @@ private:
         if (!out.resource.empty()) picture_.quotas.push_back(std::move(out));
     }
 
-    const store::Root& root_;
+    const api::ClusterView view_;
     Picture& picture_;
     // An owner has its ReplicaSets, ControllerRevisions or Jobs here under its uid.
     std::map<std::string_view, std::vector<const api::Object*>> owned_;
 };
 
 } // namespace
-
-std::string firstImage(const api::PodSpec& spec) {
-    return spec.containers.empty() ? std::string() : spec.containers.front().image.str();
-}
-
-PodOwner ownerOf(const store::Root& root, const api::Pod& pod) {
-    const api::OwnerReference* owner = pod.meta.controller();
-    // A real mirror pod belongs to its Node.
-    if (!owner || owner->kind == "Node") return {"Pod", pod.meta.name.str()};
-    const std::string workload = api::workloadName(pod).str();
-    if (owner->kind == "ReplicaSet" && owner->name.view() != workload)
-        return {"Deployment", workload};
-    // The name of a ReplicaSet of an old Kubernetes does not end in its pods' hash.
-    const bool isJob = owner->kind == "Job";
-    if (isJob || owner->kind == "ReplicaSet")
-        if (const auto* kv = root.table.find(
-                api::keyOf(isJob ? Kind::Job : Kind::ReplicaSet, pod.meta.ns, owner->name)))
-            if (const auto* above = static_cast<const api::Object&>(*kv->value).meta.controller();
-                above && (isJob || above->kind == "Deployment"))
-                return {above->kind.str(), above->name.str()};
-    return {owner->kind.str(), workload};
-}
 
 AutoscalerPicture autoscalerPictureOf(const api::Object& object) {
     const auto [spec, status] = api::readHorizontalPodAutoscaler(object);

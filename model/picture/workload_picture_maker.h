@@ -2,23 +2,33 @@
 #pragma once
 
 #include "api/kinds/pod.h"
+#include "api/view/cluster_view.h"
 #include "picture/picture.h"
 #include "store/value.h"
 
 namespace maqueta::cluster {
 
-// The owner that a person made: the Deployment of a ReplicaSet, the CronJob of a Job, the pod
-// itself when it has none.
-struct PodOwner {
-    std::string kind;
-    std::string name;
+// ClusterView::workloadOf() for pods in a row: neighbours with one controller cost one look-up.
+class WorkloadFinder {
+public:
+    explicit WorkloadFinder(const store::Root& root) : view_(root) {}
+
+    const api::ObjectId& of(const api::Pod& pod) {
+        const api::OwnerReference* controller = pod.meta.controller();
+        if (!controller || !last_ || *controller != *last_ || found_.kind == "Pod" ||
+            pod.meta.ns != found_.ns)
+            found_ = view_.workloadOf(pod);
+        last_ = controller;
+        return found_;
+    }
+
+private:
+    api::ClusterView view_;
+    const api::OwnerReference* last_ = nullptr;
+    api::ObjectId found_;
 };
-PodOwner ownerOf(const store::Root& root, const api::Pod& pod);
 
 void paintWorkloads(const store::Root& root, Picture& picture);
 AutoscalerPicture autoscalerPictureOf(const api::Object& object);
-
-// Of its first container; empty when it has none.
-std::string firstImage(const api::PodSpec& spec);
 
 } // namespace maqueta::cluster

@@ -95,6 +95,26 @@ class SamePictureTest : public QObject {
     }
 
 private Q_SLOTS:
+    void anAdoptedPodChangesItsWorkloadWithoutChanging() {
+        Story story;
+        story.boot();
+        base::Json set = Story::deployment("web", 2, "50m", "32Mi");
+        set["kind"] = "ReplicaSet";
+        set["metadata"] = {{"name", "front"}, {"labels", set["spec"]["selector"]["matchLabels"]}};
+        story.act(cluster::ApplyObjects{.objects = {set}, .title = "front"});
+        story.run(sim::seconds(30));
+        cluster::PictureMaker maker;
+        const cluster::World before = story.world();
+        const cluster::PodPicture pod = maker.make(before).pods.front();
+        QCOMPARE(pod.workload, "front");
+        story.deploy("web", 2, "50m", "32Mi");
+        story.run(sim::seconds(5));
+        const cluster::PodPicture adopted = maker.make(story.world()).pods.front();
+        QCOMPARE(adopted.uid, pod.uid);
+        QCOMPARE(adopted.workloadKind + " " + adopted.workload, "Deployment web");
+        QCOMPARE(maker.make(before).pods.front().workload, "front");
+    }
+
     void throughEverything_data() {
         QTest::addColumn<quint64>("seed");
         for (quint64 seed = 1; seed <= 6; ++seed)

@@ -131,8 +131,9 @@ private:
             take(plan.key, plan.key);
             for (const application::Node* sign : plan.signs) take(plan.key, sign->id.text());
             if (!plan.main || !plan.main->as<application::Service>()) continue;
-            for (const char* kind : {"Deployment", "StatefulSet", "DaemonSet"})
-                if (const application::ObjectId gone{kind, plan.main->id.ns, plan.main->id.name};
+            for (const api::Kind kind : api::workloadKinds())
+                if (const application::ObjectId gone{std::string(api::info(kind).name),
+                                                     plan.main->id.ns, plan.main->id.name};
                     !survey_.graph().find(gone))
                     take(plan.key, gone.text());
         }

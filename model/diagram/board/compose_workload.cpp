@@ -281,8 +281,8 @@ std::size_t Composer::card(const Box& box, bool named, const std::vector<std::si
     constexpr double forPods = 92;
     const double kind = labelWidth(node.id.kind, m_.soft), inside = box.w - 19;
     const bool besidePods = paper_ && labelWidth(image, m_.soft) + 5 + kind > inside &&
-                            kind + forPods <= inside && node.id.kind != "DaemonSet" &&
-                            node.id.kind != "CronJob";
+                            kind + forPods <= inside && !cluster::runsOnEachNode(node.id.kind) &&
+                            !cluster::runsOnSchedule(node.id.kind);
     pods(body, h + row / 2, besidePods ? kind : 0);
     lines.pods = h + row / 2 + m_.strong.px * 0.36;
     if (besidePods)
@@ -316,11 +316,11 @@ std::string Composer::tallyText(bool brief) const {
     const Node& node = *plan_.main;
     if (const std::optional<Tally> tally = survey_.tallyOf(node.id))
         return say(
-            brief                   ? "{ready}/{wanted}"
-            : node.id.kind == "Job" ? MAQUETA_TEXT("Board", "{ready} of {wanted} done")
-                                    : MAQUETA_TEXT("Board", "{ready} of {wanted}"),
+            brief                             ? "{ready}/{wanted}"
+            : cluster::runsOnce(node.id.kind) ? MAQUETA_TEXT("Board", "{ready} of {wanted} done")
+                                              : MAQUETA_TEXT("Board", "{ready} of {wanted}"),
             {{"ready", std::to_string(tally->ready)}, {"wanted", std::to_string(tally->wanted)}});
-    if (node.id.kind == "CronJob" && !paper_ && !brief) {
+    if (cluster::runsOnSchedule(node.id.kind) && !paper_ && !brief) {
         const auto ended = [&](std::uint32_t pod) {
             const cluster::PodLook look = survey_.picture()->pods[pod].look;
             return look == cluster::PodLook::Succeeded || look == cluster::PodLook::Failed;
@@ -330,9 +330,9 @@ std::string Composer::tallyText(bool brief) const {
                        : MAQUETA_TEXT("Board", "runs now"));
     }
     if (brief || node.id.kind == "Pod") return {};
-    if (node.id.kind == "Job") return say(MAQUETA_TEXT("Board", "runs once"));
-    if (node.id.kind == "CronJob") return say(MAQUETA_TEXT("Board", "on schedule"));
-    if (node.id.kind == "DaemonSet") return say(MAQUETA_TEXT("Board", "one per node"));
+    if (cluster::runsOnce(node.id.kind)) return say(MAQUETA_TEXT("Board", "runs once"));
+    if (cluster::runsOnSchedule(node.id.kind)) return say(MAQUETA_TEXT("Board", "on schedule"));
+    if (cluster::runsOnEachNode(node.id.kind)) return say(MAQUETA_TEXT("Board", "one per node"));
     const std::optional<std::int32_t> replicas = node.as<application::Workload>()->replicas;
     return replicas ? "× " + std::to_string(*replicas) : "";
 }
@@ -361,7 +361,7 @@ void Composer::pods(std::size_t body, double middle, double taken) {
     const std::string count = tallyText(roomBeside(tallyText(false)) < smallPitch);
     const double room = roomBeside(count);
     double pitch = roomy ? 24 : 18;
-    if (node.id.kind == "StatefulSet") pitch += 4; // Each pod stands on a disk.
+    if (cluster::hasOrdinals(node.id.kind)) pitch += 4; // Each pod stands on a disk.
     if (pitch * static_cast<double>(all) > room) pitch = smallPitch;
     std::size_t shown = all;
     std::string rest;

@@ -1,7 +1,7 @@
 #include "diagram/board/survey.h"
 
 #include "diagram/layout/calls.h"
-#include "picture/workload_trouble.h"
+#include "picture/words/workload_trouble.h"
 
 #include <set>
 
@@ -108,7 +108,7 @@ void Survey::readPicture() {
     constexpr std::size_t mostInRow = 200; // A unit only counts more pods than these.
     // The pods of a StatefulSet keep the order of their names.
     for (auto& [workload, pods] : pods_)
-        if (workload[0] != "StatefulSet" && pods.size() <= mostInRow)
+        if (!cluster::hasOrdinals(workload[0]) && pods.size() <= mostInRow)
             std::ranges::stable_sort(pods, {},
                                      [&](std::uint32_t pod) { return table->rows()[pod].created; });
     readStates();
@@ -132,7 +132,7 @@ void Survey::readStates() {
     for (const cluster::WorkloadPicture& w : now.workloads) {
         const ObjectId id{w.kind, w.ns, w.name};
         keep(id, cluster::troubleOfWorkload(now, w, podsOf(id)));
-        if (w.kind != "CronJob") tallies_[id] = {w.achieved(), w.wanted};
+        if (!cluster::runsOnSchedule(w.kind)) tallies_[id] = {w.achieved(), w.wanted};
     }
     for (const auto& [workload, pods] : pods_) {
         const cluster::PodPicture& pod = now.pods[pods.back()];

@@ -297,7 +297,7 @@ private:
     void pod(const PodPicture& pod, const PodSlot& slot, std::optional<std::size_t> parent) {
         if (!parent && !wanted(called(pod))) return;
         // Other pods have a hash in their name, which says nothing to a reader.
-        const bool numbered = pod.workloadKind == "StatefulSet" || pod.workloadKind == "Pod";
+        const bool numbered = cluster::hasOrdinals(pod.workloadKind) || pod.workloadKind == "Pod";
         add({.id = "pod/" + called(pod),
              .kind = ShapeKind::Pod,
              .state = stateOf(pod),

@@ -144,7 +144,7 @@ private:
                            : kind == "PodDisruptionBudget"   ? "PDB"
                            : kind == "PersistentVolumeClaim" ? "PVC"
                                                              : kind.c_str();
-        text = plainText(kind == "CronJob" ? text : word + (' ' + text));
+        text = plainText(cluster::runsOnSchedule(kind) ? text : word + (' ' + text));
         if (shapeAt(*parent).kind == ShapeKind::Unit)
             aboveCards_.emplace_back(*line.unit, std::move(text));
         else

@@ -1,6 +1,7 @@
 // Conditions that choose among the captions of one kind of beat. Only captions.cpp uses them.
 #pragma once
 
+#include "api/kind.h"
 #include "cluster/trace/beat_object.h"
 
 #include <algorithm>
@@ -60,7 +61,7 @@ inline bool isPatient(const Beat& b) {
     return !b.get(field::cancelled) && b.get(field::seconds).has_value();
 }
 inline bool ofReplicaSet(const Beat& b) {
-    return objectKind(b) == "ReplicaSet";
+    return api::info(objectKind(b)).kind == api::Kind::ReplicaSet;
 }
 inline bool isBumped(const Beat& b) {
     return b.get(field::stage) == "rebuild" && b.get(field::bump) != 0;

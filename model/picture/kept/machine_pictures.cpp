@@ -2,6 +2,7 @@
 
 #include "api/kinds/lease.h"
 #include "api/names.h"
+#include "api/view/cluster_view.h"
 #include "api/walk.h"
 #include "cluster/world.h"
 
@@ -84,17 +85,15 @@ void MachinePictures::list(const World& world, const store::Table& table) {
         // One that was taken away keeps its place for as long as its Node is there, unless another
         // machine took its name.
         if (!m.exists && (world.findMachine(m.spec.name).valid() || named(m.spec.name) ||
-                          !table.contains(api::keyOf(api::Kind::Node, {}, m.spec.name))))
+                          !api::ClusterView(table).node(m.spec.name)))
             continue;
         MachinePicture& out = add(m.spec);
         out.id = {i};
         out.exists = m.exists;
         if (m.exists) out.ip = m.ip.text();
     }
-    api::forEachObject(table, api::Kind::Node, {}, [&](const api::Object& node) {
-        if (api::objectCast<api::Node>(&node) && !named(node.meta.name))
-            add({.name = node.meta.name.str(), .zone = {}});
-    });
+    for (const api::Node* node : api::ClusterView(table).all<api::Node>())
+        if (!named(node->meta.name)) add({.name = node->meta.name.str(), .zone = {}});
     auto order = std::make_shared<std::vector<std::uint32_t>>();
     order->reserve(names_.size());
     for (const auto& [name, index] : names_) order->push_back(static_cast<std::uint32_t>(index));

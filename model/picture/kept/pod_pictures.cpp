@@ -8,13 +8,11 @@
 #include "cluster/load/visitors.h"
 #include "cluster/world.h"
 #include "node/pod/needs.h"
-#include "picture/pod_trouble.h"
-#include "picture/workload_picture_maker.h"
+#include "picture/words/pod_trouble.h"
 #include "scheduler/framework/registry.h"
 #include "store/difference.h"
 
 #include <algorithm>
-#include <set>
 #include <utility>
 
 namespace maqueta::cluster {
@@ -55,31 +53,24 @@ void reasonOf(const api::Pod& pod, PodPicture& out) {
         }
 }
 
-const api::Object* objectAt(const store::Root& root, const base::Text& key) {
-    const auto* kv = root.table.find(key);
-    return kv ? static_cast<const api::Object*>(kv->value.get()) : nullptr;
-}
-
 struct Obstacle {
     base::Sentence says = {};
     base::Sentence missing = {}; // In few words, if an object or a key is missing.
 };
 
 // What the store has in the way of a pod without a node; asked after reasonOf.
-Obstacle obstacleOf(const store::Root& root, const api::Pod& pod, const PodPicture& known) {
+Obstacle obstacleOf(const api::ClusterView& view, const api::Pod& pod, const PodPicture& known) {
     if (!scheduler::profileOf(pod))
         return {
             {MAQUETA_TEXT("Reasons",
                           "it asks for the scheduler {scheduler}, but no scheduler has that name"),
              {{"scheduler", pod.spec->schedulerName.str()}}}};
     for (const api::Text& name : api::claimsOf(pod)) {
-        const api::Object* object =
-            objectAt(root, api::keyOf(api::Kind::PersistentVolumeClaim, pod.meta.ns, name));
+        const api::Object* object = view.get(api::Kind::PersistentVolumeClaim, pod.meta.ns, name);
         if (!object) continue; // the scheduler's message says so
         const api::PersistentVolumeClaim claim = api::readClaim(*object);
         if (claim.fullyBound()) continue;
-        const api::Object* its =
-            objectAt(root, api::keyOf(api::Kind::StorageClass, {}, claim.className));
+        const api::Object* its = view.get(api::Kind::StorageClass, {}, claim.className);
         if (!its && !claim.className.empty() && claim.volumeName.empty())
             return {{MAQUETA_TEXT("Reasons", "its claim {claim} waits for a PersistentVolume of "
                                              "the class {class}, and nothing makes one"),
@@ -91,7 +82,7 @@ Obstacle obstacleOf(const store::Root& root, const api::Pod& pod, const PodPictu
             (claim.selectedNode.empty() || known.reason == "Unschedulable"))
             continue;
         if (storage.provisions() && !api::knownDriver(storage.provisioner) &&
-            !objectAt(root, api::keyOf(api::Kind::CSIDriver, {}, storage.provisioner)))
+            !view.get(api::Kind::CSIDriver, {}, storage.provisioner))
             return {{MAQUETA_TEXT("Reasons",
                                   "its claim {claim} waits for a volume that {provisioner} would "
                                   "make; that is not simulated: apply a PersistentVolume for it"),
@@ -104,10 +95,10 @@ Obstacle obstacleOf(const store::Root& root, const api::Pod& pod, const PodPictu
 }
 
 // A volume that the pod's node cannot fill.
-Obstacle missingVolumeOf(const store::Root& root, const api::Pod& pod, bool withFiles) {
+Obstacle missingVolumeOf(const api::ClusterView& view, const api::Pod& pod, bool withFiles) {
     for (const node::Need& need : node::needsOf(*pod.spec, withFiles)) {
         if (need.volume.empty()) continue;
-        const api::Object* object = objectAt(root, api::keyOf(need.kind, pod.meta.ns, need.name));
+        const api::Object* object = view.get(need.kind, pod.meta.ns, need.name);
         if (node::lackOf(need, object).empty()) continue;
         base::SentenceFields named{{"kind", std::string(api::info(need.kind).name)},
                                    {"name", need.name.str()}};
@@ -120,7 +111,7 @@ Obstacle missingVolumeOf(const store::Root& root, const api::Pod& pod, bool with
                 {keyMissing, named}};
     }
     const auto find = [&](api::Kind kind, const api::Text& ns, const api::Text& name) {
-        return objectAt(root, api::keyOf(kind, ns, name));
+        return view.get(kind, ns, name);
     };
     for (const api::Text& claim : api::claimsOf(pod))
         if (!api::canMount(pod.meta.ns, claim, pod.nodeName, find))
@@ -128,6 +119,11 @@ Obstacle missingVolumeOf(const store::Root& root, const api::Pod& pod, bool with
                                   "the volume of its claim {claim} is not attached to {node} yet"),
                      {{"claim", claim.str()}, {"node", pod.nodeName.str()}}}};
     return {};
+}
+
+api::Text controllerNameOf(const api::Object* object) {
+    const api::OwnerReference* controller = object ? object->meta.controller() : nullptr;
+    return controller ? controller->name : api::Text();
 }
 
 std::string revisionOf(const api::Pod& pod) {
@@ -167,15 +163,14 @@ std::vector<ContainerPicture> containersOf(const api::Pod& pod) {
     return all;
 }
 
-PodPicture pictureOf(const store::Root& root, const api::Pod& pod, std::int32_t machine,
+PodPicture pictureOf(const api::Pod& pod, const api::ObjectId& workload, std::int32_t machine,
                      bool nodeReady, bool running) {
     PodPicture out;
     out.ns = pod.meta.ns.str();
     out.name = pod.meta.name.str();
     out.uid = pod.meta.uid.str();
-    PodOwner owner = ownerOf(root, pod);
-    out.workload = std::move(owner.name);
-    out.workloadKind = std::move(owner.kind);
+    out.workload = workload.name;
+    out.workloadKind = workload.kind;
     out.revision = revisionOf(pod);
     if (!pod.spec->containers.empty()) out.image = pod.spec->containers.front().image.str();
     out.ip = pod.status.podIp.str();
@@ -267,11 +262,12 @@ void PodPictures::readHosts(const World& world, std::vector<MachinePicture>& mac
 
 // `same`: its object is the one that it was painted from.
 void PodPictures::readPod(const World& world, const store::Root& root, const NamesOfMachines& names,
-                          bool same, Pod& pod) {
+                          WorkloadFinder& workloads, bool same, Pod& pod) {
     // Most pods need no look at their object, which is seldom in the cache.
     const auto read = [&]() -> const api::Pod& { return api::objectAs<api::Pod>(*pod.object); };
     const sim::Time now = world.now();
-    bool fresh = !same || pod.waitsForOthers || judged_ || !pod.valid.contains(now);
+    bool fresh = !same || pod.waitsForOthers || judged_ || !pod.valid.contains(now) ||
+                 reowned_.contains(pod.controller);
     if (!same || renumbered_) {
         const auto at = names.find(read().nodeName.view());
         const std::int32_t machine = at == names.end() ? -1 : at->second;
@@ -291,7 +287,7 @@ void PodPictures::readPod(const World& world, const store::Root& root, const Nam
     if (!fresh) return;
     const api::Pod& object = read();
     const auto picture = std::make_shared<PodPicture>(
-        pictureOf(root, object, pod.machine, host && host->ready, pod.running));
+        pictureOf(object, workloads.of(object), pod.machine, host && host->ready, pod.running));
     std::vector<std::string>& policies = picture->policies;
     for (const auto way : {traffic::Policies::Way::In, traffic::Policies::Way::Out})
         for (const api::Text& policy : known_->policies.judging(object, way))
@@ -314,6 +310,7 @@ void PodPictures::readPod(const World& world, const store::Root& root, const Nam
     if (!found.trouble.empty() && found.from <= now && now < found.until)
         picture->trouble = std::make_shared<const Trouble>(std::move(found.trouble));
     pod.picture = picture;
+    pod.controller = controllerNameOf(&object);
     pod.finished = object.finished();
     pod.waitsForOthers = object.nodeName.empty() && !api::claimsOf(object).empty();
     pod.cpuMilli = pod.picture->cpuMilli;
@@ -355,7 +352,7 @@ void PodPictures::findStrangers(const World& world) {
 }
 
 bool PodPictures::podsMayDiffer(const store::Table& table, sim::Time now) const {
-    if (judged_ || renumbered_ || !valid_.contains(now) ||
+    if (judged_ || renumbered_ || !reowned_.empty() || !valid_.contains(now) ||
         (waitsForOthers_ && !table_.shares(table)) ||
         std::ranges::any_of(hosts_, [](const Host& host) { return host.changed || host.turned; }))
         return true;
@@ -375,6 +372,7 @@ void PodPictures::readPods(const World& world, const store::Root& root,
     waitsForOthers_ = false;
     const base::Text prefix = api::prefixOf(api::Kind::Pod);
     const std::size_t count = root.table.rank(api::prefixEnd(prefix)) - root.table.rank(prefix);
+    WorkloadFinder workloads(root);
     std::vector<Pod> now;
     now.reserve(count);
     // Both are in the order of their keys.
@@ -400,7 +398,7 @@ void PodPictures::readPods(const World& world, const store::Root& root,
             labelled_ = neighbour.object->meta.labels;
             labels_ = neighbour.picture->labels;
         }
-        readPod(world, root, names, same, pod);
+        readPod(world, root, names, workloads, same, pod);
         if (!known) pod.shown = scope_.shows(pod.picture->ns, pod.picture->name);
         valid_.narrow(world.now(), {pod.valid.since, pod.valid.until});
         waitsForOthers_ = waitsForOthers_ || pod.waitsForOthers;
@@ -448,6 +446,17 @@ void PodPictures::list(Picture& picture) {
     }
     picture.pods = listing.pods;
     picture.podTable = listing.table;
+}
+
+bool PodPictures::followOwners(const store::Table& table) {
+    reowned_.clear();
+    if (pods_.empty()) return false;
+    for (const api::Kind kind : api::workloadKinds())
+        api::forEachChanged(table_, table, kind, [&](const auto* was, const auto* is) {
+            if (!was || !is || controllerNameOf(was) != controllerNameOf(is))
+                reowned_.insert((is ? is : was)->meta.name);
+        });
+    return !reowned_.empty();
 }
 
 void PodPictures::paint(const World& world, const store::Root& root, const NamesOfMachines& names,

@@ -11,8 +11,10 @@
 #include "node/runtime.h"
 #include "picture/kept/machine_pictures.h"
 #include "picture/pod_table.h"
+#include "picture/workload_picture_maker.h"
 #include "store/value.h"
 #include "traffic/known.h"
+#include <set>
 
 #include <string>
 #include <vector>
@@ -21,6 +23,8 @@ namespace maqueta::cluster {
 
 class PodPictures {
 public:
+    // Returns whether an unchanged pod may have another workload now. Call it before paint().
+    bool followOwners(const store::Table& table);
     // Gives the picture its pods and their table, and its machines what these request and use.
     void paint(const World& world, const store::Root& root, const NamesOfMachines& names,
                const base::Ref<const traffic::Known>& known, Picture& picture);
@@ -56,6 +60,7 @@ private:
     struct Pod {
         base::Text key;
         api::ObjectRef object;
+        base::Text controller = {};
         std::int32_t machine = -1;
         bool finished = false;
         bool recorded = false;
@@ -79,7 +84,7 @@ private:
     void readPods(const World& world, const store::Root& root, const NamesOfMachines& names);
     void readHosts(const World& world, std::vector<MachinePicture>& machines);
     void readPod(const World& world, const store::Root& root, const NamesOfMachines& names,
-                 bool same, Pod& pod);
+                 WorkloadFinder& workloads, bool same, Pod& pod);
     void list(Picture& picture);
     void findStrangers(const World& world);
     void shareTolerations(const api::PodSpec& spec, PodPicture& out);
@@ -88,6 +93,7 @@ private:
     bool judged_ = false;                   // The policies have changed.
     std::vector<Host> hosts_;               // by index of their machines
     bool renumbered_ = true;                // Machine indices changed since the last picture.
+    std::set<base::Text> reowned_;          // Controllers that came, went or changed their owner.
     std::vector<Pod> pods_;
     std::vector<SharedList<PodPicture>::Element> strangers_;
     store::Table table_; // The source of the pods.

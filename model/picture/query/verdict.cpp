@@ -1,6 +1,7 @@
 #include "picture/query/verdict.h"
 
 #include "api/kinds/pod.h"
+#include "api/view/cluster_view.h"
 #include "base/strings.h"
 #include "cluster/world.h"
 #include "node/kubelet.h"
@@ -130,13 +131,12 @@ std::vector<std::string> Verdict::decisive() const {
 
 std::optional<Verdict> explainPod(const World& world, std::string_view ns, std::string_view name) {
     const store::Root root = world.storeRoot();
-    const store::KeyValue* found = root.table.find(api::keyOf(api::Kind::Pod, ns, name));
-    if (!found) return std::nullopt;
-    const auto& pod = api::objectAs<api::Pod>(*found->value);
+    const auto* pod = api::ClusterView(root).get<api::Pod>(ns, name);
+    if (!pod) return std::nullopt;
     scheduler::ClusterInput cluster = readStore(root);
     measure(world, cluster);
-    cluster.leaveOut(pod);
-    return plain(cluster.decide(*unbound(pod), scoringOf(world)), pod);
+    cluster.leaveOut(*pod);
+    return plain(cluster.decide(*unbound(*pod), scoringOf(world)), *pod);
 }
 
 std::optional<Verdict> explainDecision(World world, const Beat& decided, std::string_view ns,

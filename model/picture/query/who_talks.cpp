@@ -2,7 +2,6 @@
 
 #include "api/kinds/pod.h"
 #include "api/system_objects.h"
-#include "api/walk.h"
 #include "cluster/containers/places.h"
 #include "picture/workload_picture_maker.h"
 #include "traffic/policies.h"
@@ -77,11 +76,10 @@ WhoTalks whoTalks(const World& world) {
     const Policies policies(root.table);
     // Of each workload one pod: all of them have the same labels.
     std::map<std::pair<std::string, std::string>, const api::Pod*> first;
-    api::forEach(root.table, api::Kind::Pod, {}, [&](const api::Versioned& v) {
-        const auto* pod = api::objectCast<api::Pod>(v.object);
-        if (!pod || pod->finished() || api::isSystemObject(pod->meta.ns, pod->meta.name)) return;
-        first.try_emplace({pod->meta.ns.str(), ownerOf(root, *pod).name}, pod);
-    });
+    WorkloadFinder workloads(root);
+    for (const api::Pod* pod : api::ClusterView(root).all<api::Pod>())
+        if (!pod->finished() && !api::isSystemObject(pod->meta.ns, pod->meta.name))
+            first.try_emplace({pod->meta.ns.str(), workloads.of(*pod).name}, pod);
     WhoTalks out;
     std::vector<const api::Pod*> pods = {nullptr};
     std::vector<std::vector<traffic::Port>> ports = {{{443, "TCP"}}};

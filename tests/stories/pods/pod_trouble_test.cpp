@@ -1,6 +1,6 @@
 // A pod in trouble has kubectl's word and a few plain ones, and a pod on its usual way has neither.
 #include "picture/picture_maker.h"
-#include "picture/pod_trouble.h"
+#include "picture/words/pod_trouble.h"
 #include "stories/story.h"
 #include "test_program.h"
 

@@ -1,5 +1,5 @@
 // Plates tell the versions of a rollout, and what is wrong with a workload, at every size.
-#include "picture/workload_trouble.h"
+#include "picture/words/workload_trouble.h"
 #include "test_program.h"
 #include "tests/views/canvas_stage.h"
 #include "views/style/drawing.h"

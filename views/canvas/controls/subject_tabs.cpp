@@ -46,7 +46,8 @@ Line manyWorkloadsLine(const cluster::Picture& now) {
         std::ranges::count_if(now.deployments,
                               [](const auto& d) { return d.available >= d.replicas; }) +
         std::ranges::count_if(now.workloads, [](const auto& w) {
-            return w.kind == "Job" || w.kind == "CronJob" || w.ready >= w.wanted;
+            return cluster::runsOnce(w.kind) || cluster::runsOnSchedule(w.kind) ||
+                   w.ready >= w.wanted;
         });
     if (ready == all) return {CanvasText::tr("%1 ready").arg(all)};
     return {CanvasText::tr("%1 of %2 ready").arg(ready).arg(all),
@@ -69,7 +70,7 @@ Line workloadsLine(const cluster::Picture& now) {
         if (d.available < d.replicas) return lacks(d.name, d.available, d.replicas);
     for (const cluster::WorkloadPicture& w : now.workloads) {
         const int has = w.achieved();
-        if (w.kind != "CronJob" && has < w.wanted) return lacks(w.name, has, w.wanted);
+        if (!cluster::runsOnSchedule(w.kind) && has < w.wanted) return lacks(w.name, has, w.wanted);
     }
     // Pods that none of these keeps have plates, too.
     const std::vector<diagram::WorkloadPlate> plates = diagram::platesOf(now);

@@ -1,6 +1,6 @@
 #include "views/canvas/tools/select_tool.h"
 
-#include "picture/workload_trouble.h"
+#include "picture/words/workload_trouble.h"
 #include "views/canvas/canvas_scene.h"
 #include "views/canvas/canvas_view.h"
 #include "views/canvas/words.h"

@@ -62,7 +62,9 @@ QString readyPodsText(const cluster::Picture& picture, const application::Graph*
         counts[{.kind = w.kind, .ns = w.ns, .name = w.name}].second = w.wanted;
     int ready = 0, wanted = 0;
     for (const auto& [id, count] : counts) {
-        if (id.kind == "Job" || id.kind == "CronJob" || (graph && !graph->find(id))) continue;
+        if (cluster::runsOnce(id.kind) || cluster::runsOnSchedule(id.kind) ||
+            (graph && !graph->find(id)))
+            continue;
         ready += std::min(count.first, count.second);
         wanted += count.second;
     }

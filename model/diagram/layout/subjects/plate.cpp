@@ -5,7 +5,7 @@
 #include "diagram/layout/layout.h"
 #include "diagram/layout/word_width.h"
 #include "picture/pod_table.h"
-#include "picture/workload_trouble.h"
+#include "picture/words/workload_trouble.h"
 
 #include <algorithm>
 #include <map>
@@ -124,9 +124,9 @@ PlateSizer::PlateSizer(const cluster::Picture& picture, const LayoutOptions& opt
     : plate_(std::move(plate)), name_(emsOf(plate_.name, true)), kind_(emsOf(plate_.kind)) {
     // The painter has the words. These samples are as long as their Spanish.
     const std::string most = std::to_string(std::max(plate_.wanted, plate_.ready));
-    count_ = emsOf(plate_.kind == "CronJob" ? "otra vez en 00:00"
-                   : plate_.kind == "Job"   ? most + " de " + most + " hechos"
-                                            : most + " de " + most,
+    count_ = emsOf(cluster::runsOnSchedule(plate_.kind) ? "otra vez en 00:00"
+                   : cluster::runsOnce(plate_.kind)     ? most + " de " + most + " hechos"
+                                                        : most + " de " + most,
                    true);
     if (const cluster::Trouble trouble = plate_.trouble(picture); !trouble.empty()) {
         word_ = emsOf(trouble.word, true);

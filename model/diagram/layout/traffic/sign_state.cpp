@@ -4,7 +4,7 @@
 #include "base/strings.h"
 #include "diagram/layout/calls.h"
 #include "picture/pod_table.h"
-#include "picture/workload_trouble.h"
+#include "picture/words/workload_trouble.h"
 
 #include <algorithm>
 #include <array>

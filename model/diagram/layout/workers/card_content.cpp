@@ -142,7 +142,7 @@ CardContent contentOf(const Picture& picture, std::uint32_t machine, std::vector
     card.taints = ownTaintsOf(node);
     if (!daemons) return card;
     const auto first = std::stable_partition(tenants.begin(), tenants.end(), [&](const Tenant& t) {
-        return podOf(t).workloadKind != "DaemonSet";
+        return !cluster::runsOnEachNode(podOf(t).workloadKind);
     });
     // In the order of their names, they have the same places on every card.
     std::stable_sort(first, tenants.end(), [&](const Tenant& a, const Tenant& b) {
@@ -158,7 +158,7 @@ CardContent contentOf(const Picture& picture, std::uint32_t machine, std::vector
 std::string labelOf(const PodPicture& pod, const PodSlot& slot) {
     std::string label = slot.withNamespace ? pod.ns + "/" : "";
     if (slot.name == PodName::Below)
-        return label + (pod.workloadKind == "StatefulSet" ? pod.name : pod.workload);
+        return label + (cluster::hasOrdinals(pod.workloadKind) ? pod.name : pod.workload);
     label += pod.workload;
     if (slot.version > 0) label += " v" + std::to_string(slot.version);
     if (slot.standsFor > 1) label += " × " + std::to_string(slot.standsFor);
@@ -191,7 +191,7 @@ CardContents contentsOf(const Picture& picture, std::span<const std::uint32_t> w
     CardContents out;
     out.request = !picture.request.empty();
     out.daemons = std::any_of(picture.workloads.begin(), picture.workloads.end(),
-                              [](const auto& each) { return each.kind == "DaemonSet"; });
+                              [](const auto& each) { return cluster::runsOnEachNode(each.kind); });
     std::map<std::string_view, std::string_view> homes;
     std::set<std::string_view> namesakes;
     const auto table = cluster::podTableOf(picture);

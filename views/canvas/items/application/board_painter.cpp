@@ -247,7 +247,7 @@ void paintElement(Drawing& d, const diagram::Board& board, const diagram::Elemen
         break;
     case BoardForm::Pod: {
         const double r = box.height() / 2;
-        const bool disk = element.detail == "StatefulSet" && !element.hollow;
+        const bool disk = cluster::hasOrdinals(element.detail) && !element.hollow;
         if (disk) paintDrum(d, box.center() + QPointF(0, r * 0.2), r, r * 1.05, false);
         paintPlainPod(d, box.center() - QPointF(0, disk ? r * 0.3 : 0), disk ? r * 0.9 : r,
                       {.hue = element.hue, .hollow = element.hollow});

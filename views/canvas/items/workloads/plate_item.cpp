@@ -206,9 +206,9 @@ private:
         if (const auto* scaler = now_.autoscalerOf(plate_.kind, plate_.ns, plate_.name))
             return drawDial(d_, room, *scaler);
         const cluster::WorkloadPicture* w = plate_.workload(now_);
-        if (w && w->kind == "DaemonSet") return drawFloors(d_, room, *w, hue);
-        if (w && w->kind == "Job") return drawCompletions(d_, room, *w, hue);
-        if (w && w->kind == "CronJob") return drawClock(d_, room, *w, now_.now);
+        if (w && cluster::runsOnEachNode(w->kind)) return drawFloors(d_, room, *w, hue);
+        if (w && cluster::runsOnce(w->kind)) return drawCompletions(d_, room, *w, hue);
+        if (w && cluster::runsOnSchedule(w->kind)) return drawClock(d_, room, *w, now_.now);
         return drawPods(plate_.pods, room, em_);
     }
 
@@ -341,8 +341,8 @@ void PlateItem::draw(Drawing& d) {
     const Look& look = d.look();
     const PlateWords says = wordsOf(canvas().picture(), plate());
     const bool failed = !says.word.isEmpty() && !says.mild;
-    const bool lacks =
-        !says.word.isEmpty() || (plate().ready < plate().wanted && plate().kind != "Job");
+    const bool lacks = !says.word.isEmpty() ||
+                       (plate().ready < plate().wanted && !cluster::runsOnce(plate().kind));
     d.box(box(), corner(), look(Tone::Panel),
           lacks ? look(failed ? Tone::Failed : Tone::Pending) : border(look, Tone::Border),
           look.stroke(lacks ? 1.8 : 1));

@@ -59,11 +59,11 @@ PlateWords wordsOf(const cluster::Picture& now, const diagram::WorkloadPlate& pl
                     trouble.word == "TooManyReplicas";
     }
     const cluster::WorkloadPicture* w = plate.workload(now);
-    if (plate.kind == "Job" && w)
+    if (cluster::runsOnce(plate.kind) && w)
         tellOfJob(*w, says);
-    else if (plate.kind == "CronJob" && w)
+    else if (cluster::runsOnSchedule(plate.kind) && w)
         tellOfCronJob(*w, now.now, says);
-    else if (plate.kind == "DaemonSet")
+    else if (cluster::runsOnEachNode(plate.kind))
         says.details = {plate.wanted > 0 ? CanvasText::tr("one per node")
                                          : CanvasText::tr("no node suits it")};
     else if (plate.wanted == 0 && (w || plate.deployment(now)))
@@ -73,7 +73,8 @@ PlateWords wordsOf(const cluster::Picture& now, const diagram::WorkloadPlate& pl
     else
         says.details = imageWays(w ? w->image : now.pods[plate.pods.front()].image);
     // "0 of 0" would contradict the pods that are still there.
-    if (plate.wanted == 0 && !plate.pods.empty() && plate.kind != "Job" && plate.kind != "CronJob")
+    if (plate.wanted == 0 && !plate.pods.empty() && !cluster::runsOnce(plate.kind) &&
+        !cluster::runsOnSchedule(plate.kind))
         says.count = CanvasText::tr("%1 → 0").arg(plate.pods.size());
     if (const auto* scaler = now.autoscalerOf(plate.kind, plate.ns, plate.name))
         tellOfAutoscaler(*scaler, says);

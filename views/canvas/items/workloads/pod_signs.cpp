@@ -96,8 +96,9 @@ void drawPodFence(Drawing& d, QPointF at, double radius) {
 }
 
 PodSign signOf(const cluster::PodPicture& pod) {
-    if (pod.workloadKind == "StatefulSet") return PodSign::Ordinal;
-    if (pod.workloadKind == "Job" || pod.workloadKind == "CronJob") return PodSign::Flag;
+    if (cluster::hasOrdinals(pod.workloadKind)) return PodSign::Ordinal;
+    if (cluster::runsOnce(pod.workloadKind) || cluster::runsOnSchedule(pod.workloadKind))
+        return PodSign::Flag;
     return PodSign::None;
 }
 

@@ -1,13 +1,11 @@
-#include "picture/pod_trouble.h"
+#include "picture/words/pod_trouble.h"
 
-#include "api/kinds/event.h"
 #include "api/kinds/pod_rest.h"
 #include "api/printing/pod_row.h"
-#include "api/walk.h"
+#include "api/view/cluster_view.h"
 #include "base/strings.h"
 #include "images/catalogue.h"
 #include "node/images.h"
-#include "node/pod/needs.h"
 #include "scheduler/framework/registry.h"
 
 #include <algorithm>
@@ -234,18 +232,11 @@ bool waitsInVain(const api::ContainerStatus& status) {
 
 bool probeFailedSince(const store::Root& root, const api::Pod& pod,
                       const api::ContainerStatus& status, std::string_view probe, sim::Time since) {
-    bool failed = false;
-    api::forEachKey(
-        root.table, api::keyOf(api::Kind::Event, pod.meta.ns, pod.meta.name + "."),
-        [&](const base::Text&, const store::KeyValue& entry) {
-            const auto& event = api::objectAs<api::Event>(*entry.value);
-            if (event.involvedObject.uid == pod.meta.uid && event.reason == "Unhealthy" &&
-                event.lastTimestamp >= since &&
-                base::contains(event.involvedObject.fieldPath, "{" + status.name + "}") &&
-                event.message.view().starts_with(probe))
-                failed = true;
-        });
-    return failed;
+    return std::ranges::any_of(api::ClusterView(root).eventsOf(pod), [&](const api::Event* event) {
+        return event->reason == "Unhealthy" && event->lastTimestamp >= since &&
+               base::contains(event->involvedObject.fieldPath, "{" + status.name + "}") &&
+               event->message.view().starts_with(probe);
+    });
 }
 
 std::string_view fatalProbeOf(const store::Root& root, const api::Pod& pod,

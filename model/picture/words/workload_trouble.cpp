@@ -1,4 +1,4 @@
-#include "picture/workload_trouble.h"
+#include "picture/words/workload_trouble.h"
 
 #include "base/strings.h"
 #include "picture/pod_table.h"
@@ -99,7 +99,7 @@ Trouble troubleOfWorkload(const Picture& picture, const DeploymentPicture& of, P
 
 Trouble troubleOfWorkload(const Picture& picture, const WorkloadPicture& of, PodIndices pods) {
     // A Job that waits before it tries again has nothing but its failed pod to tell why.
-    const bool waits = of.kind == "Job" && !of.ended && of.running == 0;
+    const bool waits = runsOnce(of.kind) && !of.ended && of.running == 0;
     if (Trouble trouble = troubleIn(of.complaint, troubleAmong(picture, pods, waits));
         !trouble.empty())
         return trouble;
@@ -110,7 +110,7 @@ Trouble troubleOfWorkload(const Picture& picture, std::string_view kind, std::st
                           std::string_view name) {
     const std::vector<std::uint32_t> pods = podsOfWorkload(picture, kind, ns, name);
     for (const DeploymentPicture& d : picture.deployments)
-        if (kind == "Deployment" && d.ns == ns && d.name == name)
+        if (d.ns == ns && d.name == name && api::info(kind).kind == api::Kind::Deployment)
             return troubleOfWorkload(picture, d, pods);
     for (const WorkloadPicture& w : picture.workloads)
         if (w.kind == kind && w.ns == ns && w.name == name)

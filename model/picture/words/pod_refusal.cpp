@@ -1,7 +1,7 @@
 // The scheduler's message lists a reason for each node. This file says them in a few words.
 #include "base/quantity.h"
 #include "base/strings.h"
-#include "picture/pod_trouble.h"
+#include "picture/words/pod_trouble.h"
 
 #include <algorithm>
 #include <charconv>
