@@ -14,16 +14,12 @@ bool PictureScope::shows(std::string_view in, std::string_view name) const {
 }
 
 std::int32_t Picture::machineIndex(std::string_view name) const {
-    const auto named = [&](std::size_t i) -> const std::string& { return machines[i].spec.name; };
-    if (machineOrder && machineOrder->size() == machines.size()) {
-        const auto at =
-            std::lower_bound(machineOrder->begin(), machineOrder->end(), name,
-                             [&](std::uint32_t i, std::string_view n) { return named(i) < n; });
-        return at == machineOrder->end() || named(*at) != name ? -1
-                                                               : static_cast<std::int32_t>(*at);
+    if (machineNames && machineNames->size() == machines.size()) {
+        const auto at = machineNames->find(name);
+        return at == machineNames->end() ? -1 : at->second;
     }
     for (std::size_t i = 0; i < machines.size(); ++i)
-        if (named(i) == name) return static_cast<std::int32_t>(i);
+        if (machines[i].spec.name == name) return static_cast<std::int32_t>(i);
     return -1;
 }
 

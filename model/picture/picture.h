@@ -21,6 +21,7 @@
 #include "sim/time.h"
 
 #include <cstdint>
+#include <map>
 #include <memory>
 #include <optional>
 #include <string>
@@ -111,6 +112,8 @@ struct PictureScope {
 // An exact reason quotes what the API holds. A plain one is short enough for a card.
 enum class Wording : std::uint8_t { Exact, Plain };
 
+using NamesOfMachines = std::map<std::string, std::int32_t, std::less<>>;
+
 struct Picture {
     Picture();
     // Defined in one file: who holds a copy need not compile the copying of all that is in it.
@@ -153,7 +156,7 @@ struct Picture {
     Timeouts timeouts;
     QueuePicture queue; // of the scheduler in charge
     // Indices of the machines, by name; where it does not fit them they are looked through.
-    std::shared_ptr<const std::vector<std::uint32_t>> machineOrder;
+    std::shared_ptr<const NamesOfMachines> machineNames;
     std::shared_ptr<const PodTable> podTable; // podTableOf() reads it.
 
     // Where somebody of that name stands; -1 when nobody does.

@@ -40,7 +40,7 @@ public:
             picture_.namespaces.push_back(v->meta.name.str());
         });
         nodeGroups();
-        pods.paint(w_, root_, machines_.names(), known, picture_);
+        pods.paint(w_, root_, known, picture_);
         paintWorkloads(root_, picture_);
         paintTraffic(signs, known->rules, *w_.traffic(), picture_);
         kept();
@@ -210,8 +210,8 @@ private:
     std::vector<std::uint32_t> indices(const std::vector<std::string>& names) const {
         std::vector<std::uint32_t> out;
         for (const std::string& name : names)
-            if (const auto at = machines_.names().find(name); at != machines_.names().end())
-                out.push_back(static_cast<std::uint32_t>(at->second));
+            if (const std::int32_t at = picture_.machineIndex(name); at >= 0)
+                out.push_back(static_cast<std::uint32_t>(at));
         return out;
     }
 

@@ -45,10 +45,9 @@ private:
         board_.whole = whole.placement.bounds;
         std::map<std::string, Point> emptyFrames;
         for (const layered::Frame& frame : whole.placement.frames)
-            emptyFrames[frame.group] = {frame.box.x, frame.box.y};
+            emptyFrames[frame.group] = frame.box.corner();
         for (std::size_t i = 0; i < whole.input.blocks.size(); ++i) {
-            board_.places[whole.input.blocks[i].key] = {whole.placement.boxes[i].x,
-                                                        whole.placement.boxes[i].y};
+            board_.places[whole.input.blocks[i].key] = whole.placement.boxes[i].corner();
             emptyFrames.erase(whole.input.blocks[i].group);
         }
         board_.places.merge(emptyFrames);
@@ -64,7 +63,7 @@ private:
                 index = board_.units.size();
                 board_.units.push_back({frame.group, frame.group, frame.box});
             }
-            put(head, {frame.box.x, frame.box.y}, index);
+            put(head, frame.box.corner(), index);
         }
     }
 
@@ -76,7 +75,7 @@ private:
             index = board_.units.size();
             board_.units.push_back({block.key, block.group, box});
         }
-        firstOf_.push_back(put(arranged_.pieces[i], {box.x, box.y}, index));
+        firstOf_.push_back(put(arranged_.pieces[i], box.corner(), index));
     }
 
     // Returns the index that the first element of the piece has on the board.
@@ -131,7 +130,7 @@ private:
         for (const Point point : points)
             board_.bounds =
                 united(board_.bounds, board_.onPaper ? Box{point.x, point.y - 1, 0.01, 2}
-                                                     : Box{point.x - 1, point.y - 1, 2, 2});
+                                                     : squareAround(point, 1));
         board_.connectors.push_back(std::move(made));
     }
 

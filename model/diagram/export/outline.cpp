@@ -305,8 +305,7 @@ private:
                      : numbered         ? pod.name
                                         : pod.workload,
              .detail = pod.reason.empty() ? pod.phase : pod.phase + " · " + pod.reason,
-             .box = {slot.at.x - slot.radius, slot.at.y - slot.radius, 2 * slot.radius,
-                     2 * slot.radius},
+             .box = squareAround(slot.at, slot.radius),
              .parent = parent,
              .workload = pod.workload,
              .label = slot.name,

@@ -155,7 +155,7 @@ private:
         const Shape& host = shapeAt(on);
         shape.id = host.id + "/part";
         shape.kind = kind;
-        shape.box = box.movedBy({host.box.x, host.box.y});
+        shape.box = box.movedBy(host.box.corner());
         shape.parent = on;
         shape.shown = Shown::WherePlaced;
         draft_.add(std::move(shape));
@@ -172,9 +172,7 @@ private:
         ornament(on, ShapeKind::Words, box, std::move(shape));
     }
     void icon(std::size_t on, const Icon& icon) {
-        const double size = icon.size * board_.larger;
-        const Point middle = icon.at * board_.larger;
-        const Box box{middle.x - size / 2, middle.y - size / 2, size, size};
+        const Box box = squareAround(icon.at * board_.larger, icon.size * board_.larger / 2);
         Shape shape;
         if (icon.sign == "Problem" || icon.sign == "Refused")
             shape.state = ShapeState::Trouble;

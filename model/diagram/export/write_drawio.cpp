@@ -237,7 +237,7 @@ private:
         std::string parent = "1";
         if (shape.parent) {
             const Shape& on = outline_.shapes[*shape.parent];
-            box = box.movedBy(Point{} - Point{on.box.x, on.box.y});
+            box = box.movedBy(Point{} - on.box.corner());
             parent = on.id;
         }
         std::size_t hue = 0;

@@ -1,3 +1,4 @@
+#include "base/strings.h"
 #include "diagram/export/write_text.h"
 
 #include <cmath>
@@ -30,10 +31,9 @@ OrderedJson jsonBoxOf(const Box& box) {
 // Frames and fences surround other boxes, so they have none of their own.
 bool hasOwnBox(const Element& element) {
     using Form = Element::Form;
-    for (const Form form :
-         {Form::Ingress, Form::Sign, Form::Card, Form::Sheet, Form::Claim, Form::Volume})
-        if (element.form == form) return !element.folded;
-    return false;
+    return !element.folded &&
+           base::isAmong(element.form, std::array{Form::Ingress, Form::Sign, Form::Card,
+                                                  Form::Sheet, Form::Claim, Form::Volume});
 }
 
 // Each item has a line of its own, so that two files can be compared line by line.

@@ -170,7 +170,7 @@ private:
         }
         const std::vector<Box> boxes = arrangeInColumns(graph, 0);
         for (std::size_t p = 0; p < parties_.size(); ++p)
-            move(parties_[p], Point{boxes[p].x, boxes[p].y} + insets[p]);
+            move(parties_[p], boxes[p].corner() + insets[p]);
         levelWithCallees();
     }
 
@@ -340,13 +340,13 @@ private:
                     return placed_[b] && tooClose(box, boxes_[b], columnGap / 2);
                 }))
                 continue;
-            const Box grown =
+            const Box taken =
                 party.framed() && !party.empty ? around(party, united(own, box)) : box;
-            const Box whole = united(all, grown);
+            const Box whole = united(all, taken);
             // The board should keep its top left corner and its shape.
             double cost = (whole.w - all.w) * 0.6 + (whole.h - all.h) * 1.3 + 0.1 * box.y +
                           0.02 * box.x + 2 * (all.x - whole.x) + 4 * (all.y - whole.y);
-            cost += std::max(whole.w / 2.2, whole.h) + (hitsOthers(party, grown) ? 1e7 : 0);
+            cost += std::max(whole.w / 2.2, whole.h) + (hitsOthers(party, taken) ? 1e7 : 0);
             if (cost < least) cost += costOfLines(inPiece, by);
             if (cost < least) least = cost, best = by;
         }
@@ -356,7 +356,7 @@ private:
     // Lines should be short, run to the right, and cross few others.
     double costOfLines(const std::vector<bool>& inPiece, Point by) const {
         const auto at = [&](std::size_t b, Point offset) {
-            return Point{boxes_[b].x, boxes_[b].y} + offset + (inPiece[b] ? by : Point{});
+            return boxes_[b].corner() + offset + (inPiece[b] ? by : Point{});
         };
         double cost = 0;
         for (const Link& link : in_.links) {

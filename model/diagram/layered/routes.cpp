@@ -54,7 +54,7 @@ std::vector<Route> route(const Input& input, const Placement& placement) {
     std::vector<Route> routes(input.links.size());
     std::vector<Box> walls = wallsOf(input, placement);
     const auto on = [&](std::size_t block, Point offset) {
-        return Point{placement.boxes[block].x, placement.boxes[block].y} + offset;
+        return placement.boxes[block].corner() + offset;
     };
     const auto exitOf = [&](const Link& link) {
         return Point{placement.boxes[link.from].right() + clearance, on(link.from, link.tail).y};

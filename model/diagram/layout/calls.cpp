@@ -77,21 +77,22 @@ Asking whoAsks(const cluster::Picture& picture, const application::Graph& graph)
     for (const application::Edge& edge : graph.edges)
         if (edge.type == EdgeType::Selects && numbers.contains(edge.from))
             out.signsOf[edge.to].push_back(numbers[edge.from]);
-    std::set<std::pair<std::size_t, std::size_t>> known;
+    std::map<std::pair<std::size_t, std::size_t>, std::size_t> known; // Indices into `asks`.
     for (const application::Edge& edge : graph.edges) {
         if ((edge.type != EdgeType::Calls && edge.type != EdgeType::Routes) ||
             !numbers.contains(edge.to) || out.signsOf[edge.from].empty())
             continue;
-        const std::pair call{out.signsOf[edge.from].front(), numbers[edge.to]};
-        if (known.insert(call).second) out.asks.push_back(call);
-        if (edge.refusedBy.empty()) out.allowed.insert(call);
+        const std::size_t from = out.signsOf[edge.from].front(), to = numbers[edge.to];
+        const auto [at, isNew] = known.try_emplace({from, to}, out.asks.size());
+        if (isNew) out.asks.push_back({.from = from, .to = to, .refused = true});
+        CallEdge& call = out.asks[at->second];
+        if (edge.refusedBy.empty()) call.refused = false;
+        if (const cluster::RouterPicture* router = routerAt(picture, from))
+            for (const cluster::RouterLine& line : router->lines)
+                if (line.percent && !call.percent && application::serviceOf(line) == edge.to &&
+                    leadsToService(picture, line))
+                    call.percent = line.percent;
     }
-    for (std::size_t i = 0; i < picture.routers.size(); ++i)
-        for (const cluster::RouterLine& line : picture.routers[i].lines)
-            if (line.percent && leadsToService(picture, line))
-                out.percents.try_emplace(
-                    {picture.services.size() + i, numbers[{"Service", line.ns, line.service}]},
-                    *line.percent);
     for (const cluster::VisitorsPicture& visitors : picture.visitors)
         out.visitors.push_back(aimedAt(picture, visitors.to));
     return out;

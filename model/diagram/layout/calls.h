@@ -2,12 +2,12 @@
 #pragma once
 
 #include "application/graph.h"
+#include "diagram/layout/signs.h"
 #include "picture/picture.h"
 
 #include <cstddef>
 #include <map>
 #include <optional>
-#include <set>
 #include <utility>
 #include <vector>
 
@@ -16,10 +16,8 @@ namespace maqueta::diagram {
 // Signs are numbered: first the picture's Services, then its routers.
 struct Asking {
     // From sign to sign, each once; those of one sign in the order in which it asks them.
-    std::vector<std::pair<std::size_t, std::size_t>> asks;
+    std::vector<CallEdge> asks;
     std::vector<std::optional<std::size_t>> visitors; // whom each of the picture's visitors ask
-    std::set<std::pair<std::size_t, std::size_t>> allowed;       // Calls that no policy blocks.
-    std::map<std::pair<std::size_t, std::size_t>, int> percents; // Calls that get only a share.
     // The sign of a Service or router, and the Services of a workload.
     std::map<application::ObjectId, std::vector<std::size_t>> signsOf;
 };

@@ -31,6 +31,7 @@ struct Box {
     friend bool operator==(const Box&, const Box&) = default;
     constexpr double right() const { return x + w; }
     constexpr double bottom() const { return y + h; }
+    constexpr Point corner() const { return {x, y}; }
     constexpr Point centre() const { return {x + w / 2, y + h / 2}; }
     constexpr bool empty() const { return w <= 0 || h <= 0; }
     constexpr bool contains(Point p) const {
@@ -50,6 +51,24 @@ constexpr Box united(const Box& a, const Box& b) {
     const double top = std::min(a.y, b.y);
     return {left, top, std::max(a.right(), b.right()) - left,
             std::max(a.bottom(), b.bottom()) - top};
+}
+
+constexpr Box grown(const Box& box, double by) {
+    return {box.x - by, box.y - by, box.w + 2 * by, box.h + 2 * by};
+}
+// Returns the box with these two corners. Never empty.
+inline Box boxBetween(Point a, Point b) {
+    return {std::min(a.x, b.x), std::min(a.y, b.y), std::max(1.0, std::abs(a.x - b.x)),
+            std::max(1.0, std::abs(a.y - b.y))};
+}
+constexpr bool liesWhollyIn(const Box& inner, const Box& outer) {
+    return outer.contains({inner.x, inner.y}) && outer.contains({inner.right(), inner.bottom()});
+}
+constexpr Point nearestIn(const Box& box, Point point) {
+    return {std::clamp(point.x, box.x, box.right()), std::clamp(point.y, box.y, box.bottom())};
+}
+constexpr Box squareAround(Point centre, double radius) {
+    return grown({centre.x, centre.y, 0, 0}, radius);
 }
 
 // A road: a poly-line that tokens move along.

@@ -402,7 +402,7 @@ SignBand placeSignsOnPage(FrameBuilder& frame, const Band& band) {
     const std::vector<layered::Route> routes = layered::route(input, placement);
     Box all = placement.bounds;
     for (const layered::Route& route : routes)
-        for (const Point p : route.road.points) all = united(all, {p.x - 1, p.y - 1, 2, 2});
+        for (const Point p : route.road.points) all = united(all, squareAround(p, 1));
     const Point shift{band.x + (band.width - all.w) / 2 - all.x, band.y - all.y};
     for (std::size_t i = 0; i < out.signs.size(); ++i)
         out.signs[i].box = placement.boxes[i].movedBy(shift);

@@ -69,7 +69,7 @@ struct PolicySign {
 };
 
 struct CallEdge {
-    std::size_t from = 0, to = 0;    // Indices into SignBand::signs.
+    std::size_t from = 0, to = 0;    // Indices into SignBand::signs; in Asking, numbers.
     bool refused = false;            // A policy does not let the call through.
     std::optional<int> percent = {}; // Its share of a rule's requests.
     bool always = true;              // If false, drawn only while one of its ends is pointed at.

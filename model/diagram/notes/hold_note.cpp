@@ -22,7 +22,7 @@ Box freePlaceBeside(const Box& box, Point size, double gap, const Things& things
     double least = anyReach;
     for (const Point corner : corners) {
         const Box free = things.freePlace({corner.x, corner.y, size.x, size.y});
-        const double moved = distance(corner, {free.x, free.y});
+        const double moved = distance(corner, free.corner());
         if (moved >= least) continue;
         best = free;
         least = moved;
@@ -62,7 +62,7 @@ Note holdFrame(Note note, const Box& box, const Things& things) {
     const Point first{box.x, box.y}, second{box.right(), box.bottom()};
     note.around = things.inside(box);
     if (const Box all = things.boxOf(note.around); !all.empty()) {
-        note.from = {.offset = first - Point{all.x, all.y}, .last = first};
+        note.from = {.offset = first - all.corner(), .last = first};
         note.to = {.offset = second - Point{all.right(), all.bottom()}, .last = second};
         return note;
     }
@@ -89,7 +89,7 @@ std::vector<Grip> gripsOf(const PlacedNote& note) {
     if (!note.line.points.empty())
         return {{Kind::Tail, note.line.points.front()}, {Kind::Head, note.line.points.back()}};
     if (!frame.empty())
-        return {{Kind::Corner, {frame.x, frame.y}},
+        return {{Kind::Corner, frame.corner()},
                 {Kind::Corner, {frame.right(), frame.y}},
                 {Kind::Corner, {frame.x, frame.bottom()}},
                 {Kind::Corner, {frame.right(), frame.bottom()}}};

@@ -137,7 +137,7 @@ private:
         placed.line.points = {leavingPoint(start, placed.from, placed.to),
                               leavingPoint(grown(headBox, gap), placed.to, placed.from)};
         const Point middle = points ? placed.from : placed.line.at(0.5);
-        finish(placed, middle - half, points ? Box{} : grown({middle.x, middle.y, 0, 0}, 1));
+        finish(placed, middle - half, points ? Box{} : squareAround(middle, 1));
     }
 
     void placeFrame(PlacedNote& placed) {
@@ -240,7 +240,7 @@ private:
             });
         if (clear) return;
         placed.number = ++numbers_;
-        placed.leader.points = {{sheet.x, sheet.y}, freeCornerOf(about)};
+        placed.leader.points = {sheet.corner(), freeCornerOf(about)};
     }
 
     Point freeCornerOf(const Box& box) const {

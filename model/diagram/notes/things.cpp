@@ -63,7 +63,7 @@ private:
         for (const PodSlot& slot : places) {
             const cluster::PodPicture& pod = picture_.pods[slot.pod];
             add(application::ObjectId{"Pod", pod.ns, pod.name}.text(),
-                grown({slot.at.x, slot.at.y, 0, 0}, slot.radius));
+                squareAround(slot.at, slot.radius));
         }
     }
     void machines() {
@@ -209,7 +209,7 @@ Box Things::freePlace(const Box& wanted) const {
         for (int column = -steps; column <= steps; ++column) {
             Box tried = first.movedBy({column * step, row * step});
             tried.x = std::clamp(tried.x, leftmost, rightmost);
-            const double far = distance({tried.x, tried.y}, {first.x, first.y});
+            const double far = distance(tried.corner(), first.corner());
             if (far >= least || tried.y < room.y ||
                 std::ranges::any_of(taken, [&](const Box& box) { return box.intersects(tried); }))
                 continue;

@@ -53,19 +53,4 @@ struct Things {
 Things thingsOf(const cluster::Picture& picture, const Layout& layout);
 Things thingsOf(const Board& board);
 
-constexpr Box grown(const Box& box, double by) {
-    return {box.x - by, box.y - by, box.w + 2 * by, box.h + 2 * by};
-}
-// Returns the box with these two corners. Never empty.
-inline Box boxBetween(Point a, Point b) {
-    return {std::min(a.x, b.x), std::min(a.y, b.y), std::max(1.0, std::abs(a.x - b.x)),
-            std::max(1.0, std::abs(a.y - b.y))};
-}
-constexpr bool liesWhollyIn(const Box& inner, const Box& outer) {
-    return outer.contains({inner.x, inner.y}) && outer.contains({inner.right(), inner.bottom()});
-}
-constexpr Point nearestIn(const Box& box, Point point) {
-    return {std::clamp(point.x, box.x, box.right()), std::clamp(point.y, box.y, box.bottom())};
-}
-
 } // namespace maqueta::diagram

@@ -155,7 +155,7 @@ std::optional<Point> lossOnBoard(const cluster::Picture& picture, const Board& b
         return shoulderOf(pod->box.centre(), 0.4 * pod->box.w);
     if (step.end == FlowEnd::NoEndpoints)
         for (const Element& element : board.elements)
-            if (standsForService(element, step.service)) return Point{element.box.x, element.box.y};
+            if (standsForService(element, step.service)) return element.box.corner();
     return std::nullopt;
 }
 

@@ -46,7 +46,7 @@ void paintNode(const api::Node* before, const api::Node& node, MachinePicture& m
 } // namespace
 
 bool MachinePictures::hasSameMachines(const World& world) const {
-    if (!order_ || built_.size() != world.machineCount()) return false;
+    if (!names_ || built_.size() != world.machineCount()) return false;
     for (std::uint32_t i = 0; i < built_.size(); ++i) {
         const World::Machine& m = world.machine({i});
         const Built& was = built_[i];
@@ -64,7 +64,7 @@ bool MachinePictures::hasSameNodes(const store::Table& table) const {
 }
 
 MachinePicture& MachinePictures::add(MachineSpec spec) {
-    names_[spec.name] = static_cast<std::int32_t>(machines_.size());
+    (*names_)[spec.name] = static_cast<std::int32_t>(machines_.size());
     MachinePicture& m = machines_.emplace_back();
     m.exists = m.plugged = false;
     m.spec = std::move(spec);
@@ -72,12 +72,13 @@ MachinePicture& MachinePictures::add(MachineSpec spec) {
 }
 
 MachinePicture* MachinePictures::named(std::string_view name) {
-    const auto at = names_.find(name);
-    return at == names_.end() ? nullptr : &machines_[static_cast<std::size_t>(at->second)];
+    const auto at = names_->find(name);
+    return at == names_->end() ? nullptr : &machines_[static_cast<std::size_t>(at->second)];
 }
 
 void MachinePictures::list(const World& world, const store::Table& table) {
     *this = {};
+    names_ = std::make_shared<NamesOfMachines>();
     for (std::uint32_t i = 0; i < world.machineCount(); ++i) {
         const World::Machine& m = world.machine({i});
         built_.push_back(
@@ -94,10 +95,6 @@ void MachinePictures::list(const World& world, const store::Table& table) {
     }
     for (const api::Node* node : api::ClusterView(table).all<api::Node>())
         if (!named(node->meta.name)) add({.name = node->meta.name.str(), .zone = {}});
-    auto order = std::make_shared<std::vector<std::uint32_t>>();
-    order->reserve(names_.size());
-    for (const auto& [name, index] : names_) order->push_back(static_cast<std::uint32_t>(index));
-    order_ = std::move(order);
 }
 
 void MachinePictures::paint(const World& world, const store::Table& table, Picture& picture) {
@@ -124,7 +121,7 @@ void MachinePictures::paint(const World& world, const store::Table& table, Pictu
                              });
     table_ = table;
     picture.machines = machines_;
-    picture.machineOrder = order_;
+    picture.machineNames = names_;
 }
 
 } // namespace maqueta::cluster

@@ -16,8 +16,6 @@ namespace maqueta::cluster {
 
 class World;
 
-using NamesOfMachines = std::map<std::string, std::int32_t, std::less<>>;
-
 // An extended resource has a domain in its name. Those of AWS count a node's network cards.
 inline bool isDevice(std::string_view resource) {
     return resource.find('/') != std::string_view::npos &&
@@ -26,11 +24,10 @@ inline bool isDevice(std::string_view resource) {
 
 class MachinePictures {
 public:
-    // Gives the picture its machines and their order. Their pods are not counted yet.
+    // Gives the picture its machines and their index by name. Their pods are not counted yet.
     void paint(const World& world, const store::Table& table, Picture& picture);
 
-    // Both refer to the last picture. A removed machine has the index -1.
-    const NamesOfMachines& names() const { return names_; }
+    // Refers to the last picture. A removed machine has the index -1.
     std::int32_t indexOf(network::MachineId id) const { return built_[id.value].index; }
 
 private:
@@ -47,8 +44,8 @@ private:
 
     std::vector<Built> built_; // Indexed by MachineId.
     std::vector<MachinePicture> machines_;
-    NamesOfMachines names_;
-    std::shared_ptr<const std::vector<std::uint32_t>> order_;
+    std::shared_ptr<NamesOfMachines>
+        names_;          // Pictures share it, so only list() writes, to a new one.
     store::Table table_; // The source of the Nodes and Leases.
 };
 

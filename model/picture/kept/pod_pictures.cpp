@@ -459,13 +459,13 @@ bool PodPictures::followOwners(const store::Table& table) {
     return !reowned_.empty();
 }
 
-void PodPictures::paint(const World& world, const store::Root& root, const NamesOfMachines& names,
+void PodPictures::paint(const World& world, const store::Root& root,
                         const base::Ref<const traffic::Known>& rules, Picture& picture) {
     judged_ = known_.get() != rules.get() &&
               (!rules->policies.none() || (known_.get() && !known_->policies.none()));
     known_ = rules;
     readHosts(world, picture.machines);
-    if (podsMayDiffer(root.table, world.now())) readPods(world, root, names);
+    if (podsMayDiffer(root.table, world.now())) readPods(world, root, *picture.machineNames);
     table_ = root.table;
     for (std::size_t i = 0; i < hosts_.size(); ++i) {
         MachinePicture& machine = picture.machines[i];

@@ -26,7 +26,7 @@ public:
     // Returns whether an unchanged pod may have another workload now. Call it before paint().
     bool followOwners(const store::Table& table);
     // Gives the picture its pods and their table, and its machines what these request and use.
-    void paint(const World& world, const store::Root& root, const NamesOfMachines& names,
+    void paint(const World& world, const store::Root& root,
                const base::Ref<const traffic::Known>& known, Picture& picture);
 
 private:

@@ -24,9 +24,9 @@ Sign signNumbered(const cluster::Picture& picture, std::size_t number) {
 SignOrder asRequestsCome(const Asking& asking, std::size_t count) {
     std::vector<SignOrder> callees(count);
     std::vector<bool> asked(count), taken(count);
-    for (const auto& [from, to] : asking.asks) {
-        callees[from].push_back(to);
-        asked[to] = true;
+    for (const CallEdge& call : asking.asks) {
+        callees[call.from].push_back(call.to);
+        asked[call.to] = true;
     }
     SignOrder order;
     const auto follow = [&](std::size_t first) {
@@ -59,7 +59,7 @@ int tangleOf(const SignOrder& order, const Asking& asking) {
     };
     for (const std::optional<std::size_t>& first : asking.visitors)
         if (first) add(-1, place[*first]);
-    for (const auto& [from, to] : asking.asks) add(place[from], place[to]);
+    for (const CallEdge& call : asking.asks) add(place[call.from], place[call.to]);
     for (const auto& [a, b] : spans)
         for (const auto& [c, d] : spans)
             if (a < c && c < b && b < d) tangle += 100;
@@ -124,12 +124,9 @@ void addCallEdges(const Asking& asking, SignList& list) {
     for (std::size_t i = list.pills; i < list.signs.size(); ++i) place[list.signs[i].number] = i;
     for (std::size_t i = 0; i < asking.visitors.size(); ++i)
         if (asking.visitors[i]) list.calls.push_back({i, place[*asking.visitors[i]]});
-    for (const auto& [from, to] : asking.asks) {
-        if (from == to) continue;
-        list.calls.push_back({place[from], place[to], !asking.allowed.contains({from, to})});
-        if (const auto share = asking.percents.find({from, to}); share != asking.percents.end())
-            list.calls.back().percent = share->second;
-    }
+    for (const CallEdge& call : asking.asks)
+        if (call.from != call.to)
+            list.calls.push_back({place[call.from], place[call.to], call.refused, call.percent});
 }
 
 // Returns these signs of the list, and the calls between them.
