@@ -111,14 +111,15 @@ void checkClasses(const std::vector<SourceFile>& files, std::vector<Finding>& fi
 // Rewording a sentence must not change behaviour, so code asks an enum. Kubernetes' messages may be
 // searched, and they share terms of up to two words with our texts.
 void checkSentences(const std::vector<SourceFile>& files, std::vector<Finding>& findings) {
-    static const QString literal = R"re(\s*"((?:\\.|[^"\\\n])*)")re";
+    // A quote is \x22 here, because moc cannot read one in a raw string.
+    static const QString literal = R"(\s*\x22((?:\\.|[^\x22\\\n])*)\x22)";
     static const QString search = R"((?:r?find|contains|indexOf|(?:starts|ends)(?:_w|W)ith)\()";
-    static const QRegularExpression marked(R"((?:\btr\(|MAQUETA_TEXT\(\s*"\w+",))" + literal);
+    static const QRegularExpression marked(R"((?:\btr\(|MAQUETA_TEXT\(\s*\x22\w+\x22,))" + literal);
     static const QRegularExpression compared("(?:[=!]=|" + search +
                                              R"((?:[\w.>()-]+,)?)\s*(?:u|tr\(|Q\w+\()?)" + literal);
     static const QRegularExpression ofPattern(
         R"((?:\.pattern\)?|field::sentence\))\s*(?:[=!]=|\.)" + search + ")" + literal);
-    static const QRegularExpression continued(R"("\n\s*")");
+    static const QRegularExpression continued(R"(\x22\n\s*\x22)");
     std::map<std::string, QString> sources;
     QString own;
     for (const SourceFile& file : files) {

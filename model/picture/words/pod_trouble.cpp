@@ -56,7 +56,7 @@ base::Sentence plainEnd(const api::Container& container, const api::ContainerSta
     if (end.reason == "StartError")
         return {base::contains(end.message, "permission denied") ? commandDenied
                 : base::contains(end.message, "not found") ||
-                        base::contains(end.message, "no such file")
+                        base::contains(end.message, "no such file or directory")
                     ? commandMissing
                     : cannotStart};
     // A shell ends with these two codes when it cannot run a program.

@@ -133,7 +133,7 @@ private Q_SLOTS:
                 condition.type = "DisruptionTarget";
                 condition.status = api::ConditionStatus::True;
                 condition.reason = disruption;
-                pod.status.conditions = std::vector{condition};
+                pod.status.conditions.write().push_back(condition);
             }
             cluster::PodPicture known;
             known.look = cluster::PodLook::Failed;
