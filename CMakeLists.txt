@@ -140,7 +140,7 @@ add_library(maqueta_number STATIC model/cluster/model_number.cpp)
 target_link_libraries(maqueta_number PRIVATE maqueta_options)
 maqueta_library(simulation PRECOMPILED ${standard_headers}
     LINKS maqueta_options maqueta_number nlohmann_json::nlohmann_json PkgConfig::RE2 PkgConfig::YAML ZLIB::ZLIB EXPAT::EXPAT
-          OpenSSL::Crypto LibArchive::LibArchive)
+          Boost::headers OpenSSL::Crypto LibArchive::LibArchive)
 maqueta_library(model ABOVE simulation PRECOMPILED ${standard_headers})
 maqueta_embed(maqueta_simulation_api_rare maqueta::api addOnFiles model/api/add_ons.json)
 maqueta_embed(maqueta_simulation_api_rare maqueta::api timeZoneFiles model/api/time_zones/zones.txt)

@@ -6,6 +6,7 @@
 #include "application/graph_maker.h"
 #include "diagram/export/outline.h"
 #include "diagram/layout/layout.h"
+#include "picture/picture.h"
 #include "sim/rng.h"
 
 #include <algorithm>
@@ -115,7 +116,7 @@ std::optional<Figure> layout500(Lab&) {
 // All pods wait, so that counting them again for each worker would take seconds.
 std::optional<Figure> outlineFull(Lab&) {
     cluster::Picture picture =
-        cluster::World(cluster::makeTopology(3, FullCluster::nodes), {}, 1).picture();
+        cluster::pictureOf(cluster::World(cluster::makeTopology(3, FullCluster::nodes), {}, 1));
     cluster::PodPicture waiting;
     waiting.ns = "default";
     waiting.name = waiting.workload = "job";

@@ -1,5 +1,6 @@
 // Benchmarks of clusters that serve traffic.
 #include "app/bench/bench.h"
+#include "picture/picture.h"
 
 namespace maqueta::app {
 namespace {
@@ -67,7 +68,7 @@ std::optional<Figure> speedupVisitors(Lab&) {
     cluster::BlindObserver blind;
     world.runUntil(world.now() + sim::minutes(1), blind);
     // A shop that answers nobody would be fast, too.
-    const cluster::Picture picture = world.picture();
+    const cluster::Picture picture = cluster::pictureOf(world);
     const bool answers = !picture.visitors.empty() &&
                          picture.visitors.front().answered * 10 > picture.visitors.front().sent * 9;
     return answers ? std::optional(figure) : std::nullopt;

@@ -3,8 +3,9 @@
 #include "api/system_objects.h"
 #include "app/console/output.h"
 #include "base/utf8.h"
-#include "cluster/containers/places.h"
+#include "cluster/world.h"
 #include "images/catalogue.h"
+#include "machines/containers/places.h"
 
 #include <algorithm>
 #include <map>

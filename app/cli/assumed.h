@@ -3,6 +3,7 @@
 
 #include "base/json.h"
 #include "cluster/world.h"
+#include "picture/picture.h"
 
 namespace maqueta::app {
 

@@ -13,6 +13,7 @@
 #include "document/replay.h"
 #include "manifest/image_remarks.h"
 #include "manifest/read_file.h"
+#include "picture/picture.h"
 
 #include <algorithm>
 #include <cstdio>
@@ -30,7 +31,7 @@ constexpr sim::Duration longestBoot = sim::seconds(60);
 constexpr std::size_t mostToldLines = 10;
 
 bool everyNodeReady(const cluster::World& world) {
-    const cluster::Picture picture = world.picture();
+    const cluster::Picture picture = cluster::pictureOf(world);
     return std::all_of(picture.machines.begin(), picture.machines.end(),
                        [](const auto& m) { return !m.spec.isNode() || !m.on || m.ready; });
 }

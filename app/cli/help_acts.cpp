@@ -1,6 +1,6 @@
 #include "app/cli/help_acts.h"
 
-#include "cluster/acts/fault.h"
+#include "acts/fault.h"
 #include "document/document.h"
 
 #include <string_view>

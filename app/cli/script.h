@@ -1,8 +1,8 @@
 // What a script says: acts, and what is expected of the cluster, each at its time.
 #pragma once
 
+#include "acts/intervention.h"
 #include "app/console/arguments.h"
-#include "cluster/acts/intervention.h"
 #include "expectations/expectation.h"
 
 #include <string>

@@ -1,6 +1,7 @@
 #include "app/cli/script_run.h"
 
-#include "cluster/containers/sessions.h"
+#include "cluster/world.h"
+#include "machines/containers/sessions.h"
 
 #include <algorithm>
 #include <utility>

@@ -10,9 +10,9 @@
 #include "app/storage/document_file.h"
 #include "app/storage/snapshot_file.h"
 #include "base/utf8.h"
-#include "cluster/etcd/snapshot_bytes.h"
 #include "document/picture_file.h"
 #include "document/saved_states.h"
+#include "machines/etcd/snapshot_bytes.h"
 
 #include <algorithm>
 #include <cstdio>

@@ -6,6 +6,7 @@
 #include "app/console/output.h"
 #include "base/utf8.h"
 #include "manifest/cluster_objects.h"
+#include "picture/picture.h"
 
 #include <algorithm>
 #include <cstdio>
@@ -133,7 +134,7 @@ std::string workingOn(const cluster::Picture& picture, cluster::ProcessKind kind
 
 Json summaryOf(const history::History& history, const RunFacts& run) {
     const cluster::World& world = history.world();
-    const cluster::Picture picture = world.picture({.system = true, .ns = {}});
+    const cluster::Picture picture = cluster::pictureOf(world, {.system = true, .ns = {}});
     Json nodes = Json::array();
     for (const cluster::MachinePicture& m : picture.machines) {
         if (!m.spec.isNode()) continue;

@@ -5,6 +5,7 @@
 #include "app/kubectl/commands.h"
 #include "base/quantity.h"
 #include "manifest/write_yaml.h"
+#include "picture/picture.h"
 #include "views/style/trace_words.h"
 
 #include <algorithm>
@@ -220,7 +221,7 @@ void describe(Client& client) {
     if (client.line.args.isEmpty())
         return client.fail("You must specify the type of resource to describe.");
     Builder builder(client);
-    const cluster::Picture picture = client.world().picture();
+    const cluster::Picture picture = cluster::pictureOf(client.world());
     QStringList parts;
     for (const Object& object :
          builder.find(client.line.args, Builder::Fetch::Details, Builder::Unnamed::All)) {

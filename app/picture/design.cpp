@@ -3,7 +3,8 @@
 #include "api/discovery.h"
 #include "api/view/manifests.h"
 #include "application/graph_maker.h"
-#include "cluster/kubectl/dry_run.h"
+#include "kubectl/dry_run.h"
+#include "picture/picture.h"
 
 #include <algorithm>
 #include <set>
@@ -178,7 +179,7 @@ base::Result<std::size_t> runUntilSettled(history::History& history, const Headl
     if (const auto run = runPlan(history, plan, designStep); !run) return run.error();
     std::size_t workers = 0;
     for (int step = 1, growths = 0; step < mostDesignSteps; ++step) {
-        const cluster::Picture picture = history.world().picture();
+        const cluster::Picture picture = cluster::pictureOf(history.world());
         if (hasSettled(picture) && checkAnswers(history, plan, from)) break;
         if (growths < mostGrowths) {
             const std::size_t added = addWorkersFor(history, picture);

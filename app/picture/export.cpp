@@ -13,6 +13,7 @@
 #include "app/playback/player.h"
 #include "diagram/board/board.h"
 #include "document/manifests.h"
+#include "picture/picture.h"
 #include "views/export/figure/figure_frame.h"
 #include "views/export/picture_export.h"
 #include "views/export/sheets.h"
@@ -274,7 +275,8 @@ int exportRun(HeadlessPlan& plan, ExportWish& wish, std::optional<sim::Duration>
     const auto drawn = design ? design->graphIn(history.world().storeRoot(), scripted) : nullptr;
     // Manifests alone have no notes, and their figure needs no film.
     if (design && plan.file.empty())
-        source.frame.picture = std::make_shared<const cluster::Picture>(history.world().picture());
+        source.frame.picture =
+            std::make_shared<const cluster::Picture>(cluster::pictureOf(history.world()));
     else
         source.frame = frameOfPlayer(document, plan, std::move(history));
     if (drawn) source.frame.application = drawn;

@@ -3,7 +3,7 @@
 
 #include "app/console/arguments.h"
 #include "app/picture/film.h"
-#include "cluster/picture/picture.h"
+#include "picture/picture.h"
 #include "views/export/picture_format.h"
 #include "views/export/picture_options.h"
 

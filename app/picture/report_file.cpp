@@ -5,6 +5,7 @@
 #include "app/platform/files.h"
 #include "cluster/world.h"
 #include "diagram/layout/fleet/what_if_marks.h"
+#include "picture/picture.h"
 #include "views/export/report/report.h"
 
 namespace maqueta::app {
@@ -12,7 +13,8 @@ namespace maqueta::app {
 int writeReportFile(const ReportRequest& request) {
     const OffscreenApplication application(request.language);
     const auto pictureOf = [](const cluster::World& world) {
-        return std::make_shared<const cluster::Picture>(world.picture({.system = true}));
+        return std::make_shared<const cluster::Picture>(
+            cluster::pictureOf(world, {.system = true}));
     };
     views::Report report{.frame = {},
                          .name = QString::fromStdString(request.name),

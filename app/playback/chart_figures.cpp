@@ -1,8 +1,8 @@
 #include "app/playback/chart_figures.h"
 
 #include "application/graph.h"
-#include "cluster/load/visitors.h"
 #include "views/canvas/object_ids.h"
+#include "visits/visitors.h"
 
 namespace maqueta::app {
 namespace {

@@ -5,8 +5,8 @@
 
 #include "app/playback/moment.h"
 #include "application/graph_maker.h"
-#include "cluster/picture/picture_maker.h"
 #include "history/history.h"
+#include "picture/picture_maker.h"
 
 namespace maqueta::app {
 

@@ -2,8 +2,8 @@
 // or an expectation.
 #pragma once
 
-#include "cluster/picture/picture.h"
 #include "cluster/query/predicate.h"
+#include "picture/picture.h"
 #include "views/canvas/part.h"
 
 #include <QString>

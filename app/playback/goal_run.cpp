@@ -2,6 +2,7 @@
 
 #include "app/platform/wall_clock.h"
 #include "app/playback/until/goal_search.h"
+#include "picture/picture.h"
 
 #include <algorithm>
 
@@ -17,7 +18,7 @@ constexpr auto workATick = std::chrono::milliseconds(20);
 
 GoalRun::GoalRun(const Goal& goal, const history::History& history)
     : goal_(goal)
-    , predicate_(predicateOf(goal, history.world().picture()))
+    , predicate_(predicateOf(goal, cluster::pictureOf(history.world())))
     , from_(history.now())
     , limit_(goal.kind == Goal::Kind::Moment ? goal.at : from_ + longestWait) {}
 

@@ -4,7 +4,7 @@
 #include "app/playback/lessons/lesson_run.h"
 #include "app/playback/shared_lists.h"
 #include "application/graph_maker.h"
-#include "cluster/picture/picture_maker.h"
+#include "picture/picture_maker.h"
 
 #include <QCoreApplication>
 

@@ -1,4 +1,5 @@
 #include "app/playback/player.h"
+#include "picture/picture.h"
 
 #include <algorithm>
 
@@ -48,7 +49,7 @@ Player::Player(document::Document document, std::vector<base::Json> objects, std
                sim::Time calm)
     : Player(std::move(document), {}) {
     const sim::Time latest = history_.now() + longestBoot;
-    while (history_.now() < latest && !everyNodeReady(history_.world().picture()))
+    while (history_.now() < latest && !everyNodeReady(cluster::pictureOf(history_.world())))
         history_.advance(history_.now() + sim::milliseconds(500));
     if (!objects.empty()) {
         const base::Status status = history_.act(

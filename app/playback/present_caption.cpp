@@ -1,9 +1,9 @@
 #include "app/playback/present_caption.h"
 
-#include "cluster/picture/pod_table.h"
-#include "cluster/picture/pod_trouble.h"
-#include "cluster/picture/workload_trouble.h"
-#include "cluster/trace/beat_text.h"
+#include "picture/pod_table.h"
+#include "picture/words/pod_trouble.h"
+#include "picture/words/workload_trouble.h"
+#include "trace/beat_text.h"
 #include "views/style/trace_words.h"
 
 #include <QCoreApplication>
@@ -47,7 +47,7 @@ std::optional<views::Caption> unfitCaption(const cluster::Picture& picture,
         // The pod's record tells more, but the beat comes before the scheduler has written it.
         const cluster::Trouble trouble = picture.troubleOf(pod);
         const base::Sentence plain =
-            trouble.word == "Pending" ? trouble.plain : cluster::plainRefusal(*message, pod);
+            trouble.word == "Pending" ? trouble.plain : cluster::plainRefusal(*message, pod).plain;
         return views::Caption{
             PresentText::tr("%1 stays Pending:").arg(QString::fromStdString(pod.name)),
             views::sentenceText(plain) + '.'};

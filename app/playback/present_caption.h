@@ -1,7 +1,7 @@
 // The caption that describes the cluster's state once the last caption of a story is out of date.
 #pragma once
 
-#include "cluster/picture/picture.h"
+#include "picture/picture.h"
 #include "views/canvas/frame.h"
 
 #include <optional>

@@ -1,7 +1,8 @@
 #include "app/playback/story.h"
 
-#include "cluster/picture/pod_table.h"
-#include "cluster/trace/beat_text.h"
+#include "picture/pod_table.h"
+#include "picture/quorum_picture.h"
+#include "trace/beat_text.h"
 
 #include <QCoreApplication>
 

@@ -12,13 +12,14 @@
 #include "app/session/member_facts.h"
 #include "app/session/pod_facts.h"
 #include "application/graph.h"
-#include "cluster/picture/pod_table.h"
-#include "cluster/picture/workload_trouble.h"
 #include "diagram/layout/workers/card_content.h"
 #include "document/manifests.h"
 #include "history/history.h"
 #include "manifest/as_manifest.h"
 #include "manifest/write_yaml.h"
+#include "picture/picture.h"
+#include "picture/pod_table.h"
+#include "picture/words/workload_trouble.h"
 #include "views/canvas/object_ids.h"
 #include "views/canvas/words.h"
 #include "views/glossary/glossary.h"
@@ -234,7 +235,7 @@ private:
                 tr("%1 of %2").arg(memory(m->requestedMemory), memory(m->allocatableMemory)));
             row(tr("Memory used"), memory(m->usedMemory));
         }
-        if (const base::Sentence why = diagram::plainWhyOf(picture_, *m); !why.empty())
+        if (const base::Sentence why = picture_.why(*m, cluster::Wording::Plain); !why.empty())
             trouble({"NotReady", why}, {});
         if (!m->spec.zone.empty()) row(tr("Zone"), m->spec.zone);
         const network::MachineId id = m->id;
@@ -470,7 +471,7 @@ private:
 Inspection inspect(const history::History& history, ReasonsDesk& desk, const Part& part,
                    const application::Graph* graph, bool hidesCauses,
                    std::optional<cluster::Picture> whole) {
-    if (!whole) whole = history.world().picture({.system = true});
+    if (!whole) whole = cluster::pictureOf(history.world(), {.system = true});
     if (hidesCauses) keepSymptoms(*whole);
     Inspection facts = Inspector(history, desk, part, graph, *std::move(whole)).run();
     if (!hidesCauses) return facts;

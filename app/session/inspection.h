@@ -2,8 +2,8 @@
 #pragma once
 
 #include "app/session/reasons.h"
-#include "cluster/picture/picture.h"
-#include "cluster/trace/trace.h"
+#include "picture/picture.h"
+#include "trace/trace.h"
 #include "views/canvas/part.h"
 #include "views/inspector/facts.h"
 

@@ -2,8 +2,8 @@
 
 #include "api/codec/parts.h"
 #include "api/view/manifests.h"
-#include "cluster/picture/picture.h"
-#include "cluster/picture/pod_table.h"
+#include "picture/picture.h"
+#include "picture/pod_table.h"
 #include "views/canvas/object_ids.h"
 
 #include <QCoreApplication>

@@ -2,7 +2,7 @@
 
 #include "api/kinds/event.h"
 #include "api/walk.h"
-#include "cluster/picture/pod_table.h"
+#include "picture/pod_table.h"
 #include "traffic/rules.h"
 #include "views/canvas/words.h"
 #include "views/style/trace_words.h"

@@ -3,7 +3,7 @@
 #pragma once
 
 #include "api/object.h"
-#include "cluster/picture/picture.h"
+#include "picture/picture.h"
 #include "store/value.h"
 #include "views/inspector/facts.h"
 

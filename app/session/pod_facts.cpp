@@ -5,9 +5,10 @@
 #include "api/view/cluster_view.h"
 #include "api/view/references.h"
 #include "app/server/kubelet/logs.h"
-#include "cluster/containers/places.h"
-#include "cluster/picture/pod_trouble.h"
+#include "cluster/world.h"
 #include "images/catalogue.h"
+#include "machines/containers/places.h"
+#include "picture/words/pod_trouble.h"
 #include "views/canvas/words.h"
 #include "views/style/trace_words.h"
 

@@ -5,6 +5,7 @@
 
 #include "api/kinds/pod.h"
 #include "cluster/world.h"
+#include "picture/picture.h"
 #include "views/inspector/facts.h"
 
 namespace maqueta::app {

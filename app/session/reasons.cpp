@@ -1,9 +1,9 @@
 #include "app/session/reasons.h"
 
 #include "api/kinds/pod.h"
-#include "cluster/query/verdict.h"
-#include "cluster/trace/beat_text.h"
 #include "history/history.h"
+#include "picture/query/verdict.h"
+#include "trace/beat_text.h"
 #include "views/canvas/words.h"
 
 #include <QCoreApplication>

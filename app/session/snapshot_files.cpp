@@ -1,7 +1,7 @@
 #include "app/session/snapshot_files.h"
 
 #include "app/storage/snapshot_file.h"
-#include "cluster/etcd/snapshot_bytes.h"
+#include "machines/etcd/snapshot_bytes.h"
 #include "views/style/file_names.h"
 #include "views/style/trace_words.h"
 

@@ -2,7 +2,7 @@
 
 #include "app/platform/files.h"
 #include "app/platform/paths.h"
-#include "cluster/etcd/snapshot_bytes.h"
+#include "machines/etcd/snapshot_bytes.h"
 
 #include <algorithm>
 #include <filesystem>

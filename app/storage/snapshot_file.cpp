@@ -1,8 +1,8 @@
 #include "app/storage/snapshot_file.h"
 
 #include "app/platform/files.h"
-#include "cluster/etcd/snapshot_bytes.h"
 #include "dump/read/etcd_file.h"
+#include "machines/etcd/snapshot_bytes.h"
 
 namespace maqueta::app {
 

@@ -1,4 +1,4 @@
-// A snapshot of the store (cluster/etcd/snapshot_bytes.h) as a file on a disk. Writing is atomic,
+// A snapshot of the store (machines/etcd/snapshot_bytes.h) as a file on a disk. Writing is atomic,
 // as of documents; only a plain file of a size that a snapshot can have is read.
 #pragma once
 

@@ -110,6 +110,27 @@ bool isRequest(const Intervention& act) {
         act);
 }
 
+template <class... Acts>
+static bool isAnyOf(const Intervention& act) {
+    return (std::holds_alternative<Acts>(act) || ...);
+}
+
+ActEffect effectOf(const Intervention& act) {
+    if (isAnyOf<AddMachine, RemoveMachine, PowerOff, PowerOn, CrashProcess, PullCable, PlugCable,
+                CutNetwork, HealNetwork, HealCut, InjectFault, HealFault, SendRequest, SaveSnapshot,
+                LoadSnapshot, RestoreSnapshot>(act))
+        return ActEffect::OwnBeat;
+    if (isAnyOf<SetUsage>(act)) return ActEffect::LoadChanges;
+    if (const auto* visitors = std::get_if<SetVisitors>(&act))
+        return visitors->perSecond == 0 ? ActEffect::VisitorsLeave : ActEffect::VisitorsCome;
+    const auto* program = std::get_if<Misbehave>(&act);
+    if (program && program->how == Misbehave::How::Silent) return ActEffect::ProgramHangs;
+    const auto* request = std::get_if<ClientRequest>(&act);
+    if (request && request->method != "POST" && request->method != "DELETE")
+        return ActEffect::ClientUpdates;
+    return ActEffect::Other;
+}
+
 base::Sentence sentenceOf(const Intervention& act) {
     using base::Sentence;
     const auto onMachine = [](const char* pattern, const std::string& machine) {

@@ -280,6 +280,18 @@ using Intervention =
 // "kubectl", "helm": the first word of its User-Agent.
 std::string clientName(const ClientRequest& act);
 
+// What captions and the trace tell apart. Save points hold the numbers, so add at the end.
+enum class ActEffect : std::uint8_t {
+    Other,
+    OwnBeat, // A beat about the machine, link, fault, request or snapshot follows at once.
+    VisitorsCome,
+    VisitorsLeave,
+    LoadChanges,
+    ProgramHangs,
+    ClientUpdates
+};
+ActEffect effectOf(const Intervention& act);
+
 // Undo takes the acts of one session back together. Most acts have none.
 std::string sessionOf(const Intervention& act);
 // Such an act has no beat, so a whole shell makes one mark on the timeline, and one caption.

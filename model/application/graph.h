@@ -3,10 +3,10 @@
 // no pods: a cluster::Picture has those, and they change much more often.
 #pragma once
 
+#include "acts/edit_objects.h"
 #include "application/object_id.h"
 #include "base/json.h"
 #include "base/sentence.h"
-#include "cluster/acts/edit_objects.h"
 #include "traffic/http/router_outline.h"
 
 #include <cstdint>

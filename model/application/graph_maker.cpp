@@ -7,8 +7,8 @@
 #include "api/walk.h"
 #include "application/finding/findings.h"
 #include "application/finding/quota_refusal.h"
-#include "cluster/picture/picture.h"
 #include "manifest/cluster_objects.h"
+#include "picture/picture.h"
 #include "traffic/rules.h"
 
 #include <algorithm>

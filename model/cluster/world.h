@@ -7,7 +7,6 @@
 // network. A world lives on one thread.
 #pragma once
 
-#include "cluster/picture/picture.h"
 #include "machines/machines.h"
 #include "visits/visitors.h"
 
@@ -45,7 +44,6 @@ public:
     bool step(sim::Time until, Observer& observer);
 
     SavedState save() const;
-    Picture picture(const PictureScope& scope = {}) const;
     // Visitors, and the way of their requests.
     const TrafficState* traffic() const { return &*visits_.traffic; }
     const ExchangeState& exchanges() const;

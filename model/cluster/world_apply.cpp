@@ -291,6 +291,7 @@ Status World::carryOut(const Intervention& act, std::uint64_t number, Observer& 
     b.setSentence(sentenceOf(act));
     b.fields.emplace_back(field::act, number);
     b.fields.emplace_back(field::isRequest, isRequest(act));
+    b.fields.emplace_back(field::effect, static_cast<int>(effectOf(act)));
     // A refused act must leave no mark, not even a beat: it is tried on a copy first, which costs a
     // few counts. A request that is in order needs no trial, and there the copy would hold all
     // requests that wait.

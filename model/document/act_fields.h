@@ -2,10 +2,10 @@
 // them for people. intervention.cpp names each field once, for all three.
 #pragma once
 
+#include "acts/intervention.h"
 #include "base/bytes/base64.h"
 #include "base/strings.h"
 #include "base/utf8.h"
-#include "cluster/acts/intervention.h"
 #include "document/document.h"
 #include "document/fields/field_io.h"
 

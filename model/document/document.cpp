@@ -4,13 +4,13 @@
 #include "base/bytes/encoding.h"
 #include "base/fields.h"
 #include "base/saved_json.h"
-#include "cluster/etcd/snapshot_bytes.h"
 #include "cluster/model_number.h"
 #include "document/notes_json.h"
 #include "document/origin.h"
 #include "document/picture_file.h"
 #include "document/save_point_text.h"
 #include "document/saved_states.h"
+#include "machines/etcd/snapshot_bytes.h"
 #include "manifest/read_file.h"
 
 #include <cmath>

@@ -6,10 +6,10 @@
 // Writing is atomic: a new file is completed and synced beside the old one, which it then replaces.
 #pragma once
 
+#include "acts/topology.h"
 #include "base/fields.h"
 #include "base/json.h"
 #include "base/result.h"
-#include "cluster/topology.h"
 #include "diagram/layout/fleet/fleet_labels.h"
 #include "diagram/notes/note.h"
 #include "history/journal.h"

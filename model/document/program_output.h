@@ -2,7 +2,8 @@
 // the values therefore has nothing that programs wrote, and nothing that people gave them.
 #pragma once
 
-#include "cluster/saved_state.h"
+#include "cluster/world.h"
+#include "machines/saved_state.h"
 
 namespace maqueta::document {
 

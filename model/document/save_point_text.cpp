@@ -1,11 +1,11 @@
 #include "document/save_point_text.h"
 
 #include "base/bytes/base64.h"
-#include "cluster/etcd/snapshot_bytes.h"
 #include "document/act_fields.h"
 #include "document/document.h"
 #include "document/packed.h"
 #include "document/saved_runtime.h"
+#include "machines/etcd/snapshot_bytes.h"
 
 #include <algorithm>
 #include <array>

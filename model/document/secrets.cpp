@@ -6,9 +6,9 @@
 #include "base/bytes/base64.h"
 #include "base/saved_json.h"
 #include "base/strings.h"
-#include "cluster/etcd/snapshot_bytes.h"
 #include "document/program_output.h"
 #include "document/saved_states.h"
+#include "machines/etcd/snapshot_bytes.h"
 #include "manifest/secret_placeholder.h"
 
 #include <algorithm>

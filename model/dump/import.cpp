@@ -1,9 +1,10 @@
 #include "dump/import.h"
 
-#include "cluster/saved_state.h"
+#include "cluster/world.h"
 #include "dump/machines/machines.h"
 #include "dump/objects/steps.h"
 #include "history/save_point.h"
+#include "machines/saved_state.h"
 
 namespace maqueta::dump {
 namespace {

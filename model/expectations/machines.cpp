@@ -1,8 +1,9 @@
 // Conditions on nodes and the control plane.
 #include "api/kinds/lease.h"
-#include "cluster/etcd/quorum.h"
 #include "expectations/conditions.h"
 #include "expectations/objects.h"
+#include "picture/picture.h"
+#include "picture/quorum_picture.h"
 
 #include <array>
 
@@ -28,7 +29,7 @@ struct NodeIsReady final : Condition {
     }
     Mismatch explain(const Observation& seen) const override {
         const World& w = *seen.world;
-        const Picture picture = w.picture();
+        const Picture picture = cluster::pictureOf(w);
         return tally(w, &picture).mismatch();
     }
     Reading read(const Observation& seen) const override {
@@ -108,7 +109,7 @@ struct HasLeader final : Condition {
         const World& w = *seen.world;
         Mismatch out{.was = {MAQUETA_TEXT("Expectations", "it has none")}};
         if (process == ProcessKind::Etcd) {
-            const Quorum q = quorumOf(w.picture());
+            const Quorum q = quorumOf(cluster::pictureOf(w));
             out.why = {MAQUETA_TEXT("Expectations",
                                     "{answering} of {voters} members answer, {needed} are needed"),
                        {{"answering", std::to_string(q.answering)},

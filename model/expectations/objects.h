@@ -3,8 +3,9 @@
 
 #include "api/names.h"
 #include "api/view/cluster_view.h"
-#include "cluster/containers/places.h"
+#include "cluster/world.h"
 #include "expectations/terms.h"
+#include "machines/containers/places.h"
 
 namespace maqueta::expectations {
 

@@ -2,6 +2,7 @@
 #include "api/view/workloads.h"
 #include "expectations/conditions.h"
 #include "expectations/objects.h"
+#include "picture/picture.h"
 
 #include <set>
 
@@ -56,7 +57,7 @@ struct WorkloadAvailable final : Condition {
                 fields};
     }
     Mismatch explain(const Observation& seen) const override {
-        const Picture picture = seen.world->picture();
+        const Picture picture = cluster::pictureOf(*seen.world);
         return tally(*seen.world, &picture).mismatch();
     }
     Reading read(const Observation& seen) const override {
@@ -310,7 +311,7 @@ struct PodCount final : Condition {
             if (inState == (found > wanted.most))
                 odd.emplace(pod.meta.ns.str(), pod.meta.name.str());
         });
-        const Picture picture = w.picture();
+        const Picture picture = cluster::pictureOf(w);
         for (const PodPicture& p : picture.pods)
             if (!p.onlyRunning && odd.contains({p.ns, p.name})) return {was, aboutPod(p, picture)};
         return {was};

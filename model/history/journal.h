@@ -5,8 +5,8 @@
 // are unique in the whole tree and never used twice.
 #pragma once
 
+#include "acts/intervention.h"
 #include "base/result.h"
-#include "cluster/acts/intervention.h"
 #include "sim/time.h"
 
 #include <memory>

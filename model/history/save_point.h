@@ -2,9 +2,10 @@
 // journal up to it, but they can show its beats and continue from it.
 #pragma once
 
-#include "cluster/saved_state.h"
-#include "cluster/trace/trace.h"
+#include "cluster/world.h"
 #include "history/begin_reason.h"
+#include "machines/saved_state.h"
+#include "trace/trace.h"
 
 #include <vector>
 

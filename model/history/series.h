@@ -9,8 +9,8 @@
 // special case. A run that begins at a save point has no samples of the time before it.
 #pragma once
 
-#include "cluster/trace/trace.h"
 #include "history/usage.h"
+#include "trace/trace.h"
 
 #include <array>
 #include <vector>

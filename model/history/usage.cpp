@@ -5,8 +5,8 @@
 #include "api/names.h"
 #include "api/view/cluster_view.h"
 #include "api/walk.h"
-#include "cluster/picture/workload_picture_maker.h"
 #include "cluster/world.h"
+#include "picture/workload_picture_maker.h"
 
 #include <algorithm>
 #include <charconv>

@@ -1,8 +1,8 @@
 #include "lessons/act_words.h"
 
+#include "acts/edit_summary.h"
 #include "api/codec/parts.h"
 #include "api/http/route.h"
-#include "cluster/acts/edit_summary.h"
 
 #include <algorithm>
 

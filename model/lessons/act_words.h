@@ -1,7 +1,7 @@
 // Describes an action in words, for hints, the cards of a recording and the steps of a grade.
 #pragma once
 
-#include "cluster/acts/intervention.h"
+#include "acts/intervention.h"
 
 namespace maqueta::lessons {
 

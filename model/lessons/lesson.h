@@ -5,10 +5,10 @@
 #pragma once
 
 #include "base/json.h"
-#include "cluster/picture/subject.h"
 #include "cluster/query/beat_pattern.h"
 #include "document/document.h"
 #include "expectations/expectation.h"
+#include "picture/subject.h"
 
 #include <optional>
 #include <string>

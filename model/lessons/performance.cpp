@@ -2,6 +2,7 @@
 
 #include "cluster/defaults.h"
 #include "lessons/exercise/start.h"
+#include "picture/picture.h"
 
 #include <algorithm>
 #include <deque>
@@ -77,7 +78,7 @@ private:
     template <class F>
     bool runUntil(F&& holds, sim::Duration longest) {
         const sim::Time end = world_.now() + longest;
-        while (!holds(world_.picture())) {
+        while (!holds(cluster::pictureOf(world_))) {
             if (world_.now() >= end || !mayGoOn()) return false;
             world_.runUntil(world_.now() + look, *this);
         }
@@ -118,7 +119,7 @@ private:
     // Afterwards the cluster is as the sentences say.
     Status setStage() {
         const sim::Time from = world_.now();
-        values_.setStage(world_.picture());
+        values_.setStage(cluster::pictureOf(world_));
         for (const ScriptAct& hidden : lesson_.stage.acts) {
             if (Status status = runTo(from + hidden.at.after); !status) return status;
             if (Status status = play(hidden); !status) return status;
@@ -127,8 +128,8 @@ private:
             if (Status status = runTo(world_.now() + lesson_.stage.calm); !status) return status;
         out_.stageActs = out_.acts.size();
         out_.begin = world_.now();
-        values_.setNow(world_.picture());
-        values_.setStage(world_.picture());
+        values_.setNow(cluster::pictureOf(world_));
+        values_.setStage(cluster::pictureOf(world_));
         for (const auto& [name, machine] : lesson_.stage.expected)
             if (values_.stage(name) != machine)
                 return base::refusal(
@@ -243,7 +244,7 @@ private:
 
     Status found(const Record& record) {
         const ScriptBeat& script = lesson_.beats[out_.beats.size()];
-        values_.setNow(world_.picture());
+        values_.setNow(cluster::pictureOf(world_));
         values_.found(script.id, record.at, record.beat ? &*record.beat : nullptr);
         PerformedBeat beat{.seq = record.seq,
                            .at = record.at,

@@ -6,7 +6,7 @@
 #pragma once
 
 #include "base/json.h"
-#include "cluster/picture/picture.h"
+#include "picture/picture.h"
 
 #include <map>
 

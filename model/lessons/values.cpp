@@ -1,7 +1,8 @@
 #include "lessons/values.h"
 
-#include "cluster/trace/beat_object.h"
 #include "cluster/world.h"
+#include "picture/picture.h"
+#include "trace/beat_object.h"
 
 #include <algorithm>
 
@@ -169,8 +170,9 @@ base::Result<cluster::Intervention> Values::fill(const base::Json& act,
     const auto field = [&](std::string_view name) -> std::optional<std::string> {
         const auto [of, rest] = split(name);
         if (name != "brace" && of != "stage" && of != "pod" && !find(of)) return std::nullopt;
-        std::string value = of == "pod" ? pods_.nameOf(rest, world.picture({.system = true}))
-                                        : valueOf(name, Language::English);
+        std::string value = of == "pod"
+                                ? pods_.nameOf(rest, cluster::pictureOf(world, {.system = true}))
+                                : valueOf(name, Language::English);
         if (value.empty()) missing = name;
         return value;
     };

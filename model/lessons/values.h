@@ -1,7 +1,7 @@
 // What the {fields} of a lesson's sentences stand for: the trace's own values, and figures of the
 // picture at that moment.
 //
-//   {node}            a field of the beat itself (cluster/trace/beat_object.h)
+//   {node}            a field of the beat itself (trace/beat_object.h)
 //   {created.object}  of the beat that the script calls "created"
 //   {since.cut}       seconds since that beat; {minutes.cut} minutes, rounded
 //   {stage.leader}    machines of the stage: leader, scheduler, controllerManager; term
@@ -13,10 +13,10 @@
 //   {brace}           an opening brace that begins no field
 #pragma once
 
-#include "cluster/picture/picture.h"
-#include "cluster/trace/trace.h"
 #include "lessons/lesson.h"
 #include "lessons/pod_references.h"
+#include "picture/picture.h"
+#include "trace/trace.h"
 
 namespace maqueta::lessons {
 

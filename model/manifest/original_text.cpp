@@ -2,7 +2,7 @@
 
 #include "api/codec/parts.h"
 #include "api/registry/registry.h"
-#include "cluster/kubectl/kubectl_apply.h"
+#include "kubectl/kubectl_apply.h"
 #include "manifest/as_manifest.h"
 #include "manifest/yaml.h"
 

@@ -8,8 +8,8 @@
 // object, because anchors make patching its text ambiguous.
 #pragma once
 
-#include "cluster/acts/edit_summary.h"
-#include "cluster/acts/intervention.h"
+#include "acts/edit_summary.h"
+#include "acts/intervention.h"
 
 #include <map>
 #include <string>

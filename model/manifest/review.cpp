@@ -4,7 +4,7 @@
 #include "api/discovery.h"
 #include "api/view/manifests.h"
 #include "base/strings.h"
-#include "cluster/kubectl/dry_run.h"
+#include "kubectl/dry_run.h"
 #include "manifest/image_remarks.h"
 
 #include <algorithm>

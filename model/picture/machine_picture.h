@@ -1,7 +1,7 @@
 // A machine and its Node in a Picture.
 #pragma once
 
-#include "cluster/topology.h"
+#include "acts/topology.h"
 #include "network/address.h"
 #include "picture/labels_picture.h"
 #include "sim/time.h"

@@ -6,11 +6,11 @@
 // what the API says.
 #pragma once
 
-#include "cluster/acts/intervention.h"
-#include "cluster/etcd/quorum.h"
-#include "cluster/kubectl/drains.h"
-#include "cluster/picture/timeouts.h"
-#include "cluster/topology.h"
+#include "acts/intervention.h"
+#include "acts/topology.h"
+#include "machines/etcd/quorum.h"
+#include "machines/reporter/drains.h"
+#include "machines/timeouts.h"
 #include "network/address.h"
 #include "picture/machine_picture.h"
 #include "picture/pod_picture.h"

@@ -1,10 +1,10 @@
 // Services and their visitors, as a picture has them.
 #pragma once
 
-#include "cluster/load/flows.h"
-#include "cluster/load/followed.h"
 #include "sim/time.h"
 #include "traffic/http/router_outline.h"
+#include "visits/flows.h"
+#include "visits/followed.h"
 
 #include <cstdint>
 #include <optional>

@@ -5,8 +5,8 @@
 #include "api/names.h"
 #include "api/walk.h"
 #include "base/strings.h"
-#include "cluster/load/day_curve.h"
 #include "picture/workload_picture_maker.h"
+#include "visits/day_curve.h"
 
 #include <algorithm>
 

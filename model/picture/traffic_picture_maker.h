@@ -1,8 +1,8 @@
 // Paints Services and their visitors.
 #pragma once
 
-#include "cluster/load/visitors.h"
 #include "picture/picture.h"
+#include "visits/visitors.h"
 
 namespace maqueta::cluster {
 

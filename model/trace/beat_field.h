@@ -63,6 +63,7 @@ using Ages = std::vector<std::optional<std::int64_t>>;
     X(nominated, std::string, "nominated")                                                         \
     /* Requests. */                                                                                \
     X(act, std::int64_t, "act")                                                                    \
+    X(effect, std::int64_t, "effect")                                                              \
     X(isRequest, bool, "request")                                                                  \
     X(request, std::string, "request")                                                             \
     X(ok, bool, "ok")                                                                              \

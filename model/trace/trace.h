@@ -71,7 +71,7 @@ struct Transit {
 #define MAQUETA_BEAT_KINDS(X)                                                                      \
     /* Acts. RequestAnswered ends a request and has the reason of the answer. */                   \
     X(Acted)             /* act (number in the journal), request (yes, no), the fields of the      \
-                            action's sentence */                                                   \
+                            action's sentence, effect (an ActEffect) */                            \
     X(RequestAnswered)   /* act, ok, verb, code, reason, message. If unserved: why (no-quorum,     \
                             no-leader, no-server, no-space, balancer, cable), answering, voters,   \
                             needed. If accepted: members, quorum, warnings (one a line), stored    \
@@ -223,6 +223,17 @@ struct Beat {
 // A beat of no process and no machine.
 Beat plainBeat(BeatKind kind, std::string part, std::string object, std::string what,
                Fields fields = {});
+
+inline ActEffect effectOf(const Beat& acted) {
+    return static_cast<ActEffect>(acted.get(field::effect).value_or(0));
+}
+
+// The reason of BackendDown.
+enum class BackendFailure : std::uint8_t { Silent, NotReady, Refuses };
+constexpr std::string_view text(BackendFailure failure) {
+    constexpr std::array texts{"does not answer", "is not ready", "refuses connections"};
+    return texts[static_cast<std::size_t>(failure)];
+}
 
 struct Envelope;
 

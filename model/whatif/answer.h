@@ -2,7 +2,7 @@
 // pods are named "namespace/name".
 #pragma once
 
-#include "cluster/acts/intervention.h"
+#include "acts/intervention.h"
 #include "whatif/question.h"
 
 #include <algorithm>

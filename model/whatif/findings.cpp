@@ -3,10 +3,10 @@
 #include "api/kinds/pod_disruption_budget.h"
 #include "api/kinds/volumes.h"
 #include "api/kinds/workloads/batch.h"
-#include "cluster/kubectl/drain_progress.h"
-#include "cluster/kubectl/kubectl_request.h"
 #include "cluster/world.h"
 #include "expectations/objects.h"
+#include "kubectl/drain_progress.h"
+#include "kubectl/kubectl_request.h"
 #include "scheduler/framework/registry.h"
 #include "whatif/words.h"
 

@@ -1,9 +1,9 @@
 // A what-if: changes to apply to a copy of a cluster. Plain data that may cross threads.
 #pragma once
 
+#include "acts/intervention.h"
 #include "api/view/object_id.h"
 #include "base/sentence.h"
-#include "cluster/acts/intervention.h"
 
 #include <compare>
 #include <cstdint>

@@ -2,9 +2,9 @@
 
 #include "api/kinds/workloads/apps.h"
 #include "api/selectors/node_place.h"
-#include "cluster/kubectl/drain_progress.h"
-#include "cluster/kubectl/kubectl_request.h"
 #include "cluster/world.h"
+#include "kubectl/drain_progress.h"
+#include "kubectl/kubectl_request.h"
 #include "whatif/findings.h"
 #include "whatif/fitting.h"
 #include "whatif/words.h"

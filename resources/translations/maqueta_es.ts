@@ -14806,8 +14806,44 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la reproducci
         <translation>necesita más de {limit} de memoria</translation>
     </message>
     <message>
-        <source>it was lost when its node stopped</source>
-        <translation>se perdió al pararse su nodo</translation>
+        <source>it ran out of memory</source>
+        <translation>se quedó sin memoria</translation>
+    </message>
+    <message>
+        <source>its container ended for an unknown reason</source>
+        <translation>su contenedor terminó por una causa desconocida</translation>
+    </message>
+    <message>
+        <source>its node ran out of disk space</source>
+        <translation>su nodo se quedó sin espacio en disco</translation>
+    </message>
+    <message>
+        <source>its node ran out of inodes</source>
+        <translation>su nodo se quedó sin inodos</translation>
+    </message>
+    <message>
+        <source>its node ran out of process IDs</source>
+        <translation>su nodo se quedó sin ID de proceso</translation>
+    </message>
+    <message>
+        <source>it used more disk space than its limit</source>
+        <translation>superó su límite de espacio en disco</translation>
+    </message>
+    <message>
+        <source>its node had {conditions}</source>
+        <translation>su nodo tenía {conditions}</translation>
+    </message>
+    <message>
+        <source>it was evicted</source>
+        <translation>fue desalojado</translation>
+    </message>
+    <message>
+        <source>its node was shut down</source>
+        <translation>su nodo se apagó</translation>
+    </message>
+    <message>
+        <source>it made room for a more important pod</source>
+        <translation>cedió su lugar a un pod más importante</translation>
     </message>
     <message>
         <source>its program keeps ending</source>

@@ -2,6 +2,7 @@
 // nothing of the application changes. Every cluster here has the seed 1.
 #include "application/graph_stories.h"
 #include "cluster/world.h"
+#include "picture/picture.h"
 #include "test_program.h"
 
 #include <QTest>

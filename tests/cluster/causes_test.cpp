@@ -1,6 +1,6 @@
 // The chain of causes, as it is read off the beats.
-#include "cluster/trace/causes.h"
 #include "test_program.h"
+#include "trace/causes.h"
 
 #include <QTest>
 

@@ -1,5 +1,5 @@
 // A machine's clock runs wrong, and is put right again without a jump.
-#include "cluster/machines/clock.h"
+#include "machines/processes/clock.h"
 #include "test_program.h"
 
 #include <QTest>

@@ -1,7 +1,7 @@
 // What a picture of a cluster answers by itself.
 #include "api/selectors/node_place.h"
-#include "cluster/picture/pod_table.h"
-#include "cluster/picture/search.h"
+#include "picture/pod_table.h"
+#include "picture/search.h"
 #include "test_program.h"
 
 #include <QTest>

@@ -1,6 +1,6 @@
 // Whose colour is which: the order of a run's workloads, through deletion, return and branches.
-#include "cluster/options.h"
 #include "diagram/motion/director.h"
+#include "machines/options.h"
 #include "test_program.h"
 
 #include <QTest>

@@ -2,8 +2,8 @@
 // the cluster.
 #pragma once
 
-#include "cluster/options.h"
 #include "diagram/motion/pose.h"
+#include "machines/options.h"
 
 #include <map>
 #include <string>

@@ -1,6 +1,6 @@
 // Named waits: what opens one, how long it is, and what ends it.
-#include "cluster/options.h"
 #include "diagram/motion/waits.h"
+#include "machines/options.h"
 #include "test_program.h"
 
 #include <QTest>

@@ -5,6 +5,7 @@
 #include "base/saved_json.h"
 #include "cluster/model_number.h"
 #include "document/shown.h"
+#include "picture/picture.h"
 #include "stories/story.h"
 
 #include <QTemporaryDir>
@@ -29,7 +30,7 @@ class ReplayTest : public QObject {
     }
     static std::set<std::string> podsOf(const history::History& history) {
         std::set<std::string> names;
-        for (const auto& pod : history.world().picture().pods) names.insert(pod.name);
+        for (const auto& pod : cluster::pictureOf(history.world()).pods) names.insert(pod.name);
         return names;
     }
     static Json nested(int levels) {
@@ -92,7 +93,7 @@ private Q_SLOTS:
         document::Document again = readBack(document::toJson(document::kept(document, history)));
         QVERIFY(!document::replay(again, {})->diverged);
         history.switchTo(0, story.world().now() + sim::minutes(1));
-        QCOMPARE(history.world().picture().deployments.front().available, 5);
+        QCOMPARE(cluster::pictureOf(history.world()).deployments.front().available, 5);
     }
 
     // Clients write between two events of one moment, and several of them at once.

@@ -1,10 +1,12 @@
 // What programs have written is part of saved work, and no part of a picture that hides Secrets.
 #include "app/storage/document_file.h"
-#include "cluster/containers/places.h"
+#include "cluster/world.h"
 #include "document/saved_states.h"
 #include "document/secrets.h"
 #include "document/shown.h"
+#include "machines/containers/places.h"
 #include "manifest/yaml.h"
+#include "picture/picture.h"
 #include "stories/story.h"
 
 using namespace maqueta;
@@ -94,7 +96,7 @@ private Q_SLOTS:
             for (const char* path : {"/shelf/a", "/desk/a", "/a"})
                 QCOMPARE(read(history.world(), path), "a\377");
             QCOMPARE(read(history.world(), "/etc/group"), "");
-            QVERIFY(history.world().picture().pod("default", "diary")->running);
+            QVERIFY(cluster::pictureOf(history.world()).pod("default", "diary")->running);
         }
     }
 

@@ -9,6 +9,7 @@
 #include "document/packed.h"
 #include "document/save_point_text.h"
 #include "document/shown.h"
+#include "picture/picture.h"
 #include "stories/story.h"
 
 using namespace maqueta;
@@ -127,13 +128,13 @@ private Q_SLOTS:
         QCOMPARE(later.now(), story.world().now());
         QCOMPARE(later.begin(), story.world().now());
         later.advance(later.now() + sim::minutes(3));
-        QVERIFY(podsOf(later.world().picture()) == pods);
-        for (const auto& pod : later.world().picture().pods) QCOMPARE(pod.restarts, 0);
+        QVERIFY(podsOf(cluster::pictureOf(later.world())) == pods);
+        for (const auto& pod : cluster::pictureOf(later.world()).pods) QCOMPARE(pod.restarts, 0);
         QCOMPARE(later.world().shelf().size(), std::size_t{1});
         // It can be acted on as ever.
         QVERIFY(later.act(cluster::ScaleObject{.name = "web", .replicas = 7}).ok());
         later.advance(later.now() + sim::minutes(2));
-        QCOMPARE(later.world().picture().deployments.front().available, 7);
+        QCOMPARE(cluster::pictureOf(later.world()).deployments.front().available, 7);
     }
 
     void thePastIsToldAndCannotBeUndone() {
@@ -193,7 +194,7 @@ private Q_SLOTS:
         // And all of it can be healed.
         QVERIFY(later.act(cluster::HealEverything{}).ok());
         later.advance(later.now() + sim::minutes(3));
-        for (const auto& m : later.world().picture().machines)
+        for (const auto& m : cluster::pictureOf(later.world()).machines)
             if (m.spec.role == cluster::Role::Worker) QVERIFY2(m.ready, m.spec.name.c_str());
     }
 
@@ -239,17 +240,17 @@ private Q_SLOTS:
         QVERIFY2(other.ok(), other ? "" : other.error().text().c_str());
         history::History later = tests::opened(*other);
         QCOMPARE(later.now(), before);
-        QCOMPARE(podsOf(later.world().picture()).size(), std::size_t{2});
+        QCOMPARE(podsOf(cluster::pictureOf(later.world())).size(), std::size_t{2});
         later.advance(end + sim::minutes(2));
-        QCOMPARE(later.world().picture().deployments.front().available, 5);
+        QCOMPARE(cluster::pictureOf(later.world()).deployments.front().available, 5);
         QCOMPARE(later.journal().branches().size(), std::size_t{2});
         QCOMPARE(later.journal().branches()[1].name, "main (end)");
         later.switchTo(1, end);
         QCOMPARE(later.now(), end);
-        QVERIFY(podsOf(later.world().picture()) == pods);
+        QVERIFY(podsOf(cluster::pictureOf(later.world())) == pods);
         QVERIFY(later.beats().back().at > before);
         later.advance(end + sim::minutes(2));
-        QVERIFY(podsOf(later.world().picture()) == pods);
+        QVERIFY(podsOf(cluster::pictureOf(later.world())) == pods);
     }
 
     // Without a save point the acts are done again. The pods that they name had other names.

@@ -1,9 +1,10 @@
 // A document for a picture has no value of a Secret, wherever the value had got to.
 #include "base/bytes/base64.h"
-#include "cluster/etcd/snapshot_bytes.h"
 #include "document/packed.h"
 #include "document/secrets.h"
 #include "document/shown.h"
+#include "machines/etcd/snapshot_bytes.h"
+#include "picture/picture.h"
 #include "stories/story.h"
 
 using namespace maqueta;
@@ -192,7 +193,7 @@ private Q_SLOTS:
                         "valueFrom": {"secretKeyRef": {"name": "till", "key": "pin"}}}]}]}})"))
                     .ok());
         history.advance(history.now() + sim::seconds(40));
-        QCOMPARE(history.world().picture().pods.front().phase, "Running");
+        QCOMPARE(cluster::pictureOf(history.world()).pods.front().phase, "Running");
         const manifest::ClusterYaml yaml = manifest::yamlToApply(history.world().storeRoot());
         QCOMPARE(yaml.leftOut, std::vector<std::string>{"Secret default/till"});
         QVERIFY(yaml.text.starts_with("# Left out"));

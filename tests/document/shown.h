@@ -5,6 +5,7 @@
 #include "cluster/defaults.h"
 #include "document/replay.h"
 #include "manifest/cluster_objects.h"
+#include "picture/picture.h"
 #include "test_program.h"
 
 #include <QFile>
@@ -40,7 +41,7 @@ inline base::Json shown(const history::History& history) {
                       {"nodes", base::Json::object()},
                       {"members", 0},
                       {"branches", base::Json::array()}};
-    const cluster::Picture picture = history.world().picture();
+    const cluster::Picture picture = cluster::pictureOf(history.world());
     for (const auto& d : picture.deployments)
         out["deployments"][d.ns + "/" + d.name] = {d.replicas, d.available};
     for (const auto& m : picture.machines)
@@ -60,7 +61,7 @@ inline base::Json shown(const history::History& history) {
 inline base::Json shownLike(const base::Json& expected, const history::History& history) {
     base::Json all = shown(history);
     all["visitors"] = base::Json::array();
-    const cluster::Picture picture = history.world().picture();
+    const cluster::Picture picture = cluster::pictureOf(history.world());
     for (const auto& w : picture.workloads) {
         const std::string name = w.kind + "/" + w.ns + "/" + w.name;
         if (!expected["workloads"].contains(name)) continue;

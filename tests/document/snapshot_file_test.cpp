@@ -3,7 +3,7 @@
 #include "app/storage/snapshot_file.h"
 
 #include "api/packing/pack.h"
-#include "cluster/etcd/snapshot_bytes.h"
+#include "machines/etcd/snapshot_bytes.h"
 #include "sim/rng.h"
 #include "stories/story.h"
 #include "test_program.h"

@@ -12,6 +12,7 @@
 #include "manifest/cluster_objects.h"
 #include "manifest/review.h"
 #include "manifest/write_yaml.h"
+#include "picture/picture.h"
 #include "server/handler_stage.h"
 #include "test_program.h"
 
@@ -183,7 +184,7 @@ class WrongTypesTest : public QObject {
         for (const Json& object : manifest::objectsToApply(again.world().storeRoot()))
             QVERIFY2(manifest::readManifestText(manifest::writeYaml(object), "export.yaml").ok(),
                      object.dump().c_str());
-        const cluster::Picture picture = again.world().picture();
+        const cluster::Picture picture = cluster::pictureOf(again.world());
         for (const cluster::Subject subject :
              {cluster::Subject::ControlPlane, cluster::Subject::Workloads,
               cluster::Subject::Traffic}) {

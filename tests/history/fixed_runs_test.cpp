@@ -3,6 +3,7 @@
 #include "history/fixed_runs.h"
 #include "history/history.h"
 #include "manifest/manifest.h"
+#include "picture/picture.h"
 #include "test_program.h"
 
 #include <QTest>
@@ -50,7 +51,8 @@ class FixedRunsTest : public QObject, tests::FixedRuns {
                 return beat.object + " is " + beat.text;
         // What visitors meet is counted beside the trace.
         sim::Fingerprint fingerprint = history.world().fingerprint();
-        for (const cluster::VisitorsPicture& visitors : history.world().picture().visitors) {
+        for (const cluster::VisitorsPicture& visitors :
+             cluster::pictureOf(history.world()).visitors) {
             if (visitors.answered == 0) return "nobody answers the visitors " + visitors.name;
             for (const auto count :
                  {visitors.sent, visitors.answered, visitors.timedOut, visitors.refused})

@@ -1,5 +1,6 @@
 // A history knows afterwards what each part of the cluster requested and used, on every branch.
 #include "history/history.h"
+#include "picture/picture.h"
 #include "test_program.h"
 
 #include <QTest>
@@ -62,7 +63,7 @@ private Q_SLOTS:
         QCOMPARE(at(ofWeb(history), 80, Usage::CpuUsed), 300);
         QVERIFY(usage.of("Service", "default", "door").back() == ofWeb(history).back());
 
-        const cluster::Picture picture = history.world().picture();
+        const cluster::Picture picture = cluster::pictureOf(history.world());
         QCOMPARE(at(usage.of("Pod", "default", picture.pods[0].name), 80, Usage::CpuUsed), 150);
         std::int64_t used = 0;
         for (const cluster::MachinePicture& machine : picture.machines) {
@@ -117,7 +118,7 @@ private Q_SLOTS:
 
     void aLargeClusterFollowsWorkloadsInsteadOfPods() {
         history::History history = withWeb();
-        const std::string pod = history.world().picture().pods[0].name;
+        const std::string pod = cluster::pictureOf(history.world()).pods[0].name;
         act(history, cluster::ScaleObject{.name = "web", .replicas = Usage::mostPods + 1});
         history.advance(second(120));
         QVERIFY(!history.series().usage().hasPods());

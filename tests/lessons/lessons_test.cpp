@@ -1,8 +1,8 @@
 // Every built-in lesson and exercise is performed without a window. Its beats come in order, its
 // sentences are short enough to be read, and it passes the check that a teacher's own file gets.
-#include "cluster/etcd/snapshot_bytes.h"
 #include "history/fixed_runs.h"
 #include "lessons/exercise/check.h"
+#include "machines/etcd/snapshot_bytes.h"
 
 #include <QDir>
 #include <QFile>

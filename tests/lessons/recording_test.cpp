@@ -8,6 +8,7 @@
 #include "lessons/recording/outline.h"
 #include "lessons/recording/translations.h"
 #include "lessons/values.h"
+#include "picture/picture.h"
 
 #include <QDir>
 #include <QFile>
@@ -101,7 +102,7 @@ private Q_SLOTS:
     void aRunBecomesALessonThatTellsTheSame() {
         using enum cluster::BeatKind;
         Teacher teacher;
-        const std::string pod = teacher.worldAt(45).picture().pods[0].name;
+        const std::string pod = cluster::pictureOf(teacher.worldAt(45)).pods[0].name;
         teacher.act(45, cluster::DeleteObject{"Pod", "default", pod, {}});
         teacher.act(70, cluster::ScaleObject{.name = "web", .replicas = 5});
         teacher.act(100, cluster::PowerOff{"worker-2"});
@@ -263,7 +264,7 @@ private Q_SLOTS:
     void offersSayWhatChangedAndNoSecret() {
         Teacher teacher;
         const cluster::World atTurn = teacher.worldAt(45);
-        const cluster::Picture picture = atTurn.picture();
+        const cluster::Picture picture = cluster::pictureOf(atTurn);
         const std::string node =
             picture.machines[static_cast<std::size_t>(picture.pods[0].machine)].spec.name;
         teacher.act(46, cluster::SetVisitors{.to = "service/default/web", .perSecond = 2});

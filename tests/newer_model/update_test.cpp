@@ -3,6 +3,7 @@
 #include "app/storage/document_file.h"
 #include "app/storage/snapshot_file.h"
 #include "document/shown.h"
+#include "picture/picture.h"
 
 #include <QProcess>
 #include <QTemporaryDir>
@@ -72,12 +73,13 @@ private Q_SLOTS:
             QVERIFY2(document.ok(), document ? "" : document.error().text().c_str());
             history::History history = tests::opened(*document);
             history.advance(history.now() + sim::seconds(30));
-            for (const auto& pod : history.world().picture().pods)
+            for (const auto& pod : cluster::pictureOf(history.world()).pods)
                 QVERIFY(history.act(cluster::DeleteObject{"Pod", pod.ns, pod.name, {}}).ok());
             history.advance(history.now() + sim::minutes(2));
             QCOMPARE(tests::shown(history)["deployments"].dump(),
                      R"({"default/web":[1,1],"school/db":[1,1],"school/idle":[1,1]})");
-            for (const auto& pod : history.world().picture().pods) QCOMPARE(pod.restarts, 0);
+            for (const auto& pod : cluster::pictureOf(history.world()).pods)
+                QCOMPARE(pod.restarts, 0);
             const store::Root root = history.world().storeRoot();
             QVERIFY(root.table.find(api::keyOf(api::Kind::ServiceAccount, "school", "default")));
             QCOMPARE(manifest::objectsToApply(root).size(), 4U);

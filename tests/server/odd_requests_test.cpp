@@ -1,9 +1,10 @@
 // What clients send that nobody planned for gets the answer that Kubernetes gives, and the cluster
 // goes on. The expected answers were asked of kube-apiserver 1.32.
 #include "base/recover.h"
-#include "cluster/transport/message.h"
 #include "document/document.h"
+#include "machines/transport/message.h"
 #include "manifest/yaml.h"
+#include "picture/picture.h"
 #include "server/handler_stage.h"
 #include "test_program.h"
 
@@ -440,7 +441,7 @@ private Q_SLOTS:
         QVERIFY(world.machine(world.findMachine("worker-1")).on);
         world.runUntil(world.now() + sim::minutes(1), thrower);
         QCOMPARE(thrower.crashes, 1);
-        const cluster::Picture picture = world.picture();
+        const cluster::Picture picture = cluster::pictureOf(world);
         for (const cluster::ProcessPicture& process : picture.processes) QVERIFY(process.running);
     }
 };

@@ -1,5 +1,6 @@
 // What the strip below the picture says while somebody watches.
 #include "app/course/lesson_file.h"
+#include "picture/picture.h"
 #include "session/player_stage.h"
 #include "test_program.h"
 
@@ -58,7 +59,7 @@ private Q_SLOTS:
         QVERIFY(
             player.actions().act(cluster::ApplyObjects{{budget}, "all"}, player.displayed()).ok);
         playUntil(player, player.history().now() + sim::seconds(5));
-        const cluster::Picture now = player.history().world().picture();
+        const cluster::Picture now = cluster::pictureOf(player.history().world());
         const std::string node = now.machines[std::size_t(now.pods[0].machine)].spec.name;
         QVERIFY(player.actions().act(cluster::Drain{node}, player.displayed()).ok);
         playUntil(player, player.history().now() + sim::seconds(18));

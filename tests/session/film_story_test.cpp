@@ -2,6 +2,7 @@
 #include "session/player_stage.h"
 
 #include "app/picture/film.h"
+#include "picture/picture.h"
 #include "test_program.h"
 #include "views/export/film_writer.h"
 
@@ -28,7 +29,7 @@ class FilmStory : public PlayerStage {
     }
     static views::PictureOptions aPod(const Player& player) {
         views::PictureOptions options;
-        for (const auto& pod : player.history().world().picture().pods)
+        for (const auto& pod : cluster::pictureOf(player.history().world()).pods)
             if (pod.workload == "web") options.only = {views::objectPart("Pod", pod.ns, pod.name)};
         return options;
     }
@@ -49,7 +50,8 @@ private Q_SLOTS:
         const ExportOutcome outcome =
             app::exportFilm(**player, options, film, PictureFormat::Gif, path);
         QVERIFY2(outcome.kind == ExportOutcome::Kind::Done, qPrintable(outcome.why));
-        QVERIFY((*player)->history().world().picture().pods.empty()); // they are gone by then
+        QVERIFY(
+            cluster::pictureOf((*player)->history().world()).pods.empty()); // they are gone by then
         QImageReader reader(path, "gif");
         int lasts = 0;
         while (!reader.read().isNull()) lasts += reader.nextImageDelay();

@@ -3,6 +3,7 @@
 #include "app/course/course.h"
 #include "app/playback/player.h"
 #include "cluster/defaults.h"
+#include "picture/picture.h"
 #include "test_program.h"
 
 #include <QFile>
@@ -193,7 +194,7 @@ private Q_SLOTS:
         // The script's own act can be taken back, too.
         QVERIFY(player.actions().undo().ok);
         QVERIFY(player.actions().undo().ok);
-        QVERIFY(player.history().world().picture().machine("worker-4")->on);
+        QVERIFY(cluster::pictureOf(player.history().world()).machine("worker-4")->on);
         QVERIFY(player.moment()->undoText.isEmpty());
     }
 

@@ -3,6 +3,7 @@
 
 #include "app/playback/player.h"
 
+#include "picture/picture.h"
 #include "stories/story.h"
 
 namespace maqueta::tests {
@@ -37,7 +38,7 @@ protected:
         return journal.branches()[journal.current()].name;
     }
     static bool alive(const Player& player, std::string_view machine) {
-        return player.history().world().picture().machine(machine)->on;
+        return cluster::pictureOf(player.history().world()).machine(machine)->on;
     }
 
     // Plays that many milliseconds of wall time in ticks of that size; the picture is looked at

@@ -3,9 +3,10 @@
 #include "app/session/reasons.h"
 
 #include "app/playback/player.h"
-#include "cluster/trace/beat_object.h"
+#include "picture/picture.h"
 #include "stories/story.h"
 #include "test_program.h"
+#include "trace/beat_object.h"
 
 using namespace maqueta;
 using tests::Story;
@@ -89,7 +90,7 @@ private Q_SLOTS:
         QVERIFY(older);
         const app::Player opened(*older, {});
         QVERIFY(opened.history().begin() > sim::Time{});
-        const std::string name = player.history().world().picture().pods[3].name;
+        const std::string name = cluster::pictureOf(player.history().world()).pods[3].name;
         const views::Reasons run = app::ReasonsDesk().reasonsFor(player.history(), "default", name);
         const views::Reasons read =
             app::ReasonsDesk().reasonsFor(opened.history(), "default", name);

@@ -1,5 +1,6 @@
 // What "What happened" concludes from a run.
 #include "app/playback/story.h"
+#include "picture/picture.h"
 #include "session/player_stage.h"
 #include "test_program.h"
 
@@ -18,7 +19,7 @@ class ConclusionTest : public tests::PlayerStage {
         return story.verdict + ' ' + story.findings.join(' ');
     }
     static std::string leader(const app::Player& player) {
-        const cluster::Picture now = player.history().world().picture();
+        const cluster::Picture now = cluster::pictureOf(player.history().world());
         return now.machines[now.processes[std::size_t(now.etcdLeader)].machine].spec.name;
     }
     static void begins(const QString& said, const char* wanted) {

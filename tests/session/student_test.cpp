@@ -7,6 +7,7 @@
 #include "application/graph.h"
 #include "lessons/exercise/grade.h"
 #include "lessons/exercise/start.h"
+#include "picture/picture.h"
 #include "test_program.h"
 
 #include <QFile>
@@ -227,7 +228,7 @@ private Q_SLOTS:
         QVERIFY(stateOf(*player).goals[3].hasFailedCopy && !player->failedCopy(2));
         const app::FailedCopy copy = player->failedCopy(3).value_or(app::FailedCopy{});
         Player shown(copy.run, {}, {}, {}, copy.begin);
-        QVERIFY(!shown.history().world().picture().machine("worker-1")->on);
+        QVERIFY(!cluster::pictureOf(shown.history().world()).machine("worker-1")->on);
         QCOMPARE(player->moment()->branches.size(), 1U);
         scale(*player, 3);
         player->pause();

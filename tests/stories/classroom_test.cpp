@@ -1,6 +1,6 @@
 // The questions of the classroom about high availability: how many control-plane machines bear how
 // many losses, which side of a partition goes on, and what comes back from a snapshot alone.
-#include "cluster/etcd/quorum.h"
+#include "picture/quorum_picture.h"
 #include "store/member.h"
 #include "stories/story.h"
 #include "test_program.h"

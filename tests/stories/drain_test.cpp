@@ -1,6 +1,6 @@
 // A node is drained: cordoned, all its pods evicted at once and waited for, while everything else
 // that is asked for goes on.
-#include "cluster/kubectl/drains.h"
+#include "machines/reporter/drains.h"
 #include "stories/scenarios/scenario.h"
 #include "test_program.h"
 

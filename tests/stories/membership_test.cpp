@@ -1,5 +1,6 @@
 // etcd's members come and go, one change at a time.
 #include "cluster/defaults.h"
+#include "picture/quorum_picture.h"
 #include "store/member.h"
 #include "stories/story.h"
 #include "test_program.h"

@@ -7,6 +7,7 @@
 #include "api/system_objects.h"
 #include "api/walk.h"
 #include "cluster/world.h"
+#include "picture/picture.h"
 #include "traffic/policies.h"
 
 #include <map>

@@ -1,6 +1,6 @@
 // What a person asks for by mistake, all of it in one place: each is refused with its reason, and
 // neither the world nor the journal knows of it.
-#include "cluster/etcd/snapshot_bytes.h"
+#include "machines/etcd/snapshot_bytes.h"
 #include "stories/story.h"
 #include "test_program.h"
 

@@ -1,8 +1,8 @@
 // One request, followed from question to question: where is it, which pod gets it, is that allowed,
 // what comes back. And what the cluster's DNS, a policy and a drain mean for those who ask.
-#include "cluster/load/followed.h"
 #include "stories/story.h"
 #include "test_program.h"
+#include "visits/followed.h"
 
 using namespace maqueta;
 using base::Json;

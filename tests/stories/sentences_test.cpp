@@ -1,8 +1,8 @@
 // Lists say a beat by a template, in any language. The trace keeps its own words, because they are
 // part of a run's fingerprint; the template has to tell the same facts.
-#include "cluster/trace/beat_object.h"
 #include "diagram/text/captions.h"
 #include "diagram/text/sentences.h"
+#include "trace/beat_object.h"
 
 #include "stories/story.h"
 #include "test_program.h"

@@ -1,5 +1,6 @@
 // A snapshot is restored: the store is exactly as it was, and the cluster follows it.
-#include "cluster/transport/message.h"
+#include "machines/transport/message.h"
+#include "picture/picture.h"
 #include "stories/story.h"
 #include "test_program.h"
 
@@ -143,7 +144,7 @@ private Q_SLOTS:
             QVERIFY2((heard.counts["too old resource version"] > 0) == (bump > 0), codes.c_str());
             const std::int64_t now = world.storeRoot().revision;
             QVERIFY(bump == 0 ? now < saved + 1'000'000 : now > saved + bump);
-            const cluster::Picture picture = world.picture();
+            const cluster::Picture picture = cluster::pictureOf(world);
             if (bump == 0) { // the kubelets still run what nobody knows any more
                 QCOMPARE(std::count_if(picture.pods.begin(), picture.pods.end(),
                                        [](const auto& pod) { return pod.onlyRunning; }),

@@ -9,6 +9,7 @@
 #include "cluster/world.h"
 #include "document/document.h"
 #include "history/history.h"
+#include "picture/picture.h"
 
 #include <QTest>
 
@@ -28,7 +29,7 @@ public:
 
     const cluster::World& world() const { return history_.world(); }
     history::History& history() { return history_; }
-    cluster::Picture picture() const { return world().picture(); }
+    cluster::Picture picture() const { return cluster::pictureOf(world()); }
     double seconds() const { return world().now().seconds(); }
     const std::vector<cluster::Beat>& beats() const { return history_.beats(); }
 

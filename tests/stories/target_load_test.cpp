@@ -1,6 +1,6 @@
 // Two ways to understand "the node with the least load": by what pods asked for, as Kubernetes
 // does, or by what they really use, as the profile target-load-packing does.
-#include "cluster/query/verdict.h"
+#include "picture/query/verdict.h"
 #include "stories/story.h"
 #include "test_program.h"
 

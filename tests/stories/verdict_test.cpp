@@ -1,5 +1,5 @@
 // "Why is my pod there?": asked of a running cluster.
-#include "cluster/query/verdict.h"
+#include "picture/query/verdict.h"
 #include "stories/story.h"
 #include "test_program.h"
 

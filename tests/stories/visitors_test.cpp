@@ -1,6 +1,6 @@
 // What people outside notice: a node that dies, a Service without pods, a program that is silent, a
 // policy, and load that the autoscaler answers.
-#include "cluster/picture/picture_maker.h"
+#include "picture/picture_maker.h"
 #include "stories/story.h"
 #include "test_program.h"
 

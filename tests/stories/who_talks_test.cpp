@@ -1,5 +1,5 @@
 // The table of who may talk to whom, compared with what a request finds out.
-#include "cluster/query/who_talks.h"
+#include "picture/query/who_talks.h"
 #include "stories/story.h"
 #include "test_program.h"
 

@@ -1,7 +1,7 @@
 // Kinds that do not exist, brought by people and by files: refused and told, and the cluster runs
 // on.
 #include "api/kinds/kept.h"
-#include "cluster/etcd/snapshot_bytes.h"
+#include "machines/etcd/snapshot_bytes.h"
 #include "stories/story.h"
 #include "test_program.h"
 

@@ -6,6 +6,7 @@
 #include "api/serving/server.h"
 #include "api/walk.h"
 #include "node/kubelet.h"
+#include "picture/picture.h"
 #include "store/member.h"
 #include "traffic/rules.h"
 
@@ -187,7 +188,7 @@ std::int64_t waitsForRoom(const cluster::World& world, std::string_view app, std
     const store::Root root = world.storeRoot();
     const base::Text prefix = api::prefixOf(api::Kind::Pod), end = api::prefixEnd(prefix);
     std::map<std::string, std::int64_t> free; // by worker
-    const cluster::Picture picture = world.picture();
+    const cluster::Picture picture = cluster::pictureOf(world);
     for (const auto& m : picture.machines)
         if (m.spec.role == cluster::Role::Worker) free[m.spec.name] = m.spec.cpuMilli;
     std::int64_t waiting = 0;
@@ -244,7 +245,7 @@ std::string endpointWithoutPod(const cluster::World& world) {
 
 std::string ClusterChecker::unrest(const cluster::World& world) {
     if (world.restoring()) return "a restore is running";
-    const cluster::Picture picture = world.picture();
+    const cluster::Picture picture = cluster::pictureOf(world);
     for (const auto& p : picture.processes) {
         const std::string what =
             "the " + std::string(text(p.kind)) + " of " + picture.machines[p.machine].spec.name;

@@ -1,6 +1,6 @@
 #include "storm/history_checker.h"
 
-#include "cluster/transport/message.h"
+#include "machines/transport/message.h"
 
 #include <algorithm>
 

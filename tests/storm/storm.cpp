@@ -1,7 +1,7 @@
 #include "storm/storm.h"
 
 #include "cluster/defaults.h"
-#include "cluster/transport/message.h"
+#include "machines/transport/message.h"
 #include "storm/cluster_checker.h"
 #include "storm/history_checker.h"
 #include "storm/raft_checker.h"

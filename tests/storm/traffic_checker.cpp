@@ -2,6 +2,7 @@
 
 #include "api/codec/typed.h"
 #include "api/walk.h"
+#include "picture/picture.h"
 
 #include <algorithm>
 
@@ -53,7 +54,7 @@ bool isEndpoint(const Rules& rules, const std::string& service, const std::strin
 } // namespace
 
 std::vector<Probe> probesOf(const cluster::World& world) {
-    const cluster::Picture picture = world.picture();
+    const cluster::Picture picture = cluster::pictureOf(world);
     const std::vector<Wall> walls = wallsOf(world.storeRoot());
     const Rules rules(world.storeRoot().table);
     std::vector<Probe> probes;
@@ -74,13 +75,13 @@ std::vector<Probe> probesOf(const cluster::World& world) {
 }
 
 bool isOver(const cluster::World& world) {
-    const cluster::Picture picture = world.picture();
+    const cluster::Picture picture = cluster::pictureOf(world);
     return !picture.request.empty() &&
            picture.request.front()[cluster::Question::Back].given(picture.now);
 }
 
 bool wentToEndedPod(const cluster::World& world, const Probe& probe) {
-    const cluster::Picture picture = world.picture();
+    const cluster::Picture picture = cluster::pictureOf(world);
     if (picture.request.empty()) return false;
     const cluster::RequestLeg& leg = picture.request.front();
     return !leg[cluster::Question::Back].good &&
@@ -89,7 +90,7 @@ bool wentToEndedPod(const cluster::World& world, const Probe& probe) {
 }
 
 void judge(const cluster::World& world, const Probe& probe, Court& court) {
-    const cluster::Picture picture = world.picture();
+    const cluster::Picture picture = cluster::pictureOf(world);
     if (picture.request.empty()) return;
     const cluster::RequestLeg& leg = picture.request.front();
     const bool answered = leg[cluster::Question::Back].good;

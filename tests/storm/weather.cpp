@@ -1,5 +1,6 @@
 #include "storm/weather.h"
 
+#include "picture/picture.h"
 #include "store/member.h"
 #include "storm/scripts.h"
 
@@ -141,7 +142,7 @@ std::optional<Drawn> Weather::drawHunt(const cluster::World& world) {
 }
 
 std::optional<Drawn> Weather::drawDuel(const cluster::World& world) {
-    const std::string holder = world.picture().schedulerHolder;
+    const std::string holder = cluster::pictureOf(world).schedulerHolder;
     if (rng_.below(3) == 0 && !holder.empty())
         return Drawn{
             cluster::InjectFault{
@@ -185,7 +186,7 @@ std::optional<Drawn> Weather::drawProcess(const cluster::World& world, bool cras
     auto [machine, kind] = processes[rng_.below(processes.size())];
     // Whoever leads is hit more often than by chance.
     if (rng_.below(4) == 0) {
-        const cluster::Picture picture = world.picture();
+        const cluster::Picture picture = cluster::pictureOf(world);
         const network::MachineId first = leader(world);
         const std::pair<std::string, ProcessKind> leaders[] = {
             {first.valid() ? world.machine(first).spec.name : std::string(), ProcessKind::Etcd},
@@ -243,7 +244,7 @@ std::optional<Drawn> Weather::drawCut(const cluster::World& world) {
 }
 
 std::optional<Drawn> Weather::drawHealing(const cluster::World& world) {
-    const cluster::Picture picture = world.picture();
+    const cluster::Picture picture = cluster::pictureOf(world);
     if (picture.faults.empty()) return {};
     if (rng_.below(20) == 0) return Drawn{cluster::HealEverything{}, {}};
     if (rng_.below(10) == 0) return Drawn{cluster::HealNetwork{}, {}};
@@ -421,7 +422,7 @@ std::optional<Drawn> Weather::drawRequest(const cluster::World& world) {
                      {}};
     default: {
         // Also hurts: somebody's pod is deleted by hand.
-        const cluster::Picture picture = world.picture();
+        const cluster::Picture picture = cluster::pictureOf(world);
         if (picture.pods.empty()) return {};
         const auto& pod = picture.pods[rng_.below(picture.pods.size())];
         cluster::DeleteObject remove{

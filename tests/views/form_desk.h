@@ -2,6 +2,7 @@
 // A test decides when the API answers.
 #pragma once
 
+#include "acts/edit_summary.h"
 #include "api/codec/codec.h"
 #include "api/codec/parts.h"
 #include "api/defaulting/without_defaults.h"
@@ -9,8 +10,7 @@
 #include "api/registry/registry.h"
 #include "application/editing/new_object.h"
 #include "application/graph_maker.h"
-#include "cluster/acts/edit_summary.h"
-#include "cluster/kubectl/kubectl_apply.h"
+#include "kubectl/kubectl_apply.h"
 #include "manifest/as_manifest.h"
 #include "manifest/manifest.h"
 #include "test_program.h"

@@ -1,6 +1,6 @@
 // The picture, a what-if and an expectation agree on whose each pod is, also after adoptions.
-#include "cluster/picture/picture_maker.h"
 #include "expectations/expectation.h"
+#include "picture/picture_maker.h"
 #include "seeded.h"
 #include "stories/story.h"
 #include "test_program.h"

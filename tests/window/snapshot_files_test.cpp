@@ -2,7 +2,7 @@
 // wrong with a file is said, and one of another cluster is taken only when a person insists.
 #include "app/storage/snapshot_file.h"
 #include "app/window/dialogs/popover.h"
-#include "cluster/etcd/snapshot_bytes.h"
+#include "machines/etcd/snapshot_bytes.h"
 #include "test_program.h"
 #include "window/window_stage.h"
 

@@ -5,7 +5,7 @@
 // every gesture belongs to a CanvasTool (wiring/canvas_tool.h).
 #pragma once
 
-#include "cluster/acts/edit_objects.h"
+#include "acts/edit_objects.h"
 #include "views/canvas/arrange.h"
 #include "views/canvas/drag/drop.h"
 #include "views/canvas/frame.h"

@@ -2,11 +2,11 @@
 // nothing with the world; a window, an export and a test draw the same frame the same way.
 #pragma once
 
-#include "cluster/trace/trace.h"
 #include "diagram/layout/layout.h"
 #include "diagram/motion/cast.h"
 #include "diagram/motion/film.h"
 #include "picture/picture.h"
+#include "trace/trace.h"
 #include "views/canvas/part.h"
 
 #include <QString>

@@ -4,8 +4,8 @@
 // kind of object would make every switch over parts grow with the API.
 #pragma once
 
+#include "acts/intervention.h"
 #include "application/object_id.h"
-#include "cluster/acts/intervention.h"
 #include "views/canvas/object_reference.h"
 
 #include <QMetaType>

@@ -1,8 +1,8 @@
 #include "views/canvas/words.h"
 
-#include "cluster/trace/beat_object.h"
 #include "diagram/layout/word_width.h"
 #include "picture/pod_table.h"
+#include "trace/beat_object.h"
 #include "views/style/speaking.h"
 #include "views/style/texts.h"
 #include "views/style/trace_words.h"

@@ -2,7 +2,7 @@
 // changes.
 #pragma once
 
-#include "cluster/acts/edit_objects.h"
+#include "acts/edit_objects.h"
 #include "views/editor/edit_answer.h"
 #include "views/inspector/facts.h"
 

@@ -2,7 +2,7 @@
 // moves the time cursor.
 #pragma once
 
-#include "cluster/trace/causes.h"
+#include "trace/causes.h"
 
 #include <QWidget>
 

@@ -2,7 +2,7 @@
 // Beside it what led to the marked beat.
 #pragma once
 
-#include "cluster/trace/trace.h"
+#include "trace/trace.h"
 
 #include <QAbstractTableModel>
 #include <QBoxLayout>

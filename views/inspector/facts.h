@@ -1,8 +1,8 @@
 // What is known about one part, as the inspector shows it. Plain data.
 #pragma once
 
-#include "cluster/trace/causes.h"
 #include "picture/pod_picture.h"
+#include "trace/causes.h"
 #include "views/canvas/part.h"
 
 #include <QMetaType>

@@ -2,7 +2,7 @@
 // keeps them as vectors. Lines are to be stroked, shapes to be filled, as each says.
 #pragma once
 
-#include "cluster/trace/trace.h"
+#include "trace/trace.h"
 
 #include <QPainterPath>
 

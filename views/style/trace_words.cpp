@@ -1,7 +1,7 @@
 #include "views/style/trace_words.h"
 
-#include "cluster/trace/beat_object.h"
 #include "diagram/text/sentences.h"
+#include "trace/beat_object.h"
 #include "views/style/file_names.h"
 #include "views/style/speaking.h"
 #include "views/style/texts.h"

@@ -3,7 +3,7 @@
 #pragma once
 
 #include "base/result.h"
-#include "cluster/trace/trace.h"
+#include "trace/trace.h"
 
 #include <QStringList>
 

@@ -1,8 +1,8 @@
 // How beats stand on the timeline: in which lane, as which sign, in which tone. One table.
 #pragma once
 
-#include "cluster/trace/trace.h"
 #include "diagram/motion/film.h"
+#include "trace/trace.h"
 #include "views/style/colours.h"
 
 #include <vector>

@@ -1,8 +1,8 @@
 #include "app/playback/edits/actions.h"
 
+#include "acts/edit_summary.h"
 #include "app/server/handler/leases.h"
 #include "application/object_id.h"
-#include "cluster/acts/edit_summary.h"
 #include "views/canvas/words.h"
 #include "views/style/trace_words.h"
 

@@ -1,8 +1,8 @@
 #include "app/playback/edits/awaited_edits.h"
 
+#include "acts/edit_summary.h"
 #include "api/codec/parts.h"
-#include "cluster/acts/edit_summary.h"
-#include "cluster/kubectl/kubectl_request.h"
+#include "kubectl/kubectl_request.h"
 #include "manifest/manifest.h"
 #include "views/style/trace_words.h"
 

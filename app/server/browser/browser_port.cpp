@@ -1,8 +1,9 @@
 #include "app/server/browser/browser_port.h"
 
-#include "cluster/containers/exchange.h"
-#include "cluster/load/visits.h"
+#include "cluster/world.h"
 #include "traffic/known.h"
+#include "visits/exchanges/exchange.h"
+#include "visits/visits.h"
 
 namespace maqueta::app {
 namespace {

@@ -1,6 +1,7 @@
 #include "app/server/forward/pod_connection.h"
 
-#include "cluster/containers/exchange.h"
+#include "cluster/world.h"
+#include "visits/exchanges/exchange.h"
 
 namespace maqueta::app {
 

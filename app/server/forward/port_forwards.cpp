@@ -2,7 +2,8 @@
 
 #include "api/serving/failures.h"
 #include "app/server/handler/world_backend.h"
-#include "cluster/containers/sessions.h"
+#include "cluster/world.h"
+#include "machines/containers/sessions.h"
 #include "shell/net/http.h"
 
 #include <algorithm>

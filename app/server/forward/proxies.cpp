@@ -2,7 +2,8 @@
 
 #include "api/kinds/network/service.h"
 #include "api/serving/failures.h"
-#include "cluster/containers/sessions.h"
+#include "cluster/world.h"
+#include "machines/containers/sessions.h"
 #include "shell/net/http.h"
 
 #include <algorithm>

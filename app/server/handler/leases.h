@@ -8,7 +8,7 @@
 // make it NotReady.
 #pragma once
 
-#include "cluster/acts/intervention.h"
+#include "acts/intervention.h"
 
 #include <cstdint>
 #include <map>

@@ -1,6 +1,6 @@
 #include "app/server/handler/world_backend.h"
 
-#include "cluster/transport/load_balancer.h"
+#include "machines/transport/load_balancer.h"
 #include "node/kubelet.h"
 #include "store/member.h"
 

@@ -2,7 +2,8 @@
 #pragma once
 
 #include "app/server/kubelet/pod_container.h"
-#include "cluster/containers/places.h"
+#include "cluster/world.h"
+#include "machines/containers/places.h"
 
 namespace maqueta::app {
 

@@ -3,8 +3,8 @@
 #include "api/kinds/pod_rest.h"
 #include "api/serving/failures.h"
 #include "app/server/kubelet/container_run.h"
-#include "cluster/load/visitors.h"
 #include "images/catalogue.h"
+#include "visits/visitors.h"
 
 #include <algorithm>
 #include <charconv>

@@ -4,7 +4,8 @@
 #include "api/kinds/pod_rest.h"
 #include "app/server/handler/world_backend.h"
 #include "base/utf8.h"
-#include "cluster/containers/sessions.h"
+#include "cluster/world.h"
+#include "machines/containers/sessions.h"
 #include "shell/limits.h"
 
 namespace maqueta::app {

@@ -2,7 +2,8 @@
 
 #include "api/serving/failures.h"
 #include "base/utf8.h"
-#include "cluster/containers/sessions.h"
+#include "cluster/world.h"
+#include "machines/containers/sessions.h"
 
 #include <algorithm>
 

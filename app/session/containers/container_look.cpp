@@ -1,7 +1,8 @@
 #include "app/session/containers/container_look.h"
 
 #include "api/printing/pod_row.h"
-#include "cluster/containers/places.h"
+#include "cluster/world.h"
+#include "machines/containers/places.h"
 #include "views/canvas/words.h"
 #include "views/style/trace_words.h"
 

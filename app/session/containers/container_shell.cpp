@@ -1,7 +1,8 @@
 #include "app/session/containers/container_shell.h"
 
 #include "app/session/containers/container_look.h"
-#include "cluster/containers/sessions.h"
+#include "cluster/world.h"
+#include "machines/containers/sessions.h"
 #include "views/canvas/words.h"
 #include "views/style/trace_words.h"
 

@@ -10,7 +10,8 @@
 #include "app/server/handler/jump_detector.h"
 #include "app/session/containers/shell_screen.h"
 #include "base/terminal/line_editor.h"
-#include "cluster/containers/places.h"
+#include "cluster/world.h"
+#include "machines/containers/places.h"
 
 #include <QCoreApplication>
 

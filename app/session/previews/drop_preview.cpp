@@ -1,6 +1,6 @@
 #include "app/session/previews/drop_preview.h"
 
-#include "cluster/query/verdict.h"
+#include "picture/query/verdict.h"
 
 namespace maqueta::app {
 namespace {

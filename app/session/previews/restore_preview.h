@@ -1,7 +1,7 @@
 // What restoring a snapshot would do, by the names that a person knows.
 #pragma once
 
-#include "cluster/etcd/restore_cost.h"
+#include "machines/etcd/restore_cost.h"
 
 #include <QStringList>
 

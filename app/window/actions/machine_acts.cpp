@@ -4,6 +4,7 @@
 #include "api/system_objects.h"
 #include "app/window/actions/object_acts.h"
 #include "app/window/dialogs/popover.h"
+#include "picture/quorum_picture.h"
 #include "views/canvas/canvas_view.h"
 #include "views/canvas/controls/picture_buttons.h"
 #include "views/canvas/fleet/fleet_tool.h"

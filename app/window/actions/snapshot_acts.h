@@ -3,7 +3,7 @@
 
 #include "app/session/previews/restore_preview.h"
 #include "app/window/actions/act_feature.h"
-#include "cluster/etcd/restore_cost.h"
+#include "machines/etcd/restore_cost.h"
 
 namespace maqueta::app {
 

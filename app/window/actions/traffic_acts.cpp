@@ -3,10 +3,10 @@
 #include "app/window/clients/client_commands.h"
 #include "app/window/dialogs/popover.h"
 #include "app/window/dialogs/who_talks_box.h"
-#include "cluster/load/day_curve.h"
-#include "cluster/query/who_talks.h"
+#include "picture/query/who_talks.h"
 #include "views/chrome/widgets.h"
 #include "views/style/as_is.h"
+#include "visits/day_curve.h"
 
 #include <QComboBox>
 #include <QTime>

@@ -2,8 +2,8 @@
 
 #include "app/window/actions/acts.h"
 #include "app/window/dialogs/popover.h"
-#include "cluster/picture/pod_table.h"
-#include "cluster/picture/pod_trouble.h"
+#include "picture/pod_table.h"
+#include "picture/words/pod_trouble.h"
 #include "views/canvas/words.h"
 #include "views/style/as_is.h"
 

@@ -1,6 +1,6 @@
 #include "app/window/dialogs/find_in_cluster.h"
 
-#include "cluster/picture/search.h"
+#include "picture/search.h"
 #include "views/canvas/words.h"
 
 #include <QCoreApplication>

@@ -3,7 +3,7 @@
 #pragma once
 
 #include "app/window/actions/action_registry.h"
-#include "cluster/picture/picture.h"
+#include "picture/picture.h"
 #include "views/canvas/part.h"
 
 #include <QSet>

@@ -1,7 +1,7 @@
 // "Who may talk to whom": a table of workloads, each cell with its reason.
 #pragma once
 
-#include "cluster/query/who_talks.h"
+#include "picture/query/who_talks.h"
 
 #include <QDialog>
 #include <QLabel>

@@ -2,7 +2,7 @@
 
 #include "api/codec/parts.h"
 #include "base/strings.h"
-#include "cluster/load/visitors.h"
+#include "visits/visitors.h"
 
 #include <algorithm>
 

@@ -1,6 +1,6 @@
 // Arrows for traffic: Ingress rules, Services, calls, and NetworkPolicy rules.
 #include "application/wiring/arrows.h"
-#include "cluster/load/visitors.h"
+#include "visits/visitors.h"
 
 #include <algorithm>
 #include <set>

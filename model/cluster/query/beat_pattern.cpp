@@ -1,6 +1,6 @@
 #include "cluster/query/beat_pattern.h"
 
-#include "cluster/trace/beat_object.h"
+#include "trace/beat_object.h"
 
 namespace maqueta::cluster {
 namespace {

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "cluster/query/predicate.h"
-#include "cluster/trace/trace.h"
+#include "trace/trace.h"
 
 namespace maqueta::cluster {
 

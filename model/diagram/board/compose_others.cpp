@@ -1,6 +1,6 @@
 // Composes the units that have no workload, and the headings and boxes of groups.
-#include "cluster/load/visitors.h"
 #include "diagram/board/composer.h"
+#include "visits/visitors.h"
 
 namespace maqueta::diagram {
 namespace {

@@ -1,8 +1,8 @@
 #include "diagram/layout/calls.h"
 
 #include "base/strings.h"
-#include "cluster/load/visitors.h"
 #include "traffic/http/http_rule.h"
+#include "visits/visitors.h"
 
 #include <algorithm>
 #include <map>

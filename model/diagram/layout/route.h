@@ -3,8 +3,8 @@
 // one machine. Nothing leaves the roads, because nothing teleports.
 #pragma once
 
-#include "cluster/trace/trace.h"
 #include "diagram/layout/layout.h"
+#include "trace/trace.h"
 
 #include <optional>
 

@@ -1,6 +1,6 @@
 #include "diagram/motion/cast.h"
 
-#include "cluster/trace/beat_object.h"
+#include "trace/beat_object.h"
 
 #include <algorithm>
 

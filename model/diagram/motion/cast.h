@@ -3,7 +3,7 @@
 // after it was deleted and came back. A value.
 #pragma once
 
-#include "cluster/trace/trace.h"
+#include "trace/trace.h"
 
 #include <map>
 #include <optional>

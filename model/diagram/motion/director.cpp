@@ -1,6 +1,6 @@
 #include "diagram/motion/director.h"
 
-#include "cluster/trace/beat_object.h"
+#include "trace/beat_object.h"
 
 #include <algorithm>
 #include <limits>

@@ -9,8 +9,8 @@
 // Movie time is in milliseconds at 1x.
 #pragma once
 
-#include "cluster/trace/trace.h"
 #include "sim/time.h"
+#include "trace/trace.h"
 
 #include <limits>
 #include <memory>

@@ -1,9 +1,9 @@
 #include "diagram/motion/pose.h"
 
 #include "base/strings.h"
-#include "cluster/trace/beat_object.h"
 #include "diagram/motion/tokens.h"
 #include "diagram/visits/visit_rates.h"
+#include "trace/beat_object.h"
 
 #include <algorithm>
 #include <cmath>

@@ -1,7 +1,7 @@
 #include "diagram/motion/waits.h"
 
 #include "base/strings.h"
-#include "cluster/trace/beat_object.h"
+#include "trace/beat_object.h"
 
 #include <algorithm>
 

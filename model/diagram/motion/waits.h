@@ -4,8 +4,8 @@
 // How long they are is the cluster's to say: by its configuration (Timeouts), or in the beat.
 #pragma once
 
-#include "cluster/trace/trace.h"
 #include "picture/picture.h"
+#include "trace/trace.h"
 
 #include <optional>
 #include <span>

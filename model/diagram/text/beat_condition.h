@@ -1,7 +1,7 @@
 // Chooses among the captions or sentences of one kind of beat.
 #pragma once
 
-#include "cluster/trace/trace.h"
+#include "trace/trace.h"
 
 namespace maqueta::diagram {
 

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "api/kind.h"
-#include "cluster/trace/beat_object.h"
+#include "trace/beat_object.h"
 
 #include <algorithm>
 

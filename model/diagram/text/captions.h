@@ -14,8 +14,8 @@
 // Beat::text and the sentence of an action are, and a caption that quotes one has its wording.
 #pragma once
 
-#include "cluster/trace/trace.h"
 #include "diagram/text/beat_condition.h"
+#include "trace/trace.h"
 
 #include <string>
 #include <string_view>

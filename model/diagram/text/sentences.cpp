@@ -1,8 +1,8 @@
 #include "diagram/text/sentences.h"
 
 #include "base/sentence.h"
-#include "cluster/trace/beat_object.h"
 #include "diagram/text/beat_condition.h"
+#include "trace/beat_object.h"
 
 namespace maqueta::diagram {
 namespace {

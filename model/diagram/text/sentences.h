@@ -2,7 +2,7 @@
 // the trace fills in. A list in another language looks the template up and fills that.
 #pragma once
 
-#include "cluster/trace/trace.h"
+#include "trace/trace.h"
 
 namespace maqueta::diagram {
 

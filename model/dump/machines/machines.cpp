@@ -2,12 +2,13 @@
 
 #include "api/codec/parts.h"
 #include "api/kinds/network/service.h"
-#include "cluster/machines/imported_spec.h"
-#include "cluster/saved_state.h"
+#include "cluster/world.h"
 #include "dump/machines/address_book.h"
 #include "dump/machines/containers.h"
 #include "dump/machines/nodes.h"
 #include "dump/objects/objects.h"
+#include "machines/processes/imported_spec.h"
+#include "machines/saved_state.h"
 #include "node/pod/status.h"
 
 #include <algorithm>

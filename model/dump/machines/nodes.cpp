@@ -1,8 +1,8 @@
 #include "dump/machines/nodes.h"
 
+#include "acts/topology.h"
 #include "api/codec/parts.h"
 #include "api/names.h"
-#include "cluster/topology.h"
 #include "node/imported.h"
 #include "node/static_pods.h"
 

@@ -1,10 +1,12 @@
 #include "lessons/exercise/grade.h"
 
-#include "cluster/containers/sessions.h"
+#include "cluster/world.h"
 #include "document/replay.h"
 #include "lessons/exercise/start.h"
 #include "lessons/exercise/student_run.h"
 #include "lessons/exercise/tools.h"
+#include "machines/containers/sessions.h"
+#include "picture/picture.h"
 
 #include <algorithm>
 
@@ -20,7 +22,7 @@ base::Error notChecked(base::Sentence why) {
 base::Result<cluster::Intervention> forThisModel(const cluster::Intervention& act,
                                                  const HandIn& handIn, PodReferences& standIns,
                                                  const cluster::World& world) {
-    const cluster::Picture now = world.picture({.system = true});
+    const cluster::Picture now = cluster::pictureOf(world, {.system = true});
     std::string missing;
     const auto renamed = [&](std::string text) {
         for (const auto& [pod, reference] : handIn.pods) {

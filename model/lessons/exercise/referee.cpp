@@ -1,6 +1,7 @@
 #include "lessons/exercise/referee.h"
 
 #include "lessons/exercise/tools.h"
+#include "picture/picture.h"
 
 #include <algorithm>
 
@@ -66,7 +67,8 @@ base::Status Referee::act(const cluster::Intervention& what, std::uint64_t numbe
     stirred_ = world_.now();
     if (toolsFor(what) != Tools{.workloads = false, .terminal = false}) lastAct_ = number;
     if (!std::holds_alternative<cluster::LoadSnapshot>(what))
-        pods_.portable(base::jsonText(document::toJson(what)), world_.picture({.system = true}));
+        pods_.portable(base::jsonText(document::toJson(what)),
+                       cluster::pictureOf(world_, {.system = true}));
     return {};
 }
 

@@ -1,6 +1,6 @@
 #include "lessons/recording/anchors.h"
 
-#include "cluster/trace/beat_object.h"
+#include "trace/beat_object.h"
 
 #include <algorithm>
 

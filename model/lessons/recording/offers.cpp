@@ -1,6 +1,8 @@
 // Proposes expectations for each kind of thing. The offer list keeps those that hold.
 #include "api/names.h"
 #include "lessons/recording/offer_list.h"
+#include "picture/picture.h"
+#include "picture/quorum_picture.h"
 
 #include <algorithm>
 #include <set>
@@ -62,8 +64,8 @@ class Offerer {
 public:
     Offerer(const cluster::World& atTurn, const cluster::World& now)
         : list_{atTurn, now}
-        , before_(atTurn.picture({.system = true}))
-        , now_(now.picture({.system = true})) {}
+        , before_(cluster::pictureOf(atTurn, {.system = true}))
+        , now_(cluster::pictureOf(now, {.system = true})) {}
 
     Offers offer(Thing thing, Stop stop, const std::function<void(const Offers&)>& early) {
         thing = lasting(std::move(thing));

@@ -2,9 +2,10 @@
 
 #include "api/names.h"
 #include "cluster/defaults.h"
-#include "cluster/trace/beat_object.h"
 #include "diagram/text/captions.h"
 #include "lessons/values.h"
+#include "picture/picture.h"
+#include "trace/beat_object.h"
 
 #include <algorithm>
 
@@ -100,7 +101,8 @@ void Follower::play(const history::Act& act, bool routine) {
     Take::Act kept{.spot = {world_.now(), world_.nextSeq()},
                    .done = act.ofOtherModel ? standIns_.fitted(act.what, world_) : act.what,
                    .portable = {}};
-    const cluster::Picture before = routine ? cluster::Picture() : world_.picture({.system = true});
+    const cluster::Picture before =
+        routine ? cluster::Picture() : cluster::pictureOf(world_, {.system = true});
     if (!world_.apply(kept.done, act.number, *this) || routine) return;
     kept.portable =
         withTexts(withoutPreconditions(document::toJson(kept.done)), [&](const std::string& text) {

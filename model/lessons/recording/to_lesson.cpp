@@ -1,10 +1,10 @@
 // Turns a draft into a lesson. Each marker's record is looked up as it will be when the lesson
 // runs.
-#include "cluster/trace/beat_object.h"
 #include "lessons/recording/anchors.h"
 #include "lessons/recording/conversion.h"
 #include "lessons/recording/outline.h"
 #include "lessons/values.h"
+#include "trace/beat_object.h"
 
 #include <algorithm>
 

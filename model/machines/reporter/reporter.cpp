@@ -76,7 +76,7 @@ bool isBookkeeping(const Beat& b) {
     const std::string* client = b.kind == BeatKind::Acted ? b.field("client") : nullptr;
     const std::string* object = client ? b.field("object") : nullptr;
     return object && isBookkeeping(api::findKindByWord(object->substr(0, object->find(' '))),
-                                   *client, b.get(field::sentence) == "{client}: change {object}");
+                                   *client, effectOf(b) == ActEffect::ClientUpdates);
 }
 // A refusal is told. A conflict is not: the client reads the object again, and goes on.
 bool isBookkeeping(const KubectlRequestEnd& end) {

@@ -1,6 +1,6 @@
 // The API server's notes become beats: what a write changed, when a person would name it.
 #include "api/authentication/namespace_objects.h"
-#include "cluster/picture/workload_picture_maker.h"
+#include "api/view/cluster_view.h"
 #include "machines/parts.h"
 
 #include "api/kinds/deployment.h"
@@ -16,6 +16,10 @@
 
 namespace maqueta::cluster {
 namespace {
+
+std::string firstImage(const api::PodSpec& spec) {
+    return spec.containers.empty() ? "" : spec.containers.front().image.str();
+}
 
 struct Change {
     BeatKind kind = BeatKind::ObjectChanged;
@@ -75,7 +79,7 @@ Change podChange(const Machines& world, const api::Pod* before, const api::Pod& 
     if (!before) {
         c = {BeatKind::PodCreated,
              "is created",
-             {{field::workload, ownerOf(world.storeRoot(), now).name}},
+             {{field::workload, api::ClusterView(world.storeRoot()).workloadOf(now).name}},
              true};
     } else if (!before->meta.terminating() && now.meta.terminating()) {
         const std::int64_t grace = now.meta.deletionGraceSeconds.value_or(0);

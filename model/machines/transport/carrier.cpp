@@ -332,7 +332,8 @@ void Carrier::deliverToBalancer(Envelope& envelope) {
         const network::ProcessId server = envelope.from.process();
         const auto verdict = balancer.onAnswer(server, good, w_.configuration().loadBalancer);
         if (verdict != LoadBalancer::Change::Same)
-            backendChanged(self, server, good, answer ? "is not ready" : "refuses connections");
+            backendChanged(self, server, good,
+                           text(answer ? BackendFailure::NotReady : BackendFailure::Refuses));
         return;
     }
     const Connection& c = w_.connection(envelope.connection.id);
@@ -400,7 +401,7 @@ void Carrier::probeRound(network::ProcessId balancer) {
     LoadBalancer& part = supervisor().balancer(balancer);
     const auto takenOut = part.beginRound(w_.configuration().loadBalancer);
     for (const network::ProcessId server : takenOut)
-        backendChanged(balancer, server, false, "does not answer");
+        backendChanged(balancer, server, false, text(BackendFailure::Silent));
     for (const LoadBalancer::Backend& b : w_.balancer(w_.process(balancer)).backends())
         transmit({.from = balancer, .to = b.server, .origin = balancer, .body = HealthProbe{}});
     scheduleFor(balancer, EventKind::ProbeRound,

@@ -5,12 +5,12 @@
 #include "api/kinds/volumes.h"
 #include "api/names.h"
 #include "base/strings.h"
-#include "cluster/load/visitors.h"
 #include "cluster/world.h"
 #include "node/pod/needs.h"
 #include "picture/words/pod_trouble.h"
 #include "scheduler/framework/registry.h"
 #include "store/difference.h"
+#include "visits/visitors.h"
 
 #include <algorithm>
 #include <utility>

@@ -2,7 +2,8 @@
 
 #include "api/kinds/pod.h"
 #include "api/system_objects.h"
-#include "cluster/containers/places.h"
+#include "cluster/world.h"
+#include "machines/containers/places.h"
 #include "picture/workload_picture_maker.h"
 #include "traffic/policies.h"
 

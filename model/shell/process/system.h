@@ -135,7 +135,7 @@ public:
     // Queues work of this much processor time. Returns when that is done, given the container's
     // limit and the work that came before.
     sim::Time compute(sim::Duration cpu);
-    // The processor time that each visit costs the container; see cluster/load/visits.h.
+    // The processor time that each visit costs the container; see visits/visits.h.
     void setCostOfVisit(sim::Duration cpu);
     void charge(std::int64_t steps);
     void chargeFor(std::string_view bytes) { charge(std::ssize(bytes) / limits::bytesPerStep); }

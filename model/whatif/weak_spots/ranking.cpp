@@ -2,8 +2,8 @@
 
 #include "application/graph_maker.h"
 #include "base/strings.h"
-#include "cluster/picture/picture.h"
 #include "cluster/world.h"
+#include "picture/picture.h"
 #include "whatif/plan.h"
 #include "whatif/weak_spots/fill.h"
 

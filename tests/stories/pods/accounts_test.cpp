@@ -3,10 +3,11 @@
 #include "api/codec/codec.h"
 #include "api/walk.h"
 #include "base/bytes/base64.h"
-#include "cluster/containers/sessions.h"
-#include "cluster/picture/workload_trouble.h"
+#include "cluster/world.h"
+#include "machines/containers/sessions.h"
 #include "manifest/cluster_objects.h"
 #include "manifest/yaml.h"
+#include "picture/words/workload_trouble.h"
 #include "stories/story.h"
 #include "test_program.h"
 

@@ -1,7 +1,8 @@
 // Containers do what their commands say, with the variables and files that the kubelet gives them.
 #include "api/kinds/event.h"
-#include "cluster/containers/places.h"
-#include "cluster/containers/sessions.h"
+#include "cluster/world.h"
+#include "machines/containers/places.h"
+#include "machines/containers/sessions.h"
 #include "manifest/review.h"
 #include "stories/story.h"
 #include "test_program.h"

@@ -1,10 +1,11 @@
 // This story has a pod called tool, from which commands are run against the other objects.
 #pragma once
 
-#include "cluster/containers/exchange.h"
-#include "cluster/containers/sessions.h"
+#include "cluster/world.h"
+#include "machines/containers/sessions.h"
 #include "manifest/review.h"
 #include "stories/story.h"
+#include "visits/exchanges/exchange.h"
 
 #include <QRegularExpression>
 

@@ -1,8 +1,8 @@
 // A random cluster has names as odd as people choose them, and some workloads that go wrong.
 #pragma once
 
-#include "cluster/acts/intervention.h"
-#include "cluster/topology.h"
+#include "acts/intervention.h"
+#include "acts/topology.h"
 
 #include <QRandomGenerator>
 

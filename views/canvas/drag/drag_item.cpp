@@ -1,7 +1,7 @@
 #include "views/canvas/drag/drag_item.h"
 
-#include "cluster/etcd/snapshot_bytes.h"
 #include "document/document.h"
+#include "machines/etcd/snapshot_bytes.h"
 
 #include <QFile>
 #include <QFileInfo>

@@ -2,10 +2,10 @@
 // JSON of a drag, and in the palette's rows.
 #pragma once
 
+#include "acts/fault.h"
+#include "acts/intervention.h"
+#include "acts/topology.h"
 #include "api/kind.h"
-#include "cluster/acts/fault.h"
-#include "cluster/acts/intervention.h"
-#include "cluster/topology.h"
 #include "diagram/notes/note.h"
 
 #include <QString>

@@ -1,5 +1,6 @@
 #include "views/canvas/drag/drop.h"
 
+#include "picture/quorum_picture.h"
 #include "views/canvas/object_ids.h"
 #include "views/canvas/words.h"
 #include "views/style/texts.h"

@@ -1,7 +1,7 @@
 #include "views/canvas/items/ground.h"
 
-#include "cluster/etcd/quorum.h"
 #include "diagram/layout/route.h"
+#include "picture/quorum_picture.h"
 #include "views/canvas/canvas_scene.h"
 #include "views/canvas/legend/machine_signs.h"
 #include "views/canvas/words.h"

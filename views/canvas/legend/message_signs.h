@@ -2,7 +2,7 @@
 // it.
 #pragma once
 
-#include "cluster/trace/trace.h"
+#include "trace/trace.h"
 #include "views/style/drawing.h"
 
 namespace maqueta::views {

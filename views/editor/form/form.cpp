@@ -1,6 +1,6 @@
 #include "views/editor/form/form.h"
 
-#include "cluster/acts/edit_summary.h"
+#include "acts/edit_summary.h"
 #include "views/canvas/object_ids.h"
 #include "views/chrome/chrome.h"
 #include "views/chrome/widgets.h"

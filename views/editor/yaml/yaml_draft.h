@@ -2,8 +2,8 @@
 // and at which lines the parser and the API find fault with it.
 #pragma once
 
+#include "acts/edit_objects.h"
 #include "application/object_id.h"
-#include "cluster/acts/edit_objects.h"
 #include "views/editor/edit_answer.h"
 
 #include <QCoreApplication>

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "app/window/feature.h"
-#include "cluster/picture/subject.h"
+#include "picture/subject.h"
 #include "sim/time.h"
 
 #include <QObject>

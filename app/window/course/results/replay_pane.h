@@ -4,8 +4,8 @@
 // While the focus is in it, Space plays, Left and Right step by beats, and Home and End jump.
 #pragma once
 
-#include "cluster/picture/subject.h"
 #include "document/document.h"
+#include "picture/subject.h"
 #include "views/lessons/results/run_track.h"
 
 #include <QWidget>

@@ -4,7 +4,7 @@
 #pragma once
 
 #include "app/window/feature.h"
-#include "cluster/picture/subject.h"
+#include "picture/subject.h"
 
 #include <QObject>
 #include <QStringList>

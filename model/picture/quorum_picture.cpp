@@ -1,5 +1,6 @@
-#include "cluster/picture/quorum_picture.h"
+#include "picture/quorum_picture.h"
 #include "base/strings.h"
+#include "picture/quorum_picture.h"
 
 #include <algorithm>
 

@@ -1,7 +1,8 @@
 // etcd's majority as a picture shows it, and what is said before a member comes or goes.
 #pragma once
 
-#include "cluster/picture/picture.h"
+#include "picture/picture.h"
+#include "picture/quorum_picture.h"
 
 namespace maqueta::cluster {
 
