@@ -10,8 +10,7 @@ std::optional<VisitAim> readAim(std::string_view to) {
     const auto [first, second] = std::pair<std::string, std::string>(base::cut(rest, '/'));
     if (first.empty()) return std::nullopt;
     if (kind == "ingress") return VisitAim{VisitAim::Kind::Ingress, first, "/" + second};
-    if (kind != "service" || second.empty() || second.find('/') != std::string::npos)
-        return std::nullopt;
+    if (kind != "service" || second.empty() || base::contains(second, '/')) return std::nullopt;
     return VisitAim{VisitAim::Kind::Service, first, second};
 }
 

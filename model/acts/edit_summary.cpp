@@ -74,8 +74,8 @@ base::Sentence sentenceWithoutObject(const EditObjects& act) {
 EditedObject objectOf(const Json& manifest) {
     const std::string version = textAt(manifest, "apiVersion").str();
     EditedObject out{.kind = textAt(manifest, "kind").str(),
-                     .ns = textAt(at(manifest, "metadata"), "namespace").str(),
-                     .name = textAt(at(manifest, "metadata"), "name").str()};
+                     .ns = textAt(manifest, "metadata", "namespace").str(),
+                     .name = textAt(manifest, "metadata", "name").str()};
     const api::Kind kind = api::findKind(version, out.kind);
     if (kind == api::Kind::Other)
         out.group = version.substr(0, version.find('/'));
@@ -97,7 +97,7 @@ std::string changedIdentity(const ObjectEdit& edit) {
     if (at(edit.before, "apiVersion") != at(edit.after, "apiVersion")) return "/apiVersion";
     if (before.kind != after.kind) return "/kind";
     if (before.name != after.name) return "/metadata/name";
-    const bool named = !textAt(at(edit.after, "metadata"), "namespace").empty();
+    const bool named = !textAt(edit.after, "metadata", "namespace").empty();
     const bool stays = before.ns == after.ns || (before.ns.empty() && after.ns == "default");
     return named && !stays ? "/metadata/namespace" : "";
 }

@@ -83,7 +83,7 @@ constexpr std::pair<std::string_view, std::string_view> neverStored[] = {
                                 "SelfSubjectRulesReview SubjectAccessReview "}};
 
 bool isListed(std::string_view kinds, std::string_view kind) {
-    return kinds.find(" " + std::string(kind) + " ") != std::string_view::npos;
+    return base::contains(kinds, " " + std::string(kind) + " ");
 }
 
 const Removed* findRemoved(std::string_view apiVersion, std::string_view kind) {

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "api/meta.h"
+#include "base/strings.h"
 
 namespace maqueta::api {
 
@@ -16,7 +17,7 @@ inline constexpr std::string_view outsideOwnersMark = "maqueta.dev/outside-owner
 
 inline bool isOutside(const ObjectMeta& dependent, const OwnerReference& owner) {
     const Text* uids = dependent.annotations.find(outsideOwnersMark);
-    return uids && uids->view().find(owner.uid.view()) != std::string_view::npos;
+    return uids && base::contains(uids->view(), owner.uid.view());
 }
 
 } // namespace maqueta::api

@@ -171,13 +171,13 @@ Kind findKind(std::string_view apiVersion, std::string_view kind) {
 }
 
 Kind findKindByWord(std::string_view word) {
-    const std::string lower = lowerCase(word);
+    const std::string lower = base::lowerCase(word);
     const std::size_t dot = std::min(lower.find('.'), lower.size());
     const std::string_view name = std::string_view(lower).substr(0, dot);
     const std::string_view group = std::string_view(lower).substr(std::min(dot + 1, lower.size()));
     for (const KindInfo& k : allKinds()) {
         const bool short_ = !k.shortName.empty() && name == k.shortName;
-        const bool named = short_ || name == k.plural || name == lowerCase(k.name);
+        const bool named = short_ || name == k.plural || name == base::lowerCase(k.name);
         if (named && (dot == lower.size() || group == k.group)) return k.kind;
     }
     return Kind::Other;
@@ -202,15 +202,8 @@ base::Text keyOf(Kind kind, std::string_view ns, std::string_view name) {
     return keyIn(kind, info(kind).namespaced ? ns : std::string_view(), name);
 }
 
-std::string lowerCase(std::string_view text) {
-    std::string lower(text);
-    for (char& c : lower)
-        if (c >= 'A' && c <= 'Z') c = static_cast<char>(c - 'A' + 'a');
-    return lower;
-}
-
 std::string guessPlural(std::string_view kind) {
-    std::string plural = lowerCase(kind);
+    std::string plural = base::lowerCase(kind);
     if (plural.ends_with("endpoints")) return plural;
     if (plural.ends_with("s") || plural.ends_with("x") || plural.ends_with("ch") ||
         plural.ends_with("sh"))

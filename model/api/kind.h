@@ -184,8 +184,6 @@ base::Text keyOf(Kind kind, std::string_view ns, std::string_view name);
 // Of a custom resource: "/registry/<group>/<plural>/...". An empty plural is guessed.
 base::Text keyOfOther(std::string_view apiVersion, std::string_view kind, std::string_view plural,
                       std::string_view ns, std::string_view name);
-// ASCII alone, as names of kinds are.
-std::string lowerCase(std::string_view text);
 // "gateways" of "Gateway", "policies" of "Policy": the plural that a kind has unless its definition
 // says otherwise (apimachinery/pkg/api/meta/restmapper.go, UnsafeGuessKindToResource).
 std::string guessPlural(std::string_view kind);

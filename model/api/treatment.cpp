@@ -133,7 +133,7 @@ bool isInstallHook(const Json& value) {
 bool looksAround(const Json& value) {
     const std::string text = value.is_string() ? value.get<std::string>() : "";
     return std::ranges::any_of(std::array{"(?=", "(?!", "(?<=", "(?<!"},
-                               [&](const char* sign) { return text.find(sign) != text.npos; });
+                               [&](const char* sign) { return base::contains(text, sign); });
 }
 
 constexpr char noEncryption[] =

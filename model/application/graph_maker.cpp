@@ -7,6 +7,7 @@
 #include "api/walk.h"
 #include "application/finding/findings.h"
 #include "application/finding/quota_refusal.h"
+#include "base/strings.h"
 #include "manifest/cluster_objects.h"
 #include "picture/picture.h"
 #include "traffic/rules.h"
@@ -83,7 +84,7 @@ std::shared_ptr<const Graph> graphOf(const std::vector<base::Json>& manifests) {
 Graph restricted(const Graph& graph, const std::vector<std::string>& namespaces) {
     Graph part = graph;
     for (ObjectId& id : keepShown(part, [&](const ObjectId& each) {
-             return std::ranges::count(namespaces, namespaceOfId(each)) > 0;
+             return base::isAmong(namespaceOfId(each), namespaces);
          }))
         part.leftOut.push_back(std::move(id));
     std::sort(part.leftOut.begin(), part.leftOut.end());

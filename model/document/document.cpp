@@ -4,6 +4,7 @@
 #include "base/bytes/encoding.h"
 #include "base/fields.h"
 #include "base/saved_json.h"
+#include "base/strings.h"
 #include "cluster/model_number.h"
 #include "document/notes_json.h"
 #include "document/origin.h"
@@ -339,7 +340,7 @@ bool looksLikeDocument(const std::string& text) {
     const std::string_view utf8 = base::asUtf8(text, converted);
     const std::size_t first = utf8.find_first_not_of(" \t\r\n");
     if (first == std::string::npos || utf8[first] != '{') return false;
-    if (utf8.find("\"maqueta\"") == std::string::npos) return false;
+    if (!base::contains(utf8, "\"maqueta\"")) return false;
     const Json json = Json::parse(utf8, nullptr, false);
     return json.is_object() && json.value("format", Json()) == "maqueta";
 }

@@ -118,7 +118,7 @@ private:
     bool quotesValue(std::string_view text) const {
         return std::any_of(known_.begin(), known_.end(), [&](const std::string& value) {
             return value.size() < shortestQuotedValue ? !text.empty() && text == value
-                                                      : text.find(value) != std::string_view::npos;
+                                                      : base::contains(text, value);
         });
     }
 
@@ -162,7 +162,7 @@ private:
     // kubectl and other tools keep a copy of the manifest in an annotation.
     void inAnnotation(std::string_view name, std::string& text, Holder holder) {
         const bool lastApplied = holder != Holder::None && name == api::lastAppliedAnnotation;
-        const bool mayHoldOne = holder != Holder::None || text.find("Secret") != std::string::npos;
+        const bool mayHoldOne = holder != Holder::None || base::contains(text, "Secret");
         if (!mayHoldOne) return;
         auto copy = base::parseSavedJson(text, {});
         if (copy && copy->is_object()) {

@@ -14,7 +14,7 @@ std::vector<std::string> partsOfName(std::string_view text) {
 
 // Returns "deployments.apps" for "Deployments.v1.apps".
 std::string withoutVersion(std::string_view spelled) {
-    std::string word = api::lowerCase(spelled);
+    std::string word = base::lowerCase(spelled);
     const std::size_t dot = word.find('.');
     if (dot != std::string::npos && dot + 2 < word.size() && word[dot + 1] == 'v' &&
         word[dot + 2] >= '0' && word[dot + 2] <= '9')
@@ -27,12 +27,11 @@ bool answersTo(const api::Object& definition, const api::CustomKind& kind, std::
     if (dot != std::string_view::npos && !kind.group.starts_with(word.substr(dot + 1)))
         return false;
     const std::string name(word.substr(0, dot));
-    const base::Json& names =
-        api::codec::at(api::codec::at(definition.rest->value, "spec"), "names");
+    const base::Json& names = api::codec::at(definition.rest->value, "spec", "names");
     const base::Json& shortNames = api::codec::at(names, "shortNames");
-    return name == kind.plural || name == api::lowerCase(kind.kind) ||
+    return name == kind.plural || name == base::lowerCase(kind.kind) ||
            api::codec::textAt(names, "singular") == name ||
-           std::find(shortNames.begin(), shortNames.end(), base::Json(name)) != shortNames.end();
+           base::isAmong(base::Json(name), shortNames);
 }
 
 } // namespace

@@ -1,5 +1,6 @@
 #include "expectations/probe.h"
 
+#include "base/strings.h"
 #include "expectations/objects.h"
 #include "traffic/internet.h"
 #include "traffic/names.h"
@@ -68,7 +69,7 @@ Address::Address(std::string_view to) : aim(cluster::readAim(to)) {
     const std::size_t scheme = to.find("://");
     const std::string_view rest = to.substr(scheme == to.npos ? 0 : scheme + 3);
     call = cluster::readCall((to.starts_with("http") ? to : rest).substr(0, to.find('?')));
-    call.host = api::lowerCase(call.host);
+    call.host = base::lowerCase(call.host);
     if (const std::size_t slash = rest.find('/'); slash != rest.npos)
         path = rest.substr(slash, rest.find('?', slash) - slash);
 }
@@ -188,7 +189,7 @@ Ways Probe::enterAt(network::MachineId node, const Address& to) const {
     const traffic::Rules& rules = known_.rules;
     const std::string& host = to.call.host;
     if (to.aim && to.aim->kind == VisitAim::Kind::Ingress)
-        return enterByHost(node, {api::lowerCase(host), to.aim->second});
+        return enterByHost(node, {base::lowerCase(host), to.aim->second});
     if (to.aim) {
         cluster::Entrance entrance = entranceTo(rules, *to.aim);
         if (!entrance.service && !entrance.address.valid()) return unknownName(host);

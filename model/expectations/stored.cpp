@@ -2,6 +2,7 @@
 #include "api/codec/codec.h"
 #include "api/http/custom_columns.h"
 #include "base/quantity.h"
+#include "base/strings.h"
 #include "expectations/conditions.h"
 #include "expectations/objects.h"
 
@@ -59,7 +60,7 @@ struct FieldIs final : Condition {
         , absent(maybeFlag(f, "absent"))
         , unchanged(maybeFlag(f, "unchanged")) {
         if (!unchanged || f.has("path")) path = needWord(f, "path");
-        if (path.find("[?") != std::string::npos)
+        if (base::contains(path, "[?"))
             f.fail({MAQUETA_TEXT("Refusals", "path cannot have a filter: use an index or [*]")});
         else if (!api::http::valuesAtPath(Json(), path))
             f.fail({MAQUETA_TEXT("Refusals", "path is no JSONPath, such as .spec.ports[0].port")});

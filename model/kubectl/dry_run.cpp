@@ -3,6 +3,7 @@
 #include "api/codec/codec.h"
 #include "api/custom/writes.h"
 #include "api/discovery.h"
+#include "api/view/cluster_view.h"
 #include "base/strings.h"
 #include "kubectl/kubectl_apply.h"
 
@@ -41,11 +42,7 @@ void DryRun::keep(const api::ObjectRef& object) {
 }
 
 Versioned DryRun::find(Kind kind, std::string_view ns, std::string_view name) const {
-    const store::KeyValue* found = table_.find(api::keyOf(kind, ns, name));
-    if (!found) return {};
-    const auto* object = static_cast<const api::Object*>(found->value.get());
-    if (object->kind != kind) return {};
-    return {api::ObjectRef(object), found->modRevision};
+    return api::ClusterView(table_).find(kind, ns, name);
 }
 
 std::optional<Refusal> DryRun::apply(const KubectlRequest& request) {

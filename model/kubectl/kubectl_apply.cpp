@@ -125,7 +125,7 @@ Json editPatch(const KubectlRequest& request, const Json& live) {
     const Json noted = last.is_null() ? last : api::withChanges(request.kind, old, before, after);
     if (changed == bare && noted == old) return Json::object();
     const auto hasNotes = [](const Json& object) {
-        return api::codec::at(api::codec::at(object, "metadata"), "annotations").is_object();
+        return api::codec::at(object, "metadata", "annotations").is_object();
     };
     if (noted != old && hasNotes(changed)) {
         Json annotated = withLastApplied(noted);
@@ -185,7 +185,7 @@ Json applyPatch(const Json& live, const Json& manifest) {
 Json patchFor(const KubectlRequest& request, const Json& live) {
     const Json& manifest = request.json->value;
     // kubectl cannot note what it applied there. The API server says what is wrong with it.
-    const Json& given = api::codec::at(api::codec::at(manifest, "metadata"), "annotations");
+    const Json& given = api::codec::at(manifest, "metadata", "annotations");
     if (!given.is_null() && !given.is_object()) return manifest;
     const bool plain =
         request.kind == api::Kind::Other || request.validation == api::FieldValidation::AsBefore;

@@ -7,6 +7,7 @@
 #include "api/http/request.h"
 #include "api/registry/limits.h"
 #include "api/serving/failures.h"
+#include "base/strings.h"
 #include "kubectl/dry_run.h"
 #include "kubectl/kubectl_apply.h"
 
@@ -57,10 +58,9 @@ base::Result<KubectlRequest> applyRequest(std::uint64_t act, const Json& manifes
     const bool namespaced = e.kind == api::Kind::Other || api::info(e.kind).namespaced;
     if (namespaced) e.ns = textAt(*meta, "namespace");
     if (namespaced && e.ns.empty()) e.ns = "default";
-    const std::string group = apiVersion.find('/') == std::string::npos
-                                  ? ""
-                                  : "." + apiVersion.substr(0, apiVersion.find('/'));
-    e.title = api::lowerCase(kind) + group + "/" + e.name;
+    const std::string group =
+        !base::contains(apiVersion, '/') ? "" : "." + apiVersion.substr(0, apiVersion.find('/'));
+    e.title = base::lowerCase(kind) + group + "/" + e.name;
     e.json = base::shareJson(strict ? withoutServersFields(manifest) : manifest);
     return e;
 }
@@ -187,7 +187,7 @@ std::string titleOf(const api::Request& request, const api::http::Resource& reso
     std::string name = request.name.str();
     if (name.empty() && request.json)
         name = api::codec::textAt(request.json->value, "metadata", "name").str();
-    return api::lowerCase(resource.kindName) + (group.empty() ? "" : "." + group) + "/" + name;
+    return base::lowerCase(resource.kindName) + (group.empty() ? "" : "." + group) + "/" + name;
 }
 
 } // namespace

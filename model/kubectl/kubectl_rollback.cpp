@@ -4,6 +4,7 @@
 #include "api/kinds/deployment.h"
 #include "api/kinds/replica_set.h"
 #include "api/names.h"
+#include "base/strings.h"
 #include "controllers/workload/rollout.h"
 
 #include <algorithm>
@@ -24,7 +25,7 @@ constexpr std::array<std::string_view, 6> staysPut{
     "deprecated.deployment.rollback.to"};
 
 bool staysOnItsObject(std::string_view key) {
-    return std::find(staysPut.begin(), staysPut.end(), key) != staysPut.end();
+    return base::isAmong(key, staysPut);
 }
 
 Json annotationsAfter(const api::ObjectMeta& deployment, const api::ObjectMeta& replicaSet) {

@@ -224,10 +224,7 @@ void Person::refuse(int code, std::string_view reason, const std::string& messag
 void Person::setImage(const api::Response& read, PersonOutbox& out) {
     const KubectlRequest& e = front();
     const Json object = api::encode(read.object);
-    const Json::json_pointer path(e.kind == api::Kind::Pod ? "/spec/containers"
-                                  : e.kind == api::Kind::CronJob
-                                      ? "/spec/jobTemplate/spec/template/spec/containers"
-                                      : "/spec/template/spec/containers");
+    const Json::json_pointer path(api::info(e.kind).templatePointer() + "/spec/containers");
     const Json none = Json::array();
     const Json& containers = object.contains(path) ? object[path] : none;
     std::string name = e.container.str();

@@ -1,6 +1,7 @@
 // `kubectl drain` once the node is cordoned: every pod of it is evicted at once, asked for again
 // while a budget forbids it, and waited for until it is gone (kubectl/pkg/drain/drain.go).
 #include "api/kinds/pod.h"
+#include "api/view/workloads.h"
 #include "base/strings.h"
 #include "kubectl/person.h"
 
@@ -28,7 +29,7 @@ std::string goDuration(std::int64_t seconds) {
 bool passesOver(const api::Pod& pod) {
     const api::OwnerReference* owner = pod.meta.controller();
     if (owner && owner->kind == "DaemonSet" && !pod.finished()) return true;
-    return pod.meta.annotations.find("kubernetes.io/config.mirror") != nullptr;
+    return api::isMirror(pod);
 }
 
 std::string quoted(const DrainProgress::Pod& pod) {

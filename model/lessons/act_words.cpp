@@ -3,6 +3,7 @@
 #include "acts/edit_summary.h"
 #include "api/codec/parts.h"
 #include "api/http/route.h"
+#include "base/strings.h"
 
 #include <algorithm>
 
@@ -165,11 +166,11 @@ Sentence wordsOfChange(const std::string& object, SetFields fields) {
 Sentence wordsOfRequest(const cluster::ClientRequest& request, const cluster::Intervention* next,
                         Sentence plain) {
     const auto route = api::http::routeOf(api::http::parseUrl(request.path));
-    if (!route || request.path.find("dryRun=") != std::string::npos) return plain;
+    if (!route || base::contains(request.path, "dryRun=")) return plain;
     // kubectl drains a node in many requests: it cordons the node, and then evicts each pod.
     const auto* then = std::get_if<cluster::ClientRequest>(next);
     if (route->plural == "nodes" && then && then->session == request.session &&
-        then->path.find("/eviction") != std::string::npos)
+        base::contains(then->path, "/eviction"))
         return cluster::sentenceOf(cluster::Drain{route->name});
     const std::string object = objectOfAct(plain);
     if (request.method == "DELETE")
@@ -185,7 +186,7 @@ Sentence wordsOfRequest(const cluster::ClientRequest& request, const cluster::In
     if (request.method == "POST")
         return withSetFields(MAQUETA_TEXT("Interventions", "create {object}"), object,
                              mainFieldsOf(*request.body));
-    if (request.method == "PUT" || request.contentType.find("apply-patch") != std::string::npos)
+    if (request.method == "PUT" || base::contains(request.contentType, "apply-patch"))
         return withSetFields(MAQUETA_TEXT("Interventions", "change {object}"), object,
                              mainFieldsOf(*request.body));
     return wordsOfChange(object, fieldsOfPatch(*request.body));

@@ -1,5 +1,6 @@
 #include "lessons/pod_references.h"
 #include "api/kind.h"
+#include "base/strings.h"
 
 #include <algorithm>
 
@@ -40,7 +41,7 @@ base::Json withTexts(base::Json json,
 
 std::string PodReferences::portable(const std::string& text, const cluster::Picture& now) {
     for (const cluster::PodPicture& pod : now.pods) {
-        if (!hasGeneratedName(pod) || text.find(pod.name) == std::string::npos) continue;
+        if (!hasGeneratedName(pod) || !base::contains(text, pod.name)) continue;
         const std::string node = nodeOfPod(pod, now);
         std::string reference = pod.ns;
         reference.append("/").append(pod.workload).append(node.empty() ? "" : "@").append(node);

@@ -6,6 +6,7 @@
 #include "api/defaulting/without_defaults.h"
 #include "api/names.h"
 #include "api/patching/patch.h"
+#include "base/strings.h"
 
 #include <algorithm>
 #include <optional>
@@ -155,7 +156,7 @@ void forgetAddresses(Json& spec, const std::optional<Json>& asked) {
     if (!asked || !spec.contains("ports")) return;
     const std::string wishes = asked->value("ports", Json::array()).dump();
     for (Json& port : spec["ports"])
-        if (port.contains("nodePort") && wishes.find(port["nodePort"].dump()) == std::string::npos)
+        if (port.contains("nodePort") && !base::contains(wishes, port["nodePort"].dump()))
             port.erase("nodePort");
 }
 

@@ -1,6 +1,7 @@
 #include "manifest/chart_hooks.h"
 
 #include "api/codec/parts.h"
+#include "base/strings.h"
 
 #include <algorithm>
 #include <charconv>
@@ -12,7 +13,7 @@ enum class InstallStage : std::uint8_t { Definitions, Before, Release, After, Ne
 
 std::string hookNote(const ManifestObject& object, const char* key) {
     using api::codec::at;
-    return api::codec::textAt(at(at(object.json, "metadata"), "annotations"), key).str();
+    return api::codec::textAt(object.json, "metadata", "annotations", key).str();
 }
 
 // A hook may stand in a namespace of the chart, or be a custom object.
@@ -22,15 +23,15 @@ bool needsToBeFirst(const ManifestObject& object) {
 }
 
 std::pair<InstallStage, int> placeInInstall(const ManifestObject& object) {
-    const std::string events = api::lowerCase(hookNote(object, "helm.sh/hook"));
+    const std::string events = base::lowerCase(hookNote(object, "helm.sh/hook"));
     if (events.empty())
         return {needsToBeFirst(object) ? InstallStage::Definitions : InstallStage::Release, 0};
     const std::string written = hookNote(object, "helm.sh/hook-weight");
     int weight = 0;
     std::from_chars(written.data(), written.data() + written.size(), weight);
-    return {events.find("pre-install") != events.npos    ? InstallStage::Before
-            : events.find("post-install") != events.npos ? InstallStage::After
-                                                         : InstallStage::Never,
+    return {base::contains(events, "pre-install")    ? InstallStage::Before
+            : base::contains(events, "post-install") ? InstallStage::After
+                                                     : InstallStage::Never,
             weight};
 }
 

@@ -78,7 +78,7 @@ bool hasPlaceholder(const Json& json) {
 void forgetAutoscaling(Json& manifest, const api::Object& workload) {
     const Json written = api::lastAppliedOf(api::encode(workload, 0));
     if (written.is_null() || !api::codec::at(manifest, "spec").is_object()) return;
-    const Json& asked = api::codec::at(api::codec::at(written, "spec"), "replicas");
+    const Json& asked = api::codec::at(written, "spec", "replicas");
     if (asked.is_null())
         manifest["spec"].erase("replicas");
     else

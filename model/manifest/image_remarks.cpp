@@ -101,7 +101,7 @@ void remarkOnPorts(ReviewedObject& object, const PodOfObject& pod) {
             known.judge(at(ports[0], "containerPort"), field + "ports[0].containerPort", object, i);
         for (const char* probe : {"startupProbe", "livenessProbe", "readinessProbe"})
             for (const char* way : {"httpGet", "tcpSocket"})
-                if (const Json& asks = at(at(container, probe), way); textAt(asks, "host").empty())
+                if (const Json& asks = at(container, probe, way); textAt(asks, "host").empty())
                     known.judge(at(asks, "port"), field + probe + '.' + way + ".port", object, i);
     }
 }
@@ -115,7 +115,7 @@ bool selectsPod(const ReviewedObject& service, const ReviewedObject& workload, c
 void remarkOnService(ReviewedObject& service, const Json& pod) {
     const KnownPorts known(at(pod, "spec"));
     std::size_t index = 0;
-    for (const Json& port : at(at(service.manifest.json, "spec"), "ports")) {
+    for (const Json& port : at(service.manifest.json, "spec", "ports")) {
         const std::string name = port.contains("targetPort") ? "targetPort" : "port";
         if (isTcp(port))
             known.judge(at(port, name.c_str()), "spec.ports[" + std::to_string(index) + "]." + name,
@@ -159,7 +159,7 @@ void addImageRemarks(Review& review, const cluster::World& world) {
         if (!pod.pod) continue;
         for (const char* list : {"initContainers", "containers"}) {
             std::size_t index = 0;
-            for (const Json& container : at(at(*pod.pod, "spec"), list)) {
+            for (const Json& container : at(*pod.pod, "spec", list)) {
                 const std::string field =
                     pod.field + list + '[' + std::to_string(index++) + "].image";
                 if (base::Sentence says = remarkOnImage(container, world.kubeletOptions().images);

@@ -2,6 +2,7 @@
 
 #include "base/bytes/archive.h"
 #include "base/bytes/encoding.h"
+#include "base/strings.h"
 
 #include <algorithm>
 #include <array>
@@ -26,7 +27,7 @@ bool endsIn(const std::filesystem::path& file, std::initializer_list<std::string
     std::string ending = file.extension().string();
     for (char& c : ending)
         if (c >= 'A' && c <= 'Z') c = static_cast<char>(c - 'A' + 'a');
-    return std::find(endings.begin(), endings.end(), ending) != endings.end();
+    return base::isAmong(ending, endings);
 }
 
 base::Result<std::string> readFile(const std::filesystem::path& path) {

@@ -1,5 +1,6 @@
 #include "manifest/write_yaml.h"
 
+#include "base/strings.h"
 #include "manifest/yaml/yaml_text.h"
 
 #include <algorithm>
@@ -20,7 +21,7 @@ constexpr int step = 2;
 constexpr std::size_t longestSimpleKey = 128;
 
 bool isAsciiDigit(char c) {
-    return c >= '0' && c <= '9';
+    return base::isDigit(c);
 }
 
 // Beyond ASCII, what takes four bytes (mostly pictures) counts as a sign, the rest as letters.
@@ -143,7 +144,7 @@ private:
     }
 
     void writeMember(const std::string& key, const Json& value, int indent) {
-        const bool isSimple = key.size() <= longestSimpleKey && key.find('\n') == key.npos;
+        const bool isSimple = key.size() <= longestSimpleKey && !base::contains(key, '\n');
         if (!isSimple) {
             sink_.put("? ");
             sink_.putString(key, styleOf(key, false), indent + step, true);

@@ -1,6 +1,7 @@
 #include "manifest/yaml.h"
 
 #include "base/bytes/encoding.h"
+#include "base/strings.h"
 #include "manifest/pasted_text.h"
 #include "manifest/yaml/yaml_builder.h"
 #include "manifest/yaml/yaml_words.h"
@@ -36,7 +37,7 @@ std::string_view lineOf(std::string_view text, int line) {
 
 // What a person most often did who got such an error in such a line.
 Sentence hintFor(std::string_view line) {
-    if (line.find("{{") != line.npos)
+    if (base::contains(line, "{{"))
         return {MAQUETA_TEXT("Refusals", "this looks like a template that was not rendered")};
     const std::size_t content = line.find_first_not_of(" \t");
     if (line.substr(0, content).find('\t') != line.npos)

@@ -13,7 +13,7 @@ namespace maqueta::node {
 namespace {
 
 bool isLower(char c) {
-    return (c >= 'a' && c <= 'z') || (c >= '0' && c <= '9');
+    return (c >= 'a' && c <= 'z') || base::isDigit(c);
 }
 bool isWordCharacter(char c) {
     return isLower(c) || (c >= 'A' && c <= 'Z') || c == '_';
@@ -66,7 +66,7 @@ std::string_view referenceError(std::string_view name) {
     constexpr std::string_view malformed = "invalid reference format";
     const images::Reference reference = images::splitReference(name);
     if (reference.tagged && !isTag(reference.tag)) return malformed;
-    if (name.find('@') != name.npos && reference.digest.find(':') == name.npos) return malformed;
+    if (base::contains(name, '@') && !base::contains(reference.digest, ':')) return malformed;
     if (isPath(reference.path)) return {};
     return isPath(base::lowerCase(reference.path))
                ? "invalid reference format: repository name must be lowercase"

@@ -1,5 +1,6 @@
 #include "node/kubelet.h"
 
+#include "api/view/workloads.h"
 #include "node/imported.h"
 #include "node/inside/worker.h"
 #include "node/pod/status.h"
@@ -146,7 +147,7 @@ void Kubelet::onReply(std::uint64_t cookie, const api::Response& response, Work&
 // A pod of the informer appeared, changed or went.
 void Kubelet::onPod(const api::Versioned& before, const api::Versioned& now, Work& s) {
     // Nothing but its mirror is known of a static pod of a dump, so that runs as any other pod.
-    const bool mirror = isMirror((now ? now : before).as<api::Pod>());
+    const bool mirror = api::isMirror((now ? now : before).as<api::Pod>());
     if (mirror && !config_->like) return syncMirrors(s);
     if (before && (!now || now->meta.uid != before->meta.uid))
         if (PodEntry* entry = findByUid(before->meta.uid)) {

@@ -49,10 +49,6 @@ Text mirrorName(const StaticPod& pod, const NodeConfig& node) {
     return pod.component.str() + "-" + node.name.str();
 }
 
-bool isMirror(const api::Pod& pod) {
-    return pod.meta.annotations.contains(api::mirrorAnnotation);
-}
-
 base::Json mirrorPod(const StaticPod& pod, const NodeConfig& node) {
     const Component& component = componentOf(pod);
     const std::string hash = hashOf(pod, node);

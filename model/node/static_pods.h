@@ -25,7 +25,6 @@ struct StaticPod {
 
 // "kube-apiserver-control-plane-1"
 Text mirrorName(const StaticPod& pod, const NodeConfig& node);
-bool isMirror(const api::Pod& pod);
 // The body of its creation, as kubeadm's manifests have it.
 base::Json mirrorPod(const StaticPod& pod, const NodeConfig& node);
 api::PodStatus mirrorStatus(const StaticPod& pod, const api::Pod& mirror, const NodeConfig& node);

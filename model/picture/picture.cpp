@@ -103,7 +103,7 @@ Picture::placesBehind(const RouterPicture& router) const {
             for (const RouterPicture& front : routers)
                 if (place.first == "*" && each.standsBehind(front) && !front.lines.empty())
                     place.first = front.hostFor(front.lines.front());
-            if (std::ranges::count(places, place) == 0) places.push_back(std::move(place));
+            if (!base::isAmong(place, places)) places.push_back(std::move(place));
         }
     }
     return places;

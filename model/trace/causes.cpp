@@ -1,5 +1,7 @@
 #include "trace/causes.h"
 
+#include "base/strings.h"
+
 #include <algorithm>
 #include <array>
 #include <utility>
@@ -19,8 +21,7 @@ bool mayOvertakeCreation(const Beat* beat, const Beat& created) {
     using enum BeatKind;
     constexpr std::array kinds = {NodesFiltered,    NodesScored,  PodDecided,
                                   PodUnschedulable, PodScheduled, PodHeard};
-    return beat && beat->object == created.object &&
-           std::find(kinds.begin(), kinds.end(), beat->kind) != kinds.end();
+    return beat && beat->object == created.object && base::isAmong(beat->kind, kinds);
 }
 
 } // namespace

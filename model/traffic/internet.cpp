@@ -1,5 +1,7 @@
 #include "traffic/internet.h"
 
+#include "base/strings.h"
+
 #include <algorithm>
 
 namespace maqueta::traffic {
@@ -11,9 +13,9 @@ bool isTopLevelDomain(std::string_view word) {
         "app", "biz",  "blog", "cat", "cloud", "com",    "dev", "edu",  "eus",  "gal",
         "gov", "info", "int",  "mil", "net",   "online", "org", "site", "tech", "xyz"};
     static constexpr std::string_view noCountries[] = {"db", "ns", "ui"};
-    if (word.size() != 2) return std::ranges::count(generic, word) > 0;
+    if (word.size() != 2) return base::isAmong(word, generic);
     return std::ranges::all_of(word, [](char c) { return c >= 'a' && c <= 'z'; }) &&
-           std::ranges::count(noCountries, word) == 0;
+           !base::isAmong(word, noCountries);
 }
 
 } // namespace

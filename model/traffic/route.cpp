@@ -1,6 +1,8 @@
 #include "traffic/route.h"
 
 #include "api/names.h"
+#include "api/view/cluster_view.h"
+#include "base/strings.h"
 
 #include <algorithm>
 
@@ -29,7 +31,7 @@ public:
     bool contains(const Backend& backend) const {
         const Endpoint& endpoint = service_.endpoints[backend.endpoint];
         if (node_ && !(endpoint.node == *node_)) return false;
-        if (zone_ && std::ranges::count(endpoint.forZones, *zone_) == 0) return false;
+        if (zone_ && !base::isAmong(*zone_, endpoint.forZones)) return false;
         return ending_ ? endpoint.serving && endpoint.terminating : endpoint.ready;
     }
 
@@ -72,10 +74,8 @@ private:
     }
 
     const Text* zoneOf(const Text& node) const {
-        const auto* entry = dataplane_.objects().find(api::keyOf(api::Kind::Node, {}, node));
-        if (!entry) return nullptr;
-        return static_cast<const api::Object&>(*entry->value)
-            .meta.labels.find(api::names::labelZone);
+        const api::Node* found = api::ClusterView(dataplane_.objects()).node(node);
+        return found ? found->meta.labels.find(api::names::labelZone) : nullptr;
     }
 
     Route toBackends(const Service& service, const ServicePort& port, bool local,

@@ -1,6 +1,7 @@
 #include "traffic/rules.h"
 
 #include "api/kinds/network/service.h"
+#include "api/view/cluster_view.h"
 #include "api/walk.h"
 
 #include <algorithm>
@@ -109,9 +110,10 @@ bool Rules::follow(const store::Table& before, const store::Table& now) {
 void Rules::readAnew(const Name& name, const store::Table& objects) {
     if (const sim::Cow<Service>* old = services_.find(name))
         setListed(name, sim::Cow<Service>(*old), false);
-    const store::KeyValue* entry = objects.find(api::keyOf(Kind::Service, name.first, name.second));
-    if (!entry) return;
-    Service service = withoutEndpoints(static_cast<const api::Object&>(*entry->value));
+    const api::Object* stored =
+        api::ClusterView(objects).get(Kind::Service, name.first, name.second);
+    if (!stored) return;
+    Service service = withoutEndpoints(*stored);
     std::map<Ip, std::uint32_t> indexes;
     for (auto slice = slices_.lowerBound(std::pair(name, Text()));
          !slice.atEnd() && slice.key().first == name; ++slice)

@@ -1,5 +1,6 @@
 // Brings a visit from outside into the cluster: through an Ingress or a Gateway, and the
 // load balancer, to a node.
+#include "base/strings.h"
 #include "visits/traffic_step.h"
 
 namespace maqueta::cluster {
@@ -13,7 +14,7 @@ Entrance Visits::entranceOf(std::string_view to, std::int32_t port) {
     const traffic::Known& known = *seen().known;
     const VisitAim aim = readAim(to).value_or(VisitAim());
     if (aim.kind == VisitAim::Kind::Ingress) {
-        const traffic::HttpRequest request{api::lowerCase(aim.first), aim.second};
+        const traffic::HttpRequest request{base::lowerCase(aim.first), aim.second};
         const traffic::Proxy* proxy = known.proxies->forVisitor(request);
         return proxy ? entranceBy(known.rules, *proxy, drawWay(*proxy, request), aim.first)
                      : Entrance{aim.first};

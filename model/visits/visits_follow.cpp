@@ -3,6 +3,7 @@
 // it then. For all other visits these functions do nothing.
 #include "api/codec/codec.h"
 #include "api/kinds/pod.h"
+#include "api/view/cluster_view.h"
 #include "traffic/http/router_outline.h"
 #include "visits/traffic_step.h"
 
@@ -75,10 +76,9 @@ void Visits::beginLeg(Visit& visit, const api::Pod* pod, network::MachineId from
     visit.leg = static_cast<std::int16_t>(legs.size());
     RequestLeg leg;
     if (pod) {
-        const node::PodRecord* record = w_.runtime(from).find(pod->meta.uid);
         leg.ns = pod->meta.ns.str();
         leg.pod = pod->meta.name.str();
-        leg.workload = record ? record->workload.str() : leg.pod;
+        leg.workload = api::ClusterView(seen().objects).workloadOf(*pod).name;
     }
     leg.asks = asks;
     if (from.valid()) leg.node = w_.machine(from).spec.name;
@@ -280,7 +280,7 @@ void Visits::tellWhich(const Visit& visit, const traffic::Route& way, const traf
     const network::MachineId machine = w_.findMachine(pod.nodeName);
     const node::PodRecord* record =
         machine.valid() ? w_.runtime(machine).find(pod.meta.uid) : nullptr;
-    leg->toWorkload = record ? record->workload.str() : leg->toPod;
+    leg->toWorkload = api::ClusterView(seen().objects).workloadOf(pod).name;
     const auto all = static_cast<std::int64_t>(way.among);
     base::SentenceFields facts = {
         {"pod", leg->toPod}, {"to", leg->toNode}, {"count", numberText(all)}};

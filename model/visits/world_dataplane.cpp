@@ -1,6 +1,7 @@
 #include "visits/world_dataplane.h"
 
 #include "api/kinds/pod_rest.h"
+#include "api/view/cluster_view.h"
 #include "images/catalogue.h"
 #include "node/images.h"
 
@@ -51,8 +52,7 @@ api::Text WorldDataplane::nodeAt(network::Ip address) const {
 }
 
 const api::Pod* WorldDataplane::podNamed(std::string_view ns, std::string_view name) const {
-    const auto* entry = traffic_->objects.find(api::keyOf(api::Kind::Pod, ns, name));
-    return entry ? &api::objectAs<api::Pod>(*entry->value) : nullptr;
+    return api::ClusterView(traffic_->objects).get<api::Pod>(ns, name);
 }
 
 const api::Pod* WorldDataplane::podAt(network::Ip address, std::string_view target) const {

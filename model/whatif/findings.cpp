@@ -3,6 +3,7 @@
 #include "api/kinds/pod_disruption_budget.h"
 #include "api/kinds/volumes.h"
 #include "api/kinds/workloads/batch.h"
+#include "base/strings.h"
 #include "cluster/world.h"
 #include "expectations/objects.h"
 #include "kubectl/drain_progress.h"
@@ -293,7 +294,7 @@ private:
                 tracker_.onDeadMachine(pod)
                     ? MAQUETA_TEXT("WhatIf", "It stays Terminating, because its node is dead.")
                     : MAQUETA_TEXT("WhatIf", "It stays Terminating.")};
-        } else if (error.find("declare no controller") != std::string::npos) {
+        } else if (base::contains(error, "declare no controller")) {
             if (pod.meta.controller()) return std::nullopt;
             blocked.reason = {MAQUETA_TEXT(
                 "WhatIf", "It has no controller, so kubectl drains its node only with --force.")};

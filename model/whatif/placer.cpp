@@ -5,6 +5,7 @@
 #include "api/registry/registry.h"
 #include "api/selectors/matching.h"
 #include "api/selectors/node_place.h"
+#include "base/strings.h"
 #include "cluster/world.h"
 #include "expectations/objects.h"
 #include "scheduler/framework/pod_volumes.h"
@@ -24,9 +25,8 @@ std::string limitOf(std::string_view plugin, std::string_view reason) {
     if (plugin == "NodePorts") return "ports";
     if (plugin == "PodTopologySpread") return "spread";
     if (plugin == "InterPodAffinity")
-        return reason.find("anti-affinity") == std::string_view::npos ? "pod-affinity"
-                                                                      : "anti-affinity";
-    return plugin.find("Volume") == std::string_view::npos ? "node-affinity" : "volume";
+        return !base::contains(reason, "anti-affinity") ? "pod-affinity" : "anti-affinity";
+    return !base::contains(plugin, "Volume") ? "node-affinity" : "volume";
 }
 
 // A node that the pod could never use says little about what has run out.

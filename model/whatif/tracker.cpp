@@ -5,6 +5,7 @@
 #include "api/kinds/workloads/apps.h"
 #include "api/kinds/workloads/batch.h"
 #include "api/selectors/matching.h"
+#include "base/strings.h"
 #include "cluster/world.h"
 #include "expectations/objects.h"
 
@@ -47,7 +48,7 @@ bool wasRefusedByQuota(const api::ClusterView& view, const api::Pod& pod) {
     const auto* set = api::objectCast<api::ReplicaSet>(view.controllerOf(pod));
     const api::Condition* failure =
         set ? api::findCondition(set->status.conditions, "ReplicaFailure") : nullptr;
-    return failure && failure->message.view().find("exceeded quota") != std::string_view::npos;
+    return failure && base::contains(failure->message, "exceeded quota");
 }
 
 } // namespace

@@ -11743,6 +11743,10 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la reproducci
         <translation>los claims de {name} llevan su nombre, así que sus pods arrancarían con discos vacíos</translation>
     </message>
     <message>
+        <source>a caller puts the name {name} together from variables: write it out there first</source>
+        <translation>un cliente compone el nombre {name} con variables: escríbelo antes completo allí</translation>
+    </message>
+    <message>
         <source>{name} cannot be renamed here</source>
         <translation>aquí no se puede cambiar el nombre de {name}</translation>
     </message>
@@ -15540,12 +15544,16 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la reproducci
         <translation>Quita la regla que nombra un solo nodo o una sola zona.</translation>
     </message>
     <message>
-        <source>No manifest adds nodes, so order more like {node}.</source>
-        <translation>Ningún manifiesto añade nodos, así que pide más como {node}.</translation>
+        <source>No manifest adds nodes, so order {nodes}.</source>
+        <translation>Ningún manifiesto añade nodos, así que pide {nodes}.</translation>
     </message>
     <message>
-        <source>Each zone gets its share, because any of them may be lost.</source>
-        <translation>Cada zona recibe su parte, porque puede perderse cualquiera.</translation>
+        <source>{count} like {node}</source>
+        <translation>{count} como {node}</translation>
+    </message>
+    <message>
+        <source>{count} like {node} in zone {zone}</source>
+        <translation>{count} como {node} en la zona {zone}</translation>
     </message>
     <message>
         <source>Each further pod begins with an empty disk. The application itself must copy its data.</source>

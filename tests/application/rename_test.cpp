@@ -28,7 +28,7 @@ class RenameTest : public QObject {
             {"args: ['--backend=%', '--name=~']"},
             {"envFrom: [{configMapRef: {name: OWN}}]", "BROKER: '%', TITLE: '~'"},
             {"env: [{name: HOST, valueFrom: {configMapKeyRef: {name: OWN, key: a}}}]", "a: '%'"},
-            {"", R"(site.conf: "# ~\nroot /~;\n  proxy_pass http://%:80;\nserver %;")"}};
+            {"", "site.conf: \"# ~\\nroot /~;\\n  proxy_pass http://%:80;\\nserver %;\""}};
     }
 
     static application::Graph graphAfter(const application::Graph& graph,

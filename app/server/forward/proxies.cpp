@@ -2,6 +2,7 @@
 
 #include "api/kinds/network/service.h"
 #include "api/serving/failures.h"
+#include "base/strings.h"
 #include "cluster/world.h"
 #include "machines/containers/sessions.h"
 #include "shell/net/http.h"
@@ -56,7 +57,7 @@ std::optional<api::Failure> aimProxy(cluster::ConnectToPod& act, bool atService,
 }
 
 bool isAnyHeader(const std::string& name, std::initializer_list<std::string_view> names) {
-    return std::ranges::count(names, api::lowerCase(name)) > 0;
+    return std::ranges::count(names, base::lowerCase(name)) > 0;
 }
 
 HttpResponse proxiedAnswer(const shell::DialResult& result, const std::string& prefix, int port) {

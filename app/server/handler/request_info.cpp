@@ -13,6 +13,7 @@
 #include "app/server/handler/body.h"
 #include "app/server/handler/list_writer.h"
 #include "app/server/transport/account_key.h"
+#include "base/strings.h"
 
 #include <algorithm>
 
@@ -142,7 +143,7 @@ api::Failure strictFailure(const api::http::Resource& resource, const std::strin
 // The body, and what is said about members that stand in it twice.
 std::optional<api::Failure> takeBody(const HttpRequest& http, RequestInfo& asked) {
     const std::string header = headerText(http, "Content-Type");
-    const std::string type = api::lowerCase(header.substr(0, header.find(';')));
+    const std::string type = base::lowerCase(header.substr(0, header.find(';')));
     const bool readable = type.empty() || type == "application/json" ||
                           type == "application/yaml" ||
                           type == "application/vnd.kubernetes.protobuf";

@@ -157,22 +157,6 @@ bool isSignificantPodUpdate(const Pod& before, const Pod& now) {
            ephemeral(before) != ephemeral(now);
 }
 
-// Returns where the kind has a pod or the template of one, or nullptr.
-const char* placeOfPod(Kind kind) {
-    switch (kind) {
-    case Kind::Pod: return "";
-    case Kind::PodTemplate: return "/template";
-    case Kind::ReplicationController:
-    case Kind::ReplicaSet:
-    case Kind::Deployment:
-    case Kind::DaemonSet:
-    case Kind::StatefulSet:
-    case Kind::Job: return "/spec/template";
-    case Kind::CronJob: return "/spec/jobTemplate/spec/template";
-    default: return nullptr;
-    }
-}
-
 } // namespace
 
 std::optional<Failure> validatePodSecurity(const Attributes& attributes) {
@@ -181,8 +165,10 @@ std::optional<Failure> validatePodSecurity(const Attributes& attributes) {
         attributes.subresource != Subresource::EphemeralContainers)
         return std::nullopt;
     if (object.kind == Kind::Namespace) return validateSecurityLabels(attributes);
-    const char* place = placeOfPod(object.kind);
-    if (!place || !attributes.context.source) return std::nullopt;
+    const bool isTemplate = object.kind == Kind::PodTemplate;
+    const std::string place = isTemplate ? "/template" : info(object.kind).templatePointer();
+    if (!(isTemplate || info(object.kind).hasPods()) || !attributes.context.source)
+        return std::nullopt;
     const Pod* pod = objectCast<Pod>(&object);
     if (pod && attributes.oldObject &&
         !isSignificantPodUpdate(objectAs<Pod>(attributes.oldObject), *pod))

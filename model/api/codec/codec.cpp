@@ -3,6 +3,7 @@
 #include "api/codec/typed.h"
 #include "api/codec/versions.h"
 #include "api/schema/tree.h"
+#include "base/strings.h"
 
 namespace maqueta::api {
 namespace {
@@ -66,7 +67,7 @@ std::string unrecognized(const Json& json, const std::string& wanted) {
 std::string otherKindError(const Body& body, const KindInfo& expected) {
     const std::string wanted(expected.name), version = versionOf(body.apiVersion);
     // The server still knows the structs of the beta versions that it does not serve.
-    if (body.kindName == wanted && version.find("beta") != std::string::npos)
+    if (body.kindName == wanted && base::contains(version, "beta"))
         return "the API version in the data (" + body.apiVersion +
                ") does not match the expected API version (" + expected.apiVersion() + ")";
     std::string_view item = body.kindName;

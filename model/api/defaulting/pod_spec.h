@@ -3,6 +3,7 @@
 
 #include "api/kind.h"
 #include "base/json.h"
+#include "base/strings.h"
 
 #include <span>
 
@@ -11,10 +12,10 @@ namespace maqueta::api::defaulting {
 using base::Json;
 
 // Returns null when a part of the way is absent.
-template <class J>
-J* descend(J& tree, std::initializer_list<const char*> way) {
+template <class J, class Names = std::initializer_list<const char*>>
+J* descend(J& tree, const Names& way) {
     J* place = &tree;
-    for (const char* name : way) {
+    for (const std::string_view name : way) {
         const auto found = place->find(name);
         if (found == place->end()) return nullptr;
         place = &*found;
@@ -24,18 +25,9 @@ J* descend(J& tree, std::initializer_list<const char*> way) {
 
 template <class J>
 J* podSpecOf(Kind kind, J& tree) {
-    switch (kind) {
-    case Kind::Pod: return descend(tree, {"spec"});
-    case Kind::PodTemplate: return descend(tree, {"template", "spec"});
-    case Kind::CronJob: return descend(tree, {"spec", "jobTemplate", "spec", "template", "spec"});
-    case Kind::ReplicationController:
-    case Kind::ReplicaSet:
-    case Kind::Deployment:
-    case Kind::StatefulSet:
-    case Kind::DaemonSet:
-    case Kind::Job: return descend(tree, {"spec", "template", "spec"});
-    default: return nullptr;
-    }
+    if (kind == Kind::PodTemplate) return descend(tree, {"template", "spec"});
+    if (!info(kind).hasPods()) return nullptr;
+    return descend(tree, base::split(info(kind).podPath("spec"), '.'));
 }
 
 // Puts the value there when the field is absent.

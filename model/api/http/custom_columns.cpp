@@ -45,7 +45,7 @@ void addChildren(const Json& parent, Values& out) {
 // Takes a name from the front of a path. A point inside a name is written with a backslash.
 std::string takeName(std::string_view& path, std::string_view ends) {
     std::string name;
-    while (!path.empty() && ends.find(path.front()) == std::string_view::npos) {
+    while (!path.empty() && !base::contains(ends, path.front())) {
         if (path.front() == '\\' && path.size() > 1) path.remove_prefix(1);
         name += path.front();
         path.remove_prefix(1);

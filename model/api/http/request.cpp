@@ -296,11 +296,6 @@ std::optional<Failure> readVersion(const Url& url, Request& request) {
     return Failure{500, {}, why, {}};
 }
 
-bool scales(Kind kind) {
-    return kind == Kind::Deployment || kind == Kind::ReplicaSet || kind == Kind::StatefulSet ||
-           kind == Kind::ReplicationController;
-}
-
 bool readSubresource(const std::string& sub, Request& request) {
     const Kind kind = request.kind;
     if (sub.empty()) return true;
@@ -308,7 +303,7 @@ bool readSubresource(const std::string& sub, Request& request) {
         request.sub = Subresource::Status;
     else if (sub == "approval" && kind == Kind::CertificateSigningRequest)
         request.sub = Subresource::Approval;
-    else if (sub == "scale" && (scales(kind) || kind == Kind::Other))
+    else if (sub == "scale" && (info(kind).workload.scales() || kind == Kind::Other))
         request.sub = Subresource::Scale;
     else if (sub == "binding" && kind == Kind::Pod)
         request.sub = Subresource::Binding;
@@ -409,7 +404,7 @@ std::variant<base::Ref<Request>, Failure> requestOf(const Call& call, const Url&
     setVerb(call.method, *request);
     if (auto why = readOptions(call, url, *request)) return std::move(*why);
     for (const char c : {'/', '%'})
-        if (request->name.view().find(c) != std::string_view::npos)
+        if (base::contains(request->name, c))
             return badRequest("Name parameter invalid: " + goQuoted(request->name) +
                               ": may not contain '" + c + "'");
     if (resource.kind == Kind::Event && resource.apiVersion != "v1")

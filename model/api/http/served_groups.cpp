@@ -107,17 +107,10 @@ std::string storageHash(const std::string& groupAndVersion, std::string_view kin
 }
 
 Names categoriesOf(const KindInfo& kind) {
+    if (kind.hasPods()) return {"all"};
     switch (kind.kind) {
-    case Kind::Pod:
-    case Kind::ReplicationController:
     case Kind::Service:
-    case Kind::DaemonSet:
-    case Kind::Deployment:
-    case Kind::ReplicaSet:
-    case Kind::StatefulSet:
-    case Kind::HorizontalPodAutoscaler:
-    case Kind::CronJob:
-    case Kind::Job: return {"all"};
+    case Kind::HorizontalPodAutoscaler: return {"all"};
     case Kind::APIService:
     case Kind::CustomResourceDefinition:
     case Kind::MutatingWebhookConfiguration:
@@ -254,7 +247,7 @@ std::vector<ServedGroup> servedGroups(const store::Table& definitions) {
     for (const Extra& extra : extras) {
         ServedResource resource;
         resource.name = extra.name;
-        const bool whole = extra.name.find('/') == std::string_view::npos;
+        const bool whole = !base::contains(extra.name, '/');
         if (whole && extra.group != "metrics.k8s.io")
             resource.singular = base::lowerCase(extra.kind);
         resource.kind = extra.kind;

@@ -155,8 +155,8 @@ struct Pod final : ObjectOf<Pod, Kind::Pod> {
     bool ready() const { return isTrue(status.conditions, "Ready"); }
 };
 
-// The name that people give to the pod's group: the Deployment of a pod of its ReplicaSet (whose
-// name is the Deployment's with the hash of its template), else its controller, else itself.
+// The workload's name as far as the pod alone tells it, for a kubelet, which sees no owners.
+// Everybody else asks ClusterView::workloadOf().
 Text workloadName(const Pod& pod);
 
 // spec.template of a workload: what its pods are made of.

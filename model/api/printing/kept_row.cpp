@@ -53,7 +53,7 @@ std::string phaseOf(const Source& s) {
 Cells volumeCells(const Source& s) {
     const Json& claim = at(s.spec, "claimRef");
     return {s.name(),
-            textOf(at(at(s.spec, "capacity"), "storage"), ""),
+            textOf(at(s.spec, "capacity", "storage"), ""),
             accessModesText(at(s.spec, "accessModes")),
             textOf(at(s.spec, "persistentVolumeReclaimPolicy"), ""),
             phaseOf(s),
@@ -79,7 +79,7 @@ Cells claimCells(const Source& s) {
     return {s.name(),
             phaseOf(s),
             textOf(at(s.spec, "volumeName"), ""),
-            bound ? textOf(at(at(s.status, "capacity"), "storage"), "0") : "",
+            bound ? textOf(at(s.status, "capacity", "storage"), "0") : "",
             bound ? accessModesText(at(s.status, "accessModes")) : "",
             textOf(at(s.spec, "storageClassName"), ""),
             textOf(at(s.spec, "volumeAttributesClassName"), "<unset>"),
@@ -213,7 +213,7 @@ constexpr Column attachmentColumns[] = {
 Cells attachmentCells(const Source& s) {
     return {s.name(),
             textAt(s.spec, "attacher").view(),
-            textOf(at(at(s.spec, "source"), "persistentVolumeName"), ""),
+            textOf(at(s.spec, "source", "persistentVolumeName"), ""),
             textAt(s.spec, "nodeName").view(),
             codec::flagAt(s.status, "attached"),
             s.age()};
@@ -233,7 +233,7 @@ constexpr Column podTemplateColumns[] = {{"Name"}, {"Containers"}, {"Images"}, {
 Cells podTemplateCells(const Source& s) {
     Cells row{s.name()};
     addContainers(row, podSpecIn(s.tree));
-    row.emplace_back(labelsText(at(at(at(s.tree, "template"), "metadata"), "labels")));
+    row.emplace_back(labelsText(at(s.tree, "template", "metadata", "labels")));
     return row;
 }
 
@@ -284,9 +284,9 @@ Cells flowCells(const Source& s) {
     for (const Json& condition : at(s.status, "conditions"))
         if (textAt(condition, "type") == "Dangling") dangling = textAt(condition, "status").str();
     return {s.name(),
-            textAt(at(s.spec, "priorityLevelConfiguration"), "name").view(),
+            textAt(s.spec, "priorityLevelConfiguration", "name").view(),
             count(s.spec, "matchingPrecedence"),
-            textOf(at(at(s.spec, "distinguisherMethod"), "type")),
+            textOf(at(s.spec, "distinguisherMethod", "type")),
             s.age(),
             dangling};
 }
@@ -296,7 +296,7 @@ constexpr Column levelColumns[] = {{"Name"},   {"Type"},     {"NominalConcurrenc
                                    {"Age"}};
 Cells levelCells(const Source& s) {
     const Json& limited = at(s.spec, "limited");
-    const Json& queuing = at(at(limited, "limitResponse"), "queuing");
+    const Json& queuing = at(limited, "limitResponse", "queuing");
     const auto orNone = [](const Json& number) {
         return number.is_null() ? Json(noneText) : number;
     };

@@ -51,7 +51,7 @@ inline void addContainers(Cells& row, const Json& podSpec) {
     row.emplace_back(base::joined(images, ","));
 }
 inline const Json& podSpecIn(const Json& spec) {
-    return at(at(spec, "template"), "spec");
+    return at(spec, "template", "spec");
 }
 
 bool hasCondition(const Json& status, std::string_view type);

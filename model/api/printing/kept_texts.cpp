@@ -67,8 +67,7 @@ std::string accessModesText(const Json& modes) {
         {"ReadWriteOncePod", "RWOP"}};
     std::vector<std::string> parts;
     for (const auto& [name, shortName] : shortNames)
-        if (std::find(modes.begin(), modes.end(), Json(name)) != modes.end())
-            parts.emplace_back(shortName);
+        if (base::isAmong(Json(name), modes)) parts.emplace_back(shortName);
     return base::joined(parts, ",");
 }
 

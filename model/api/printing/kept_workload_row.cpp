@@ -118,7 +118,7 @@ constexpr Column cronJobColumns[] = {{"Name"},
                                      {"Selector", texts, wide}};
 Cells cronJobCells(const Source& s) {
     const auto last = codec::timeAt(s.status, "lastScheduleTime");
-    const Json& job = at(at(s.spec, "jobTemplate"), "spec");
+    const Json& job = at(s.spec, "jobTemplate", "spec");
     Cells row{s.name(),
               textAt(s.spec, "schedule").view(),
               textOf(at(s.spec, "timeZone")),

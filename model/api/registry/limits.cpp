@@ -4,17 +4,13 @@
 #include "api/kinds/deployment.h"
 #include "api/kinds/replica_set.h"
 #include "api/registry/refusals.h"
+#include "api/view/workloads.h"
 
 namespace maqueta::api {
 namespace {
 
 std::int64_t wantedReplicas(const Object& object) {
-    if (const auto* deployment = objectCast<Deployment>(&object)) return deployment->replicas;
-    if (const auto* set = objectCast<ReplicaSet>(&object)) return set->replicas;
-    const bool scales =
-        object.kind == Kind::StatefulSet || object.kind == Kind::ReplicationController;
-    if (!scales || !object.rest) return 0;
-    return codec::numberAt(codec::at(object.rest->value, "spec"), "replicas");
+    return info(object.kind).workload.scales() ? countsOf(object).wanted : 0;
 }
 
 } // namespace

@@ -26,11 +26,6 @@ Failure refuseBinding(const Object& pod, const std::string& why) {
     return refuseConflict({"pods/binding", ""}, pod.meta.name, why);
 }
 
-bool scales(Kind kind) {
-    return kind == Kind::Deployment || kind == Kind::ReplicaSet || kind == Kind::StatefulSet ||
-           kind == Kind::ReplicationController;
-}
-
 // A custom object may lack its replicas. A patch of its Scale must then bring them.
 constexpr std::int32_t noReplicas = INT32_MIN;
 
@@ -142,7 +137,7 @@ Outcome prepareBinding(const RequestContext& context, const Versioned& current,
 
 Json scaleOf(const Versioned& object, const Json* customVersion) {
     if (customVersion ? !custom::hasSubresource(*customVersion, Subresource::Scale)
-                      : !scales(object->kind))
+                      : !info(object->kind).workload.scales())
         return {};
     const custom::ScaleFields scale = scaleIn(*object.object, customVersion);
     Json meta = Json::object();

@@ -48,14 +48,14 @@ std::vector<Lexeme> lex(std::string_view text) {
     std::vector<Lexeme> lexemes;
     std::size_t at = 0;
     while (at < text.size()) {
-        if (spaces.find(text[at]) != std::string_view::npos) {
+        if (base::contains(spaces, text[at])) {
             ++at;
             continue;
         }
         std::size_t end = at;
-        if (specials.find(text[at]) == std::string_view::npos) {
-            while (end < text.size() && specials.find(text[end]) == std::string_view::npos &&
-                   spaces.find(text[end]) == std::string_view::npos)
+        if (!base::contains(specials, text[at])) {
+            while (end < text.size() && !base::contains(specials, text[end]) &&
+                   !base::contains(spaces, text[end]))
                 ++end;
             const std::string_view word = text.substr(at, end - at);
             lexemes.push_back({symbol(word).value_or(Token::Identifier), std::string(word)});

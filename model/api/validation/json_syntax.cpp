@@ -1,5 +1,6 @@
 // Finds JSON syntax errors as Go's decoder does (encoding/json/scanner.go).
 #include "api/validation/checks.h"
+#include "base/strings.h"
 
 namespace maqueta::api::validation {
 namespace {
@@ -30,7 +31,7 @@ private:
         return false;
     }
     bool take(std::string_view any) {
-        if (rest_.empty() || any.find(rest_[0]) == std::string_view::npos) return false;
+        if (rest_.empty() || !base::contains(any, rest_[0])) return false;
         rest_.remove_prefix(1);
         return true;
     }

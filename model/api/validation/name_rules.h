@@ -43,6 +43,5 @@ Complaints asOne(const Complaints& complaints, std::string_view separator = ",")
 // In double quotes, escaped as Go's %q does.
 std::string goQuoted(std::string_view text);
 using base::joined;
-inline constexpr auto splitAt = base::split;
 
 } // namespace maqueta::api

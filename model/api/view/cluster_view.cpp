@@ -51,8 +51,7 @@ ClusterView::ClusterView(const std::vector<base::Json>& manifests, std::set<Obje
 
 Versioned ClusterView::find(Kind kind, std::string_view ns, std::string_view name) const {
     const store::KeyValue* entry = table_.find(keyOf(kind, ns, name));
-    if (!entry) return {};
-    return {ObjectRef(static_cast<const Object*>(entry->value.get())), entry->modRevision};
+    return entry ? versionedOf(*entry) : Versioned();
 }
 
 const Object* ClusterView::get(Kind kind, std::string_view ns, std::string_view name) const {
@@ -104,10 +103,8 @@ std::vector<const Pod*> ClusterView::selectedBy(const LabelSelector& selector,
 
 std::vector<const Object*> ClusterView::controlledBy(const Object& owner, Kind kind) const {
     std::vector<const Object*> objects = all(kind, owner.meta.ns);
-    std::erase_if(objects, [&](const Object* object) {
-        const OwnerReference* controller = object->meta.controller();
-        return !controller || controller->uid != owner.meta.uid;
-    });
+    std::erase_if(objects,
+                  [&](const Object* object) { return !object->meta.isControlledBy(owner.meta); });
     return objects;
 }
 

@@ -1,6 +1,7 @@
 #include "api/view/workloads.h"
 
 #include "api/kinds/workloads/batch.h"
+#include "api/kinds/workloads/pod_annotations.h"
 
 namespace maqueta::api {
 
@@ -15,12 +16,12 @@ bool isMadeByWorkload(const Object& object) {
 }
 
 bool isMirror(const Pod& pod) {
-    return controllerKindOf(pod).kind == Kind::Node ||
-           pod.meta.annotations.contains("kubernetes.io/config.mirror");
+    return pod.meta.annotations.contains(mirrorAnnotation);
 }
 
 bool belongsToItsNode(const Pod& pod) {
-    return controllerKindOf(pod).workload.pods == Pods::OnePerNode || isMirror(pod);
+    const KindInfo& owner = controllerKindOf(pod);
+    return owner.workload.pods == Pods::OnePerNode || owner.kind == Kind::Node || isMirror(pod);
 }
 
 const PodTemplate& templateOf(const Object& workload) {

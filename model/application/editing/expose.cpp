@@ -3,6 +3,7 @@
 #include "api/codec/parts.h"
 #include "api/view/manifests.h"
 #include "application/editing/new_object.h"
+#include "base/strings.h"
 #include "images/catalogue.h"
 
 #include <algorithm>
@@ -14,7 +15,7 @@ using base::Json;
 
 // The workload's own selector cannot change, and so fits better than labels such as a version.
 Json selectorToExpose(const Node& node, const Workload& workload) {
-    const Json& own = api::codec::at(api::codec::at(*node.manifest, "spec"), "selector");
+    const Json& own = api::codec::at(*node.manifest, "spec", "selector");
     const Json& labels = api::codec::at(own, "matchLabels");
     return labels.is_object() && !labels.empty() ? labels : Json(workload.podLabels);
 }
@@ -36,13 +37,13 @@ std::vector<std::pair<std::int32_t, std::string>> portsToExpose(const Json& mani
         std::pair port{api::codec::int32At(declared.value, "containerPort"),
                        declared.text("protocol")};
         if (port.second.empty()) port.second = "TCP";
-        if (std::ranges::count(ports, port) == 0) ports.push_back(std::move(port));
+        if (!base::isAmong(port, ports)) ports.push_back(std::move(port));
     }
     if (!ports.empty()) return ports;
     for (const api::Located& name : pod.all("spec.containers.image")) {
         const images::ImageConfig image = images::configOf(name.text());
         std::pair<std::int32_t, std::string> port{image.port, "TCP"};
-        if (image.known && image.port != 0 && std::ranges::count(ports, port) == 0)
+        if (image.known && image.port != 0 && !base::isAmong(port, ports))
             ports.push_back(std::move(port));
     }
     return ports;

@@ -1,6 +1,7 @@
 #include "application/editing/gateway_definitions.h"
 
 #include "api/kinds/network/gateway.h"
+#include "base/strings.h"
 
 namespace maqueta::application {
 namespace {
@@ -103,7 +104,7 @@ Json gatewayDefinition(const std::string& kind, const char* description, Json sp
             {"spec",
              {{"group", group},
               {"scope", kind == "GatewayClass" ? "Cluster" : "Namespaced"},
-              {"names", {{"kind", kind}, {"plural", plural}, {"singular", api::lowerCase(kind)}}},
+              {"names", {{"kind", kind}, {"plural", plural}, {"singular", base::lowerCase(kind)}}},
               {"versions", Json::array({version, older})}}}};
 }
 

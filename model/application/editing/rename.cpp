@@ -4,6 +4,7 @@
 #include "api/view/references.h"
 #include "application/editing/new_object.h"
 #include "application/finding/expanded_text.h"
+#include "base/strings.h"
 
 #include <algorithm>
 
@@ -52,9 +53,9 @@ public:
         }
         for (const auto& [id, after] : after_) {
             const Json& before = *graph_.find(id)->manifest;
-            if (after == before || std::ranges::count(renamed_, id) > 0) continue;
+            if (after == before || base::isAmong(id, renamed_)) continue;
             for (const char* field : {"serviceName", "volumeName"})
-                if (at(at(before, "spec"), field) != at(at(after, "spec"), field))
+                if (at(before, "spec", field) != at(after, "spec", field))
                     return base::refusal(
                         {MAQUETA_TEXT(
                              "Refusals",
@@ -110,14 +111,13 @@ private:
     void renameInWorkload(const Node& node, const std::string& name) {
         const std::string& old = node.id.name;
         forEachRecord(after_[node.id], {}, [&](Json& record, std::string_view parent) {
-            if (parent == "containers" && name.find('.') == std::string::npos)
+            if (parent == "containers" && !base::contains(name, '.'))
                 replaceMember(record, "name", old, name);
         });
         for (const auto& [key, value] : node.as<Workload>()->podLabels)
             if (value == old && ownsLabel(node, key)) relabel(node.id, key, name);
         // A StatefulSet takes along a headless Service that is named after it.
-        const std::string service =
-            api::codec::textAt(at(*node.manifest, "spec"), "serviceName").str();
+        const std::string service = api::codec::textAt(*node.manifest, "spec", "serviceName").str();
         const Node* headless = graph_.find({"Service", node.id.ns, service});
         if (headless && after_.contains(headless->id) && service == old + "-headless")
             rename(*headless, freeName(graph_, "Service", node.id.ns, name + "-headless"));

@@ -193,7 +193,7 @@ private:
             address.sure = qualified || written || (address.portImplied && sort_ != TextSort::File);
         } else {
             address.sure =
-                qualified || server || (whole_ && std::ranges::count(usualPorts, address.port) > 0);
+                qualified || server || (whole_ && base::isAmong(address.port, usualPorts));
         }
         found_.push_back(std::move(address));
     }

@@ -77,7 +77,7 @@ Findings::RemedyMaker creatingService(const Findings& findings, const ObjectId& 
         const std::int32_t asked = portNumberOf(port);
         const bool listens = behind && !behind->ports.empty();
         const std::int32_t number = asked ? asked : listens ? behind->ports.front() : 80;
-        const bool same = !listens || std::ranges::count(behind->ports, number) > 0;
+        const bool same = !listens || base::isAmong(number, behind->ports);
         Json only{{"port", number}, {"targetPort", same ? number : behind->ports.front()}};
         if (asked == 0 && port != "0") only["name"] = port;
         made["spec"]["ports"] = Json::array({only});
@@ -209,7 +209,7 @@ private:
             found && dots <= 1 && found->node.as<Service>()->headless)
             return ofPod;
         if (dots == 0 && findings_.namespaces().contains(last) &&
-            std::ranges::count(topLevelDomains, last) == 0)
+            !base::isAmong(last, topLevelDomains))
             return inNamespace;
         return std::nullopt;
     }

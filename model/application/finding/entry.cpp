@@ -67,7 +67,7 @@ Workload readWorkloadFacts(Entry& entry) {
     for (const api::Container& container : pod->spec->containers) {
         workload.images.push_back(container.image.str());
         for (const api::ContainerPort& port : container.ports)
-            if (std::ranges::count(workload.ports, port.containerPort) == 0)
+            if (!base::isAmong(port.containerPort, workload.ports))
                 workload.ports.push_back(port.containerPort);
     }
     workload.podLabels = plainLabels(podTemplate.labels);

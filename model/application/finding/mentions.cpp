@@ -63,10 +63,9 @@ constexpr std::string_view valuesOfNoHost[] = {
 // DB_HOST=mysq can only mean a Service, even when no port stands beside it.
 bool holdsOnlyHost(const std::string& name, const std::string& value, const Address& address) {
     const std::size_t bar = name.rfind('_');
-    return bar != std::string::npos && value == address.host &&
-           value.find('.') == std::string::npos &&
-           std::ranges::count(hostVariableEnds, std::string_view(name).substr(bar + 1)) > 0 &&
-           std::ranges::count(valuesOfNoHost, std::string_view(value)) == 0;
+    return bar != std::string::npos && value == address.host && !base::contains(value, '.') &&
+           base::isAmong(std::string_view(name).substr(bar + 1), hostVariableEnds) &&
+           !base::isAmong(std::string_view(value), valuesOfNoHost);
 }
 
 // DB_HOST and PGHOST have their ports in DB_PORT and PGPORT.

@@ -5,6 +5,7 @@
 #include "api/kinds/resource_quota.h"
 #include "api/view/cluster_view.h"
 #include "api/view/workloads.h"
+#include "base/strings.h"
 
 #include <algorithm>
 
@@ -84,7 +85,7 @@ base::Json raised(const Entry& quota, const Entry& workload, const Want& want) {
 std::optional<Problem> quotaRefusalOf(const Entry& workload, const Entries& entries,
                                       const store::Table& table) {
     const Want want = wantOf(*workload.object, table);
-    const bool exceeded = want.answer.find("exceeded quota: ") != std::string::npos;
+    const bool exceeded = base::contains(want.answer, "exceeded quota: ");
     const std::string_view mark = exceeded ? "exceeded quota: " : "failed quota: ";
     const ObjectId& id = workload.node.id;
     const auto quota = entries.find({"ResourceQuota", id.ns, behind(want.answer, mark, ",:")});

@@ -1,5 +1,7 @@
 #include "application/wiring/draft.h"
 
+#include "base/strings.h"
+
 #include <algorithm>
 #include <cstdlib>
 
@@ -122,7 +124,7 @@ std::vector<const Node*> endsOf(const Graph& graph, EdgeType type, const ObjectI
     for (const Edge& edge : graph.edges) {
         if (edge.type != type || edge.*here != id) continue;
         const Node* end = graph.find(edge.*there);
-        if (end && std::find(ends.begin(), ends.end(), end) == ends.end()) ends.push_back(end);
+        if (end && !base::isAmong(end, ends)) ends.push_back(end);
     }
     return ends;
 }

@@ -1,5 +1,6 @@
 // Arrows for traffic: Ingress rules, Services, calls, and NetworkPolicy rules.
 #include "application/wiring/arrows.h"
+#include "base/strings.h"
 #include "visits/visitors.h"
 
 #include <algorithm>
@@ -46,7 +47,7 @@ void addPodPorts(Json& ports, const Node& service, std::int32_t asked) {
         if (asked != 0 && numberAt(port, "port") != asked) continue;
         const Json one{{"port", treeAt(port, port.contains("targetPort") ? "targetPort" : "port")},
                        {"protocol", protocolOf(port)}};
-        if (std::find(ports.begin(), ports.end(), one) == ports.end()) ports.push_back(one);
+        if (!base::isAmong(one, ports)) ports.push_back(one);
     }
 }
 
@@ -70,8 +71,7 @@ void allow(Json& rules, const char* peers, const Json& peer, const Json& ports) 
     };
     for (const Json& rule : rules) {
         const Json& has = itemsAt(rule, peers);
-        if (covers(rule) && (has.empty() || std::find(has.begin(), has.end(), peer) != has.end()))
-            return;
+        if (covers(rule) && (has.empty() || base::isAmong(peer, has))) return;
     }
     if (!peer.is_null())
         for (Json& rule : rules)
@@ -117,7 +117,7 @@ Wire routeTo(Draft& draft, const Node& router, const Node& service) {
     const std::vector<ServicePort>& ports = service.as<Service>()->ports;
     if (ports.empty()) return draft.refuse(MAQUETA_TEXT("Refusals", "{to} has no port"));
     const std::vector<const Node*> routed = draft.targets(router.id, EdgeType::Routes);
-    if (std::find(routed.begin(), routed.end(), &service) != routed.end())
+    if (base::isAmong(&service, routed))
         return draft.refuse(MAQUETA_TEXT("Refusals", "{from} is wired to {to} already"));
     if (router.id.kind == "HTTPRoute") return addBackend(draft, router, service);
     const Json backend{
@@ -149,7 +149,7 @@ Wire selectPods(Draft& draft, const Node& service, const Node& workload) {
             MAQUETA_TEXT("Refusals", "{from} is a name for something outside, and selects no pod"));
     const std::vector<const Node*> selected = draft.targets(service.id, EdgeType::Selects);
     Json& after = draft.change(service);
-    if (std::find(selected.begin(), selected.end(), &workload) == selected.end()) {
+    if (!base::isAmong(&workload, selected)) {
         for (const Node* other : selected)
             draft.tell(MAQUETA_TEXT("Interventions", "It no longer selects {name}."),
                        {{"name", other->id.name}});
@@ -240,7 +240,7 @@ Wire letIn(Draft& draft, const Node& caller, const Node& policy) {
         if (services.contains(edge.to)) addPodPorts(ports, *draft.graph().find(edge.to), edge.port);
     }
     const Policy& judges = *policy.as<Policy>();
-    const bool inside = std::find(fenced.begin(), fenced.end(), &caller) != fenced.end();
+    const bool inside = base::isAmong(&caller, fenced);
     const bool keptIn = inside && judges.egress && !refused.empty();
     // Only those who stand outside, or who ask a neighbour behind the same fence, pass the gate.
     const bool enters = !inside || !ports.empty() || (fenced.size() > 1 && !keptIn);
@@ -261,8 +261,7 @@ Wire fenceIn(Draft& draft, const Node& policy, const Node& workload,
     Json rules = Json::array(), open = Json::array();
     std::set<std::string> callers;
     for (const Node* service : draft.sources(workload.id, EdgeType::Selects)) {
-        if (service->as<Service>()->type != "ClusterIP" ||
-            std::find(visited.begin(), visited.end(), service->id) != visited.end())
+        if (service->as<Service>()->type != "ClusterIP" || base::isAmong(service->id, visited))
             addPodPorts(open, *service, 0);
         for (const Edge& edge : draft.graph().edges) {
             if (!isRequest(edge) || edge.to != service->id || !edge.refusedBy.empty()) continue;

@@ -1,6 +1,7 @@
 // Removes an arrow by deleting the fields that wiring it writes.
 #include "application/finding/addresses.h"
 #include "application/wiring/arrows.h"
+#include "base/strings.h"
 
 #include <algorithm>
 #include <set>
@@ -46,7 +47,7 @@ void uncall(Draft& draft, const Node& workload, const ObjectId& service) {
             const std::string name = textAt(variable, "name"), value = textAt(variable, "value");
             if (finding::addressesIn(value, name, finding::TextSort::Value).size() != 1 ||
                 value.find_first_of(" ,;\n") != std::string::npos || !leadsThere(value) ||
-                whole.find("$(" + name + ')') != std::string::npos)
+                base::contains(whole, "$(" + name + ')'))
                 return false;
             draft.tell(MAQUETA_TEXT("Interventions", "The variable {name} is removed."),
                        {{"name", name}});

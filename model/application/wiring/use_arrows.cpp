@@ -1,5 +1,6 @@
 // These arrows give an object what it uses: settings, secrets, claims and volumes.
 #include "application/wiring/arrows.h"
+#include "base/strings.h"
 
 #include <algorithm>
 
@@ -128,8 +129,7 @@ Wire bindVolume(Draft& draft, const Node& claim, const Node& volume) {
         fieldAt(offered, "storageClassName") = textAt(wanted, "storageClassName");
     Json& modes = listAt(offered, "accessModes");
     for (const Json& mode : itemsAt(wanted, "accessModes"))
-        if (std::find(modes.begin(), modes.end(), mode) == modes.end())
-            modes = itemsAt(wanted, "accessModes");
+        if (!base::isAmong(mode, modes)) modes = itemsAt(wanted, "accessModes");
     if (draft.graph().find(volume.id) && offered != treeAt(*volume.manifest, "spec"))
         draft.tell(MAQUETA_TEXT("Interventions", "{to} gets the class and the modes of {from}."));
     fieldAt(draft.change(claim), "spec.volumeName") = volume.id.name;

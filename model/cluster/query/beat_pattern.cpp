@@ -1,5 +1,6 @@
 #include "cluster/query/beat_pattern.h"
 
+#include "base/strings.h"
 #include "trace/beat_object.h"
 
 namespace maqueta::cluster {
@@ -25,7 +26,7 @@ bool BeatPattern::holds(const Observation& seen) const {
                                                   : fitsGlob(match.glob, valueOf(match.name, beat));
         return found != match.negated;
     };
-    return (kinds.empty() || std::find(kinds.begin(), kinds.end(), beat.kind) != kinds.end()) &&
+    return (kinds.empty() || base::isAmong(beat.kind, kinds)) &&
            (!machine.valid() || beat.machine == machine) &&
            (!process.valid() || beat.process == process) &&
            std::all_of(fields.begin(), fields.end(), fits);

@@ -2,6 +2,7 @@
 
 #include "api/import_marks.h"
 #include "api/names.h"
+#include "api/view/workloads.h"
 #include "controllers/loop/requests.h"
 #include "controllers/loop/step.h"
 #include "controllers/node/taints.h"
@@ -33,17 +34,11 @@ std::optional<ScalingFlags> flagsNow(const Seen& seen, const ClusterAutoscaler& 
     return scalingFlagsOf(*deployment);
 }
 
-// DaemonSet pods and mirror pods do not prevent a node's removal, and a new node gets them too.
-bool belongsToNode(const Pod& pod) {
-    const api::OwnerReference* owner = pod.meta.controller();
-    return owner && (owner->kind == "DaemonSet" || owner->kind == "Node");
-}
-
 bool isEmpty(const Seen& seen, const Text& node) {
     bool empty = true;
     seen.forEachPodOn(node, [&](const Versioned& each) {
         const Pod& pod = each.as<Pod>();
-        empty = empty && (pod.finished() || belongsToNode(pod));
+        empty = empty && (pod.finished() || api::belongsToItsNode(pod));
     });
     return empty;
 }
@@ -144,7 +139,7 @@ private:
     void addNodeLike(const Node& like, const Text& name) {
         snapshot_.setNode(nodeLike(like, name));
         seen().forEachPodOn(like.meta.name, [&](const Versioned& each) {
-            if (const Pod& pod = each.as<Pod>(); belongsToNode(pod) && !pod.finished())
+            if (const Pod& pod = each.as<Pod>(); api::belongsToItsNode(pod) && !pod.finished())
                 assume(pod, name);
         });
     }

@@ -1,6 +1,7 @@
 #include "controllers/autoscaling/horizontal.h"
 
 #include "api/import_marks.h"
+#include "base/strings.h"
 #include "controllers/autoscaling/scale_client.h"
 #include "controllers/loop/kept.h"
 #include "controllers/loop/step.h"
@@ -180,7 +181,7 @@ public:
         const api::ObjectReference& ref = spec_.scaleTargetRef;
         const Text& ns = object_->meta.ns;
         const auto [group, version] = groupAndVersion(ref.apiVersion);
-        if (version.find('/') != std::string_view::npos)
+        if (base::contains(version, '/'))
             return noScale("unexpected GroupVersion string: " + ref.apiVersion);
         const std::optional<ScaleKind> kind = findScaleKind(sync_.seen(), group, {}, ref.kind);
         if (!kind)

@@ -18,9 +18,7 @@ std::optional<ScaleKind> findScaleKind(const Seen& seen, std::string_view group,
                                          : api::servedKind(prefix + std::string(version), kind);
     if (builtIn != Kind::Other)
         return ScaleKind{builtIn, api::info(builtIn).qualifiedPlural(),
-                         builtIn == Kind::Deployment || builtIn == Kind::ReplicaSet ||
-                             builtIn == Kind::StatefulSet ||
-                             builtIn == Kind::ReplicationController};
+                         api::info(builtIn).workload.scales()};
     std::optional<ScaleKind> found;
     seen.forEach(Kind::CustomResourceDefinition, {}, [&](const api::Versioned& definition) {
         const auto custom = api::definedBy(*definition.object);

@@ -1,5 +1,6 @@
 #include "controllers/batch/job_failures.h"
 
+#include "base/strings.h"
 #include "controllers/workload/pods.h"
 
 #include <algorithm>
@@ -20,7 +21,7 @@ const api::ContainerStatus* matchOnExitCodes(const FailureRule::OnExitCodes& rul
             if (container.state.type != api::ContainerState::Type::Terminated) continue;
             if (container.state.exitCode == 0 || (!only.empty() && only != container.name))
                 continue;
-            const bool listed = std::ranges::count(rule.values, container.state.exitCode) > 0;
+            const bool listed = base::isAmong(container.state.exitCode, rule.values);
             if (listed == (rule.op == "In")) return &container;
         }
     return nullptr;

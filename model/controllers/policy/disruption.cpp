@@ -41,8 +41,8 @@ const std::vector<BudgetRow>& podsOf(Sync& sync, const Budget& budget) {
 std::optional<Scale> seenScaleOf(const Seen& seen, const api::OwnerReference& owner,
                                  const Text& ns) {
     const Kind kind = api::findKind(owner.apiVersion, owner.kind);
-    if (kind != Kind::ReplicaSet && kind != Kind::StatefulSet &&
-        kind != Kind::ReplicationController)
+    if (const api::WorkloadInfo& row = api::info(kind).workload;
+        !row.scales() || row.makes != Kind::Pod)
         return std::nullopt;
     const Versioned found = seen.find(kind, ns, owner.name);
     if (!found || found->meta.uid != owner.uid) return std::nullopt;

@@ -49,7 +49,7 @@ void remember(ReplicaSet& rs, std::string_view revision) {
     std::string history = rs.meta.annotations.value(revisionHistoryAnnotation).str();
     if (!history.empty()) history += ',';
     history += revision;
-    while (history.size() > mostHistoryCharacters && history.find(',') != std::string::npos)
+    while (history.size() > mostHistoryCharacters && base::contains(history, ','))
         history.erase(0, history.find(',') + 1);
     rs.meta.annotations.set(revisionHistoryAnnotation, history);
 }

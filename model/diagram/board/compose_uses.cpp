@@ -1,4 +1,5 @@
 // What a workload or an Ingress uses hangs below it, or is a line in its card.
+#include "base/strings.h"
 #include "diagram/board/composer.h"
 
 #include <array>
@@ -44,7 +45,7 @@ std::vector<Composer::Use> Composer::uses() const {
     std::vector<Use> all;
     for (const std::size_t edge : survey_.from(plan_.main->id, EdgeType::Uses)) {
         const Node& used = *graph_.find(graph_.edges[edge].to);
-        if ((workload && std::ranges::count(workload->madeClaims, used.id) > 0) ||
+        if ((workload && base::isAmong(used.id, workload->madeClaims)) ||
             (!all.empty() && all.back().id == used.id))
             continue;
         const auto* claim = used.as<application::Claim>();

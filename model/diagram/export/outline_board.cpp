@@ -1,4 +1,5 @@
 // The outline of a board has a shape for each element, in its unit and its frame.
+#include "base/strings.h"
 #include "diagram/board/text_layout.h"
 #include "diagram/export/outline_draft.h"
 
@@ -129,7 +130,7 @@ private:
     // The count of a workload's pods is the bold label that is not its name.
     static void addCount(const Element& card, Shape& shape) {
         for (const Label& label : card.labels)
-            if (label.style.weight >= 600 && card.name.find(label.text) == std::string::npos)
+            if (label.style.weight >= 600 && !base::contains(card.name, label.text))
                 shape.rows.push_back(label.text);
     }
 

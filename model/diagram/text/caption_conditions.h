@@ -2,6 +2,7 @@
 #pragma once
 
 #include "api/kind.h"
+#include "base/strings.h"
 #include "trace/beat_object.h"
 
 #include <algorithm>
@@ -104,7 +105,7 @@ inline bool isLost(const Beat& b) {
 // Kubernetes' own taints follow from a node's state, which has its own sentence.
 inline bool isTaintedByHand(const Beat& b) {
     const auto added = b.get(field::added);
-    return !added.empty() && added.front().find("kubernetes.io/") == std::string_view::npos;
+    return !added.empty() && !base::contains(added.front(), "kubernetes.io/");
 }
 inline bool hadNoChoice(const Beat& b) {
     return !b.get(field::points) || b.get(field::feasible).value_or(1) <= 1;

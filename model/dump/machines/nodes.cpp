@@ -3,6 +3,8 @@
 #include "acts/topology.h"
 #include "api/codec/parts.h"
 #include "api/names.h"
+#include "api/view/workloads.h"
+#include "base/strings.h"
 #include "node/imported.h"
 #include "node/static_pods.h"
 
@@ -30,7 +32,7 @@ bool isPassing(const api::Taint& taint) {
                                                 "karpenter.sh/disruption",
                                                 "DeletionCandidateOfClusterAutoscaler",
                                                 "ToBeDeletedByClusterAutoscaler"};
-    return std::ranges::count(keys, taint.key.view()) > 0;
+    return base::isAmong(taint.key.view(), keys);
 }
 
 } // namespace
@@ -49,7 +51,7 @@ bool isControlPlane(const api::Node& node, const std::vector<const api::Pod*>& i
     return std::ranges::any_of(node.meta.labels, byLabel) ||
            std::ranges::any_of(*node.taints, byTaint) ||
            std::ranges::any_of(itsPods, [&](const api::Pod* pod) {
-               return pod->meta.name == server && node::isMirror(*pod);
+               return pod->meta.name == server && api::isMirror(*pod);
            });
 }
 

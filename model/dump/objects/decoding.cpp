@@ -4,6 +4,7 @@
 #include "api/kinds/kept.h"
 #include "api/names.h"
 #include "api/registry/registry.h"
+#include "base/strings.h"
 #include "dump/objects/steps.h"
 
 namespace maqueta::dump {
@@ -123,9 +124,9 @@ private:
 void handToDefaultScheduler(std::vector<Json>& dumped, document::Origin& origin) {
     std::set<std::string> others;
     for (const Json& object : dumped)
-        if (const api::Text name = textAt(at(object, "spec"), "schedulerName");
+        if (const api::Text name = textAt(object, "spec", "schedulerName");
             !name.empty() && name != "default-scheduler" && at(object, "kind") == "Pod" &&
-            !textAt(at(object, "spec"), "nodeName").empty())
+            !textAt(object, "spec", "nodeName").empty())
             others.insert(name.str());
     if (others.empty()) return;
     for (Json& object : dumped)
@@ -179,7 +180,7 @@ private:
     };
 
     static bool isOpenGroup(std::string_view group) {
-        return group.find('.') != std::string_view::npos && !group.ends_with("metrics.k8s.io") &&
+        return base::contains(group, '.') && !group.ends_with("metrics.k8s.io") &&
                group != "resource.k8s.io" &&
                std::ranges::count(api::allKinds(), group, &api::KindInfo::group) == 0;
     }
@@ -187,7 +188,7 @@ private:
     void makeUp(const api::Kept& object, const std::string& group, const Known& known) {
         const std::string_view version = object.apiVersion.view().substr(group.size() + 1);
         const Json names = {{"plural", known.plural},
-                            {"singular", api::lowerCase(object.kindName)},
+                            {"singular", base::lowerCase(object.kindName)},
                             {"kind", object.kindName.view()},
                             {"listKind", object.kindName + "List"}};
         Json served = {{"name", version}, {"served", true}, {"storage", true}};
@@ -226,7 +227,7 @@ decodeObjects(std::vector<Json> dumped, document::Origin& origin,
         base::Ref<api::Object> object =
             kind == Kind::Pod ? pods.decode(json) : decodeLeniently(kind, json);
         if (!object || object->meta.name.empty()) {
-            unreadable.insert(textAt(json, "kind") + " " + textAt(at(json, "metadata"), "name"));
+            unreadable.insert(textAt(json, "kind") + " " + textAt(json, "metadata", "name"));
             continue;
         }
         if (kind != Kind::Other && api::info(kind).namespaced == object->meta.ns.empty())

@@ -30,7 +30,7 @@ void listNotModelled(Objects& objects, document::Origin& origin) {
     for (const api::Object* definition : objects.all(Kind::CustomResourceDefinition)) {
         const base::Json& spec = contentAt(*definition, "spec");
         const base::Text group = api::codec::textAt(spec, "group");
-        const base::Text kind = api::codec::textAt(api::codec::at(spec, "names"), "kind");
+        const base::Text kind = api::codec::textAt(spec, "names", "kind");
         if (api::treatmentOf(group + "/v1", kind).treatment == api::Treatment::Stored)
             operators.insert(group.str());
     }

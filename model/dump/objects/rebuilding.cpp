@@ -158,7 +158,12 @@ Json controllerOf(const Objects& objects, const ControllerName& name, const Pods
         if (!completeStatefulSet(objects, name, pods, spec)) return {};
         break;
     case Kind::DaemonSet: completeDaemonSet(objects, pods, made); break;
-    default: return {};
+    default:
+        spec["replicas"] = countActive(pods);
+        return api::info(name.kind).workload.scales() &&
+                       api::info(name.kind).workload.makes == Kind::Pod
+                   ? made
+                   : Json();
     }
     // The pace of a rollout is not known, so it stays where it is.
     if (!haveOneRevision(pods)) spec["updateStrategy"]["type"] = "OnDelete";

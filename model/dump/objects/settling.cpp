@@ -4,6 +4,7 @@
 #include "api/kinds/workloads/batch.h"
 #include "api/names.h"
 #include "api/schedule.h"
+#include "base/strings.h"
 #include "controllers/batch/job.h"
 #include "controllers/workload/pods.h"
 #include "controllers/workload/revision_history.h"
@@ -34,8 +35,7 @@ ReplicaSet* newestSetOf(const api::Deployment& deployment, const std::vector<Rep
     for (ReplicaSet* set : sets) {
         const std::int64_t its = controllers::revisionOf(set->meta);
         if (revision > 0 && its == revision) return set;
-        if (progress &&
-            progress->message.view().find("\"" + set->meta.name + "\"") != std::string_view::npos)
+        if (progress && base::contains(progress->message, "\"" + set->meta.name + "\""))
             named = set;
         if ((its == 0 || revision == 0) && (set->replicas > 0 || deployment.replicas == 0))
             youngest = set;

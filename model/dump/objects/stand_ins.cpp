@@ -5,6 +5,7 @@
 #include "api/names.h"
 #include "api/system_objects.h"
 #include "api/view/references.h"
+#include "base/strings.h"
 #include "dump/objects/steps.h"
 #include "node/pod/needs.h"
 
@@ -137,7 +138,7 @@ private:
                                         state.reason == "PodInitializing");
             }
         for (const node::Need& need : node::needsOf(*pod.spec))
-            if (need.volume.empty() ? said.find(need.name.view()) != std::string::npos : mounting)
+            if (need.volume.empty() ? base::contains(said, need.name.view()) : mounting)
                 want(need.kind, pod, need.name, false).awaited = true;
     }
 

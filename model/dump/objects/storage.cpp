@@ -3,6 +3,7 @@
 #include "api/kinds/attachments.h"
 #include "api/kinds/volumes.h"
 #include "api/names.h"
+#include "base/strings.h"
 #include "controllers/volume/attach_detach.h"
 #include "controllers/workload/pods.h"
 #include "dump/objects/steps.h"
@@ -85,7 +86,7 @@ private:
     static bool waitsForClaim(const Pod& pod) {
         const api::Condition* scheduled = findCondition(pod.status.conditions, "PodScheduled");
         return pod.nodeName.empty() && scheduled &&
-               api::lowerCase(scheduled->message).find("volumeclaim") != std::string::npos;
+               base::lowerCase(scheduled->message).find("volumeclaim") != std::string::npos;
     }
 
     // A claim that is missing where the dump has others is really missing, unless a pod has it.
@@ -218,7 +219,7 @@ private:
             if (!its.provisions() || api::knownDriver(name) ||
                 objects_.find(Kind::CSIDriver, {}, name))
                 continue;
-            if (!working_.contains(name) || name.view().find('/') != std::string_view::npos) {
+            if (!working_.contains(name) || base::contains(name, '/')) {
                 idle_.insert(name.str());
                 continue;
             }

@@ -57,7 +57,7 @@ base::Sentence whyNoDump(std::string_view text) {
     const std::string beginning = "\n" + std::string(text.substr(first, 8192));
     const auto hasLine = [&](std::initializer_list<const char*> starts) {
         return std::ranges::any_of(starts, [&](const char* start) {
-            return beginning.find(std::string("\n") + start) != beginning.npos;
+            return base::contains(beginning, std::string("\n") + start);
         });
     };
     if (text[first] == '[' ||

@@ -1,5 +1,7 @@
 #include "dump/read/text_parts.h"
 
+#include "base/strings.h"
+
 #include <algorithm>
 #include <cstring>
 
@@ -68,8 +70,8 @@ private:
         if (first == text.npos) return;
         // What kubectl says on standard error may stand before its JSON.
         const View beginning = text.substr(0, 8192);
-        if (text[first] != '{' && text[first] != '[' && beginning.find("\n{\n") == text.npos &&
-            beginning.find("\n{\r\n") == text.npos)
+        if (text[first] != '{' && text[first] != '[' && !base::contains(beginning, "\n{\n") &&
+            !base::contains(beginning, "\n{\r\n"))
             return cutYaml(text);
         for (std::size_t at = first; at < text.size() && !isFull();) {
             at = text[at] == '{' || text[at] == '[' ? at + cutJson(text.substr(at))
@@ -167,8 +169,8 @@ private:
         if (!part.isList) return;
         part.head = std::string(before).append("items: []\n").append(text.substr(at));
         // kubectl prints the list's kind last. Without it the last item may be only a beginning.
-        part.breaksOff = at == text.size() && before.find("apiVersion:") != text.npos &&
-                         before.find("kind:") == text.npos;
+        part.breaksOff = at == text.size() && base::contains(before, "apiVersion:") &&
+                         !base::contains(before, "kind:");
         if (part.breaksOff) part.items.pop_back();
     }
 

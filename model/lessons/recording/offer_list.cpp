@@ -1,5 +1,6 @@
 #include "lessons/recording/offer_list.h"
 
+#include "base/strings.h"
 #include "expectations/objects.h"
 #include "expectations/trial.h"
 #include "manifest/as_manifest.h"
@@ -116,8 +117,7 @@ void offerField(OfferList& list, const Thing& object, const FieldChange& change,
     };
     if (change.after.is_null())
         add("absent", true, MAQUETA_TEXT("Recording", "has no {field}"));
-    else if (!secret && value.size() <= longestValueOffered &&
-             value.find('\n') == std::string::npos)
+    else if (!secret && value.size() <= longestValueOffered && !base::contains(value, '\n'))
         add("equals", change.after, MAQUETA_TEXT("Recording", "has {field}: {value}"));
     else if (existed && !change.before.is_null())
         add("unchanged", false, MAQUETA_TEXT("Recording", "has another {field}"));
@@ -209,7 +209,7 @@ void offerChanges(OfferList& list, const Thing& object) {
     collectChanges(before, after, {}, changes);
     // What an object is for stands in its spec or its data, so its labels come last.
     std::stable_partition(changes.begin(), changes.end(), [](const FieldChange& change) {
-        return change.path.find(".metadata") == std::string::npos;
+        return !base::contains(change.path, ".metadata");
     });
     changes.resize(std::min(changes.size(), mostFieldsOffered));
     for (const FieldChange& change : changes) offerField(list, object, change, !before.is_null());

@@ -1,5 +1,6 @@
 // Turns a draft into a lesson. Each marker's record is looked up as it will be when the lesson
 // runs.
+#include "base/strings.h"
 #include "lessons/recording/anchors.h"
 #include "lessons/recording/conversion.h"
 #include "lessons/recording/outline.h"
@@ -24,7 +25,7 @@ std::string idFromTitle(std::string_view title) {
         if (c == '\xC3' && i + 1 < title.size())
             c = plainLetters[static_cast<unsigned char>(title[++i]) % plainLetters.size()];
         if (c >= 'A' && c <= 'Z') c = static_cast<char>(c - 'A' + 'a');
-        if ((c >= 'a' && c <= 'z') || (c >= '0' && c <= '9'))
+        if ((c >= 'a' && c <= 'z') || base::isDigit(c))
             out += c;
         else if (!out.empty() && out.back() != '-')
             out += '-';
@@ -358,7 +359,7 @@ private:
         if (!old) return take_.acts[index]->portable;
         const std::string text = base::jsonText(old->written.what);
         for (const ScriptBeat& beat : origin_->lesson.beats)
-            if (text.find('{' + beat.id + '.') != std::string::npos && !stillHolds({beat.id, {}}))
+            if (base::contains(text, '{' + beat.id + '.') && !stillHolds({beat.id, {}}))
                 return take_.acts[index]->portable;
         return old->written.what;
     }

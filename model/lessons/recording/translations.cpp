@@ -1,5 +1,7 @@
 #include "lessons/recording/translations.h"
 
+#include "base/strings.h"
+
 #include <algorithm>
 
 namespace maqueta::lessons {
@@ -58,7 +60,7 @@ bool isRewritten(const std::string& old, const std::string& text) {
 
 // Returns the pair of which the text has kept only that language, or null.
 const Words* pairLeftBy(const Words& text, LanguageOfWords kept, const std::vector<Words>& pairs) {
-    if (text.en.empty() || text.es.empty() || std::ranges::count(pairs, text) > 0) return nullptr;
+    if (text.en.empty() || text.es.empty() || base::isAmong(text, pairs)) return nullptr;
     const auto found = std::ranges::find(pairs, text.*kept, kept);
     return found == pairs.end() ? nullptr : &*found;
 }
@@ -70,11 +72,11 @@ void followTranslations(const Draft& before, Draft& after) {
     const std::vector<DraftText> texts = textsOfDraft(after);
     for (std::size_t i = 0; i < texts.size(); ++i) {
         const Words text = texts[i].whole();
-        if (text.en.empty() || text.es.empty() || std::ranges::count(were, text) > 0) continue;
+        if (text.en.empty() || text.es.empty() || base::isAmong(text, were)) continue;
         const bool typed =
             were.size() == texts.size() && (were[i].en == text.en || were[i].es == text.es);
         if (!typed) {
-            if (std::ranges::count(after.pairs, text) == 0) after.pairs.push_back(text);
+            if (!base::isAmong(text, after.pairs)) after.pairs.push_back(text);
             continue;
         }
         for (const auto& [changed, kept] : changedAndKept)

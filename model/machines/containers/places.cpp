@@ -1,6 +1,7 @@
 #include "machines/containers/places.h"
 
 #include "api/kinds/pod.h"
+#include "api/view/cluster_view.h"
 
 namespace maqueta::cluster {
 
@@ -10,10 +11,10 @@ PodPlace findPod(const Machines& world, std::string_view ns, std::string_view na
         found = {machine, &record, world.runtime(machine).sandboxOf(record)};
     };
     const store::Root root = world.storeRoot();
-    if (const auto* entry = root.table.find(api::keyOf(api::Kind::Pod, ns, name))) {
-        const auto& pod = api::objectAs<api::Pod>(*entry->value);
-        if (const network::MachineId machine = world.findMachine(pod.nodeName); machine.valid())
-            if (const node::PodRecord* record = world.runtime(machine).find(pod.meta.uid))
+    if (const auto* pod = api::ClusterView(root).get<api::Pod>(ns, name)) {
+
+        if (const network::MachineId machine = world.findMachine(pod->nodeName); machine.valid())
+            if (const node::PodRecord* record = world.runtime(machine).find(pod->meta.uid))
                 take(machine, *record);
         return found;
     }

@@ -1,5 +1,6 @@
 // People run commands in containers, and type into them. Each act runs the sandbox at once, so a
 // command that waits for nothing has answered although the clock stands.
+#include "api/view/cluster_view.h"
 #include "machines/containers/sessions.h"
 #include "machines/parts.h"
 
@@ -12,9 +13,9 @@ base::Error aboutPod(const char* pattern, const auto& act, const std::string& co
 
 // The runtime lists init containers, too, so the first of the pod is found in its object.
 std::string firstContainerOf(const Machines& world, const node::PodRecord& record) {
-    const store::Root root = world.storeRoot();
-    if (const auto* entry = root.table.find(api::keyOf(api::Kind::Pod, record.ns, record.name)))
-        return api::objectAs<api::Pod>(*entry->value).spec->containers.front().name.str();
+    const api::ClusterView view = world.storeRoot();
+    if (const auto* pod = view.get<api::Pod>(record.ns, record.name))
+        return pod->spec->containers.front().name.str();
     return record.containers.empty() ? std::string() : record.containers.back().name.str();
 }
 

@@ -1,4 +1,5 @@
 // What a person does to programs in containers: their load, and how they misbehave.
+#include "api/view/cluster_view.h"
 #include "machines/parts.h"
 
 #include <algorithm>
@@ -16,10 +17,16 @@ std::vector<Sandboxes::RunningPod> Sandboxes::runningPods(const std::string& ns,
                                                           const std::string& pod,
                                                           const std::string& workload) const {
     std::vector<RunningPod> found;
+    // A kubelet's record names the workload even when the API has lost the pod, but it misses
+    // adoptions.
+    std::set<base::Text> owned;
+    if (const api::ClusterView view = w_.storeRoot(); !workload.empty())
+        for (const api::Pod* each : view.podsOf({{}, ns, workload})) owned.insert(each->meta.uid);
     for (const network::MachineId machine : w_.existingMachines()) {
         for (const auto& record : w_.runtime(machine).pods()) {
-            const bool wanted =
-                workload.empty() ? record->name == pod : record->workload == workload;
+            const bool wanted = workload.empty()
+                                    ? record->name == pod
+                                    : record->workload == workload || owned.contains(record->uid);
             if (wanted && record->ns == ns && record->anyRunning(w_.localTime(machine)))
                 found.push_back({machine, record->uid});
         }

@@ -2,6 +2,7 @@
 
 #include "api/kinds/pod.h"
 #include "api/kinds/pod_disruption_budget.h"
+#include "api/view/cluster_view.h"
 #include "machines/parts.h"
 
 namespace maqueta::cluster {
@@ -9,12 +10,11 @@ namespace {
 
 // The budget that a pod comes under; the API server's refusal has its name only in a sentence.
 std::string budgetOver(const store::Table& objects, const base::Text& ns, const base::Text& name) {
-    const store::KeyValue* kv = objects.find(api::keyOf(api::Kind::Pod, ns, name));
-    if (!kv) return {};
-    const auto& pod = api::objectAs<api::Pod>(*kv->value);
+    const auto* pod = api::ClusterView(objects).get<api::Pod>(ns, name);
+    if (!pod) return {};
     std::string found;
     api::forEach(objects, api::Kind::PodDisruptionBudget, ns, [&](const api::Versioned& budget) {
-        if (found.empty() && budget.as<api::PodDisruptionBudget>().covers(pod.meta.labels))
+        if (found.empty() && budget.as<api::PodDisruptionBudget>().covers(pod->meta.labels))
             found = budget->meta.name.str();
     });
     return found;

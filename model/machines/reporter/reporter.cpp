@@ -2,6 +2,7 @@
 #include "api/codec/codec.h"
 #include "api/system_objects.h"
 #include "api/treatment.h"
+#include "base/strings.h"
 #include "machines/parts.h"
 
 #include <algorithm>
@@ -179,9 +180,7 @@ void Reporter::note(network::ProcessId self, const store::Note& note) {
 // can. Empty when a server answered and meant it.
 std::string Reporter::whyUnserved(network::ProcessId client, const KubectlRequestEnd& end,
                                   const Quorum& quorum) const {
-    if (end.message.view().find(store::errorText(store::ErrorCode::NoSpace)) !=
-        std::string_view::npos)
-        return "no-space";
+    if (base::contains(end.message, store::errorText(store::ErrorCode::NoSpace))) return "no-space";
     if (end.code != 0 && end.code < 500) return {};
     if (!w_.works(client)) return "cable";
     if (const auto balancer = w_.balancerProcess(); balancer.valid() && !w_.works(balancer))

@@ -1,5 +1,6 @@
 // What the beats of a power cut, a pulled cable or a cut network tell of the nodes behind them.
 #include "api/system_objects.h"
+#include "api/view/cluster_view.h"
 #include "machines/parts.h"
 
 #include <algorithm>
@@ -26,10 +27,9 @@ std::optional<std::int64_t> Reporter::sinceRenewalOn(network::MachineId id) cons
 }
 
 bool Reporter::saidReady(network::MachineId id) const {
-    const store::Root root = w_.storeRoot();
-    const store::KeyValue* kv =
-        root.table.find(api::keyOf(api::Kind::Node, {}, w_.machine(id).spec.name));
-    return kv && api::objectAs<api::Node>(*kv->value).ready();
+    const api::ClusterView view = w_.storeRoot();
+    const api::Node* node = view.node(w_.machine(id).spec.name);
+    return node && node->ready();
 }
 
 // The machines whose heartbeats cannot arrive: on the side from which no majority of the members,

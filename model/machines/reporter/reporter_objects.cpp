@@ -10,6 +10,7 @@
 #include "api/kinds/workloads/apps.h"
 #include "api/kinds/workloads/batch.h"
 #include "api/names.h"
+#include "base/strings.h"
 
 #include <algorithm>
 #include <array>
@@ -149,8 +150,7 @@ Change deploymentChange(const api::Deployment* before, const api::Deployment& no
 bool isQuiet(const api::Object& object) {
     constexpr std::array quiet{api::Kind::Event, api::Kind::Lease, api::Kind::Endpoints,
                                api::Kind::EndpointSlice, api::Kind::ControllerRevision};
-    return std::find(quiet.begin(), quiet.end(), object.kind) != quiet.end() ||
-           api::authentication::isUntouched(object);
+    return base::isAmong(object.kind, quiet) || api::authentication::isUntouched(object);
 }
 
 Change jobChange(const api::Object& before, const api::Object& now) {
@@ -195,8 +195,7 @@ Change changeOf(const Machines& world, const api::ObjectWritten& written) {
         return deploymentChange(api::objectCast<api::Deployment>(written.before.object),
                                 *deployment);
     if (written.before && now.kind == api::Kind::Job) return jobChange(*written.before.object, now);
-    if (written.before &&
-        (now.kind == api::Kind::StatefulSet || now.kind == api::Kind::ReplicationController))
+    if (written.before && api::info(now.kind).workload.scales() && !api::hasStruct(now.kind))
         return replicasChange(*written.before.object, now);
     if (!written.before && !isQuiet(now)) return {BeatKind::ObjectCreated, "is created", {}, true};
     return {};
@@ -206,12 +205,8 @@ Change changeOf(const Machines& world, const api::ObjectWritten& written) {
 
 // How long ago a node's kubelet last renewed its Lease, as the store has it.
 std::optional<sim::Duration> Reporter::sinceRenewal(std::string_view node) const {
-    const store::Root root = w_.storeRoot();
-    const store::KeyValue* kv =
-        root.table.find(api::keyOf(api::Kind::Lease, api::names::nodeLeaseNamespace, node));
-    if (!kv) return std::nullopt;
-    const auto* lease =
-        api::objectCast<api::Lease>(static_cast<const api::Object*>(kv->value.get()));
+    const api::ClusterView view = w_.storeRoot();
+    const auto* lease = view.get<api::Lease>(api::names::nodeLeaseNamespace, node);
     if (!lease || !lease->renewTime) return std::nullopt;
     return now() - *lease->renewTime;
 }

@@ -4,6 +4,7 @@
 #include "api/kinds/deployment.h"
 #include "api/kinds/pod.h"
 #include "api/kinds/replica_set.h"
+#include "api/view/cluster_view.h"
 #include "base/overloaded.h"
 
 #include <algorithm>
@@ -49,30 +50,26 @@ std::vector<NodePoints> scoresOf(const scheduler::Decision& decision) {
 
 // The image of a ReplicaSet, as the store has it.
 std::string Reporter::imageOf(const base::Text& ns, const base::Text& replicaSet) const {
-    const store::Root root = w_.storeRoot();
-    const auto* kv = root.table.find(api::keyOf(api::Kind::ReplicaSet, ns, replicaSet));
-    if (!kv) return {};
-    const auto& set = api::objectAs<api::ReplicaSet>(*kv->value);
-    const auto& containers = set.podTemplate->spec->containers;
+    const api::ClusterView view = w_.storeRoot();
+    const auto* set = view.get<api::ReplicaSet>(ns, replicaSet);
+    if (!set) return {};
+    const auto& containers = set->podTemplate->spec->containers;
     return containers.empty() ? std::string() : containers.front().image.str();
 }
 
 // A Deployment's progress deadline in seconds.
 std::optional<std::int64_t> Reporter::deadlineOf(const base::Text& ns,
                                                  const base::Text& deployment) const {
-    const store::Root root = w_.storeRoot();
-    const auto* kv = root.table.find(api::keyOf(api::Kind::Deployment, ns, deployment));
-    if (!kv) return {};
-    const auto& found = api::objectAs<api::Deployment>(*kv->value);
-    return found.progressDeadlineSeconds;
+    const api::ClusterView view = w_.storeRoot();
+    const auto* found = view.get<api::Deployment>(ns, deployment);
+    return found ? found->progressDeadlineSeconds : std::nullopt;
 }
 
 // The same of the Deployment that a pod belongs to, if it belongs to one.
 std::optional<std::int64_t> Reporter::deadlineOf(const node::PodName& name) const {
-    const store::Root root = w_.storeRoot();
-    const auto* kv = root.table.find(api::keyOf(api::Kind::Pod, name.ns, name.name));
-    if (!kv) return {};
-    return deadlineOf(name.ns, api::workloadName(api::objectAs<api::Pod>(*kv->value)));
+    const api::ClusterView view = w_.storeRoot();
+    const auto* pod = view.get<api::Pod>(name.ns, name.name);
+    return pod ? deadlineOf(name.ns, view.workloadOf(*pod).name) : std::nullopt;
 }
 
 void Reporter::note(network::ProcessId self, const scheduler::Note& note) {

@@ -87,7 +87,7 @@ std::optional<Json> resolve(std::string_view text) {
     const char first = text[0];
     if (base::isDigit(first) || first == '-' || first == '+') {
         std::string plain;
-        if (text.find('_') != text.npos) {
+        if (base::contains(text, '_')) {
             plain = base::replaced(text, "_", "");
             text = plain;
         }
@@ -96,7 +96,7 @@ std::optional<Json> resolve(std::string_view text) {
     }
     if (first == '.') return floatOf(text);
     constexpr std::string_view wordStarts = "yYnNtTfFoO~";
-    return wordStarts.find(first) == wordStarts.npos ? std::nullopt : wordOf(text);
+    return !base::contains(wordStarts, first) ? std::nullopt : wordOf(text);
 }
 
 // .inf and .nan in all their spellings, which JSON cannot hold.

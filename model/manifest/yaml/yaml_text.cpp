@@ -52,8 +52,8 @@ bool beginsWithIndicator(std::string_view text) {
     constexpr std::string_view always = "#,[]{}&*!|>'\"%@`";
     constexpr std::string_view beforeBlank = "-?:";
     if (text.starts_with("---") || text.starts_with("...")) return true;
-    return always.find(text[0]) != always.npos || (beforeBlank.find(text[0]) != beforeBlank.npos &&
-                                                   (text.size() == 1 || isBlank(text[1])));
+    return base::contains(always, text[0]) ||
+           (base::contains(beforeBlank, text[0]) && (text.size() == 1 || isBlank(text[1])));
 }
 
 bool holdsIndicator(std::string_view text) {
@@ -72,11 +72,11 @@ Traits traitsOf(std::string_view text) {
         at += c.size;
     }
     // Blanks at the end of a line cannot be seen, so they are escaped.
-    if (text.find(" \n") != text.npos) return {false, false, false};
-    const bool lines = text.find('\n') != text.npos;
+    if (base::contains(text, " \n")) return {false, false, false};
+    const bool lines = base::contains(text, '\n');
     const bool blankEnds = isBlank(text.front()) || isBlank(text.back());
     return {.isPlain = !lines && !blankEnds && !beginsWithIndicator(text) && !holdsIndicator(text),
-            .isSingleQuoted = text.find("\n ") == text.npos,
+            .isSingleQuoted = !base::contains(text, "\n "),
             .isLiteral = text.back() != ' '};
 }
 
@@ -105,7 +105,7 @@ std::string escaped(std::uint32_t c) {
 
 YamlStyle styleOf(std::string_view text, bool isSimpleKey) {
     const Traits traits = traitsOf(text);
-    if (text.find('\n') != text.npos)
+    if (base::contains(text, '\n'))
         return traits.isLiteral && !isSimpleKey ? YamlStyle::Literal : YamlStyle::DoubleQuoted;
     if (!isPlainString(text) || (isSimpleKey && text == "<<")) return YamlStyle::DoubleQuoted;
     return traits.isPlain          ? YamlStyle::Plain

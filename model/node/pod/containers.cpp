@@ -2,6 +2,7 @@
 // pkg/kubelet/images/image_manager.go).
 #include "node/kubelet.h"
 
+#include "base/strings.h"
 #include "images/catalogue.h"
 #include "node/imported.h"
 #include "node/inside/worker.h"
@@ -57,8 +58,8 @@ bool Kubelet::waitsAsInDump(PodState& p, std::size_t index) {
     const api::Container& c = containerAt(*p.object().spec, index);
     const ImportedState* importedState = importedStateOf(p.object(), c, *options_);
     if (!importedState || importedState->kind != ImportedState::Kind::Waits) return false;
-    if (importedState->reason.view().find("Image") != std::string_view::npos &&
-        std::ranges::count(options_->images.published(), Text(fullImageName(c.image))) > 0)
+    if (base::contains(importedState->reason, "Image") &&
+        base::isAmong(Text(fullImageName(c.image)), options_->images.published()))
         return false;
     fail(p, index, importedState->reason, importedState->message.str());
     return true;

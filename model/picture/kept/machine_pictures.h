@@ -4,6 +4,7 @@
 #pragma once
 
 #include "api/kinds/node.h"
+#include "base/strings.h"
 #include "picture/picture.h"
 #include "store/value.h"
 
@@ -18,8 +19,7 @@ class World;
 
 // An extended resource has a domain in its name. Those of AWS count a node's network cards.
 inline bool isDevice(std::string_view resource) {
-    return resource.find('/') != std::string_view::npos &&
-           !resource.starts_with("vpc.amazonaws.com/");
+    return base::contains(resource, '/') && !resource.starts_with("vpc.amazonaws.com/");
 }
 
 class MachinePictures {

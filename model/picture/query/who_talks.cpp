@@ -2,6 +2,7 @@
 
 #include "api/kinds/pod.h"
 #include "api/system_objects.h"
+#include "base/strings.h"
 #include "cluster/world.h"
 #include "machines/containers/places.h"
 #include "picture/workload_picture_maker.h"
@@ -33,8 +34,7 @@ std::vector<traffic::Port> portsOf(const World& world, const api::Pod& pod) {
             open.empty() ? nullptr : place.record->find(container.name);
         const bool read = record && record->current.read;
         for (const api::ContainerPort& its : container.ports)
-            if (its.protocol != "TCP" ||
-                (!read && std::ranges::count(open, its.containerPort) == 0))
+            if (its.protocol != "TCP" || (!read && !base::isAmong(its.containerPort, open)))
                 ports.push_back({its.containerPort, its.protocol});
     }
     if (ports.empty()) ports.push_back({usualPort, "TCP"});

@@ -1,6 +1,7 @@
 #include "scheduler/framework/pod_facts.h"
 
 #include "api/names.h"
+#include "base/strings.h"
 #include "scheduler/framework/whole.h"
 
 #include <algorithm>
@@ -25,7 +26,7 @@ api::ResourceList leastOfContainer() {
 bool isScalar(std::string_view name) {
     if (name.starts_with("hugepages-") || name.starts_with("attachable-volumes-")) return true;
     if (name.starts_with("requests.")) return false;
-    return name.find('/') != std::string_view::npos;
+    return base::contains(name, '/');
 }
 
 // Adds to the selector that the listed labels must have, or must not have, the pod's own values.

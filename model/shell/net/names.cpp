@@ -1,4 +1,5 @@
 // Name lookup: nslookup, dig and host query only DNS; getent resolves as any program does.
+#include "base/strings.h"
 #include "shell/applets/options.h"
 #include "shell/applets/words.h"
 #include "shell/net/call.h"
@@ -40,7 +41,7 @@ public:
         }
         if (tool_ == "getent") return Next::exit(getent(system));
         // The documentation of Kubernetes keeps to this old version, which words it all otherwise.
-        if (tool_ == "nslookup" && system.image().find("busybox:1.28") != std::string_view::npos)
+        if (tool_ == "nslookup" && base::contains(system.image(), "busybox:1.28"))
             return Next::exit(oldNslookup(system));
         if (call_.result.fate == DialResult::Fate::NoNameServer) {
             system.out(";; connection timed out; no servers could be reached\n\n");

@@ -1,6 +1,7 @@
 #include "traffic/http/http_rule.h"
 
 #include "api/kinds/network/gateway_objects.h"
+#include "base/strings.h"
 #include "traffic/names.h"
 
 #include <algorithm>
@@ -27,8 +28,8 @@ bool pathMatches(const HttpRule& rule, std::string_view path) {
 }
 
 auto headerCalled(std::string_view name) {
-    return [wanted = api::lowerCase(name)](const auto& header) {
-        return api::lowerCase(header.first) == wanted;
+    return [wanted = base::lowerCase(name)](const auto& header) {
+        return base::lowerCase(header.first) == wanted;
     };
 }
 

@@ -4,6 +4,7 @@
 #include "api/kinds/deployment.h"
 #include "api/kinds/network/networking.h"
 #include "api/kinds/network/service.h"
+#include "api/view/cluster_view.h"
 #include "api/walk.h"
 #include "base/strings.h"
 
@@ -50,7 +51,7 @@ std::string flagOf(const api::Container& container, std::string_view flag,
     words.insert(words.end(), rest.args.begin(), rest.args.end());
     for (std::size_t i = 0; i < words.size(); ++i) {
         const std::string_view word = words[i];
-        if (api::lowerCase(word.substr(0, word.find('='))) != flag) continue;
+        if (base::lowerCase(word.substr(0, word.find('='))) != flag) continue;
         if (word.size() > flag.size()) return std::string(word.substr(flag.size() + 1));
         return i + 1 < words.size() && !words[i + 1].view().starts_with('-') ? words[i + 1].str()
                                                                              : "true";
@@ -111,9 +112,8 @@ bool IngressController::serves(const api::Object& ingress, const store::Table& o
         const Text prefix = api::prefixOf(api::Kind::IngressClass);
         return takesClassless || objects.rank(prefix) == objects.rank(api::prefixEnd(prefix));
     }
-    const store::KeyValue* entry = objects.find(api::keyOf(api::Kind::IngressClass, {}, wanted));
-    return entry ? servesClass(static_cast<const api::Object&>(*entry->value))
-                 : className.empty() || wanted == className;
+    const api::Object* named = api::ClusterView(objects).get(api::Kind::IngressClass, {}, wanted);
+    return named ? servesClass(*named) : className.empty() || wanted == className;
 }
 
 std::vector<IngressController> ingressControllersOf(const store::Table& objects) {

@@ -19,7 +19,7 @@ Text nginxNote(const api::Object& ingress, std::string_view name) {
 }
 
 bool nginxFlag(const api::Object& ingress, std::string_view name) {
-    const std::string value = api::lowerCase(nginxNote(ingress, name));
+    const std::string value = base::lowerCase(nginxNote(ingress, name));
     return value == "true" || value == "t" || value == "1";
 }
 

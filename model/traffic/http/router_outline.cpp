@@ -11,7 +11,7 @@ namespace maqueta::traffic {
 namespace {
 
 void addHost(RouterOutline& outline, const Text& host) {
-    if (!host.empty() && std::ranges::count(outline.hosts, host.str()) == 0)
+    if (!host.empty() && !base::isAmong(host.str(), outline.hosts))
         outline.hosts.push_back(host.str());
 }
 

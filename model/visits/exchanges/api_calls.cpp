@@ -11,6 +11,7 @@
 #include "api/http/reviews.h"
 #include "api/serving/failures.h"
 #include "api/validation/field_error.h"
+#include "base/strings.h"
 #include "base/utf8.h"
 #include "visits/traffic_step.h"
 
@@ -75,7 +76,7 @@ public:
         api::http::Call call{http_.method, header("Content-Type"), header("User-Agent"), {}};
         if (!http_.body.empty()) {
             // curl calls its data a form unless it is told otherwise.
-            if (http_.method != "PATCH" && call.contentType.find("form") != std::string::npos)
+            if (http_.method != "PATCH" && base::contains(call.contentType, "form"))
                 return api::Failure{
                     415,
                     "UnsupportedMediaType",
@@ -84,7 +85,7 @@ public:
                     "application/json, application/yaml, application/vnd.kubernetes.protobuf",
                     {}};
             auto body = base::parseJson(http_.body, {});
-            if (!body && call.contentType.find("yaml") != std::string::npos)
+            if (!body && base::contains(call.contentType, "yaml"))
                 return api::badRequest(
                     "Maqueta reads only JSON from a pod; a real API server also reads YAML");
             if (!body) return api::badRequest(body.error().message);
@@ -135,7 +136,7 @@ private:
         constexpr std::string_view scheme = "bearer ";
         auto asker = api::authorization::UserInfo::named(api::authorization::anonymous, {});
         const std::string given = header("Authorization");
-        if (given.size() > scheme.size() && api::lowerCase(given).starts_with(scheme)) {
+        if (given.size() > scheme.size() && base::lowerCase(given).starts_with(scheme)) {
             auto bearer = api::authentication::bearerOf(given.substr(scheme.size()), objects_,
                                                         sim::unixSeconds(now_));
             if (!bearer) return api::http::unauthorized();

@@ -1,11 +1,12 @@
 // Takes an exchange through an Ingress controller or a Gateway.
+#include "base/strings.h"
 #include "visits/traffic_step.h"
 
 namespace maqueta::cluster {
 namespace {
 
 traffic::HttpRequest asRulesSeeIt(const shell::http::Request& request) {
-    return {api::lowerCase(hostOf(request)), request.target, request.method, request.headers};
+    return {base::lowerCase(hostOf(request)), request.target, request.method, request.headers};
 }
 
 } // namespace

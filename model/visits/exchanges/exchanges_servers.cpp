@@ -1,5 +1,6 @@
 // Decides who answers an exchange: a program, a page that stands in for one,
 // the API, or the internet.
+#include "api/view/cluster_view.h"
 #include "images/catalogue.h"
 #include "visits/traffic_step.h"
 
@@ -31,12 +32,12 @@ bool Exchanges::overLoopback(shell::Ticket ticket, network::MachineId machine,
     const shell::Dial& dial = exchange.dial;
     exchange.result.address = exchange.from = "127.0.0.1";
     if (dial.kind != shell::Dial::Kind::Ping) {
-        const store::Root root = w_.storeRoot();
-        const auto* entry = root.table.find(api::keyOf(api::Kind::Pod, record.ns, record.name));
+        const api::ClusterView view = w_.storeRoot();
+        const auto* stored = view.get<api::Pod>(record.ns, record.name);
         const api::Pod forgotten{};
-        const node::ContainerRecord* server = visits_.dataplane().listener(
-            entry ? api::objectAs<api::Pod>(*entry->value) : forgotten, machine, &record,
-            tcpPort(dial.port), WorldDataplane::Dialled::Loopback);
+        const node::ContainerRecord* server =
+            visits_.dataplane().listener(stored ? *stored : forgotten, machine, &record,
+                                         tcpPort(dial.port), WorldDataplane::Dialled::Loopback);
         if (!server) return false;
         if (deliver(ticket, machine, record, dial.port, true)) return true;
         exchange.result.bytes =

@@ -2,6 +2,7 @@
 
 #include "api/import_marks.h"
 #include "application/wiring/trees.h"
+#include "base/strings.h"
 #include "manifest/write_yaml.h"
 
 #include <algorithm>
@@ -34,7 +35,7 @@ void removeToolsNotes(base::Json& manifest) {
         const std::string_view name = note.first;
         return name == api::assumedMark || name == api::backedOffMark ||
                name.ends_with("/applied") || name.ends_with("/original") ||
-               name.find("last-applied") != std::string_view::npos;
+               base::contains(name, "last-applied");
     });
     if (notes.empty()) manifest["metadata"].erase("annotations");
 }
@@ -66,7 +67,7 @@ std::vector<std::string> nodesHit(const WeakSpot& spot, const Answer& answer) {
     std::vector<std::string> nodes;
     if (spot.harm == WeakSpot::Harm::BlocksDrain) {
         for (const Blocked& blocked : answer.blocked)
-            if (isIts(blocked) && std::ranges::count(nodes, blocked.node) == 0)
+            if (isIts(blocked) && !base::isAmong(blocked.node, nodes))
                 nodes.push_back(blocked.node);
     } else if (answer.question == spot.question) {
         nodes = spot.nodes;

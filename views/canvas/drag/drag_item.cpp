@@ -95,14 +95,8 @@ DragItem itemNamed(const QString& name) {
     return {};
 }
 
-bool isWorkload(api::Kind kind) {
-    using api::Kind;
-    return kind == Kind::Pod || kind == Kind::Deployment || kind == Kind::StatefulSet ||
-           kind == Kind::DaemonSet || kind == Kind::Job || kind == Kind::CronJob;
-}
-
 bool isWorkloadKind(std::string_view kind) {
-    return isWorkload(api::findKindByWord(kind));
+    return api::info(api::findKindByWord(kind)).hasPods();
 }
 
 bool isWorkload(const DragItem& item) {

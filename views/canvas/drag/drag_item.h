@@ -74,7 +74,6 @@ inline bool isNothing(const DragItem& item) {
     return item.index() == 0;
 }
 // Says whether the kind is a pod, or one of the five that make pods.
-bool isWorkload(api::Kind kind);
 bool isWorkloadKind(std::string_view kind);
 // Says whether the item brings pods: a new workload, an example, or manifests.
 bool isWorkload(const DragItem& item);

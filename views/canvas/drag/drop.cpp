@@ -230,9 +230,7 @@ std::vector<application::ObjectId> servicesWithVisitors(const cluster::Picture& 
 }
 
 bool makesPods(const ObjectReference& object) {
-    const api::Kind kind = object.apiKind();
-    return isWorkload(kind) || kind == api::Kind::ReplicaSet ||
-           kind == api::Kind::ReplicationController;
+    return api::info(object.apiKind()).hasPods();
 }
 
 DropVerdict judgeDrop(const DragItem& item, const Part& target, const cluster::Picture& picture,

@@ -1,5 +1,6 @@
 #include "views/editor/fields/forms.h"
 
+#include "api/kind.h"
 #include "views/editor/fields/lenses.h"
 #include "views/editor/fields/offers.h"
 #include "views/style/texts.h"
@@ -180,14 +181,11 @@ private:
 } // namespace
 
 bool hasPods(const application::ObjectId& id) {
-    static const QStringList kinds{"Pod", "Deployment", "StatefulSet", "DaemonSet",
-                                   "Job", "CronJob",    "ReplicaSet",  "ReplicationController"};
-    return id.group.empty() && kinds.contains(toQString(id.kind));
+    return id.group.empty() && api::info(id.kind).hasPods();
 }
 
 std::string podPath(const application::ObjectId& id) {
-    if (id.kind == "Pod") return {};
-    return id.kind == "CronJob" ? "/spec/jobTemplate/spec/template" : "/spec/template";
+    return api::info(id.kind).templatePointer();
 }
 
 // The API keeps the address of a Service that an update leaves out, and says nothing. So a Service

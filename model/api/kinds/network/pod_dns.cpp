@@ -1,5 +1,7 @@
 #include "api/kinds/network/pod_dns.h"
 
+#include "base/strings.h"
+
 #include <algorithm>
 
 namespace maqueta::api {
@@ -20,7 +22,7 @@ PodDnsConfig dnsConfigOf(const Pod& pod) {
     if (!spec.dnsConfig) return config;
     const auto addTo = [](std::vector<Text>& all, const std::vector<Text>& more) {
         for (const Text& one : more)
-            if (std::ranges::count(all, one) == 0) all.push_back(one);
+            if (!base::isAmong(one, all)) all.push_back(one);
     };
     addTo(config.nameservers, spec.dnsConfig->nameservers);
     addTo(config.searches, spec.dnsConfig->searches);

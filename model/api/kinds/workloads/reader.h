@@ -44,7 +44,7 @@ struct Unparsed {
 struct UnparsedTemplate : Unparsed<sim::Cow<PodTemplate>> {
     // Cheap accessors that leave the rest of the template unparsed.
     Text restartPolicy() const {
-        return json ? codec::textAt(codec::at(*json, "spec"), "restartPolicy") : Text();
+        return json ? codec::textAt(*json, "spec", "restartPolicy") : Text();
     }
     Text firstImage() const {
         if (!json) return {};

@@ -24,7 +24,10 @@ void checkWorkloadSpec(const Object& object, const Field& old, const Field& tree
     case Kind::ControllerRevision: return content.check("ControllerRevision");
     case Kind::Job: return checkJob(object.meta, old["spec"], spec);
     case Kind::CronJob: return checkCronJobSpec(old["spec"], spec);
-    default: return;
+    default: // A workload without checks of its own.
+        content.check(info(object.kind).name);
+        checkSelectsTemplate(spec);
+        checkPodTemplate(spec["template"]);
     }
 }
 
@@ -50,10 +53,7 @@ void checkTypedSelectorStays(Checks& checks, const Object& before, const Object&
 } // namespace
 
 bool isWorkload(Kind kind) {
-    return kind == Kind::Pod || kind == Kind::ReplicaSet || kind == Kind::Deployment ||
-           kind == Kind::PodTemplate || kind == Kind::ReplicationController ||
-           kind == Kind::StatefulSet || kind == Kind::DaemonSet ||
-           kind == Kind::ControllerRevision || kind == Kind::Job || kind == Kind::CronJob;
+    return info(kind).hasPods() || kind == Kind::PodTemplate || kind == Kind::ControllerRevision;
 }
 
 void checkWorkload(const Object& object, const Field& tree) {

@@ -1,4 +1,5 @@
 // Tools that report a process's user and host.
+#include "base/strings.h"
 #include "shell/applets/tools.h"
 #include "shell/net/call.h"
 
@@ -8,7 +9,7 @@ namespace {
 std::vector<std::uint32_t> groupsOf(const User& user) {
     std::vector<std::uint32_t> all{user.gid};
     for (const std::uint32_t group : user.groups)
-        if (std::ranges::count(all, group) == 0) all.push_back(group);
+        if (!base::isAmong(group, all)) all.push_back(group);
     return all;
 }
 

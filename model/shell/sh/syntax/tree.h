@@ -147,7 +147,7 @@ constexpr bool isNamePart(int c) {
     return isNameStart(c) || isDigit(c);
 }
 constexpr bool isOneOf(int c, std::string_view these) {
-    return c >= 0 && these.find(static_cast<char>(c)) != std::string_view::npos;
+    return c >= 0 && base::contains(these, static_cast<char>(c));
 }
 // Returns the length of the name with which the text begins.
 constexpr std::size_t nameLength(std::string_view from) {
