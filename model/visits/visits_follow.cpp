@@ -277,9 +277,6 @@ void Visits::tellWhich(const Visit& visit, const traffic::Route& way, const traf
     leg->toNs = pod.meta.ns.str();
     leg->toPod = pod.meta.name.str();
     leg->toNode = pod.nodeName.str();
-    const network::MachineId machine = w_.findMachine(pod.nodeName);
-    const node::PodRecord* record =
-        machine.valid() ? w_.runtime(machine).find(pod.meta.uid) : nullptr;
     leg->toWorkload = api::ClusterView(seen().objects).workloadOf(pod).name;
     const auto all = static_cast<std::int64_t>(way.among);
     base::SentenceFields facts = {
