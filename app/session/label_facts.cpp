@@ -73,7 +73,8 @@ public:
             add({{}, {requirement}});
         if (selector->empty()) add({});
         facts_.chips.push_back(std::move(row));
-        if (pods.is_null()) facts_.selects = podsOf(*selector, ns);
+        if (api::templateOf(*facts_.manifest).value.is_null())
+            facts_.selects = podsOf(*selector, ns);
     }
 
 private:

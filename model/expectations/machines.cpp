@@ -61,9 +61,8 @@ struct NodeIsReady final : Condition {
             if (m.exists && m.spec.isNode())
                 add(m.spec.name, api::ClusterView(root).node(m.spec.name));
         }
-        eachObject<api::Node>(root, {}, [&](const api::Node& node) {
-            if (!w.findMachine(node.meta.name.view()).valid()) add(node.meta.name.str(), &node);
-        });
+        for (const api::Node* node : api::ClusterView(root).all<api::Node>())
+            if (!w.findMachine(node->meta.name.view()).valid()) add(node->meta.name.str(), node);
         return out;
     }
 };
@@ -171,11 +170,12 @@ struct NodeCount final : Condition {
     std::int64_t countIn(const World& w) const {
         const api::LabelSelector labels = selector.parsed();
         std::int64_t found = 0;
-        eachObject<api::Node>(w.storeRoot(), {}, [&](const api::Node& node) {
-            found += fits(controlPlane, node.meta.labels.contains(api::names::labelControlPlane)) &&
-                     fits(ready, node.ready() && isOn(w, node.meta.name.view())) &&
-                     fits(schedulable, !node.unschedulable) && labels.matches(node.meta.labels);
-        });
+        const store::Root root = w.storeRoot();
+        for (const api::Node* node : api::ClusterView(root).all<api::Node>())
+            found +=
+                fits(controlPlane, node->meta.labels.contains(api::names::labelControlPlane)) &&
+                fits(ready, node->ready() && isOn(w, node->meta.name.view())) &&
+                fits(schedulable, !node->unschedulable) && labels.matches(node->meta.labels);
         return found;
     }
     bool holds(const Observation& seen) const override {

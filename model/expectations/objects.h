@@ -14,11 +14,6 @@ inline bool inSight(std::string_view wanted, std::string_view ns) {
     return wanted.empty() ? ns != api::names::systemNamespace : ns == wanted;
 }
 
-template <class T>
-void eachObject(const store::Root& root, std::string_view ns, auto&& f) {
-    api::forEach(root.table, T::kindOf, ns, [&](const api::Versioned& v) { f(v.as<T>()); });
-}
-
 bool isOn(const cluster::World& world, std::string_view machine);
 // A pod on a machine that is off or not Ready is "Unknown", as in Picture::phaseOf().
 std::string_view phaseOf(const cluster::World& world, const store::Root& root, const api::Pod& pod);

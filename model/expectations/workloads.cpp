@@ -173,16 +173,14 @@ struct PodFilter {
     // and its readiness fit, too.
     void each(const World& w, const std::function<void(const api::Pod&, bool)>& f) const {
         const store::Root root = w.storeRoot();
-        const api::LabelSelector labels = selector.parsed();
-        eachObject<api::Pod>(root, ns, [&](const api::Pod& pod) {
-            if (inSight(ns, pod.meta.ns.view()) && (node.empty() || pod.nodeName == node) &&
-                labels.matches(pod.meta.labels) &&
-                (!workload || api::ClusterView(root).owns(workload->id(), pod)) &&
-                (image.empty() || hasImage(pod)) && restartsFit(pod))
-                f(pod, (phase.empty() || phaseOf(w, root, pod) == phase) &&
-                           (!ready || *ready == isReady(w, root, pod)) &&
-                           (!assumed || *assumed == isAssumed(w, pod)));
-        });
+        const api::ClusterView view(root);
+        for (const api::Pod* pod : view.selectedBy(selector.parsed(), ns))
+            if (inSight(ns, pod->meta.ns.view()) && (node.empty() || pod->nodeName == node) &&
+                (!workload || view.owns(workload->id(), *pod)) &&
+                (image.empty() || hasImage(*pod)) && restartsFit(*pod))
+                f(*pod, (phase.empty() || phaseOf(w, root, *pod) == phase) &&
+                            (!ready || *ready == isReady(w, root, *pod)) &&
+                            (!assumed || *assumed == isAssumed(w, *pod)));
     }
     // Returns the pods in words, without their workload, their namespace and their node.
     Sentence noun(base::SentenceFields number) const {

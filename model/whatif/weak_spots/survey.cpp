@@ -32,11 +32,11 @@ using BudgetsOfPods = std::map<const api::Pod*, std::vector<DisruptionBudget>>;
 BudgetsOfPods surveyBudgets(const api::ClusterView& view) {
     BudgetsOfPods budgets;
     for (const api::PodDisruptionBudget* budget : view.all<api::PodDisruptionBudget>()) {
+        if (!budget->selector) continue;
         DisruptionBudget disruptionBudget{.budget = budget};
         std::vector<const api::Pod*> covered;
-        for (const api::Pod* pod : view.all<api::Pod>(budget->meta.ns)) {
-            if (pod->finished() || pod->meta.terminating() || !budget->covers(pod->meta.labels))
-                continue;
+        for (const api::Pod* pod : view.selectedBy(*budget->selector, budget->meta.ns)) {
+            if (pod->finished() || pod->meta.terminating()) continue;
             covered.push_back(pod);
             ++disruptionBudget.pods;
             if (pod->ready()) ++disruptionBudget.ready;
