@@ -25,6 +25,10 @@ class RenameTest : public QObject {
             {"env: [{name: WHO, value: '%'}], command: [sh, -c, 'curl ${WHO}; echo ok']"},
             {"command: [sh, -c, 'until nc -z % 80; do cat /tmp/~; done']"},
             {"command: [mysql, -u, '~'], args: [-h, '%']"},
+            {"command: [mysql, '-h%']"},
+            {"command: [sh, -c, 'H=%; U=~; nc -z $H 80']"},
+            {"livenessProbe: {exec: {command: [nc, -z, '%', '80']}}"},
+            {"lifecycle: {preStop: {exec: {command: [wget, 'http://%/~']}}}"},
             {"args: ['--backend=%', '--name=~']"},
             {"envFrom: [{configMapRef: {name: OWN}}]", "BROKER: '%', TITLE: '~'"},
             {"env: [{name: HOST, valueFrom: {configMapKeyRef: {name: OWN, key: a}}}]", "a: '%'"},
@@ -98,6 +102,17 @@ private Q_SLOTS:
         const auto act = application::rename(*graph, {"Service", "default", "shop-db"}, "data");
         QVERIFY(!act);
         QVERIFY(base::contains(act.error().message, "from variables"));
+    }
+
+    void theKubeletsVariablesFollow() {
+        const auto graph = application::graphOf(parsed(
+            service("db") + workload("web", "args: ['$(DB_SERVICE_HOST)', $MY_DB_SERVICE_HOST]")));
+        const auto act = application::rename(*graph, {"Service", "default", "db"}, "new-db");
+        QVERIFY(act);
+        const std::string web =
+            graphAfter(*graph, *act).find({"Deployment", "default", "web"})->manifest->dump();
+        QVERIFY(base::contains(web, "$(NEW_DB_SERVICE_HOST)"));
+        QVERIFY(base::contains(web, "$MY_DB_SERVICE_HOST"));
     }
 
     void aRouteOfAnotherNamespaceFollows() {

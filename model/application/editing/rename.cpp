@@ -101,6 +101,30 @@ private:
             else if (!after_.contains(range.holder))
                 refusal_ = cannotChange(range.holder);
         if (refusal_.empty()) finding::replaceRanges(after_, ranges, name);
+        rewriteLinks(service.id, name);
+    }
+
+    // The kubelet gives pods DB_SERVICE_HOST and DB_SERVICE_PORT, unless they define these
+    // themselves.
+    void rewriteLinks(const ObjectId& service, const std::string& name) {
+        const auto prefixOf = [](const std::string& of) {
+            return base::replaced(base::upperCase(of), "-", "_") + "_SERVICE_";
+        };
+        const std::string old = prefixOf(service.name);
+        for (auto& entry : after_) {
+            const ObjectId& id = entry.first;
+            if (id.ns != service.ns || !api::info(id.kind).hasPods()) continue;
+            std::string text = entry.second.dump();
+            const auto defines = [&](const auto& other) {
+                return (other.first == id ||
+                        (other.first.ns == id.ns && other.first.kind == "ConfigMap")) &&
+                       base::contains(other.second.dump(), '"' + old);
+            };
+            if (!base::contains(text, old) || std::ranges::any_of(after_, defines)) continue;
+            for (const char* sign : {"$", "$(", "${"})
+                text = base::replaced(text, sign + old, sign + prefixOf(name));
+            entry.second = Json::parse(text);
+        }
     }
 
     static base::Sentence cannotChange(const ObjectId& id) {

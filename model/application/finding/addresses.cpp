@@ -161,6 +161,7 @@ public:
             const bool query = word.find('?') != nowhere; // The start of "URL?a=b".
             readWord(word, offset + at, goesOn,
                      (gap.starts_with('=') && !query) || word.ends_with(':'));
+            if (query) hint_ = hintOf(word.substr(word.find('?')));
             if (gap.find_first_of(";|&") != nowhere) client_ = false;
             inList_ = goesOn;
             at = next;
@@ -170,6 +171,10 @@ public:
 private:
     void readWord(std::string_view word, std::size_t offset, bool goesOn, bool isKey) {
         if (word == ":" || word == "-") return;
+        // "mysql -hdb" joins the option and its value.
+        if (sort_ == TextSort::Command && word.starts_with("-h") && !isKey)
+            if (const auto joined = readSpelling(word.substr(2), offset + 2))
+                found_.push_back(joined->address);
         const std::optional<Spelling> spelling = isKey ? std::nullopt : readSpelling(word, offset);
         if (spelling && hint_ != Hint::NoServer) judge(*spelling, goesOn || inList_);
         client_ = client_ || (sort_ != TextSort::Value && isAmong(word, clientPrograms));

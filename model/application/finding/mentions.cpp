@@ -51,6 +51,16 @@ ExpandedText expanded(const ExpandedText& written, const Variables& variables) {
     return out;
 }
 
+// The first value that a script gives each of its own variables: "H=db; nc $H 80".
+void addAssignments(const ExpandedText& script, Variables& variables) {
+    for (const std::string_view word : base::wordsOf(script.text(), " ;\n")) {
+        const auto [name, value] = base::cut(word, '=');
+        if (name.empty() || value.empty()) continue;
+        const auto offset = static_cast<std::size_t>(value.data() - script.text().data());
+        variables.emplace(name, Variable{expanded(script.substr(offset, value.size()), variables)});
+    }
+}
+
 constexpr std::string_view hostVariableEnds[] = {"HOST", "HOSTNAME", "ADDR", "ADDRESS", "SERVER"};
 // These values are switches, blanks to fill in, or names of the machine itself.
 constexpr std::string_view valuesOfNoHost[] = {
@@ -86,9 +96,12 @@ public:
     std::vector<Mention> read() {
         readAnnotation();
         for (const Located& container : api::containersOf(workload_.manifest())) {
-            const Variables variables = variablesOf(container);
+            Variables variables = variablesOf(container);
             readVariables(variables);
-            readArguments(container, variables);
+            readCommand(container, {"command", "args"}, variables);
+            for (const char* handler : {"startupProbe", "livenessProbe", "readinessProbe",
+                                        "lifecycle.postStart", "lifecycle.preStop"})
+                readCommand(container, {std::string(handler) + ".exec.command"}, variables);
         }
         for (const api::Reference& reference : workload_.references)
             if (reference.target.kind == "ConfigMap" && reference.use == api::Reference::Use::Files)
@@ -192,14 +205,16 @@ private:
         }
     }
 
-    void readArguments(const Located& container, const Variables& variables) {
+    void readCommand(const Located& container, std::initializer_list<std::string> lists,
+                     Variables& variables) {
         Variable line{{},
                       {{},
                        EdgeOrigin::Argument,
                        {MAQUETA_TEXT("Application", "in the command of the container {name}"),
                         {{"name", container.text("name")}}}}};
-        for (const char* list : {"command", "args"})
+        for (const std::string& list : lists)
             for (const Located& word : container.all(list)) {
+                addAssignments(written(word), variables);
                 line.value.append(expanded(written(word), variables));
                 line.value.append(ExpandedText(" "));
             }

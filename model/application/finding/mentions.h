@@ -1,5 +1,5 @@
 // A mention is an address that a workload gets from the annotation maqueta.dev/calls, a variable,
-// an argument or a ConfigMap. References such as $(HOST) are expanded first. The values of Secrets
+// a command or a ConfigMap. References such as $(HOST) are expanded first. The values of Secrets
 // are never read, and an address that is built into an image cannot be found.
 #pragma once
 

@@ -101,7 +101,8 @@ Wire mountClaim(Draft& draft, const Node& workload, const Node& claim, Use use) 
     Json& list = listAt(draft.change(workload), volumes);
     list.push_back({{"name", volume}});
     fieldAt(list.back(), source) = claim.id.name;
-    if (isReadWriteOnce(claim) && (facts.replicas > 1 || workload.id.kind == "DaemonSet"))
+    if (isReadWriteOnce(claim) &&
+        (facts.replicas > 1 || api::info(workload.id.kind).workload.pods == api::Pods::OnePerNode))
         draft.tell(MAQUETA_TEXT("Interventions", "Only pods of one node can share this claim."));
     return draft.finish(MAQUETA_TEXT("Interventions", "{from} mounts {to} at {path}"),
                         {{"path", mountVolume(draft, workload, volume, "/data")}});
