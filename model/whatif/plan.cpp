@@ -134,8 +134,10 @@ private:
             return base::refusal(
                 {MAQUETA_TEXT("WhatIf", "add at least one node, and at most {most} in all"),
                  {{"most", std::to_string(mostPlannedNodes)}}});
+        // The copy of one named node stays in its zone, and is lost with it.
+        const bool anywhere = add.everyZone || add.like.key == "node";
         const std::vector<const api::Node*> models =
-            modelsAmong(world_, add.everyZone ? std::set<std::string>() : plan_.zonesLeft, *nodes);
+            modelsAmong(world_, anywhere ? std::set<std::string>() : plan_.zonesLeft, *nodes);
         if (models.empty())
             return base::refusal(
                 {MAQUETA_TEXT("WhatIf", "no worker like {nodes} stands in a zone that is left"),

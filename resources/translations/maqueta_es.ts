@@ -15967,6 +15967,10 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la reproducci
         <source>The fix helps: the pods of {name} stay, as long as they use no more than they request.</source>
         <translation>La corrección ayuda: los pods de {name} se quedan, mientras no usen más de lo que solicitan.</translation>
     </message>
+    <message>
+        <source>Spreading moves pods, so it may take more nodes.</source>
+        <translation>Repartir mueve pods, así que pueden hacer falta más nodos.</translation>
+    </message>
 </context>
 <context>
     <name>WhatIfText</name>

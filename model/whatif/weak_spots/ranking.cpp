@@ -364,7 +364,14 @@ std::vector<Weakness> Weaknesses::ranked(const Survey& survey) const {
         all.push_back(finding);
         all.back().spot.callers = callers.of(key.first);
         if (!demandsOf_.contains(key.first)) continue;
-        const auto [spare, first] = spareNodes.try_emplace(demandsOf_.at(key.first));
+        std::vector<const Demand*> demands = demandsOf_.at(key.first);
+        // Once its pods are spread, each loss of a zone strikes them.
+        if (key.second == Concern::Placement && !finding.preempted)
+            for (const Demand& other : demands_)
+                if (!other.lostZone.empty() && other.models == demands.front()->models &&
+                    !base::isAmong(&other, demands))
+                    demands.push_back(&other);
+        const auto [spare, first] = spareNodes.try_emplace(demands);
         if (first) spare->second = spareNodesFor(survey, spare->first);
         all.back().moreNodes = spare->second;
     }

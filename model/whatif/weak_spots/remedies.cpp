@@ -297,6 +297,8 @@ private:
         const std::size_t added =
             addNodes(finding_.moreNodes.empty() ? Tally{{candidate_.nodes.begin()->first, 1}}
                                                 : finding_.moreNodes);
+        if (!finding_.moreNodes.empty())
+            warn(MAQUETA_TEXT("WhatIf", "Spreading moves pods, so it may take more nodes."));
         remedy_.title = {MAQUETA_TEXT("WhatIf", "{remedy}, with {count} more {count|node|nodes}"),
                          {{"count", std::to_string(added)}},
                          {{"remedy", remedy_.title}}};

@@ -4,6 +4,7 @@
 #include "api/kinds/workloads/apps.h"
 #include "api/selectors/matching.h"
 #include "api/selectors/node_place.h"
+#include "api/view/workloads.h"
 #include "cluster/world.h"
 #include "whatif/lookup.h"
 #include "whatif/weak_spots/fill.h"
@@ -144,6 +145,13 @@ Survey::Survey(const cluster::World& world) : view(world.storeRoot()) {
             noteBudgets(candidate, *pod, found->second);
         if (!pod->meta.controller()) ++candidate.guarded[site->first];
     }
+    // A dump may have a workload without any of its pods.
+    for (const api::Kind kind : api::workloadKinds())
+        if (api::info(kind).workload.scales())
+            for (const api::Object* object : view.all(kind))
+                if (!object->meta.controller() && api::countsOf(*object).wanted > 0)
+                    alreadyDown.insert({std::string(api::info(kind).name), object->meta.ns.str(),
+                                        object->meta.name.str()});
     std::erase_if(alreadyDown, [&](const Workload& each) { return candidates.contains(each); });
     excuseNodeAgents(*this);
 }
