@@ -122,8 +122,8 @@ constexpr const char* platformLayer = "app/platform";
 // No list of the headers of POSIX and Windows is complete. So every C header counts as the
 // system's, unless it belongs to one of the libraries that the project links.
 bool isSystemHeader(const QString& name) {
-    static const QRegularExpression library(
-        R"(^(?:openssl|re2|libav\w+|libswscale)/|^(?:archive\w*|expat|gif_lib|vterm|yaml|zlib)\.h$)");
+    static const QRegularExpression library(R"(^(?:openssl|re2|libav\w+|libswscale)/|)"
+                                            R"(^(?:archive\w*|expat|gif_lib|vterm|yaml|zlib)\.h$)");
     return name == "csignal" || (name.endsWith(".h") && !library.match(name).hasMatch());
 }
 

@@ -1,6 +1,8 @@
 #include "app/import/context.h"
 
+#include "api/kind.h"
 #include "app/input/programs.h"
+#include "base/strings.h"
 
 #include <algorithm>
 
@@ -9,9 +11,8 @@ namespace {
 
 using AskedKinds = std::vector<std::string>;
 
-constexpr std::string_view askedKinds =
-    "nodes,namespaces,pods,deployments,replicasets,statefulsets,daemonsets,controllerrevisions,"
-    "replicationcontrollers,jobs,cronjobs,horizontalpodautoscalers,poddisruptionbudgets,"
+constexpr std::string_view otherKinds =
+    "controllerrevisions,horizontalpodautoscalers,poddisruptionbudgets,"
     "priorityclasses,runtimeclasses,resourcequotas,limitranges,services,endpoints,endpointslices,"
     "ingresses,ingressclasses,networkpolicies,persistentvolumes,persistentvolumeclaims,"
     "storageclasses,csidrivers,csinodes,serviceaccounts,configmaps,customresourcedefinitions,"
@@ -24,20 +25,11 @@ constexpr const char* kubectlIsMissing =
     MAQUETA_TEXT("Import", "kubectl is not installed: install it (kubernetes.io/docs/tasks/tools), "
                            "or open a dump that was made elsewhere");
 
-std::vector<std::string> wordsBetween(std::string_view text, std::string_view separators) {
-    std::vector<std::string> words;
-    while (!text.empty()) {
-        const std::string_view word = text.substr(0, text.find_first_of(separators));
-        if (!word.empty()) words.emplace_back(word);
-        text.remove_prefix(std::min(word.size() + 1, text.size()));
-    }
-    return words;
-}
-
-std::string joinedBy(const std::vector<std::string>& words, const char* separator) {
-    std::string text;
-    for (const std::string& word : words) text.append(text.empty() ? "" : separator).append(word);
-    return text;
+AskedKinds askedKinds() {
+    AskedKinds kinds{"nodes", "namespaces", "pods"};
+    for (const api::Kind kind : api::workloadKinds()) kinds.emplace_back(api::info(kind).plural);
+    for (const std::string_view kind : base::split(otherKinds, ',')) kinds.emplace_back(kind);
+    return kinds;
 }
 
 std::vector<std::string> wordsOfGet(const std::string& context, const std::string& kinds) {
@@ -51,13 +43,13 @@ public:
         : context_(std::move(context)), stop_(std::move(stop)), reader_(progress) {}
 
     base::Result<dump::Reading> read() && {
-        if (const base::Status got = get(wordsBetween(askedKinds, ",")); !got) return got.error();
+        if (const base::Status got = get(askedKinds()); !got) return got.error();
         dump::Reading reading = std::move(reader_).finish();
         if (reading.dump.objects.empty() && failure_) return *failure_;
         const auto remark = [&](const char* pattern, const AskedKinds& kinds) {
             if (kinds.empty()) return;
             reading.dump.remarks.insert(reading.dump.remarks.begin(),
-                                        {pattern, {{"list", joinedBy(kinds, ", ")}}});
+                                        {pattern, {{"list", base::joined(kinds, ", ")}}});
         };
         remark(MAQUETA_TEXT("Import", "The cluster does not have these kinds: {list}."), missing_);
         remark(MAQUETA_TEXT("Import", "kubectl could not list these kinds, so they are missing: "
@@ -78,7 +70,7 @@ private:
     base::Status get(AskedKinds kinds) {
         if (kinds.empty()) return {};
         const auto child =
-            platform::runChild(wordsOfGet(context_, joinedBy(kinds, ",")), longestGet, stop_);
+            platform::runChild(wordsOfGet(context_, base::joined(kinds, ",")), longestGet, stop_);
         if (!child) return child.error();
         if (child->end == platform::ChildOutput::End::TooMuch && kinds.size() > 1)
             return getEach(kinds);
@@ -127,7 +119,7 @@ private:
 } // namespace
 
 std::string contextCommand(const std::string& context) {
-    return joinedBy(wordsOfGet(context, std::string(askedKinds)), " ");
+    return base::joined(wordsOfGet(context, base::joined(askedKinds(), ",")), " ");
 }
 
 base::Result<dump::Reading> readContext(const std::string& context,
@@ -143,7 +135,8 @@ base::Result<std::vector<std::string>> knownContexts(const std::stop_token& stop
     if (!child) return child.error();
     if (const auto failure = failureOf(*child, "kubectl config", {kubectlIsMissing}, longest))
         return base::refusal(*failure);
-    return wordsBetween(child->out, "\r\n");
+    const auto names = base::wordsOf(child->out, "\r\n");
+    return std::vector<std::string>(names.begin(), names.end());
 }
 
 } // namespace maqueta::app

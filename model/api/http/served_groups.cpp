@@ -68,13 +68,9 @@ constexpr Extra extras[] = {
     {"", "v1", "pods/log", "Pod", true, "get"},
     {"", "v1", "pods/portforward", "PodPortForwardOptions", true, "create get"},
     {"", "v1", "pods/proxy", "PodProxyOptions", true, proxyVerbs},
-    {"", "v1", "replicationcontrollers/scale", "Scale", true, changeVerbs, "autoscaling", "v1"},
     {"", "v1", "serviceaccounts/token", "TokenRequest", true, "create", "authentication.k8s.io",
      "v1"},
     {"", "v1", "services/proxy", "ServiceProxyOptions", true, proxyVerbs},
-    {"apps", "v1", "deployments/scale", "Scale", true, changeVerbs, "autoscaling", "v1"},
-    {"apps", "v1", "replicasets/scale", "Scale", true, changeVerbs, "autoscaling", "v1"},
-    {"apps", "v1", "statefulsets/scale", "Scale", true, changeVerbs, "autoscaling", "v1"},
     {"certificates.k8s.io", "v1", "certificatesigningrequests/approval",
      "CertificateSigningRequest", false, changeVerbs},
     {"authentication.k8s.io", "v1", "selfsubjectreviews", "SelfSubjectReview", false, "create"},
@@ -153,6 +149,7 @@ public:
         const ServedResource whole = resource;
         add(group, version, std::move(resource));
         if (kind.has(Trait::Status)) add(group, version, statusOf(whole));
+        if (kind.workload.scales()) add(group, version, scaleResourceOf(whole));
     }
 
     void addCustom(const base::Json& definition) {

@@ -52,7 +52,8 @@ public:
             return decodeLeniently(Kind::Pod, json);
         Shared& shared =
             shared_[textAt(json["metadata"], "namespace") + "/" + textAt(owners.front(), "name")];
-        const bool daemon = at(owners.front(), "kind") == "DaemonSet";
+        const bool daemon =
+            api::info(textAt(owners.front(), "kind")).workload.pods == api::Pods::OnePerNode;
         Json spec = std::exchange(*whole, Json::object());
         if (const auto node = spec.find("nodeName"); node != spec.end()) {
             (*whole)["nodeName"] = std::move(*node);

@@ -240,6 +240,8 @@ private:
 
     void check(const Directive& made, const Directive& into) {
         if (isListed(made.name, "gzip_disable proxy_cache_bypass")) return;
+        if (made.name == "location" && made.args[0].starts_with('~'))
+            lack("a location with a regular expression");
         if (made.name == "listen") checkListen(made, into);
         if (made.name == "log_format") formats_.insert(made.args[0]);
         if (made.name == "access_log" && made.args.size() > 1 && !formats_.contains(made.args[1]))

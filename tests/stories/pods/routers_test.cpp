@@ -168,7 +168,9 @@ private Q_SLOTS:
         for (const auto subject : {cluster::Subject::ControlPlane, cluster::Subject::Workloads}) {
             diagram::LayoutOptions options;
             options.subject = subject;
-            const diagram::Layout layout = diagram::layoutOf(story.picture(), options);
+            const diagram::Layout layout =
+                diagram::layoutOf(story.picture(), options,
+                                  application::GraphMaker().make(story.world().storeRoot(), {}));
             QVERIFY(layout.signs());
             QStringList names;
             for (const diagram::Sign& sign : layout.signs()->signs) names << sign.name.c_str();
