@@ -15,14 +15,15 @@
 #include <algorithm>
 
 namespace maqueta::application {
-namespace {
-
-using finding::Entry;
 
 struct GraphObjects {
     finding::Entries entries;
     std::set<ObjectId> leftOut;
 };
+
+namespace {
+
+using finding::Entry;
 
 GraphObjects graphObjectsOf(const std::vector<base::Json>& manifests) {
     GraphObjects objects;

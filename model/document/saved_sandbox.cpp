@@ -27,18 +27,21 @@ void pathContent(SavedIo io, std::string& path) {
 }
 
 void treeFields(SavedIo io, shell::Tree& tree) {
-    io["files"].entries<std::string, shell::File>(
-        tree.files(), [&](SavedIo row, auto& path, auto& file) {
-            pathContent(row[0], path);
-            row[1].named(file.type, fileTypeNames);
-            row.field(2, file.mode);
-            row.field(3, file.uid);
-            row.field(4, file.gid);
-            row.field(5, file.modified.ns);
-            std::string content(file.content.read());
-            row[6].content(content);
-            if (row.reads()) row.expect(tree.put(path, {file, shell::Bytes(content)}));
-        });
+    io["files"].entries<std::string, shell::File>(tree.files(),
+                                                  [&](SavedIo row, auto& path, auto& file) {
+                                                      pathContent(row[0], path);
+                                                      row[1].named(file.type, fileTypeNames);
+                                                      row.field(2, file.mode);
+                                                      row.field(3, file.uid);
+                                                      row.field(4, file.gid);
+                                                      row.field(5, file.modified.ns);
+                                                      std::string content(file.content.read());
+                                                      row[6].content(content);
+                                                      if (!row.reads()) return;
+                                                      shell::File read = file;
+                                                      read.content = shell::Bytes(content);
+                                                      row.expect(tree.put(path, std::move(read)));
+                                                  });
     std::int64_t capacity = tree.capacity();
     io.field("capacity", capacity, 0);
     tree.setCapacity(capacity);

@@ -121,8 +121,10 @@ private:
                        base::contains(other.second.dump(), '"' + old);
             };
             if (!base::contains(text, old) || std::ranges::any_of(after_, defines)) continue;
-            for (const char* sign : {"$", "$(", "${"})
-                text = base::replaced(text, sign + old, sign + prefixOf(name));
+            for (const char* sign : {"$", "$(", "${"}) {
+                const std::string before = sign + old, after = sign + prefixOf(name);
+                text = base::replaced(text, before, after);
+            }
             entry.second = Json::parse(text);
         }
     }
