@@ -11,7 +11,8 @@ maqueta_unit(simulation cluster     hot    model/cluster model/machines model/vi
 maqueta_unit(simulation objects     hot    model/api model/api/validation/objects)
 maqueta_unit(simulation api_server  hot    model/api/serving model/api/registry model/api/admission model/api/client
                                            model/api/authentication model/api/authorization)
-maqueta_unit(simulation requests    hot    model/api/validation model/api/http model/manifest model/document)
+maqueta_unit(simulation requests    hot    model/api/validation model/api/http model/manifest model/document
+                                           model/yaml)
 maqueta_unit(simulation history     hot    model/history model/picture model/kubectl model/cluster/query)
 maqueta_unit(simulation scheduler   hot    model/scheduler model/traffic model/acts)
 maqueta_unit(simulation shell       hot    model/shell model/images)

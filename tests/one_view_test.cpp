@@ -44,7 +44,7 @@ class OneViewTest : public QObject {
              "jobTemplate",
              "spec[\"jobTemplate\"]",
              {"application/editing/new_object.cpp", "lessons/act_words.cpp",
-              "manifest/write_yaml.cpp"}},
+              "yaml/write_yaml.cpp"}},
             // An arrow writes and removes references.
             {"api::referencesOf()",
              "secretKeyRef|secretRef|certificateRefs",

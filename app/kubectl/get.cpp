@@ -4,9 +4,9 @@
 #include "app/kubectl/builder.h"
 #include "app/kubectl/commands.h"
 #include "base/quantity.h"
-#include "manifest/write_yaml.h"
 #include "picture/picture.h"
 #include "views/style/trace_words.h"
+#include "yaml/write_yaml.h"
 
 #include <algorithm>
 

@@ -16,7 +16,6 @@
 #include "document/manifests.h"
 #include "history/history.h"
 #include "manifest/as_manifest.h"
-#include "manifest/write_yaml.h"
 #include "picture/picture.h"
 #include "picture/pod_table.h"
 #include "picture/words/workload_trouble.h"
@@ -25,6 +24,7 @@
 #include "views/glossary/glossary.h"
 #include "views/style/texts.h"
 #include "views/style/trace_words.h"
+#include "yaml/write_yaml.h"
 
 #include <QCoreApplication>
 

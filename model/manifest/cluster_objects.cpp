@@ -11,7 +11,7 @@
 #include "base/strings.h"
 #include "manifest/as_manifest.h"
 #include "manifest/secret_placeholder.h"
-#include "manifest/write_yaml.h"
+#include "yaml/write_yaml.h"
 
 #include <algorithm>
 #include <array>

@@ -3,9 +3,9 @@
 #include "base/bytes/encoding.h"
 #include "manifest/folder.h"
 #include "manifest/original_text.h"
-#include "manifest/pasted_text.h"
 #include "manifest/read_file.h"
-#include "manifest/yaml.h"
+#include "yaml/pasted_text.h"
+#include "yaml/yaml.h"
 
 #include <algorithm>
 #include <map>

@@ -4,7 +4,7 @@
 #include "api/registry/registry.h"
 #include "kubectl/kubectl_apply.h"
 #include "manifest/as_manifest.h"
-#include "manifest/yaml.h"
+#include "yaml/yaml.h"
 
 namespace maqueta::manifest {
 namespace {

@@ -5,9 +5,9 @@
 #include "document/secrets.h"
 #include "document/shown.h"
 #include "machines/containers/places.h"
-#include "manifest/yaml.h"
 #include "picture/picture.h"
 #include "stories/story.h"
+#include "yaml/yaml.h"
 
 using namespace maqueta;
 

@@ -12,10 +12,10 @@
 #include "dump/read/dump_reader.h"
 #include "machines/etcd/snapshot_bytes.h"
 #include "manifest/manifest.h"
-#include "manifest/write_yaml.h"
-#include "manifest/yaml.h"
 #include "shell/limits.h"
 #include "shell/lone_pod.h"
+#include "yaml/write_yaml.h"
+#include "yaml/yaml.h"
 
 #include <cstdio>
 #include <cstdlib>

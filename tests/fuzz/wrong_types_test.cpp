@@ -11,10 +11,10 @@
 #include "document/document.h"
 #include "manifest/cluster_objects.h"
 #include "manifest/review.h"
-#include "manifest/write_yaml.h"
 #include "picture/picture.h"
 #include "server/handler_stage.h"
 #include "test_program.h"
+#include "yaml/write_yaml.h"
 
 #include <QTemporaryDir>
 #include <QTest>

@@ -1,9 +1,9 @@
 // These tests read manifests that real projects publish. A clone does not have those files, and
 // ctest then reports the whole test as skipped.
 #include "manifest/manifest.h"
-#include "manifest/write_yaml.h"
-#include "manifest/yaml.h"
 #include "test_program.h"
+#include "yaml/write_yaml.h"
+#include "yaml/yaml.h"
 
 #include <QDirIterator>
 #include <QTest>

@@ -1,10 +1,10 @@
 // YAML as kubectl prints it, and back again. Every expected text is what kubectl 1.32 wrote for the
 // same JSON.
-#include "manifest/write_yaml.h"
+#include "yaml/write_yaml.h"
 
-#include "manifest/yaml.h"
 #include "sim/rng.h"
 #include "test_program.h"
+#include "yaml/yaml.h"
 
 #include <QTest>
 

@@ -1,6 +1,6 @@
 // The YAML reader: what it reads as kubectl does, and how it says what it cannot read.
-#include "manifest/yaml.h"
 #include "test_program.h"
+#include "yaml/yaml.h"
 
 #include <QTest>
 

@@ -3,7 +3,7 @@
 
 #include "app/platform/shell.h"
 #include "app/server/transport/kubeconfig.h"
-#include "manifest/yaml.h"
+#include "yaml/yaml.h"
 
 #include <QFile>
 #include <QTemporaryDir>

@@ -3,10 +3,10 @@
 #include "base/recover.h"
 #include "document/document.h"
 #include "machines/transport/message.h"
-#include "manifest/yaml.h"
 #include "picture/picture.h"
 #include "server/handler_stage.h"
 #include "test_program.h"
+#include "yaml/yaml.h"
 
 #include <QScopeGuard>
 #include <QTest>

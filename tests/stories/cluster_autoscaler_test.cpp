@@ -2,9 +2,9 @@
 #include "api/kinds/event.h"
 #include "api/system_objects.h"
 #include "api/walk.h"
-#include "manifest/yaml.h"
 #include "stories/story.h"
 #include "test_program.h"
+#include "yaml/yaml.h"
 
 #include <set>
 

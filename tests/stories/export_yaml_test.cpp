@@ -4,8 +4,8 @@
 #include "api/codec/codec.h"
 #include "manifest/cluster_objects.h"
 #include "manifest/manifest.h"
-#include "manifest/write_yaml.h"
 #include "test_program.h"
+#include "yaml/write_yaml.h"
 
 using namespace maqueta;
 using tests::Story;

@@ -1,11 +1,11 @@
 // The YAML editor: where a caret stands and what fits there, and then the editor under real keys.
-#include "manifest/yaml.h"
 #include "test_program.h"
 #include "views/editor/yaml/yaml_completion.h"
 #include "views/editor/yaml/yaml_editor.h"
 #include "views/editor/yaml/yaml_text.h"
 #include "views/editor/yaml/yaml_text_edit.h"
 #include "views/editor/yaml/yaml_tokens.h"
+#include "yaml/yaml.h"
 
 #include <QAction>
 #include <QBoxLayout>

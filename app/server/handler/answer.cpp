@@ -1,7 +1,7 @@
 #include "app/server/handler/answer.h"
 
 #include "api/validation/field_error.h"
-#include "manifest/write_yaml.h"
+#include "yaml/write_yaml.h"
 
 namespace maqueta::app {
 

@@ -5,7 +5,7 @@
 #include "api/serving/failures.h"
 #include "api/validation/checks.h"
 #include "base/utf8.h"
-#include "manifest/yaml.h"
+#include "yaml/yaml.h"
 
 #include <set>
 

@@ -5,8 +5,8 @@
 #include "app/platform/paths.h"
 #include "base/bytes/base64.h"
 #include "base/json.h"
-#include "manifest/write_yaml.h"
-#include "manifest/yaml.h"
+#include "yaml/write_yaml.h"
+#include "yaml/yaml.h"
 
 #include <algorithm>
 #include <filesystem>

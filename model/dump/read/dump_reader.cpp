@@ -8,7 +8,7 @@
 #include "dump/read/etcd_file.h"
 #include "dump/read/members.h"
 #include "dump/read/text_parts.h"
-#include "manifest/yaml.h"
+#include "yaml/yaml.h"
 
 #include <algorithm>
 

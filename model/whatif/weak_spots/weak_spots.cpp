@@ -3,7 +3,7 @@
 #include "api/import_marks.h"
 #include "application/wiring/trees.h"
 #include "base/strings.h"
-#include "manifest/write_yaml.h"
+#include "yaml/write_yaml.h"
 
 #include <algorithm>
 #include <map>

@@ -6,10 +6,10 @@
 #include "cluster/world.h"
 #include "machines/containers/sessions.h"
 #include "manifest/cluster_objects.h"
-#include "manifest/yaml.h"
 #include "picture/words/workload_trouble.h"
 #include "stories/story.h"
 #include "test_program.h"
+#include "yaml/yaml.h"
 
 #include <set>
 

@@ -8,8 +8,6 @@
 #include "application/wiring/wire.h"
 #include "diagram/board/board.h"
 #include "manifest/original_text.h"
-#include "manifest/write_yaml.h"
-#include "manifest/yaml.h"
 #include "test_program.h"
 #include "views/canvas/canvas_scene.h"
 #include "views/canvas/object_ids.h"
@@ -17,6 +15,8 @@
 #include "views/editor/editor_panel.h"
 #include "views/editor/form/field_editor.h"
 #include "views/editor/yaml/yaml_editor.h"
+#include "yaml/write_yaml.h"
+#include "yaml/yaml.h"
 
 #include <QCheckBox>
 #include <QComboBox>

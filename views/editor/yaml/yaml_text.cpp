@@ -1,8 +1,8 @@
 #include "views/editor/yaml/yaml_text.h"
 
-#include "manifest/write_yaml.h"
 #include "views/editor/yaml/yaml_tokens.h"
 #include "views/style/texts.h"
+#include "yaml/write_yaml.h"
 
 #include <QHash>
 #include <QSet>

@@ -1,10 +1,10 @@
-#include "manifest/yaml.h"
+#include "yaml/yaml.h"
 
 #include "base/bytes/encoding.h"
 #include "base/strings.h"
-#include "manifest/pasted_text.h"
-#include "manifest/yaml/yaml_builder.h"
-#include "manifest/yaml/yaml_words.h"
+#include "yaml/pasted_text.h"
+#include "yaml/yaml_builder.h"
+#include "yaml/yaml_words.h"
 
 #include <yaml.h>
 

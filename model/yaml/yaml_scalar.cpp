@@ -1,4 +1,4 @@
-#include "manifest/yaml/yaml_scalar.h"
+#include "yaml/yaml_scalar.h"
 
 #include "base/bytes/base64.h"
 #include "base/strings.h"

@@ -1,4 +1,4 @@
-#include "manifest/pasted_text.h"
+#include "yaml/pasted_text.h"
 
 #include <cstdlib>
 #include <optional>

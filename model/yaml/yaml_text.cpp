@@ -1,7 +1,7 @@
-#include "manifest/yaml/yaml_text.h"
+#include "yaml/yaml_text.h"
 
 #include "base/strings.h"
-#include "manifest/yaml/yaml_scalar.h"
+#include "yaml/yaml_scalar.h"
 
 #include <algorithm>
 #include <cstdint>

@@ -1,6 +1,6 @@
-#include "manifest/yaml/yaml_builder.h"
+#include "yaml/yaml_builder.h"
 
-#include "manifest/yaml/yaml_scalar.h"
+#include "yaml/yaml_scalar.h"
 
 #include <algorithm>
 

@@ -1,4 +1,4 @@
-#include "manifest/yaml/yaml_words.h"
+#include "yaml/yaml_words.h"
 
 #include <algorithm>
 #include <array>

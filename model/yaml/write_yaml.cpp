@@ -1,7 +1,7 @@
-#include "manifest/write_yaml.h"
+#include "yaml/write_yaml.h"
 
 #include "base/strings.h"
-#include "manifest/yaml/yaml_text.h"
+#include "yaml/yaml_text.h"
 
 #include <algorithm>
 #include <array>

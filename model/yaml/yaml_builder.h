@@ -2,7 +2,7 @@
 // alone. Each step returns false when the text is refused; error() then says why.
 #pragma once
 
-#include "manifest/yaml.h"
+#include "yaml/yaml.h"
 
 #include <cstddef>
 #include <map>
