@@ -211,7 +211,8 @@ class PicturesTest : public QObject {
         }
     }
     // With UPDATE_GOLDEN set, it writes the file instead.
-    static void compare(const QImage& seen, const QString& path) {
+    static void compare(const std::function<QImage()>& take, const QString& path) {
+        QImage seen = take();
         if (qEnvironmentVariableIsSet("UPDATE_GOLDEN")) {
             QVERIFY(seen.save(path, "PNG", 0));
             QFAIL("the picture was rewritten: look at it before it is committed");
@@ -221,8 +222,14 @@ class PicturesTest : public QObject {
         const auto reduced = [](const QImage& image) {
             return small(image.convertToFormat(QImage::Format_RGB32));
         };
-        const Difference difference = apart(reduced(seen), reduced(golden));
-        const bool same = difference.whole <= mayDiffer && difference.tile <= mayDifferInTile;
+        Difference difference;
+        // Qt lays out a resized window in several rounds of events, and tells of no last one.
+        const bool same = QTest::qWaitFor([&] {
+            difference = apart(reduced(seen), reduced(golden));
+            if (difference.whole <= mayDiffer && difference.tile <= mayDifferInTile) return true;
+            seen = take();
+            return false;
+        });
         const QString beside =
             tests::binaryPath("tests/%1-seen.png").arg(QFileInfo(path).baseName());
         if (!same) seen.save(beside);
@@ -288,7 +295,7 @@ private Q_SLOTS:
         page ? stage_.window().dock()->open(page) : stage_.window().dock()->close();
 
         const QString name = QString::fromLatin1(QTest::currentDataTag());
-        compare(small(picture(size, language, dark)), goldenPath(name));
+        compare([&] { return small(picture(size, language, dark)); }, goldenPath(name));
     }
 
     // packaging/screenshots.sh runs this with UPDATE_GOLDEN set.
@@ -313,10 +320,13 @@ private Q_SLOTS:
         if (name == "terminal") showTheTerminal();
         if (name == "own-cluster") showALostZone();
         const bool large = name == "application" || name == "own-cluster";
-        QImage seen =
-            picture(large ? QSize(1600, 1000) : QSize(1366, 768), language, name == "election");
-        if (name.startsWith("window")) number(seen);
-        compare(seen, tests::sourcePath("resources/manual/pictures/%1.png").arg(name));
+        const auto take = [&] {
+            QImage seen =
+                picture(large ? QSize(1600, 1000) : QSize(1366, 768), language, name == "election");
+            if (name.startsWith("window")) number(seen);
+            return seen;
+        };
+        compare(take, tests::sourcePath("resources/manual/pictures/%1.png").arg(name));
     }
 
     // The measure itself: a card that changed its state is noticed, a language too.
