@@ -50,7 +50,10 @@ std::vector<SystemImage> systemImages() {
 }
 
 bool isSystemObject(std::string_view ns, std::string_view name) {
+    if (ns == "kube-public") return name == "cluster-info";
     if (ns != names::systemNamespace) return ns == "default" && name == "kubernetes";
+    const bool isIdentityLease = name.starts_with("apiserver-") && name.size() == 36;
+    if (isIdentityLease || name == "kubelet-config") return true;
     constexpr std::array<std::string_view, 9> roots = {"coredns",
                                                        "kube-dns",
                                                        "kube-proxy",

@@ -73,8 +73,8 @@ constexpr KindTreatment kindTable[] = {
      MAQUETA_TEXT("Treatment", "in a real cluster nothing acts on it by itself, either")},
     {Kind::CSIStorageCapacity, Treatment::Stored, endlessStorage},
     {Kind::VolumeAttachment, Treatment::Runs},
-    {Kind::CertificateSigningRequest, Treatment::Stored,
-     MAQUETA_TEXT("Treatment", "nobody signs it")},
+    {Kind::CertificateSigningRequest, Treatment::Runs,
+     MAQUETA_TEXT("Treatment", "it is signed only when your own kubectl approves it")},
     {Kind::FlowSchema, Treatment::Stored, noLimits},
     {Kind::PriorityLevelConfiguration, Treatment::Stored, noLimits},
     {Kind::ValidatingAdmissionPolicy, Treatment::Stored, noPolicy},
@@ -206,6 +206,9 @@ constexpr FieldTreatment fieldTable[] = {
     {"MetricTarget", "type"},
     {"ServiceSpec", "clusterIPs ipFamilies ipFamilyPolicy allocateLoadBalancerNodePorts "
                     "healthCheckNodePort loadBalancerClass sessionAffinityConfig"},
+    {"CertificateSigningRequestSpec", "username uid groups extra"},
+    // The server for real clients reads these when it signs.
+    {"CertificateSigningRequestSpec", "request signerName expirationSeconds usages"},
     // Another row, or the kind that is named, has the remark.
     {"MetricTarget", "value"},
     {"LifecycleHandler", "tcpSocket"},

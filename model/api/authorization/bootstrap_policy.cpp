@@ -31,6 +31,7 @@ struct Usual {
     std::string ns, name;
     std::string aggregatedTo; // "to-view", for example, or empty.
     Json content = Json::object();
+    bool ofKubeadm = true;
 };
 using Policy = std::map<std::string, Usual, std::less<>>; // by the key in the store
 
@@ -94,7 +95,9 @@ Policy readPolicy() {
     Policy policy;
     Usual* role = nullptr;
     for (const std::string& line : split(text, '\n')) {
-        if (line.starts_with("binding"))
+        if (line == "kubeadm")
+            for (auto& [key, above] : policy) above.ofKubeadm = false;
+        else if (line.starts_with("binding"))
             addBinding(policy, split(line, ' '));
         else if (line.starts_with(' ') && role)
             role->content["rules"].push_back(ruleOfLine(line));
@@ -118,6 +121,7 @@ const Policy& bootstrapPolicy() {
 
 // A label or an annotation that the object has keeps its value.
 void addMarks(ObjectMeta& meta, const Usual& usual) {
+    if (usual.ofKubeadm) return;
     const auto add = [](StringMap& map, std::string_view name, std::string_view value) {
         if (!map.contains(name)) map.set(name, value);
     };
@@ -166,10 +170,12 @@ ObjectRef completed(const Object& stored, const Usual& usual, sim::Time now) {
 
 } // namespace
 
-std::vector<ObjectRef> reconcileBootstrapPolicy(const store::Table& objects, sim::Time now) {
+std::vector<ObjectRef> reconcileBootstrapPolicy(const store::Table& objects, sim::Time now,
+                                                bool withKubeadm) {
     std::vector<ObjectRef> writes;
     for (const auto& [key, usual] : bootstrapPolicy()) {
         const store::KeyValue* found = objects.find(Text(key));
+        if (usual.ofKubeadm && (found || !withKubeadm)) continue;
         ObjectRef object = found ? completed(static_cast<const Object&>(*found->value), usual, now)
                                  : created(usual, now);
         if (object) writes.push_back(std::move(object));
@@ -179,7 +185,7 @@ std::vector<ObjectRef> reconcileBootstrapPolicy(const store::Table& objects, sim
 
 bool isBootstrapPolicy(const Object& object) {
     const ObjectMeta& meta = object.meta;
-    if (!meta.annotations.contains(autoUpdate)) return false;
+    if (info(object.kind).group != rbacApiGroup) return false;
     const auto found = bootstrapPolicy().find(object.key().view());
     if (found == bootstrapPolicy().end()) return false;
     const Usual& usual = found->second;

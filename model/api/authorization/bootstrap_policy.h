@@ -17,7 +17,8 @@ inline constexpr std::string_view bootstrapLabel = "kubernetes.io/bootstrapping"
 // Returns what has to be written so that `objects` holds the whole policy: the objects that are
 // missing, and those that lack a rule or a subject. What people have added stays
 // (component-helpers/auth/rbac/reconciliation).
-std::vector<ObjectRef> reconcileBootstrapPolicy(const store::Table& objects, sim::Time now);
+std::vector<ObjectRef> reconcileBootstrapPolicy(const store::Table& objects, sim::Time now,
+                                                bool withKubeadm);
 
 // Whether the object belongs to the policy and no user has changed it.
 bool isBootstrapPolicy(const Object& object);

@@ -1,8 +1,11 @@
 #include "api/http/discovery_pages.h"
 
 #include "api/http/served_groups.h"
+#include "base/strings.h"
 
 #include <algorithm>
+#include <set>
+#include <span>
 
 namespace maqueta::api::http {
 namespace {
@@ -124,16 +127,73 @@ Json coreVersions() {
             {"serverAddressByClientCIDRs", Json::array()}};
 }
 
+// A leading slash stands for "poststarthook/".
+constexpr std::string_view healthChecks =
+    "ping log etcd etcd-readiness informer-sync /start-apiserver-admission-initializer "
+    "/generic-apiserver-start-informers /priority-and-fairness-config-consumer "
+    "/priority-and-fairness-filter /storage-object-count-tracker-hook "
+    "/start-apiextensions-informers /start-apiextensions-controllers /crd-informer-synced "
+    "/start-system-namespaces-controller /start-cluster-authentication-info-controller "
+    "/start-kube-apiserver-identity-lease-controller "
+    "/start-kube-apiserver-identity-lease-garbage-collector "
+    "/start-legacy-token-tracking-controller /start-service-ip-repair-controllers "
+    "/rbac/bootstrap-roles /scheduling/bootstrap-system-priority-classes "
+    "/priority-and-fairness-config-producer /bootstrap-controller /start-kube-aggregator-informers "
+    "/apiservice-status-local-available-controller /apiservice-status-remote-available-controller "
+    "/apiservice-registration-controller /apiservice-discovery-controller "
+    "/kube-apiserver-autoregistration autoregister-completion /apiservice-openapi-controller "
+    "/apiservice-openapiv3-controller shutdown";
+
+// apiserver/pkg/server/healthz
+std::optional<Page> healthPage(const Url& url, bool etcdAnswers) {
+    const auto plain = [](const std::string& text, bool failed) {
+        return Page{text, "text/plain; charset=utf-8", failed ? 500 : 200};
+    };
+    const std::string& page = url.path[0];
+    const std::string single = base::joined(std::span(url.path).subspan(1), "/");
+    std::set<std::string> excluded;
+    for (const auto& [name, value] : url.query)
+        if (name == "exclude") excluded.insert(value);
+    std::string list;
+    bool failed = false;
+    for (const std::string_view word : base::wordsOf(healthChecks)) {
+        if (page != "readyz" && base::isListed(word, "etcd-readiness informer-sync shutdown"))
+            continue;
+        const std::string name = (word[0] == '/' ? "poststarthook" : "") + std::string(word);
+        const bool fails = !etcdAnswers && name.starts_with("etcd");
+        if (name == single)
+            return plain(fails ? "internal server error: error getting data from etcd: context "
+                                 "deadline exceeded\n"
+                               : "ok",
+                         fails);
+        if (excluded.erase(name) > 0) {
+            list += "[+]" + name + " excluded: ok\n";
+            continue;
+        }
+        list += fails ? "[-]" + name + " failed: reason withheld\n" : "[+]" + name + " ok\n";
+        failed = failed || fails;
+    }
+    if (!single.empty()) return std::nullopt;
+    if (!failed && !url.find("verbose")) return plain("ok", false);
+    if (!excluded.empty())
+        list += "warn: some health checks cannot be excluded: no matches for \"" +
+                base::validUtf8(base::joined(excluded, "\",\"")) + "\"\n";
+    return plain(list + page + (failed ? " check failed\n" : " check passed\n"), failed);
+}
+
 } // namespace
 
+bool asksForHealth(const Url& url) {
+    return !url.path.empty() && base::isListed(url.path[0], "healthz livez readyz");
+}
+
 std::optional<Page> discoveryPage(const Url& url, const Accepted& accepted,
-                                  const store::Table& definitions) {
+                                  const store::Table& definitions, bool etcdAnswers) {
     const std::vector<std::string>& path = url.path;
     if (path.empty()) return Page{Json{{"paths", {"/api", "/apis", "/version"}}}};
     const std::string& first = path[0];
     if (first == "version") return Page{versionPage()};
-    if (first == "healthz" || first == "livez" || first == "readyz")
-        return Page{"ok", "text/plain"};
+    if (asksForHealth(url)) return healthPage(url, etcdAnswers);
     const bool core = first == "api";
     if (!core && first != "apis") return std::nullopt;
     const std::size_t depth = core ? path.size() + 1 : path.size();

@@ -14,11 +14,15 @@ namespace maqueta::api::http {
 struct Page {
     base::Json content; // A string is plain text.
     std::string type = "application/json";
+    int status = 200;
 };
+
+// Whether the URL begins with /healthz, /livez or /readyz.
+bool asksForHealth(const Url& url);
 
 // The answer to a GET that is about no object; nothing when the URL is no such page.
 // `definitions`: of custom resources.
 std::optional<Page> discoveryPage(const Url& url, const Accepted& accepted,
-                                  const store::Table& definitions);
+                                  const store::Table& definitions, bool etcdAnswers = true);
 
 } // namespace maqueta::api::http

@@ -76,6 +76,8 @@ Outcome settle(const RequestContext& context, const Versioned& current, base::Re
     prepareChanged(before, now, sub);
     if (now->kind == Kind::Pod && sub == Subresource::Status && !tree)
         keepGateConditions(objectAs<Pod>(before), static_cast<Pod&>(*now));
+    // A kubelet's typed status stands for the real one's patch, which has no metadata.
+    if (now->kind == Kind::Node && sub == Subresource::Status && !tree) now->meta = before.meta;
     custom::prepare(context, *now, &before, sub);
     if (now->kind == Kind::Service && sub == Subresource::None && context.rng)
         if (auto failure = giveAddress(*now, &before, context)) return *failure;

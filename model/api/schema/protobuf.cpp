@@ -5,6 +5,7 @@
 #include "api/schema/tree.h"
 #include "base/bytes/base64.h"
 #include "base/bytes/wire.h"
+#include "base/strings.h"
 #include "base/utf8.h"
 #include "sim/time.h"
 
@@ -117,6 +118,61 @@ private:
     int depth_ = 0;
 };
 
+using base::wireBytes;
+using base::wireNumber;
+
+std::string messageOfStruct(const Json& tree, const Struct& type);
+
+std::string wireValue(std::uint8_t number, const Json& value, const Field& field) {
+    const std::string text = value.is_string() ? value.get<std::string>() : "";
+    const std::int64_t whole = value.is_number() ? value.get<std::int64_t>() : value == true;
+    sim::Time time;
+    switch (field.leaf) {
+    case Leaf::String: return wireBytes(number, text);
+    case Leaf::Bool:
+    case Leaf::Int32:
+    case Leaf::Int64: return wireNumber(number, whole);
+    case Leaf::Bytes: return wireBytes(number, base::decodeBase64(text).value_or(""));
+    case Leaf::Quantity: return wireBytes(number, wireBytes(1, text));
+    case Leaf::Time:
+    case Leaf::MicroTime:
+        return wireBytes(number, sim::parseRfc3339(text, time)
+                                     ? wireNumber(1, sim::unixSeconds(time)) +
+                                           wireNumber(2, time.ns % sim::seconds(1).ns)
+                                     : "");
+    case Leaf::IntOrString:
+        return wireBytes(number, wireNumber(1, value.is_string()) + wireNumber(2, whole) +
+                                     wireBytes(3, text));
+    case Leaf::Strings:
+        return wireBytes(
+            number, base::joined(value, "", [](const Json& item) { return wireBytes(1, item); }));
+    case Leaf::Struct: return wireBytes(number, messageOfStruct(value, *field.record));
+    case Leaf::Any: return wireBytes(number, wireBytes(1, base::jsonText(value)));
+    case Leaf::Double: break; // Only definitions have one, and they are stored as JSON.
+    }
+    return {};
+}
+
+std::string messageOfStruct(const Json& tree, const Struct& type) {
+    std::map<std::uint8_t, std::string> messages; // By Field::outer.
+    for (const Field& field : type.fields) {
+        const auto value = tree.find(field.name);
+        if (field.number == 0 || value == tree.end() || value->is_null()) continue;
+        std::string& bytes = messages[field.outer];
+        if (field.shape == Shape::List)
+            for (const Json& item : *value) bytes += wireValue(field.number, item, field);
+        else if (field.shape == Shape::Map)
+            for (const auto& item : value->items())
+                bytes += wireBytes(field.number,
+                                   wireBytes(1, item.key()) + wireValue(2, item.value(), field));
+        else
+            bytes += wireValue(field.number, *value, field);
+    }
+    return base::joined(messages, "", [](const auto& one) {
+        return one.first == 0 ? one.second : wireBytes(one.first, one.second);
+    });
+}
+
 const Struct* typeOf(const std::string& apiVersion, const std::string& kind) {
     const Kind known = findKind(apiVersion, kind);
     if (known == Kind::CustomResourceDefinition || known == Kind::APIService) return nullptr;
@@ -124,6 +180,15 @@ const Struct* typeOf(const std::string& apiVersion, const std::string& kind) {
 }
 
 } // namespace
+
+std::optional<std::string> writeProtobuf(const Json& object) {
+    const std::string apiVersion = object.value("apiVersion", ""), kind = object.value("kind", "");
+    const Struct* type =
+        findKind(apiVersion, kind) == Kind::Other ? nullptr : typeOf(apiVersion, kind);
+    if (!type) return std::nullopt;
+    return std::string(protobufMark) + wireBytes(1, wireBytes(1, apiVersion) + wireBytes(2, kind)) +
+           wireBytes(2, messageOfStruct(object, *type));
+}
 
 std::optional<Json> readProtobuf(std::string_view bytes) {
     if (!bytes.starts_with(protobufMark)) return std::nullopt;

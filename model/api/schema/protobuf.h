@@ -16,5 +16,7 @@ inline constexpr std::string_view protobufMark{"k8s\0", 4};
 // The object of a body, with its apiVersion and kind; nothing when the bytes are no such object, or
 // one of a type whose numbers the schema does not know.
 std::optional<base::Json> readProtobuf(std::string_view bytes);
+// The inverse, for a valid object. Unlike Go, it leaves absent fields out.
+std::optional<std::string> writeProtobuf(const base::Json& object);
 
 } // namespace maqueta::api::schema

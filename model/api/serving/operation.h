@@ -24,6 +24,7 @@ struct Operation {
         SpendBudget, // of an eviction
         FetchBudget, // that somebody else wrote meanwhile
         GrantLease,
+        EnsurePresence,
         EnsureRoles,
         CompactKey,
         Compact

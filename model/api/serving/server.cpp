@@ -70,7 +70,8 @@ ApiServer& ApiServer::operator=(const ApiServer&) = default;
 ApiServer& ApiServer::operator=(ApiServer&&) noexcept = default;
 ApiServer::~ApiServer() = default;
 
-ApiServer::ApiServer(ServerOptions options, sim::Rng rng) : options_(options), rng_(rng) {
+ApiServer::ApiServer(ServerOptions options, sim::Rng rng, Text hostname, Text endpoint)
+    : options_(options), rng_(rng), hostname_(std::move(hostname)), endpoint_(std::move(endpoint)) {
     windows_.write().resize(static_cast<std::size_t>(Kind::Count));
 }
 

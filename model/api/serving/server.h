@@ -50,7 +50,8 @@ public:
     ApiServer& operator=(const ApiServer&);
     ApiServer& operator=(ApiServer&&) noexcept;
     ~ApiServer();
-    ApiServer(ServerOptions options, sim::Rng rng);
+    // `endpoint` is the address and port at which nodes reach the API.
+    ApiServer(ServerOptions options, sim::Rng rng, Text hostname = {}, Text endpoint = {});
 
     void start(ServerOutbox& out);
     void onClient(network::ProcessId client, const ToServer& message, ServerOutbox& out);
@@ -189,10 +190,13 @@ private:
     void compact(ServerOutbox& out);
     void takeCompactKey(const store::Response& response, ServerOutbox& out);
     void ensureSystemObjects(ServerOutbox& out);
-    void ensureRoles(ServerOutbox& out);
+    void ensureRoles(bool withKubeadm, ServerOutbox& out);
+    void ensurePresence(ServerOutbox& out);
 
     ServerOptions options_;
     sim::Rng rng_;
+    Text hostname_, endpoint_;
+    ObjectRef identity_; // Its Lease, without times.
 
     admission::PodSpecCache podSpecCache_;
 

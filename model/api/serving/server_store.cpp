@@ -92,6 +92,7 @@ void ApiServer::onAnswer(const store::AnswerMessage& message, ServerOutbox& out)
     case Stage::GrantLease: return takeLease(true, out);
     case Stage::EnsureRoles: rolesEnsured_ = response->succeeded; return;
     case Stage::CompactKey: return takeCompactKey(*response, out);
+    case Stage::EnsurePresence:
     case Stage::Compact: return;
     }
 }
@@ -121,6 +122,7 @@ void ApiServer::refuseOperation(const Operation& op, Failure failure, ServerOutb
     case Operation::Stage::Health: return setHealthy(false, failure.message, out);
     case Operation::Stage::GrantLease: return takeLease(false, out);
     case Operation::Stage::EnsureRoles: rolesEnsured_ = false; return;
+    case Operation::Stage::EnsurePresence:
     case Operation::Stage::CompactKey:
     case Operation::Stage::Compact: return;
     default: return finish(op, refusal(std::move(failure)), out);

@@ -2,14 +2,21 @@
 // compacts the store, and sees to the objects that every cluster has.
 #include "api/serving/server.h"
 
+#include "api/authentication/namespace_objects.h"
 #include "api/authorization/bootstrap_policy.h"
 #include "api/kinds/kept.h"
+#include "api/kinds/lease.h"
 #include "api/kinds/volumes.h"
 #include "api/names.h"
 #include "api/serving/failures.h"
 #include "api/serving/fields.h"
+#include "api/serving/presence.h"
 #include "api/serving/timers.h"
 #include "api/system_objects.h"
+#include "api/walk.h"
+#include "base/bytes/base64.h"
+#include "base/hash.h"
+#include "base/strings.h"
 
 #include <algorithm>
 #include <array>
@@ -36,6 +43,13 @@ RequestRef creation(Kind kind, base::Json body) {
     request->json = base::shareJson(std::move(body));
     request->userAgent = "kube-apiserver";
     return request;
+}
+
+void fillPlaceholders(base::Json& data, std::string_view endpoint) {
+    const std::string authority = base::encodeBase64(authentication::rootCertificate());
+    for (base::Json& text : data)
+        text = base::replaced(base::replaced(text.get<std::string>(), "{endpoint}", endpoint),
+                              "{authority}", authority);
 }
 
 } // namespace
@@ -127,18 +141,60 @@ void ApiServer::takeCompactKey(const store::Response& response, ServerOutbox& ou
 
 // Kubernetes writes the usual roles one by one. Here one transaction holds all, so that they cost a
 // start no time. When another server was faster, the next round finds nothing left to do.
-void ApiServer::ensureRoles(ServerOutbox& out) {
+void ApiServer::ensureRoles(bool withKubeadm, ServerOutbox& out) {
     if (std::exchange(rolesEnsured_, true)) return;
     const base::Ref<store::Request> ask(new store::Request);
     auto& txn = ask->body.emplace<store::TxnRequest>();
     for (const ObjectRef& object :
-         authorization::reconcileBootstrapPolicy(picture_.table, out.now())) {
+         authorization::reconcileBootstrapPolicy(picture_.table, out.now(), withKubeadm)) {
         const Text key = object->key();
         txn.compare.push_back({key, cached(key).resourceVersion});
         txn.success.push_back({store::Op::Type::Put, key, {}, object, 0});
     }
     if (txn.success.empty()) return;
     sendOwn(Operation::Stage::EnsureRoles, ask, options_.requestTimeout, out);
+}
+
+// What fails is tried again with the next check of etcd's health.
+void ApiServer::ensurePresence(ServerOutbox& out) {
+    const sim::Time now = out.now();
+    store::TxnRequest txn;
+    const auto put = [&](const base::Ref<Object>& object, const Versioned& before) {
+        const Text key = object->key();
+        sim::Rng own(base::hashBytes(key, static_cast<std::uint64_t>(now.ns)));
+        object->meta.uid = before ? before->meta.uid : newUid(own);
+        object->meta.creationTime = before ? before->meta.creationTime : now;
+        txn.compare.push_back({key, before.resourceVersion});
+        txn.success.push_back({store::Op::Type::Put, key, {}, object, 0});
+    };
+    const auto holder = [](const ObjectRef& lease) {
+        return objectAs<Lease>(*lease).holderIdentity;
+    };
+    const auto isOlder = [&](const Versioned& lease, sim::Duration age) {
+        const sim::MaybeTime renewed = objectAs<Lease>(*lease.object).renewTime;
+        return !renewed || *renewed <= now - age;
+    };
+    if (!identity_) identity_ = identityLease(hostname_, now);
+    const Versioned held = cached(identity_->key());
+    if (!held || holder(held.object) != holder(identity_) || isOlder(held, identityRenewal)) {
+        const auto lease = base::makeRef<Lease>(objectAs<Lease>(*identity_));
+        lease->renewTime = now;
+        put(lease, held);
+        forEach(picture_.table, Kind::Lease, names::systemNamespace, [&](const Versioned& other) {
+            if (other->meta.name != lease->meta.name &&
+                other->meta.labels.contains(identityLabel) && isOlder(other, identityDuration))
+                txn.success.push_back({store::Op::Type::DeleteRange, other->key(), {}, {}, 0});
+        });
+    } else if (const Versioned endpoints =
+                   cached(keyOf(Kind::Endpoints, "default", "kubernetes"))) {
+        const Versioned slice = cached(keyOf(Kind::EndpointSlice, "default", "kubernetes"));
+        if (slice.resourceVersion < endpoints.resourceVersion)
+            put(sliceOfApiServers(*endpoints.object), slice);
+    }
+    if (txn.success.empty()) return;
+    const base::Ref<store::Request> ask(new store::Request);
+    ask->body = std::move(txn);
+    sendOwn(Operation::Stage::EnsurePresence, ask, options_.requestTimeout, out);
 }
 
 // Creates what a cluster always has, where it is missing.
@@ -173,7 +229,8 @@ void ApiServer::ensureSystemObjects(ServerOutbox& out) {
                                                      {"value", priority.value},
                                                      {"description", priority.description}}));
     const auto done = keyOf(Kind::ConfigMap, names::systemNamespace, addOnsDone);
-    if (options_.addOns && !missing && !cached(done)) // once, too
+    const bool installs = options_.addOns && !cached(done); // once, too
+    if (installs && !missing)
         for (base::Json& object : addOns()) {
             const Kind kind = findKind(object["apiVersion"].get<std::string>(),
                                        object["kind"].get<std::string>());
@@ -181,9 +238,11 @@ void ApiServer::ensureSystemObjects(ServerOutbox& out) {
             if (cached(keyOf(kind, object["metadata"]["namespace"].get<std::string>(), name)))
                 continue;
             if (name == addOnsDone && missing) continue;
+            if (kind == Kind::ConfigMap) fillPlaceholders(object["data"], endpoint_);
             createOne(creation(kind, std::move(object)));
         }
-    ensureRoles(out);
+    ensureRoles(installs, out);
+    if (options_.addOns && !missing && !hostname_.empty()) ensurePresence(out);
     // What was written is looked at, and what needs it is written next.
     if (missing) out.setTimer(out.now() + sim::milliseconds(300), server::systemTimer);
 }
