@@ -20,7 +20,13 @@ base::Ref<const Known> known(const store::Table& objects, const base::Ref<const 
     const bool policies = !before || changed(Kind::Namespace) || changed(Kind::NetworkPolicy);
     const bool routers = policies || changed(Kind::Ingress) || changed(Kind::IngressClass) ||
                          changedUnder(api::gateway::keyPrefix);
-    if (!services && !routers) return before;
+    bool workloads = false;
+    for (const Kind kind : {Kind::Deployment, Kind::DaemonSet})
+        api::forEachChanged(
+            from, objects, kind, [&](const api::Object* was, const api::Object* is) {
+                workloads = workloads || runsIngressController(was) || runsIngressController(is);
+            });
+    if (!services && !routers && !workloads) return before;
     const base::Ref<Known> now(new Known);
     now->from = objects;
     now->rules = std::move(rules);

@@ -94,7 +94,8 @@ bool Rules::follow(const store::Table& before, const store::Table& now) {
         for (const Object* slice : {was, is}) {
             const Text* of =
                 slice ? slice->meta.labels.find(api::names::labelServiceName) : nullptr;
-            if (!of) continue;
+            // Calls of the API go to a server that is ready now, which its slice tells too late.
+            if (!of || (*of == "kubernetes" && slice->meta.ns == "default")) continue;
             const std::pair key{Name{slice->meta.ns, *of}, slice->meta.name};
             changed.insert(key.first);
             if (slice == is)

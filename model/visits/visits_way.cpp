@@ -137,7 +137,7 @@ void Visits::atPod(Visit&& visit) {
         note(FlowEnd::Lost);
         return giveUp(std::move(visit));
     }
-    const node::PodRecord* record = w_.runtime(pod.machine).find(pod.pod->object->meta.uid);
+    const node::PodRecord* record = w_.runtime(pod.machine).findFor(pod.pod->object->meta);
     const node::ContainerRecord* server =
         refresh(pod)
             ? dataplane().listener(*pod.pod->object, pod.machine, record, tcpPort(pod.port))

@@ -90,7 +90,7 @@ const api::Pod* WorldDataplane::podOnNode(std::string_view node, const traffic::
 bool WorldDataplane::listens(const api::Pod& pod, const traffic::Port& port) const {
     const network::MachineId machine = w_.findMachine(pod.nodeName);
     if (!machine.valid() || !w_.machine(machine).on) return true;
-    return listener(pod, machine, w_.runtime(machine).find(pod.meta.uid), port) != nullptr;
+    return listener(pod, machine, w_.runtime(machine).findFor(pod.meta), port) != nullptr;
 }
 
 const node::ContainerRecord* WorldDataplane::listener(const api::Pod& pod,

@@ -13,6 +13,7 @@ else()
     file(GLOB files ${ROOT}/../shared/data/kubectl/transcript.jsonl)
     set(known
         61 # The order of managedFields depends on whether two writes fall into the same second.
+        202 # The recorded cluster had no ingress controller, so its Ingress had no address.
         243 246 # Builds of kubectl word their own errors of usage differently.
         255) # A drain evicts its pods at the same time, so its lines come in any order.
     set(ENV{PATH} "$ENV{PATH}:${ROOT}/build/clients/tools/bin")

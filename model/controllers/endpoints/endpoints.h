@@ -2,7 +2,7 @@
 // EndpointSlices and in the older Endpoints (pkg/controller/endpointslice, endpoint,
 // endpointslicemirroring).
 //
-// The Service "kubernetes" has only Endpoints, made from the API servers' mirror pods.
+// The Endpoints of the Service "kubernetes" are made from the API servers' mirror pods.
 #pragma once
 
 #include "controllers/loop/registry.h"

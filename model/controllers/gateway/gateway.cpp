@@ -6,6 +6,7 @@
 #include "api/discovery.h"
 #include "api/kinds/network/gateway_objects.h"
 #include "api/kinds/network/service.h"
+#include "controllers/gateway/addresses.h"
 #include "controllers/loop/kept.h"
 #include "controllers/loop/step.h"
 #include "network/ip_range.h"
@@ -20,6 +21,8 @@ namespace gateway = api::gateway;
 
 // RFC 5737 keeps this range for examples.
 constexpr network::Ip firstGatewayAddress = network::ip(192, 0, 2, 101);
+// The key under which this loop also looks at Services and Ingresses.
+constexpr const char* addressesKey = "addresses";
 
 const base::Json& storedStatusOf(const api::Object& object) {
     return api::codec::at(api::codec::valueOf(object.rest), "status");
@@ -195,6 +198,7 @@ private:
 
 void onChangeForGateways(Step& step, api::Kind kind, const api::Versioned& before,
                          const api::Versioned& now) {
+    if (concernsAddresses(step, kind, before, now)) step.add(Loop::Gateways, {{}, addressesKey});
     if (kind == api::Kind::Service || kind == api::Kind::Namespace) {
         const auto first =
             step.seen().tableOf(api::Kind::Other).lowerBound(Text(gateway::keyPrefix));
@@ -207,6 +211,7 @@ void onChangeForGateways(Step& step, api::Kind kind, const api::Versioned& befor
 
 Outcome reconcileGateways(Sync& sync) {
     using gateway::Kind;
+    if (sync.key().name == addressesKey) return reconcileAddresses(sync);
     GatewayStatuses statuses(sync);
     Outcome outcome = Outcome::Done;
     for (const Kind kind : {Kind::GatewayClass, Kind::Gateway, Kind::HttpRoute})

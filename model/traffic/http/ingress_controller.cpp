@@ -90,7 +90,33 @@ Text serviceInFrontOf(const store::Table& objects, const Text& ns, const api::Po
     return best;
 }
 
+// A port with another name serves a dashboard, metrics or a webhook.
+std::vector<std::int32_t> portsBehindNode(const api::Container& container, bool hostNetwork) {
+    std::vector<std::int32_t> ports;
+    if (hostNetwork) ports = {80, 443};
+    for (const api::ContainerPort& port : container.ports) {
+        const bool web = port.hostPort == 80 || port.hostPort == 443 || port.name.empty() ||
+                         base::isListed(port.name, "http https web websecure");
+        if (web && (hostNetwork || port.hostPort != 0)) ports.push_back(port.containerPort);
+    }
+    return ports;
+}
+
+const api::PodTemplate& controllerPodsOf(const api::Object& workload) {
+    if (const auto* deployment = api::objectCast<api::Deployment>(&workload))
+        return *deployment->podTemplate;
+    return api::codec::readCached<DaemonPods>(workload.rest).podTemplate;
+}
+
 } // namespace
+
+bool runsIngressController(const api::Object* object) {
+    if (!object) return false;
+    const auto* pod = api::objectCast<api::Pod>(object);
+    return std::ranges::any_of(
+        pod ? pod->spec->containers : controllerPodsOf(*object).spec->containers,
+        [](const api::Container& one) { return programOf(one.image).has_value(); });
+}
 
 Text classOf(const api::Object& ingress) {
     const Text& field = api::readIngress(ingress).ingressClassName;
@@ -117,23 +143,30 @@ bool IngressController::serves(const api::Object& ingress, const store::Table& o
 }
 
 std::vector<IngressController> ingressControllersOf(const store::Table& objects) {
+    return ingressControllersOf(objects, objects, objects);
+}
+
+std::vector<IngressController> ingressControllersOf(const store::Table& deployments,
+                                                    const store::Table& daemonSets,
+                                                    const store::Table& services) {
     std::vector<IngressController> all;
-    const auto look = [&](const Text& ns, const api::PodTemplate& pods) {
+    const auto look = [&](const api::Object& workload) {
+        const Text& ns = workload.meta.ns;
+        const api::PodTemplate& pods = controllerPodsOf(workload);
         for (const api::Container& container : pods.spec->containers) {
             const std::optional<Program> program = programOf(container.image);
             if (!program) continue;
-            IngressController found{ns, serviceInFrontOf(objects, ns, pods), *program};
+            IngressController found{ns, serviceInFrontOf(services, ns, pods), *program};
             readFlags(found, container);
-            if (!found.service.empty()) all.push_back(std::move(found));
+            found.podLabels = pods.labels;
+            found.portsBehindNode = portsBehindNode(container, pods.spec->hostNetwork);
+            if (!found.service.empty() || !found.portsBehindNode.empty())
+                all.push_back(std::move(found));
             return;
         }
     };
-    api::forEachObject(objects, api::Kind::Deployment, {}, [&](const api::Object& object) {
-        look(object.meta.ns, *static_cast<const api::Deployment&>(object).podTemplate);
-    });
-    api::forEachObject(objects, api::Kind::DaemonSet, {}, [&](const api::Object& object) {
-        look(object.meta.ns, api::codec::readCached<DaemonPods>(object.rest).podTemplate);
-    });
+    api::forEachObject(deployments, api::Kind::Deployment, {}, look);
+    api::forEachObject(daemonSets, api::Kind::DaemonSet, {}, look);
     return all;
 }
 

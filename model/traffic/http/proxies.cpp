@@ -1,5 +1,6 @@
 #include "traffic/http/proxies.h"
 
+#include "base/strings.h"
 #include "traffic/http/gateway_rules.h"
 #include "traffic/http/ingress_rules.h"
 
@@ -69,15 +70,21 @@ const Proxy* Proxies::at(Ip address, std::int32_t port, std::string_view host) c
     return best;
 }
 
-const Proxy* Proxies::inPod(std::string_view target, std::int32_t port,
+const Proxy* Proxies::inPod(const api::Object& pod, std::int32_t port,
                             const Rules& services) const {
-    for (const Proxy& proxy : proxies_)
+    for (const Proxy& proxy : proxies_) {
+        if (!proxy.controller || proxy.controller->ns != pod.meta.ns) continue;
+        if (base::isAmong(port, proxy.controller->portsBehindNode) &&
+            api::LabelSelector{proxy.controller->podLabels, {}}.matches(pod.meta.labels))
+            return &proxy;
+        const std::string target = pod.meta.ns + "/" + pod.meta.name;
         if (const Service* service = proxy.serviceIn(services))
             for (const ServicePort& its : service->ports)
                 for (const Backend& backend : its.backends)
                     if (backend.port == port &&
                         service->endpoints[backend.endpoint].target == target)
                         return &proxy;
+    }
     return nullptr;
 }
 

@@ -31,8 +31,8 @@ public:
     bool isGatewayAddress(Ip address) const;
     // The listener for the host on the Gateway at this address; null when the port is closed.
     const Proxy* at(Ip address, std::int32_t port, std::string_view host) const;
-    // Returns the controller whose pod this is, when the request has come by its Service's port.
-    const Proxy* inPod(std::string_view target, std::int32_t port, const Rules& services) const;
+    // Returns the controller whose pod this is, when its Service or its node leads to the port.
+    const Proxy* inPod(const api::Object& pod, std::int32_t port, const Rules& services) const;
 
 private:
     std::vector<IngressController> controllers_;

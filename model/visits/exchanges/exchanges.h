@@ -70,6 +70,8 @@ private:
     // exchanges_proxies.cpp
     void enterByHost(Visit&& visit, const std::string& host);
     void enterByGateway(Visit&& visit, const traffic::Client& client, network::Ip address);
+    bool forwardToController(Visit& visit, network::MachineId machine,
+                             const node::PodRecord& record);
     void enterBy(Visit&& visit, const traffic::Proxy* proxy, const std::string& host);
     // Rewrites the request for the way that it returns. Without a Service, the exchange has the
     // proxy's own answer.

@@ -1,4 +1,5 @@
 // Sends an exchange on its way: from a program in a pod, or from a person's computer.
+#include "api/view/workloads.h"
 #include "traffic/internet.h"
 #include "visits/dns_service.h"
 #include "visits/exchanges/api_calls.h"
@@ -77,7 +78,7 @@ void Exchanges::dial(SandboxPlace from, const shell::effect::Dialed& dialed) {
 
     const auto known = [&] {
         const api::Pod* pod = visits_.dataplane().podNamed(record->ns, record->name);
-        return pod && pod->meta.uid == uid ? pod : nullptr;
+        return pod && (pod->meta.uid == uid || api::isMirror(*pod)) ? pod : nullptr;
     };
     visits_.begin();
     if (now() > state().lastByPerson + endOfRow) expectPerson();
@@ -108,7 +109,7 @@ void Exchanges::dial(SandboxPlace from, const shell::effect::Dialed& dialed) {
     if (visit.followed != 0) ++state().followedInRow;
     const network::Ip to = network::readIp(address);
     if (dial.kind == DialKind::Ping) return ping(ticket, pod, to, at);
-    if (visits_.seen().known->proxies->isGatewayAddress(to))
+    if (to == traffic::sharedIngressAddress || visits_.seen().known->proxies->isGatewayAddress(to))
         return enterByGateway(std::move(visit), clientOf(pod), to);
     visits_.send(std::move(visit), clientOf(pod), from.machine, {to, dial.port}, at);
 }
@@ -211,7 +212,8 @@ base::Status Exchanges::connect(const ConnectToPod& act) {
     if (act.way == Way::PortForward) {
         if (!w_.machine(place.machine).on)
             finish(ticket, Fate::TimedOut, now() + patienceOfPerson);
-        else if (!overLoopback(ticket, place.machine, *place.record))
+        else if (!forwardToController(visit, place.machine, *place.record) &&
+                 !overLoopback(ticket, place.machine, *place.record))
             finish(ticket, Fate::Refused, now());
         return {};
     }

@@ -1,4 +1,5 @@
 // Takes an exchange through an Ingress controller or a Gateway.
+#include "api/view/cluster_view.h"
 #include "base/strings.h"
 #include "visits/traffic_step.h"
 
@@ -47,15 +48,38 @@ void Exchanges::enterByGateway(Visit&& visit, const traffic::Client& client, net
     const shell::Dial& dial = find(visit.exchange)->dial;
     const auto request = shell::http::readRequest(dial.bytes);
     const std::string host = request ? asRulesSeeIt(*request).host : "";
-    const traffic::Proxy* proxy = known.proxies->at(address, dial.port, host);
+    const bool shared =
+        address == traffic::sharedIngressAddress && (dial.port == 80 || dial.port == 443);
+    const traffic::Proxy* proxy = shared && request
+                                      ? known.proxies->forVisitor(asRulesSeeIt(*request))
+                                      : known.proxies->at(address, dial.port, host);
     if (!known.policies.mayCall({client.pod, client.address}, {nullptr, address},
                                 tcpPort(dial.port)))
         return visits_.giveUp(std::move(visit));
-    if (!proxy) return visits_.end(visit, VisitEnd::Refused, now());
+    if (!proxy && !shared) return visits_.end(visit, VisitEnd::Refused, now());
     if (dial.kind == shell::Dial::Kind::Connect)
         return finish(visit.exchange, Fate::Answered, now());
     if (visit.followed != 0) visits_.followAnew(visit);
     enterBy(std::move(visit), proxy, host);
+}
+
+// Takes the visit only when an Ingress controller has that port of the pod.
+bool Exchanges::forwardToController(Visit& visit, network::MachineId machine,
+                                    const node::PodRecord& record) {
+    const api::ClusterView view = w_.storeRoot();
+    const auto* pod = view.get<api::Pod>(record.ns, record.name);
+    if (!traffic::runsIngressController(pod)) return false;
+    visits_.begin();
+    visits_.readRules();
+    const traffic::Known& known = *visits_.seen().known;
+    Exchange& exchange = *find(visit.exchange);
+    if (!known.proxies->inPod(*pod, exchange.dial.port, known.rules)) return false;
+    exchange.result.address = exchange.from = "127.0.0.1";
+    visit.entry = machine;
+    visit.pods.push_back(
+        {machine, ServingPodRef(new ServingPod(*pod, machine)), exchange.dial.port, 0, visit.leg});
+    visits_.wait(std::move(visit), Visit::Stage::Arrives, now());
+    return true;
 }
 
 void Exchanges::enterBy(Visit&& visit, const traffic::Proxy* proxy, const std::string& host) {

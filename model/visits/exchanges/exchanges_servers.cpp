@@ -78,7 +78,7 @@ void Exchanges::atServer(Visit&& visit, const node::PodRecord& record,
     // A visitor's address is lost on the way in, as kube-proxy masquerades it.
     if (exchange->from.empty()) exchange->from = w_.machine(visit.entry).ip.text();
     const traffic::Known& known = *visits_.seen().known;
-    if (const traffic::Proxy* proxy = known.proxies->inPod(pod.pod->target, pod.port, known.rules);
+    if (const traffic::Proxy* proxy = known.proxies->inPod(*pod.pod->object, pod.port, known.rules);
         proxy && !exchange->toIngress) {
         const traffic::HttpWay way = passProxy(*exchange, proxy);
         if (!way.hasEndpoints()) return visits_.answer(std::move(visit));
