@@ -7,6 +7,9 @@
 
 namespace maqueta::cluster {
 
+// "node/worker-1" in place of a pod's name means the machine itself, and needs no kubelet.
+inline constexpr std::string_view machinePrefix = "node/";
+
 // Runs a command, like `kubectl exec`. Without a command, attaches to the container's own.
 struct ExecInContainer {
     std::string ns = "default";

@@ -86,7 +86,10 @@ std::string_view text(ProcessKind kind) {
 std::string sessionOf(const Intervention& act) {
     return std::visit(
         [](const auto& a) {
-            if constexpr (requires { a.session; })
+            // Each line on a machine is a step of its own.
+            if constexpr (requires { a.pod + a.session; })
+                return a.pod.starts_with(machinePrefix) ? "" : a.session;
+            else if constexpr (requires { a.session; })
                 return a.session;
             else
                 return std::string();
@@ -200,6 +203,9 @@ base::Sentence sentenceOf(const Intervention& act) {
                                 {{"sentence", sentenceOf(a.fault)}}};
             },
             [&](const HealFault& a) { return healed(sentenceOf(a.fault)); },
+            [](const DisarmAlarms&) {
+                return Sentence{MAQUETA_TEXT("Interventions", "disarm the alarms of etcd")};
+            },
             [](const HealEverything&) {
                 return Sentence{MAQUETA_TEXT("Interventions", "heal everything")};
             },

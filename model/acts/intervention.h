@@ -175,6 +175,10 @@ struct MoveLeader {
     std::string machine;
     friend bool operator==(const MoveLeader&, const MoveLeader&) = default;
 };
+// `etcdctl alarm disarm`. A member that is still full raises its alarm again.
+struct DisarmAlarms {
+    friend bool operator==(const DisarmAlarms&, const DisarmAlarms&) = default;
+};
 // The whole procedure: API servers stop, every member is rebuilt from the snapshot, all start
 // again.
 struct RestoreSnapshot {
@@ -269,13 +273,12 @@ struct ClientRequest {
     }
 };
 
-using Intervention =
-    std::variant<AddMachine, RemoveMachine, PowerOff, PowerOn, CrashProcess, StartProcess,
-                 PullCable, PlugCable, CutNetwork, HealNetwork, HealCut, InjectFault, HealFault,
-                 HealEverything, SetUsage, Misbehave, SetVisitors, SendRequest, SaveSnapshot,
-                 LoadSnapshot, MoveLeader, RestoreSnapshot, ApplyObjects, ScaleObject, SetImage,
-                 UndoRollout, DeleteObject, Cordon, Drain, ClientRequest, EditObjects,
-                 ChangeMachine, ExecInContainer, WriteToContainer, ConnectToPod, PublishImage>;
+using Intervention = std::variant<
+    AddMachine, RemoveMachine, PowerOff, PowerOn, CrashProcess, StartProcess, PullCable, PlugCable,
+    CutNetwork, HealNetwork, HealCut, InjectFault, HealFault, HealEverything, SetUsage, Misbehave,
+    SetVisitors, SendRequest, SaveSnapshot, LoadSnapshot, MoveLeader, RestoreSnapshot, ApplyObjects,
+    ScaleObject, SetImage, UndoRollout, DeleteObject, Cordon, Drain, ClientRequest, EditObjects,
+    ChangeMachine, ExecInContainer, WriteToContainer, ConnectToPod, PublishImage, DisarmAlarms>;
 
 // "kubectl", "helm": the first word of its User-Agent.
 std::string clientName(const ClientRequest& act);

@@ -43,6 +43,7 @@ void dispatch(TrafficStep& step, const sim::Event& event) {
         break;
     case EventKind::RestoreStep: step.etcdOperator().continueRestore(); break;
     case EventKind::MembershipLook: step.etcdOperator().lookAtMembership(); break;
+    case EventKind::ManifestsLook: step.staticPods().look({slot}); break;
     case EventKind::Retransmit: step.carrier().retransmit(event.payload); break;
     case EventKind::VisitorComes: step.visits().arrive(slot, event.epoch); break;
     case EventKind::VisitGoesOn: step.visits().goOn(slot); break;

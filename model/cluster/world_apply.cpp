@@ -157,6 +157,12 @@ public:
         return step_.etcdOperator().saveSnapshot(act.machine);
     }
     Status operator()(const LoadSnapshot& act) { return step_.etcdOperator().loadSnapshot(act); }
+    Status operator()(const DisarmAlarms&) {
+        if (!w_.hasAlarm()) return refusal({MAQUETA_TEXT("Refusals", "etcd has no alarm")});
+        step_.etcdOperator().disarm();
+        return {};
+    }
+
     Status operator()(const MoveLeader& act) {
         return onProcess(act.machine, ProcessKind::Etcd, [&](network::ProcessId id) {
             return step_.etcdOperator().moveLeader(id);

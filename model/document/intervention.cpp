@@ -198,7 +198,7 @@ constexpr auto tableOfActs = std::tuple(
         R"({"act": "exec", "pod": "web-0", "command": ["ls", "/"]})",
         [](auto& io, auto& a) {
             io.text({"namespace", ofObject}, a.ns, "default");
-            io.need({"pod", "the name of the pod"}, a.pod);
+            io.need({"pod", "the name of the pod, or node/NAME for a machine"}, a.pod);
             io.text({"container", "the name of the container; by default, the first"}, a.container);
             io.texts(
                 {"command", "the program and its arguments; if empty, attach to the container"},
@@ -213,7 +213,7 @@ constexpr auto tableOfActs = std::tuple(
         R"({"act": "type", "pod": "web-0", "session": "mine", "text": "ls\n"})",
         [](auto& io, auto& a) {
             io.text({"namespace", ofObject}, a.ns, "default");
-            io.need({"pod", "the name of the pod"}, a.pod);
+            io.need({"pod", "the name of the pod, or node/NAME for a machine"}, a.pod);
             io.text({"session", "the session of the action \"exec\""}, a.session);
             io.text({"attachedTo", "send the input to the main process of this container", true},
                     a.attachedTo);
@@ -264,6 +264,8 @@ constexpr auto tableOfActs = std::tuple(
                     [](auto& io, auto& a) {
                         io.need({"machine", "the machine of the new leader"}, a.machine);
                     }),
+    row<DisarmAlarms>("disarm-alarms", "disarms the NOSPACE alarms of etcd",
+                      R"({"act": "disarm-alarms"})", [](auto&, auto&) {}),
     row<RestoreSnapshot>(
         "restore-snapshot", "restores a snapshot from the list into every etcd member",
         R"({"act": "restore-snapshot", "snapshot": 1})",

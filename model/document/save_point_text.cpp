@@ -161,6 +161,7 @@ void savePointFields(SavedIo io, history::SavePoint& savePoint) {
                               [](SavedIo item, std::uint64_t& id) { item.value(id, INT64_MIN); });
     io.expect(!state.etcdClusterIds.empty());
     storesFields(io["stores"], state);
+    if (io.has("alarm", state.alarm)) io.field("alarm", state.alarm);
     io["machines"].list(state.machines, savedMachineFields);
     checkMachines(io, state);
     if (io.has("volumes")) volumesFields(io["volumes"], state.volumes);

@@ -1,6 +1,7 @@
 // Conditions on the output and the files of containers.
 #include "expectations/conditions.h"
 #include "expectations/objects.h"
+#include "machines/static_pods/manifests.h"
 
 namespace maqueta::expectations {
 namespace {
@@ -93,6 +94,32 @@ struct LogMatches final : TextInPods {
     }
 };
 
+struct MachineFileMatches final : Condition {
+    std::string machine, path;
+    Pattern pattern;
+
+    MachineFileMatches(base::Fields& f, Place)
+        : machine(needWord(f, "machine")), path(needWord(f, "path")), pattern(f) {}
+    bool holds(const Observation& seen) const override {
+        const network::MachineId id =
+            seen.world ? seen.world->findMachine(machine) : network::MachineId();
+        const std::string content = id.valid() ? readMachineFile(*seen.world, id, path) : "";
+        return !content.empty() && pattern.isIn(content);
+    }
+    bool changesSilently() const override { return true; }
+    Reading read(const Observation& seen) const override {
+        return holds(seen) ? Reading{sentence(), 1}
+                           : Reading{{MAQUETA_TEXT("Expectations", "nothing matches")}};
+    }
+    Sentence sentence() const override {
+        const Sentence file{MAQUETA_TEXT("Expectations", "the file {path} of {name}"),
+                            {{"path", path}, {"name", machine}}};
+        return {MAQUETA_TEXT("Expectations", "{text} matches \"{value}\""),
+                {{"value", pattern.text()}},
+                {{"text", file}}};
+    }
+};
+
 struct FileMatches final : TextInPods {
     std::string path;
 
@@ -130,6 +157,8 @@ struct FileMatches final : TextInPods {
 } // namespace
 
 const Maker makeLog = make<LogMatches>;
-const Maker makeFile = make<FileMatches>;
+const Maker makeFile = [](base::Fields& f, Place place) {
+    return (f.has("machine") ? make<MachineFileMatches> : make<FileMatches>)(f, place);
+};
 
 } // namespace maqueta::expectations

@@ -55,7 +55,7 @@ bool isReady(const cluster::World& world, const store::Root& root, const api::Po
 cluster::PodPlace placeOf(const cluster::World& world, const api::Pod& pod) {
     const network::MachineId machine = world.findMachine(pod.nodeName.view());
     if (!machine.valid() || !world.machine(machine).on) return {};
-    const node::PodRecord* record = world.runtime(machine).find(pod.meta.uid);
+    const node::PodRecord* record = world.runtime(machine).findFor(pod.meta);
     return {machine, record, record ? world.runtime(machine).sandboxOf(*record) : nullptr};
 }
 

@@ -92,6 +92,19 @@ std::vector<std::string_view> passwordsOf(std::string_view reference) {
     return wordsOf(row->passwords);
 }
 
+ImageConfig machineImage() {
+    static const shell::RootImage root =
+        buildRoot({.names = {},
+                   .base = Base::Ubuntu,
+                   .unlisted = Unlisted::Possible,
+                   .programs = "curl wget ping ip hexdump less sudo=env systemctl "
+                               "service ps=machine-ps /usr/local/bin/ etcdctl etcdutl"},
+                  Variant::Slim);
+    ImageConfig config = configWith(root);
+    config.environment.set("HOME", config.workingDir = "/root");
+    return config;
+}
+
 ImageConfig unknownImage() {
     static const shell::RootImage root = buildUnknownRoot();
     return configWith(root);

@@ -27,6 +27,8 @@ struct ImageConfig {
 ImageConfig configOf(std::string_view reference);
 // The configuration of an image that is not in the catalogue.
 ImageConfig unknownImage();
+// The system of every machine.
+ImageConfig machineImage();
 bool isKnown(std::string_view reference);
 
 // Tells whether the image's own command is a server with these arguments. The model may have to

@@ -198,6 +198,16 @@ constexpr Repository table[] = {
      .programs = phpPrograms},
 
     // --- Databases
+    {.names = "registry.k8s.io/etcd",
+     .unlisted = Unlisted::Possible,
+     .cmd = "etcd",
+     .programs = "/bin/ sh=bash /usr/local/bin/ etcd etcdctl etcdutl",
+     .folders = "/tmp /root /var/lib"},
+    {.names = "registry.k8s.io/kube-apiserver registry.k8s.io/kube-controller-manager "
+              "registry.k8s.io/kube-scheduler",
+     .entrypoint = "/go-runner",
+     .programs =
+         "/ go-runner /usr/local/bin/ kube-apiserver kube-controller-manager kube-scheduler"},
     {.names = "redis",
      .base = Base::Debian,
      .versions = {"8.4.0", 2, 14, 12, 40, "bit M"},

@@ -121,6 +121,10 @@ Status Faults::healCut(const CutNetwork& wanted) {
 Status Faults::healEverything() {
     bool healed = networkBroken();
     if (healed) healNetwork();
+    if (w_.hasAlarm()) {
+        etcdOperator().disarm();
+        healed = true;
+    }
     Status left = base::refusal({MAQUETA_TEXT("Refusals", "nothing is broken")});
     const std::vector<Fault> present = *own_.faults;
     // What cannot be healed, because nobody holds the data, stays and says so in the picture.

@@ -70,11 +70,21 @@ bool Machines::personBusy() const {
     });
 }
 
+std::uint64_t Machines::clusterOf(network::ProcessId id) const {
+    const Process& p = process(id);
+    return p.running ? member(p).clusterId() : restingDisk(p).clusterId;
+}
+
+bool Machines::hasAlarm() const {
+    const network::ProcessId leader = etcdLeader();
+    return leader.valid() && !member(process(leader)).store().state().alarms.empty();
+}
+
 store::Root Machines::storeRoot() const {
     store::Root best;
     for (const auto& [raftId, id] : supervisor_.memberProcesses) {
         const Process& p = process(id);
-        if (!machine(p.machine).exists) continue;
+        if (!machine(p.machine).exists || isApart(id)) continue;
         const store::Root root = p.running ? member(p).store().root() : restingDisk(p).store.root();
         if (root.revision > best.revision) best = root;
     }

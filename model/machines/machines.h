@@ -89,8 +89,17 @@ public:
     network::ProcessId anyApiServer() const { return firstExisting(ProcessKind::ApiServer); }
     network::ProcessId memberProcess(std::uint64_t raftId) const;
     std::uint64_t etcdClusterId() const { return etcd_.clusterIds->back(); }
+    // 0 for a member without data.
+    std::uint64_t clusterOf(network::ProcessId id) const;
+    // A restore by hand can leave several etcd clusters. Readers see the one of etcdClusterId().
+    bool isApart(network::ProcessId member) const {
+        return clusterOf(member) != etcdClusterId() && clusterOf(member) != 0;
+    }
+    bool isManagedByHand(std::uint64_t raftId) const { return etcd_.byHand.contains(raftId); }
+    const auto& reservedIds() const { return etcd_.reservedIds; }
+    bool hasAlarm() const;
     Role etcdRole() const { return etcdRole_; } // of the machines that host its members
-    // Of a member that is no more, too.
+    // Of a member that is no more, too. A reserved id may have no machine.
     network::MachineId machineOfMember(std::uint64_t raftId) const {
         return {static_cast<std::uint32_t>((raftId - 1) % memberGeneration)};
     }
@@ -152,6 +161,8 @@ private:
     FaultsState faults_;
     SandboxesState sandboxes_;
     EtcdOperatorState etcd_;
+    DataFoldersState dataFolders_;
+    StaticPodsState staticPods_;
     ReporterState reporter_;
 };
 

@@ -1,9 +1,12 @@
 // All parts of a step, and one way to call any component that is a client of the API.
 #pragma once
 
+#include "machines/etcd/data_folders.h"
 #include "machines/etcd/etcd_operator.h"
 #include "machines/faults.h"
 #include "machines/outboxes.h"
+#include "machines/static_pods/component_log.h"
+#include "machines/static_pods/static_pods.h"
 
 namespace maqueta::cluster {
 

@@ -2,6 +2,7 @@
 
 #include "machines/parts.h"
 #include "node/imported.h"
+#include "node/machine_files.h"
 
 #include <algorithm>
 
@@ -29,7 +30,7 @@ store::Snapshot Machines::newestStore() const {
     store::Snapshot newest = store::snapshotOf(store::Mvcc());
     for (const network::ProcessId id : processesOf(ProcessKind::Etcd)) {
         const Process& p = process(id);
-        if (!machine(p.machine).exists) continue;
+        if (!machine(p.machine).exists || isApart(id)) continue;
         const std::int64_t revision =
             p.running ? member(p).store().revision() : restingDisk(p).store.revision();
         if (revision <= newest.revision) continue;
@@ -51,7 +52,9 @@ SavedState Machines::saveMachines() const {
                    .shelf = {},
                    .volumes = sandboxes_.volumes,
                    .fingerprint = run_.fingerprint.text(),
-                   .imported = sandboxes_.kubeletOptions->imported};
+                   .imported = sandboxes_.kubeletOptions->imported,
+                   .alarm = hasAlarm()};
+    out.volumes.erase(node::snapshotsVolume); // The shelf has them.
     for (const base::Text& image : sandboxes_.kubeletOptions->images.published())
         out.publishedImages.push_back(image.str());
     for (std::uint32_t i = 0; i < supervisor_.machines.size(); ++i) {
@@ -91,7 +94,7 @@ void Machines::load(const SavedState& state, Step& step) {
     etcdRole_ = etcdRoleIn(all);
     run_.queue.continueFrom(state.nextSeq);
     for (const SavedMachine& saved : state.machines) step.supervisor().install(saved);
-    for (const ShelfSnapshot& snapshot : state.shelf) etcd_.shelf.push_back(snapshot);
+    for (const ShelfSnapshot& snapshot : state.shelf) step.etcdOperator().shelve(snapshot);
     for (Fault& f : faults_.faults.write()) {
         // A member gets a new log, which has no damaged entry. So a member whose log was damaged
         // starts with a lost disk instead: a person heals both the same way.
@@ -99,6 +102,10 @@ void Machines::load(const SavedState& state, Step& step) {
         if (!info(f.kind).appliedAtStart) (void)step.supervisor().applyFault(f, true);
     }
     step.supervisor().restoreMembers(state.store);
+    if (state.alarm)
+        for (std::size_t i = 0; i < supervisor_.memberDisks.size(); ++i)
+            supervisor_.memberDisks.write(i).store.restoreAlarm(
+                supervisor_.initialMembers->front());
     step.faults().troubleWays();
     bool leaving = false;
     for (std::uint32_t i = 0; i < supervisor_.machines.size(); ++i) {

@@ -40,6 +40,7 @@ struct SavedState {
     std::vector<std::string> publishedImages = {};
     std::string fingerprint = {}; // Of the run that led here; empty if unknown.
     std::shared_ptr<const node::Imported> imported = {}; // Null unless the run began with a dump.
+    bool alarm = false;                                  // etcd's NOSPACE
 };
 
 } // namespace maqueta::cluster

@@ -3,6 +3,7 @@
 // change.
 #pragma once
 
+#include "api/kinds/pod.h"
 #include "machines/etcd/restore_cost.h"
 #include "machines/etcd/shelf_snapshot.h"
 #include "machines/options.h"
@@ -47,6 +48,7 @@ struct Process {
     std::uint32_t index = 0; // among the parts of its kind
     int crashes = 0;         // in a row, for the back-off
     sim::Time startedAt;
+    sim::Duration backOff = {}; // while it waits in a crash loop
     // As a client: to an API server (through the load balancer or straight), or of an API
     // server to its etcd member.
     ConnectionId connection;
@@ -66,12 +68,15 @@ struct Machine {
     sim::Duration syncTrouble; // what each sync takes longer
     bool diskFull = false;
     bool storeFull = false;
-    bool diskLost = false; // etcd's data is gone
+    std::int64_t storeFullAt = 0; // A compaction must reach this revision to free room.
+    bool diskLost = false;        // etcd's data is gone
     std::vector<network::ProcessId> processes;
 };
 
 // Member ids of one machine lie this far apart: machines are fewer.
 inline constexpr std::uint64_t memberGeneration = 1ULL << 16;
+
+inline constexpr std::size_t mostMembers = 16; // of a cluster that etcdutl founds
 
 // Owned by Step.
 struct RunState {
@@ -157,6 +162,42 @@ struct EtcdOperatorState {
     bool membershipWatched = false;
     sim::CowVector<ShelfSnapshot, 4> shelf;
     Restore restore;
+    // Members that etcdctl has added or removed. They no longer follow their machines.
+    sim::PersistentMap<std::uint64_t, bool> byHand;
+    sim::PersistentMap<std::uint64_t, std::string> reservedIds; // with their peer URLs
+    bool disarming = false;
+    bool toldUnhealthy = false;
+};
+
+struct DataFolder {
+    std::string id;                          // of the data in use
+    std::map<std::string, store::Disk> left; // by id
+    std::int64_t fileBytes = 0;
+};
+
+struct DataFoldersState {
+    sim::PersistentMap<std::uint32_t, sim::Cow<DataFolder>> byProcess;
+};
+
+struct Manifest {
+    std::string path;
+    shell::Bytes content;
+    base::Ref<const api::Pod> pod;
+    network::ProcessId process = {}; // of a control-plane component
+};
+
+struct Manifests {
+    std::vector<Manifest> pods;
+    std::map<std::string, base::Sentence> warnings; // by path
+    std::uint64_t digest = 0;                       // node::configurationDigest()
+
+    std::vector<base::Sentence> warningsSince(const Manifests& before) const;
+};
+
+struct StaticPodsState {
+    // By machine: what its files say, and what its kubelet has read of that.
+    sim::PersistentMap<std::uint32_t, sim::Cow<Manifests>> written, read;
+    sim::PersistentMap<std::uint32_t, shell::Bytes> lastWorking; // by process
 };
 
 struct ReporterState {

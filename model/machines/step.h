@@ -25,6 +25,8 @@ class Faults;
 class EtcdOperator;
 class Reporter;
 class Sandboxes;
+class StaticPods;
+class DataFolders;
 
 enum class EventKind : std::uint16_t {
     Deliver,    // payload: slot of the envelope
@@ -44,6 +46,7 @@ enum class EventKind : std::uint16_t {
     TrafficLook,
     SandboxWakes,   // The target is the machine, and the payload numbers the Inside.
     ExchangeGoesOn, // The payload is the exchange's ticket.
+    ManifestsLook,  // payload: the machine
 };
 
 class Step {
@@ -58,6 +61,8 @@ public:
     EtcdOperator etcdOperator();
     Reporter reporter();
     Sandboxes sandboxes();
+    StaticPods staticPods();
+    DataFolders dataFolders();
 
     // The connections of programs are carried by the layer above (visits/exchanges/exchanges.h).
     virtual void dial(SandboxPlace from, const shell::effect::Dialed& dialed) = 0;
@@ -110,6 +115,8 @@ protected:
     EtcdOperator etcdOperator() const;
     Reporter reporter() const;
     Sandboxes sandboxes() const;
+    StaticPods staticPods() const;
+    DataFolders dataFolders() const;
 
     void schedule(EventKind kind, sim::Time at, std::uint64_t payload = 0, std::uint32_t target = 0,
                   std::uint16_t epoch = 0) const {

@@ -30,10 +30,9 @@ struct Kubelet::Hearing final : api::Sink {
     }
     void onChange(api::Kind kind, const api::Versioned& before,
                   const api::Versioned& now) override {
-        if (kind == api::Kind::Pod)
-            kubelet.onPod(before, now, s);
-        else
-            kubelet.onNode(now, s);
+        if (kind == api::Kind::Pod) return kubelet.onPod(before, now, s);
+        kubelet.onNode(now, s);
+        if (!before) kubelet.syncMirrors(s); // They need the Node as their owner.
     }
     void onSynced(api::Kind kind) override {
         if (kind == api::Kind::Pod) kubelet.onPodsSynced(s);
@@ -112,7 +111,7 @@ void Kubelet::onTimer(std::uint64_t token, Runtime& runtime, Outbox& out) {
         break;
     case Token::Pull: onPullTimer(s); break;
     case Token::Housekeeping: housekeep(s); break;
-    case Token::Mirrors: syncMirrors(s); break;
+    case Token::Mirrors: runStaticPods(s); break;
     case Token::Eviction:
         if (s.now >= evictionAt_) onEvictionTimer(s);
         break;
@@ -148,7 +147,7 @@ void Kubelet::onReply(std::uint64_t cookie, const api::Response& response, Work&
 void Kubelet::onPod(const api::Versioned& before, const api::Versioned& now, Work& s) {
     // Nothing but its mirror is known of a static pod of a dump, so that runs as any other pod.
     const bool mirror = api::isMirror((now ? now : before).as<api::Pod>());
-    if (mirror && !config_->like) return syncMirrors(s);
+    if (mirror && !config_->like) return onMirror(before, now, s);
     if (before && (!now || now->meta.uid != before->meta.uid))
         if (PodEntry* entry = findByUid(before->meta.uid)) {
             if (mirror && !now && !entry->state->settled) renewMirror(before.as<api::Pod>(), s);

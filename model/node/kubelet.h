@@ -74,8 +74,8 @@ public:
     // can run in it. Returns false when there is no such container.
     bool openContainer(std::string_view podUid, std::string_view container, Runtime& runtime,
                        Outbox& out);
-    // The processes that run from files on its machine: at its start, and whenever one has started
-    // or ended.
+    // The manifests of its machine: at its start, after a change, and when a component starts or
+    // ends.
     void onStaticPods(std::vector<StaticPod> now, Runtime& runtime, Outbox& out);
     // The registry has other images from now on; pulls that run are not affected.
     void setImages(const ImageTable& images) { options_.write().images = images; }
@@ -193,6 +193,10 @@ private:
                   std::string_view reason, std::string_view message, Work& s);
 
     // static_pods.cpp
+    void runStaticPods(Work& s);
+    void onMirror(const api::Versioned& before, const api::Versioned& now, Work& s);
+    void deleteStaleMirrors(Work& s);
+    api::RequestRef mirrorRequest(const StaticPod& pod, Work& s);
     void syncMirrors(Work& s);
     void renewMirror(const api::Pod& gone, Work& s);
     void onMirrorReply(std::uint32_t number, const api::Response& response, Work& s);
@@ -233,6 +237,7 @@ private:
     bool podsSynced_ = false;
     Amounts admitted_;
     sim::Cow<std::vector<StaticPod>> static_;
+    sim::PersistentMap<Text, api::ObjectRef> mirrors_; // by uid
     std::uint32_t mirrorsSending_ = 0; // a bit for each whose mirror is being written
 
     bool memoryPressure_ = false;

@@ -2,6 +2,7 @@
 // (pkg/kubelet/kubelet_node_status.go).
 #include "node/kubelet.h"
 
+#include "base/json.h"
 #include "node/tokens.h"
 
 #include <algorithm>
@@ -57,9 +58,13 @@ void Kubelet::nodeKnown(const api::Versioned& node, bool existed, Work& s) {
     if (existed) {
         const base::Ref<api::Node> labelled = api::mutableCopy(node.as<api::Node>());
         if (setDefaultLabels(*labelled, *config_)) {
-            const auto request = nodeRequest(api::Verb::Update, config_->name);
-            request->body = labelled;
-            request->resourceVersion = node.resourceVersion;
+            // A patch cannot conflict with the status that is posted at the same moment.
+            base::Json patch;
+            for (const auto& [key, value] : labelled->meta.labels)
+                if (const Text* old = node->meta.labels.find(key); !old || *old != value)
+                    patch["metadata"]["labels"][key.str()] = value.view();
+            const auto request = nodeRequest(api::Verb::Patch, config_->name);
+            request->json = base::shareJson(std::move(patch));
             call(request, tokenOf(Cookie::Labels), s);
         }
         const Text boot = bootId(*config_, s.runtime.boots());

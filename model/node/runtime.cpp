@@ -1,5 +1,6 @@
 #include "node/runtime.h"
 
+#include "api/kinds/workloads/pod_annotations.h"
 #include "base/strings.h"
 #include "network/ip_range.h"
 
@@ -82,13 +83,39 @@ bool Runtime::setPodCidr(std::string_view cidr) {
 }
 
 const PodRecord* Runtime::find(std::string_view uid) const {
-    const auto at = std::lower_bound(pods_->begin(), pods_->end(), uid, uidBefore);
-    return at != pods_->end() && (*at)->uid == uid ? &at->read() : nullptr;
+    for (const auto* pods : {&*pods_, &*machinePods_}) {
+        const auto at = std::lower_bound(pods->begin(), pods->end(), uid, uidBefore);
+        if (at != pods->end() && (*at)->uid == uid) return &at->read();
+    }
+    return nullptr;
+}
+
+const PodRecord* Runtime::findFor(const api::ObjectMeta& pod) const {
+    if (const PodRecord* found = find(pod.uid)) return found;
+    const Text* hash = pod.annotations.find(api::mirrorAnnotation);
+    return hash ? find(*hash) : nullptr;
+}
+
+void Runtime::addMachinePod(const api::ObjectMeta& meta, network::Ip ip) {
+    auto& pods = machinePods_.write();
+    PodRecord& pod =
+        pods.emplace(std::lower_bound(pods.begin(), pods.end(), meta.uid.view(), uidBefore))
+            ->write();
+    pod.uid = meta.uid;
+    pod.ns = meta.ns;
+    pod.workload = pod.name = meta.name;
+    pod.ip = ip;
+    pod.hostNetwork = pod.ofMachine = pod.sandboxReady = true;
+}
+
+void Runtime::removeMachinePods() {
+    while (!machinePods_->empty()) removePod(machinePods_->back()->uid.str());
 }
 
 PodRecord* Runtime::edit(std::string_view uid) {
-    if (!find(uid)) return nullptr;
-    auto& pods = pods_.write();
+    const PodRecord* pod = find(uid);
+    if (!pod) return nullptr;
+    auto& pods = (pod->ofMachine ? machinePods_ : pods_).write();
     return &std::lower_bound(pods.begin(), pods.end(), uid, uidBefore)->write();
 }
 
@@ -198,7 +225,7 @@ void Runtime::removePod(std::string_view uid) {
     const PodRecord* pod = find(uid);
     if (!pod) return;
     if (pod->inside >= 0) editInside(pod->inside) = {};
-    auto& pods = pods_.write();
+    auto& pods = (pod->ofMachine ? machinePods_ : pods_).write();
     pods.erase(std::lower_bound(pods.begin(), pods.end(), uid, uidBefore));
 }
 
@@ -270,19 +297,20 @@ bool Runtime::setAnswering(std::string_view uid, std::string_view container, Ans
 }
 
 void Runtime::cutPower(sim::Time now) {
-    for (sim::Cow<PodRecord>& slot : pods_.write()) {
-        PodRecord& pod = slot.write();
-        pod.sandboxReady = false;
-        pod.changedAt = now;
-        if (pod.inside >= 0) editInside(pod.inside).sandbox.killAll();
-        for (ContainerRecord& c : pod.containers)
-            if (c.current.running(now)) {
-                c.current.endsAt = now;
-                c.current.assumed = false;
-                c.current.exitCode = lostPowerExitCode;
-                c.current.reason = ExitReason::Unknown;
-            }
-    }
+    for (auto* pods : {&pods_, &machinePods_})
+        for (sim::Cow<PodRecord>& slot : pods->write()) {
+            PodRecord& pod = slot.write();
+            pod.sandboxReady = pod.ofMachine;
+            pod.changedAt = now;
+            if (pod.inside >= 0) editInside(pod.inside).sandbox.killAll();
+            for (ContainerRecord& c : pod.containers)
+                if (c.current.running(now)) {
+                    c.current.endsAt = now;
+                    c.current.assumed = false;
+                    c.current.exitCode = lostPowerExitCode;
+                    c.current.reason = ExitReason::Unknown;
+                }
+        }
 }
 
 std::int32_t Runtime::usedCpuMilli(sim::Time now) const {
@@ -297,13 +325,14 @@ std::vector<api::PodUsage> Runtime::podUsages(sim::Time now) const {
     // metrics-server's resolution: over how long cpu is averaged.
     constexpr sim::Duration window = sim::seconds(15);
     std::vector<api::PodUsage> usages;
-    for (const sim::Cow<PodRecord>& pod : *pods_) {
-        api::PodUsage usage{pod->ns, pod->name, now, window, {}};
-        for (const ContainerRecord& c : pod->containers)
-            if (c.current.running(now))
-                usage.containers.push_back({c.name, c.cpuMilli, c.memoryBytes});
-        if (!usage.containers.empty()) usages.push_back(std::move(usage));
-    }
+    for (const auto* pods : {&pods_, &machinePods_})
+        for (const sim::Cow<PodRecord>& pod : **pods) {
+            api::PodUsage usage{pod->ns, pod->name, now, window, {}};
+            for (const ContainerRecord& c : pod->containers)
+                if (c.current.running(now))
+                    usage.containers.push_back({c.name, c.cpuMilli, c.memoryBytes});
+            if (!usage.containers.empty() && !pod->ns.empty()) usages.push_back(std::move(usage));
+        }
     return usages;
 }
 

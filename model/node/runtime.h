@@ -107,6 +107,7 @@ struct PodRecord {
     Text workload;
     network::Ip ip;
     bool hostNetwork = false;
+    bool ofMachine = false; // See Runtime::addMachinePod().
     bool sandboxReady = false;
     std::int32_t sandboxAttempt = -1; // none yet
     std::int32_t inside = -1;         // This numbers its Inside, once it needs one.
@@ -159,6 +160,12 @@ public:
     std::uint32_t boots() const { return boots_; }
 
     const PodRecord* find(std::string_view uid) const;
+    // Of a mirror pod, it finds the static pod.
+    const PodRecord* findFor(const api::ObjectMeta& pod) const;
+    // For a control-plane component or the machine's shell. No kubelet manages such a pod, so
+    // pods() and records() leave it out.
+    void addMachinePod(const api::ObjectMeta& meta, network::Ip ip);
+    void removeMachinePods();
     const std::vector<sim::Cow<PodRecord>>& pods() const { return *pods_; }
     // Returns nullptr for a pod without an inside.
     const shell::Sandbox* sandboxOf(const PodRecord& pod) const {
@@ -231,6 +238,7 @@ private:
     sim::Cow<std::vector<sim::Cow<PodRecord>>> pods_; // by uid
     sim::Cow<std::vector<StoredImage>> images_;       // in order of arrival
     sim::Cow<std::vector<Inside>> insides_;
+    sim::Cow<std::vector<sim::Cow<PodRecord>>> machinePods_; // by uid
     Text cidr_;
     std::uint32_t firstIp_ = 0; // of the CIDR, the bridge's own and the broadcast left out
     std::uint32_t lastIp_ = 0;

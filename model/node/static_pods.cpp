@@ -1,159 +1,217 @@
 #include "node/static_pods.h"
 
+#include "api/codec/parts.h"
 #include "api/kinds/workloads/pod_annotations.h"
-#include "api/names.h"
+#include "api/registry/registry.h"
 #include "base/hash.h"
 #include "node/kubelet.h"
 #include "node/pod/status.h"
+#include "node/pod/words.h"
 #include "node/tokens.h"
 
 #include <algorithm>
-#include <array>
 #include <cinttypes>
 #include <cstdio>
 
 namespace maqueta::node {
 namespace {
 
-// cmd/kubeadm/app/phases/controlplane/manifests.go and phases/etcd/local.go
-struct Component {
-    std::string_view name;
-    std::string_view image;
-    std::int64_t cpuMilli;
-    std::string_view memory;
-};
-constexpr std::array<Component, 4> components = {
-    {{"etcd", "registry.k8s.io/etcd:3.5.16-0", 100, "100Mi"},
-     {"kube-apiserver", "registry.k8s.io/kube-apiserver:v1.32.13", 250, ""},
-     {"kube-controller-manager", "registry.k8s.io/kube-controller-manager:v1.32.13", 200, ""},
-     {"kube-scheduler", "registry.k8s.io/kube-scheduler:v1.32.13", 100, ""}}};
-
-const Component& componentOf(const StaticPod& pod) {
-    const auto* found = std::find_if(components.begin(), components.end(),
-                                     [&](const Component& c) { return pod.component == c.name; });
-    return found == components.end() ? components.front() : *found;
-}
+constexpr const char* configHashNote = "kubernetes.io/config.hash";
+constexpr const char* configSourceNote = "kubernetes.io/config.source";
 
 // 32 digits, as the MD5 that a kubelet makes of the manifest.
-std::string hashOf(const StaticPod& pod, const NodeConfig& node) {
-    const std::uint64_t first = base::hashBytes(pod.component.view(), 1);
-    const std::uint64_t second = base::hashBytes(node.name.view(), first);
+std::string hashOf(const base::Json& manifest) {
+    const std::uint64_t digest = base::digestOf(manifest);
     char digits[33];
-    std::snprintf(digits, sizeof digits, "%016" PRIx64 "%016" PRIx64, first, second);
+    std::snprintf(digits, sizeof digits, "%016" PRIx64 "%016" PRIx64, digest, base::mix(digest, 1));
     return digits;
+}
+
+bool isMirrorOf(const api::Object& mirror, const api::Pod& pod) {
+    const Text* hash = mirror.meta.annotations.find(api::mirrorAnnotation);
+    return hash && *hash == pod.meta.uid && !mirror.meta.terminating();
+}
+
+api::ContainerState stateOfRun(const Run& run, const Text& message, sim::Time now) {
+    api::ContainerState state;
+    if (!run.happened()) return state;
+    state.startedAt = run.startedAt;
+    state.type = api::ContainerState::Type::Running;
+    if (run.running(now)) return state;
+    state.type = api::ContainerState::Type::Terminated;
+    state.finishedAt = run.endsAt;
+    state.exitCode = run.exitCode;
+    state.reason = text(run.reason);
+    state.message = message;
+    return state;
+}
+
+api::PodStatus componentStatus(const StaticPod& of, const PodRecord& record, api::PodStatus status,
+                               sim::Time now) {
+    const ContainerRecord& its = record.containers.front();
+    const bool running = its.current.running(now);
+    const sim::Time since = running ? its.current.startedAt : its.current.endsAt;
+    status.phase = api::PodPhase::Running;
+    status.reason = status.message = {};
+    status.podIp = status.hostIp = record.ip.text();
+    if (!status.startTime) status.startTime = since;
+    for (const std::string_view type :
+         {"PodReadyToStartContainers", "Initialized", "Ready", "ContainersReady", "PodScheduled"}) {
+        const bool good = running || (type != "Ready" && type != "ContainersReady");
+        api::Condition c{
+            type, api::conditionStatus(good), good ? "" : "ContainersNotReady", {}, since};
+        const api::Condition* known = api::findCondition(status.conditions, type);
+        if (!known || known->status != c.status || known->reason != c.reason)
+            api::setCondition(status.conditions, std::move(c));
+    }
+    api::ContainerStatus container;
+    container.name = its.name;
+    container.image = its.image;
+    container.ready = container.started = running;
+    container.restartCount = its.attempt;
+    container.state = stateOfRun(its.current, its.notes->message, now);
+    container.lastState = stateOfRun(its.last, its.notes->lastMessage, now);
+    if (!running && of.backOff.ns > 0) {
+        container.lastState = std::exchange(container.state, {});
+        container.state.type = api::ContainerState::Type::Waiting;
+        container.state.reason = "CrashLoopBackOff";
+        container.state.message = "back-off " + goDuration(of.backOff) +
+                                  " restarting failed container=" + its.name +
+                                  " pod=" + podText(*of.pod);
+    }
+    status.containerStatuses.write() = {std::move(container)};
+    return status;
 }
 
 } // namespace
 
-Text mirrorName(const StaticPod& pod, const NodeConfig& node) {
-    return pod.component.str() + "-" + node.name.str();
+base::Result<base::Ref<const api::Pod>> staticPodOf(base::Json manifest, std::string_view node) {
+    using api::codec::at;
+    const Text name = api::codec::textAt(manifest, "metadata", "name");
+    if (at(manifest, "kind") != "Pod" || name.empty() || !at(manifest, "spec").is_object())
+        return base::Error{"couldn't parse as pod"};
+    manifest.erase("status");
+    manifest["metadata"]["name"] = name + "-" + std::string(node);
+    manifest["spec"]["nodeName"] = node;
+    if (base::Json& list = manifest["spec"]["tolerations"]; list.is_null() || list.is_array())
+        list.push_back({{"operator", "Exists"}, {"effect", "NoExecute"}});
+    const api::Outcome read = api::readNew(api::Kind::Pod, manifest);
+    if (!read) return base::Error{read.failure().message.str()};
+    const base::Ref<api::Pod> pod = api::mutableCopy(api::objectAs<api::Pod>(*read.object()));
+    pod->meta.uid = hashOf(manifest);
+    pod->meta.annotations.erase(api::mirrorAnnotation);
+    pod->meta.annotations.set(configHashNote, pod->meta.uid);
+    pod->meta.annotations.set(configSourceNote, "file");
+    return base::Ref<const api::Pod>(pod);
 }
 
-base::Json mirrorPod(const StaticPod& pod, const NodeConfig& node) {
-    const Component& component = componentOf(pod);
-    const std::string hash = hashOf(pod, node);
-    base::Json container = {{"name", component.name}, {"image", component.image}};
-    base::Json& requests = container["resources"]["requests"];
-    requests["cpu"] = std::to_string(component.cpuMilli) + "m";
-    if (!component.memory.empty()) requests["memory"] = component.memory;
-    return {{"apiVersion", "v1"},
-            {"kind", "Pod"},
-            {"metadata",
-             {{"name", mirrorName(pod, node).str()},
-              {"namespace", api::names::systemNamespace},
-              {"labels", {{"component", component.name}, {"tier", "control-plane"}}},
-              {"annotations",
-               {{"kubernetes.io/config.hash", hash},
-                {std::string(api::mirrorAnnotation), hash},
-                {"kubernetes.io/config.source", "file"}}}}},
-            {"spec",
-             {{"containers", base::Json::array({container})},
-              {"hostNetwork", true},
-              {"nodeName", node.name.str()},
-              {"priorityClassName", "system-node-critical"},
-              {"tolerations", {{{"operator", "Exists"}, {"effect", "NoExecute"}}}}}}};
-}
-
-api::PodStatus mirrorStatus(const StaticPod& pod, const api::Pod& mirror, const NodeConfig& node) {
-    api::PodStatus status = mirror.status;
-    const Text address = node.ip.text();
-    status.phase = api::PodPhase::Running;
-    status.reason = {};
-    status.message = {};
-    status.podIp = status.hostIp = address;
-    if (!status.startTime) status.startTime = pod.since;
-    for (const std::string_view type :
-         {"PodReadyToStartContainers", "Initialized", "Ready", "ContainersReady", "PodScheduled"}) {
-        const bool ofContainers = type == "Ready" || type == "ContainersReady";
-        const bool good = pod.running || !ofContainers;
-        api::Condition c{
-            type, api::conditionStatus(good), good ? "" : "ContainersNotReady", {}, pod.since};
-        const api::Condition* known = api::findCondition(status.conditions, type);
-        if (known && known->status == c.status && known->reason == c.reason) continue;
-        api::setCondition(status.conditions, std::move(c));
-    }
-    api::ContainerStatus container;
-    container.name = componentOf(pod).name;
-    container.image = componentOf(pod).image;
-    container.ready = container.started = pod.running;
-    container.restartCount = pod.restarts;
-    container.state.type =
-        pod.running ? api::ContainerState::Type::Running : api::ContainerState::Type::Terminated;
-    (pod.running ? container.state.startedAt : container.state.finishedAt) = pod.since;
-    if (!pod.running) {
-        container.state.reason = "Error";
-        container.state.exitCode = 1;
-    }
-    if (status.containerStatuses->size() != 1 ||
-        !(status.containerStatuses->front().state == container.state) ||
-        status.containerStatuses->front().restartCount != container.restartCount)
-        status.containerStatuses.write() = {std::move(container)};
-    return status;
+bool isFromFile(const api::Pod& pod) {
+    const Text* hash = pod.meta.annotations.find(configHashNote);
+    return hash && *hash == pod.meta.uid;
 }
 
 // --- The kubelet's part
 
 void Kubelet::onStaticPods(std::vector<StaticPod> now, Runtime& runtime, Outbox& out) {
     Work s{runtime, out, out.now()};
+    for (const StaticPod& each : now) {
+        const StaticPod* was = base::findBy(
+            *static_, [](const StaticPod& one) { return one.pod->meta.uid; }, each.pod->meta.uid);
+        const api::Container& container = each.pod->spec->containers.front();
+        PodState about;
+        about.pod = {each.pod};
+        if (!was && !each.warning.empty())
+            podEvent(about, nullptr, "Warning", "NotSimulated", "[model] " + each.warning, s);
+        if (was && each.backOff > was->backOff)
+            podEvent(about, &container, "Warning", "BackOff",
+                     "Back-off restarting failed container " + container.name + " in pod " +
+                         podText(*each.pod),
+                     s);
+    }
     static_.write() = std::move(now);
     mirrorsSending_ = 0;
+    runStaticPods(s);
+}
+
+// A pod starts only when the last one of its name has ended.
+void Kubelet::runStaticPods(Work& s) {
+    std::map<Text, api::Versioned> running;
+    for (const PodEntry& entry : *pods_)
+        if (entry.state->pod && isFromFile(entry.state->object()))
+            running[entry.state->pod->key()] = entry.state->pod;
+    for (const StaticPod& each : *static_) {
+        const auto same = running.find(each.pod->key());
+        if (same == running.end() && !each.isComponent && !findByUid(each.pod->meta.uid))
+            onPod({}, {each.pod}, s);
+        if (same != running.end() && same->second->meta.uid == each.pod->meta.uid)
+            running.erase(same);
+    }
+    for (const auto& [key, gone] : running) onPod(gone, {}, s);
     syncMirrors(s);
+}
+
+void Kubelet::onMirror(const api::Versioned& before, const api::Versioned& now, Work& s) {
+    if (before) mirrors_.erase(before->meta.uid);
+    if (now && now->meta.annotations.contains(configSourceNote))
+        mirrors_.set(now->meta.uid, now.object);
+    syncMirrors(s);
+}
+
+void Kubelet::deleteStaleMirrors(Work& s) {
+    if (mirrorsSending_ >> mostStaticPods & 1U) return;
+    for (const auto& [uid, object] : mirrors_) {
+        const api::Object& mirror = *object;
+        if (std::ranges::any_of(
+                *static_, [&](const StaticPod& each) { return isMirrorOf(mirror, *each.pod); }))
+            continue;
+        const auto request = api::newRequest(api::Verb::Delete, api::Kind::Pod, mirror.meta.ns,
+                                             mirror.meta.name, "kubelet");
+        request->remove.graceSeconds = 0;
+        request->remove.uid = uid;
+        mirrorsSending_ |= 1U << mostStaticPods;
+        call(request, tokenOf(Cookie::Mirror, mostStaticPods), s);
+    }
+}
+
+// Null when the mirror needs nothing now.
+api::RequestRef Kubelet::mirrorRequest(const StaticPod& pod, Work& s) {
+    const api::ObjectMeta& meta = pod.pod->meta;
+    const api::Versioned mirror = client_.informer(api::Kind::Pod)->get(meta.ns, meta.name);
+    const base::Ref<api::Pod> body = api::mutableCopy(mirror ? mirror.as<api::Pod>() : *pod.pod);
+    const auto request = api::newRequest(api::Verb::Create, api::Kind::Pod, meta.ns, {}, "kubelet");
+    request->body = body;
+    if (!mirror) {
+        const api::Versioned owner = client_.informer(api::Kind::Node)->get({}, config_->name);
+        if (!owner) return {};
+        body->meta.annotations.set(api::mirrorAnnotation, std::exchange(body->meta.uid, {}));
+        body->meta.owners.write() = {{"v1", "Node", config_->name, owner->meta.uid, true}};
+        return request;
+    }
+    if (!isMirrorOf(*body, *pod.pod)) return {};
+    if (const PodRecord* record = s.runtime.find(meta.uid); record && pod.isComponent)
+        body->status = componentStatus(pod, *record, body->status, s.now);
+    else if (const PodEntry* entry = base::findBy(*pods_, &PodEntry::uid, meta.uid);
+             entry && entry->state->reported)
+        body->status = api::objectAs<api::Pod>(*entry->state->reported).status;
+    body->status.qosClass = mirror.as<api::Pod>().status.qosClass;
+    if (sameStatus(body->status, mirror.as<api::Pod>().status)) return {};
+    request->verb = api::Verb::Update;
+    request->name = meta.name;
+    request->sub = api::Subresource::Status;
+    return request;
 }
 
 // Brings the mirrors in line with what runs: one request for each at a time.
 void Kubelet::syncMirrors(Work& s) {
     const api::Informer* known = client_.informer(api::Kind::Pod);
-    if (static_->empty() || !registered_ || !known || !known->synced) return;
+    if (!registered_ || !known || !known->synced) return;
+    deleteStaleMirrors(s);
     for (std::uint32_t i = 0; i < static_->size(); ++i) {
-        const StaticPod& pod = (*static_)[i];
         if (mirrorsSending_ >> i & 1U) continue;
-        const Text name = mirrorName(pod, *config_);
-        const api::Versioned mirror = known->get(api::names::systemNamespace, name);
-        const base::Ref<api::Request> request(new api::Request);
-        request->kind = api::Kind::Pod;
-        request->ns = api::names::systemNamespace;
-        request->userAgent = "kubelet";
-        if (!mirror) {
-            request->verb = api::Verb::Create;
-            request->json = base::shareJson(mirrorPod(pod, *config_));
-        } else if (mirror->meta.terminating()) {
-            request->verb = api::Verb::Delete;
-            request->name = name;
-            request->remove.graceSeconds = 0;
-            request->remove.uid = mirror->meta.uid;
-        } else {
-            const api::Pod& object = mirror.as<api::Pod>();
-            api::PodStatus status = mirrorStatus(pod, object, *config_);
-            if (sameStatus(status, object.status)) continue;
-            const base::Ref<api::Pod> body = api::mutableCopy(object);
-            body->status = std::move(status);
-            request->verb = api::Verb::Update;
-            request->name = name;
-            request->sub = api::Subresource::Status;
-            request->body = body;
+        if (const api::RequestRef request = mirrorRequest((*static_)[i], s)) {
+            mirrorsSending_ |= 1U << i;
+            call(request, tokenOf(Cookie::Mirror, i), s);
         }
-        mirrorsSending_ |= 1U << i;
-        call(request, tokenOf(Cookie::Mirror, i), s);
     }
 }
 
@@ -175,16 +233,14 @@ void Kubelet::renewMirror(const api::Pod& gone, Work& s) {
 // again.
 void Kubelet::onMirrorReply(std::uint32_t number, const api::Response& response, Work& s) {
     mirrorsSending_ &= ~(1U << number);
-    if (!response.ok())
+    if (!response.ok() || number >= static_->size())
         return s.out.setTimer(s.now + options_->statusRetry, tokenOf(Token::Mirrors));
-    if (number >= static_->size()) return;
     const api::Versioned mirror =
         client_.informer(api::Kind::Pod)
-            ->get(api::names::systemNamespace, mirrorName((*static_)[number], *config_));
-    const bool heard = response.gone
-                           ? !mirror
-                           : mirror && mirror.resourceVersion >= response.object.resourceVersion;
-    if (heard) syncMirrors(s);
+            ->get((*static_)[number].pod->meta.ns, (*static_)[number].pod->meta.name);
+    // An update that changed nothing would be sent again at once, and for ever.
+    if (mirror && mirror.resourceVersion >= response.object.resourceVersion)
+        s.out.setTimer(s.now + options_->relistPeriod, tokenOf(Token::Mirrors));
 }
 
 } // namespace maqueta::node

@@ -1,32 +1,25 @@
-// Static pods: what a kubelet runs from files on its machine, not because the API says so. On a
-// control plane these are its four parts. For each the kubelet keeps a mirror pod in the API, so
-// that people see it there; deleting the mirror ends nothing, and it comes back
-// (pkg/kubelet/pod/mirror_client.go).
-//
-// The control plane's components are processes of the machine, and the cluster tells the kubelet
-// which of them run. In the container runtime, each of them would depend on its kubelet.
+// Static pods: what a kubelet runs from files on its machine. For each it keeps a mirror pod in the
+// API. Deleting the mirror ends nothing, and it comes back (pkg/kubelet/pod/mirror_client.go).
 #pragma once
 
 #include "api/kinds/pod.h"
-#include "node/options.h"
-
-#include <cstdint>
-#include <string_view>
+#include "base/result.h"
 
 namespace maqueta::node {
 
+inline constexpr std::uint32_t mostStaticPods = 30; // Each has a bit in one word.
+
 struct StaticPod {
-    Text component; // "kube-apiserver"
-    bool running = false;
-    sim::Time since; // of the run, or of its end
-    std::int32_t restarts = 0;
-    friend bool operator==(const StaticPod&, const StaticPod&) = default;
+    base::Ref<const api::Pod> pod;
+    // The machine runs it as a process (machines/static_pods), and the kubelet only reports on it.
+    bool isComponent = false;
+    sim::Duration backOff = {}; // Of a component that waits for its restart.
+    std::string warning = {};   // What the model does not read of it.
 };
 
-// "kube-apiserver-control-plane-1"
-Text mirrorName(const StaticPod& pod, const NodeConfig& node);
-// The body of its creation, as kubeadm's manifests have it.
-base::Json mirrorPod(const StaticPod& pod, const NodeConfig& node);
-api::PodStatus mirrorStatus(const StaticPod& pod, const api::Pod& mirror, const NodeConfig& node);
+// The pod is named after the node, and its uid is the manifest's hash.
+base::Result<base::Ref<const api::Pod>> staticPodOf(base::Json manifest, std::string_view node);
+// Whether it came from staticPodOf(), and not from the API.
+bool isFromFile(const api::Pod& pod);
 
 } // namespace maqueta::node

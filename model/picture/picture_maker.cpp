@@ -113,6 +113,7 @@ private:
             out.electionTimeout = m.raft().electionTimeout();
         }
         if (m.oldestRequest() < local) out.oldestRequest = local - m.oldestRequest();
+        if (w_.isApart(out.id)) return;
         // Of two that think they lead, the one of the higher term does.
         if (out.believes && (picture_.etcdLeader < 0 || out.term > picture_.etcdTerm)) {
             picture_.etcdLeader = static_cast<std::int32_t>(picture_.processes.size());
@@ -192,6 +193,10 @@ private:
                        {m.spec.name}, StartProcess{m.spec.name, p.kind})
                     .process = p.id;
         }
+        if (w_.hasAlarm() && !base::findBy(w_.faults(), &Fault::kind, FaultKind::FullStore))
+            broken({MAQUETA_TEXT("Interventions", "etcd still has the alarm NOSPACE")},
+                   {w_.hostOf(w_.etcdLeader()).spec.name}, DisarmAlarms{})
+                .process = w_.etcdLeader();
         for (const CutNetwork& cut : w_.cuts()) {
             FaultPicture& out = broken(sentenceOf(Intervention(cut)), cut.sideA, HealCut{cut});
             out.others = indices(cut.sideB);
@@ -222,7 +227,9 @@ private:
             auto count = root_.table.rank(api::prefixEnd(prefix)) - root_.table.rank(prefix);
             if (k.group == api::authorization::rbacApiGroup)
                 api::forEachObject(root_.table, k.kind, {}, [&](const api::Object& object) {
-                    if (object.meta.labels.contains(api::authorization::bootstrapLabel)) --count;
+                    if (object.meta.labels.contains(api::authorization::bootstrapLabel) ||
+                        api::authorization::isBootstrapPolicy(object))
+                        --count;
                 });
             if (count > 0)
                 picture_.keptKinds.emplace_back(k.name, static_cast<std::int64_t>(count));

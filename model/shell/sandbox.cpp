@@ -131,7 +131,7 @@ std::optional<std::string> Sandbox::start(ContainerConfig config, const Host& ho
     state.sessions.back().output = std::move(log);
     ContainerState& container = state.containers[index];
     Kernel kernel(state, host);
-    FileSystem files = kernel.filesOf(index, rootUser);
+    FileSystem files = kernel.filesOf(index, container.config->onMachine);
     // A mount below a link of the image, as /var/run is, lies where that leads.
     const std::vector<Mount> given = std::exchange(container.config.write().mounts, {});
     for (Mount mount : given) {
@@ -195,7 +195,7 @@ const ContainerState* Sandbox::container(std::string_view name) const {
 std::optional<FileSystem> Sandbox::files(std::string_view container, const Host& host) {
     const auto index = read().indexOf(container);
     if (!index) return std::nullopt;
-    return Kernel(edit(), host).filesOf(*index, rootUser);
+    return Kernel(edit(), host).filesOf(*index, read().containers[*index].config->onMachine);
 }
 
 bool Sandbox::exec(const Text& id, std::string_view container, const Command& command,
@@ -234,6 +234,16 @@ std::string Sandbox::workingDirOf(std::string_view id) const {
             if (one.id == id && process.session == one.number && !process.background)
                 folder = process.workingDir;
     return folder;
+}
+
+void Sandbox::print(std::string_view id, std::string_view lines, sim::Time now) {
+    SessionState* session = edit().session(id);
+    if (!session) return;
+    std::string prompt = session->tty ? session->output.text() : "";
+    prompt.erase(0, prompt.rfind('\n') + 1);
+    session->output.add(now, session->tty ? Channel::Out : Channel::Err,
+                        (prompt.empty() ? "" : "\n") + std::string(lines) + prompt,
+                        session->ownOfContainer ? limits::logBytes : limits::outputBytes);
 }
 
 void Sandbox::type(std::string_view id, std::string_view bytes, sim::Time now) {

@@ -21,6 +21,13 @@ struct SandboxConfig {
     std::uint64_t seed = 0;
 };
 
+// What a process sees after chroot to its machine's root: a volume over an image.
+struct MachineRoot {
+    const RootImage* image = nullptr;
+    Text volume = {};
+    std::vector<Mount> mounts = {};
+};
+
 struct ContainerConfig {
     Text name;
     std::string image;
@@ -39,6 +46,8 @@ struct ContainerConfig {
     std::int32_t cpuLimitMilli = 0; // 0 means that there is none.
     std::int64_t memoryLimitBytes = 0;
     Text joins = {}; // the container whose processes it sees (`kubectl debug --target`)
+    MachineRoot machine = {};
+    bool onMachine = false; // Its commands begin in the machine's root.
 };
 
 struct Command {
@@ -168,6 +177,8 @@ public:
     // A session that has ended stays until hangUp(), or until room is needed for others.
     const Session* session(std::string_view id) const;
     std::string workingDirOf(std::string_view id) const; // of its newest foreground process
+    // Adds whole lines to its output. A terminal gets its prompt again.
+    void print(std::string_view id, std::string_view lines, sim::Time now);
     void type(std::string_view id, std::string_view bytes, sim::Time now);
     void endInput(std::string_view id); // On a terminal it ends one read, as Ctrl+D does.
     void interrupt(std::string_view id, sim::Time now);

@@ -138,12 +138,16 @@ void Member::proposeMembership(ConfChangeRef change, Outbox& out) {
     arm(out);
 }
 
-void Member::setStoreFull(bool full, Outbox& out) {
-    options_.storeFull = full;
-    if (panicked_) return;
-    clearAlarm(out.now());
+void Member::submit(RequestRef request, Outbox& out) {
+    propose(std::move(request), {}, 0, out.now());
     settle(out);
     arm(out);
+}
+
+bool Member::isInSync(MemberId learner) const {
+    constexpr Index readyPercent = 90; // server/etcdserver: readyPercentThreshold
+    const Progress* its = raft_.tracker().find(learner);
+    return its && its->match * 100 >= lastIndex() * readyPercent;
 }
 
 void Member::onSynced(std::uint64_t token, Outbox& out) {
@@ -162,7 +166,6 @@ void Member::onTimer(std::uint64_t token, Outbox& out) {
     expireRequests(out);
     if (readRetryAt_ <= now) askReadIndex(now);
     expireLeases(now, out);
-    clearAlarm(now);
     settle(out);
     arm(out);
 }
@@ -377,6 +380,8 @@ void Member::applyEntry(const EntryRef& entry, Outbox& out) {
     if (leads()) trackLease(request, applied.response, out.now());
     if (request.type() == RequestType::Compact && applied.response->error == ErrorCode::None)
         out.record(HistoryCompacted{store_.compactRevision()});
+    if (const auto* alarm = std::get_if<AlarmRequest>(&request.body))
+        out.record(AlarmChanged{alarm->member, alarm->raised});
     if (entry->proposer == id()) answerProposal(*entry, applied.response, out);
 }
 
@@ -414,8 +419,6 @@ sim::Time Member::nextDeadline() const {
     if (!pending_.empty())
         next = std::min(next, pending_.front().start + options_.requestTimeout());
     if (!reads_.empty()) next = std::min(next, reads_.front().start + options_.requestTimeout());
-    if (!store_.state().alarms.empty() && alarmToClear() != 0)
-        next = std::min(next, alarmAskedAt_ + options_.alarmRetry);
     for (const SnapshotOut& sent : snapshotsOut_) next = std::min(next, sent.deadline);
     if (leads() && !leaseDeadlines_.empty())
         next = std::min(next, leaseDeadlines_.begin().key().at);

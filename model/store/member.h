@@ -44,11 +44,12 @@ public:
     // What an operator asks for; dropped when there is no leader to do it.
     void transferLeadership(MemberId to, Outbox& out);
     void proposeMembership(ConfChangeRef change, Outbox& out);
+    void submit(RequestRef request, Outbox& out); // Nobody gets the answer.
     // Its disk has no space left: it ends when it next has to write its log, as etcd does.
     void setDiskFull(bool full) { options_.diskFull = full; }
     // Its quota (--quota-backend-bytes) is used up, or is not any more: it raises the NOSPACE alarm
-    // when a client wants to write, and clears it by itself.
-    void setStoreFull(bool full, Outbox& out);
+    // when a client wants to write. The alarm stays until somebody disarms it.
+    void setStoreFull(bool full) { options_.storeFull = full; }
     // An entry of its log on disk is damaged; it will notice when it starts again.
     void damageLog() { synced_.damage(); }
 
@@ -79,6 +80,8 @@ public:
     int votesGranted() const; // to itself, in the election under way
     // A leader's view of its followers.
     const ProgressMap& progress() const { return raft_.tracker().progress; }
+    // Whether a leader would promote this learner.
+    bool isInSync(MemberId learner) const;
     const ConfState& membership() const { return conf_; }
     // Whether a message of that member arrived within the last election timeout. A member always
     // hears itself.
@@ -147,9 +150,7 @@ private:
     void askReadIndex(sim::Time now);
     bool answerReads(Outbox& out);
     void failAskedReads(ErrorCode reason, Outbox& out);
-    void askAlarm(MemberId member, bool raised, sim::Time now);
-    MemberId alarmToClear() const; // 0 = none
-    void clearAlarm(sim::Time now);
+    void raiseAlarm(sim::Time now);
     void expireRequests(Outbox& out);
     ErrorCode timeoutReason(sim::Time start) const;
 

@@ -9,7 +9,7 @@ void Member::onClient(network::ProcessId client, const CallMessage& message, Out
     if (panicked_) return;
     const Request& request = *message.request;
     if (options_.storeFull && request.needsSpace()) {
-        if (!store_.alarmed(id())) askAlarm(id(), true, out.now());
+        if (!store_.alarmed(id())) raiseAlarm(out.now());
         refuse(client, message.call, ErrorCode::NoSpace, out);
     } else if (request.type() != RequestType::Range) {
         propose(message.request, client, message.call, out.now());
@@ -49,28 +49,12 @@ void Member::propose(RequestRef request, network::ProcessId client, std::uint32_
     proposals_.push_back(std::move(entry));
 }
 
-// etcd leaves clearing to an operator; here it is part of healing the fault.
-void Member::askAlarm(MemberId member, bool raised, sim::Time now) {
+void Member::raiseAlarm(sim::Time now) {
     if (now - alarmAskedAt_ < options_.alarmRetry) return;
     alarmAskedAt_ = now;
     base::Ref<Request> request(new Request);
-    request->body = AlarmRequest{member, raised};
+    request->body = AlarmRequest{id(), true};
     propose(std::move(request), {}, 0, now);
-}
-
-// Its own alarm, when its quota is not used up any more. The leader also clears the alarm of a
-// member that has left the cluster. 0 = none.
-MemberId Member::alarmToClear() const {
-    if (!options_.storeFull && store_.alarmed(id())) return id();
-    if (!leads()) return 0;
-    for (auto it = store_.state().alarms.begin(); !it.atEnd(); ++it)
-        if (!conf_.contains(it.key())) return it.key();
-    return 0;
-}
-
-void Member::clearAlarm(sim::Time now) {
-    if (store_.state().alarms.empty()) return;
-    if (const MemberId member = alarmToClear(); member != 0) askAlarm(member, false, now);
 }
 
 void Member::answer(network::ProcessId client, std::uint32_t call, ResponseRef response,

@@ -106,6 +106,7 @@ public:
     std::size_t bytes() const { return state_.bytes; }
     const LeaseTable& leases() const { return state_.leases; }
     const StoreState& state() const { return state_; }
+    void restoreAlarm(std::uint64_t member) { state_.alarms.set(member, true); }
     bool alarmed(std::uint64_t member) const { return state_.alarms.contains(member); }
 
     // Applies an entry with a request, which so many other members apply as well.

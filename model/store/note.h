@@ -67,6 +67,10 @@ struct LogCompacted {
 struct HistoryCompacted {
     std::int64_t revision = 0;
 };
+struct AlarmChanged {
+    MemberId member = 0;
+    bool raised = false;
+};
 struct LeaseExpired {
     LeaseId lease = 0;
 };
@@ -90,9 +94,10 @@ struct Panicked {
     std::string reason;
 };
 
-using Note = std::variant<BecameFollower, BecamePreCandidate, BecameCandidate, BecameLeader,
-                          LeaderChanged, Voted, VoteReceived, QuorumLost, SnapshotSent,
-                          SnapshotInstalled, LogCompacted, HistoryCompacted, LeaseExpired,
-                          RequestRefused, MembershipChanged, TransferStarted, Panicked>;
+using Note =
+    std::variant<BecameFollower, BecamePreCandidate, BecameCandidate, BecameLeader, LeaderChanged,
+                 Voted, VoteReceived, QuorumLost, SnapshotSent, SnapshotInstalled, LogCompacted,
+                 HistoryCompacted, LeaseExpired, RequestRefused, MembershipChanged, TransferStarted,
+                 Panicked, AlarmChanged>;
 
 } // namespace maqueta::store

@@ -96,7 +96,7 @@ struct Transit {
     X(ProcessCrashed)    /* process, again (in a crash loop), reason (etcd found its log           \
                             damaged) */                                                            \
     X(ProcessStarted)                                                                              \
-    X(ProcessExited)     /* why ("data" when etcd's data is gone) */                               \
+    X(ProcessExited)     /* why ("data" when etcd's data is gone, "start" for other errors) */     \
     X(BackendDown)       /* machine, again (it was taken out before), reason */                    \
     X(BackendUp)         /* machine, again (it was taken out before), reason */                    \
     /* etcd and the API servers. */                                                                \
@@ -183,7 +183,8 @@ struct Transit {
                             service, address, node (whose rules decide), workload (the receiver),  \
                             count (candidate pods), policy, seconds, why (unknown, no-dns,         \
                             dns-forbidden, dns-lost, dropped, lost, no-host, late, refused,        \
-                            inner) */
+                            inner) */                                                              \
+    X(Maintenance)       /* machine: what a manifest, systemctl or etcdctl has brought about */
 // clang-format on
 
 enum class BeatKind : std::uint8_t {

@@ -104,7 +104,8 @@ private Q_SLOTS:
         const auto picture = document::withoutSecretValues(written());
         QVERIFY(picture.has_value());
         const history::History history = reopened(*picture);
-        QVERIFY(history.world().volumes().empty());
+        for (const auto& [name, files] : history.world().volumes())
+            QVERIFY(name.view().starts_with("machine/control-plane"));
         const cluster::PodPlace place = cluster::findPod(history.world(), "default", "diary");
         QVERIFY(place.record && !place.sandbox);
     }

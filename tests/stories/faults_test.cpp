@@ -38,6 +38,7 @@ class FaultStory : public QObject {
         const auto faults = story.picture().faults;
         QCOMPARE(faults.size(), 1U);
         story.act(faults[0].heal);
+        if (story.world().hasAlarm()) story.run(sim::seconds(1)); // Disarming goes through Raft.
         QVERIFY(story.picture().faults.empty());
     }
     static bool whole(const Story& story) {

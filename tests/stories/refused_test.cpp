@@ -19,6 +19,7 @@ class RefusedTest : public QObject {
     };
 
     static void walk(Story& story, const std::vector<Mistake>& mistakes) {
+        story.history().advance(story.history().now()); // An act follows the events of its moment.
         for (const Mistake& mistake : mistakes) {
             const std::string before = story.world().fingerprint().text();
             const auto journal = story.history().journal();

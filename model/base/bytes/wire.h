@@ -2,6 +2,7 @@
 #pragma once
 
 #include <cstdint>
+#include <string>
 #include <string_view>
 
 namespace maqueta::base {
@@ -67,6 +68,20 @@ private:
     std::string_view rest_;
     bool broken_ = false;
 };
+
+inline std::string varintOf(std::uint64_t value) {
+    std::string bytes;
+    for (; value >= 0x80; value >>= 7) bytes += static_cast<char>(value | 0x80);
+    return bytes + static_cast<char>(value);
+}
+
+inline std::string wireNumber(std::uint64_t field, std::int64_t value) {
+    return varintOf(field << 3) + varintOf(static_cast<std::uint64_t>(value));
+}
+
+inline std::string wireBytes(std::uint64_t field, const std::string& bytes) {
+    return varintOf(field << 3 | 2) + varintOf(bytes.size()) + bytes;
+}
 
 // The first field of that number in a message; of a text, a number, or another message.
 inline WireField fieldIn(std::string_view message, std::uint32_t number) {

@@ -82,6 +82,8 @@ constexpr SentenceRule sentenceRules[] = {
      MAQUETA_TEXT(
          "Beats",
          "shuts itself down: its data is gone, and it cannot join as the same member again")},
+    {BeatKind::ProcessExited, When(field::why, "start"),
+     MAQUETA_TEXT("Beats", "cannot start: {reason}")},
     {BeatKind::ProcessExited, nullptr,
      MAQUETA_TEXT("Beats", "shuts itself down: it lost its Lease")},
     {BeatKind::BackendDown, When(field::reason, text(cluster::BackendFailure::Silent)),

@@ -37,7 +37,7 @@ std::span<const shell::Applet> imagePrograms() {
         for (const std::vector<shell::Applet>& part :
              {nginxPrograms(), apachePrograms(), samplePrograms(), databasePrograms(),
               redisPrograms(), stressPrograms(), languagePrograms(), jobPrograms(),
-              packagePrograms()})
+              packagePrograms(), etcdPrograms(), servicePrograms()})
             rows.insert(rows.end(), part.begin(), part.end());
         return rows;
     }();

@@ -46,7 +46,7 @@ Tools toolsFor(const cluster::Intervention& act) {
                  .terminal = isOneOf<ClientRequest, ExecInContainer, WriteToContainer>(act),
                  .machines = isSwitch(act) || deletesNode(act) ||
                              isOneOf<AddMachine, RemoveMachine, ChangeMachine, SaveSnapshot,
-                                     LoadSnapshot, RestoreSnapshot, MoveLeader>(act)};
+                                     LoadSnapshot, RestoreSnapshot, MoveLeader, DisarmAlarms>(act)};
     // An act that nobody has sorted yet counts as a fault, which most exercises refuse.
     needed.faults = !needed.workloads && !needed.terminal && !needed.machines &&
                     !isOneOf<SendRequest, ConnectToPod>(act);

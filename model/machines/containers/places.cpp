@@ -10,11 +10,18 @@ PodPlace findPod(const Machines& world, std::string_view ns, std::string_view na
     const auto take = [&](network::MachineId machine, const node::PodRecord& record) {
         found = {machine, &record, world.runtime(machine).sandboxOf(record)};
     };
+    if (name.starts_with(machinePrefix)) {
+        if (const network::MachineId machine = world.findMachine(name.substr(machinePrefix.size()));
+            machine.valid())
+            if (const node::PodRecord* record = world.runtime(machine).find(name))
+                take(machine, *record);
+        return found;
+    }
     const store::Root root = world.storeRoot();
     if (const auto* pod = api::ClusterView(root).get<api::Pod>(ns, name)) {
 
         if (const network::MachineId machine = world.findMachine(pod->nodeName); machine.valid())
-            if (const node::PodRecord* record = world.runtime(machine).find(pod->meta.uid))
+            if (const node::PodRecord* record = world.runtime(machine).findFor(pod->meta))
                 take(machine, *record);
         return found;
     }

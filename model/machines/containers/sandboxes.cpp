@@ -1,5 +1,6 @@
 #include "machines/parts.h"
 
+#include "machines/containers/machine_requests.h"
 #include "node/inside/volume_names.h"
 
 namespace maqueta::cluster {
@@ -35,15 +36,65 @@ void Sandboxes::onWake(SandboxPlace place) {
     run(place);
 }
 
-void Sandboxes::run(SandboxPlace place) {
+void Sandboxes::run(SandboxPlace place, std::string_view session) {
+    const shell::Volumes before = own_.volumes;
+    while (runOnce(place)) {
+    } // Each request costs the pod steps, so this ends.
+    if (own_.volumes.shares(before)) return;
+    for (const base::Sentence& warning : staticPods().notice(place.machine))
+        edit(place).print(session, "[model] Warning: " + warning.text() + '\n', now());
+}
+
+bool Sandboxes::runOnce(SandboxPlace place) {
     node::Inside& inside = insideAt(place);
-    if (inside.uid.empty() || !w_.machine(place.machine).on) return;
+    if (inside.uid.empty() || !w_.machine(place.machine).on) return false;
     std::vector<shell::Effect> effects;
     plan(place, inside, inside.sandbox.run(hostOn(place.machine), effects));
     step_.fingerprint().add(inside.sandbox.digest());
-    if (effects.empty()) return;
+    if (effects.empty()) return false;
     const base::Text uid = inside.uid;
-    for (const shell::Effect& effect : effects) handOn(place, uid, effect);
+    bool answered = false;
+    for (const shell::Effect& effect : effects) {
+        const auto* dialed = std::get_if<shell::effect::Dialed>(&effect);
+        if (auto answer =
+                dialed ? answerOnMachine(step_, place.machine, uid, *dialed) : std::nullopt) {
+            edit(place).answer(dialed->ticket, {.bytes = *std::move(answer)});
+            answered = true;
+        } else {
+            handOn(place, uid, effect);
+        }
+    }
+    return answered;
+}
+
+shell::Tree& Sandboxes::files(network::MachineId machine) {
+    return volume(node::machineVolumeName(w_.machine(machine).spec.name));
+}
+
+void Sandboxes::forget(network::MachineId machine) {
+    runtime(machine) = {};
+    own_.volumes.erase(node::machineVolumeName(w_.machine(machine).spec.name));
+}
+
+void Sandboxes::startOnMachine(network::MachineId machine, const api::ObjectMeta& pod,
+                               shell::ContainerConfig config, node::Use use) {
+    node::Runtime& its = runtime(machine);
+    const Machine& host = w_.machine(machine);
+    if (!its.find(pod.uid)) {
+        its.addMachinePod(pod, host.ip);
+        its.addInside(pod.uid, shell::Sandbox({.hostname = host.spec.name,
+                                               .address = host.ip.text(),
+                                               .seed = base::hashBytes(pod.uid, w_.nextSeq())}));
+    }
+    node::ContainerRecord container;
+    container.name = config.name;
+    container.image = config.image;
+    container.cpuMilli = use.cpuMilli;
+    container.memoryBytes = use.memoryBytes;
+    container.notes.write().idle = container.notes.write().programs = use;
+    its.startContainer(pod.uid, container, {.read = true}, w_.localTime(machine));
+    config.environment.set("HOSTNAME", host.spec.name);
+    (void)edit({machine, its.find(pod.uid)->inside}).start(std::move(config), hostOn(machine));
 }
 
 void Sandboxes::handOn(SandboxPlace place, const base::Text& uid, const shell::Effect& effect) {
@@ -55,6 +106,8 @@ void Sandboxes::handOn(SandboxPlace place, const base::Text& uid, const shell::E
     if (const auto* exited = std::get_if<shell::effect::Exited>(&effect))
         step_.fingerprint().add(static_cast<std::uint64_t>(exited->status));
     if (!runtime(place.machine).take(uid, effect, hostOn(place.machine))) return;
+    if (std::holds_alternative<shell::effect::Exited>(effect))
+        staticPods().onExit(place.machine, uid);
     supervisor().withKubelet(
         place.machine, [&](node::Kubelet& kubelet, node::Runtime& runtime, KubeletOutbox& out) {
             kubelet.onSandbox(uid, effect, runtime, out);

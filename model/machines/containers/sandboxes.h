@@ -13,11 +13,18 @@ public:
     node::Runtime& addRuntime() { return own_.runtimes.push_back({}).write(); } // of a new machine
     node::Runtime& runtime(network::MachineId id) { return own_.runtimes.write(id.value).write(); }
     const sim::Cow<node::KubeletOptions>& sharedOptions() const { return own_.kubeletOptions; }
+    shell::Tree& volume(const base::Text& name) { return own_.volumes.write(name); }
+    shell::Tree& files(network::MachineId machine);
+    void forget(network::MachineId machine); // with its files
+    // Starts an idle container that belongs to the machine, again if it ran before.
+    void startOnMachine(network::MachineId machine, const api::ObjectMeta& pod,
+                        shell::ContainerConfig config, node::Use use);
     shell::Host hostOn(network::MachineId machine);
     // The reference holds until the next run. Whoever changes the sandbox calls wake() or run().
     shell::Sandbox& edit(SandboxPlace place);
     void wake(SandboxPlace place); // Schedules a run in its own event, at the current time.
-    void run(SandboxPlace place);
+    // The session is told of changed files that the model does not read.
+    void run(SandboxPlace place, std::string_view session = {});
     void onWake(SandboxPlace place);
     // Files follow their ConfigMaps and Secrets, and go with their PersistentVolume.
     void onWritten(const api::ObjectWritten& written);
@@ -46,6 +53,10 @@ private:
         const std::function<void(node::Runtime&, const base::Text&, sim::Time)>& change);
     node::Inside& insideAt(SandboxPlace place);
     void plan(SandboxPlace place, node::Inside& inside, sim::Time at);
+    base::Result<std::string> openPod(const ExecInContainer& act);
+    base::Result<std::string> openMachine(const ExecInContainer& act);
+    // Returns whether a program has got an answer.
+    bool runOnce(SandboxPlace place);
     void handOn(SandboxPlace place, const base::Text& uid, const shell::Effect& effect);
 };
 

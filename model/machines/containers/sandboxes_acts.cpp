@@ -1,8 +1,10 @@
 // People run commands in containers, and type into them. Each act runs the sandbox at once, so a
 // command that waits for nothing has answered although the clock stands.
 #include "api/view/cluster_view.h"
+#include "images/catalogue.h"
 #include "machines/containers/sessions.h"
 #include "machines/parts.h"
+#include "node/machine_files.h"
 
 namespace maqueta::cluster {
 namespace {
@@ -21,7 +23,34 @@ std::string firstContainerOf(const Machines& world, const node::PodRecord& recor
 
 } // namespace
 
-base::Status Sandboxes::exec(const ExecInContainer& act, std::uint64_t number) {
+// This and openPod() return the container's name.
+base::Result<std::string> Sandboxes::openMachine(const ExecInContainer& act) {
+    std::string name = act.pod.substr(machinePrefix.size());
+    const network::MachineId machine = w_.findMachine(name);
+    if (!machine.valid() || !w_.machine(machine).on)
+        return base::refusal(
+            {machine.valid() ? MAQUETA_TEXT("Refusals", "{machine} has no power")
+                             : MAQUETA_TEXT("Refusals", "there is no machine called {machine}"),
+             {{"machine", name}}});
+    const node::PodRecord* open = w_.runtime(machine).find(act.pod);
+    if (open && open->anyRunning(w_.localTime(machine))) return name;
+    node::addMachineFiles(files(machine), name);
+    api::ObjectMeta meta;
+    meta.uid = meta.name = act.pod;
+    const images::ImageConfig image = images::machineImage();
+    startOnMachine(machine, meta,
+                   {.name = name,
+                    .image = "/sbin/init",
+                    .root = image.root,
+                    .environment = image.environment,
+                    .workingDir = image.workingDir,
+                    .machine = node::machineRootOf(name),
+                    .onMachine = true},
+                   {});
+    return name;
+}
+
+base::Result<std::string> Sandboxes::openPod(const ExecInContainer& act) {
     const PodPlace pod = findPod(w_, act.ns, act.pod);
     if (!pod.record)
         return aboutPod(MAQUETA_TEXT("Refusals", "no machine runs a pod called {pod}"), act);
@@ -31,8 +60,7 @@ base::Status Sandboxes::exec(const ExecInContainer& act, std::uint64_t number) {
         return aboutPod(MAQUETA_TEXT("Refusals", "the kubelet of the pod {pod} does not answer"),
                         act);
     const base::Text uid = pod.record->uid;
-    const std::string name =
-        act.container.empty() ? firstContainerOf(w_, *pod.record) : act.container;
+    std::string name = act.container.empty() ? firstContainerOf(w_, *pod.record) : act.container;
     const node::ContainerRecord* container = pod.record->find(name);
     bool opened = false;
     if (container && container->current.running(w_.localTime(pod.machine)))
@@ -43,17 +71,23 @@ base::Status Sandboxes::exec(const ExecInContainer& act, std::uint64_t number) {
         return aboutPod(
             MAQUETA_TEXT("Refusals", "the pod {pod} has no running container called {container}"),
             act, name);
-    if (act.command.empty()) return {};
+    return name;
+}
 
-    const SandboxPlace place{pod.machine, w_.runtime(pod.machine).find(uid)->inside};
+base::Status Sandboxes::exec(const ExecInContainer& act, std::uint64_t number) {
+    const auto name = act.pod.starts_with(machinePrefix) ? openMachine(act) : openPod(act);
+    if (!name) return name.error();
+    if (act.command.empty()) return {};
+    const SandboxPlace place = findPod(w_, act.ns, act.pod).place();
     const std::string id = sessionIdOf(act.session.empty() ? sessionOfAct(number) : act.session);
     shell::Sandbox& sandbox = edit(place);
     sandbox.hangUp(id); // One `kubectl cp` runs two commands, one after the other.
-    if (!sandbox.exec(id, name, {.args = act.command, .opensStdin = act.opensStdin, .tty = act.tty},
-                      hostOn(pod.machine)))
+    if (!sandbox.exec(id, *name,
+                      {.args = act.command, .opensStdin = act.opensStdin, .tty = act.tty},
+                      hostOn(place.machine)))
         return aboutPod(MAQUETA_TEXT("Refusals", "too many commands run in the pod {pod}"), act);
     step_.expectPerson();
-    run(place);
+    run(place, id);
     return {};
 }
 
@@ -73,7 +107,7 @@ base::Status Sandboxes::write(const WriteToContainer& act) {
     case WriteToContainer::Then::HangUp: sandbox.hangUp(id); break;
     }
     step_.expectPerson();
-    run(place);
+    run(place, id);
     return {};
 }
 

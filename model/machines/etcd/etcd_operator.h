@@ -30,6 +30,18 @@ public:
     void continueRestore();
     bool restoreLets(ProcessKind kind) const;
     base::Status replaceMember(network::MachineId machine);
+    void shelve(ShelfSnapshot snapshot);
+
+    void disarm(); // as soon as there is a leader
+    void disarmAt(network::ProcessId member);
+    void changeByHand(network::ProcessId at, store::ConfChangeType type, store::MemberId id);
+    void followMachine(store::MemberId id) { own_.byHand.erase(id); }
+    // Invalid when no machine has that peer URL.
+    network::ProcessId memberAt(const std::string& url) const;
+    // For a member that has not started yet, and perhaps never will.
+    store::MemberId reserveId(const std::string& url);
+    // Of several clusters, readers get the one with a quorum, or else with most running members.
+    void chooseCluster();
 
 private:
     network::ProcessId memberToSave(const std::string& machineName) const;
@@ -37,7 +49,8 @@ private:
     store::Snapshot restoredContent() const;
     void rebuildMembers();
     bool storeLeads() const; // some member is Raft leader
-    store::ConfChangeRef nextMembershipChange(const Machines::Electorate& now, bool& settled) const;
+    store::ConfChangeRef nextMembershipChange(const Machines::Electorate& now, bool& settled);
+    bool mayAdd(const Machines::Electorate& now, network::MachineId machine);
     bool improveMembership(); // true when it equals the machines
     void afterParting(const store::ConfState& conf);
 };

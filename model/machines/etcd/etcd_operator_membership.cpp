@@ -2,7 +2,9 @@
 // etcdctl does: a new machine's member joins as a learner, catches up, and is promoted; that of a
 // machine that is to go leaves first, and then the machine goes. One change at a time, each
 // proposed to the leader; without a leader nothing happens.
+#include "machines/etcd/member_ids.h"
 #include "machines/parts.h"
+#include "machines/static_pods/kubeadm_files.h"
 
 #include <algorithm>
 
@@ -10,17 +12,6 @@ namespace maqueta::cluster {
 namespace {
 
 constexpr sim::Duration betweenLooks = sim::milliseconds(500);
-// etcd promotes a learner whose log reaches this share of the leader's (server/etcdserver:
-// readyPercentThreshold 0.9). kubeadm asks for it on the machine that joins, so somebody must be
-// there to ask; whether the leader heard from it since its last quorum check is nothing to go by,
-// because looks as far apart as these checks may fall just behind each of them.
-constexpr std::uint64_t readyPercent = 90;
-
-store::ConfChangeRef change(store::ConfChangeType type, std::uint64_t member) {
-    auto out = base::makeRef<store::ConfChange>();
-    out->changes.push_back({.type = type, .node = member});
-    return out;
-}
 
 } // namespace
 
@@ -30,7 +21,7 @@ network::ProcessId Machines::etcdLeader() const {
     network::ProcessId leader;
     for (const network::ProcessId id : processesOf(ProcessKind::Etcd)) {
         const Process& p = process(id);
-        if (!p.running || p.paused) continue;
+        if (!p.running || p.paused || isApart(id)) continue;
         const store::Member& m = member(p);
         if (!m.leads()) continue;
         if (!leader.valid() || m.term() > member(process(leader)).term()) leader = id;
@@ -49,7 +40,7 @@ Machines::Electorate Machines::electorate() const {
     store::Index best = 0;
     for (const network::ProcessId id : processesOf(ProcessKind::Etcd)) {
         const Process& p = process(id);
-        if (!machine(p.machine).exists) continue;
+        if (!machine(p.machine).exists || isApart(id)) continue;
         const store::Disk& disk = restingDisk(p);
         const store::Index applied = p.running ? member(p).appliedIndex() : disk.applied;
         if (applied <= best) continue;
@@ -72,7 +63,7 @@ MemberView Machines::viewOf(const Electorate& electorate, std::uint64_t raftId) 
         return out;
     }
     const network::ProcessId id = memberProcess(raftId);
-    out.answers = id.valid() && process(id).running && !process(id).paused;
+    out.answers = id.valid() && process(id).running && !process(id).paused && !isApart(id);
     return out;
 }
 
@@ -92,18 +83,71 @@ void EtcdOperator::watchMembership() {
     schedule(EventKind::MembershipLook, now() + betweenLooks);
 }
 
+bool EtcdOperator::mayAdd(const Machines::Electorate& now, network::MachineId machine) {
+    const Quorum quorum = w_.quorum(now);
+    const bool unhealthy = quorum.answering < quorum.voters;
+    if (!std::exchange(own_.toldUnhealthy, unhealthy) && unhealthy)
+        reporter().maintenance(
+            machine,
+            {MAQUETA_TEXT("Interventions",
+                          "unhealthy cluster: {machine} cannot join etcd while a member is down")});
+    return !unhealthy;
+}
+
+network::ProcessId EtcdOperator::memberAt(const std::string& url) const {
+    for (const network::ProcessId id : w_.processesOf(ProcessKind::Etcd))
+        if (w_.hostOf(id).exists && peerUrlOf(w_.hostOf(id)) == url) return id;
+    return {};
+}
+
+store::MemberId EtcdOperator::reserveId(const std::string& url) {
+    const network::ProcessId there = memberAt(url);
+    // The members that actions replace stay below these generations.
+    const store::MemberId id = (own_.reservedIds.size() + 1) * memberGeneration * memberGeneration +
+                               (there.valid() ? w_.hostOf(there).raftId % memberGeneration : 0);
+    own_.reservedIds.set(id, url);
+    own_.byHand.set(id, true);
+    return id;
+}
+
+void EtcdOperator::changeByHand(network::ProcessId at, store::ConfChangeType type,
+                                store::MemberId id) {
+    own_.byHand.set(id, true);
+    MemberOutbox out(step_, at);
+    supervisor().member(at).proposeMembership(membershipChange(type, id), out);
+    supervisor().afterMember(at);
+    watchMembership();
+}
+
+void EtcdOperator::disarm() {
+    own_.disarming = true;
+    if (w_.hasAlarm()) disarmAt(w_.etcdLeader());
+    watchMembership();
+}
+
+void EtcdOperator::disarmAt(network::ProcessId member) {
+    MemberOutbox out(step_, member);
+    const auto alarms = w_.member(w_.process(member)).store().state().alarms;
+    for (const auto& [id, raised] : alarms) {
+        const auto request = base::makeRef<store::Request>();
+        request->body = store::AlarmRequest{id, false};
+        supervisor().member(member).submit(request, out);
+    }
+    supervisor().afterMember(member);
+}
+
 // The next change that brings the membership nearer to the machines; empty when there is none to
 // make now, and `settled` tells whether they are equal.
 store::ConfChangeRef EtcdOperator::nextMembershipChange(const Machines::Electorate& now,
-                                                        bool& settled) const {
+                                                        bool& settled) {
     const store::ConfState& conf = now.conf;
     const store::Member& leader = w_.member(w_.process(now.leader));
     settled = false;
     if (!conf.votersOutgoing.empty()) return {};
     // The member whose data was lost, once another one has taken its machine over.
-    for (const auto* list : {&conf.voters, &conf.learners})
-        for (const store::MemberId id : *list)
-            if (!w_.memberProcess(id).valid()) return change(store::ConfChangeType::RemoveNode, id);
+    for (const store::MemberId id : membersOf(conf))
+        if (!w_.memberProcess(id).valid() && !w_.isManagedByHand(id))
+            return membershipChange(store::ConfChangeType::RemoveNode, id);
     bool waits = false;
     for (std::uint32_t i = 0; i < w_.machineCount(); ++i) {
         const Machine& m = w_.machine({i});
@@ -111,23 +155,22 @@ store::ConfChangeRef EtcdOperator::nextMembershipChange(const Machines::Electora
         const std::uint64_t id = m.raftId;
         const MemberView member = w_.viewOf(now, id);
         const bool in = member.membership != Membership::None;
-        if (!m.exists && in) return change(store::ConfChangeType::RemoveNode, id);
+        if (!m.exists && in) return membershipChange(store::ConfChangeType::RemoveNode, id);
         if (!m.exists) continue;
         if (m.parting != Parting::None) {
             waits = true; // for what comes after that
             if (!in || whyItStays(w_.quorum(now), member, m.spec.name)) continue;
-            return change(store::ConfChangeType::RemoveNode, id);
+            return membershipChange(store::ConfChangeType::RemoveNode, id);
         }
-        if (member.membership == Membership::Voter) continue;
-        if (!in) return change(store::ConfChangeType::AddLearnerNode, id);
-        const auto progress =
-            std::find_if(leader.progress().begin(), leader.progress().end(),
-                         [&](const auto& follower) { return follower.first == id; });
-        const bool caughtUp = progress != leader.progress().end() &&
-                              progress->second.match * 100 >= leader.lastIndex() * readyPercent &&
-                              member.answers;
-        if (caughtUp) return change(store::ConfChangeType::AddNode, id);
-        return {};
+        if (member.membership == Membership::Voter || w_.isManagedByHand(id) ||
+            w_.isApart(w_.memberProcess(id)))
+            continue;
+        waits = true;
+        if (!in && conf.learners.empty() && !m.diskLost && mayAdd(now, {i}))
+            return membershipChange(store::ConfChangeType::AddLearnerNode, id);
+        // kubeadm asks for the promotion on the machine that joins, so that one must answer.
+        if (in && leader.isInSync(id) && member.answers)
+            return membershipChange(store::ConfChangeType::AddNode, id);
     }
     settled = !waits;
     return {};
@@ -151,7 +194,16 @@ void EtcdOperator::afterParting(const store::ConfState& conf) {
 
 void EtcdOperator::lookAtMembership() {
     own_.membershipWatched = false;
-    if (!improveMembership()) watchMembership();
+    for (const network::ProcessId id : w_.processesOf(ProcessKind::Etcd))
+        if (w_.process(id).running && dataFolders().isRemoved(id)) supervisor().crash(id, false);
+    if (const network::ProcessId leader = w_.etcdLeader(); own_.disarming && leader.valid()) {
+        // An alarm may still be on its way through the log.
+        const store::Member& m = w_.member(w_.process(leader));
+        own_.disarming = (w_.hasAlarm() || m.appliedIndex() < m.lastIndex()) &&
+                         !base::findBy(w_.faults(), &Fault::kind, FaultKind::FullStore);
+        disarmAt(leader);
+    }
+    if (!improveMembership() || own_.disarming) watchMembership();
 }
 
 bool EtcdOperator::improveMembership() {

@@ -131,11 +131,30 @@ store::Snapshot EtcdOperator::restoredContent() const {
     return content;
 }
 
+void EtcdOperator::chooseCluster() {
+    const auto& members = w_.processesOf(ProcessKind::Etcd);
+    if (std::ranges::none_of(members, [&](network::ProcessId id) { return w_.isApart(id); }))
+        return;
+    const auto rank = [&](network::ProcessId id) {
+        const Process& p = w_.process(id);
+        const auto running = std::ranges::count_if(members, [&](network::ProcessId other) {
+            return w_.process(other).running && w_.clusterOf(other) == w_.clusterOf(id);
+        });
+        return std::tuple(w_.clusterOf(id) != 0,
+                          p.running && running > std::ssize(w_.member(p).membership().voters) / 2,
+                          running, !w_.isApart(id));
+    };
+    const std::uint64_t best = w_.clusterOf(std::ranges::max(members, {}, rank));
+    std::erase(own_.clusterIds.write(), best);
+    own_.clusterIds.write().push_back(best);
+}
+
 void EtcdOperator::rebuildMembers() {
-    own_.clusterIds.write().push_back(step_.rng().next());
+
     // Every member's data is new: what was lost or damaged before is of no concern any more.
     for (const network::ProcessId id : w_.processesOf(ProcessKind::Etcd))
         supervisor().replaceDisk(id);
+    own_.clusterIds.write().push_back(step_.rng().next());
     supervisor().restoreMembers(restoredContent());
 }
 

@@ -1,6 +1,7 @@
 // What comes to the snapshot shelf: a picture of the store that a member saves, or a file.
 #include "machines/etcd/snapshot_bytes.h"
 #include "machines/parts.h"
+#include "node/machine_files.h"
 
 namespace maqueta::cluster {
 
@@ -11,13 +12,22 @@ network::ProcessId EtcdOperator::memberToSave(const std::string& machineName) co
     for (const network::ProcessId id : w_.processesOf(ProcessKind::Etcd)) {
         const Process& p = w_.process(id);
         if (!p.running || p.paused) continue;
-        if (!machineName.empty() && w_.machine(p.machine).spec.name != machineName) continue;
+        if (machineName.empty() ? w_.isApart(id) : w_.machine(p.machine).spec.name != machineName)
+            continue;
         const store::Member& m = w_.member(p);
         // One that has just been added has no data yet.
         if (m.panicked() || !m.membership().contains(m.id())) continue;
         if (!from.valid() || rank(m) > rank(w_.member(w_.process(from)))) from = id;
     }
     return from;
+}
+
+void EtcdOperator::shelve(ShelfSnapshot snapshot) {
+    shell::Tree& files = sandboxes().volume(node::snapshotsVolume);
+    if (std::cmp_less(snapshot.content.bytes, (files.capacity() - files.bytes()) / 4))
+        node::putFile(files, "snapshot-" + std::to_string(snapshot.number) + ".db",
+                      packSnapshot(snapshot));
+    own_.shelf.push_back(std::move(snapshot));
 }
 
 base::Status EtcdOperator::saveSnapshot(const std::string& machineName) {
@@ -43,7 +53,7 @@ base::Status EtcdOperator::saveSnapshot(const std::string& machineName) {
                 {field::bytes, shelf.content.bytes},
                 {field::machine, shelf.machine}};
     beat(std::move(b));
-    own_.shelf.push_back(std::move(shelf));
+    shelve(std::move(shelf));
     return {};
 }
 
@@ -75,7 +85,7 @@ base::Status EtcdOperator::loadSnapshot(const LoadSnapshot& act) {
                     {field::revision, shelf->content.revision},
                     {field::keys, shelf->content.keys},
                     {field::bytes, shelf->content.bytes}}));
-    own_.shelf.push_back(*std::move(shelf));
+    shelve(*std::move(shelf));
     return {};
 }
 

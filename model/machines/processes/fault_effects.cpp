@@ -62,8 +62,9 @@ public:
 
     base::Status fullStore() {
         host().storeFull = active_;
-        MemberOutbox out(step_, process_);
-        if (running()) etcd().setStoreFull(active_, out);
+        host().storeFullAt = w_.storeRoot().revision;
+        if (running()) etcd().setStoreFull(active_);
+        if (!active_) etcdOperator().disarm(); // A repair is the whole procedure.
         return {};
     }
 
@@ -72,6 +73,7 @@ public:
         host().diskLost = true;
         if (running()) supervisor().crash(process_, false);
         restingDisk() = store::Disk{};
+        dataFolders().erase(process_);
         return {};
     }
 

@@ -31,6 +31,10 @@ public:
     // Every member that has its disk gets that store, and a log that begins there.
     void restoreMembers(const store::Snapshot& content);
     void replaceDisk(network::ProcessId member); // by an empty one, without the old one's faults
+    // The member must not run during these two.
+    void setDisk(network::ProcessId member, store::Disk disk);
+    void setMemberId(network::ProcessId member, store::MemberId id);
+    void freeStore(network::ProcessId id); // Ends the fault full-store, and leaves its alarm.
     void startEmptyMember(network::MachineId machine); // under a new id
 
     base::Status ask(std::vector<KubectlRequest> requests); // supervisor_terminals.cpp
@@ -50,10 +54,11 @@ public:
     void startProcesses(network::MachineId machine); // as its system does once it is up
     void buildPart(network::ProcessId id);           // a fresh part, knowing only its disk
     void startProcess(network::ProcessId id);
-    void tellStaticPods(network::MachineId machine);
+
     void stopProcess(network::ProcessId id, Ending ending);
     void crash(network::ProcessId id, bool staysDown);
-    void startWanted(network::ProcessId id);
+    void startWanted(network::ProcessId id); // repairs its manifest first
+    void restart(network::ProcessId id);     // at once, and without its back-off
     void stopAll(ProcessKind kind);
     void startAll(ProcessKind kind);
     // An event ended in an exception. The process that was handling it crashes, as a Go program
@@ -90,7 +95,7 @@ private:
     void restartLater(network::ProcessId id);
     void dropHeld(network::ProcessId id); // the process ended: nobody waits for it any more
     void pushTimer(sim::Event event, sim::Time local);
-    bool storeCanStart(network::ProcessId id);
+    bool canStart(network::ProcessId id);
     bool isOfWrites(network::ProcessId id) const; // without it nothing may be writable
 };
 

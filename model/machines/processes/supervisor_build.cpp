@@ -78,9 +78,12 @@ void Supervisor::buildPart(network::ProcessId id) {
         own_.members.write(p.index) = sim::Cow<store::Member>(
             store::Member(memberOptions(id), own_.memberDisks[p.index], rng));
         break;
-    case ProcessKind::ApiServer:
-        own_.apiServers.write(p.index) = sim::Cow<api::ApiServer>(api::ApiServer(c.apiServer, rng));
+    case ProcessKind::ApiServer: {
+        const network::ProcessId front = w_.balancerProcess().valid() ? w_.balancerProcess() : id;
+        own_.apiServers.write(p.index) = sim::Cow<api::ApiServer>(api::ApiServer(
+            c.apiServer, rng, w_.hostOf(id).spec.name, w_.hostOf(front).ip.text() + ":6443"));
         break;
+    }
     case ProcessKind::Scheduler: {
         scheduler::SchedulerOptions options = c.scheduler;
         options.identity = identityOf(w_, id, rng);

@@ -109,6 +109,7 @@ void Supervisor::install(const SavedMachine& saved) {
     own_.anyClockTrouble = own_.anyClockTrouble || !m.clock.isTrue(now());
     carrier().fabric().plug(id, saved.plugged);
     sandboxes().runtime(id) = saved.runtime;
+    sandboxes().runtime(id).removeMachinePods();
     // A state that was never a file still has its processes, and no event to wake them.
     for (std::size_t i = 0; i < saved.runtime.insides().size(); ++i) {
         node::Inside& inside = sandboxes().runtime(id).editInside(static_cast<std::int32_t>(i));
@@ -146,7 +147,7 @@ void Supervisor::removeMachine(network::MachineId id, std::string_view who) {
         if (w_.process(p).kind == ProcessKind::Etcd)
             own_.memberDisks.write(w_.process(p).index) = store::Disk{};
     }
-    sandboxes().runtime(id) = {};
+    sandboxes().forget(id);
     etcdOperator().watchMembership();
 }
 
@@ -188,10 +189,32 @@ void Supervisor::restoreMembers(const store::Snapshot& content) {
 }
 
 void Supervisor::replaceDisk(network::ProcessId member) {
+    setDisk(member, {});
+    if (!w_.hostOf(member).exists) return;
+    etcdOperator().followMachine(w_.hostOf(member).raftId);
+    staticPods().repair(member);
+    dataFolders().markInUse(member);
+}
+
+void Supervisor::setMemberId(network::ProcessId member, store::MemberId id) {
+    own_.memberProcesses.erase(
+        std::exchange(own_.machines.write(w_.process(member).machine.value).raftId, id));
+    own_.memberProcesses.set(id, member);
+}
+
+void Supervisor::freeStore(network::ProcessId id) {
+    own_.machines.write(w_.process(id).machine.value).storeFull = false;
+    member(id).setStoreFull(false);
+    faults().forget([&](const Fault& f) {
+        return f.kind == FaultKind::FullStore && f.machine == w_.hostOf(id).spec.name;
+    });
+}
+
+void Supervisor::setDisk(network::ProcessId member, store::Disk disk) {
     const Process& p = w_.process(member);
     Machine& m = own_.machines.write(p.machine.value);
     m.diskLost = false;
-    own_.memberDisks.write(p.index) = store::Disk{};
+    own_.memberDisks.write(p.index) = std::move(disk);
     faults().forget(
         [&](const Fault& f) { return f.machine == m.spec.name && info(f.kind).destroysData; });
 }
@@ -200,9 +223,8 @@ void Supervisor::startEmptyMember(network::MachineId id) {
     const network::ProcessId process = w_.findProcess(id, ProcessKind::Etcd);
     if (w_.process(process).running) stopProcess(process, Ending::Crash);
     Machine& m = own_.machines.write(id.value);
-    own_.memberProcesses.erase(m.raftId);
-    m.raftId += memberGeneration;
-    own_.memberProcesses.set(m.raftId, process);
+    etcdOperator().followMachine(m.raftId);
+    setMemberId(process, m.raftId + memberGeneration);
     if (m.parting == Parting::MemberIsReplaced) m.parting = Parting::None;
     replaceDisk(process);
     own_.processes.write(process.value).crashes = 0;

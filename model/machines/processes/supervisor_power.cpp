@@ -1,6 +1,7 @@
 // Machines get and lose power; processes start, end and are started again.
 #include "api/kinds/node.h"
 #include "machines/parts.h"
+#include "machines/static_pods/kubeadm_files.h"
 
 #include <algorithm>
 
@@ -35,6 +36,7 @@ void Supervisor::powerOn(network::MachineId id) {
 }
 
 void Supervisor::startProcesses(network::MachineId id) {
+    staticPods().boot(id);
     const MachineOptions& options = w_.configuration().machines;
     const std::vector<network::ProcessId> processes = w_.machine(id).processes;
     for (const network::ProcessId p : processes) {
@@ -65,7 +67,8 @@ void Supervisor::startProcess(network::ProcessId id) {
     Process& p = own_.processes.write(id.value);
     if (p.running || !p.wanted || !w_.machine(p.machine).on) return;
     if (!etcdOperator().restoreLets(p.kind)) return; // it starts what it needs, when it is time
-    if (p.kind == ProcessKind::Etcd && !storeCanStart(id)) return;
+    p.backOff = {};
+    if (!canStart(id)) return;
     p.running = true;
     carrier().forgetServer(id);
     p.startedAt = now();
@@ -95,25 +98,20 @@ void Supervisor::startProcess(network::ProcessId id) {
         break;
     }
     faults().applyFaultsAtStart(id);
-    tellStaticPods(w_.process(id).machine);
-    if (isOfWrites(id)) reporter().watchWrites();
-}
-
-// The parts of a control plane are static pods: its kubelet shows them in the API.
-void Supervisor::tellStaticPods(network::MachineId id) {
-    const Machine& machine = w_.machine(id);
-    if (machine.spec.role != Role::ControlPlane || !w_.configuration().apiServer.addOns) return;
-    if (!machine.spec.like.empty()) return; // It has the mirrors of its dump.
-    std::vector<node::StaticPod> pods;
-    for (const network::ProcessId each : machine.processes) {
-        const Process& p = w_.process(each);
-        if (p.kind == ProcessKind::Kubelet) continue;
-        pods.push_back(
-            {base::Text(text(p.kind)), p.running, p.running ? p.startedAt : now(), p.crashes});
+    if (p.kind == ProcessKind::Etcd) {
+        etcdOperator().chooseCluster();
+        if (w_.isApart(id))
+            reporter().maintenance(
+                p.machine,
+                {MAQUETA_TEXT(
+                    "Interventions",
+                    "cluster ID mismatch: the etcd of {machine} is in a separate cluster")});
     }
-    withKubelet(id, [&](node::Kubelet& kubelet, node::Runtime& runtime, node::Outbox& out) {
-        kubelet.onStaticPods(std::move(pods), runtime, out);
-    });
+    if (p.kind == ProcessKind::Kubelet)
+        staticPods().look(p.machine);
+    else
+        staticPods().tellKubelet(p.machine);
+    if (isOfWrites(id)) reporter().watchWrites();
 }
 
 bool Supervisor::isOfWrites(network::ProcessId id) const {
@@ -121,13 +119,26 @@ bool Supervisor::isOfWrites(network::ProcessId id) const {
     return kind == ProcessKind::Etcd || kind == ProcessKind::ApiServer;
 }
 
-// A member whose data is gone does not begin anew: that would forget what it had promised.
-bool Supervisor::storeCanStart(network::ProcessId id) {
-    if (!w_.hostOf(id).diskLost) return true;
+bool Supervisor::canStart(network::ProcessId id) {
+    if (isStaticPod(w_, id) && !staticPods().manifestOf(id)) {
+        own_.processes.write(id.value).wanted = false;
+        return false;
+    }
+    const bool etcd = w_.process(id).kind == ProcessKind::Etcd;
+    std::string error = "Error";
+    if (staticPods().startContainer(id)) {
+        error = etcd ? dataFolders().open(id) : "";
+        if (error.empty()) return true;
+        ComponentLog(step_, id).lastWords(error);
+    }
+    // A member whose data is gone does not begin anew: that would forget what it had promised.
+    const bool lost = etcd && w_.hostOf(id).diskLost;
     beat(reporter().partBeat(
-        id, BeatKind::ProcessExited, "etcd", {},
-        "ends itself: its data is gone, and the member has already been bootstrapped",
-        {{field::why, "data"}}));
+        id, BeatKind::ProcessExited, std::string(text(w_.process(id).kind)), {},
+        lost ? "ends itself: its data is gone, and the member has already been bootstrapped"
+             : "cannot start: " + error,
+        {{field::why, lost ? "data" : "start"}, {field::reason, error}}));
+    staticPods().endContainer(id);
     own_.processes.write(id.value).startedAt = now();
     restartLater(id);
     return false;
@@ -144,9 +155,11 @@ void Supervisor::stopProcess(network::ProcessId id, Ending ending) {
         const store::Disk disk = own_.members[p.index]->disk();
         own_.memberDisks.write(p.index) =
             ending == Ending::Crash ? disk.afterCrash() : disk.afterPowerCut();
+        etcdOperator().chooseCluster();
     }
     if (ending == Ending::PowerCut) return; // nobody is told
-    tellStaticPods(p.machine);
+    staticPods().endContainer(id);
+    staticPods().tellKubelet(p.machine);
     if (p.kind == ProcessKind::ApiServer || p.kind == ProcessKind::Etcd)
         carrier().resetClientsOf(id);
     if (p.kind == ProcessKind::LoadBalancer) {
@@ -167,7 +180,10 @@ void Supervisor::restartLater(network::ProcessId id) {
     for (int i = 0; i < p.crashes && pause < options.restartMax; ++i)
         pause = i == 0 ? sim::seconds(10) : pause * 2;
     ++p.crashes;
-    startAfter(id, std::min(pause, options.restartMax));
+    pause = std::min(pause, options.restartMax);
+    startAfter(id, pause);
+    if (p.crashes > 1) p.backOff = pause;
+    staticPods().tellKubelet(p.machine);
 }
 
 void Supervisor::afterMember(network::ProcessId id) {
@@ -203,7 +219,16 @@ void Supervisor::crash(network::ProcessId id, bool staysDown) {
     if (!staysDown) restartLater(id);
 }
 
+void Supervisor::restart(network::ProcessId id) {
+    stopProcess(id, Ending::Crash);
+    Process& p = own_.processes.write(id.value);
+    p.crashes = 0;
+    p.wanted = true;
+    startAfter(id, {});
+}
+
 void Supervisor::startWanted(network::ProcessId id) {
+    staticPods().repair(id);
     own_.processes.write(id.value).wanted = true;
     startAfter(id, {});
 }

@@ -12,7 +12,9 @@ namespace maqueta::cluster {
 namespace {
 
 std::string memberName(const Machines& w, std::uint64_t raftId) {
-    return w.machine(w.machineOfMember(raftId)).spec.name;
+    const network::MachineId machine = w.machineOfMember(raftId);
+    return machine.value < w.machineCount() ? w.machine(machine).spec.name
+                                            : *w.reservedIds().find(raftId);
 }
 
 // What a change of the membership did, in one word, and to whom.
@@ -103,6 +105,7 @@ RecordSeq Step::beat(Beat b) {
     fingerprint().add(b.text);
     w_.run_.because.remember(b);
     observer_.onBeat(b);
+    if (b.process.valid()) ComponentLog(*this, b.process).onBeat(b);
     return b.seq;
 }
 
@@ -116,6 +119,16 @@ Beat Reporter::partBeat(network::ProcessId self, BeatKind kind, std::string part
     return b;
 }
 
+void Reporter::maintenance(network::MachineId machine, base::Sentence what) {
+    Beat b;
+    b.kind = BeatKind::Maintenance;
+    b.machine = machine;
+    b.part = w_.machine(machine).spec.name;
+    what.fields.emplace_back("machine", b.part);
+    b.setSentence(what);
+    beat(std::move(b));
+}
+
 void Reporter::started(network::ProcessId id) {
     own_.campaigning.erase(id);
     beat(partBeat(id, BeatKind::ProcessStarted, std::string(text(w_.process(id).kind)), {},
@@ -123,6 +136,7 @@ void Reporter::started(network::ProcessId id) {
 }
 
 void Reporter::note(network::ProcessId self, const store::Note& note) {
+    ComponentLog(step_, self).onNote(note);
     const auto say = [&](BeatKind kind, std::string what, Fields fields) {
         beat(partBeat(self, kind, "etcd", {}, std::move(what), std::move(fields)));
     };

@@ -266,8 +266,8 @@ void Carrier::deliverToMember(Envelope& envelope) {
     MemberOutbox out(step_, self);
     store::Member& member = supervisor().member(self);
     if (auto* peer = std::get_if<store::PeerMessage>(&envelope.body)) {
-        // "request cluster ID mismatch": it comes from before a restore.
-        if (envelope.cluster != shortId(member.clusterId())) return;
+        if (envelope.cluster != shortId(member.clusterId()))
+            return ComponentLog(step_, self).onClusterMismatch(envelope.from.process());
         member.onPeer(std::move(*peer), out);
         return supervisor().afterMember(self);
     }

@@ -16,6 +16,12 @@ using ResultKind = ActionResult::Kind;
 
 constexpr std::size_t mostOutputBytes = 1024;
 
+ActionResult assumedSuccess(const std::string& unknown, bool mayChange = false) {
+    return {ResultKind::Success,
+            "[model] The model does not know " + unknown + ", and assumes that it succeeds",
+            mayChange};
+}
+
 std::string addressOf(const api::IntOrString& port, const ActionTarget& target) {
     return target.pod.ip.text() + ":" + std::to_string(portOf(port, target.container));
 }
@@ -82,7 +88,9 @@ void Action::connect(const api::Handler& handler, std::string_view userAgent,
         return c.current.running(beganAt_) && !c.current.read;
     });
     // The model does not know another host, or the ports of an assumed container.
-    if ((!host.empty() && !loopback) || (server ? !handler.httpGet : anyAssumed)) {
+    if (!host.empty() && !loopback) {
+        early_ = assumedSuccess("its host");
+    } else if (server ? !handler.httpGet : anyAssumed) {
         early_ = ActionResult();
     } else if (!server) {
         early_ = {ResultKind::Failure,
@@ -111,7 +119,12 @@ std::optional<ActionResult> Action::commandResult(const ActionTarget& target) co
             "rpc error: code = Unknown desc = failed to exec in container: OCI "
             "runtime exec failed: exec failed: unable to start container process: " +
                 session->startError + ": unknown"};
-    return ActionResult{*session->status == 0 ? ResultKind::Success : ResultKind::Failure,
+    // The event does not name the part, which may hold a secret.
+    if (!session->unknown.empty())
+        return assumedSuccess("a part of its command (kubectl exec shows which)",
+                              session->lookedOutside);
+    if (*session->status == 0) return ActionResult{ResultKind::Success, {}, session->lookedOutside};
+    return ActionResult{ResultKind::Failure,
                         base::validUtf8(session->output.text().substr(0, mostOutputBytes)),
                         session->lookedOutside};
 }
@@ -140,7 +153,8 @@ ActionResult Action::timeoutResult(const api::Handler& handler, const ActionTarg
     if (handler.httpGet)
         return {ResultKind::TimedOut,
                 probeFailure(handler, target.container, target.pod.ip.text(), true), true};
-    if (handler.command.empty()) return {};
+    if (handler.command.empty())
+        return handler.sleepSeconds > 0 ? ActionResult() : assumedSuccess("gRPC");
     const std::string line = base::joined(handler.command, " ");
     return {ResultKind::TimedOut, "command " + goQuoted(line) + " timed out", true};
 }

@@ -23,7 +23,7 @@ struct ActionResult {
         TimedOut,
         Error // could not be attempted
     } kind = Kind::Success;
-    std::string text = {};
+    std::string text = {};  // for a success: what was assumed, if anything
     bool mayChange = false; // the next result may differ even if the pod is unchanged
 
     bool failsHook() const { return kind != Kind::Success && kind != Kind::BadStatus; }

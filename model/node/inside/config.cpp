@@ -5,6 +5,7 @@
 #include "base/strings.h"
 #include "images/catalogue.h"
 #include "node/inside/volumes.h"
+#include "node/machine_files.h"
 #include "node/pod/words.h"
 
 #include <algorithm>
@@ -131,6 +132,9 @@ shell::ContainerConfig containerConfigOf(const api::Pod& pod, const api::Contain
                                   .cpuLimitMilli = static_cast<std::int32_t>(std::min<std::int64_t>(
                                       container.limits.milliCpu(), INT32_MAX)),
                                   .memoryLimitBytes = container.limits.value(api::names::memory)};
+    if (std::ranges::any_of(api::readRest(*pod.spec).volumes,
+                            [](const api::Volume& v) { return !v.hostPath.path.empty(); }))
+        config.machine = machineRootOf(pod.nodeName);
     std::string home = chooseUser(pod, container, of, config.user);
     config.environment.set("HOSTNAME", hostnameOf(pod));
     variables.addTo(config.environment);

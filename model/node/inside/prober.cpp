@@ -94,6 +94,8 @@ ProbeFinding Prober::judge(ProbeKind kind, const ActionResult& result, const Act
     if (!finding.success)
         finding.event =
             text(kind) + ((counts ? " probe failed: " : " probe errored: ") + result.text);
+    else
+        finding.event = result.text;
     const std::int32_t threshold =
         std::max(finding.success ? probe.successThreshold : probe.failureThreshold, 1);
     if (counts) {

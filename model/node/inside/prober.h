@@ -27,7 +27,7 @@ struct ProbeFinding {
     ProbeKind kind = ProbeKind::Startup;
     bool success = false;
     bool decides = false; // this result reaches the threshold
-    std::string event;    // empty for a success
+    std::string event;    // for a success: what was assumed, if anything
 };
 
 class Prober {

@@ -4,6 +4,7 @@
 #include "api/kinds/volumes.h"
 #include "node/inside/projection.h"
 #include "node/inside/volume_names.h"
+#include "node/machine_files.h"
 #include "node/pod/status.h"
 
 #include <algorithm>
@@ -21,7 +22,8 @@ std::string belowRoot(std::string_view path) {
     return plain == "/" ? std::string() : plain;
 }
 
-// A real machine has files there that the model's lacks.
+} // namespace
+
 bool holdsSystemFiles(std::string_view path) {
     constexpr std::string_view folders[] = {"/bin",
                                             "/boot",
@@ -43,6 +45,8 @@ bool holdsSystemFiles(std::string_view path) {
                return shell::isWithin(path, folder) || shell::isWithin(folder, path);
            });
 }
+
+namespace {
 
 Text nameInSandbox(const api::Volume& volume) {
     const std::string_view sort = !isProjected(volume)  ? scratchVolumes
@@ -166,6 +170,8 @@ shell::Mount PodVolumes::onMachine(const api::HostPath& hostPath) {
                        .volume = machineVolumeName(sources_.node.name),
                        .subPath = belowRoot(hostPath.path),
                        .outside = true};
+    if (holdsSystemFiles(mount.subPath))
+        addMachineFiles(outside_.write(mount.volume), sources_.node.name);
     const bool folder = hostPath.type.empty() || hostPath.type.view().starts_with("Directory");
     make(mount, folder ? FileType::Directory : FileType::Regular);
     if (holdsSystemFiles(mount.subPath)) sandbox_.doubt(mount.volume);

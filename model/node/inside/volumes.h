@@ -4,7 +4,7 @@
 // An emptyDir lasts as long as the pod, and so do nfs, csi and all other sorts that the model
 // lacks. A claim's files last as long as its PersistentVolume. A hostPath is a folder of the
 // simulated machine, and so is a PersistentVolume whose hostPath or local path the user has named.
-// All begin empty.
+// All begin empty, but for the machine's own files (node/machine_files.h).
 #pragma once
 
 #include "node/inside/variables.h"
@@ -13,6 +13,9 @@
 namespace maqueta::node {
 
 std::string hostnameOf(const api::Pod& pod);
+
+// A real machine has files there that the model's lacks.
+bool holdsSystemFiles(std::string_view path);
 
 // The kubelet evicts a pod whose emptyDir outgrows its limit. One in memory is full instead.
 bool isMeasured(const api::Volume& volume);

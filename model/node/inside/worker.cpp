@@ -122,8 +122,8 @@ void Kubelet::InsideWorker::assume(const Text& name) {
     const api::Container* spec = specOf(name);
     if (spec)
         k_.podEvent(p_, spec, "Warning", "Assumed",
-                    "The model does not know a part of this container's command, and assumes that "
-                    "the container does its work. Its log names that part",
+                    "[model] The model does not know a part of this container's command, and "
+                    "assumes that the container does its work. Its log names that part",
                     s_);
     RunWork& work = workOf(name);
     for (const ProbeKind kind : allProbeKinds) work.prober.end(kind, sandbox());
@@ -138,6 +138,13 @@ void Kubelet::InsideWorker::assume(const Text& name) {
                               s_.now, p_.heardAt);
     known.silence = its.silence;
     p_.retryAt = s_.now;
+}
+
+// `why` is empty for a hook or probe that has really run.
+void Kubelet::InsideWorker::tellSkipped(const api::Container& container, const std::string& what,
+                                        const std::string& why) {
+    if (!why.empty())
+        k_.podEvent(p_, &container, "Normal", "Assumed", what + " skipped: " + why, s_);
 }
 
 void Kubelet::InsideWorker::beginProbes(std::size_t index) {
@@ -173,6 +180,8 @@ void Kubelet::InsideWorker::tendProbes(RunWork& work, const api::Container& cont
         if (!finding.success)
             k_.podEvent(p_, &container, "Warning", "Unhealthy", finding.event, s_);
         if (!finding.decides) continue;
+        if (finding.success)
+            tellSkipped(container, text(finding.kind) + std::string(" probe"), finding.event);
         const bool readiness = finding.kind == ProbeKind::Readiness;
         if (!finding.success) {
             s_.out.record(ProbeFailed{

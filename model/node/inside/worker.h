@@ -68,6 +68,8 @@ private:
     void tendProbes(RunWork& work, const api::Container& container);
     void hearChange();
     void assume(const Text& name);
+    void tellSkipped(const api::Container& container, const std::string& what,
+                     const std::string& why);
     void refresh();
     void measure();
 

@@ -144,6 +144,8 @@ void Kubelet::InsideWorker::tendPostStart(RunWork& work, const api::Container& c
     }
     if (!result || p_.operation != PodOperation::PostStart) return;
     p_.operation = PodOperation::None;
+    if (result->kind == ActionResult::Kind::Success)
+        tellSkipped(container, "PostStartHook", result->text);
     if (!result->failsHook()) return;
     // The event does not repeat what the hook printed, which may be secret.
     k_.podEvent(p_, &container, "Warning", "FailedPostStartHook", "PostStartHook failed", s_);

@@ -64,6 +64,8 @@ void Kubelet::InsideWorker::tendStop(RunWork& work, const api::Container* spec) 
             stopping.hook.begin(hook, "preStop", hookAgent, sim::Time::never(), targetFor(*spec));
         const std::optional<ActionResult> result = stopping.hook.finish(hook, targetFor(*spec));
         if (!result && s_.now < stopping.deadline) return;
+        if (result && result->kind == ActionResult::Kind::Success)
+            tellSkipped(*spec, "PreStopHook", result->text);
         if (result && result->failsHook())
             k_.podEvent(p_, spec, "Warning", "FailedPreStopHook", "PreStopHook failed", s_);
     }

@@ -34,6 +34,16 @@ bool staysUp(const api::Container& container) {
     return rest.command.empty() && images::staysUp(container.image, args);
 }
 
+// Nobody reads each pod of a large cluster, where one more Event for each would cost much.
+bool tellsOfUnknownImage(const api::Pod& pod, const api::Container& container,
+                         const KubeletOptions& options, Outbox& out) {
+    constexpr std::size_t mostObjects = 10'000;
+    const Image& image = options.images.find(container.image);
+    return options.readsCommands && !image.imported && !image.runsFor &&
+           pod.meta.ns != "kube-system" && out.objects().size() <= mostObjects &&
+           !images::isKnown(container.image);
+}
+
 PodName nameOf(const PodState& p) {
     const api::ObjectMeta& meta = p.object().meta;
     return {meta.ns, meta.name, meta.uid};
@@ -292,6 +302,8 @@ ProgramEnd Kubelet::programEnd(const api::Pod& pod, std::size_t index, sim::Time
 
 void Kubelet::started(PodState& p, Work& s) {
     const api::Container& c = containerAt(*p.object().spec, p.container);
+    const ContainerRecord* earlier = s.runtime.find(p.uid)->find(c.name);
+    const bool isNew = !earlier || earlier->image != c.image;
     InsideWorker inside(*this, p, s);
     const std::optional<std::string> error =
         inside.start(p.container, recordWithUsualUse(c, *options_));
@@ -306,6 +318,11 @@ void Kubelet::started(PodState& p, Work& s) {
         return fail(p, p.container, "RunContainerError", *error);
     }
     podEvent(p, &c, "Normal", "Started", "Started container " + c.name, s);
+    if (isNew && tellsOfUnknownImage(p.object(), c, *options_, s.out))
+        podEvent(p, &c, "Normal", "Assumed",
+                 "[model] The model does not know the image " + inQuotes(c.image) +
+                     ", and assumes that it exists and that its command, hooks and probes work",
+                 s);
     s.out.record(ContainerStarted{nameOf(p), c.name, s.runtime.find(p.uid)->find(c.name)->attempt});
     checkMemory(s);
     inside.beginPostStart(c);

@@ -96,7 +96,7 @@ void Kubelet::ended(std::uint32_t number, PodState& p, Work& s) {
     if (const PodRecord* record = s.runtime.find(p.uid)) {
         const PodName name{record->ns, record->name, record->uid};
         s.runtime.stopSandbox(p.uid, s.now);
-        if (p.gone)
+        if (p.gone && !(p.pod && isFromFile(p.object())))
             s.out.record(OrphanEnded{name});
         else
             s.out.record(PodStopped{name});
@@ -167,6 +167,10 @@ void Kubelet::reportAgain(std::uint32_t number, PodState& p, Work& s) {
 
 void Kubelet::sendStatus(std::uint32_t number, PodState& p, Work& s) {
     if (!p.dirty || p.sending || p.gone || p.reportAt < sim::Time::never()) return;
+    if (isFromFile(p.object())) {
+        p.dirty = false;
+        return syncMirrors(s);
+    }
     const auto request = podRequest(api::Verb::Update, p.object());
     request->sub = api::Subresource::Status;
     // Only the status is meant. While it could not be sent, others may have changed the rest: a
@@ -209,6 +213,8 @@ void Kubelet::forgetPod(std::uint32_t number, Work& s) {
     PodState& p = *find(number);
     count(p, false);
     s.runtime.removePod(p.uid);
+    // Its successor has waited for this.
+    if (p.pod && isFromFile(p.object())) s.out.setTimer(s.now, tokenOf(Token::Mirrors));
     std::erase_if(pods_.write(), [&](const PodEntry& e) { return e.number == number; });
 }
 

@@ -2,6 +2,9 @@
 #include "node/kubelet.h"
 
 #include "api/kinds/attachments.h"
+#include "base/strings.h"
+#include "node/inside/volume_names.h"
+#include "node/inside/volumes.h"
 #include "node/inside/worker.h"
 #include "node/pod/status.h"
 #include "node/tokens.h"
@@ -9,9 +12,79 @@
 #include <algorithm>
 
 namespace maqueta::node {
+namespace {
+
+// The kubelet sets up only the volumes that a container mounts.
+bool anyContainerMounts(const api::PodSpec& spec, const Text& volume) {
+    for (std::size_t i = 0; i < containerCount(spec); ++i)
+        if (base::findBy(api::readRest(containerAt(spec, i)).volumeMounts, &api::VolumeMount::name,
+                         volume))
+            return true;
+    return false;
+}
+
+bool isMadeOnDemand(const api::HostPath& hostPath) {
+    return hostPath.type.empty() || hostPath.type.view().ends_with("OrCreate");
+}
+
+bool makesHostPath(const api::Pod& pod, const std::string& path) {
+    return std::ranges::any_of(api::readRest(*pod.spec).volumes, [&](const api::Volume& one) {
+        return isMadeOnDemand(one.hostPath) && shell::isWithin(one.hostPath.path, path);
+    });
+}
+
+// The words are those of pkg/volume/hostpath/host_path.go, checkTypeInternal.
+std::string_view wordForHostPath(std::string_view type) {
+    if (type.starts_with("Directory")) return "directory";
+    if (type.starts_with("File")) return "file";
+    if (type == "Socket") return "socket file";
+    return type == "CharDevice" ? "character device" : "block device";
+}
+
+bool passesTypeCheck(const api::HostPath& hostPath, const shell::Tree* machine, const auto& pods) {
+    const std::string path = shell::absolutePath("/", hostPath.path);
+    const bool folder = hostPath.type.view().starts_with("Directory");
+    if (holdsSystemFiles(path)) return true;
+    if (base::isListed(path, "/home /lib64 /media /mnt /root /srv /tmp /var/cache /var/lib/cni "
+                             "/var/lib/etcd /var/local /var/tmp"))
+        return folder;
+    if (const shell::File* file = machine ? machine->find(path) : nullptr)
+        return file->type == shell::FileType::Link ||
+               (file->type == shell::FileType::Directory
+                    ? folder
+                    : hostPath.type.view().starts_with("File"));
+    // What an assumed container mounts is made only when somebody looks inside.
+    return isMadeOnDemand(hostPath) || std::ranges::any_of(pods, [&](const auto& other) {
+               return other.state->pod && makesHostPath(other.state->object(), path);
+           });
+}
+
+} // namespace
 
 // False while the pod waits: for answers, or for a volume whose content is not there.
 bool Kubelet::hasMounts(std::uint32_t number, PodState& p, Work& s) {
+    const auto tellFailure = [&](const Text& volume, const std::string& why) {
+        podEvent(p, nullptr, "Warning", "FailedMount",
+                 "MountVolume.SetUp failed for volume \"" + volume + "\" : " + why, s);
+    };
+    const auto tryLater = [&] {
+        sim::Duration& backoff = p.needs.write().backoff;
+        backoff = std::clamp(backoff * 2, options_->mountFirstBackoff, options_->mountLastBackoff);
+        p.retryAt = s.now + backoff;
+        return false;
+    };
+    // A dump does not tell what its machines hold.
+    if (options_->readsCommands && !options_->imported && !s.runtime.find(p.uid))
+        for (const api::Volume& volume : api::readRest(*p.object().spec).volumes) {
+            const api::HostPath& host = volume.hostPath;
+            if (host.type.empty() || !anyContainerMounts(*p.object().spec, volume.name) ||
+                passesTypeCheck(host, s.out.host().volumes.find(machineVolumeName(config_->name)),
+                                *pods_))
+                continue;
+            tellFailure(volume.name, "hostPath type check failed: " + host.path + " is not a " +
+                                         std::string(wordForHostPath(host.type)));
+            return tryLater();
+        }
     if ((p.needs->all.empty() && p.needs->claims.empty()) || p.needs->met) return true;
     Needs& needs = p.needs.write();
     if (needs.unanswered > 0) return false;
@@ -41,14 +114,9 @@ bool Kubelet::hasMounts(std::uint32_t number, PodState& p, Work& s) {
         needs.met = false;
         if (need.volume.empty()) continue;
         missing = true;
-        podEvent(p, nullptr, "Warning", "FailedMount",
-                 "MountVolume.SetUp failed for volume \"" + need.volume + "\" : " + lack, s);
+        tellFailure(need.volume, lack);
     }
-    if (!missing) return true;
-    needs.backoff =
-        std::clamp(needs.backoff * 2, options_->mountFirstBackoff, options_->mountLastBackoff);
-    p.retryAt = s.now + needs.backoff;
-    return false;
+    return missing ? tryLater() : true;
 }
 
 void Kubelet::askForNeeds(std::uint32_t number, PodState& p, std::size_t first, Work& s) {

@@ -3,6 +3,7 @@
 #include "api/kinds/attachments.h"
 #include "api/kinds/pod.h"
 #include "api/kinds/volumes.h"
+#include "api/kinds/workloads/pod_annotations.h"
 #include "api/names.h"
 #include "base/strings.h"
 #include "cluster/world.h"
@@ -278,7 +279,8 @@ void PodPictures::readPod(const World& world, const store::Root& root, const Nam
     fresh = fresh || (host && host->turned);
     if (fresh || renumbered_ || (host && host->changed)) {
         const node::PodRecord* record =
-            host && host->on ? host->runtime.find(read().meta.uid) : nullptr;
+            host && host->on ? host->runtime.findFor(read().meta) : nullptr;
+        if (record && record->ofMachine) record = nullptr; // It is drawn as a process.
         const bool running = record && record->anyRunning(world.localTime(host->id));
         fresh = fresh || running != pod.running;
         pod.recorded = record != nullptr;
@@ -334,7 +336,11 @@ void PodPictures::findStrangers(const World& world) {
     // A pod of the API may have run elsewhere before a snapshot was restored.
     std::set<std::string_view> unknown;
     for (const auto& [record, machine] : found) unknown.insert(record->uid);
-    for (const Pod& pod : pods_) unknown.erase(pod.object->meta.uid);
+    for (const Pod& pod : pods_) {
+        unknown.erase(pod.object->meta.uid);
+        if (const base::Text* hash = pod.object->meta.annotations.find(api::mirrorAnnotation))
+            unknown.erase(*hash);
+    }
     for (const auto& [record, machine] : found) {
         if (!unknown.contains(record->uid)) continue;
         const auto out = std::make_shared<PodPicture>();

@@ -13,6 +13,7 @@ std::span<const Applet> toolApplets() {
         {"chgrp", tools::chown},
         {"chmod", tools::chmod},
         {"chown", tools::chown},
+        {"chroot", tools::chroot},
         {"clear", tools::clear},
         {"cmp", tools::cmp},
         {"cp", tools::cp},

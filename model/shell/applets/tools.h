@@ -25,6 +25,7 @@ Started stat(), readlink(), realpath(), dirname(), du(), which(), find(), tar();
 int basename(System&), df(System&), mount(System&), mktemp(System&), sync(System&);
 // system/processes.cpp and system/runners.cpp
 int ps(System&), pgrep(System&), pidof(System&), clear(System&), nohup(System&), busybox(System&);
+int chroot(System&);
 Started xargs(), timeout(), watch(), time();
 
 } // namespace maqueta::shell::tools

@@ -61,12 +61,13 @@ int ip(System& system) {
         return !object.empty() && whole.starts_with(object);
     };
     std::erase_if(words, [&](const std::string& word) {
-        return word == object || base::isListed(word, "show s list dev");
+        return word == object || base::isListed(word, "show sh s list ls l dev to exact");
     });
     const std::string address(system.address()), subnet = subnetOf(system);
-    if (is("route") && words.empty()) {
-        system.out("default via " + subnet + "1 dev eth0\n" + subnet +
-                   "0/24 dev eth0 scope link  src " + address + '\n');
+    if (is("route") && (words.empty() || base::isAmong(base::joined(words, " "),
+                                                       Words{"default", "0/0", "0.0.0.0/0"}))) {
+        system.out("default via " + subnet + "1 dev eth0\n");
+        if (words.empty()) system.out(subnet + "0/24 dev eth0 scope link  src " + address + '\n');
         return 0;
     }
     if ((!is("address") && !is("link")) || words.size() > 1)

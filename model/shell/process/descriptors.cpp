@@ -1,5 +1,6 @@
 // System calls that open, read and write files, pipes and a session's streams.
 #include "base/strings.h"
+#include "shell/files/proc.h"
 #include "shell/process/kernel.h"
 
 #include <algorithm>
@@ -131,7 +132,7 @@ Errno System::write(int descriptor, std::string_view bytes) {
     case OpenKind::SessionIn: return Errno::BadDescriptor;
     case OpenKind::FileToWrite: {
         // The rights were looked at when it was opened. What goes to a removed file is lost.
-        FileSystem files = kernel_.filesOf(file.container, rootUser);
+        FileSystem files = kernel_.filesOf(file.container, file.onMachine);
         return files.stat(file.path) ? files.append(file.path, bytes) : Errno::None;
     }
     case OpenKind::PipeToWrite:
@@ -181,7 +182,7 @@ Input System::take(int descriptor, std::size_t most, bool oneLine) {
             for (char& byte : input.bytes) byte = static_cast<char>(random());
         break;
     case OpenKind::FileToRead:
-        input = readFile(kernel_.filesOf(file.container, rootUser), file, most, oneLine);
+        input = readFile(kernel_.filesOf(file.container, file.onMachine), file, most, oneLine);
         break;
     case OpenKind::PipeToRead:
         input = readQueue(file.pipe, file.otherEnd == notOpen, most, oneLine);
@@ -221,6 +222,8 @@ Expected<int> System::open(std::string_view path, OpenMode mode) {
     SandboxState& state = kernel_.state;
     if (const OpenNumber named = namedDescriptor(state, self_, path); named != notOpen)
         return newDescriptor(state, self_, named);
+    if (mode == OpenMode::Read)
+        if (auto text = procFile(state, self_, path)) return openText(std::move(*text));
     FileSystem its = files();
     if (const Expected<std::string> device = its.deviceAt(path)) {
         constexpr std::array<std::string_view, 3> streams{"stdin", "stdout", "stderr"};
@@ -239,6 +242,7 @@ Expected<int> System::open(std::string_view path, OpenMode mode) {
                          state.addOpenFile({.kind = mode == OpenMode::Read ? OpenKind::FileToRead
                                                                            : OpenKind::FileToWrite,
                                             .container = self_.container,
+                                            .onMachine = self_.onMachine,
                                             .path = *its.realPath(path)}));
 }
 

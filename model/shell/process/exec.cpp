@@ -97,7 +97,7 @@ Expected<std::string> Kernel::which(const Inherited& asker, std::string_view nam
 // The arguments change where a script names its interpreter.
 Expected<const Applet*> Kernel::findProgram(const Inherited& asker, Words& args,
                                             std::string_view path, bool byRuntime, int depth) {
-    const RootImage& root = *state.containers[asker.container].config->root;
+    const RootImage& root = rootOf(asker);
     state.marks.missedIn = {};
     const Expected<std::string> file = which(asker, args.front(), path);
     if (file.error == Errno::NoEntry &&
@@ -127,7 +127,8 @@ Errno Kernel::load(Process& process, Words args, Environment environment, bool b
     }
     group.foundWith = environment;
     const auto known = std::ranges::find(group.found, args.front(), &ControlGroup::Found::name);
-    const Applet* applet = known != group.found.end() ? known->applet : nullptr;
+    const Applet* applet =
+        known != group.found.end() && !process.onMachine ? known->applet : nullptr;
     if (!applet) {
         const std::size_t count = args.size();
         const Expected<const Applet*> found =
@@ -180,7 +181,8 @@ std::optional<std::string> Kernel::startSession(SessionState& session, std::size
     Process& process = *addProcess({.container = container,
                                     .session = session.number,
                                     .user = sim::Cow<User>(config.user),
-                                    .workingDir = config.workingDir},
+                                    .workingDir = config.workingDir,
+                                    .onMachine = config.onMachine},
                                    0);
     if (args.empty() && session.ownOfContainer) {
         process.args = {config.image};

@@ -65,9 +65,16 @@ void SandboxState::tellChange() {
     if (std::exchange(watched, false)) effects.emplace_back(effect::Changed{});
 }
 
-FileSystem Kernel::filesOf(std::size_t container, const User& user, std::string_view workingDir,
-                           std::uint16_t umask) const {
+FileSystem Kernel::filesOf(std::size_t container, bool onMachine, const User& user,
+                           std::string_view workingDir, std::uint16_t umask) const {
     ContainerState& its = state.containers[container];
+    if (onMachine) {
+        const MachineRoot& root = its.config->machine;
+        state.marks.sawOutside = true;
+        return FileSystem({root.image->files, host.volumes.write(root.volume), root.mounts,
+                           state.volumes, host.volumes, user, workingDir, host.date, state.marks,
+                           false, umask});
+    }
     return FileSystem({its.config->root->files, its.changed, its.config->mounts, state.volumes,
                        host.volumes, user, workingDir, host.date, state.marks,
                        its.config->readOnlyRoot, umask});

@@ -11,10 +11,15 @@ public:
 
     // --- kernel.cpp
     sim::Time run();
-    FileSystem filesOf(std::size_t container, const User& user, std::string_view workingDir = "/",
-                       std::uint16_t umask = 022) const;
+    FileSystem filesOf(std::size_t container, bool onMachine, const User& user = rootUser,
+                       std::string_view workingDir = "/", std::uint16_t umask = 022) const;
     FileSystem filesOf(const Inherited& process) const {
-        return filesOf(process.container, *process.user, process.workingDir, process.umask);
+        return filesOf(process.container, process.onMachine, *process.user, process.workingDir,
+                       process.umask);
+    }
+    const RootImage& rootOf(const Inherited& process) const {
+        const ContainerConfig& config = *state.containers[process.container].config;
+        return process.onMachine ? *config.machine.image : *config.root;
     }
     void lookedOutside(const Process& process);
 

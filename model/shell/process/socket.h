@@ -22,7 +22,9 @@ struct Dial {
         // A DNS query. With a type of record in `bytes`, such as "SRV", it wants the records.
         // With a port it announces a connection to the address that it gets.
         LookUp,
-        Ping
+        Ping,
+        Etcd,   // A request of etcdctl, in JSON.
+        Service // systemctl: `host` is the unit, and `bytes` the verb.
     } kind = Kind::Exchange;
     std::string host; // a name or an address
     std::uint16_t port = 0;

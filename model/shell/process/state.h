@@ -61,6 +61,7 @@ struct OpenFile {
     OpenNumber otherEnd = notOpen;
     SessionNumber session = 0;
     std::size_t container = 0; // in whose file system `path` lies
+    bool onMachine = false;
     std::string path = {};
     std::size_t offset = 0;
     ByteQueue pipe = {};
@@ -97,6 +98,7 @@ struct Inherited {
     Text workingDir = {};
     std::uint16_t umask = 022;
     bool background = false;
+    bool onMachine = false; // after chroot
 };
 
 // Descriptors below this pass to children.

@@ -38,7 +38,7 @@ void System::becomeUser(User user) {
     if (self_.user->uid == 0) self_.user.write() = std::move(user);
 }
 Userland System::userland() const {
-    return configOf(kernel_, self_).root->userland;
+    return kernel_.rootOf(self_).userland;
 }
 std::string_view System::hostname() const {
     return kernel_.state.config.hostname;
@@ -75,6 +75,17 @@ std::uint64_t System::random() {
     return kernel_.state.rng.next();
 }
 
+bool System::enterMachine(std::string_view path) {
+    const ContainerConfig& config = configOf(kernel_, self_);
+    const Mount* mount = base::findBy(config.mounts, &Mount::path, files().plainPath(path));
+    if (self_.onMachine || !mount || mount->volume != config.machine.volume ||
+        !mount->subPath.empty() || mount->readOnly)
+        return false;
+    self_.onMachine = true;
+    self_.workingDir = "/";
+    return true;
+}
+
 Errno System::changeDir(std::string_view path) {
     const Expected<Stat> found = files().stat(path);
     if (!found) return found.error;
@@ -86,7 +97,7 @@ Errno System::changeDir(std::string_view path) {
 
 Expected<std::string> System::which(std::string_view name, std::string_view path) const {
     Expected<std::string> found = kernel_.which(self_, name, path);
-    const auto lacks = configOf(kernel_, self_).root->lacks;
+    const auto lacks = kernel_.rootOf(self_).lacks;
     // A script that looks for a program must not give up on one that the real image may have.
     if (found.error == Errno::NoEntry && lacks && !lacks(name))
         return absolutePath("/usr/bin", name);

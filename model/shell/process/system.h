@@ -67,6 +67,8 @@ public:
     std::string_view image() const;   // as the pod's spec spells it
     std::string_view workingDir() const;
     Errno changeDir(std::string_view path);
+    // chroot(). False unless the path is a writable mount of the machine's root.
+    bool enterMachine(std::string_view path);
     std::uint16_t umask() const;
     void setUmask(std::uint16_t mask);
     sim::Time now() const;

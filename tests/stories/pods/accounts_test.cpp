@@ -112,7 +112,7 @@ imagePullSecrets: [{name: registry}]
             ++roles;
             revisions.insert(role.resourceVersion);
         });
-        QCOMPARE(roles, 64);
+        QCOMPARE(roles, 64 + 2);        // kubeadm adds two.
         QCOMPARE(revisions.size(), 1U); // The aggregation controller had nothing to add.
         for (const cluster::Beat& beat : story.beats())
             QVERIFY2(beat.object.find("Role") == std::string::npos, beat.object.c_str());

@@ -169,7 +169,8 @@ private Q_SLOTS:
         Workshop shop;
         shop.start("editor", scriptOf("vi; exit 1"));
         shop.run(sim::seconds(20));
-        shop.expect("editor", "^Running ready 0 restarts.*Assumed: The model.*does not know vi");
+        shop.expect("editor",
+                    "^Running ready 0 restarts.*Assumed: \\[model] The model.*does not know vi");
     }
 
     void probesAndHooksFollowWhatRuns() {
@@ -294,7 +295,8 @@ private Q_SLOTS:
         story.act(cluster::DeleteObject{
             .kind = "PersistentVolumeClaim", .name = "disk", .graceSeconds = {}});
         story.run(sim::seconds(30));
-        QCOMPARE(story.world().volumes().size(), 0U);
+        for (const auto& [name, files] : story.world().volumes())
+            QVERIFY(name.view().starts_with("machine/"));
     }
 
     void aPodEndsAsSoonAsItsProcessesHave() {

@@ -1,4 +1,6 @@
 // Requests find their Service through Ingress controllers, Gateways, load balancers and zones.
+#include "api/view/cluster_view.h"
+#include "api/walk.h"
 #include "application/editing/new_object.h"
 #include "application/wiring/wire.h"
 #include "diagram/layout/layout.h"
@@ -100,6 +102,12 @@ void expectOneInTenAtGreen(tests::Story& story, const std::string& to) {
              qPrintable(QStringLiteral("%1 of %2").arg(failed).arg(seen.sent)));
 }
 
+std::string statusAddress(const tests::Story& story, api::Kind kind, const char* name) {
+    const api::ClusterView view = story.world().storeRoot();
+    return view.get(kind, "default", name)
+        ->rest->value.value(base::Json::json_pointer("/status/loadBalancer/ingress/0/ip"), "");
+}
+
 QString problemsOf(const tests::Story& story) {
     std::string all;
     const auto graph = application::GraphMaker().make(story.world().storeRoot(), {});
@@ -137,6 +145,43 @@ private Q_SLOTS:
             story.expect(std::string("curl -si ") + asked, answer);
         QCOMPARE(problemsOf(story), "No controller;No controller;No main Ingress;");
         expectOneInTenAtGreen(story, "ingress/shop.test/");
+    }
+
+    void balancersAndServedIngressesGetAddressesThatAnswer() {
+        using api::Kind;
+        tests::Street story(blueAndGreen() + ingressTo("blue", "a.test", "/") +
+                            ingressTo("blue", "b.test", "/", {}, "traefik"));
+        QCOMPARE(statusAddress(story, Kind::Ingress, "blue.b.test"), "198.18.0.1");
+        story.expect("curl -s -H 'Host: b.test' 198.18.0.1; curl -s 198.18.0.1", "blue.*404 Not");
+        story.apply(
+            base::replaced(nginxDoor, "{selector: {app", "{type: LoadBalancer, selector: {app"));
+        story.apply(base::replaced(echoingServer("red"), "NodePort", "LoadBalancer"));
+        story.run(sim::seconds(30));
+        QCOMPARE(statusAddress(story, Kind::Service, "red"), "198.18.0.3");
+        QCOMPARE(statusAddress(story, Kind::Ingress, "blue.a.test"), "198.18.0.2");
+        QCOMPARE(statusAddress(story, Kind::Ingress, "blue.b.test"), "");
+        story.expect("curl -s -H 'Host: a.test' 198.18.0.2; curl -s 198.18.0.3", "blue.*: red");
+    }
+
+    void aControllerRoutesOnItsHostPortAndThroughAForwardedPort() {
+        tests::Street story(
+            blueAndGreen() +
+            base::replaced(ingressTo("blue", "any", "/shop", {}, "traefik"), "host: any,", ""));
+        story.expect("curl -s blue", "blue");
+        story.apply(R"({apiVersion: apps/v1, kind: DaemonSet, metadata: {name: door},
+ spec: {selector: {matchLabels: {app: door}}, template: {metadata: {labels: {app: door}}, spec: {
+   containers: [{name: c, image: "traefik:v3", ports: [{containerPort: 81, hostPort: 80}]}]}}}})");
+        story.run(sim::seconds(30));
+        std::string pod, node;
+        api::forEachObject(story.world().storeRoot().table, api::Kind::Pod, "default",
+                           [&](const api::Object& one) {
+                               if (!one.meta.name.view().starts_with("door")) return;
+                               pod = one.meta.name.str();
+                               node = api::objectAs<api::Pod>(one).status.hostIp.str();
+                           });
+        story.expect("curl -s " + node + "/shop; curl -s " + node, "Hostname: blue.*404 Not");
+        QVERIFY(base::contains(story.get({.pod = pod, .port = 81}, "/shop").bytes, ": blue"));
+        QVERIFY(base::contains(story.get({.pod = pod, .port = 81}).bytes, "404 Not"));
     }
 
     void aGatewayFollowsTheMostPreciseRuleOfItsRoutes() {

@@ -209,6 +209,22 @@ int nohup(System& system) {
     return become(system, options.operands, system.environment());
 }
 
+int chroot(System& system) {
+    const Options options(system, "+");
+    if (!options) return options.status;
+    if (options.operands.empty()) return missingOperand(system);
+    const std::string& root = options.operands.front();
+    const Errno why =
+        system.user().uid == 0 ? system.files().stat(root).error : Errno::NotPermitted;
+    if (why != Errno::None)
+        return system.fail(withReason("can't change root directory to '" + root + "'", why));
+    if (!system.enterMachine(root))
+        return system.unknown("chroot, except to a writable mount of the node's root");
+    return become(system,
+                  options.operands.size() > 1 ? wordsFrom(options.operands, 1) : Words{"/bin/sh"},
+                  system.environment());
+}
+
 int busybox(System& system) {
     const Words& args = system.args();
     if (args.size() > 1 && !args[1].starts_with('-'))

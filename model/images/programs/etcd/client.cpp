@@ -1,0 +1,179 @@
+// etcdctl and etcdutl: chooses the command, and repeats its request until an answer or the timeout.
+#include "base/strings.h"
+#include "images/programs/etcd/commands.h"
+#include "images/programs/programs.h"
+
+namespace maqueta::images::etcd {
+namespace {
+
+using base::Json;
+using shell::Next;
+using shell::System;
+
+// Certificates are accepted and not read.
+constexpr const char* clientFlags =
+    "write-out|w: help|h endpoints: command-timeout: dial-timeout: cacert: cert: key: "
+    "insecure-skip-tls-verify? insecure-transport? ";
+constexpr std::string_view otherCommands =
+    "auth backup check del elect endpoint lease lock make-mirror member move-leader put role txn "
+    "user watch defrag";
+constexpr sim::Duration betweenAttempts = sim::milliseconds(100);
+
+class Client final : public shell::Copyable<Client> {
+public:
+    Client(const Command& command, Invocation call, sim::Duration timeout)
+        : command_(&command)
+        , call_(std::move(call))
+        , timeout_(timeout)
+        , findsEndpoints_(call_.flag("cluster")) {}
+
+    Next step(System& system) override {
+        if (system.now() < againAt_) return Next::wait(againAt_);
+        if (ticket_ == 0) send(system);
+        const auto result = system.result(ticket_);
+        if (!result) return Next::wait();
+        ticket_ = 0;
+        system.chargeFor(result->bytes);
+        Json answer = Json::parse(result->bytes);
+        if (answer.contains("unknown"))
+            return Next::exit(system.unknown(answer.value("unknown", "")));
+        if (answer.contains("wait") && system.now() < deadline_) {
+            if (answer.contains("pending")) call_.request["pending"] = answer["pending"];
+            againAt_ = system.now() + betweenAttempts;
+            return Next::wait(againAt_);
+        }
+        if (answer.contains("wait"))
+            answer.update({{"error", "context deadline exceeded"}, {"code", "DeadlineExceeded"}});
+        deadline_ = sim::Time::never();
+        return take(system, std::move(answer));
+    }
+
+private:
+    bool asksEach() const {
+        return command_->asks == Command::Asks::EachEndpoint && !findsEndpoints_;
+    }
+
+    void send(System& system) {
+        Json request = call_.request;
+        if (findsEndpoints_) request["call"] = "member list";
+        request["endpoints"] =
+            asksEach() ? shell::Words{call_.endpoints[call_.answers.size()]} : call_.endpoints;
+        deadline_ = std::min(deadline_, system.now() + timeout_);
+        ticket_ = system.dial(
+            {.kind = shell::Dial::Kind::Etcd, .host = {}, .bytes = base::jsonText(request)});
+    }
+
+    Next take(System& system, Json answer) {
+        const std::string error = answer.value("error", "");
+        if (answer.contains("code"))
+            system.err(logLine(system.date(), "warn", "retrying of unary invoker failed",
+                               {{"error", "rpc error: code = " + answer.value("code", "") +
+                                              " desc = " + answer.value("wait", error)}}));
+        if (!error.empty() && !asksEach())
+            return Next::exit(failWith(
+                system,
+                (findsEndpoints_ ? "failed to fetch endpoints from etcd cluster member list: "
+                                 : "") +
+                    error,
+                command_->print == finishSave ? interrupted : 1));
+        if (std::exchange(findsEndpoints_, false)) {
+            call_.endpoints.clear();
+            for (const Json& member : answer["members"])
+                for (const Json& url : member["clientURLs"]) call_.endpoints.push_back(url);
+        } else {
+            call_.answers.push_back(std::move(answer));
+        }
+        if (asksEach() && call_.answers.size() < call_.endpoints.size()) return Next::go();
+        return Next::exit(command_->print(system, call_));
+    }
+
+    const Command* command_;
+    Invocation call_;
+    sim::Duration timeout_;
+    bool findsEndpoints_;
+    shell::Ticket ticket_ = 0;
+    sim::Time againAt_;
+    sim::Time deadline_ = sim::Time::never();
+};
+
+bool offers(const System& system, const Command& command) {
+    return system.name() != "etcdutl" || command.asks == Command::Asks::NoEndpoint;
+}
+
+int printHelp(System& system) {
+    system.out("[model] These commands of " + std::string(system.name()) + " are simulated:\n");
+    for (const Command& command : commands()) {
+        if (!offers(system, command)) continue;
+        std::string line = "  " + std::string(command.name);
+        for (const std::string_view flag : base::wordsOf(command.flags, " :?"))
+            line.append(" --").append(flag);
+        system.out(line + '\n');
+    }
+    return 0;
+}
+
+int start(System& system, const Command& command, shell::Options options) {
+    const std::string flags =
+        (system.name() == "etcdutl" ? "write-out " : clientFlags) + std::string(command.flags);
+    for (const auto& [name, value] : options.given)
+        if (!base::isAmong(name, base::wordsOf(flags, " :?|")))
+            return failWith(system, "unknown flag: --" + name);
+    for (const std::string_view name : {"endpoints", "write-out", "command-timeout"}) {
+        const std::string_view value = system.environment().value(
+            "ETCDCTL_" + base::replaced(base::upperCase(name), "-", "_"));
+        if (value.empty() || system.name() == "etcdutl") continue;
+        if (options.has(name))
+            return failWith(system, "conflicting environment variable is shadowed by corresponding "
+                                    "command-line flag --" +
+                                        std::string(name));
+        options.given.emplace_back(name, value);
+    }
+    Invocation call{std::move(options), {}, {{"call", command.name}}, {}};
+    for (const std::string& list : call.options.values("endpoints"))
+        for (const std::string_view one : base::wordsOf(list, ","))
+            call.endpoints.emplace_back(one);
+    if (call.endpoints.empty()) call.endpoints = {"127.0.0.1:2379"};
+    if (call.format() == "protobuf" || (call.format() == "fields" && command.name != "get"))
+        return system.unknown("this output format");
+    if (!base::isAmong(call.format(), {"simple", "table", "json", "fields"}))
+        return failWith(system, "unsupported output format", badFeature);
+    const auto timeout = shell::lengthOfTime(
+        base::replaced(call.options.value("command-timeout", "5s"), "ms", "e-3"));
+    if (!timeout) return system.unknown("this --command-timeout");
+    const int status = command.prepare ? command.prepare(system, call) : 0;
+    return status != 0
+               ? status
+               : system.continueAs(std::make_unique<Client>(command, std::move(call), *timeout));
+}
+
+int run(System& system) {
+    const std::string program(system.name());
+    if (system.environment().value("ETCDCTL_API") == "2")
+        return system.unknown("version 2 of etcd's API");
+    shell::Options options(system, clientFlags + base::joined(commands(), " ", &Command::flags));
+    if (!options) return options.status;
+    shell::Words& words = options.operands;
+    if (words.empty() || words[0] == "help" || options.has("help")) return printHelp(system);
+    if (words[0] == "version") {
+        system.out(program + " version: " + version + "\nAPI version: 3.5\n");
+        return 0;
+    }
+    if (words[0] == "compact") words[0] = "compaction";
+    const std::string both = words[0] + (words.size() > 1 ? ' ' + words[1] : "");
+    for (const Command& command : commands()) {
+        if (!offers(system, command) || (command.name != words[0] && command.name != both))
+            continue;
+        words = shell::wordsFrom(words, command.name == words[0] ? 1 : 2);
+        return start(system, command, options);
+    }
+    if (base::isListed(words[0], otherCommands) || base::isListed(words[0], "alarm snapshot"))
+        return system.unknown(program + ' ' + both);
+    return failWith(system, "unknown command \"" + words[0] + "\" for \"" + program + '"');
+}
+
+} // namespace
+} // namespace maqueta::images::etcd
+
+std::vector<maqueta::shell::Applet> maqueta::images::etcdPrograms() {
+    return {{"etcdctl", etcd::run}, {"etcdutl", etcd::run}};
+}

@@ -1,0 +1,21 @@
+// The files that kubeadm 1.32 leaves on a control-plane machine (cmd/kubeadm/app/phases).
+#pragma once
+
+#include "machines/machines.h"
+
+namespace maqueta::cluster {
+
+// Whether the process runs from a manifest. Those of an imported cluster do not.
+bool isStaticPod(const Machines& w, network::ProcessId id);
+base::Json kubeadmManifest(const Machines& w, network::ProcessId id);
+// Empty for etcd and the API server.
+std::string kubeconfigOf(ProcessKind kind);
+
+inline std::string peerUrlOf(const Machine& machine) {
+    return "https://" + machine.ip.text() + ":2380";
+}
+inline std::string clientUrlOf(const Machine& machine) {
+    return "https://" + machine.ip.text() + ":2379";
+}
+
+} // namespace maqueta::cluster

@@ -1,0 +1,219 @@
+#include "machines/static_pods/static_pods.h"
+
+#include "base/strings.h"
+#include "images/catalogue.h"
+#include "machines/parts.h"
+#include "machines/static_pods/kubeadm_files.h"
+#include "machines/static_pods/manifests.h"
+#include "node/machine_files.h"
+#include "yaml/write_yaml.h"
+
+namespace maqueta::cluster {
+namespace {
+
+// So long a changed manifest waits, which lets an editor finish.
+constexpr sim::Duration untilNoticed = sim::seconds(1);
+
+std::string usualManifestPath(ProcessKind kind) {
+    return shell::pathIn(node::manifestsFolder, text(kind)) + ".yaml";
+}
+
+// Typical of a small idle cluster.
+node::Use usualUseOf(ProcessKind kind) {
+    switch (kind) {
+    case ProcessKind::ApiServer: return {45, 260 << 20};
+    case ProcessKind::Etcd: return {25, 50 << 20};
+    case ProcessKind::ControllerManager: return {12, 55 << 20};
+    default: return {4, 22 << 20};
+    }
+}
+
+} // namespace
+
+void StaticPods::boot(network::MachineId machine) {
+    const Role role = w_.machine(machine).spec.role;
+    if ((role == Role::ControlPlane || role == Role::Etcd) &&
+        node::addMachineFiles(sandboxes().files(machine), w_.machine(machine).spec.name))
+        for (const network::ProcessId id : w_.machine(machine).processes) {
+            if (isStaticPod(w_, id)) addFiles(id, usualManifestPath(w_.process(id).kind));
+            if (w_.process(id).kind == ProcessKind::Etcd) dataFolders().markInUse(id);
+        }
+    follow(machine);
+}
+
+void StaticPods::addFiles(network::ProcessId id, const std::string& path) {
+    shell::Tree& files = sandboxes().files(w_.process(id).machine);
+    const shell::Bytes* last = own_.lastWorking.find(id.value);
+    node::putFile(files, path, last ? last->read() : manifest::writeYaml(kubeadmManifest(w_, id)));
+    if (const std::string config = kubeconfigOf(w_.process(id).kind); !config.empty())
+        node::putFile(files, config, node::kubeconfigStandIn);
+}
+
+void StaticPods::repair(network::ProcessId id) {
+    if (!isStaticPod(w_, id)) return;
+    if (!own_.read.contains(w_.process(id).machine.value)) boot(w_.process(id).machine);
+    const Manifest* its = manifestOf(id);
+    if (its && works(*its)) return;
+    addFiles(id, its ? its->path : usualManifestPath(w_.process(id).kind));
+    follow(w_.process(id).machine);
+}
+
+std::vector<base::Sentence> StaticPods::notice(network::MachineId machine) {
+    const std::uint64_t digest =
+        node::configurationDigest(w_.volumes(), w_.machine(machine).spec.name);
+    const auto* known = own_.written.find(machine.value);
+    if (digest == (known ? (*known)->digest : 0)) return {};
+    Manifests& written = own_.written.write(machine.value).write();
+    const Manifests before = std::exchange(written, readManifests(w_, machine));
+    written.digest = digest;
+    lookSoon(machine);
+    std::vector<base::Sentence> warnings = written.warningsSince(before);
+    const network::ProcessId etcd = w_.findProcess(machine, ProcessKind::Etcd);
+    const Manifest* was = base::findBy(before.pods, &Manifest::process, etcd);
+    const Manifest* is = base::findBy(written.pods, &Manifest::process, etcd);
+    if (etcd.valid() && was && is && dataFolderOf(*was->pod) != dataFolderOf(*is->pod) &&
+        w_.electorate().conf.voters.size() > 1)
+        warnings.push_back(
+            {MAQUETA_TEXT("Interventions", "etcd has several members. Unless all start from the "
+                                           "same data, they form separate clusters")});
+    return warnings;
+}
+
+void StaticPods::lookSoon(network::MachineId machine) {
+    schedule(EventKind::ManifestsLook, now() + untilNoticed, machine.value);
+}
+
+void StaticPods::look(network::MachineId machine) {
+    const network::ProcessId kubelet = w_.findProcess(machine, ProcessKind::Kubelet);
+    if (!kubelet.valid() || !w_.process(kubelet).running) return;
+    if (w_.process(kubelet).paused) return lookSoon(machine);
+    follow(machine);
+    tellKubelet(machine);
+}
+
+void StaticPods::follow(network::MachineId machine) {
+    notice(machine);
+    if (!own_.written.contains(machine.value)) return;
+    const sim::Cow<Manifests> written = *own_.written.find(machine.value),
+                              read = std::exchange(own_.read.write(machine.value), written);
+    const Manifests &before = *read, &after = *written;
+    for (const network::ProcessId id : std::vector(w_.machine(machine).processes)) {
+        const Manifest* was = base::findBy(before.pods, &Manifest::process, id);
+        const Manifest* is = base::findBy(after.pods, &Manifest::process, id);
+        if (before.digest == 0 || (was && is ? was->pod->meta.uid == is->pod->meta.uid : was == is))
+            continue;
+        reporter().maintenance(
+            machine,
+            {!is ? MAQUETA_TEXT(
+                       "Interventions",
+                       "the kubelet of {machine} stops {process}, because it has no valid manifest")
+             : was ? MAQUETA_TEXT("Interventions", "the kubelet of {machine} restarts {process}, "
+                                                   "because its manifest has changed")
+                   : MAQUETA_TEXT("Interventions",
+                                  "the kubelet of {machine} starts {process} from its manifest"),
+             {{"process", std::string(text(w_.process(id).kind))}}});
+        if (was) sandboxes().runtime(machine).removePod(was->pod->meta.uid);
+        is ? supervisor().restart(id) : supervisor().crash(id, true);
+    }
+    for (const base::Sentence& warning : after.warningsSince(before))
+        reporter().maintenance(machine, warning);
+}
+
+void StaticPods::tellKubelet(network::MachineId machine) {
+    const auto* known = own_.read.find(machine.value);
+    if (!known) return;
+    std::vector<node::StaticPod> pods;
+    for (const Manifest& each : (*known)->pods) {
+        const auto warning = (*known)->warnings.find(each.path);
+        pods.push_back({each.pod, each.process.valid(),
+                        each.process.valid() ? w_.process(each.process).backOff : sim::Duration(),
+                        warning == (*known)->warnings.end() ? "" : warning->second.text()});
+    }
+    supervisor().withKubelet(machine, [&](auto& kubelet, auto& runtime, auto& out) {
+        kubelet.onStaticPods(std::move(pods), runtime, out);
+    });
+}
+
+const Manifest* StaticPods::manifestOf(network::ProcessId id) const {
+    const auto* known = own_.read.find(w_.process(id).machine.value);
+    return known ? base::findBy((*known)->pods, &Manifest::process, id) : nullptr;
+}
+
+bool StaticPods::works(const Manifest& manifest) const {
+    const bool losesData = w_.process(manifest.process).kind == ProcessKind::Etcd &&
+                           dataFolderOf(*manifest.pod).empty();
+    return !losesData && !lacksProgram(manifest) && startErrorOf(manifest).empty();
+}
+
+bool StaticPods::lacksProgram(const Manifest& manifest) const {
+    return shell::baseName(programOf(*manifest.pod)) != text(w_.process(manifest.process).kind);
+}
+
+std::string StaticPods::startErrorOf(const Manifest& manifest) const {
+    const Process& p = w_.process(manifest.process);
+    if (p.kind == ProcessKind::ApiServer && missesEtcd(*manifest.pod))
+        return "error creating storage factory: context deadline exceeded, dialing " +
+               flagOf(*manifest.pod, "--etcd-servers");
+    const std::string config = flagOf(*manifest.pod, "--kubeconfig");
+    if (!kubeconfigOf(p.kind).empty() &&
+        readMachineFile(w_, p.machine, hostPathOf(*manifest.pod, config)).empty())
+        return "stat " + config + ": no such file or directory";
+    return {};
+}
+
+bool StaticPods::startContainer(network::ProcessId id) {
+    const Manifest* its = manifestOf(id);
+    if (!its) return true;
+    const api::Pod& pod = *its->pod;
+    const api::Container& container = pod.spec->containers.front();
+    const Process& p = w_.process(id);
+    const images::ImageConfig image = images::configOf(container.image);
+    sandboxes().startOnMachine(p.machine, pod.meta,
+                               {.name = container.name,
+                                .image = container.image.str(),
+                                .root = image.root,
+                                .environment = image.environment,
+                                .mounts = hostMountsOf(pod)},
+                               usualUseOf(p.kind));
+    if (lacksProgram(*its)) {
+        sandboxes().runtime(p.machine).failStart(
+            pod.meta.uid, container.name,
+            "failed to create containerd task: unable to start container process: exec: \"" +
+                programOf(pod) + "\": executable file not found in $PATH: unknown",
+            localNow(id));
+        return false;
+    }
+    if (const std::string error = startErrorOf(*its); !error.empty()) {
+        ComponentLog(step_, id).lastWords(error);
+        return false;
+    }
+    if (works(*its)) own_.lastWorking.set(id.value, its->content);
+    return true;
+}
+
+void StaticPods::endContainer(network::ProcessId id) {
+    const Manifest* its = manifestOf(id);
+    const network::MachineId machine = w_.process(id).machine;
+    if (its && sandboxes().runtime(machine).crash(its->pod->meta.uid,
+                                                  its->pod->spec->containers.front().name, 1,
+                                                  node::ExitReason::Error, localNow(id)))
+        sandboxes().wake({machine, w_.runtime(machine).find(its->pod->meta.uid)->inside});
+}
+
+void StaticPods::onExit(network::MachineId machine, const base::Text& uid) {
+    for (const network::ProcessId id : w_.machine(machine).processes)
+        if (const Manifest* its = manifestOf(id); its && its->pod->meta.uid == uid)
+            return supervisor().crash(id, false);
+}
+
+void StaticPods::print(network::ProcessId id, std::string_view lines) {
+    const Manifest* its = manifestOf(id);
+    const network::MachineId machine = w_.process(id).machine;
+    if (const node::PodRecord* record =
+            its ? w_.runtime(machine).find(its->pod->meta.uid) : nullptr)
+        sandboxes()
+            .edit({machine, record->inside})
+            .print(record->containers.front().name, lines, now());
+}
+
+} // namespace maqueta::cluster

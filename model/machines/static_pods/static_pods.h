@@ -1,0 +1,50 @@
+// Makes a machine follow its folder of manifests, as its kubelet does.
+//
+// A control plane's components stay processes of the machine. Each has a container beside it that
+// holds its log, its mounts and its restarts, so that `kubectl logs` and `exec` need no special
+// case. The kubelet runs any other manifest as a pod.
+#pragma once
+
+#include "machines/step.h"
+
+namespace maqueta::cluster {
+
+class StaticPods final : public OwnerOf<StaticPodsState> {
+public:
+    using OwnerOf::OwnerOf;
+
+    // Gives a new machine its files, and reads them.
+    void boot(network::MachineId machine);
+    // After a program has run. Plans a look if the files have changed, and returns new warnings.
+    std::vector<base::Sentence> notice(network::MachineId machine);
+    void look(network::MachineId machine);
+    void tellKubelet(network::MachineId machine);
+    // Puts back the last manifest that worked, when the process is started by an action.
+    void repair(network::ProcessId id);
+
+    // Null when the process has none.
+    const Manifest* manifestOf(network::ProcessId id) const;
+    // Returns false when the manifest keeps the process from running.
+    bool startContainer(network::ProcessId id);
+    void endContainer(network::ProcessId id);
+    // Ends the process whose container was killed from inside.
+    void onExit(network::MachineId machine, const base::Text& uid);
+    void print(network::ProcessId id, std::string_view lines);
+
+private:
+    void lookSoon(network::MachineId machine);
+    bool works(const Manifest& manifest) const;
+    void follow(network::MachineId machine);
+    void addFiles(network::ProcessId id, const std::string& path);
+    bool lacksProgram(const Manifest& manifest) const;
+    std::string startErrorOf(const Manifest& manifest) const; // Empty when there is none.
+};
+
+inline StaticPods Step::staticPods() {
+    return {*this, w_.staticPods_};
+}
+inline StaticPods StepPart::staticPods() const {
+    return step_.staticPods();
+}
+
+} // namespace maqueta::cluster
