@@ -222,6 +222,9 @@ if(MAQUETA_PYTHON AND CMAKE_SYSTEM_NAME STREQUAL "Linux")
     set(whatif ${MAQUETA_PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/conformance/real/whatif_agreement.py $<TARGET_FILE:maqueta>)
     add_test(NAME conformance/whatif COMMAND ${whatif} ${CMAKE_CURRENT_SOURCE_DIR}/data/whatif/clusters.jsonl.gz --replay)
     add_test(NAME conformance/real_whatif COMMAND ${whatif} fresh_whatif.jsonl.gz --count 2)
+    add_test(NAME conformance/etcdctl
+        COMMAND ${MAQUETA_PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/conformance/real/etcdctl_agreement.py $<TARGET_FILE:maqueta>
+                ${CMAKE_CURRENT_SOURCE_DIR}/data/etcdctl.jsonl.gz)
     set_tests_properties(conformance/real_whatif PROPERTIES SKIP_RETURN_CODE 77 TIMEOUT 900)
 endif()
 file(GLOB decisions CONFIGURE_DEPENDS data/autoscaling/*.jsonl.gz)

@@ -111,6 +111,7 @@ log  the log of a container's current run matches
 
 file  a file in a running container matches; also takes the fields of log
   path (text; required): the path of the file
+  machine (text): instead of object, a file that was written on this machine
   {"at": "5m", "expect": "file", "object": "web", "path": "/etc/app/mode", "matches": "^live$"}
 
 all  several expectations are true at the same time

@@ -15,7 +15,7 @@ namespace {
 
 constexpr const char* serveHelp =
     R"(Usage: maqueta serve [FILE] [--apply PATH]... [--port N] [--kubeconfig PATH] [--speed N]
-                            [--out FILE]
+                            [--open TARGET]... [--out FILE]
 
 Runs a cluster without a window for kubectl, helm and other clients. It listens on 127.0.0.1 only.
 When the cluster is ready for clients, it prints a line to paste into your shell:
@@ -30,6 +30,8 @@ When the cluster is ready for clients, it prints a line to paste into your shell
   --kubeconfig PATH  where to write the kubeconfig. It appears when clients can connect and is
                      removed on exit. A file that Maqueta did not write is never replaced
   --speed N          simulated seconds per real second, 0.01 to 1000 (default: 1)
+  --open TARGET      open a free port for your browser, and print its address. TARGET is
+                     service/NAMESPACE/NAME[:PORT] or ingress/HOST, and need not exist yet
   --out FILE         save a simulation file (.maqueta) on exit
 
 To stop it, press Ctrl+C, close the terminal or, except on Windows, send SIGTERM. If the --out file
@@ -69,9 +71,13 @@ bool printExportLines(const std::string& kubeconfig) {
 } // namespace
 
 int serveCommand(const std::vector<std::string>& words) {
-    auto arguments = Arguments::parse(
-        words,
-        {{"--apply"}, {"--port"}, {"--kubeconfig"}, {"--speed"}, {"--out"}, {"--help", false}});
+    auto arguments = Arguments::parse(words, {{"--apply"},
+                                              {"--port"},
+                                              {"--kubeconfig"},
+                                              {"--speed"},
+                                              {"--open"},
+                                              {"--out"},
+                                              {"--help", false}});
     if (!arguments) return complainUsage("serve", arguments.error().message);
     if (arguments->has("--help")) return std::fputs(serveHelp, stdout), success;
     const std::vector<std::string>& files = arguments->positional();
@@ -118,6 +124,9 @@ int serveCommand(const std::vector<std::string>& words) {
     const auto file =
         out ? std::make_unique<ServedFile>(*out, plan->file, plan->document) : nullptr;
     served.prepare(*plan);
+    for (const std::string& target : arguments->values("--open"))
+        if (base::Status open = served.openForBrowser(target, wakeup); !open)
+            return complain(open.error(), workFailed);
     if (!signals.came()) {
         ApiHandler handler(served, *listener);
         const auto path = kubeconfigPath ? base::Result<std::string>(*kubeconfigPath)

@@ -1,9 +1,12 @@
 #include "app/cli/served.h"
 
+#include "acts/aims.h"
 #include "app/console/arguments.h"
 #include "app/platform/wall_clock.h"
+#include "base/strings.h"
 
 #include <algorithm>
+#include <cstdio>
 
 namespace maqueta::app {
 namespace {
@@ -47,6 +50,22 @@ void ServedHistory::prepare(HeadlessPlan& plan) {
         complain(answers.error(), workFailed);
 }
 
+base::Status ServedHistory::openForBrowser(const std::string& target, platform::Wakeup& wakeup) {
+    const auto [name, portText] = base::cut(target, ':');
+    const auto number = base::wholeNumber<std::uint16_t>(portText);
+    const std::string to = number ? std::string(name) : target;
+    if (base::Status known = cluster::checkAim(to); !known) return known;
+    const std::string session = "browser-" + std::to_string(history_.journal().nextNumber()) + '-' +
+                                std::to_string(browserPorts_.size());
+    auto port = BrowserPort::open(
+        {.to = to, .port = number.value_or(0), .session = session},
+        [](const char* english) { return std::string(english); }, [&wakeup] { wakeup.wake(); });
+    if (!port) return port.error();
+    std::fprintf(stderr, "%s is at http://127.0.0.1:%d/\n", target.c_str(), (*port)->port());
+    browserPorts_.push_back(*std::move(port));
+    return {};
+}
+
 void ServedHistory::run(ApiHandler& handler, RequestQueue& requests, platform::Wakeup& wakeup,
                         const platform::EndSignals& signals, double speed, ServedFile* file) {
     constexpr sim::Time last = sim::Time{} + sim::longestRun;
@@ -64,6 +83,7 @@ void ServedHistory::run(ApiHandler& handler, RequestQueue& requests, platform::W
         history_.advance(due, &wakeup.woken());
         handler.movedOn();
         requests.deliverTo(handler);
+        for (const auto& port : browserPorts_) port->attend(*this);
         if (file) file->keepCopy(history_);
         wakeup.wait(handler.waiting() > 0 ? tickOfAnswers : tick);
     }

@@ -4,6 +4,7 @@
 #include "app/cli/headless.h"
 #include "app/cli/served_file.h"
 #include "app/platform/signals.h"
+#include "app/server/browser/browser_port.h"
 #include "app/server/handler/api_handler.h"
 #include "app/server/transport/request_queue.h"
 
@@ -22,6 +23,8 @@ public:
     // Runs until every node is Ready and the plan's manifests are applied. What was refused of them
     // is told on standard error.
     void prepare(HeadlessPlan& plan);
+    // Opens a port that leads to a Service or an Ingress, and names it on standard error.
+    base::Status openForBrowser(const std::string& target, platform::Wakeup& wakeup);
     // Advances the clock and hands queued requests to the handler until a signal comes. It sleeps
     // on the wakeup whenever there is nothing to do. `file` keeps its recovery copy meanwhile; it
     // may be null.
@@ -30,6 +33,7 @@ public:
 
 private:
     history::History history_;
+    std::vector<std::unique_ptr<BrowserPort>> browserPorts_;
 };
 
 } // namespace maqueta::app

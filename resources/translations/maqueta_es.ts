@@ -774,6 +774,10 @@
         <source>{verb}; the API server warns: {warnings}</source>
         <translation>{verb}; el API server avisa: {warnings}</translation>
     </message>
+    <message>
+        <source>cannot start: {reason}</source>
+        <translation>no puede arrancar: {reason}</translation>
+    </message>
 </context>
 <context>
     <name>Board</name>
@@ -3037,6 +3041,14 @@
     <message>
         <source>Click its × to repair it.</source>
         <translation>Pulsa su × para repararlo.</translation>
+    </message>
+    <message>
+        <source>{part} on {machine} cannot start.</source>
+        <translation>{part} en {machine} no puede arrancar.</translation>
+    </message>
+    <message>
+        <source>Its log or its pod says why.</source>
+        <translation>Su log o su pod dice por qué.</translation>
     </message>
 </context>
 <context>
@@ -8265,6 +8277,86 @@
         <source>the route {route} gives {service} {percent} %</source>
         <translation>la ruta {route} da a {service} el {percent} %</translation>
     </message>
+    <message>
+        <source>the kubelet skips {file}: {what}</source>
+        <translation>el kubelet omite {file}: {what}</translation>
+    </message>
+    <message>
+        <source>the model runs no static pods on this machine, so {file} has no effect</source>
+        <translation>el modelo no ejecuta pods estáticos en esta máquina, así que {file} no tiene efecto</translation>
+    </message>
+    <message>
+        <source>the model skips {file}: it reads at most 30 manifests of 256 KiB each</source>
+        <translation>el modelo omite {file}: lee como máximo 30 manifiestos de 256 KiB cada uno</translation>
+    </message>
+    <message>
+        <source>{file} names the same pod as {what}, and a real kubelet may run either. Keep copies in another folder</source>
+        <translation>{file} nombra el mismo pod que {what}, y un kubelet real puede ejecutar cualquiera. Guarda las copias en otra carpeta</translation>
+    </message>
+    <message>
+        <source>the model does not read this change of {file}: {what}</source>
+        <translation>el modelo no lee este cambio de {file}: {what}</translation>
+    </message>
+    <message>
+        <source>the model does not read {file}</source>
+        <translation>el modelo no lee {file}</translation>
+    </message>
+    <message>
+        <source>the kubelet of {machine} stops {process}, because it has no valid manifest</source>
+        <translation>el kubelet de {machine} detiene {process}, porque no tiene un manifiesto válido</translation>
+    </message>
+    <message>
+        <source>the kubelet of {machine} restarts {process}, because its manifest has changed</source>
+        <translation>el kubelet de {machine} reinicia {process}, porque su manifiesto ha cambiado</translation>
+    </message>
+    <message>
+        <source>the kubelet of {machine} starts {process} from its manifest</source>
+        <translation>el kubelet de {machine} arranca {process} a partir de su manifiesto</translation>
+    </message>
+    <message>
+        <source>the etcd of {machine} has no data, and begins an empty cluster</source>
+        <translation>el etcd de {machine} no tiene datos y empieza un clúster vacío</translation>
+    </message>
+    <message>
+        <source>the etcd of {machine} starts from other data, at revision {revision}</source>
+        <translation>el etcd de {machine} arranca con otros datos (revisión {revision})</translation>
+    </message>
+    <message>
+        <source>the etcd of {machine} has room, but alarms stay until disarmed</source>
+        <translation>el etcd de {machine} tiene sitio; falta desactivar las alarmas</translation>
+    </message>
+    <message>
+        <source>a snapshot is unpacked into {folder} on {machine}</source>
+        <translation>se extrae un snapshot en {folder} de {machine}</translation>
+    </message>
+    <message>
+        <source>the {process} of {machine} is stopped with systemctl</source>
+        <translation>se detiene el {process} de {machine} con systemctl</translation>
+    </message>
+    <message>
+        <source>the {process} of {machine} is started with systemctl</source>
+        <translation>se arranca el {process} de {machine} con systemctl</translation>
+    </message>
+    <message>
+        <source>disarm the alarms of etcd</source>
+        <translation>desactivar las alarmas de etcd</translation>
+    </message>
+    <message>
+        <source>etcd still has the alarm NOSPACE</source>
+        <translation>etcd sigue con la alarma NOSPACE</translation>
+    </message>
+    <message>
+        <source>unhealthy cluster: {machine} cannot join etcd while a member is down</source>
+        <translation>clúster no sano: {machine} no entra en etcd con un miembro caído</translation>
+    </message>
+    <message>
+        <source>cluster ID mismatch: the etcd of {machine} is in a separate cluster</source>
+        <translation>ID de clúster distinto: el etcd de {machine} está en otro clúster</translation>
+    </message>
+    <message>
+        <source>etcd has several members. Unless all start from the same data, they form separate clusters</source>
+        <translation>etcd tiene varios miembros. Si no arrancan todos con los mismos datos, forman clústeres separados</translation>
+    </message>
 </context>
 <context>
     <name>Kubectl</name>
@@ -12282,6 +12374,10 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la reproducci
         <source>this is a dump of a cluster, not a Maqueta simulation file. To import it: maqueta import {file} --out FILE. To see where a pod would go: maqueta explain --cluster {file} --pod POD</source>
         <translation>esto es un volcado de un clúster, no un archivo de simulación de Maqueta. Para importarlo: maqueta import {file} --out ARCHIVO. Para ver adónde iría un pod: maqueta explain --cluster {file} --pod POD</translation>
     </message>
+    <message>
+        <source>etcd has no alarm</source>
+        <translation>etcd no tiene ninguna alarma</translation>
+    </message>
 </context>
 <context>
     <name>ReportWriter</name>
@@ -14435,8 +14531,8 @@ help, clear. Tab completa una orden; Ctrl+C termina la que sigue a la reproducci
         <translation>tampoco en un clúster real actúa nada sobre ella por sí solo</translation>
     </message>
     <message>
-        <source>nobody signs it</source>
-        <translation>nadie la firma</translation>
+        <source>it is signed only when your own kubectl approves it</source>
+        <translation>solo se firma cuando la aprueba un kubectl externo</translation>
     </message>
     <message>
         <source>the pod starts without these devices</source>
@@ -20468,6 +20564,10 @@ GPL-3.0-or-later</translation>
     <message>
         <source>has changes</source>
         <translation>tiene cambios</translation>
+    </message>
+    <message>
+        <source>Save</source>
+        <translation>Guardar</translation>
     </message>
 </context>
 <context>

@@ -31,6 +31,7 @@ class ServeTest : public maqueta::tests::ProgramTest {
             }
             return QString::fromUtf8(process_.readLine()).trimmed();
         }
+        QString errors() { return QString::fromUtf8(process_.readAllStandardError()); }
         Ending end(int signal) {
             ::kill(static_cast<pid_t>(process_.processId()), signal);
             if (!process_.waitForFinished(60'000)) return {};
@@ -104,6 +105,19 @@ private Q_SLOTS:
         const Ending again = start({"run", "end.maqueta", "--for", "1s", "--format", "json"});
         QCOMPARE(again.status, 0);
         QVERIFY(QFile::remove(folder_.filePath("end.maqueta")));
+    }
+
+    void aPortLeadsToAService() {
+        if (kubectl_.isEmpty()) QSKIP("there is no kubectl");
+        Serving serving(folder_.path(), {"--kubeconfig", "kubeconfig", "--speed", "50", "--open",
+                                         "service/default/web:80"});
+        QVERIFY(serving.line().startsWith("export"));
+        const QString url = serving.errors().section(" is at ", 1).trimmed();
+        QCOMPARE(type("run web --image nginx --port 80 --expose").status, 0);
+        QTRY_VERIFY_WITH_TIMEOUT(type("get --raw / --server " + url).out.contains("Welcome"),
+                                 maqueta::tests::waitMs);
+        QVERIFY(type("logs -n kube-system ds/kube-proxy").out.contains("Using iptables"));
+        QCOMPARE(serving.end(SIGTERM).status, 0);
     }
 
     void workOutlivesAKill() {

@@ -51,13 +51,14 @@ private Q_SLOTS:
         QCOMPARE(w.count<node::ContainerStarted>(), 1);
         QCOMPARE(w.count<node::PodReady>(), 1);
         const auto events = w.events("web-1");
-        QCOMPARE(events.size(), std::size_t(4));
+        QCOMPARE(events.size(), std::size_t(5));
         QCOMPARE(events[0], "Normal Pulling: Pulling image \"web:1.27\""s);
         QCOMPARE(events[1],
                  "Normal Pulled: Successfully pulled image \"web:1.27\" in 3.4s (3.4s including "
                  "waiting). Image size: 70000000 bytes."s);
         QCOMPARE(events[2], "Normal Created: Created container: web"s);
         QCOMPARE(events[3], "Normal Started: Started container web"s);
+        QVERIFY(events[4].starts_with("Normal Assumed: [model]"));
         // Its own timers: sandbox, pull, start, relist; the rest is lease and node status.
         QVERIFY2(w.timers - timers <= 9, qPrintable(QString::number(w.timers - timers)));
     }

@@ -356,6 +356,12 @@ private:
         return found(store(updated(q, *old.object)));
     }
     static base::Ref<api::Object> updated(const api::Request& q, const api::Object& old) {
+        if (q.verb == api::Verb::Patch) {
+            const auto copy = old.copy();
+            for (const auto& label : q.json->value.at("metadata").at("labels").items())
+                copy->meta.labels.set(label.key(), label.value().get<std::string>());
+            return copy;
+        }
         if (q.sub != api::Subresource::Status) return q.body->copy();
         if (const auto* pod = api::objectCast<api::Pod>(q.body)) {
             const auto copy = api::mutableCopy(static_cast<const api::Pod&>(old));

@@ -11,7 +11,9 @@ namespace maqueta::tests {
 
 class HandlerStage : public app::ServedCluster, public app::ResponseWriter {
 public:
-    HandlerStage() : history_(cluster::makeTopology(1, 2), {}, 7), handler_(*this, *this) {
+    HandlerStage() : HandlerStage(1) {}
+    explicit HandlerStage(int controlPlanes)
+        : history_(cluster::makeTopology(controlPlanes, 2), {}, 7), handler_(*this, *this) {
         run(sim::seconds(30));
     }
 
@@ -22,6 +24,8 @@ public:
 
     std::string accountToken; // The administrator asks while it is empty.
     std::string accountKey = "key";
+    std::optional<app::CertificateHolder> holder;
+    std::shared_ptr<const app::Credentials> credentials;
 
     // Sends a request and runs the cluster until it is answered.
     app::HttpResponse ask(const std::string& method, const std::string& target,
@@ -41,7 +45,7 @@ public:
         headers.emplace_back("User-Agent", "kubectl/v1.32.4 (linux/amd64)");
         headers.emplace_back("Content-Type", "application/json");
         handler_.ask(++last_, {method, target, std::move(headers), std::move(body), false,
-                               accountToken, accountKey});
+                               accountToken, accountKey, holder, credentials});
         return last_;
     }
     base::Json json(const std::string& target, app::Headers headers = {}) {

@@ -47,6 +47,7 @@ struct FileFacts {
     QString text = {};
     QString remark = {}; // Why there is no text, or that it was cut.
     bool hidden = false;
+    bool editable = false;
     friend bool operator==(const FileFacts&, const FileFacts&) = default;
 };
 

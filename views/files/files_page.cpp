@@ -73,6 +73,7 @@ FilesPage::FilesPage(QWidget* parent)
     , lifetime_(new QLabel(this))
     , remark_(new QLabel(this))
     , reveal_(new QToolButton(this))
+    , save_(new QToolButton(this))
     , text_(new QPlainTextEdit(this)) {
     setFocusProxy(tree_);
     new ReadingKeys(tree_);
@@ -104,6 +105,12 @@ FilesPage::FilesPage(QWidget* parent)
         request_.revealed = !request_.revealed;
         ask();
     });
+    connect(text_, &QPlainTextEdit::textChanged, this, [this] {
+        drafts_[draftKey()] = text_->toPlainText();
+        showFacts();
+    });
+    connect(save_, &QToolButton::clicked, this,
+            [this] { Q_EMIT saveWanted(facts_.chosen, text_->toPlainText()); });
     retranslate();
     onStyleChange(this, [this] { showFacts(); });
     onLanguageChange(this, [this] { retranslate(); });
@@ -114,11 +121,12 @@ QWidget* FilesPage::makeReader() {
     for (QLabel* label : {lifetime_, remark_}) label->setObjectName("soft");
     for (QLabel* label : {title_, lifetime_, remark_}) label->setWordWrap(true);
     reveal_->setObjectName("offer");
+    save_->setObjectName("offer");
     text_->setObjectName("fileText");
-    text_->setReadOnly(true);
+
     text_->setFont(monoLetters());
     text_->setMinimumHeight(24);
-    auto* head = newRow({{title_, 1}, container_});
+    auto* head = newRow({{title_, 1}, container_, save_});
     auto* reader = new QWidget(this);
     auto* rows = newColumn(reader, {4, 2, 0, 4}, 4);
     head->setSpacing(6);
@@ -129,6 +137,7 @@ QWidget* FilesPage::makeReader() {
 void FilesPage::retranslate() {
     tree_->setHeaderLabels(
         {tr("Name"), tr("Origin"), tr("Lasts"), tr("Size"), tr("Owner"), tr("Mode")});
+    save_->setText(tr("Save"));
     tree_->setAccessibleName(tr("Files"));
     container_->setAccessibleName(tr("Container"));
     container_->setToolTip(tr("Container"));
@@ -136,7 +145,8 @@ void FilesPage::retranslate() {
     showFacts();
 }
 
-void FilesPage::setPod(const ObjectReference& pod) {
+void FilesPage::setPod(const ObjectReference& pod, const QString& firstFolder) {
+    firstFolder_ = firstFolder;
     if (std::exchange(request_.pod, pod) != pod) begin({});
 }
 
@@ -152,7 +162,8 @@ void FilesPage::ask() {
     if (tree_->topLevelItemCount() > 0) request_.openFolders.clear();
     for (QTreeWidgetItemIterator item(tree_); *item; ++item)
         if ((*item)->isExpanded()) request_.openFolders << pathOfItem(*item);
-    if (request_.openFolders.isEmpty() && facts_.roots.empty()) request_.openFolders << "/";
+    if (request_.openFolders.isEmpty() && facts_.roots.empty())
+        request_.openFolders << firstFolder_;
     Q_EMIT wished(request_);
 }
 
@@ -182,10 +193,15 @@ void FilesPage::showFacts() {
     }
     reveal_->setText(facts_.hidden ? tr("Show the value") : tr("Hide the value"));
     reveal_->setVisible(facts_.hidden || (chosen && request_.revealed));
-    text_->setHidden(facts_.text.isEmpty());
-    if (text_->toPlainText() == facts_.text) return;
+    const QString text = drafts_.value(draftKey(), facts_.text);
+    if (text == facts_.text) drafts_.remove(draftKey());
+    save_->setVisible(facts_.editable && text != facts_.text);
+    text_->setReadOnly(!facts_.editable);
+    text_->setHidden(text.isEmpty() && !facts_.editable);
+    if (text_->toPlainText() == text) return;
+    const QSignalBlocker noEdit(text_);
     const int at = text_->verticalScrollBar()->value();
-    text_->setPlainText(facts_.text);
+    text_->setPlainText(text);
     text_->verticalScrollBar()->setValue(at);
 }
 

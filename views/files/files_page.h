@@ -20,13 +20,14 @@ class FilesPage : public QWidget {
 public:
     explicit FilesPage(QWidget* parent = nullptr);
 
-    void setPod(const ObjectReference& pod);
+    void setPod(const ObjectReference& pod, const QString& firstFolder = "/");
     const ObjectReference& pod() const { return request_.pod; }
     void setFacts(const FileFacts& facts);
 
 Q_SIGNALS:
     // A hidden page requests nothing.
     void wished(const maqueta::views::FilesRequest& request);
+    void saveWanted(const QString& path, const QString& text);
 
 protected:
     void showEvent(QShowEvent* event) override;
@@ -38,12 +39,15 @@ private:
     void retranslate();
     void begin(const QString& container);
     void ask();
+    QString draftKey() const { return request_.pod.name + facts_.chosen; }
     void showFacts();
     void fill(QTreeWidgetItem& parent, const std::vector<FileRow>& rows);
     void dress(QTreeWidgetItem& item, const FileRow& row) const;
 
     FilesRequest request_;
+    QString firstFolder_;
     FileFacts facts_;
+    QMap<QString, QString> drafts_; // Unsaved texts, by draftKey().
     QSplitter* halves_;
     QTreeWidget* tree_;
     QComboBox* container_;
@@ -51,6 +55,7 @@ private:
     QLabel* lifetime_;
     QLabel* remark_;
     QToolButton* reveal_;
+    QToolButton* save_;
     QPlainTextEdit* text_;
 };
 

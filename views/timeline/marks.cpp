@@ -39,6 +39,7 @@ MarkStyle markStyle(BeatKind kind) {
     case BeatKind::ServerNotReady:
     case BeatKind::BackendUp:
     case BeatKind::BackendDown:
+    case BeatKind::Maintenance:
     case BeatKind::ProcessStarted:
     case BeatKind::ProcessExited: return {Lane::ControlPlane, Sign::Dot, Tone::Leader};
     case BeatKind::ObjectCreated:

@@ -122,7 +122,7 @@ void PortForwards::takeData(Tunnel& tunnel, std::uint32_t stream, std::string_vi
     const cluster::World& world = cluster_.world();
     if (!WorldBackend(world).kubeletAnswers(pod.nodeName))
         return answer(tunnel, one, {}, "the kubelet of " + pod.nodeName + " does not answer");
-    if (!world.runtime(world.findMachine(pod.nodeName)).find(pod.meta.uid))
+    if (!world.runtime(world.findMachine(pod.nodeName)).findFor(pod.meta))
         return answer(tunnel, one, {}, "failed to find sandbox in store: not found");
     one.sent.emplace(cluster_, cluster::ConnectToPod{.ns = pod.meta.ns.str(),
                                                      .pod = pod.meta.name.str(),

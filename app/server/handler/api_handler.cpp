@@ -2,14 +2,17 @@
 
 #include "api/authorization/rbac.h"
 #include "api/http/dates.h"
+#include "api/http/discovery_pages.h"
 #include "api/serving/failures.h"
 #include "app/server/forward/port_forwards.h"
 #include "app/server/forward/proxies.h"
 #include "app/server/handler/component_page.h"
 #include "app/server/handler/leases.h"
 #include "app/server/handler/list_writer.h"
+#include "app/server/handler/model_warning.h"
 #include "app/server/handler/request_info.h"
 #include "app/server/handler/resource_version_epoch.h"
+#include "app/server/handler/signer.h"
 #include "app/server/handler/watches.h"
 #include "app/server/handler/world_backend.h"
 #include "app/server/kubelet/logs.h"
@@ -54,9 +57,11 @@ public:
     void ask(RequestNumber number, const HttpRequest& http) {
         const WorldBackend backend(world());
         std::string why;
-        const api::ApiServer* server = backend.server(why);
+        const bool health = api::http::asksForHealth(api::http::parseUrl(http.target));
+        const api::ApiServer* server = backend.server(why, health);
         if (!server) return writer_.respond(number, failureResponse(unavailable(why)));
-        RequestInfo asked = parseRequest(http, server->picture().table, cluster_.clientsNow());
+        RequestInfo asked = parseRequest(http, server->picture().table, cluster_.clientsNow(),
+                                         !health || (server->ready() && backend.hasQuorum()));
         using What = RequestInfo::What;
         if (asked.what == What::Page) return writer_.respond(number, std::move(asked.page));
         if (asked.what == What::Kubelet) return askKubelet(number, asked, http);
@@ -87,6 +92,7 @@ public:
 
     void movedOn() {
         answerWrites();
+        signApproved();
         for (const KubeletPage& page : streams_) page.streams->tell(shown());
         if (watches_.empty()) return;
         const WorldBackend backend(world());
@@ -102,6 +108,7 @@ public:
         for (const auto& [number, write] : writes_)
             writer_.respond(number, failureResponse(unavailable(why)));
         writes_.clear();
+        approved_.clear();
         endStreams(why);
         epoch_.next();
     }
@@ -135,6 +142,7 @@ private:
     struct Write {
         std::uint64_t act = 0;
         RequestInfo asked;
+        std::shared_ptr<const Credentials> credentials;
     };
 
     const cluster::World& world() const { return cluster_.world(); }
@@ -204,7 +212,7 @@ private:
         const std::uint64_t actNumber = cluster_.history().journal().nextNumber();
         if (const base::Status status = cluster_.act(std::move(act)); !status)
             return writer_.respond(number, failureResponse(unavailable(status.error().message)));
-        writes_.insert_or_assign(number, Write{actNumber, std::move(asked)});
+        writes_.insert_or_assign(number, Write{actNumber, std::move(asked), http.credentials});
     }
 
     // A client renews its Lease by its own clock. Unless the cluster's runs too, that must neither
@@ -240,16 +248,39 @@ private:
         return true;
     }
 
+    void noteStored(Write& write, const api::ObjectRef& object) {
+        const api::Request& request = *write.asked.request;
+        if (request.sub == api::Subresource::Approval && write.credentials)
+            approved_.emplace_back(object, write.credentials);
+        if (request.sub != api::Subresource::None || request.verb == api::Verb::Delete) return;
+        if (std::string text = modelWarning(*object); !text.empty())
+            write.asked.warnings.push_back(std::move(text));
+    }
+
+    void signApproved() {
+        if (approved_.empty() || cluster_.time() == ServedCluster::Time::Known) return;
+        const WorldBackend backend(world());
+        std::string why;
+        if (!backend.server(why) ||
+            !backend.anyRunning(cluster::ProcessKind::ControllerManager).valid())
+            return;
+        constexpr RequestNumber ofNoClient = 0;
+        for (const auto& [object, credentials] : std::exchange(approved_, {}))
+            if (const auto patch = signingPatch(*object, *credentials, cluster_.clientsNow()))
+                ask(ofNoClient, *patch);
+    }
+
     void answerWrites() {
         for (auto next = writes_.begin(); next != writes_.end();) {
             const RequestNumber number = next->first;
-            const Write& write = next->second;
+            Write& write = next->second;
             const api::Response* answer = cluster_.answerTo(write.act);
             if (!answer) {
                 ++next;
                 continue;
             }
             answerOrFail(number, [&] {
+                if (answer->ok() && answer->object) noteStored(write, answer->object.object);
                 writer_.respond(number, answer->code == 0
                                             ? failureResponse(unanswered(answer->failure))
                                             : answerTo(write.asked, *answer, shown()));
@@ -267,6 +298,7 @@ private:
     UnstoredLeases leases_;
     ListWriter lists_;
     std::map<RequestNumber, Write> writes_;
+    std::vector<std::pair<api::ObjectRef, std::shared_ptr<const Credentials>>> approved_;
 };
 
 ApiHandler::ApiHandler(ServedCluster& cluster, ResponseWriter& writer)

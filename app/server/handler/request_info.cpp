@@ -95,18 +95,21 @@ HttpResponse noSuchPage() {
 }
 
 HttpResponse responseOf(const api::http::Page& found) {
-    HttpResponse response = jsonResponse(200, found.content);
+    HttpResponse response = jsonResponse(found.status, found.content);
     if (found.content.is_string()) response.body = found.content.get<std::string>();
     response.contentType = found.type;
     return response;
 }
 
-// Whoever came without the token of an account has shown the server's own, and is the
-// administrator.
+// Whoever came without a certificate or the token of an account has shown the server's own token,
+// and is the administrator.
 std::variant<api::authorization::UserInfo, api::Failure>
 userOf(const HttpRequest& http, const store::Table& objects, std::int64_t unixNow) {
     api::authorization::UserInfo sender = api::authorization::administrator();
-    if (!http.accountToken.empty()) {
+    if (http.holder) {
+        sender = {http.holder->name, {}, http.holder->groups};
+        sender.groups.emplace_back("system:authenticated");
+    } else if (!http.accountToken.empty()) {
         auto bearer = api::authentication::bearerOf(http.accountToken, objects, unixNow);
         if (!bearer) return api::http::unauthorized();
         sender = std::move(bearer->user);
@@ -256,8 +259,8 @@ bool skipsRulesInCel(const RequestInfo& asked, const api::Response& response) {
 
 } // namespace
 
-RequestInfo parseRequest(const HttpRequest& http, const store::Table& objects,
-                         std::int64_t unixNow) {
+RequestInfo parseRequest(const HttpRequest& http, const store::Table& objects, std::int64_t unixNow,
+                         bool etcdAnswers) {
     RequestInfo asked;
     asked.url = api::http::parseUrl(http.target);
     const auto accepted = api::http::acceptedBy(headerText(http, "Accept"));
@@ -271,8 +274,8 @@ RequestInfo parseRequest(const HttpRequest& http, const store::Table& objects,
     const auto& user = std::get<api::authorization::UserInfo>(permitted);
     asked.user = user.name;
     if (http.method == "GET" || http.method == "HEAD") {
-        if (auto found =
-                discoveryPage(asked.url, accepted.value_or(api::http::Accepted{}), objects))
+        if (auto found = discoveryPage(asked.url, accepted.value_or(api::http::Accepted{}), objects,
+                                       etcdAnswers))
             return page(responseOf(*found));
         if (auto found = openApiPage(asked.url, headerText(http, "Accept"), objects))
             return page(*std::move(found));

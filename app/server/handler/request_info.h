@@ -36,7 +36,7 @@ struct RequestInfo {
 // `objects`: the server's picture, for definitions of custom resources and for roles. `unixNow`: by
 // the client's clock.
 RequestInfo parseRequest(const HttpRequest& http, const store::Table& objects,
-                         std::int64_t unixNow = 0);
+                         std::int64_t unixNow = 0, bool etcdAnswers = true);
 
 class ListWriter;
 // Answers a read or a write. Whoever answers often brings a writer of lists, which keeps texts.

@@ -22,7 +22,18 @@ network::ProcessId WorldBackend::chosen() const {
     return next.choose();
 }
 
-const api::ApiServer* WorldBackend::server(std::string& why) const {
+bool WorldBackend::hasQuorum() const {
+    const cluster::World::Electorate electorate = world_.electorate();
+    return electorate.leader.valid() && world_.quorum(electorate).holds();
+}
+
+network::ProcessId WorldBackend::anyRunning(ProcessKind kind) const {
+    for (std::uint32_t i = 0; i < world_.processCount(); ++i)
+        if (world_.process({i}).kind == kind && isThere({i})) return {i};
+    return {};
+}
+
+const api::ApiServer* WorldBackend::server(std::string& why, bool evenUnready) const {
     for (std::uint32_t i = 0; i < world_.machineCount(); ++i) {
         const cluster::World::Machine& machine = world_.machine({i});
         if (machine.spec.role != cluster::Role::Client || !machine.exists) continue;
@@ -30,9 +41,11 @@ const api::ApiServer* WorldBackend::server(std::string& why) const {
         why = "the client's machine is not on the network";
         return nullptr;
     }
-    const network::ProcessId server = chosen();
-    if (isThere(server)) return &world_.apiServer(world_.process(server));
     const network::ProcessId balancer = world_.balancerProcess();
+    network::ProcessId server = chosen();
+    if (evenUnready && !isThere(server) && isThere(balancer))
+        server = anyRunning(ProcessKind::ApiServer);
+    if (isThere(server)) return &world_.apiServer(world_.process(server));
     why = balancer.valid() && !isThere(balancer) ? "the load balancer does not answer"
                                                  : "no API server is ready";
     return nullptr;
@@ -47,11 +60,9 @@ std::vector<ComponentHealth> WorldBackend::components() const {
         return std::string("Get \"https://") + address + "/healthz\": dial tcp " + address +
                ": connect: connection refused";
     };
-    const cluster::World::Electorate electorate = world_.electorate();
-    const bool agrees = electorate.leader.valid() && world_.quorum(electorate).holds();
     return {{"controller-manager", ask(ProcessKind::ControllerManager, "127.0.0.1:10257")},
             {"scheduler", ask(ProcessKind::Scheduler, "127.0.0.1:10259")},
-            {"etcd-0", agrees ? "" : "context deadline exceeded"}};
+            {"etcd-0", hasQuorum() ? "" : "context deadline exceeded"}};
 }
 
 bool WorldBackend::kubeletAnswers(const base::Text& node) const {
@@ -63,11 +74,18 @@ const node::ContainerRecord* WorldBackend::recordOf(const PodContainer& containe
     const api::Pod& pod = *container.pod;
     if (!kubeletAnswers(pod.nodeName)) return nullptr;
     const node::PodRecord* record =
-        world_.runtime(world_.findMachine(pod.nodeName)).find(pod.meta.uid);
+        world_.runtime(world_.findMachine(pod.nodeName)).findFor(pod.meta);
     return record ? record->find(container.name) : nullptr;
 }
 
 store::ResponseRef WorldBackend::ask(const store::Request& request) const {
+    // An API server whose member was restored alone shows that member's data.
+    if (const network::ProcessId server = chosen(); server.valid())
+        if (const auto own = world_.findProcess(world_.process(server).machine, ProcessKind::Etcd);
+            isThere(own) && world_.isApart(own) && world_.member(world_.process(own)).knowsLeader())
+            return world_.member(world_.process(own))
+                .store()
+                .range(request.as<store::RangeRequest>());
     const cluster::World::Electorate electorate = world_.electorate();
     if (electorate.leader.valid() && world_.quorum(electorate).holds())
         return world_.member(world_.process(electorate.leader))

@@ -16,8 +16,11 @@ public:
     explicit WorldBackend(const cluster::World& world) : world_(world) {}
 
     // The API server that the load balancer would choose; nullptr when nobody would answer. Then
-    // `why` says what a client sees.
-    const api::ApiServer* server(std::string& why) const;
+    // `why` says what a client sees. With `evenUnready`, one that runs will do when none is ready.
+    const api::ApiServer* server(std::string& why, bool evenUnready = false) const;
+    bool hasQuorum() const;
+    // Not valid when no process of that kind runs on the network.
+    network::ProcessId anyRunning(cluster::ProcessKind kind) const;
     // What that server hears from the components that it can ask.
     std::vector<ComponentHealth> components() const;
     bool kubeletAnswers(const base::Text& node) const;

@@ -8,7 +8,7 @@ ContainerRun findRun(const cluster::World& world, const PodContainer& of, std::u
     ContainerRun found{.pod = {}, .container = WorldBackend(world).recordOf(of)};
     if (!found.container) return found;
     const network::MachineId machine = world.findMachine(of.pod->nodeName);
-    const node::PodRecord& record = *world.runtime(machine).find(of.pod->meta.uid);
+    const node::PodRecord& record = *world.runtime(machine).findFor(of.pod->meta);
     found.pod = {machine, &record, world.runtime(machine).sandboxOf(record)};
     const bool newest = number == 0 || number == found.container->current.id;
     const node::Run& run = newest ? found.container->current : found.container->last;

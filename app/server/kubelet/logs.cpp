@@ -3,6 +3,7 @@
 #include "api/kinds/pod_rest.h"
 #include "api/serving/failures.h"
 #include "app/server/kubelet/container_run.h"
+#include "base/strings.h"
 #include "images/catalogue.h"
 #include "visits/visitors.h"
 
@@ -75,6 +76,20 @@ std::string timestampOf(sim::Time at) {
     return text.insert(text.size() - 1, "." + digits.substr(1));
 }
 
+// What the add-ons print first. kube-proxy's lines lack klog's prefix.
+std::vector<std::string> startLinesOf(std::string_view image, const api::Pod& pod) {
+    const auto [name, tag] = base::cut(image.substr(image.rfind('/') + 1), ':');
+    if (!tag.starts_with('v')) return {};
+    if (name == "coredns") return {".:53", "CoreDNS-" + std::string(tag.substr(1))};
+    if (name != "kube-proxy") return {};
+    return {R"("Using iptables proxy")",
+            R"x("Successfully retrieved node IP(s)" IPs=[")x" + pod.status.hostIp + "\"]",
+            R"("Using iptables Proxier")",
+            R"("Version info" version=")" + std::string(tag) + '"',
+            R"("Starting service config controller")",
+            R"("Starting endpoint slice config controller")"};
+}
+
 } // namespace
 
 std::vector<Logs::Line> Logs::linesOf(const PodContainer& of, bool previous,
@@ -103,6 +118,9 @@ std::vector<Logs::Line> Logs::read(Reader& reader, const cluster::World& world) 
     };
     // The runtime goes by the clock of its machine, which may be wrong.
     const sim::Duration skew = world.localTime(found.pod.machine) - world.now();
+    if (!run.read && !reader.toldStart)
+        for (std::string& text : startLinesOf(found.container->image, pod))
+            lines.push_back({atEnd(run.startedAt - skew), std::move(text), true});
     if (!run.read && !std::exchange(reader.toldStart, true))
         add(atEnd(run.startedAt - skew),
             found.container->image + " starts on " + pod.nodeName +

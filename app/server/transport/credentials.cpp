@@ -70,6 +70,12 @@ std::string pemOf(X509* certificate) {
     return pem([&](BIO* out) { return PEM_write_bio_X509(out, certificate); });
 }
 
+std::string pemOf(EVP_PKEY* key) {
+    return pem([&](BIO* out) {
+        return PEM_write_bio_PrivateKey(out, key, nullptr, nullptr, 0, nullptr, nullptr);
+    });
+}
+
 // Strict clients (Python 3.13) want an authority that says so, and both key identifiers.
 Certificate makeAuthority(EVP_PKEY* key) {
     Certificate out = beginCertificate("maqueta authority", key);
@@ -112,7 +118,85 @@ std::string makeToken() {
     return out;
 }
 
+template <class T>
+T* fromPem(const std::string& text, T* (*read)(BIO*, T**, pem_password_cb*, void*)) {
+    const std::unique_ptr<BIO, Release<BIO, BIO_free_all>> memory(
+        BIO_new_mem_buf(text.data(), static_cast<int>(text.size())));
+    // Without a callback, an encrypted block would ask for a password at the terminal.
+    const auto noPassword = [](char*, int, int, void*) { return -1; };
+    return memory ? read(memory.get(), nullptr, noPassword, nullptr) : nullptr;
+}
+
+CertificateHolder holderNamedIn(const X509* certificate) {
+    CertificateHolder holder;
+    const X509_NAME* subject = X509_get_subject_name(certificate);
+    for (int i = 0; i < X509_NAME_entry_count(subject); ++i) {
+        const X509_NAME_ENTRY* entry = X509_NAME_get_entry(subject, i);
+        unsigned char* text = nullptr;
+        const int size = ASN1_STRING_to_UTF8(&text, X509_NAME_ENTRY_get_data(entry));
+        const int kind = OBJ_obj2nid(X509_NAME_ENTRY_get_object(entry));
+        if (size > 0 && kind == NID_commonName) holder.name.assign(text, text + size);
+        if (size > 0 && kind == NID_organizationName) holder.groups.emplace_back(text, text + size);
+        OPENSSL_free(text);
+    }
+    return holder;
+}
+
+// No other extension is taken over, so that nobody can ask to be an authority.
+bool copyAltNames(X509_REQ* from, X509* to) {
+    auto* all = X509_REQ_get_extensions(from);
+    X509_EXTENSION* names =
+        X509v3_get_ext(all, X509v3_get_ext_by_NID(all, NID_subject_alt_name, -1));
+    const bool copied = names && X509_add_ext(to, names, -1) == 1;
+    sk_X509_EXTENSION_pop_free(all, X509_EXTENSION_free);
+    return copied;
+}
+
 } // namespace
+
+std::optional<IssuedCertificate> issueCertificate(const Credentials& credentials,
+                                                  const std::string& request,
+                                                  const std::set<std::string>& usages,
+                                                  std::int64_t from, std::int64_t until) {
+    const std::unique_ptr<X509_REQ, Release<X509_REQ, X509_REQ_free>> asked(
+        fromPem(request, PEM_read_bio_X509_REQ));
+    const Certificate authority(fromPem(credentials.authority, PEM_read_bio_X509));
+    const PrivateKey authorityKey(fromPem(credentials.authorityKey, PEM_read_bio_PrivateKey));
+    EVP_PKEY* key = asked ? X509_REQ_get0_pubkey(asked.get()) : nullptr;
+    if (!authority || !authorityKey || !key || X509_REQ_verify(asked.get(), key) != 1) return {};
+    const Certificate out = beginCertificate("user", key);
+    if (!out) return {};
+    X509 *self = out.get(), *issuer = authority.get();
+    std::string keyUsage;
+    if (usages.contains("digital signature")) keyUsage += ",digitalSignature";
+    if (usages.contains("key encipherment")) keyUsage += ",keyEncipherment";
+    const bool hasAltNames = copyAltNames(asked.get(), self);
+    const bool done = X509_set_subject_name(self, X509_REQ_get_subject_name(asked.get())) == 1 &&
+                      X509_set_issuer_name(self, X509_get_subject_name(issuer)) == 1 &&
+                      ASN1_TIME_set(X509_getm_notBefore(self), from) &&
+                      ASN1_TIME_set(X509_getm_notAfter(self), until) &&
+                      (keyUsage.empty() || addExtension(self, issuer, NID_key_usage,
+                                                        ("critical" + keyUsage).c_str())) &&
+                      addExtension(self, issuer, NID_ext_key_usage,
+                                   usages.contains("client auth") ? "clientAuth" : "serverAuth") &&
+                      addExtension(self, issuer, NID_basic_constraints, "critical,CA:FALSE") &&
+                      addExtension(self, issuer, NID_authority_key_identifier, "keyid:always") &&
+                      X509_sign(self, authorityKey.get(), EVP_sha256()) > 0;
+    if (!done) return {};
+    return IssuedCertificate{pemOf(self), holderNamedIn(self), hasAltNames};
+}
+
+std::optional<CertificateHolder> verifiedHolder(const Credentials& credentials, X509* certificate) {
+    if (!certificate) return {};
+    const Certificate authority(fromPem(credentials.authority, PEM_read_bio_X509));
+    if (!authority || X509_verify(certificate, X509_get0_pubkey(authority.get())) != 1 ||
+        X509_cmp_current_time(X509_get0_notBefore(certificate)) >= 0 ||
+        X509_cmp_current_time(X509_get0_notAfter(certificate)) <= 0 ||
+        X509_get_extended_key_usage(certificate) != XKU_SSL_CLIENT)
+        return {};
+    const CertificateHolder holder = holderNamedIn(certificate);
+    return holder.name.empty() ? std::nullopt : std::optional(holder);
+}
 
 base::Result<Credentials> makeCredentials() {
     Credentials out;
@@ -124,10 +208,8 @@ base::Result<Credentials> makeCredentials() {
                     makeServer(key.get(), authority.get(), authorityKey.get())) {
                 out.authority = pemOf(authority.get());
                 out.certificate = pemOf(server.get());
-                out.key = pem([&](BIO* to) {
-                    return PEM_write_bio_PrivateKey(to, key.get(), nullptr, nullptr, 0, nullptr,
-                                                    nullptr);
-                });
+                out.key = pemOf(key.get());
+                out.authorityKey = pemOf(authorityKey.get());
                 out.token = makeToken();
                 out.accountKey = makeToken();
             }

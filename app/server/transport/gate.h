@@ -22,7 +22,7 @@ struct Gate {
     bool forBrowser = false;
     std::uint16_t port = 0;
 
-    std::optional<Refusal> check(const Request& request) const {
+    std::optional<Refusal> check(const Request& request, bool hasValidCertificate) const {
         using boost::beast::http::field;
         if (request.version() != 11)
             return Refusal{505, "BadRequest", "the request is not HTTP/1.1"};
@@ -35,7 +35,7 @@ struct Gate {
         if (forBrowser || request.count(field::origin) != 0)
             return Refusal{403, "Forbidden", "this cluster does not answer web pages"};
         if (const std::string given = tokenIn(request);
-            !isAdministrators(given) && !isSigned(accountKey, given))
+            !hasValidCertificate && !isAdministrators(given) && !isSigned(accountKey, given))
             return Refusal{401, "Unauthorized", "Unauthorized"};
         if (!isMethodOfTheApi(std::string_view(request.method_string())))
             return Refusal{405, "MethodNotAllowed",

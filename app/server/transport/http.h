@@ -3,7 +3,10 @@
 // and counts may not leave it.
 #pragma once
 
+#include "app/server/transport/credentials.h"
+
 #include <cstdint>
+#include <memory>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -24,6 +27,8 @@ struct HttpRequest {
     // The listener has checked its signature. Empty for the administrator.
     std::string accountToken = {};
     std::string accountKey = {}; // The key that signs the tokens which the listener will accept.
+    std::optional<CertificateHolder> holder = {};        // Verified. Counts before any token.
+    std::shared_ptr<const Credentials> credentials = {}; // The listener's, to sign certificates.
 };
 
 // The value of a request's header; empty when it is not there.

@@ -69,7 +69,8 @@ public:
                     RequestHandler& whoAnswers)
         : options(limits)
         , gate{credentials.token, credentials.accountKey, limits.forBrowser}
-        , handler(whoAnswers) {}
+        , handler(whoAnswers)
+        , ownCredentials(std::make_shared<Credentials>(credentials)) {}
 
     base::Status open(const Credentials& credentials);
     void begin() {
@@ -95,6 +96,7 @@ public:
     const ListenerOptions options;
     Gate gate;
     RequestHandler& handler;
+    const std::shared_ptr<const Credentials> ownCredentials;
 
 private:
     void accept();
@@ -283,7 +285,9 @@ private:
             if (parser_->is_header_done() && !checked_) {
                 checked_ = true;
                 token_ = Gate::tokenIn(parser_->get());
-                if (const auto refusal = sockets_.gate.check(parser_->get()))
+                holder_ = verifiedHolder(*sockets_.ownCredentials,
+                                         SSL_get0_peer_certificate(stream_.native_handle()));
+                if (const auto refusal = sockets_.gate.check(parser_->get(), holder_.has_value()))
                     return refuse(*refusal);
                 setDeadline(sockets_.options.bodyTime);
                 if (!parser_->is_done() &&
@@ -307,6 +311,8 @@ private:
                 request.headers.emplace_back(field.name_string(), field.value());
         if (!sockets_.gate.isAdministrators(token_)) request.accountToken = token_;
         request.accountKey = sockets_.gate.accountKey;
+        request.holder = holder_;
+        request.credentials = sockets_.ownCredentials;
         request.asksForWebSocket = boost::beast::websocket::is_upgrade(message);
         if (request.asksForWebSocket) upgrade_.emplace(message.base());
         keepAlive_ = message.keep_alive();
@@ -408,6 +414,7 @@ private:
     std::string sending_, next_;
     bool checked_ = false;
     std::string token_; // Taken from the head, because trailers can add fields later.
+    std::optional<CertificateHolder> holder_;
     bool reading_ = false;
     bool writing_ = false;
     bool draining_ = false;
@@ -431,6 +438,12 @@ base::Status ListenerSockets::open(const Credentials& credentials) {
                      asio::ssl::context::single_dh_use);
     SSL_CTX_set_mode(tls_.native_handle(), SSL_MODE_RELEASE_BUFFERS); // idle ones need little
     if (!options.forBrowser) {
+        // The handshake only proves that a client has its certificate's key. Each request verifies
+        // the certificate, so that a foreign or expired one gets a 401.
+        SSL_CTX_set_verify(tls_.native_handle(), SSL_VERIFY_PEER,
+                           [](int, X509_STORE_CTX*) { return 1; });
+        const unsigned char sessions = 1; // Without an id, OpenSSL fails clients that resume one.
+        SSL_CTX_set_session_id_context(tls_.native_handle(), &sessions, 1);
         tls_.use_certificate(asio::buffer(credentials.certificate), asio::ssl::context::pem, error);
         if (!error)
             tls_.use_private_key(asio::buffer(credentials.key), asio::ssl::context::pem, error);

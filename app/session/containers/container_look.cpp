@@ -12,6 +12,13 @@ ContainerLook::ContainerLook(const cluster::World& world, const views::ObjectRef
                              const QString& container)
     : root_(world.storeRoot()), podName_(pod.name), name_(container.toStdString()) {
     const std::string ns = pod.ns.toStdString(), podName = pod.name.toStdString();
+    if (podName.starts_with(cluster::machinePrefix)) {
+        name_ = podName.substr(cluster::machinePrefix.size());
+        machine_ = world.findMachine(name_);
+        openOnCopy(world, ns);
+        runs_ = files_.has_value();
+        return;
+    }
     const auto* entry = root_.table.find(api::keyOf(api::Kind::Pod, ns, podName));
     if (!entry) return;
     pod_ = &api::objectAs<api::Pod>(*entry->value);
@@ -31,10 +38,15 @@ ContainerLook::ContainerLook(const cluster::World& world, const views::ObjectRef
         copyInside(world, ns);
         return;
     }
-    // A container whose command is not read gets its inside when somebody attaches.
+    openOnCopy(world, ns);
+}
+
+// A machine, or a container whose command is not read, gets its inside when somebody attaches.
+void ContainerLook::openOnCopy(const cluster::World& world, const std::string& ns) {
     cluster::World copy = world;
     cluster::Observer nobody;
-    const cluster::ExecInContainer open{.ns = ns, .pod = podName, .container = name_};
+    const cluster::ExecInContainer open{
+        .ns = ns, .pod = podName_.toStdString(), .container = name_};
     if (const base::Status status = copy.apply(open, 0, nobody); !status)
         refusal_ = views::errorText(status.error());
     else
@@ -45,12 +57,14 @@ void ContainerLook::copyInside(const cluster::World& world, const std::string& n
     const cluster::PodPlace place = cluster::findPod(world, ns, podName_.toStdString());
     if (!place.sandbox) return;
     sandbox_ = *place.sandbox;
+    run_ = place.record->find(name_)->current;
     volumes_ = world.volumes();
     if (auto files = sandbox_.files(name_, {world.now(), world.localTime(place.machine), volumes_}))
         files_.emplace(*files);
 }
 
 QString ContainerLook::whyNotRunning() const {
+    if (!pod_ && !refusal_.isEmpty()) return refusal_ + '.';
     if (!pod_) return tr("The pod %1 does not exist at this moment.").arg(podName_);
     if (!refusal_.isEmpty()) return tr("The container cannot be reached: %1.").arg(refusal_);
     if (machineIsOff_)

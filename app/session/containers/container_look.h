@@ -25,6 +25,7 @@ public:
     const api::Container* spec() const { return spec_; }
     const std::string& name() const { return name_; }
     const node::Run& run() const { return run_; }
+    network::MachineId machine() const { return machine_; } // Valid for a look at a machine itself.
     bool runs() const { return runs_; }
     // A container that has ended keeps its files until it starts again. Both are null without any.
     const shell::FileSystem* files() const { return files_ ? &*files_ : nullptr; }
@@ -33,6 +34,7 @@ public:
     QString whyNotRunning() const;
 
 private:
+    void openOnCopy(const cluster::World& world, const std::string& ns);
     void copyInside(const cluster::World& world, const std::string& ns);
 
     store::Root root_;
@@ -40,6 +42,7 @@ private:
     const api::Pod* pod_ = nullptr;
     const api::Container* spec_ = nullptr;
     std::string name_;
+    network::MachineId machine_;
     node::Run run_;
     bool runs_ = false;
     bool machineIsOff_ = false;

@@ -52,8 +52,10 @@ ContainerShell::ContainerShell(Player& player, ShellRequest request)
                                         .session = request_.id.toStdString()};
     command_ = "kubectl exec -it " + exec.pod;
     if (exec.ns != "default") command_ += " -n " + exec.ns;
-    if (look.spec() != look.pod()->spec->containers.data()) command_ += " -c " + exec.container;
+    if (look.pod() && look.spec() != look.pod()->spec->containers.data())
+        command_ += " -c " + exec.container;
     command_ += " -- " + program;
+    if (!look.pod()) command_ = "ssh root@" + look.name();
     run_ = look.run().id;
     if (const base::Status status = player.actions().actForClient(exec); !status) {
         screen_.notice = tr("No shell can be opened: %1.").arg(views::errorText(status.error()));
@@ -128,6 +130,8 @@ QString ContainerShell::whyOver(const cluster::World& world) const {
     const cluster::PodPlace place = placeIn(world);
     const node::ContainerRecord* record =
         place.record ? place.record->find(request_.container.toStdString()) : nullptr;
+    if (request_.pod.name.toStdString().starts_with(cluster::machinePrefix))
+        return tr("The shell has ended.");
     if (!record) return tr("The pod is gone, and its shell with it.");
     if (!world.machine(place.machine).on) return tr("The pod's machine is off.");
     if (record->current.id != run_ || !record->current.running(world.localTime(place.machine)))

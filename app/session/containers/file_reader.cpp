@@ -3,9 +3,13 @@
 #include "api/codec/parts.h"
 #include "api/kinds/pod_rest.h"
 #include "app/session/containers/container_look.h"
+#include "cluster/world.h"
+#include "machines/static_pods/manifests.h"
 #include "node/inside/volume_names.h"
+#include "node/machine_files.h"
 #include "views/canvas/words.h"
 #include "views/style/texts.h"
+#include "views/style/trace_words.h"
 
 #include <QStringDecoder>
 
@@ -62,8 +66,11 @@ public:
             for (const auto& [path, source] : mounts_)
                 if (source.account == account && path != "/")
                     facts.roots.push_back(row(path, path));
+        const std::string manifests(node::manifestsFolder);
+        if (!look_.pod()) facts.roots.push_back(row(manifests, manifests));
         facts.roots.push_back(row("/", "/"));
-        facts.roots.back().source = tr("image %1").arg(views::toQString(state_.config->image));
+        if (look_.pod())
+            facts.roots.back().source = tr("image %1").arg(views::toQString(state_.config->image));
         for (const QString& folder : request.openFolders)
             facts.folders[folder] = rowsIn(folder.toStdString());
         if (!request.chosen.isEmpty()) addChosen(facts, request);
@@ -216,6 +223,7 @@ private:
     }
 
     QString lifetimeOf(const std::string& path) const {
+        if (!look_.pod()) return {};
         if (const Source* source = sourceOver(path)) return source->lifetime;
         switch (changeOf(path)) {
         case Change::Inside:
@@ -260,6 +268,8 @@ private:
             facts.text = text;
         if (!facts.text.isEmpty() && std::cmp_greater(file->size, mostShownBytes))
             facts.remark = tr("Only the first %1 are shown.").arg(sizeOf(mostShownBytes));
+        else
+            facts.editable = !look_.pod() && (bytes.empty() || !facts.text.isEmpty());
     }
 
     const ContainerLook& look_;
@@ -283,6 +293,10 @@ views::FileFacts readFiles(const cluster::World& world, const views::FilesReques
         FileReader(look).addTo(facts, request);
     else
         facts.notice = look.whyNotRunning();
+    if (facts.editable)
+        for (const auto& [path, warning] : cluster::readManifests(world, look.machine()).warnings)
+            if (path == request.chosen.toStdString())
+                facts.remark = views::errorText(base::refusal(warning));
     return facts;
 }
 

@@ -6,6 +6,7 @@
 #include "app/window/frame/selection.h"
 #include "app/window/panels/dock_pages.h"
 #include "app/window/panels/window_layout.h"
+#include "node/machine_files.h"
 #include "views/canvas/drag/drop.h"
 #include "views/canvas/words.h"
 #include "views/chrome/chrome.h"
@@ -23,6 +24,17 @@ Part partOfPod(const cluster::PodPicture& pod) {
     return views::objectPart("Pod", pod.ns, pod.name);
 }
 
+// Stands for the machine of a part wherever a pod is expected.
+views::ObjectReference machineAsPod(const Part& part) {
+    return views::objectPart("Pod", "default",
+                             std::string(cluster::machinePrefix) + part.machine.toStdString())
+        .object;
+}
+
+bool isOnMachine(const Part& part) {
+    return part.kind == Part::Kind::Machine || part.kind == Part::Kind::Process;
+}
+
 // The pods of one workload differ in the end of their names.
 QString nameForTab(const QString& pod) {
     constexpr qsizetype longest = 22, tail = 6;
@@ -36,6 +48,12 @@ ContainerCommands::ContainerCommands(Workspace& workspace)
     files_->hide();
     connect(files_, &views::FilesPage::wished, &service_, &ContainerService::lookAtFiles);
     connect(&service_, &ContainerService::filesRead, files_, &views::FilesPage::setFacts);
+    connect(files_, &views::FilesPage::saveWanted, this,
+            [this](const QString& path, const QString& text) {
+                act(cluster::ExecInContainer{.pod = files_->pod().name.toStdString(),
+                                             .command = {"sh", "-c", "printf %s \"$1\" > \"$0\"",
+                                                         path.toStdString(), text.toStdString()}});
+            });
     connect(dock_, &views::Dock::closeWanted, this, &ContainerCommands::closePage);
     connect(workspace.files, &DocumentFiles::opened, this, &ContainerCommands::closeAll);
 }
@@ -60,6 +78,12 @@ std::vector<Action> ContainerCommands::actions() {
 }
 
 void ContainerCommands::fillPartMenu(QMenu& menu, const Part& part, QPoint at) {
+    if (part.kind == Part::Kind::Machine) {
+        menu.addAction(hands(withKey(tr("Open a shell"), shellKey), cluster::ExecInContainer{}),
+                       this, [=, this] { openShell(part, at); });
+        menu.addAction(hands(tr("Files"), cluster::ExecInContainer{}), this,
+                       [=, this] { openFiles(part); });
+    }
     if (!hasPods(part)) return;
     menu.addAction(kubectl(tr("Logs"), std::nullopt), this, [=, this] { openLog(part); });
     menu.addAction(kubectl(withKey(tr("Open a shell"), shellKey), cluster::ExecInContainer{}), this,
@@ -117,6 +141,12 @@ std::optional<cluster::PodPicture> ContainerCommands::podOf(const Part& part) {
 
 void ContainerCommands::openShell(const Part& part, QPoint at) {
     using Container = cluster::ContainerPicture;
+    if (isOnMachine(part)) {
+        ContainerShellPage* page = addPage(machineAsPod(part), {});
+        connect(page, &ContainerShellPage::anotherWanted, this,
+                [page, part] { page->open(machineAsPod(part), {}); });
+        return;
+    }
     const auto pod = podOf(part);
     if (!pod) return;
     std::vector<Container> open = pod->containers;
@@ -136,7 +166,7 @@ void ContainerCommands::openShell(const Part& part, QPoint at) {
 }
 
 void ContainerCommands::addShell(const cluster::PodPicture& pod, const QString& container) {
-    auto* page = new ContainerShellPage(session(), dock_);
+    ContainerShellPage* page = addPage(partOfPod(pod).object, container);
     const Part owner = views::objectPart(pod.workloadKind, pod.ns, pod.workload);
     connect(page, &ContainerShellPage::anotherWanted, this, [this, page, owner] {
         const ShellRequest before = page->request();
@@ -149,18 +179,27 @@ void ContainerCommands::addShell(const cluster::PodPicture& pod, const QString& 
         page->open(partOfPod(*next).object, before.container);
         retranslate();
     });
+}
+
+ContainerShellPage* ContainerCommands::addPage(const views::ObjectReference& pod,
+                                               const QString& container) {
+    auto* page = new ContainerShellPage(session(), dock_);
     shells_.append(page);
     dock_->addPassingPage(page);
-    page->open(partOfPod(pod).object, container);
+    page->open(pod, container);
     retranslate();
     dock_->open(page);
     page->setFocus();
+    return page;
 }
 
 void ContainerCommands::openFiles(const Part& part) {
-    const auto pod = podOf(part);
-    if (!pod) return;
-    files_->setPod(partOfPod(*pod).object);
+    if (isOnMachine(part))
+        files_->setPod(machineAsPod(part), views::toQString(node::manifestsFolder));
+    else if (const auto pod = podOf(part))
+        files_->setPod(partOfPod(*pod).object);
+    else
+        return;
     dock_->addPassingPage(files_);
     retranslate();
     dock_->open(files_);

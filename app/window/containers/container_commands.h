@@ -27,12 +27,13 @@ private:
     bool readsCommands() const;
     void askAboutCommands();
 
-    // Accept a pod or something that has pods, and refuse any other part.
+    // Accept a pod or something that has pods. The first two accept a machine, too.
     void openShell(const Part& part, QPoint at);
     void openFiles(const Part& part);
     void openLog(const Part& part);
     std::optional<cluster::PodPicture> podOf(const Part& part);
     void addShell(const cluster::PodPicture& pod, const QString& container);
+    ContainerShellPage* addPage(const views::ObjectReference& pod, const QString& container);
     void closePage(QWidget* page);
     void closeAll();
 

@@ -107,7 +107,8 @@ private Q_SLOTS:
         QTRY_VERIFY_WITH_TIMEOUT(says(page(), "hidden"), waitMs);
         const auto* text = page()->findChild<QPlainTextEdit*>();
         QCOMPARE(text->toPlainText(), "");
-        page()->findChild<QToolButton*>("offer")->click();
+        for (auto* offer : page()->findChildren<QToolButton*>("offer"))
+            if (offer->isVisible()) offer->click();
         QTRY_COMPARE_WITH_TIMEOUT(text->toPlainText(), "sesame", waitMs);
         QCOMPARE(stage_.now().edits.size(), edits);
     }

@@ -1,0 +1,11 @@
+// Tells a client that what it has written would act in a real cluster, and does not here.
+#pragma once
+
+#include "api/object.h"
+
+namespace maqueta::app {
+
+// Empty when there is nothing to say. In English, like the API server's own warnings.
+std::string modelWarning(const api::Object& stored);
+
+} // namespace maqueta::app
