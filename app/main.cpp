@@ -2,10 +2,12 @@
 #include "app/console/arguments.h"
 #include "app/console/commands.h"
 #include "app/course/lesson_command.h"
+#include "app/input/helm.h"
 #include "app/platform/process.h"
 #include "app/platform/shell.h"
 #include "app/whatif/whatif_command.h"
 #include "base/recover.h"
+#include "base/strings.h"
 #ifdef MAQUETA_GUI
 #include "app/picture/lesson_page.h"
 #include "app/picture/report_file.h"
@@ -24,8 +26,9 @@ namespace {
 using namespace maqueta::app;
 
 constexpr const char* help =
-    R"(Usage: maqueta [FILE|FOLDER]              open the window with the default cluster, or with a
-                                          simulation file, dump, lesson, course or submissions
+    R"(Usage: maqueta [FILE|FOLDER] [OPTION]...  open the window with the default cluster, or with
+                                          manifests, a simulation file, dump, lesson, course or
+                                          submissions
        maqueta run [FILE] [OPTION]...     simulate without a window and print a summary
        maqueta serve [FILE] [OPTION]...   run a cluster for kubectl and other clients
        maqueta export [FILE] [OPTION]...  save a diagram, an animation or the manifests
@@ -89,14 +92,18 @@ int complainOfWord(const std::string& word) {
 }
 
 int perform(const std::vector<std::string>& words) {
+    if (isCalledAsHelm(words)) return answerAsHelm(words);
     if (!words.empty()) {
-        if (words[0] == "--help" || words[0] == "-h") return std::fputs(help, stdout), success;
+        if (words[0] == "--help" || words[0] == "-h") return printHelpWithInput(help);
         if (words[0] == "--version") return std::printf("maqueta %s\n", MAQUETA_VERSION), success;
         for (const Command& command : commands)
             if (words[0] == command.name)
                 return command.run(std::vector<std::string>(words.begin() + 1, words.end()));
         std::error_code none;
-        if (!std::filesystem::exists(words[0], none)) return complainOfWord(words[0]);
+        const std::string_view flag = maqueta::base::cut(words[0], '=').first;
+        if (!maqueta::base::findBy(inputFlags, &Option::name, flag) &&
+            !std::filesystem::exists(words[0], none))
+            return complainOfWord(words[0]);
     }
 #ifdef MAQUETA_GUI
     return windowCommand(words);

@@ -1,13 +1,14 @@
 #include "app/cli/headless.h"
 
 #include "api/kinds/network/gateway_objects.h"
+#include "api/view/manifests.h"
 #include "api/walk.h"
 #include "app/console/output.h"
 #include "app/console/progress_line.h"
 #include "app/input/manifests.h"
 #include "app/storage/document_file.h"
 #include "application/graph_maker.h"
-#include "base/utf8.h"
+#include "base/strings.h"
 #include "cluster/defaults.h"
 #include "document/picture_file.h"
 #include "document/replay.h"
@@ -56,6 +57,21 @@ std::string placesIn(const Script& script, const std::vector<int>& lines) {
     return out.empty() ? out : out + ")";
 }
 
+// Applying a bare Namespace over an existing one would take its labels away.
+void addTargetNamespace(HeadlessPlan& plan, const store::Root& cluster) {
+    const std::string& name = plan.targetNamespace;
+    const Json json{{"apiVersion", "v1"}, {"kind", "Namespace"}, {"metadata", {{"name", name}}}};
+    const auto isSame = [&](const Json& object) { return api::idOf(object) == api::idOf(json); };
+    if (name.empty() || base::isListed(name, "default kube-system kube-public kube-node-lease") ||
+        cluster.table.find(api::keyOf(api::Kind::Namespace, "", name)) ||
+        std::ranges::any_of(plan.objects, isSame))
+        return;
+    manifest::ReviewedObject& added = *plan.review.accepted.emplace(plan.review.accepted.begin());
+    added.manifest.json = json;
+    added.kind = api::Kind::Namespace;
+    plan.objects.insert(plan.objects.begin(), json);
+}
+
 } // namespace
 
 base::Result<HeadlessInput> headlessInput(const Arguments& arguments) {
@@ -63,7 +79,8 @@ base::Result<HeadlessInput> headlessInput(const Arguments& arguments) {
     HeadlessInput input{.file = files.empty() ? "" : files[0],
                         .manifests = arguments.values("--apply"),
                         .script = arguments.value("--script").value_or(""),
-                        .seed = {}};
+                        .seed = {},
+                        .options = inputOptions(arguments)};
     if (const auto seed = arguments.value("--seed")) {
         auto number = parseCount(*seed);
         if (!number) return base::Error{"--seed: " + number.error().message};
@@ -101,16 +118,17 @@ base::Result<HeadlessPlan> planHeadless(const HeadlessInput& input) {
     if (!input.manifests.empty()) {
         const std::vector<std::filesystem::path> paths(input.manifests.begin(),
                                                        input.manifests.end());
-        base::Warnings warnings;
-        auto objects = readInput(paths, warnings);
-        if (!objects) return objects.error();
+        ManifestInput read = readInput(paths, input.options);
+        if (!read.objects) return read.objects.error();
+        // A part of a whole gets stand-ins for all the namespaces that it lacks.
+        if (!input.partOfWhole) plan.targetNamespace = input.options.targetNamespace;
         // What the API server would refuse is refused before anything runs, with its place. What
         // the document did before may have defined more kinds.
-        plan.review = manifest::review(*std::move(objects), nullptr,
+        plan.review = manifest::review(*std::move(read.objects), nullptr,
                                        plan.document.journal.path().empty() && !input.partOfWhole
                                            ? manifest::Definitions::AllKnown
                                            : manifest::Definitions::OthersMayExist);
-        plan.review.warnings = std::move(warnings);
+        plan.review.warnings = std::move(read.warnings);
         if (!plan.review.refused.empty()) {
             printWarnings(plan.review.warnings); // one of them may be the cause
             // All are told, so that they can be mended at once; the caller tells the last.
@@ -119,7 +137,7 @@ base::Result<HeadlessPlan> planHeadless(const HeadlessInput& input) {
             return refused.back();
         }
         plan.objects = plan.review.objects();
-        plan.title = paths.size() == 1 ? base::validUtf8(paths.front().filename().string())
+        plan.title = paths.size() == 1 ? inputName(paths.front())
                                        : std::to_string(plan.objects.size()) + " objects";
     }
     if (!input.script.empty()) {
@@ -154,6 +172,7 @@ base::Result<history::History> beginHistory(HeadlessPlan& plan,
                              "releases, so the cluster continues from its saved state",
                   .file = plan.file},
                  success);
+    addTargetNamespace(plan, replayed->history.world().storeRoot());
     return std::move(replayed->history);
 }
 

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "app/cli/script_run.h"
-#include "app/console/arguments.h"
+#include "app/input/input_options.h"
 #include "document/document.h"
 #include "history/history.h"
 #include "manifest/review.h"
@@ -21,8 +21,9 @@ struct HeadlessInput {
     std::string script;                 // a file of acts; empty = none
     std::optional<std::uint64_t> seed;
     bool partOfWhole = false; // Other files may define the kinds that these manifests use.
+    InputOptions options = {};
 };
-// From the first positional argument, --apply, --script and --seed.
+// From the first positional argument, --apply, --script, --seed and `inputFlags`.
 base::Result<HeadlessInput> headlessInput(const Arguments& arguments);
 
 // Everything that was asked for, read and checked. Nothing has run yet.
@@ -33,6 +34,7 @@ struct HeadlessPlan {
     std::vector<base::Json> objects; // to apply once every node is Ready
     manifest::Review review;         // of them: what the model leaves out
     std::string title;
+    std::string targetNamespace; // beginHistory() adds it to the objects if it is missing.
     Script script;
 };
 base::Result<HeadlessPlan> planHeadless(const HeadlessInput& input);

@@ -40,19 +40,18 @@ request, if objects are not applied in time, or if an expectation is not met.
 } // namespace
 
 int runCommand(const std::vector<std::string>& words) {
-    auto arguments = Arguments::parse(words, {{"--apply"},
-                                              {"--script"},
-                                              {"--for"},
-                                              {"--seed"},
-                                              {"--format"},
-                                              {"--out"},
-                                              {"--help", false},
-                                              {"--help-acts", false}});
+    auto arguments = Arguments::parse(words,
+                                      {{"--apply"},
+                                       {"--script"},
+                                       {"--for"},
+                                       {"--seed"},
+                                       {"--format"},
+                                       {"--out"},
+                                       {"--help", false},
+                                       {"--help-acts", false}},
+                                      inputFlags);
     if (!arguments) return complainUsage("run", arguments.error().message);
-    if (arguments->has("--help")) {
-        std::fputs(runHelp, stdout);
-        return success;
-    }
+    if (arguments->has("--help")) return printHelpWithInput(runHelp);
     if (arguments->has("--help-acts")) return std::fputs(helpOfActs().c_str(), stdout), success;
     if (arguments->positional().size() > 1)
         return complainUsage("run", "more than one FILE: " + arguments->positional()[1]);

@@ -71,15 +71,17 @@ bool printExportLines(const std::string& kubeconfig) {
 } // namespace
 
 int serveCommand(const std::vector<std::string>& words) {
-    auto arguments = Arguments::parse(words, {{"--apply"},
-                                              {"--port"},
-                                              {"--kubeconfig"},
-                                              {"--speed"},
-                                              {"--open"},
-                                              {"--out"},
-                                              {"--help", false}});
+    auto arguments = Arguments::parse(words,
+                                      {{"--apply"},
+                                       {"--port"},
+                                       {"--kubeconfig"},
+                                       {"--speed"},
+                                       {"--open"},
+                                       {"--out"},
+                                       {"--help", false}},
+                                      inputFlags);
     if (!arguments) return complainUsage("serve", arguments.error().message);
-    if (arguments->has("--help")) return std::fputs(serveHelp, stdout), success;
+    if (arguments->has("--help")) return printHelpWithInput(serveHelp);
     const std::vector<std::string>& files = arguments->positional();
     if (files.size() > 1) return complainUsage("serve", "more than one FILE: " + files[1]);
     const std::string portText = arguments->value("--port").value_or("6443");
@@ -101,7 +103,8 @@ int serveCommand(const std::vector<std::string>& words) {
     auto plan = planHeadless({.file = files.empty() ? "" : files.front(),
                               .manifests = arguments->values("--apply"),
                               .script = {},
-                              .seed = {}});
+                              .seed = {},
+                              .options = inputOptions(*arguments)});
     if (!plan) return complain(plan.error(), workFailed);
     const auto credentials = makeCredentials();
     if (!credentials) return complain(credentials.error(), workFailed);

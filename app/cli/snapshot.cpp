@@ -77,7 +77,8 @@ void printFacts(const Json& facts) {
 
 int saveToFile(const std::vector<std::string>& words) {
     auto arguments = Arguments::parse(
-        words, {{"--out"}, {"--machine"}, {"--apply"}, {"--script"}, {"--at"}, {"--seed"}});
+        words, {{"--out"}, {"--machine"}, {"--apply"}, {"--script"}, {"--at"}, {"--seed"}},
+        inputFlags);
     if (!arguments) return wrongWay("save: " + arguments.error().message);
     const auto& files = arguments->positional();
     if (files.size() > 1) return wrongWay("save: more than one FILE: " + files[1]);
@@ -254,7 +255,7 @@ constexpr Verb verbs[] = {
 
 int snapshotCommand(const std::vector<std::string>& words) {
     if (std::find(words.begin(), words.end(), "--help") != words.end())
-        return std::fputs(snapshotHelp, stdout), success;
+        return printHelpWithInput(snapshotHelp);
     if (words.empty()) return wrongWay("choose save, status or restore");
     for (const Verb& verb : verbs)
         if (verb.name == words.front())

@@ -12,7 +12,10 @@
 namespace maqueta::app {
 
 base::Result<Arguments> Arguments::parse(const std::vector<std::string>& words,
-                                         std::initializer_list<Option> options) {
+                                         std::initializer_list<Option> own,
+                                         std::span<const Option> shared) {
+    std::vector<Option> options(own);
+    for (const Option& option : shared) options.push_back(option);
     Arguments out;
     bool onlyNames = false;
     for (std::size_t i = 0; i < words.size(); ++i) {
@@ -27,9 +30,8 @@ base::Result<Arguments> Arguments::parse(const std::vector<std::string>& words,
         }
         const std::size_t equals = word.find('=');
         const std::string name = word.substr(0, equals);
-        const auto* option = std::find_if(options.begin(), options.end(),
-                                          [&](const Option& o) { return o.name == name; });
-        if (option == options.end()) {
+        const Option* option = base::findBy(options, &Option::name, name);
+        if (!option) {
             std::vector<std::string_view> known{"--help"};
             for (const Option& o : options) known.push_back(o.name);
             const std::string meant = nearestName(name, known);

@@ -6,6 +6,7 @@
 
 #include <initializer_list>
 #include <optional>
+#include <span>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -24,7 +25,8 @@ class Arguments {
 public:
     // An error names the word that was not understood.
     static base::Result<Arguments> parse(const std::vector<std::string>& words,
-                                         std::initializer_list<Option> options);
+                                         std::initializer_list<Option> own,
+                                         std::span<const Option> shared = {});
 
     bool has(std::string_view option) const;
     // The last value given.

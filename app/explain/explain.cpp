@@ -129,14 +129,16 @@ int runCases(const std::vector<std::string>& files, bool check) {
 } // namespace
 
 int explainCommand(const std::vector<std::string>& words) {
-    const auto arguments = Arguments::parse(words, {{"--check", false},
-                                                    {"--cluster"},
-                                                    {"--pod"},
-                                                    {"--scoring"},
-                                                    {"--format"},
-                                                    {"--help", false}});
+    const auto arguments = Arguments::parse(words,
+                                            {{"--check", false},
+                                             {"--cluster"},
+                                             {"--pod"},
+                                             {"--scoring"},
+                                             {"--format"},
+                                             {"--help", false}},
+                                            inputFlags);
     if (!arguments) return complainUsage("explain", arguments.error().message);
-    if (arguments->has("--help")) return std::fputs(explainHelp, stdout), success;
+    if (arguments->has("--help")) return printHelpWithInput(explainHelp);
     std::vector<std::string> files = arguments->values("--cluster");
     const bool cluster = !files.empty();
     files.insert(files.end(), arguments->positional().begin(), arguments->positional().end());
@@ -153,7 +155,8 @@ int explainCommand(const std::vector<std::string>& words) {
     const std::string name = arguments->value("--scoring").value_or("LeastAllocated");
     const auto scoring = scheduler::scoringNamed(name);
     if (!scoring) return complainUsage("explain", "there is no scoring strategy \"" + name + "\"");
-    if (cluster) return explainPod({files, *pod, *scoring, format == "json"});
+    if (cluster)
+        return explainPod({files, *pod, *scoring, format == "json", inputOptions(*arguments)});
     return runCases(files, arguments->has("--check"));
 }
 

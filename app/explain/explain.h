@@ -2,6 +2,7 @@
 #pragma once
 
 #include "api/object.h"
+#include "app/input/input_options.h"
 #include "base/result.h"
 #include "scheduler/framework/explain.h"
 #include "scheduler/framework/scoring.h"
@@ -16,6 +17,7 @@ struct PodQuestion {
     std::string pod;               // its manifest
     scheduler::Scoring scoring = scheduler::Scoring::LeastAllocated;
     bool json = false;
+    InputOptions options = {};
 };
 struct PodAnswer {
     base::Ref<const api::Pod> pod;

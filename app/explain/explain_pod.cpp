@@ -56,10 +56,10 @@ std::string unbind(Json& pod) {
     return name;
 }
 
-base::Result<Asked> readPod(const std::string& file, const scheduler::ClusterInput& cluster) {
-    base::Warnings warnings;
-    auto objects = readInput({file}, warnings);
-    printWarnings(warnings);
+base::Result<Asked> readPod(const PodQuestion& question, const scheduler::ClusterInput& cluster) {
+    ManifestInput input = readInput({question.pod}, question.options);
+    printWarnings(input.warnings);
+    auto& objects = input.objects;
     if (!objects) return objects.error();
     manifest::ManifestObject& object = objects->front();
     const auto kind = object.json["kind"].get<std::string>();
@@ -109,7 +109,7 @@ void printAnswerAsJson(const Explanation& verdict, const api::Pod& pod,
 base::Result<PodAnswer> answerAbout(const PodQuestion& question) {
     auto cluster = clusterInDump(question.dump);
     if (!cluster) return cluster.error();
-    const auto asked = readPod(question.pod, *cluster);
+    const auto asked = readPod(question, *cluster);
     if (!asked) return asked.error();
     const api::Pod& pod = *asked->pod;
     cluster->leaveOut(pod);

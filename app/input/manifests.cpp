@@ -1,14 +1,23 @@
 #include "app/input/manifests.h"
 
+#include "api/discovery.h"
+#include "api/validation/name_rules.h"
+#include "api/view/manifests.h"
 #include "app/console/output.h"
 #include "app/input/built_in_files.h"
+#include "app/input/helm.h"
 #include "app/input/programs.h"
 #include "app/platform/paths.h"
+#include "app/platform/process.h"
+#include "base/strings.h"
+#include "base/utf8.h"
 #include "manifest/chart_hooks.h"
 #include "manifest/folder.h"
+#include "manifest/read_file.h"
 
 #include <cstdio>
 #include <iterator>
+#include <set>
 #include <string>
 #include <utility>
 
@@ -27,23 +36,28 @@ struct Builder {
     Sentence missing;               // what to install
 };
 
-Builder builderFor(FolderKind kind) {
+Builder builderFor(FolderKind kind, const InputOptions& options) {
     if (kind == FolderKind::HelmChart)
-        // As `helm install` would apply it to a cluster of this version, its tests left out.
         return {
-            {"helm", "template", "--include-crds", "--skip-tests", "--kube-version", "1.32.0"},
+            helmTemplate(options),
             {MAQUETA_TEXT("Refusals", "this is a Helm chart, and helm is not installed: install "
                                       "it (helm.sh/docs/intro/install), or apply what "
                                       "\"helm template\" prints elsewhere")}};
-    return {{"kubectl", "kustomize"},
+    std::vector<std::string> words{"kubectl", "kustomize"};
+    if (options.enableHelm) {
+        words.insert(words.end(),
+                     {"--enable-helm", "--helm-command=" + platform::ownProgram().string()});
+        for (const std::string& version : options.apiVersions)
+            words.push_back("--helm-api-versions=" + version);
+    }
+    return {words,
             {MAQUETA_TEXT("Refusals", "this is a kustomization, and kubectl is not installed: "
                                       "install it (kubernetes.io/docs/tasks/tools), or apply what "
                                       "\"kubectl kustomize\" prints elsewhere")}};
 }
 
-base::Result<std::string> build(const fs::path& folder, FolderKind kind, std::stop_token stop,
-                                std::chrono::milliseconds longest) {
-    Builder builder = builderFor(kind);
+base::Result<std::string> build(const fs::path& folder, Builder builder, std::stop_token stop,
+                                ManifestInput& input) {
     const std::string program = builder.words[0] + " " + builder.words[1];
     const auto refused = [&](Sentence why) {
         return base::refusal(std::move(why), folder.string());
@@ -53,18 +67,26 @@ base::Result<std::string> build(const fs::path& folder, FolderKind kind, std::st
     if (!platform::isWholePath(builder.words.back()))
         return refused({MAQUETA_TEXT("Refusals", "no such file or folder")});
     base::Result<platform::ChildOutput> child =
-        platform::runChild(builder.words, longest, std::move(stop));
+        platform::runChild(builder.words, longestBuild, std::move(stop));
     if (!child) return child.error();
-    if (auto failure = failureOf(*child, program, builder.missing, longest))
+    if (child->status != 0 && base::contains(child->errors, "must specify --enable-helm")) {
+        input.needsEnableHelm = true;
+        return refused(
+            {MAQUETA_TEXT("Refusals", "this kustomization uses Helm charts, which it may download: "
+                                      "allow it to run helm (--enable-helm)")});
+    }
+    if (auto failure = failureOf(*child, program, builder.missing, longestBuild))
         return refused(*std::move(failure));
     return std::move(child->out);
 }
 
 // The folder that a path means, when another program has to build it: the folder itself, or the
-// file that it begins with.
+// file that it begins with. A packed chart stands for its folder.
 std::pair<fs::path, FolderKind> toBuild(const fs::path& path) {
     std::error_code ignored;
     if (fs::is_directory(path, ignored)) return {path, manifest::folderKind(path)};
+    if (path.filename() != "Chart.yaml" && !chartName(path).empty())
+        return {path, FolderKind::HelmChart};
     const fs::path folder = path.has_parent_path() ? path.parent_path() : fs::path(".");
     return {folder,
             fs::exists(path, ignored) ? manifest::kindBeginningWith(path) : FolderKind::Plain};
@@ -88,35 +110,96 @@ base::Result<Objects> readExample(const std::string& word, base::Warnings& warni
     return base::Error{.message = "no such example; there are " + known, .file = word};
 }
 
-} // namespace
+base::Result<Objects> readPath(const fs::path& path, const InputOptions& options,
+                               const std::stop_token& stop, ManifestInput& input) {
+    const std::string usual = options.targetNamespace.empty() ? "default" : options.targetNamespace;
+    const auto [folder, kind] = toBuild(path);
+    input.hasChart |= kind == FolderKind::HelmChart;
+    base::Result<Objects> objects = Objects();
+    if (namesExample(path)) {
+        objects = readExample(path.string(), input.warnings);
+    } else if (path == "-") {
+        const base::Result<std::string> text = manifest::readStandardInput();
+        if (!text) return text.error();
+        objects = manifest::readManifestText(*text, inputName(path), &input.warnings, usual);
+    } else if (kind == FolderKind::Plain) {
+        return manifest::readManifests(std::vector{path}, &input.warnings, usual);
+    } else {
+        const Builder builder = builderFor(kind, options);
+        const base::Result<std::string> text = build(folder, builder, stop, input);
+        if (!text) return text.error();
+        // Line numbers refer to the program's output, which the user can reproduce.
+        const std::string name =
+            folder.string() + " (" + builder.words[0] + " " + builder.words[1] + ")";
+        objects = manifest::readManifestText(*text, name, &input.warnings, usual);
+        if (objects && kind == FolderKind::HelmChart)
+            objects = manifest::asInstalled(std::move(*objects));
+    }
+    if (!objects) return objects;
+    if (objects->empty())
+        return base::refusal({MAQUETA_TEXT("Refusals", "no manifest found")}, path.string());
+    for (manifest::ManifestObject& object : *objects) object.rendered = true;
+    return objects;
+}
 
-base::Result<Objects> readInput(const std::vector<fs::path>& paths, base::Warnings& warnings,
-                                std::stop_token stop, std::chrono::milliseconds longest) {
+// A custom kind whose definition is elsewhere counts as namespaced, as most are.
+std::vector<base::Json*> lackingNamespace(Objects& objects) {
+    std::set<std::pair<std::string, std::string>> clusterWide{
+        {"gateway.networking.k8s.io", "GatewayClass"}};
+    for (const manifest::ManifestObject& object : objects)
+        if (api::kindOf(object.json) == api::Kind::CustomResourceDefinition)
+            if (const auto custom = api::definedBy(object.json); custom && !custom->namespaced)
+                clusterWide.emplace(custom->group, custom->kind);
+    std::vector<base::Json*> found;
+    for (manifest::ManifestObject& object : objects)
+        if (const api::ObjectId id = api::idOf(object.json);
+            !id.ns.empty() && !clusterWide.contains({id.group, id.kind}) &&
+            api::Located{object.json}.text("metadata.namespace").empty())
+            found.push_back(&object.json);
+    return found;
+}
+
+base::Result<Objects> readPaths(const std::vector<fs::path>& paths, const InputOptions& options,
+                                const std::stop_token& stop, ManifestInput& input) {
+    const std::string& target = options.targetNamespace;
+    if (!target.empty() && !api::dns1123LabelErrors(target).empty())
+        return base::refusal(
+            {MAQUETA_TEXT("Refusals", "the name of a namespace has at most 63 lower-case letters "
+                                      "and digits, with hyphens between them")});
     Objects all;
     for (const fs::path& path : paths) {
-        const auto [folder, kind] = toBuild(path);
-        base::Result<Objects> objects = Objects();
-        if (namesExample(path)) {
-            objects = readExample(path.string(), warnings);
-        } else if (kind == FolderKind::Plain) {
-            objects = manifest::readManifests(path, &warnings);
-        } else {
-            const base::Result<std::string> text = build(folder, kind, stop, longest);
-            if (!text) return text.error();
-            // Line numbers refer to the program's output, which the user can reproduce.
-            const auto& words = builderFor(kind).words;
-            const std::string name = folder.string() + " (" + words[0] + " " + words[1] + ")";
-            objects = manifest::readManifestText(*text, name, &warnings);
-            if (objects && kind == FolderKind::HelmChart)
-                objects = manifest::asInstalled(std::move(*objects));
-            if (objects && objects->empty())
-                return base::refusal({MAQUETA_TEXT("Refusals", "no manifest found")},
-                                     folder.string());
-        }
+        base::Result<Objects> objects = readPath(path, options, stop, input);
         if (!objects) return objects;
         std::move(objects->begin(), objects->end(), std::back_inserter(all));
     }
+    if (!input.hasChart && !(options.values.empty() && options.set.empty()))
+        base::warn(
+            input.warnings,
+            base::refusal({MAQUETA_TEXT(
+                "Refusals", "--values and --set are ignored, because no Helm chart is named")}));
+    if (options.skipTests) manifest::leaveOutTests(all, input.warnings);
+    for (base::Json* object : lackingNamespace(all)) {
+        input.lacksNamespace = true;
+        if (!target.empty()) (*object)["metadata"]["namespace"] = target;
+    }
     return manifest::withoutReplaced(std::move(all));
+}
+
+} // namespace
+
+ManifestInput readInput(const std::vector<fs::path>& paths, const InputOptions& options,
+                        const std::stop_token& stop) {
+    ManifestInput input;
+    input.objects = readPaths(paths, options, stop, input);
+    return input;
+}
+
+std::string inputName(const fs::path& path) {
+    if (path == "-") return "standard input";
+    if (std::string chart = chartName(path); !chart.empty()) return chart;
+    const fs::path whole = platform::wholePath(path.string());
+    return base::validUtf8(
+        (whole.has_filename() ? whole : whole.parent_path()).filename().string());
 }
 
 void printWarnings(const base::Warnings& warnings) {

@@ -6,6 +6,7 @@
 #include "app/platform/process.h"
 #include "app/window/actions/typed_keys.h"
 #include "app/window/course/browser/path_sorter.h"
+#include "app/window/files/file_commands.h"
 #include "app/window/main_window.h"
 #include "base/recover.h"
 #include "views/chrome/caption_strip.h"
@@ -49,11 +50,16 @@ void dress(QApplication& application) {
 }
 
 int windowCommand(const std::vector<std::string>& words) {
+    const auto given = Arguments::parse(words, {}, inputFlags);
+    if (!given) return complainUsage("", given.error().message);
+    if (!words.empty() && given->positional().empty())
+        return complainUsage("", "name the manifests to open");
     QStringList paths;
-    for (const std::string& word : words) paths << QString::fromStdString(word);
+    for (const std::string& word : given->positional()) paths << QString::fromStdString(word);
     const bool several = paths.size() > 1;
     if (several && !holdHandIns(paths))
-        return complainUsage("", "give one FILE, or only submissions: unexpected " + words[1]);
+        return complainUsage("", "give one FILE, or only submissions: unexpected " +
+                                     given->positional()[1]);
     // Qt itself would end the program without a word that helps.
     if (!platform::hasDisplay() && !qEnvironmentVariableIsSet("QT_QPA_PLATFORM"))
         return complain({.message =
@@ -73,6 +79,7 @@ int windowCommand(const std::vector<std::string>& words) {
     Preferences preferences;
     preferences.applyLanguage();
     MainWindow window(preferences, several ? QString() : paths.value(0));
+    window.findChild<FileCommands*>()->setStartOptions(inputOptions(*given));
     if (several) window.openAfterStart(paths);
     application.captions = window.captionStrip();
     window.show();

@@ -35,7 +35,23 @@ std::pair<InstallStage, int> placeInInstall(const ManifestObject& object) {
             weight};
 }
 
+bool isTestHook(const ManifestObject& object) {
+    return base::contains(base::lowerCase(hookNote(object, "helm.sh/hook")), "test") &&
+           placeInInstall(object).first == InstallStage::Never;
+}
+
 } // namespace
+
+void leaveOutTests(std::vector<ManifestObject>& objects, base::Warnings& warnings) {
+    const auto first = std::ranges::find_if(objects, isTestHook);
+    if (first == objects.end() || std::ranges::all_of(objects, isTestHook)) return;
+    base::warn(
+        warnings,
+        first->errorAt(
+            "", {MAQUETA_TEXT("Refusals",
+                              "Helm's test hooks are left out, as helm install leaves them out")}));
+    std::erase_if(objects, isTestHook);
+}
 
 std::vector<ManifestObject> asInstalled(std::vector<ManifestObject> printed) {
     std::erase_if(printed, [](const ManifestObject& object) {

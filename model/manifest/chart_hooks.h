@@ -9,4 +9,7 @@ namespace maqueta::manifest {
 // weights, the release, and the hooks after it.
 std::vector<ManifestObject> asInstalled(std::vector<ManifestObject> printed);
 
+// Removes what only `helm test` makes, with one warning. Tests that come alone are meant, and stay.
+void leaveOutTests(std::vector<ManifestObject>& objects, base::Warnings& warnings);
+
 } // namespace maqueta::manifest

@@ -1,6 +1,8 @@
 #include "manifest/manifest.h"
 
+#include "api/view/manifests.h"
 #include "base/bytes/encoding.h"
+#include "base/strings.h"
 #include "manifest/folder.h"
 #include "manifest/original_text.h"
 #include "manifest/read_file.h"
@@ -135,7 +137,7 @@ Result<Documents> parseText(const SharedText& text, const std::string& file, War
 // Kind, group, namespace and name: what makes two manifests the same object.
 using Identity = std::tuple<std::string, std::string, std::string, std::string>;
 
-Identity identityOf(const Json& json) {
+Identity identityOf(const Json& json, const std::string& usualNamespace) {
     const std::string version = json["apiVersion"];
     const std::size_t slash = version.find('/');
     const std::string group = slash == version.npos ? "" : version.substr(0, slash);
@@ -143,7 +145,8 @@ Identity identityOf(const Json& json) {
     const auto space = metadata.find("namespace");
     const bool named = space != metadata.end() && space->is_string() &&
                        !space->get_ref<const std::string&>().empty();
-    return {json["kind"], group, named ? space->get<std::string>() : "default", metadata["name"]};
+    return {json["kind"], group, named ? space->get<std::string>() : usualNamespace,
+            metadata["name"]};
 }
 
 Error tooMany(const std::string& file) {
@@ -197,6 +200,25 @@ Result<Objects> readObjects(std::string bytes, const std::string& file, Warnings
     });
 }
 
+// A manifest with a mistake must not pass for something else. A chart's values may have a `kind`,
+// and the settings of a tool an `apiVersion` too.
+bool isMeantAsManifest(const base::JsonDocument& document) {
+    const Json& json = document.json;
+    const auto has = [&](const char* key) { return json.contains(key); };
+    if (has("metadata")) return has("kind") || has("apiVersion") || has("spec");
+    if (has("spec") || has("items")) return has("kind") || has("apiVersion");
+    return has("apiVersion") && api::info(api::Located{json}.text("kind")).kind != api::Kind::Other;
+}
+
+bool holdsNoManifest(const fs::path& path) {
+    const Result<std::string> text = readFile(path);
+    if (!text) return false;
+    Warnings unheard;
+    const auto documents = parseYaml(*text, {}, YamlRoot::Map, &unheard);
+    return documents ? std::ranges::none_of(*documents, isMeantAsManifest)
+                     : !base::contains(*text, "apiVersion");
+}
+
 Status readOneFile(const fs::path& path, Objects& out, Warnings& warnings) {
     Result<std::string> text = readFile(path);
     if (!text) return text.error();
@@ -233,14 +255,21 @@ Result<std::vector<fs::path>> filesOf(const fs::path& path, Warnings& warnings) 
 }
 
 // All objects of all files, in their order.
-Result<Objects> readAll(const std::vector<fs::path>& paths, Warnings& warnings) {
+Result<Objects> readAll(const std::vector<fs::path>& paths, Warnings& warnings, bool maySkip) {
     Objects out;
     for (const fs::path& path : paths) {
         const Result<std::vector<fs::path>> files = filesOf(path, warnings);
         if (!files) return files.error();
         const std::size_t before = out.size();
-        for (const fs::path& file : *files)
-            if (const Status read = readOneFile(file, out, warnings); !read) return read.error();
+        for (const fs::path& file : *files) {
+            const Status read = readOneFile(file, out, warnings);
+            if (read) continue;
+            if (!maySkip || file == path || !holdsNoManifest(file)) return read.error();
+            base::warn(
+                warnings,
+                base::refusal({MAQUETA_TEXT("Refusals", "skipped, because it holds no manifest")},
+                              file.string()));
+        }
         if (out.size() == before)
             return base::refusal({MAQUETA_TEXT("Refusals", "no manifest found")}, path.string());
     }
@@ -275,11 +304,12 @@ Error ManifestObject::errorAt(std::string_view pointer, base::Sentence what) con
     return base::refusal(std::move(what), file, place.line, place.column);
 }
 
-Objects withoutReplaced(Objects objects) {
+Objects withoutReplaced(Objects objects, const std::string& usualNamespace) {
     std::map<Identity, std::size_t> places;
     Objects out;
     for (ManifestObject& object : objects) {
-        const auto [at, isNew] = places.emplace(identityOf(object.json), out.size());
+        const auto [at, isNew] =
+            places.emplace(identityOf(object.json, usualNamespace), out.size());
         if (isNew)
             out.push_back(std::move(object));
         else
@@ -288,21 +318,22 @@ Objects withoutReplaced(Objects objects) {
     return out;
 }
 
-Result<Objects> readManifestText(std::string_view text, const std::string& file,
-                                 Warnings* warnings) {
+Result<Objects> readManifestText(std::string_view text, const std::string& file, Warnings* warnings,
+                                 const std::string& usualNamespace) {
     Warnings unheard;
     Result<Objects> objects = readObjects(std::string(text), file, warnings ? *warnings : unheard);
     if (!objects) return objects;
-    return withoutReplaced(*std::move(objects));
+    return withoutReplaced(*std::move(objects), usualNamespace);
 }
 
-Result<Objects> readManifests(const std::vector<fs::path>& paths, Warnings* warnings) {
+Result<Objects> readManifests(const std::vector<fs::path>& paths, Warnings* warnings,
+                              const std::string& usualNamespace) {
     Warnings unheard;
     Warnings& found = warnings ? *warnings : unheard;
-    Result<Objects> objects = readAll(paths, found);
+    Result<Objects> objects = readAll(paths, found, warnings != nullptr);
     if (!objects) return objects;
     remarkOnDump(*objects, found);
-    return withoutReplaced(*std::move(objects));
+    return withoutReplaced(*std::move(objects), usualNamespace);
 }
 
 Result<Objects> readManifests(const fs::path& path, Warnings* warnings) {

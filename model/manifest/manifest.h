@@ -26,6 +26,7 @@ struct ManifestObject {
     int column = 0;
     base::Places lines;    // by JSON pointers into json
     std::string text = {}; // The object stands so in its file. An item of a list has none.
+    bool rendered = false; // A program printed it, so `file` is only a name for messages.
 
     // The error with the place of a field of this object, named by a JSON pointer.
     base::Error errorAt(std::string_view pointer, base::Sentence what) const;
@@ -37,19 +38,23 @@ struct ManifestObject {
 // kustomize or Helm have to build are passed over, with a warning (app/input/ builds them).
 //
 // What was noticed and taken all the same is added to `warnings`, where somebody wants to know.
+// Only then is a file of a folder skipped for holding something else, such as the values of a
+// chart. An object without a namespace counts as one of `usualNamespace`, but is not changed.
 base::Result<std::vector<ManifestObject>>
-readManifests(const std::vector<std::filesystem::path>& paths, base::Warnings* warnings = nullptr);
+readManifests(const std::vector<std::filesystem::path>& paths, base::Warnings* warnings = nullptr,
+              const std::string& usualNamespace = "default");
 base::Result<std::vector<ManifestObject>> readManifests(const std::filesystem::path& path,
                                                         base::Warnings* warnings = nullptr);
 
 // Reads one text. `file` is its name for messages; JSON or YAML is told by the content.
-base::Result<std::vector<ManifestObject>> readManifestText(std::string_view text,
-                                                           const std::string& file,
-                                                           base::Warnings* warnings = nullptr);
+base::Result<std::vector<ManifestObject>>
+readManifestText(std::string_view text, const std::string& file, base::Warnings* warnings = nullptr,
+                 const std::string& usualNamespace = "default");
 
 // Each object once: a later one takes the place of an earlier one with the same kind, namespace and
 // name.
-std::vector<ManifestObject> withoutReplaced(std::vector<ManifestObject> objects);
+std::vector<ManifestObject> withoutReplaced(std::vector<ManifestObject> objects,
+                                            const std::string& usualNamespace = "default");
 
 // A field of the API server's errors as a JSON pointer: "spec.containers[0].image" becomes
 // "/spec/containers/0/image", "metadata.labels[app/x]" becomes "/metadata/labels/app~1x".

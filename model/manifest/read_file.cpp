@@ -21,7 +21,23 @@ struct CloseFile {
     void operator()(std::FILE* file) const { std::fclose(file); }
 };
 
+base::Status readRest(std::FILE* file, const std::string& name, std::string& out) {
+    std::array<char, 65536> chunk;
+    while (const std::size_t size = std::fread(chunk.data(), 1, chunk.size(), file)) {
+        if (out.size() + size > mostBytes) return base::refusal({tooLarge}, name);
+        out.append(chunk.data(), size);
+    }
+    if (!std::ferror(file)) return {};
+    return base::fileRefusal({MAQUETA_TEXT("Refusals", "cannot read")}, errno, name);
+}
+
 } // namespace
+
+base::Result<std::string> readStandardInput() {
+    std::string out;
+    if (const base::Status read = readRest(stdin, "-", out); !read) return read.error();
+    return out;
+}
 
 bool endsIn(const std::filesystem::path& file, std::initializer_list<std::string_view> endings) {
     std::string ending = file.extension().string();
@@ -47,13 +63,8 @@ base::Result<std::string> readFile(const std::filesystem::path& path) {
     if (isKnown && known > mostBytes) return problem({tooLarge});
     std::string out;
     if (isKnown) out.reserve(static_cast<std::size_t>(known));
-    std::array<char, 65536> chunk;
-    while (const std::size_t size = std::fread(chunk.data(), 1, chunk.size(), file.get())) {
-        if (out.size() + size > mostBytes) return problem({tooLarge});
-        out.append(chunk.data(), size);
-    }
-    if (std::ferror(file.get()))
-        return base::fileRefusal({MAQUETA_TEXT("Refusals", "cannot read")}, errno, path.string());
+    if (const base::Status read = readRest(file.get(), path.string(), out); !read)
+        return read.error();
     if (!endsIn(path, {".gz"})) return base::toUtf8(std::move(out));
     base::Decompressor stream(out, base::Compression::Gzip);
     std::string unpacked = stream.readUpTo(mostBytes);

@@ -13,6 +13,7 @@ namespace maqueta::manifest {
 // Files, pipes and devices alike, as UTF-8 without a byte-order mark (base/bytes/encoding.h); one
 // whose name ends in .gz is unpacked. Refuses what is larger than 256 MiB.
 base::Result<std::string> readFile(const std::filesystem::path& path);
+base::Result<std::string> readStandardInput();
 
 // Whether a file's name has one of these endings, such as ".yaml". Windows programs write them in
 // capitals, too.

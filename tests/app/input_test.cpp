@@ -26,6 +26,12 @@ class InputTest : public maqueta::tests::ProgramTest {
                                       QFile::ReadOwner | QFile::WriteOwner | QFile::ExeOwner));
     }
     Ending run(const QString& file) const { return start({"run", "--apply", file, "--for", "1m"}); }
+    // The warnings, and then what was deployed.
+    QString deployed(const QString& options, const QByteArray& input = {}) const {
+        write("out.yaml", "");
+        const Ending ending = start(("export --at 30s --to out.yaml " + options).split(' '), input);
+        return ending.errors + read("out.yaml");
+    }
 
 private Q_SLOTS:
     void init() {
@@ -94,6 +100,54 @@ private Q_SLOTS:
         const Ending ending = start({"run", "--apply", "k of mine", "--for", "1m"});
         QCOMPARE(ending.errors, QString());
         QVERIFY2(ending.out.contains("1 Running"), qPrintable(ending.out));
+    }
+
+    void theTargetNamespaceTakesWhatNamesNone() {
+        const QByteArray pods = pod("a") + "---\n" + pod("a\n  namespace: default");
+        const QString yaml = deployed("--apply - --target-namespace lab", pods);
+        QVERIFY2(yaml.count("kind: Pod") == 2 && yaml.count("namespace: lab") == 1,
+                 qPrintable(yaml));
+        QVERIFY(deployed("--apply - --target-namespace A_b", pods).contains("lower-case"));
+        start({"run", "--apply", "-", "--for", "30s", "--out", "lab.maqueta"},
+              "{apiVersion: v1, kind: Namespace, metadata: {name: lab, labels: {a: stays}}}");
+        QVERIFY(deployed("lab.maqueta --apply - --target-namespace lab", pods).contains("stays"));
+    }
+    void otherFilesAndTestHooksAreSkippedButMistakesAreNot() {
+        makeFolder("mix");
+        write("mix/a.yaml", pod("a") + "---\n" + pod("b\n  annotations: {helm.sh/hook: test}"));
+        write("mix/values.yaml", "kind: DaemonSet\nimage: x\n");
+        write("mix/play.yaml", "- hosts: all\n");
+        const QString yaml = deployed("--apply mix");
+        QVERIFY2(yaml.count("skipped") == 2 && yaml.contains("test hooks") &&
+                     yaml.count("kind: Pod") == 1,
+                 qPrintable(yaml));
+        QVERIFY(run("mix").out.contains("2 Running"));
+        QCOMPARE(run("mix/values.yaml").status, 1);
+        write("mix/c.yaml", pod("c").replace("kind", "knid"));
+        QCOMPARE(run("mix").status, 1);
+    }
+    void theRealHelmGetsValuesAndVersions() {
+        qputenv("PATH", path_);
+        for (const char* program : {"helm", "kubectl"})
+            if (QStandardPaths::findExecutable(program).isEmpty()) QSKIP("needs helm and kubectl");
+        makeFolder("k/charts/c/templates");
+        write("k/kustomization.yaml", "helmCharts: [{name: c, releaseName: r}]\n");
+        write("k/charts/c/Chart.yaml", "apiVersion: v2\nname: till\nversion: 1.0.0\n");
+        write("k/charts/c/values.yaml", "{a: a, b: b}");
+        write("k/charts/c/templates/pod.yaml",
+              pod("{{.Values.a}}{{.Values.b}}-{{.Release.Namespace}}"
+                  "-{{.Capabilities.APIVersions.Has `policy/v1/PodDisruptionBudget`}}"
+                  "-{{.Capabilities.APIVersions.Has `x.io/v1`}}"));
+        write("my,own.yaml", "{a: c, b: d}");
+        QProcess::execute("helm",
+                          {"package", folder_.filePath("k/charts/c"), "-d", folder_.path()});
+        const QString yaml = deployed("--apply till-1.0.0.tgz --values my,own.yaml --set b=e "
+                                      "--target-namespace lab --api-versions x.io/v1");
+        QVERIFY2(yaml.contains("ce-lab-true-true"), qPrintable(yaml));
+        QVERIFY(deployed("--apply k").contains("allow it to run helm"));
+        QVERIFY(deployed("--apply k --enable-helm").contains("ab-default-true-false"));
+        start({"export", "--apply", "k/charts/c", "--subject", "application", "--to", "c.svg"});
+        QVERIFY(read("c.svg").contains(">till"));
     }
 
     void warningsAreToldAndTheRunGoesOn() {

@@ -19,10 +19,12 @@ struct Ending {
 
 class ProgramTest : public QObject {
 protected:
-    Ending start(const QStringList& words) const {
+    Ending start(const QStringList& words, const QByteArray& input = {}) const {
         QProcess process;
         process.setWorkingDirectory(folder_.path());
         process.start(binaryPath("maqueta"), words);
+        process.write(input);
+        process.closeWriteChannel();
         if (!process.waitForFinished(60'000)) {
             process.kill();
             process.waitForFinished(waitMs);

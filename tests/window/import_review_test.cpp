@@ -1,6 +1,7 @@
 // A file that is dropped on the window: a clean one is applied at once, any other is reviewed
 // first, and a dump takes the place of the cluster.
 #include "app/bench/made_cluster.h"
+#include "app/window/course/browser/path_sorter.h"
 #include "app/window/dialogs/import_review.h"
 #include "test_program.h"
 #include "window/window_stage.h"
@@ -60,6 +61,19 @@ class ImportReviewTest : public QObject {
 private Q_SLOTS:
     void initTestCase() { stage_.open(); }
     void cleanupTestCase() { stage_.close(); }
+
+    void openOffersANewClusterAndANamespace() {
+        stage_.window().findChild<app::PathSorter*>()->open({write("own.yaml", clean)});
+        QTRY_VERIFY_WITH_TIMEOUT(isOpen() && button("Apply")->isEnabled(), waitMs);
+        QVERIFY(!box()->findChild<QLineEdit*>("values")->isVisible());
+        box()->findChild<QComboBox*>()->setCurrentIndex(1);
+        QTest::keyClicks(box()->findChild<QLineEdit*>("namespace"), "lab");
+        QVERIFY(!button("Apply")->isEnabled());
+        QTRY_VERIFY_WITH_TIMEOUT(text().contains("Namespace lab"), waitMs);
+        button("Apply")->click();
+        QTRY_VERIFY_WITH_TIMEOUT(!box() && applied().join(' ').contains("own.yaml"), waitMs);
+        QVERIFY(stage_.now().frame.picture->deployments.empty());
+    }
 
     void aCleanFileIsAppliedAtOnce() {
         dropFile(write("clean.yaml", clean));

@@ -3,6 +3,7 @@
 #include "app/input/manifests.h"
 #include "app/session/questions.h"
 #include "app/window/dialogs/common.h"
+#include "cluster/defaults.h"
 #include "manifest/image_remarks.h"
 #include "views/style/colours.h"
 #include "views/style/file_names.h"
@@ -24,6 +25,7 @@ constexpr int reviewWidth = 620;
 constexpr int leastReview = 180;
 constexpr int mostReview = 460;
 constexpr qsizetype mostListed = 10; // in a row
+constexpr std::chrono::milliseconds reviewPause{400};
 
 // "statefulset.apps/db": "db".
 QString nameIn(const std::string& title) {
@@ -44,14 +46,27 @@ QStringList addedNamespaces(const manifest::Review& review) {
     return names;
 }
 
+// As Session::openEmpty() will make it.
+std::unique_ptr<const Player> emptyCluster() {
+    document::Document document;
+    document.topology = cluster::defaultTopology();
+    return std::make_unique<Player>(std::move(document), std::vector<base::Json>(), "",
+                                    sim::Time{sim::minutes(1).ns});
+}
+
 } // namespace
 
-ImportReview::ImportReview(Session& session, QStringList files, QWidget* parent)
+ImportReview::ImportReview(Session& session, QStringList files, ImportOccasion occasion,
+                           const InputOptions& options, QWidget* parent)
     : QDialog(parent)
     , session_(session)
     , files_(std::move(files))
+    , name_(QFileInfo(files_.constFirst()).fileName())
+    , occasion_(occasion)
+    , asks_(occasion == ImportOccasion::Open)
     , title_(views::newNamed<QLabel>("sideTitle", this))
     , summary_(views::newNamed<QLabel>("soft", this))
+    , form_(new ImportForm(occasion, options, this))
     , page_(new QTextBrowser(this))
     , cancel_(new QPushButton(this))
     , apply_(new QPushButton(this)) {
@@ -64,12 +79,26 @@ ImportReview::ImportReview(Session& session, QStringList files, QWidget* parent)
     QBoxLayout* all = setUpDialog(this, "review", 4);
     all->addWidget(title_);
     all->addWidget(summary_);
-    all->addSpacing(8);
+    all->addWidget(form_);
     all->addWidget(page_, 1);
     all->addSpacing(8);
     all->addLayout(buttons);
     connect(cancel_, &QPushButton::clicked, this, &QDialog::reject);
     connect(apply_, &QPushButton::clicked, this, &ImportReview::apply);
+    afterTyping_.setSingleShot(true);
+    connect(&afterTyping_, &QTimer::timeout, this, &ImportReview::read);
+    connect(form_, &ImportForm::changed, this, [this] {
+        ++edits_;
+        asks_ = waiting_ = true;
+        jobs_.cancel();
+        afterTyping_.start(reviewPause);
+        retranslate();
+    });
+    retranslate();
+    resize(reviewWidth, leastReview);
+    QTimer::singleShot(reviewPause, this, [this] {
+        if (!review_) open();
+    });
     read();
 }
 
@@ -77,24 +106,40 @@ ImportReview::ImportReview(Session& session, QStringList files, QWidget* parent)
 void ImportReview::read() {
     std::vector<std::filesystem::path> paths;
     for (const QString& file : std::as_const(files_)) paths.emplace_back(file.toStdString());
-    const auto warnings = std::make_shared<base::Warnings>();
+    using Named = std::pair<ManifestInput, std::string>;
     jobs_.cancel();
     jobs_.start(
-        [paths, warnings](Job& job) { return readInput(paths, *warnings, job.stopToken()); },
-        [this, warnings](auto manifests) {
-            session_.ask(
-                [manifests, warnings](const Player& player) {
-                    return std::make_shared<const manifest::Review>(
-                        reviewOf(manifests, *warnings, player));
-                },
-                this, std::bind_front(&ImportReview::take, this));
+        [paths, options = form_->options()](Job& job) -> base::Result<Named> {
+            return Named{readInput(paths, options, job.stopToken()), inputName(paths.front())};
+        },
+        [this](base::Result<Named> named) {
+            if (!named) return judge({.objects = named.error()});
+            name_ = views::toQString(named->second);
+            judge(std::move(named->first));
+        });
+}
+
+void ImportReview::judge(ManifestInput input) {
+    form_->showRowsFor(input);
+    asks_ |= input.hasChart && occasion_ != ImportOccasion::Start;
+    session_.ask(
+        [read = std::move(input), isNew = form_->wantsNewCluster()](const Player& player) {
+            return std::make_shared<const manifest::Review>(
+                reviewOf(read.objects, read.warnings, isNew ? *emptyCluster() : player));
+        },
+        this,
+        [this, edits = edits_](std::shared_ptr<const manifest::Review> review) {
+            if (edits == edits_) take(std::move(review));
         });
 }
 
 void ImportReview::take(std::shared_ptr<const manifest::Review> review) {
     const bool first = !review_;
     review_ = std::move(review);
-    if (first && review_->isPlain() && addedNamespaces(*review_).isEmpty()) {
+    waiting_ = false;
+    QStringList unasked = addedNamespaces(*review_);
+    unasked.removeAll(views::toQString(form_->options().targetNamespace));
+    if (first && !asks_ && review_->isPlain() && unasked.isEmpty()) {
         apply();
         // No box told what the file brings.
         QStringList brought;
@@ -108,7 +153,10 @@ void ImportReview::take(std::shared_ptr<const manifest::Review> review) {
     if (!first) return;
     const int lines = static_cast<int>(page_->document()->size().height());
     const int around = sizeHint().height() - page_->sizeHint().height();
-    resize(reviewWidth, around + std::clamp(lines + 8, leastReview, mostReview));
+    const int most = std::max(leastReview, mostReview - form_->sizeHint().height());
+    const QPoint centre = geometry().center();
+    resize(reviewWidth, around + std::clamp(lines + 8, leastReview, most));
+    if (isVisible()) move(pos() + centre - geometry().center());
     open();
     apply_->setFocus();
 }
@@ -116,22 +164,21 @@ void ImportReview::take(std::shared_ptr<const manifest::Review> review) {
 void ImportReview::apply() {
     const std::vector<base::Json> objects = review_->objects();
     if (objects.empty()) return;
-    Q_EMIT applied(
-        {.objects = objects, .title = called().toStdString(), .texts = review_->texts()});
     accept();
+    Q_EMIT applied({.objects = objects, .title = called().toStdString(), .texts = review_->texts()},
+                   form_->wantsNewCluster());
 }
 
 void ImportReview::changeEvent(QEvent* event) {
     if (event->type() == QEvent::LanguageChange || event->type() == QEvent::PaletteChange)
         retranslate();
     // Back from an editor, perhaps.
-    if (event->type() == QEvent::ActivationChange && isActiveWindow()) read();
+    if (event->type() == QEvent::ActivationChange && isActiveWindow() && !waiting_) read();
     QDialog::changeEvent(event);
 }
 
 QString ImportReview::called() const {
-    return files_.size() == 1 ? QFileInfo(files_.constFirst()).fileName()
-                              : tr("%1 files").arg(files_.size());
+    return files_.size() == 1 ? name_ : tr("%1 files").arg(files_.size());
 }
 
 QString ImportReview::shortList(const QStringList& names) {
@@ -147,8 +194,14 @@ QString ImportReview::shortName(const std::string& file) const {
 }
 
 void ImportReview::retranslate() {
-    if (!review_) return;
     setWindowTitle(tr("Apply files"));
+    title_->setText(called());
+    cancel_->setText(tr("Cancel"));
+    if (waiting_) {
+        summary_->setText(tr("Reading…"));
+        apply_->setText(tr("Apply"));
+        return apply_->setEnabled(false);
+    }
     const auto stored =
         std::ranges::count_if(review_->accepted, &manifest::ReviewedObject::isStored);
     const auto runs = static_cast<int>(review_->accepted.size()) - static_cast<int>(stored);
@@ -163,9 +216,7 @@ void ImportReview::retranslate() {
                         : tr("The cluster refuses %1.").arg(objects(std::ssize(review_->refused))));
     if (runs > 0) summary << tr("The model runs %1.").arg(objects(runs));
     if (stored > 0) summary << tr("The model only keeps %1.").arg(objects(stored));
-    title_->setText(called());
     summary_->setText(summary.join(QLatin1Char(' ')));
-    cancel_->setText(tr("Cancel"));
     const bool any = !review_->accepted.empty();
     apply_->setText(any && !review_->refused.empty() ? tr("Apply the rest") : tr("Apply"));
     apply_->setEnabled(any);

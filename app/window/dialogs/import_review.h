@@ -1,19 +1,21 @@
 // What a file would bring, before it is applied: what runs, what is only kept and why, what is
 // refused and where.
 //
-// It shows itself only when there is something to tell: a file without any remark is applied at
-// once. It reads the files anew whenever a person comes back to it, so that a mistake can be
+// It shows itself only when there is something to tell or to ask, or when reading takes long.
+// It reads the files anew whenever a person comes back to it, so that a mistake can be
 // mended in an editor meanwhile; errors never close it.
 #pragma once
 
 #include "app/session/jobs.h"
 #include "app/session/session.h"
+#include "app/window/dialogs/import_form.h"
 #include "manifest/review.h"
 
 #include <QDialog>
 #include <QLabel>
 #include <QPushButton>
 #include <QTextBrowser>
+#include <QTimer>
 
 #include <memory>
 
@@ -24,17 +26,20 @@ class ImportReview : public QDialog {
 
 public:
     // Begins at once, and deletes itself when it is done.
-    ImportReview(Session& session, QStringList files, QWidget* parent);
+    ImportReview(Session& session, QStringList files, ImportOccasion occasion,
+                 const InputOptions& options, QWidget* parent);
 
     void read();
+    const manifest::Review& review() const { return *review_; } // when applied() is emitted
 
 Q_SIGNALS:
-    void applied(const maqueta::cluster::ApplyObjects& objects);
+    void applied(const maqueta::cluster::ApplyObjects& objects, bool toNewCluster);
 
 protected:
     void changeEvent(QEvent* event) override;
 
 private:
+    void judge(ManifestInput input);
     void take(std::shared_ptr<const manifest::Review> review);
     void retranslate();
     void apply();
@@ -46,9 +51,16 @@ private:
 
     Session& session_;
     QStringList files_;
+    QString name_; // of the first file, or of its chart
+    ImportOccasion occasion_;
+    bool asks_;
+    int edits_ = 0;       // Of the form. A review from before the last one is dropped.
+    bool waiting_ = true; // No review fits the form yet.
+    QTimer afterTyping_;
     std::shared_ptr<const manifest::Review> review_;
     QLabel* title_;
     QLabel* summary_;
+    ImportForm* form_;
     QTextBrowser* page_;
     QPushButton* cancel_;
     QPushButton* apply_;

@@ -3,6 +3,7 @@
 #include "app/import/cluster_import.h"
 #include "app/import/context.h"
 #include "app/import/dump_files.h"
+#include "app/input/helm.h"
 #include "app/window/dialogs/cluster_boxes.h"
 #include "app/window/files/document_files.h"
 #include "document/origin.h"
@@ -55,13 +56,12 @@ void ClusterOpener::choose() {
 
 void ClusterOpener::openIfDump(const QStringList& paths, const std::function<void()>& otherwise) {
     const ClusterSource source = sourceOfPaths(paths);
-    if (dump::isNamedAsDump(source.paths.front())) return open(source);
     // A pipe can be read only once.
     const bool canLookTwice = std::ranges::all_of(paths, [](const QString& path) {
         const QFileInfo file(path);
         return file.isReadable() && (file.isFile() || file.isDir());
     });
-    if (!canLookTwice) return otherwise();
+    if (!canLookTwice && !dump::isNamedAsDump(source.paths.front())) return otherwise();
     open(source, otherwise);
 }
 
@@ -74,6 +74,8 @@ base::Result<ClusterOpener::Outcome> ClusterOpener::work(const ClusterSource& so
             return !*job.cancelled();
         };
     };
+    if (mayBeManifests && !chartName(source.paths[0]).empty()) return Outcome{};
+    mayBeManifests = mayBeManifests && !dump::isNamedAsDump(source.paths[0]);
     auto reading = readCluster(source, half(0), job.stopToken());
     // A folder of manifests may have large files that are of no interest.
     if (mayBeManifests && (reading ? !holdsCluster(reading->dump)

@@ -20,6 +20,7 @@
 #include "views/style/trace_words.h"
 #include "views/timeline/timeline_bar.h"
 
+#include <QFileDialog>
 #include <QFileInfo>
 #include <QMessageBox>
 
@@ -56,7 +57,8 @@ FileCommands::FileCommands(Workspace& workspace, ObjectActs& objects)
     connect(files, &DocumentFiles::opened, this, &FileCommands::showOpened);
     connect(files, &DocumentFiles::pathChanged, this, &FileCommands::showTitle);
     // Qt would give the focus to what is next to the bar.
-    connect(workspace.paths, &PathSorter::others, this, &FileCommands::openOthers);
+    connect(workspace.paths, &PathSorter::others, this,
+            [this](const QStringList& paths) { openOthers(paths, true); });
     connect(workspace.paths, &PathSorter::failed, this,
             [this](const base::Error& error) { refuse(views::errorText(error)); });
     showTitle();
@@ -96,6 +98,13 @@ std::vector<Action> FileCommands::actions() {
         rows.end(),
         {
             {"open", tr("Open…"), {QKeySequence::Open}, [=] { w->files->chooseAndOpen(); }},
+            {"openFolder",
+             tr("Open a folder…"),
+             {},
+             [=] {
+                 const QString path = QFileDialog::getExistingDirectory(w->window);
+                 if (!path.isEmpty()) w->paths->open({path});
+             }},
             Action::provider("recentFiles", [this](QMenu& menu) { fillRecentFiles(menu); }),
             {"openCluster", tr("Import a real cluster…"), {}, [this] { clusters_->choose(); }},
             {"save", tr("Save"), {QKeySequence::Save}, [=] { w->files->save(); }},
@@ -104,6 +113,7 @@ std::vector<Action> FileCommands::actions() {
              tr("Export picture…"),
              {Qt::CTRL | Qt::Key_E},
              [=] { w->pictures->exportPicture(); }},
+            {"saveBack", tr("Save to the opened files"), {}, [=] { w->files->manifests().save(); }},
             {"saveManifests", tr("Save as YAML…"), {}, [=] { w->files->saveAsManifests(); }},
             {"copyPicture",
              tr("Copy picture"),
@@ -142,7 +152,7 @@ bool FileCommands::use(const Drop& drop) {
     else if (file->path.isEmpty())
         objects_.askFiles();
     else
-        openOthers({file->path});
+        openOthers({file->path}, false);
     return true;
 }
 
@@ -156,25 +166,28 @@ void FileCommands::openEmpty() {
 
 // Manifests are applied, and a snapshot joins the others. A document or a dump takes the cluster's
 // place.
-void FileCommands::openOthers(const QStringList& paths) {
+void FileCommands::openOthers(const QStringList& paths, bool ask) {
     const bool manifests = std::ranges::all_of(paths, [](const QString& path) {
         return std::get<views::DroppedFile>(views::itemOfFile(path)).holds ==
                views::DroppedFile::Holds::Manifests;
     });
     workspace_.layout->showBoard();
-    if (manifests) return clusters_->openIfDump(paths, [this, paths] { openManifests(paths); });
+    if (manifests)
+        return clusters_->openIfDump(paths, [this, paths, ask] { openManifests(paths, ask); });
     if (!session().latest()) return session().open(paths.constFirst());
     workspace_.acts->drop(
         {views::itemOfFile(paths.constFirst()), {}, workspace_.selection->centreOfCanvas()});
 }
 
-void FileCommands::openManifests(const QStringList& paths) {
-    if (session().latest()) return objects_.applyFiles(paths);
+void FileCommands::openManifests(const QStringList& paths, bool ask) {
+    if (session().latest())
+        return objects_.applyFiles(paths, ask ? ImportOccasion::Open : ImportOccasion::Apply);
     session().openEmpty();
     workspace_.view->show(cluster::Subject::Application);
     connect(
         workspace_.files, &DocumentFiles::opened, this,
-        [this, paths] { objects_.applyFiles(paths); }, Qt::SingleShotConnection);
+        [this, paths] { objects_.applyFiles(paths, ImportOccasion::Start, startOptions_); },
+        Qt::SingleShotConnection);
 }
 
 void FileCommands::showOpened() {

@@ -3,6 +3,7 @@
 
 #include "app/window/feature.h"
 
+#include "app/input/input_options.h"
 #include "app/session/jobs.h"
 
 #include <QLabel>
@@ -18,6 +19,9 @@ class FileCommands final : public Feature {
 public:
     FileCommands(Workspace& workspace, ObjectActs& objects);
 
+    // For the manifests that the command line names.
+    void setStartOptions(InputOptions options) { startOptions_ = std::move(options); }
+
     std::vector<Action> actions() override;
     bool use(const Drop& drop) override;
     void setMoment(const Moment& moment) override;
@@ -28,13 +32,14 @@ private:
     void fillRecentFiles(QMenu& menu);
     void showOpened();
     void openEmpty();
-    void openOthers(const QStringList& paths);
-    void openManifests(const QStringList& paths);
+    void openOthers(const QStringList& paths, bool ask);
+    void openManifests(const QStringList& paths, bool ask);
     void showWhereRecorded(const Moment& moment);
     void showTitle();
 
     ObjectActs& objects_;
     ClusterOpener* clusters_;
+    InputOptions startOptions_;
     QLabel* copy_;
     QString lessonTitle_;
     const document::Origin* origin_ = nullptr; // Only compared.

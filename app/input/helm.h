@@ -1,0 +1,21 @@
+// Helm charts, and how helm is called.
+#pragma once
+
+#include "app/input/input_options.h"
+
+#include <filesystem>
+
+namespace maqueta::app {
+
+// The name in Chart.yaml, for a chart's folder, that file or a packed chart. Otherwise empty.
+std::string chartName(const std::filesystem::path& path);
+
+// Renders as `helm install` would for the model's cluster. The chart has to follow.
+std::vector<std::string> helmTemplate(const InputOptions& options);
+
+// The kustomize in kubectl 1.32 refuses Helm 4, which renders its charts just as well. So it gets
+// this program as its helm, which answers for the version and passes on the rest.
+bool isCalledAsHelm(const std::vector<std::string>& words);
+int answerAsHelm(const std::vector<std::string>& words);
+
+} // namespace maqueta::app

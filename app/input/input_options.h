@@ -1,0 +1,24 @@
+// How manifests are read. Every command that reads them takes the same options, as does the window.
+#pragma once
+
+#include "app/console/arguments.h"
+
+namespace maqueta::app {
+
+struct InputOptions {
+    std::string targetNamespace = {};
+    std::vector<std::string> values = {};      // files
+    std::vector<std::string> set = {};         // as helm's --set
+    std::vector<std::string> apiVersions = {}; // beside those that the model serves
+    bool enableHelm = false;
+    bool skipTests = false; // Also in YAML that helm rendered earlier.
+};
+
+inline constexpr Option inputFlags[] = {
+    {"--target-namespace"}, {"--values"}, {"--set"}, {"--api-versions"}, {"--enable-helm", false}};
+
+InputOptions inputOptions(const Arguments& arguments);
+// Prints a command's help, and then that of `inputFlags`. Returns the exit status.
+int printHelpWithInput(const char* help);
+
+} // namespace maqueta::app

@@ -1,0 +1,77 @@
+#include "app/window/dialogs/import_form.h"
+
+#include "base/strings.h"
+#include "views/chrome/widgets.h"
+
+#include <QFileDialog>
+#include <QPushButton>
+
+namespace maqueta::app {
+namespace {
+
+enum ImportRow : std::uint8_t { ClusterRow, NamespaceRow, ValuesRow, SetRow, VersionsRow, HelmRow };
+
+std::vector<std::string> entriesOfField(const QLineEdit* field) {
+    std::vector<std::string> entries;
+    for (const QString& entry : field->text().split("; "))
+        if (!entry.trimmed().isEmpty()) entries.push_back(entry.trimmed().toStdString());
+    return entries;
+}
+
+} // namespace
+
+ImportForm::ImportForm(ImportOccasion occasion, const InputOptions& options, QWidget* parent)
+    : QWidget(parent), rows_(new QFormLayout(this)), cluster_(new QComboBox(this)) {
+    cluster_->addItems({tr("The current cluster"), tr("A new cluster")});
+    namespace_ = newField("namespace", options.targetNamespace, "default");
+    namespace_->setToolTip(tr("For the objects that name no namespace"));
+    values_ = newField("values", base::joined(options.values, "; "), tr("Only those of the chart"));
+    values_->setAccessibleName(tr("Values files"));
+    auto* add = new QPushButton(tr("Add…"), this);
+    add->setAutoDefault(false);
+    set_ = newField("set", base::joined(options.set, "; "), tr("key=value; other.key=value"));
+    versions_ = newField("versions", base::joined(options.apiVersions, "; "), tr("group/version"));
+    helm_ = new QCheckBox(tr("Allow it to run helm, which may download charts"), this);
+    helm_->setChecked(options.enableHelm);
+    rows_->setContentsMargins(0, 8, 0, 8);
+    rows_->addRow(tr("Apply to"), cluster_);
+    rows_->addRow(tr("Namespace"), namespace_);
+    rows_->addRow(tr("Values files"), views::newRow({values_, add}));
+    rows_->addRow(tr("Set values"), set_);
+    rows_->addRow(tr("More API versions"), versions_);
+    rows_->addRow(helm_);
+    rows_->setRowVisible(ClusterRow, occasion != ImportOccasion::Start);
+    for (int row = NamespaceRow; row <= HelmRow; ++row) rows_->setRowVisible(row, false);
+    connect(cluster_, &QComboBox::currentIndexChanged, this, &ImportForm::changed);
+    connect(helm_, &QCheckBox::toggled, this, &ImportForm::changed);
+    connect(add, &QPushButton::clicked, this, [this] {
+        for (const QString& file : QFileDialog::getOpenFileNames(this, tr("Values files")))
+            values_->setText(values_->text().isEmpty() ? file : values_->text() + "; " + file);
+    });
+}
+
+QLineEdit* ImportForm::newField(const char* name, const std::string& text, const QString& example) {
+    auto* field = views::newNamed<QLineEdit>(name, QString::fromStdString(text), this);
+    field->setPlaceholderText(example);
+    connect(field, &QLineEdit::textChanged, this, &ImportForm::changed);
+    return field;
+}
+
+void ImportForm::showRowsFor(const ManifestInput& input) {
+    if (input.hasChart || input.lacksNamespace || !namespace_->text().isEmpty())
+        rows_->setRowVisible(NamespaceRow, true);
+    if (input.hasChart)
+        for (const int row : {ValuesRow, SetRow, VersionsRow}) rows_->setRowVisible(row, true);
+    if (input.needsEnableHelm) rows_->setRowVisible(HelmRow, true);
+}
+
+InputOptions ImportForm::options() const {
+    return {.targetNamespace = namespace_->text().trimmed().toStdString(),
+            .values = entriesOfField(values_),
+            .set = entriesOfField(set_),
+            .apiVersions = entriesOfField(versions_),
+            .enableHelm = helm_->isChecked(),
+            .skipTests = true};
+}
+
+} // namespace maqueta::app
