@@ -3,16 +3,17 @@
 #include "manifest/as_manifest.h"
 
 namespace maqueta::document {
-namespace {
 
 manifest::Originals originalsOf(const history::History& history) {
     manifest::Originals originals;
     const std::vector<const history::Act*> path = history.journal().path();
-    for (std::size_t i = 0; i < history.actsDone(); ++i) originals.add(path[i]->what);
+    for (std::size_t i = 0; i < history.actsDone(); ++i)
+        // Files that were applied at this very moment have not reached the store yet.
+        if (path[i]->at < history.now() ||
+            !std::holds_alternative<cluster::ApplyObjects>(path[i]->what))
+            originals.add(path[i]->what);
     return originals;
 }
-
-} // namespace
 
 manifest::ClusterYaml manifestsOf(const history::History& history) {
     return manifest::yamlToApply(history.world().storeRoot(), originalsOf(history));

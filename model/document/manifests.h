@@ -6,6 +6,8 @@
 
 namespace maqueta::document {
 
+manifest::Originals originalsOf(const history::History& history);
+
 // Returns the objects at the cursor. Save as manifests and the YAML export both write this.
 manifest::ClusterYaml manifestsOf(const history::History& history);
 

@@ -11,6 +11,7 @@
 #include "base/strings.h"
 #include "manifest/as_manifest.h"
 #include "manifest/secret_placeholder.h"
+#include "yaml/edit_yaml.h"
 #include "yaml/write_yaml.h"
 
 #include <algorithm>
@@ -75,14 +76,28 @@ bool hasPlaceholder(const Json& json) {
     return text == secretPlaceholder || text == encoded;
 }
 
-void forgetAutoscaling(Json& manifest, const api::Object& workload) {
-    const Json written = api::lastAppliedOf(api::encode(workload, 0));
-    if (written.is_null() || !api::codec::at(manifest, "spec").is_object()) return;
-    const Json& asked = api::codec::at(written, "spec", "replicas");
-    if (asked.is_null())
-        manifest["spec"].erase("replicas");
-    else
-        manifest["spec"]["replicas"] = asked;
+// Gives the fields that an autoscaler, admission or a controller fills their applied values.
+void forgetFilledFields(Json& manifest, const api::Object& object, bool autoscaled,
+                        const std::set<Json>& defaultClasses) {
+    std::vector<std::string> fields;
+    if (defaultClasses.contains(api::codec::at(manifest, "spec", "ingressClassName")))
+        fields = {"/spec/ingressClassName"};
+    if (autoscaled) fields = {"/spec/replicas"};
+    if (manifest.contains("aggregationRule")) fields = {"/rules"};
+    if (api::codec::at(manifest, "type") == "kubernetes.io/service-account-token")
+        fields = {"/data", "/metadata/annotations/kubernetes.io~1service-account.uid"};
+    if (object.meta.annotations.contains("kubernetes.io/limit-ranger"))
+        for (const std::string list : {"containers", "initContainers"})
+            for (std::size_t i = 0; i < api::codec::at(manifest, "spec", list).size(); ++i)
+                fields.push_back("/spec/" + list + '/' + std::to_string(i) + "/resources");
+    for (const std::string& field : fields) {
+        const Json written = api::lastAppliedOf(api::encode(object, 0));
+        const Json::json_pointer path(field);
+        if (written.contains(path) && !written[path].is_null())
+            manifest[path] = written[path];
+        else if (!written.is_null() && manifest.contains(path))
+            manifest[path.parent_pointer()].erase(path.back());
+    }
 }
 
 // A namespace or a definition that was made by hand may be needed by the objects of a file.
@@ -103,14 +118,18 @@ void sortAsInFiles(std::vector<Json>& objects, const Originals& originals) {
 
 std::string textToApply(Json object, const Originals& originals) {
     const Original* original = originals.find(object);
-    if (original)
+    if (original) {
         if (std::string text = original->textOf(object); !text.empty()) return text;
+        const std::string whole =
+            std::string(original->text) + (original->text.ends_with('\n') ? "" : "\n");
+        if (const auto text = editedYaml(whole, original->changedTo(object))) return *text;
+    }
     const bool omits = original
                            ? !api::codec::at(*original->object, "metadata").contains("namespace")
                            : originals.omitNamespace();
     if (omits && api::codec::at(object["metadata"], "namespace") == "default")
         object["metadata"].erase("namespace");
-    return (original ? original->leadingComment() : "") + writeManifest(object);
+    return writeManifest(object);
 }
 
 void appendDocument(std::string& out, const std::string& text) {
@@ -152,6 +171,7 @@ std::vector<Json> objectsToApply(const store::Root& root) {
     std::vector<const api::Object*> found;
     std::set<std::string> claimNames, provisioned;
     std::set<api::ObjectId> scaled;
+    std::set<Json> defaultClasses;
     for (const api::Object* object : api::ClusterView(root).everything()) {
         if (api::info(object->kind).workload) addClaimNames(*object, claimNames);
         if (object->kind == Kind::HorizontalPodAutoscaler)
@@ -159,6 +179,8 @@ std::vector<Json> objectsToApply(const store::Root& root) {
                  const api::Reference& each : api::referencesOf(json))
                 scaled.insert(each.target);
         if (isProvisioned(*object)) provisioned.insert(object->meta.name.str());
+        if (object->meta.annotations.contains("ingressclass.kubernetes.io/is-default-class"))
+            defaultClasses.emplace(object->meta.name.str());
         if (isAskedFor(*object)) found.push_back(object);
     }
     std::erase_if(found, [&](const api::Object* object) {
@@ -170,7 +192,8 @@ std::vector<Json> objectsToApply(const store::Root& root) {
     std::vector<Json> out;
     for (const api::Object* object : found) {
         out.push_back(asManifest(*object));
-        if (scaled.contains(api::idOf(*object))) forgetAutoscaling(out.back(), *object);
+        forgetFilledFields(out.back(), *object, scaled.contains(api::idOf(*object)),
+                           defaultClasses);
         // Where it is applied, the provisioner makes another volume.
         const Json& spec = api::codec::at(out.back(), "spec");
         if (object->kind == Kind::PersistentVolumeClaim &&

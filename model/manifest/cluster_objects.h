@@ -29,8 +29,8 @@ struct ClusterYaml {
     // "Secret shop/db": objects with a placeholder for a value. The text names them in comments.
     std::vector<std::string> leftOut;
 };
-// Objects that came from files keep the order that they had there, and their text while they are
-// unchanged. A changed one is written anew, behind the comment that stood before it.
+// Objects that came from files keep the order that they had there, and their text wherever it still
+// holds.
 ClusterYaml yamlToApply(const store::Root& root, const Originals& originals = {});
 
 } // namespace maqueta::manifest

@@ -4,14 +4,14 @@
 // Saving compares what the text would become with the stored object, so undo, branches and reverted
 // edits need no bookkeeping. Replicas chosen by an autoscaler are no change. Texts are UTF-8 with
 // their own line breaks and no byte order mark. A chart has the text that `helm template` printed.
-// Items of a List and consecutive JSON values have no text, and are written anew. So is a changed
-// object, because anchors make patching its text ambiguous.
+// Items of a List and consecutive JSON values have no text, and are written anew.
 #pragma once
 
 #include "acts/edit_summary.h"
 #include "acts/intervention.h"
 
 #include <map>
+#include <set>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -22,15 +22,20 @@ namespace maqueta::manifest {
 // that stand between two separators belong to the next document.
 std::vector<std::string_view> documentTexts(std::string_view text);
 
+// Returns the lines before the content of such a part.
+std::string_view commentBefore(std::string_view text);
+
 // Points into the action that applied the object.
 struct Original {
     const base::Json* object = nullptr;
     std::string_view text = {};
     std::size_t place = 0; // position in the order of applying
+    bool deleted = false;  // A person asked for that, under this name.
 
     // Returns the text if the object, as asManifest() gives it, is still what the text says.
     std::string textOf(const base::Json& manifest) const;
-    std::string leadingComment() const;
+    // Returns `object` with the changes that lead to the manifest. The rest keeps its spelling.
+    base::Json changedTo(base::Json manifest) const;
 };
 
 class Originals {
@@ -42,9 +47,14 @@ public:
     const Original* find(const base::Json& manifest) const;
     // Returns whether a file leaves the namespace to whoever applies it.
     bool omitNamespace() const { return omitNamespace_; }
+    // False for an object that no action brought, such as a Secret that a Job has made.
+    bool wasSent(const std::string& name) const { return sent_.contains(name); }
 
 private:
+    void noteDeletion(std::string_view resource, std::string_view ns, std::string_view name);
+
     std::map<cluster::EditedObject, Original> originals_;
+    std::set<std::string> sent_;
     bool omitNamespace_ = false;
 };
 

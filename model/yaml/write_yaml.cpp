@@ -88,7 +88,8 @@ bool isBlock(const Json& json) {
     return json.is_structured() && !json.empty();
 }
 
-// People write these keys first, and in this order. The others follow in their natural order.
+} // namespace
+
 std::size_t rankOfKey(std::string_view key) {
     // clang-format off
     static constexpr std::string_view first[] = {
@@ -104,6 +105,8 @@ std::size_t rankOfKey(std::string_view key) {
     // clang-format on
     return static_cast<std::size_t>(std::ranges::find(first, key) - std::begin(first));
 }
+
+namespace {
 
 // The keys of these maps are people's own, and mean nothing to the API.
 bool hasOwnKeys(std::string_view key) {

@@ -20,6 +20,9 @@ std::string writeYaml(const base::Json& json);
 // metadata, spec; a container's name and image first. Long lines are folded as above.
 std::string writeManifest(const base::Json& manifest);
 
+// Keys that people write first have the lower ranks. All others share the highest.
+std::size_t rankOfKey(std::string_view key);
+
 // Several documents with "---" between them.
 std::string writeYaml(const std::vector<base::Json>& documents);
 

@@ -4,6 +4,7 @@
 #include "base/strings.h"
 #include "yaml/pasted_text.h"
 #include "yaml/yaml_builder.h"
+#include "yaml/yaml_spans.h"
 #include "yaml/yaml_words.h"
 
 #include <yaml.h>
@@ -165,7 +166,81 @@ bool hand(yaml_event_t& event, YamlBuilder& builder) {
     return true;
 }
 
+class SpanReader {
+public:
+    explicit SpanReader(const std::string& text) : text_(text), parser_(text, file_) {
+        for (std::size_t at = 0; at <= text.size(); ++at) {
+            if (base::beginsCharacter(text[at])) offsets_.push_back(at);
+            for (const std::string_view end : {"\n", "\r", "\u0085", "\u2028", "\u2029"})
+                if (std::string_view(text).substr(at).starts_with(end) &&
+                    text.compare(at, 2, "\r\n") != 0)
+                    lines_.push_back(offsets_.size());
+        }
+    }
+    YamlSpans read() && {
+        while (next() && event_->type != YAML_MAPPING_START_EVENT) continue;
+        const std::size_t begin = offsetOf(event_->start_mark);
+        readValue(base::Json::json_pointer(), {.entry = begin, .keyEnd = begin});
+        return std::move(spans_);
+    }
+
+private:
+    // Returns false at the end of a map, a list or the text.
+    bool next() {
+        yaml_event_delete(event_.get());
+        return parser_.next(event_) && event_->type != YAML_MAPPING_END_EVENT &&
+               event_->type != YAML_SEQUENCE_END_EVENT && event_->type != YAML_NO_EVENT;
+    }
+    std::size_t offsetOf(const yaml_mark_t& mark) const {
+        if (mark.line >= lines_.size()) return text_.size();
+        return offsets_[std::min(lines_[mark.line] + mark.column, offsets_.size() - 1)];
+    }
+    // Skips spaces, comments, anchors and tags.
+    std::size_t contentFrom(std::size_t at) const {
+        while ((at = text_.find_first_not_of(base::whitespace, at)) != text_.npos &&
+               base::contains("#&!", text_[at]))
+            at = text_.find_first_of(text_[at] == '#' ? "\r\n" : base::whitespace, at);
+        return std::min(at, text_.size());
+    }
+    std::size_t readValue(const base::Json::json_pointer& path, YamlSpan span) {
+        const std::size_t start = offsetOf(event_->start_mark);
+        if (text_[start] == '&')
+            span.anchor =
+                text_.substr(start + 1, text_.find_first_of(base::whitespace, start) - start - 1);
+        span.end = span.begin = contentFrom(start);
+        span.isMap = event_->type == YAML_MAPPING_START_EVENT;
+        const bool nests = span.isMap || event_->type == YAML_SEQUENCE_START_EVENT;
+        span.isFlow = nests && (span.inFlow || base::contains("[{", text_[span.begin]));
+        while (nests && next()) {
+            YamlSpan inner{.entry = offsetOf(event_->start_mark), .inFlow = span.isFlow};
+            if (!span.isMap && !span.isFlow) inner.entry = contentFrom(span.end);
+            inner.keyEnd = span.isMap ? offsetOf(event_->end_mark) : inner.entry + 1;
+            span.keys.push_back(std::to_string(span.keys.size()));
+            if (span.isMap && event_->type == YAML_SCALAR_EVENT)
+                span.keys.back() = viewOf(event_->data.scalar.value);
+            if (span.isMap) next();
+            span.end = readValue(path / span.keys.back(), inner);
+        }
+        if (!nests || span.isFlow)
+            span.end = text_.find_last_not_of(base::whitespace, offsetOf(event_->end_mark) - 1) + 1;
+        span.begin = std::min(span.begin, span.end);
+        return (spans_[path.to_string()] = std::move(span)).end;
+    }
+
+    const std::string& text_;
+    std::string file_;
+    YamlParser parser_;
+    YamlEvent event_;
+    std::vector<std::size_t> offsets_;  // of each character, because libyaml counts those
+    std::vector<std::size_t> lines_{0}; // the first character of each
+    YamlSpans spans_;
+};
+
 } // namespace
+
+YamlSpans yamlSpans(const std::string& text) {
+    return SpanReader(text).read();
+}
 
 base::Result<std::vector<YamlDocument>> parseYaml(std::string_view text, const std::string& file,
                                                   YamlRoot root, base::Warnings* warnings) {

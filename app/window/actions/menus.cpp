@@ -22,8 +22,8 @@ std::vector<Action> MenuTable::rows() {
     return {
         menu("bar", {}, "file edit view cluster lessons help"),
         menu("file", tr("&File"),
-             "new open recent openCluster - save saveAs export saveManifests - preferences "
-             "quit"),
+             "new open openFolder recent openCluster - save saveAs export saveBack saveManifests - "
+             "preferences quit"),
         menu("new", tr("New"), "newShop newBlog newEmpty - powerOn"),
         menu("powerOn", tr("From power-on"), "newUsual newSmall newLarge newWide newExternalEtcd"),
         menu("recent", tr("Open recent"), "recentFiles"),
@@ -37,7 +37,7 @@ std::vector<Action> MenuTable::rows() {
         menu("view", tr("&View"),
              "show zoom panels arrange time - legend present - theme language"),
         menu("show", tr("Show"),
-             "controlPlane workloads traffic application - namespace systemPods"),
+             "controlPlane workloads traffic application - namespace systemPods allKinds"),
         menu("namespace", tr("Namespace"), "namespaces"),
         menu("zoom", tr("Zoom"), "fit actualSize zoomIn zoomOut"),
         menu("panels", tr("Panels"),
@@ -111,6 +111,7 @@ constexpr std::pair<std::string_view, const char*> keywordTable[] = {
     {"newExternalEtcd",
      QT_TRANSLATE_NOOP("Search",
                        "new from power-on 3 control planes 4 workers etcd on machines of its own")},
+    {"openFolder", QT_TRANSLATE_NOOP("Search", "directory helm chart kustomization")},
     {"openCluster", QT_TRANSLATE_NOOP("Search", "dump kubeconfig context open a cluster")},
     {"saveManifests", QT_TRANSLATE_NOOP("Search", "manifests.yaml save as manifests")},
     {"export",

@@ -5,6 +5,7 @@
 #include "app/session/previews/drop_preview.h"
 #include "app/window/dialogs/import_review.h"
 #include "app/window/dialogs/popover.h"
+#include "app/window/files/document_files.h"
 #include "app/window/frame/view_commands.h"
 #include "application/editing/expose.h"
 #include "application/wiring/wire.h"
@@ -183,17 +184,29 @@ void ObjectActs::askExpose(const Part& part, QPoint at) {
 }
 
 void ObjectActs::askFiles() {
-    applyFiles(QFileDialog::getOpenFileNames(workspace_.window, tr("Apply manifests"), {},
-                                             tr("Manifests (*.yaml *.yml *.json);;All files (*)")));
+    applyFiles(
+        QFileDialog::getOpenFileNames(workspace_.window, tr("Apply manifests"), {},
+                                      tr("Manifests (*.yaml *.yml *.json *.tgz);;All files (*)")));
 }
 
-void ObjectActs::applyFiles(const QStringList& paths) {
+void ObjectActs::applyFiles(const QStringList& paths, ImportOccasion occasion,
+                            const InputOptions& options) {
     if (paths.isEmpty()) return;
-    auto* review = new ImportReview(session(), paths, workspace_.window);
-    connect(review, &ImportReview::applied, this, [this](const cluster::ApplyObjects& objects) {
-        act(objects);
-        workspace_.view->show(cluster::Subject::Application);
-    });
+    auto* review = new ImportReview(session(), paths, occasion, options, workspace_.window);
+    const auto take = [this, review](const cluster::ApplyObjects& objects, bool toNewCluster) {
+        const auto apply = [this, objects, read = review->review()] {
+            workspace_.files->manifests().add(read);
+            act(objects);
+            workspace_.view->show(cluster::Subject::Application);
+        };
+        if (!toNewCluster) return apply();
+        workspace_.files->leave([this, apply] {
+            connect(workspace_.files, &DocumentFiles::opened, this, apply,
+                    Qt::SingleShotConnection);
+            session().openEmpty();
+        });
+    };
+    connect(review, &ImportReview::applied, this, take);
 }
 
 void ObjectActs::applyExample(const QString& name) {

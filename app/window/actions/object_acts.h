@@ -5,6 +5,7 @@
 #pragma once
 
 #include "app/window/actions/act_feature.h"
+#include "app/window/dialogs/import_form.h"
 
 namespace maqueta::app {
 
@@ -19,7 +20,8 @@ public:
     // Offers a Service for a workload or for that of a pod. For any other part it asks for which.
     void askExpose(const Part& part, QPoint at);
     void askFiles();
-    void applyFiles(const QStringList& paths);
+    void applyFiles(const QStringList& paths, ImportOccasion occasion = ImportOccasion::Apply,
+                    const InputOptions& options = {});
 
     std::vector<Action> actions() override;
     void fillPartMenu(QMenu& menu, const Part& part, QPoint at) override;

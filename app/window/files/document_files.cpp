@@ -239,7 +239,7 @@ void DocumentFiles::chooseAndOpen() {
     workspace_.paths->open(QFileDialog::getOpenFileNames(
         window_, tr("Open"), folder(),
         tr("Simulations, lessons, manifests, and pictures that hold a simulation (*.maqueta "
-           "*.maqueta-lesson *.yaml *.yml *.json *.svg *.png *.html)") +
+           "*.maqueta-lesson *.yaml *.yml *.json *.tgz *.svg *.png *.html)") +
             QStringLiteral(";;") + tr("Dumps of real clusters") +
             QStringLiteral(
                 " (*.json *.yaml *.yml *.zip *.tar *.tgz *.txz *.tzst *.gz *.xz *.zst *.db);;") +
@@ -248,10 +248,14 @@ void DocumentFiles::chooseAndOpen() {
 
 void DocumentFiles::save() {
     Q_EMIT documentNeeded();
-    if (path_.isEmpty())
-        saveAs();
-    else
-        session_.save(path_);
+    if (!path_.isEmpty()) return session_.save(path_);
+    if (!manifests_.hasFiles() || !loss_.isEmpty()) return saveAs();
+    if (onceSaved_) manifests_.askAgain(); // Leaving loses what only a simulation file keeps.
+    manifests_.save([this](ManifestSaver::Outcome outcome) {
+        if (outcome == ManifestSaver::Outcome::SimulationWanted) return saveAs();
+        const auto next = std::exchange(onceSaved_, nullptr);
+        if (next && outcome == ManifestSaver::Outcome::Saved) next();
+    });
 }
 
 void DocumentFiles::saveAs() {

@@ -4,6 +4,7 @@
 
 #include "app/session/session.h"
 #include "app/window/files/autosave.h"
+#include "app/window/files/manifest_saver.h"
 #include "app/window/files/recovery_bar.h"
 #include "app/window/preferences/preferences.h"
 #include "app/window/workspace.h"
@@ -39,6 +40,7 @@ public:
     void saveAs();
     void save();
     void saveAsManifests();
+    ManifestSaver& manifests() { return manifests_; }
     // Asks about changes that are not saved. Returns whether the document may be left now. When the
     // person chose to save first, it returns false and calls `onceSaved` after that.
     bool mayLeave(std::function<void()> onceSaved);
@@ -69,6 +71,7 @@ private:
     RecoveryBar* bar_;
     QWidget* window_;
     Autosave autosave_{preferences_.folder()};
+    ManifestSaver manifests_{session_, window_};
     QTimer autosaveTimer_;
     QProgressDialog* opening_ = nullptr; // while a long run is replayed
     QString path_;

@@ -1,4 +1,5 @@
 // An edit goes through the API and changes only what differs. What was built leaves as manifests.
+#include "base/strings.h"
 #include "stories/editing/editing_story.h"
 
 #include "application/editing/new_object.h"
@@ -257,42 +258,12 @@ spec:
                  saved.toStdString());
     }
 
-    void aChangedObjectIsWrittenAnewBehindItsComment() {
+    void aChangedObjectKeepsTheRestOfItsText() {
         EditingStory story;
         story.open(web + "---\n" + service);
         QCOMPARE(story.edit({{withImage(story.written("Deployment", "web"), "web:v2")}}), "");
         QCOMPARE(document::originalText(*story.stored("Deployment", "web"), story.history()), "");
-        QCOMPARE(story.saved(), R"(# The shop's front.
-apiVersion: apps/v1
-kind: Deployment
-metadata:
-  name: web
-  labels:
-    app: web
-spec:
-  replicas: 2
-  selector:
-    matchLabels:
-      app: web
-  template:
-    metadata:
-      labels:
-        app: web
-    spec:
-      containers:
-      - name: c
-        image: web:v2
-        env:
-        - name: A
-          value: "1"
-        - name: B
-          value: "2"
-        resources:
-          requests:
-            cpu: 100m
-      hostname: front
----
-)" + service);
+        QCOMPARE(story.saved(), base::replaced(web, "web:v1", "web:v2") + "---\n" + service);
         QCOMPARE(story.edit({{withImage(story.written("Deployment", "web"), "web:v1")}}), "");
         QCOMPARE(document::originalText(*story.stored("Deployment", "web"), story.history()), web);
         story.act(cluster::ScaleObject{.name = "web", .replicas = 3});
