@@ -118,7 +118,9 @@ class LayeredTest : public QObject {
                     if (stretch.intersects(box)) return "a line crosses a block";
             }
         }
-        return {};
+        Placement grown = placement;
+        for (auto& frame : grown.frames) frame.box = frameAroundLines(frame, input, routes);
+        return overlapIn(input, grown);
     }
 
     // A frame is walled in when it cannot grow by a block to any side.

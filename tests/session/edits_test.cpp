@@ -3,6 +3,8 @@
 
 #include "test_program.h"
 #include "views/canvas/differences.h"
+#include "views/canvas/words.h"
+#include "views/style/trace_words.h"
 
 using namespace maqueta;
 using app::Player;
@@ -20,7 +22,8 @@ private Q_SLOTS:
         player.seek(at(38));
         const app::Reply answer = player.actions().act(scale(5), player.displayed());
         QVERIFY(answer.ok);
-        QCOMPARE(answer.text, QString("branch 2 starts at 00:38; main is kept."));
+        QCOMPARE(answer.text, "You did this: " + views::actText(scale(5)) +
+                                  ". branch 2 starts at 00:38; main is kept.");
         QCOMPARE(branch(player), std::string("branch 2"));
         player.seek(at(100));
         QVERIFY(alive(player, "worker-1"));

@@ -88,6 +88,36 @@ private Q_SLOTS:
             }
     }
 
+    void anAutoscalerIsRedOnlyWhenItFailsAndSaysWhy() {
+        for (const bool fails : {false, true}) {
+            views::Frame frame = now();
+            cluster::Picture picture = *frame.picture;
+            cluster::AutoscalerPicture& scaler = picture.autoscalers.at(0);
+            scaler.complaint = {fails ? "FailedGetResourceMetric" : "TooManyReplicas",
+                                "missing request for cpu"};
+            frame.picture = std::make_shared<const cluster::Picture>(picture);
+            views::CanvasScene scene;
+            scene.setFrame(frame);
+            for (const QSize room : {QSize(1600, 700), QSize(1366, 330)}) {
+                QString all;
+                for (const views::Written& word : wordsOf(scene, room)) all += word.shown;
+                QCOMPARE(all.contains("Failed"), fails);
+                QVERIFY(!all.contains("TooMany"));
+                QCOMPARE(
+                    std::ranges::find(scene.board()->elements,
+                                      application::ObjectId{scaler.kind, scaler.ns, scaler.target},
+                                      &diagram::Element::id)
+                        ->broken,
+                    fails);
+            }
+        }
+    }
+
+    void anImageShowsItsTagAndNoDigest() {
+        QCOMPARE(diagram::shortImage("registry.example:5000/a/web:v2@sha256:01ba"), "web:v2");
+        QCOMPARE(diagram::shortImage("web@sha256:01ba"), "web");
+    }
+
     void aChangeOfStateMovesNothing() {
         views::CanvasScene scene;
         scene.setFrame(starting_);

@@ -122,6 +122,43 @@ private Q_SLOTS:
                     .svg.contains(R"(width="340mm" height="191.25mm")"));
     }
 
+    void anSvgKeepsItsWidthsInAnyFont() {
+        const QByteArray svg =
+            DrawnFigure(frameOfManifests(shop_), cluster::Subject::Application).svg;
+        QVERIFY(svg.contains("<text "));
+        QCOMPARE(svg.count("textLength="), svg.count("<text "));
+    }
+
+    void theOverviewFitsWhereTheNormalDetailDoesNot() {
+        const views::Frame frame = frameOfManifests(figureChain("shop", 50));
+        QVERIFY(views::Sheets(frame, {.subject = cluster::Subject::Application,
+                                      .figure = views::FigureOptions()})
+                    .wantsOverview());
+        const DrawnFigure figure(frame, cluster::Subject::Application,
+                                 {.detail = application::Detail::Overview});
+        QCOMPARE(figure.flaws(), QString());
+        QVERIFY(figure.pages == 1 && figure.millimetres.height() <= 257);
+    }
+
+    void placesThatAPersonChoseAreKeptWhereTheyFit() {
+        const auto callerIsLower = [&](double y, bool moved) {
+            diagram::LayoutOptions layout;
+            layout.positions = {{"Deployment/shop/web", {900, y}},
+                                {"Deployment/shop/recommendationservice", {0, 0}}};
+            if (moved) layout.positions["Moved/Deployment/shop/web"] = {900, y};
+            views::Frame frame = frameOfManifests(shop_);
+            frame.layout = std::make_shared<const diagram::LayoutOptions>(layout);
+            const DrawnFigure figure(frame, cluster::Subject::Application);
+            const auto top = [&](const char* name) {
+                return figure.words.at(std::size_t(figure.texts.indexOf(name))).ink.top();
+            };
+            return top("web") > top("recommendationservice") + 100 && figure.flaws().isEmpty();
+        };
+        QVERIFY(callerIsLower(200, true));
+        QVERIFY(!callerIsLower(200, false));
+        QVERIFY(!callerIsLower(2000, true));
+    }
+
     void aPngIsWhiteAndHasThePixelsOfAPrint() {
         const QImage image =
             views::renderImage(frameOfManifests(shop_), {.subject = cluster::Subject::Application,
@@ -140,7 +177,7 @@ private Q_SLOTS:
             QVERIFY2(!plain.says(absent), absent);
         const DrawnFigure more(
             frameOfManifests(
-                shop_ + figureUnit("shop", "lost", "nobody:80") +
+                shop_ + figureUnit("shop", "lost", "webb:80") +
                 "---\n{apiVersion: v1, kind: Secret, metadata: {name: key, namespace: shop}}"),
             cluster::Subject::Application);
         for (const char* there :

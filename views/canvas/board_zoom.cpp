@@ -1,5 +1,6 @@
 #include "views/canvas/board_zoom.h"
 
+#include "diagram/board/arrangement.h"
 #include "diagram/board/board.h"
 #include "views/canvas/canvas_scene.h"
 
@@ -28,6 +29,22 @@ void BoardZoom::follow() {
     if (scene_.frame_.options().pageWidth > 0) return;
     const double larger = upToBoardStep(wantedWords() / scene_.look_.scale);
     if (std::exchange(larger_, larger) != larger) scene_.relayout();
+}
+
+// The words of a problem never fold, so all else would give way to them. A small diagram in a
+// window keeps its cards and pods instead, and scrolls up and down.
+void BoardZoom::unfoldAroundProblems(double width) {
+    constexpr std::size_t fewUnits = 8;
+    if (!scene_.look_.stock || scene_.board()->graph->problems.empty() ||
+        scene_.board()->units.size() > fewUnits)
+        return;
+    const double across = std::min(1.0, width / wantedWords() / scene_.board()->whole.w);
+    while (scene_.board()->arrangement->fold >= diagram::UnitFold::Pods &&
+           across * larger_ >= boardStep) {
+        larger_ = upToBoardStep(larger_ / boardStep);
+        wider_ = std::max(1.0, wider_ / boardStep);
+        scene_.relayout();
+    }
 }
 
 // The board is zoomed out until it fits, and its words grow by as much. Where the height decides,
@@ -63,6 +80,7 @@ QRectF BoardZoom::fit(QSizeF room, double largest) {
         else
             larger = upToBoardStep(larger * std::min(lack, 1.15));
     }
+    if (!paper) unfoldAroundProblems(free.width());
     const double most = paper         ? largest
                         : larger_ > 1 ? words / larger_
                                       : std::min(largest, largestOfBoard) * words;

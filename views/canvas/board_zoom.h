@@ -25,6 +25,7 @@ public:
 
 private:
     double wantedWords() const;
+    void unfoldAroundProblems(double width);
 
     CanvasScene& scene_;
     double larger_ = 1;

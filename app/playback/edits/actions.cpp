@@ -3,6 +3,7 @@
 #include "acts/edit_summary.h"
 #include "app/server/handler/leases.h"
 #include "application/object_id.h"
+#include "views/canvas/wiring/moved_places.h"
 #include "views/canvas/words.h"
 #include "views/style/trace_words.h"
 
@@ -28,8 +29,11 @@ CanvasChange afterRenaming(const document::Document& document, const cluster::Ed
     for (const auto& [old, name] : cluster::renamedIn(act)) {
         const std::string from = application::ObjectId{old.kind, old.ns, old.name}.text();
         const std::string to = application::ObjectId{old.kind, old.ns, name}.text();
-        if (const auto place = document.layout.find(from); place != document.layout.end())
-            change.places.insert(change.places.end(), {{to, place->second}, {from, {}}});
+        for (const std::string& prefix : {std::string(), std::string(views::movedPrefix)})
+            if (const auto place = document.layout.find(prefix + from);
+                place != document.layout.end())
+                change.places.insert(change.places.end(),
+                                     {{prefix + to, place->second}, {prefix + from, {}}});
         for (diagram::Note& note : *change.notes) {
             if (note.from.thing == from) note.from.thing = to;
             if (note.to.thing == from) note.to.thing = to;
@@ -101,7 +105,9 @@ base::Status Actions::perform(cluster::Intervention what, const Displayed& seen,
         return status;
     }
     const history::Journal& journal = history_.journal();
-    if (journal.current() != branch) told.text = branches_.forked(branch, std::move(old), seen.at);
+    if (journal.current() != branch)
+        told.text = tr("You did this: %1.").arg(views::actText(journal.path().back()->what)) + ' ' +
+                    branches_.forked(branch, std::move(old), seen.at);
     playhead_.reshoot(seen.movie);
     edits_.addAct(journal.path().back()->number, journal);
     editor_.touch();

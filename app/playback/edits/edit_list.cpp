@@ -2,6 +2,7 @@
 
 #include "app/server/handler/leases.h"
 #include "history/save_point.h"
+#include "views/canvas/wiring/moved_places.h"
 #include "views/style/trace_words.h"
 
 #include <algorithm>
@@ -23,10 +24,13 @@ QString nameOfCanvasEdit(const Edit& edit) {
                    ? EditList::tr("group by namespace")
                    : EditList::tr("group by %1").arg(QString::fromStdString(*change.groupBy));
     const std::string& key = change.places.front().key;
-    if (change.places.size() == 1)
+    const auto count = std::ranges::count_if(change.places, [](const CardPlace& place) {
+        return !place.key.starts_with(views::movedPrefix);
+    });
+    if (count == 1)
         return EditList::tr("move %1").arg(QString::fromStdString(key.substr(key.rfind('/') + 1)));
     return (isUnitKey(key) ? EditList::tr("move %1 workloads") : EditList::tr("move %1 machines"))
-        .arg(change.places.size());
+        .arg(count);
 }
 
 } // namespace

@@ -34,5 +34,8 @@ Wire unwire(const Graph& graph, const ObjectId& from, const ObjectId& to);
 // `onto` may be a Namespace, or empty for the background. Visitors go to the `visited` objects.
 Wire wireNew(const Graph& graph, const std::string& kind, const ObjectId& onto,
              Use use = Use::Environment, const std::vector<ObjectId>& visited = {});
+// Wires an object that exists to the one that it is dropped on, in the direction of wireNew().
+Wire wireDropped(const Graph& graph, const ObjectId& dropped, const ObjectId& onto,
+                 Use use = Use::Environment);
 
 } // namespace maqueta::application

@@ -186,4 +186,18 @@ Wire wireNew(const Graph& graph, const std::string& kind, const ObjectId& onto, 
     return wire;
 }
 
+Wire wireDropped(const Graph& graph, const ObjectId& dropped, const ObjectId& onto, Use use) {
+    const Node *held = graph.find(dropped), *under = graph.find(onto);
+    if (!held || !under || !held->manifest || !under->manifest)
+        return wire(graph, dropped, onto, use);
+    if (held->as<Router>() && dropped.kind != "Gateway" && under->as<Workload>() &&
+        dropped.ns == onto.ns)
+        return wiring::routeToWorkload(graph, *held, *under);
+    const std::optional<bool> starts = wiring::startsAtNew(graph, *held, *under);
+    if (starts && !*starts) return wire(graph, onto, dropped, use);
+    Wire forward = wire(graph, dropped, onto, under->as<Claim>() ? Use::Files : use);
+    if (forward || starts || under->as<Workload>() || under->as<Policy>()) return forward;
+    return wire(graph, onto, dropped, use);
+}
+
 } // namespace maqueta::application

@@ -19,6 +19,8 @@ struct Block {
     std::string group = {}; // Blocks of one group share a frame. An empty group has no frame.
     double width = 0;
     double height = 0;
+    int tier = 2; // Its place in the reading order of a page: from 0, an entry, to 4.
+
     friend bool operator==(const Block&, const Block&) = default;
 };
 
@@ -52,8 +54,10 @@ struct Input {
     // grown into it. The other blocks take free places, and move nobody unless other frames wall
     // theirs in. An empty frame is remembered under its group's key.
     std::map<std::string, Point> places = {};
-    // Width of a page, which grows in height as needed and ignores `places`. 0 means a window.
+    // Width of a page, which grows in height as needed. 0 means a window.
     double pageWidth = 0;
+    double pageHeight = 0; // Worth longer lines to stay within. 0 means any.
+
     friend bool operator==(const Input&, const Input&) = default;
 };
 
@@ -76,5 +80,7 @@ struct Placement {
 Placement place(const Input& input);
 // Returns a route for each link, in their order. No route crosses a block or the title of a frame.
 std::vector<Route> route(const Input& input, const Placement& placement);
+// Returns the frame's box, grown to hold the lines between its own blocks.
+Box frameAroundLines(const Frame& frame, const Input& input, const std::vector<Route>& routes);
 
 } // namespace maqueta::diagram::layered

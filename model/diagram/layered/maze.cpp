@@ -17,6 +17,7 @@ constexpr std::uint8_t lineToRight = 16;                // Another tree cannot l
 // Costs are lengths: the longest detour that is worth taking to avoid each.
 constexpr double costOfBend = 70;
 constexpr double costOfCrossing = 40;
+constexpr double costOfLeaving = 2000;
 constexpr double costOfWall = 1e5;
 constexpr double shareOfTrunk = 0.25; // What is drawn already counts so much.
 
@@ -89,7 +90,7 @@ double Maze::costOfStep(std::uint32_t from, std::uint32_t to, std::uint32_t dire
 }
 
 // A* from every point of the tree at once. Returns the fork at which the new path ends.
-std::size_t Maze::grow(std::vector<Fork>& forks, Point head) {
+std::size_t Maze::grow(std::vector<Fork>& forks, Point head, const Box& within) {
     // In a large maze the estimate is a little too high, so that a good way is found soon.
     const double greed = flags_.size() > 20'000 ? 1.2 : 1;
     const auto width = static_cast<std::uint32_t>(xs_.size());
@@ -107,7 +108,11 @@ std::size_t Maze::grow(std::vector<Fork>& forks, Point head) {
         open.emplace(static_cast<float>(cost + greed * left), visit.cost, state);
     };
     std::map<State, std::size_t> forkAt;
+    std::vector<bool> outside(forks.size()); // The way to the fork has left `within`.
     for (std::size_t f = 0; f < forks.size(); ++f) {
+        outside[f] =
+            f > 0 && (outside[forks[f].before] || !within.contains(pointOf(forks[f].state)));
+        if (outside[f]) continue;
         forkAt.emplace(forks[f].state, f);
         reach(forks[f].state, shareOfTrunk * forks[f].length, forks[f].state);
         // A trunk that bends up here also goes down here, without another bend.
@@ -136,9 +141,11 @@ std::size_t Maze::grow(std::vector<Fork>& forks, Point head) {
         if (atEdge) continue;
         const std::uint32_t step = direction < southward ? 1 : width;
         const std::uint32_t next = direction % 2 == 0 ? node + step : node - step;
-        const Point by = pointOf(next * 4) - pointOf(state);
+        const Point to = pointOf(next * 4), by = to - pointOf(state);
         reach(next * 4 + direction,
-              cost + std::abs(by.x + by.y) + costOfStep(node, next, direction), state);
+              cost + std::abs(by.x + by.y) + costOfStep(node, next, direction) +
+                  (within.contains(to) ? 0 : costOfLeaving),
+              state);
     }
     std::vector<State> way;
     State state = goal;
@@ -165,7 +172,8 @@ void Maze::occupy(const std::vector<Fork>& forks) {
     }
 }
 
-std::vector<Road> Maze::tree(Point tail, const std::vector<Point>& heads) {
+std::vector<Road> Maze::tree(Point tail, const std::vector<Point>& heads,
+                             const std::vector<Box>& within) {
     const std::vector<std::size_t> order = cluster::indicesBy(heads.size(), [&](std::size_t h) {
         return std::tuple(heads[h].x < tail.x, heads[h].x, std::abs(heads[h].y - tail.y),
                           heads[h].y);
@@ -173,7 +181,7 @@ std::vector<Road> Maze::tree(Point tail, const std::vector<Point>& heads) {
     std::vector<Fork> forks{{nodeAt(tail) * 4 + eastward, 0, 0}};
     std::vector<Road> roads(heads.size());
     for (const std::size_t h : order) {
-        std::size_t f = grow(forks, heads[h]);
+        std::size_t f = grow(forks, heads[h], within[h]);
         for (; f != 0; f = forks[f].before) roads[h].to(pointOf(forks[f].state));
         roads[h].to(tail);
         roads[h] = roads[h].reversed();

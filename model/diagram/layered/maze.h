@@ -19,8 +19,9 @@ public:
     Maze(const std::vector<Box>& walls, const std::vector<Point>& ports, double left, double right);
 
     // Returns a way from `tail` to each head. The ways leave to the right, arrive from the left,
-    // and share as much as they can.
-    std::vector<Road> tree(Point tail, const std::vector<Point>& heads);
+    // and share as much as they can. Each stays in its box of `within` wherever it can.
+    std::vector<Road> tree(Point tail, const std::vector<Point>& heads,
+                           const std::vector<Box>& within);
 
 private:
     // A state is a crossing of the grid and the direction in which it was reached.
@@ -39,7 +40,7 @@ private:
 
     std::uint32_t nodeAt(Point point) const;
     Point pointOf(State state) const;
-    std::size_t grow(std::vector<Fork>& forks, Point head);
+    std::size_t grow(std::vector<Fork>& forks, Point head, const Box& within);
     double costOfStep(std::uint32_t from, std::uint32_t to, std::uint32_t direction) const;
     void occupy(const std::vector<Fork>& forks);
 

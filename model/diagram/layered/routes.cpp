@@ -8,6 +8,8 @@
 namespace maqueta::diagram::layered {
 namespace {
 
+constexpr double frameBesideLine = 7;
+
 // Returns the line of a callee that stands right below its caller.
 std::optional<Road> dropOf(const Input& input, const Placement& placement, const Link& link) {
     constexpr double inset = 21;
@@ -27,6 +29,29 @@ std::vector<Box> wallsOf(const Input& input, const Placement& placement) {
     }
     std::erase_if(walls, [](const Box& wall) { return wall.empty(); });
     return walls;
+}
+
+// Returns where the lines inside a frame may run. The frame can grow sideways and down, nearly
+// halfway to its neighbours.
+Box roomForLines(const Box& frame, const Placement& placement, const Box& page) {
+    constexpr double most = 32;
+    double left = std::min(most, frame.x - page.x),
+           right = std::min(most, page.right() - frame.right()), down = most;
+    const auto spare = [&](const Box& other) {
+        if (!other.intersects(
+                {frame.x - 2 * most, frame.y - most, frame.w + 4 * most, frame.h + 3 * most}))
+            return;
+        if (other.y >= frame.bottom())
+            down = std::min(down, (other.y - frame.bottom()) / 2 - clearance);
+        else if (other.x >= frame.right())
+            right = std::min(right, (other.x - frame.right()) / 2 - clearance);
+        else if (other.right() <= frame.x)
+            left = std::min(left, (frame.x - other.right()) / 2 - clearance);
+    };
+    for (const Frame& other : placement.frames) spare(other.box);
+    for (const Box& other : placement.boxes) spare(other);
+    return {frame.x - left + frameBesideLine, frame.y + frameBesideLine,
+            frame.w + left + right - 2 * frameBesideLine, frame.h + down - 2 * frameBesideLine};
 }
 
 // An upright line leaves a gap where a level one of another trunk crosses it.
@@ -85,9 +110,17 @@ std::vector<Route> route(const Input& input, const Placement& placement) {
     if (trunks.empty()) return routes;
 
     constexpr double endless = 1e9;
-    const Box page = input.pageWidth > 0 ? Box{0, -endless, input.pageWidth, 2 * endless}
-                                         : Box{-endless, -endless, 2 * endless, 2 * endless};
+    const Box anywhere{-endless, -endless, 2 * endless, 2 * endless};
+    const Box page =
+        input.pageWidth > 0 ? Box{0, -endless, input.pageWidth, 2 * endless} : anywhere;
     Maze maze(walls, ports, page.x, page.right());
+    std::map<std::string, Box> rooms;
+    for (const Frame& frame : placement.frames)
+        rooms[frame.group] = roomForLines(frame.box, placement, page);
+    const auto roomOf = [&](const Link& link) {
+        const std::string& group = input.blocks[link.from].group;
+        return group == input.blocks[link.to].group ? rooms[group] : Box{};
+    };
     std::vector<Wire> wires;
     std::vector<std::size_t> linkOf;
     for (auto& [exit, links] : trunks) {
@@ -96,15 +129,21 @@ std::vector<Route> route(const Input& input, const Placement& placement) {
             return std::pair(head.x, head.y);
         });
         std::vector<Point> entries;
-        for (const std::size_t l : links) entries.push_back(entryOf(input.links[l]));
-        const std::vector<Road> ways = maze.tree({exit.first, exit.second}, entries);
+        std::vector<Box> within;
+        for (const std::size_t l : links) {
+            entries.push_back(entryOf(input.links[l]));
+            const Box room = roomOf(input.links[l]);
+            within.push_back(room.empty() ? anywhere : room);
+        }
+        const std::vector<Road> ways = maze.tree({exit.first, exit.second}, entries, within);
         const std::size_t trunk = wires.size();
         for (std::size_t i = 0; i < links.size(); ++i) {
             const Link& link = input.links[links[i]];
             Road way{{on(link.from, link.tail)}};
             way.to(ways[i]);
             way.to(headOf(link));
-            wires.push_back({trunk, way.points, on(link.to, link.head).y, link.headRoom});
+            wires.push_back(
+                {trunk, way.points, on(link.to, link.head).y, link.headRoom, roomOf(link)});
             linkOf.push_back(links[i]);
         }
     }
@@ -114,6 +153,16 @@ std::vector<Route> route(const Input& input, const Placement& placement) {
     for (std::size_t w = 0; w < wires.size(); ++w)
         routes[linkOf[w]] = {{wires[w].points}, gapsOf(wires[w], wires)};
     return routes;
+}
+
+Box frameAroundLines(const Frame& frame, const Input& input, const std::vector<Route>& routes) {
+    Box box = frame.box;
+    for (std::size_t l = 0; l < routes.size(); ++l)
+        if (input.blocks[input.links[l].from].group == frame.group &&
+            input.blocks[input.links[l].to].group == frame.group)
+            for (const Point point : routes[l].road.points)
+                box = united(box, squareAround(point, frameBesideLine));
+    return box;
 }
 
 } // namespace maqueta::diagram::layered

@@ -23,6 +23,7 @@ struct Run {
     double leftMargin = 5; // Extra clearance on each side, kept where possible.
     double rightMargin = 5;
     bool head = false;               // Ends in an arrowhead.
+    Box room = {};                   // As Wire::room.
     std::vector<double> toLeft = {}; // Lines leave it to that side at these heights.
     std::vector<double> toRight = {};
     std::vector<Point*> points = {};
@@ -69,6 +70,11 @@ Run runOf(Wire& wire, std::size_t i, bool level) {
         run.most = wire.headMiddle + wire.headRoom / 2;
         run.leftMargin = run.rightMargin = 1;
     }
+    if (!wire.room.empty()) {
+        run.room = level ? mirrored(wire.room) : wire.room;
+        run.least = std::max(run.least, std::min(run.x, run.room.x));
+        run.most = std::min(run.most, std::max(run.x, run.room.right()));
+    }
     if (level && i == 0) run.least = run.most = run.x;
     return run;
 }
@@ -78,6 +84,7 @@ void join(Run& run, const Run& more) {
     run.least = std::max(run.least, more.least);
     run.most = std::min(run.most, more.most);
     run.head = run.head || more.head;
+    if (run.room.empty()) run.room = more.room;
     run.rightMargin = std::max(run.rightMargin, more.rightMargin);
     run.points.insert(run.points.end(), more.points.begin(), more.points.end());
     for (const auto side : {&Run::toLeft, &Run::toRight})
@@ -114,7 +121,7 @@ void keepOff(Run& run, const std::vector<Box>& walls) {
 
 // A run along the edge of a frame would hide in it, so it takes the side that has more room.
 void keepOffFrames(Run& run, const std::vector<Box>& frames) {
-    if (run.head) return;
+    if (run.head || !run.room.empty()) return;
     for (const Box& frame : frames) {
         if (frame.y >= run.bottom || frame.bottom() <= run.top) continue;
         for (const double edge : {frame.x, frame.right()}) {
@@ -208,6 +215,8 @@ void keepCorners(Wire& wire) {
 
 // Moves a run onto another, unless a wall is between them or a stretch would be turned round.
 bool moveOnto(Run& moves, const Run& stays, const std::vector<Box>& walls) {
+    if (!moves.room.empty() && (stays.x < moves.room.x || stays.x > moves.room.right()))
+        return false;
     const Box swept{std::min(stays.x, moves.x), moves.top, std::abs(moves.x - stays.x),
                     moves.bottom - moves.top};
     if (std::ranges::any_of(moves.x > stays.x ? moves.toLeft : moves.toRight,

@@ -14,6 +14,7 @@ struct Wire {
     std::vector<Point> points = {};
     double headMiddle = 0; // Its arrowhead stays within `headRoom` around this height.
     double headRoom = 0;
+    Box room = {}; // It stays in here, if both ends share a frame. Empty otherwise.
 };
 
 // Moves the stretches of `wires` sideways, never into a wall, and never out of `page`. They keep

@@ -5,6 +5,8 @@
 namespace maqueta::cluster {
 namespace {
 
+constexpr const char* unmeasured = MAQUETA_TEXT("Reasons", "the autoscaler has no measurements");
+
 // Returns what stands behind a mark, up to the next of some signs. It is empty without the mark.
 std::string wordBehind(const std::string& text, std::string_view mark, const char* ends) {
     const std::size_t at = text.find(mark);
@@ -72,10 +74,21 @@ Trouble troubleOfAutoscaler(const AutoscalerPicture* scaler) {
         return {word,
                 {MAQUETA_TEXT("Reasons", "the autoscaler needs pods that request {resource}"),
                  {{"resource", lacks}}}};
-    return {word, {MAQUETA_TEXT("Reasons", "the autoscaler has no measurements")}};
+    return {word, {unmeasured}};
 }
 
 } // namespace
+
+bool isFailure(const Trouble& trouble) {
+    return !trouble.empty() && trouble.word != "DeploymentPaused" &&
+           trouble.word != "TooManyReplicas" && trouble.plain.text() != unmeasured;
+}
+
+base::Sentence headlineOf(const Trouble& trouble) {
+    if (trouble.word == "TooManyReplicas") return {MAQUETA_TEXT("Reasons", "at maximum")};
+    if (trouble.plain.text() == unmeasured) return {MAQUETA_TEXT("Reasons", "no metrics")};
+    return base::verbatim(trouble.word);
+}
 
 Trouble troubleAmong(const Picture& picture, PodIndices pods, bool withEnded) {
     constexpr std::size_t fewPods = 64; // Reading so few is faster than getting the table.

@@ -1,9 +1,11 @@
 // A person works on the board with the pointer and with keys: draws arrows, drops kinds, moves and
 // renames units, and mends problems. Nothing else moves meanwhile.
+#include "diagram/board/arrangement.h"
 #include "diagram/board/board.h"
 #include "test_program.h"
 #include "views/canvas/canvas_scene.h"
 #include "views/canvas/object_ids.h"
+#include "views/canvas/wiring/moved_places.h"
 #include "window/window_stage.h"
 
 #include <QLineEdit>
@@ -149,6 +151,32 @@ private Q_SLOTS:
         QVERIFY(!edge(web_, settings_));
     }
 
+    void anObjectThatIsDroppedOnAnotherIsWiredToIt() {
+        pull(nameOf(login_), nameOf(web_));
+        QCOMPARE(said(), "This Secret is in another namespace.");
+        letGo(nameOf(web_));
+        for (const Id& reader : {web_, api_}) {
+            pull(nameOf(settings_), nameOf(reader));
+            QVERIFY2(said().contains("reads settings as environment"), qPrintable(said()));
+            letGo(nameOf(reader));
+            QVERIFY(edge(reader, settings_));
+        }
+        pull(nameOf(web_), nameOf(front_));
+        letGo(nameOf(front_));
+        QVERIFY(edge(front_, web_));
+    }
+
+    void theDiagramKeepsItsPodsBesideAProblemAndZoomsBackIn() {
+        const double zoom = canvas()->zoom();
+        canvas()->settlePlaces();
+        const QSize size = canvas()->size();
+        canvas()->resize(size.width(), 240);
+        QVERIFY(canvas()->zoom() < zoom);
+        QVERIFY(board().arrangement->fold < diagram::UnitFold::Pods);
+        canvas()->resize(size);
+        QCOMPARE(canvas()->zoom(), zoom);
+    }
+
     void keysDrawAnArrowAndSendVisitsAlongACall() {
         canvas()->select({views::partOf(api_)});
         QVERIFY(canvas()->hintFor(views::partOf(api_)).startsWith("W draws"));
@@ -191,6 +219,7 @@ private Q_SLOTS:
         pull(nameOf(web_), below);
         letGo(below);
         QCOMPARE(movedSince(before), QStringList{"Deployment/default/web"});
+        QVERIFY(views::hasMovedUnits(canvas()->currentFrame()));
         const diagram::Point moved = board().places.at(web_.text());
         QVERIFY(std::abs(std::remainder(moved.x, views::gridStep)) < 0.01);
         canvas()->select({views::partOf(web_)});
@@ -199,6 +228,7 @@ private Q_SLOTS:
         QCOMPARE(board().places.at(web_.text()).y, moved.y + 2 * views::gridStep);
 
         key(Qt::Key_L, Qt::ControlModifier);
+        QVERIFY(!views::hasMovedUnits(canvas()->currentFrame()));
         QCOMPARE(movedSince(before), QStringList());
         key(Qt::Key_Z, Qt::ControlModifier);
         QCOMPARE(movedSince(before), QStringList{"Deployment/default/web"});

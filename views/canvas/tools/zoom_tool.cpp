@@ -1,5 +1,6 @@
 #include "views/canvas/tools/zoom_tool.h"
 
+#include "diagram/board/board.h"
 #include "views/canvas/canvas_scene.h"
 #include "views/canvas/canvas_view.h"
 #include "views/canvas/wiring/board_edits.h"
@@ -41,6 +42,13 @@ void ZoomTool::fit() {
     if (scene().empty()) return;
     const CanvasScene::Fit fit = scene().fitInto(view().viewport()->size(), largestFitted);
     show(fit.scale, fit.seen);
+    if (const diagram::Board* board = scene().board()) {
+        fittedShare_ = shareOfRoom();
+        const auto problem = std::ranges::find(board->elements, diagram::Element::Form::Dangling,
+                                               &diagram::Element::form);
+        if (problem != board->elements.end() && problem->unit)
+            reveal(toQt(board->units[*problem->unit].box));
+    }
     if (const Part first = view().selection().value(0))
         reveal(view().boxOf(first)); // It may have to scroll.
 }
@@ -74,7 +82,7 @@ void ZoomTool::reveal(const QRectF& box) {
     fitted_ = fitted;
 }
 
-// A board holds still while all of it is seen.
+// A board holds still while all of it is seen, unless it can be zoomed back in.
 void ZoomTool::followExtent() {
     if (fitted_ && (edits_.arriving() || !keepBoardInSight()))
         fit();
@@ -93,8 +101,20 @@ void ZoomTool::followResize() {
     if (fitted_ && !keepBoardInSight()) fit();
 }
 
+QSizeF ZoomTool::shareOfRoom() const {
+    const diagram::Box& whole = scene().board()->whole;
+    const QSize room = view().viewport()->size().expandedTo({1, 1});
+    return {whole.w / room.width(), whole.h / room.height()};
+}
+
+// A small gain is worth a new zoom only where details may have been folded away.
+bool ZoomTool::hasGainedRoom() const {
+    const QSizeF share = shareOfRoom() * (scene().board()->larger > 1 ? 1.03 : 1.3);
+    return share.width() < fittedShare_.width() || share.height() < fittedShare_.height();
+}
+
 bool ZoomTool::keepBoardInSight() {
-    if (!scene().board()) return false;
+    if (!scene().board() || hasGainedRoom()) return false;
     const QRectF room = view().roomForBoard().adjusted(-1, -1, 1, 1);
     const QRectF all = toQt(scene().layout().bounds);
     if (all.width() > room.width() || all.height() > room.height()) return false;

@@ -37,12 +37,15 @@ private:
     void show(double scale, const QRectF& seen);
     // Shifts the view as little as it takes. Returns false when only another zoom would do.
     bool keepBoardInSight();
+    QSizeF shareOfRoom() const; // The unfolded board's size over the viewport's.
+    bool hasGainedRoom() const;
     void wheel(const QWheelEvent& event);
     bool panWith(const QMouseEvent& event);
     void showCursor();
 
     const BoardEdits& edits_;
     bool fitted_ = true;
+    QSizeF fittedShare_; // shareOfRoom() at the last fit.
     QSize windowSize_;
     bool spaceHeld_ = false;
     Qt::MouseButton panning_ = Qt::NoButton;

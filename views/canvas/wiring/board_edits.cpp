@@ -68,9 +68,11 @@ void BoardEdits::report() {
     if (!scene().board()) return;
     const std::map<std::string, diagram::Point>& kept = scene().frame().options().positions;
     std::map<std::string, diagram::Point> places = scene().board()->places;
+    // A unit that makes way for the words of a problem returns when that is mended.
+    const bool mayReturn = !scene().board()->graph->problems.empty();
     std::erase_if(places, [&](const auto& place) {
         const auto known = kept.find(place.first);
-        return known != kept.end() && distance(known->second, place.second) < 0.5;
+        return known != kept.end() && (mayReturn || distance(known->second, place.second) < 0.5);
     });
     if (!places.empty()) Q_EMIT view().placesSettled(places);
 }

@@ -5,6 +5,7 @@
 #include "views/canvas/canvas_view.h"
 #include "views/canvas/object_ids.h"
 #include "views/canvas/wiring/board_edits.h"
+#include "views/canvas/wiring/moved_places.h"
 #include "views/canvas/wiring/wire_label.h"
 #include "views/style/texts.h"
 
@@ -97,10 +98,26 @@ Obstacle UnitMover::obstacle(QPointF shift) const {
     return Obstacle::None;
 }
 
+application::Wire UnitMover::judge(const application::ObjectId& id, application::Use use) const {
+    return application::wireDropped(*scene().board()->graph, held_, id, use);
+}
+
+// A short move ends over the unit's own objects, and must not wire them.
+void UnitMover::aimBelow(const QMouseEvent& event) {
+    const QPointF at = view().mapToScene(event.pos());
+    const std::set<std::string> below = unitsAt(at);
+    if (held_.empty() || below.empty() || below == moving_ || targetAt(event.pos()).id.empty())
+        return AimingTool::cancel();
+    if (!wires()) beginAiming(at);
+    aimAt(targetAt(event.pos()), event.modifiers());
+}
+
 bool UnitMover::press(const QMouseEvent&) {
     if (!scene().board()) return false;
     grabbed_ = view().mapToScene(pressedAt());
     moving_ = unitsAt(grabbed_);
+    const auto ends = wireEndsAt(*scene().board(), grabbed_);
+    held_ = moving_.size() == 1 && !ends.empty() ? ends.front()->id : application::ObjectId{};
     return false;
 }
 
@@ -117,18 +134,23 @@ bool UnitMover::move(const QMouseEvent& event) {
     const QPointF corner = toQt(scene().board()->places.at(*moving_.begin()));
     shift_ = event.modifiers() & Qt::AltModifier ? shift : onGrid(corner + shift) - corner;
     obstacle_ = obstacle(shift_);
-    view().viewport()->update();
+    aimBelow(event);
     return true;
 }
 
 bool UnitMover::release(const QMouseEvent&) {
     const bool moved = busy();
-    if (moved) finish(shift_);
+    if (wires())
+        edits_.send(finishAiming());
+    else if (moved)
+        finish(shift_);
     cancel();
     return moved;
 }
 
 bool UnitMover::key(const QKeyEvent& event) {
+    if (wires() && event.key() == Qt::Key_Shift)
+        aimAt(target_, event.type() == QEvent::KeyPress ? Qt::ShiftModifier : Qt::NoModifier);
     if (busy()) return true;
     const QPointF step = stepOfKey(event.key()) * gridStep;
     if (!scene().board() || step.isNull() || !(event.modifiers() & Qt::ControlModifier))
@@ -154,13 +176,15 @@ void UnitMover::finish(QPointF shift) {
     CardMoves moves;
     for (const auto& [key, at] : scene().board()->places)
         if (moving_.contains(key)) moves.append({toQString(key), toQt(at) + shift});
+    for (const auto& [key, at] : CardMoves(moves))
+        moves.append({toQString(movedKeyOf(key.toStdString())), at});
     image_ = {};
     edits_.moveUnits(moves);
 }
 
 void UnitMover::cancel() {
     moving_.clear();
-    if (!std::exchange(image_, {}).isNull()) view().viewport()->update();
+    if (!std::exchange(image_, {}).isNull()) AimingTool::cancel();
 }
 
 void UnitMover::follow() {
@@ -169,6 +193,7 @@ void UnitMover::follow() {
             return !board || !board->places.contains(key);
         }))
         cancel();
+    AimingTool::follow();
 }
 
 void UnitMover::drawScene(Drawing& d) const {
@@ -176,6 +201,7 @@ void UnitMover::drawScene(Drawing& d) const {
     const std::vector<QRectF> all = boxes();
     const bool free = obstacle_ == Obstacle::None;
     for (const QRectF& box : all) d.box(box.adjusted(-2, -2, 2, 2), 8, d.look()(Tone::Canvas, 0.7));
+    if (wires()) return AimingTool::drawScene(d);
     const double ratio = image_.devicePixelRatio();
     for (const QRectF& box : all) {
         const QRectF there = box.translated(inScene(shift_)).adjusted(-4, -4, 4, 4);
@@ -189,6 +215,7 @@ void UnitMover::drawScene(Drawing& d) const {
 }
 
 void UnitMover::drawView(Drawing& d) const {
+    if (wires()) return drawLabel(d, label_);
     if (!busy() || obstacle_ == Obstacle::None) return;
     QRectF all;
     for (const QRectF& box : boxes()) all |= box.translated(inScene(shift_));

@@ -1,10 +1,10 @@
 // The unit mover moves units on the grid, with the pointer and with Ctrl and an arrow key. The
 // title of a frame takes all its units along. During a drag only their image moves, so that no
-// frame has to wait for a layout.
+// frame has to wait for a layout. An object that is dropped on another is wired to it instead.
 #pragma once
 
+#include "views/canvas/wiring/aiming_tool.h"
 #include "views/canvas/wiring/board_geometry.h"
-#include "views/canvas/wiring/canvas_tool.h"
 
 #include <QPixmap>
 
@@ -12,9 +12,9 @@ namespace maqueta::views {
 
 class BoardEdits;
 
-class UnitMover : public CanvasTool {
+class UnitMover : public AimingTool {
 public:
-    UnitMover(CanvasView& canvas, BoardEdits& edits) : CanvasTool(canvas), edits_(edits) {}
+    UnitMover(CanvasView& canvas, BoardEdits& edits) : AimingTool(canvas), edits_(edits) {}
 
     bool busy() const override { return !image_.isNull(); }
     void cancel() override;
@@ -27,6 +27,9 @@ public:
     void drawView(Drawing& d) const override;
 
 private:
+    application::Wire judge(const application::ObjectId& id, application::Use use) const override;
+    void aimBelow(const QMouseEvent& event);
+    bool wires() const { return !target_.id.empty(); }
     // Returns the keys of the units that move with a part.
     std::set<std::string> unitsOf(const Part& part) const;
     std::set<std::string> selectedUnits() const;
@@ -39,6 +42,7 @@ private:
 
     BoardEdits& edits_;
     std::set<std::string> moving_;
+    application::ObjectId held_; // Empty when a frame or several units move.
     QPointF grabbed_;
     QPixmap image_; // The viewport when the drag began.
     QTransform toImage_;

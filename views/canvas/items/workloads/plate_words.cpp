@@ -1,5 +1,6 @@
 #include "views/canvas/items/workloads/plate_words.h"
 
+#include "picture/words/workload_trouble.h"
 #include "views/canvas/items/workloads/plate_signs.h"
 #include "views/canvas/words.h"
 #include "views/style/texts.h"
@@ -53,10 +54,9 @@ PlateWords wordsOf(const cluster::Picture& now, const diagram::WorkloadPlate& pl
     const bool copies = plate.kind == "Pod" && now.pods[plate.pods.front()].workload != plate.name;
     says.kinds = {copies ? CanvasText::tr("static pod") : toQString(plate.kind)};
     if (const cluster::Trouble trouble = plate.trouble(now); !trouble.empty()) {
-        says.word = toQString(trouble.word);
+        says.word = sentenceText(cluster::headlineOf(trouble));
         says.plain = sentenceText(trouble.plain);
-        says.mild = trouble.word == "Pending" || trouble.word == "DeploymentPaused" ||
-                    trouble.word == "TooManyReplicas";
+        says.mild = trouble.word == "Pending" || !cluster::isFailure(trouble);
     }
     const cluster::WorkloadPicture* w = plate.workload(now);
     if (cluster::runsOnce(plate.kind) && w)
