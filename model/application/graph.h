@@ -4,10 +4,12 @@
 #pragma once
 
 #include "acts/edit_objects.h"
+#include "application/detail.h"
 #include "application/object_id.h"
 #include "base/json.h"
 #include "base/sentence.h"
 #include "traffic/http/router_outline.h"
+#include <functional>
 
 #include <cstdint>
 #include <map>
@@ -68,6 +70,8 @@ struct ClaimTemplate {
 // A workload or a Pod that no workload has made.
 struct Workload {
     std::vector<std::string> images = {};
+    std::string mainImage = {}; // Not that of a sidecar.
+
     std::vector<std::int32_t> ports = {};
     Labels podLabels = {};
     std::optional<std::int32_t> replicas = {}; // A DaemonSet and a CronJob have none.
@@ -113,6 +117,13 @@ struct Quota {
 };
 struct Namespace {};
 
+// An object of any other kind (figure/other_kinds.h).
+struct Other {
+    bool routes = false;   // Leads requests to Services.
+    bool runsPods = false; // Through its operator.
+    Labels podLabels = {};
+};
+
 struct Node {
     ObjectId id;
     // The object as a user would write it, and the `before` of an edit.
@@ -120,8 +131,11 @@ struct Node {
     Labels labels = {};
     bool generated = false; // A controller made it, so no manifest has it.
     std::variant<Namespace, Router, Service, Workload, Data, Claim, Volume, Autoscaler, Budget,
-                 Policy, Quota>
+                 Policy, Quota, Other>
         facts = {};
+    ObjectId owner = {}; // Only its kind and name.
+
+    const Labels* podLabels() const; // Null when it runs no pods.
 
     template <class Facts>
     const Facts* as() const {
@@ -129,7 +143,17 @@ struct Node {
     }
 };
 
-enum class EdgeType : std::uint8_t { Routes, Selects, Calls, Uses, Scales, Protects };
+enum class EdgeType : std::uint8_t {
+    Routes,
+    Selects,
+    Calls,
+    Uses,
+    Scales,
+    Protects,
+    Binds,
+    Owns,
+    Refers
+};
 // Where an edge is declared.
 enum class EdgeOrigin : std::uint8_t {
     Spec,
@@ -140,7 +164,9 @@ enum class EdgeOrigin : std::uint8_t {
     Environment, // The object is used through env or envFrom.
     Files,
     PullSecret,
-    Tls
+    Tls,
+    Guess, // No address was found.
+    SideFile
 };
 
 // Both ends of an edge exist. Two objects have one edge of each type, and one for each port.
@@ -152,6 +178,8 @@ struct Edge {
     EdgeOrigin origin = EdgeOrigin::Spec;
     base::Sentence found = {}; // "in the variable CART_ADDR"
     ObjectId refusedBy = {};   // The policy that blocks the call.
+    bool guessed = false;
+    std::string label = {}; // From a side file.
 };
 
 struct Remedy {
@@ -180,6 +208,12 @@ struct Problem {
     std::vector<base::Sentence> details = {}; // "It looks for app=finder."
     base::Sentence message = {};              // A complete sentence that names what is missing.
     std::optional<Remedy> remedy = {};
+    // False when something outside the manifests may mend it: an operator, a hook, another file.
+    bool certain = true;
+
+    bool stopsPods() const {
+        return kind == Kind::Data || kind == Kind::Claim || kind == Kind::Quota;
+    }
 };
 
 // Every list is sorted, so the order of the files changes nothing.
@@ -189,9 +223,16 @@ struct Graph {
     std::vector<Problem> problems = {};
     std::vector<ObjectId> leftOut = {}; // The user's objects that the diagram does not show.
     bool running = false;               // Read from a cluster, so it has state.
+    std::vector<Node> others = {};      // Ids and manifests of what is left out for its kind.
 
     // Returns null when there is no such node.
     const Node* find(const ObjectId& id) const;
+    // Restores the order of nodes and edges, and drops repeated edges.
+    void sort();
+    // Moves nodes to leftOut, and drops their edges and problems.
+    void remove(const std::function<bool(const Node&)>& goes);
+    // Also removes what only these nodes use, and what selects or scales only them.
+    void hide(const std::function<bool(const Node&)>& goes);
 };
 
 } // namespace maqueta::application

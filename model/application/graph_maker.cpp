@@ -4,7 +4,9 @@
 #include "api/kinds/resource_quota.h"
 #include "api/patching/patch.h"
 #include "api/view/cluster_view.h"
+#include "api/view/manifests.h"
 #include "api/walk.h"
+#include "application/figure/other_kinds.h"
 #include "application/finding/findings.h"
 #include "application/finding/quota_refusal.h"
 #include "base/strings.h"
@@ -18,47 +20,47 @@ namespace maqueta::application {
 
 struct GraphObjects {
     finding::Entries entries;
-    std::set<ObjectId> leftOut;
+    std::map<ObjectId, Node> leftOut;
 };
 
 namespace {
 
 using finding::Entry;
 
+// A definition's schema may have megabytes, and refers to nothing.
+Node otherNodeOf(const api::Object& object) {
+    const ObjectId id = api::idOf(object);
+    return {id, std::make_shared<const base::Json>(id.kind == "CustomResourceDefinition"
+                                                       ? base::Json::object()
+                                                       : manifest::asManifest(object))};
+}
+
 GraphObjects graphObjectsOf(const std::vector<base::Json>& manifests) {
     GraphObjects objects;
-    const api::ClusterView view(manifests, objects.leftOut);
+    std::set<ObjectId> unread;
+    const api::ClusterView view(manifests, unread);
+    for (const ObjectId& id : unread)
+        objects.leftOut[id] = {id, std::make_shared<const base::Json>()};
+    for (const base::Json& manifest : manifests)
+        if (const ObjectId id = api::idOf(manifest); unread.contains(id))
+            objects.leftOut[id] = {id, std::make_shared<const base::Json>(manifest)};
     for (const api::Object* object : view.everything())
         if (const ObjectId id = api::idOf(*object); finding::hasSign(*object)) {
             objects.entries.emplace(id, finding::readEntry(api::ObjectRef(object)));
             objects.leftOut.erase(id);
         } else {
-            objects.leftOut.insert(id);
+            objects.leftOut[id] = otherNodeOf(*object);
         }
     return objects;
 }
 
-// Keeps the nodes that are shown, and the volumes of their claims. Returns the ids of the others
-// that a person wrote.
+// Keeps the nodes that are shown, and the volumes of their claims.
 template <class Shows>
-std::vector<ObjectId> keepShown(Graph& graph, const Shows& shows) {
+void keepShown(Graph& graph, const Shows& shows) {
     std::set<ObjectId> volumes;
     for (const Node& node : graph.nodes)
         if (node.as<Claim>() && shows(node.id)) volumes.insert(node.as<Claim>()->volume);
-    std::vector<ObjectId> gone;
-    std::erase_if(graph.nodes, [&](const Node& node) {
-        if (shows(node.id) || volumes.contains(node.id)) return false;
-        if (!node.generated) gone.push_back(node.id);
-        return true;
-    });
-    std::erase_if(graph.edges,
-                  [&](const Edge& edge) { return !graph.find(edge.from) || !graph.find(edge.to); });
-    // A refused call has no line to be drawn on when its Service is not shown.
-    std::erase_if(graph.problems, [&](const Problem& problem) {
-        return !graph.find(problem.object) ||
-               (problem.kind == Problem::Kind::Policy && !graph.find(problem.target));
-    });
-    return gone;
+    graph.remove([&](const Node& node) { return !shows(node.id) && !volumes.contains(node.id); });
 }
 
 const std::string& namespaceOfId(const ObjectId& id) {
@@ -78,17 +80,26 @@ std::shared_ptr<const Graph> graphOf(const std::vector<base::Json>& manifests) {
     const GraphObjects objects = graphObjectsOf(manifests);
     finding::MentionCache mentions;
     Graph graph = finding::link(objects.entries, mentions);
-    graph.leftOut.assign(objects.leftOut.begin(), objects.leftOut.end());
+    for (const auto& [id, node] : objects.leftOut) {
+        graph.leftOut.push_back(id);
+        graph.others.push_back(node);
+    }
     return std::make_shared<const Graph>(std::move(graph));
 }
 
 Graph restricted(const Graph& graph, const std::vector<std::string>& namespaces) {
     Graph part = graph;
-    for (ObjectId& id : keepShown(part, [&](const ObjectId& each) {
-             return base::isAmong(namespaceOfId(each), namespaces);
-         }))
-        part.leftOut.push_back(std::move(id));
-    std::sort(part.leftOut.begin(), part.leftOut.end());
+    // What lies in no namespace stays while it is joined to what stays: a binding, and then its
+    // role.
+    std::set<ObjectId> joined;
+    const auto shows = [&](const ObjectId& id) {
+        return base::isAmong(namespaceOfId(id), namespaces) || joined.contains(id);
+    };
+    for (const Edge& edge : graph.edges)
+        if (edge.from.ns.empty() && shows(edge.to)) joined.insert(edge.from);
+    for (const Edge& edge : graph.edges)
+        if (edge.to.ns.empty() && shows(edge.from)) joined.insert(edge.to);
+    keepShown(part, shows);
     return part;
 }
 
@@ -137,18 +148,26 @@ struct GraphMaker::Memory {
     void take(const api::Object* was, const api::Object* is) {
         if (!counts(was) && !counts(is)) return;
         const ObjectId id = api::idOf(is ? *is : *was);
-        // These kinds are not drawn, but decide which controller serves a router.
-        if (id.kind == "IngressClass" || id.kind == "ReferenceGrant") manifestsChanged = true;
+
         if (withQuota.contains(id.ns)) quotasConcerned = true;
         const bool drawn = is && finding::hasSign(*is);
         const bool left = !drawn && (counts(is) || further.leftOut.contains(id));
-        if (left ? objects.leftOut.insert(id).second : objects.leftOut.erase(id) > 0)
+        if (left)
+            leaveOut(counts(is) ? otherNodeOf(*is) : further.leftOut.at(id));
+        else if (objects.leftOut.erase(id) > 0)
             manifestsChanged = true;
         if (drawn) return put(finding::readEntry(api::ObjectRef(is)));
         if (const auto given = further.entries.find(id); given != further.entries.end())
             return put(given->second);
         if (objects.entries.erase(id) > 0) manifestsChanged = true;
         mentions.forget(id);
+    }
+
+    void leaveOut(Node fresh) {
+        Node& known = objects.leftOut[fresh.id];
+        if (known.manifest && *known.manifest == *fresh.manifest) return;
+        known = std::move(fresh);
+        manifestsChanged = true;
     }
 
     void put(Entry fresh) {
@@ -177,14 +196,20 @@ struct GraphMaker::Memory {
     bool link() {
         Graph fresh = finding::link(objects.entries, mentions, &table);
         keepShown(fresh, [&](const ObjectId& id) { return shows(id); });
-        for (const ObjectId& id : objects.leftOut)
-            if (shows(id)) fresh.leftOut.push_back(id);
+        fresh.leftOut.clear();
+        for (const auto& [id, node] : objects.leftOut) {
+            if (!shows(id)) continue;
+            fresh.leftOut.push_back(id);
+            fresh.others.push_back(node);
+        }
+        if (scope.allKinds) addOtherKinds(fresh, true);
         fresh.running = true;
         withQuota.clear();
         for (const Node& node : fresh.nodes)
             if (node.as<Quota>()) withQuota.insert(node.id.ns);
         const bool same =
-            graph && fresh.leftOut == linked.leftOut &&
+            graph &&
+            std::ranges::equal(fresh.others, linked.others, {}, &Node::manifest, &Node::manifest) &&
             std::ranges::equal(fresh.nodes, linked.nodes, {}, &Node::manifest, &Node::manifest) &&
             std::ranges::equal(fresh.edges, linked.edges, {}, &Edge::refusedBy, &Edge::refusedBy) &&
             areSame(fresh.problems, linked.problems);

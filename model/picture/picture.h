@@ -103,8 +103,9 @@ struct PodCounts {
 
 // Which workloads, pods and Services a picture has.
 struct PictureScope {
-    bool system = false; // also what the cluster runs for itself (api/system_objects.h)
-    std::string ns = {}; // only this namespace, with all that is in it; empty = all
+    bool system = false;   // also what the cluster runs for itself (api/system_objects.h)
+    std::string ns = {};   // only this namespace, with all that is in it; empty = all
+    bool allKinds = false; // The application also has accounts, roles and custom resources.
     bool shows(std::string_view in, std::string_view name) const;
     friend bool operator==(const PictureScope&, const PictureScope&) = default;
 };

@@ -192,6 +192,7 @@ private:
 
 // Returns null when nothing would be lost.
 const char* whatRenamingLoses(const Graph& graph, const Node& node) {
+    if (node.as<Other>()) return MAQUETA_TEXT("Refusals", "not every reference to {name} is known");
     const auto inside = [&](const ObjectId& id) { return id.ns == node.id.name; };
     if (node.as<Namespace>() && (std::ranges::any_of(graph.nodes, inside, &Node::id) ||
                                  std::ranges::any_of(graph.leftOut, inside)))

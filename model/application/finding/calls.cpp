@@ -22,9 +22,11 @@ constexpr std::string_view topLevelDomains[] = {"ai", "app", "cloud", "com",   "
 // A policy's ranges of addresses are asked about this one, which a pod of a usual cluster has.
 constexpr network::Ip somePodAddress = network::ip(10, 244, 1, 2);
 
-Problem missingService(const ObjectId& object, const ObjectId& service, std::int32_t port) {
+Problem missingService(const ObjectId& object, const ObjectId& service, std::int32_t port,
+                       bool certain) {
     Problem problem = missing(Problem::Kind::Service, object, service);
     problem.port = port;
+    problem.certain = certain;
     if (port != 0)
         problem.title = base::verbatim(problem.title.text() + " :" + std::to_string(port));
     return problem;
@@ -144,7 +146,12 @@ ExpandedText nameIn(const Mention& mention, const ObjectId& service) {
 class CallFinder {
 public:
     CallFinder(Findings& findings, MentionCache& mentions)
-        : findings_(findings), mentions_(mentions), policies_(policyTableOf(findings)) {}
+        : findings_(findings), mentions_(mentions), policies_(policyTableOf(findings)) {
+        for (const auto& [id, entry] : findings.entries())
+            for (const api::Reference& reference : entry.references)
+                if (reference.target.kind == "ConfigMap" && reference.keys.empty())
+                    wholeReaders_[reference.target].insert(id);
+    }
 
     void follow(const Entry& caller, const Mention& mention) {
         const std::optional<ObjectId> id = serviceOf(caller, mention.address.host);
@@ -162,7 +169,7 @@ public:
         const Entry* called = findings_.find(to);
         if (!called) {
             const std::string meant = nearestName(to.name, findings_.namesOf("Service", to.ns));
-            return findings_.add(missingService(id, to, line.port),
+            return findings_.add(missingService(id, to, line.port, isMisspelling(to.name, meant)),
                                  meant.empty()
                                      ? creatingService(findings_, to, asked)
                                      : editingBackends(pointItAt(meant), router, line, meant));
@@ -221,6 +228,17 @@ private:
         return known->second;
     }
 
+    // Each of the workloads that take a whole ConfigMap may read only a part of it. One that is
+    // named
+    // after the Service is taken for the Service's sake.
+    bool mayIgnore(const Entry& caller, const Mention& mention, const Entry& called) const {
+        if (mention.origin != EdgeOrigin::ConfigMap) return false;
+        const auto found = wholeReaders_.find(mention.host.firstRange().holder);
+        return found != wholeReaders_.end() && found->second.size() > 1 &&
+               found->second.contains(caller.node.id) &&
+               !found->first.name.starts_with(called.node.id.name + '-');
+    }
+
     static bool namesItself(const Entry& caller, const Mention& mention) {
         return mention.origin != EdgeOrigin::Annotation &&
                mention.address.host == caller.node.id.name;
@@ -245,7 +263,8 @@ private:
                   mention.origin,  mention.found};
         // A bare name adds nothing to a call that is known with its port.
         if (address.port == 0 && asked_.contains({edge.from, edge.to})) return;
-        asked_.emplace(edge.from, edge.to);
+        edge.guessed = mayIgnore(caller, mention, called);
+        if (!edge.guessed) asked_.emplace(edge.from, edge.to);
         judge(caller, behind, port ? *port : ServicePort{.target = std::to_string(edge.port)},
               edge);
         findings_.add(std::move(edge));
@@ -275,8 +294,11 @@ private:
 
     void addRefusal(const Edge& edge, bool out) {
         const base::SentenceFields fields{
-            {"name", edge.from.name}, {"service", edge.to.name}, {"policy", edge.refusedBy.name}};
+            {"name", (edge.from.ns == edge.to.ns ? "" : edge.from.ns + '/') + edge.from.name},
+            {"service", edge.to.name},
+            {"policy", edge.refusedBy.name}};
         Problem problem{Problem::Kind::Policy, edge.from, edge.to, edge.port};
+        problem.certain = !edge.guessed;
         problem.details = {
             {MAQUETA_TEXT("Application", "The policy {policy} refuses it."), fields}};
         problem.message = {MAQUETA_TEXT("Application", "NetworkPolicy {policy} does not let {name} "
@@ -319,6 +341,9 @@ private:
     void addMissingService(const Entry& caller, const Mention& mention, const ObjectId& id) {
         const Address& address = mention.address;
         std::string meant = nearestName(id.name, findings_.namesOf("Service", id.ns));
+        // A program may never use an address that it is given.
+        const bool certain =
+            mention.origin == EdgeOrigin::Annotation || isMisspelling(id.name, meant);
         if (meant.empty() && address.host == id.name && findings_.advises())
             for (const std::string& ns : findings_.namespaces())
                 if (meant.empty() && findings_.find({"Service", ns, id.name}))
@@ -330,7 +355,7 @@ private:
                 [&](const Mention& each) { return nameIn(each, id); }, meant);
         if (!remedy && findings_.advises())
             remedy = creatingService(findings_, id, std::to_string(address.port));
-        findings_.add(missingService(caller.node.id, id, address.port), std::move(remedy));
+        findings_.add(missingService(caller.node.id, id, address.port, certain), std::move(remedy));
     }
 
     void addMissingPort(const Entry& caller, const Mention& mention, const Entry& called) {
@@ -350,7 +375,8 @@ private:
     MentionCache& mentions_;
     traffic::Policies policies_;
     std::set<std::pair<ObjectId, ObjectId>> asked_;
-    std::map<std::string, bool> judgedIngresses_; // Keyed by namespace.
+    std::map<ObjectId, std::set<ObjectId>> wholeReaders_; // Keyed by ConfigMap.
+    std::map<std::string, bool> judgedIngresses_;         // Keyed by namespace.
 };
 
 } // namespace

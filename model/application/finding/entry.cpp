@@ -47,6 +47,22 @@ std::vector<ClaimTemplate> claimTemplatesOf(const Json& tree) {
     return templates;
 }
 
+std::string mainImageOf(const api::Pod& pod) {
+    const api::Text* chosen = pod.meta.annotations.find("kubectl.kubernetes.io/default-container");
+    const auto best =
+        std::ranges::max_element(pod.spec->containers, {}, [&](const api::Container& container) {
+            const bool sidecar =
+                std::ranges::any_of(base::wordsOf("sidecar proxy exporter reload fluent git-sync"),
+                                    [&](std::string_view word) {
+                                        return base::contains(container.image, word) &&
+                                               !base::contains(pod.meta.name, word);
+                                    });
+            return std::tuple(chosen && *chosen == container.name, !sidecar,
+                              base::contains(pod.meta.name, container.name.view()));
+        });
+    return best == pod.spec->containers.end() ? "" : best->image.str();
+}
+
 Workload readWorkloadFacts(Entry& entry) {
     const Json& tree = *entry.node.manifest;
     const Kind kind = entry.object->kind;
@@ -70,6 +86,7 @@ Workload readWorkloadFacts(Entry& entry) {
             if (!base::isAmong(port.containerPort, workload.ports))
                 workload.ports.push_back(port.containerPort);
     }
+    workload.mainImage = mainImageOf(*pod);
     workload.podLabels = plainLabels(podTemplate.labels);
     if (const api::WorkloadInfo& row = api::info(kind).workload;
         row.pods != api::Pods::OnePerNode && row.makes != Kind::Job)
@@ -209,6 +226,8 @@ Entry readEntry(const api::ObjectRef& object) {
     entry.node.labels = plainLabels(object->meta.labels);
     entry.node.generated = object->meta.controller() != nullptr ||
                            object->meta.annotations.contains("pv.kubernetes.io/provisioned-by");
+    if (const api::OwnerReference* owner = object->meta.controller())
+        entry.node.owner = {owner->kind.str(), {}, owner->name.str()};
     entry.references = api::referencesOf(entry.manifest());
     readFacts(entry);
     return entry;

@@ -97,14 +97,7 @@ void Findings::add(Problem problem, RemedyMaker remedy) {
 }
 
 Graph Findings::finish() {
-    const auto key = [](const Edge& edge) {
-        return std::tie(edge.from, edge.to, edge.type, edge.port);
-    };
-    std::stable_sort(graph_.edges.begin(), graph_.edges.end(),
-                     [&](const Edge& a, const Edge& b) { return key(a) < key(b); });
-    graph_.edges.erase(std::unique(graph_.edges.begin(), graph_.edges.end(),
-                                   [&](const Edge& a, const Edge& b) { return key(a) == key(b); }),
-                       graph_.edges.end());
+    graph_.sort();
     for (std::size_t i = 0; i < remedies_.size(); ++i)
         if (remedies_[i]) graph_.problems[i].remedy = remedies_[i](graph_);
     sortProblems(graph_.problems);
@@ -117,10 +110,11 @@ Graph link(const Entries& entries, MentionCache& mentions, const store::Table* c
         const Node& node = entry.node;
         if (node.as<Service>() || node.as<Budget>() || node.as<Policy>())
             findSelected(findings, entry);
-        if (node.as<Policy>()) findings.factsOf<Policy>(entry).says = policyWords(findings, entry);
+
         if (node.as<Autoscaler>()) findScaled(findings, entry);
         findUsed(findings, entry);
     }
+    findPolicyWords(findings);
     findVolumes(findings);
     findCalls(findings, mentions);
     findFronts(findings);

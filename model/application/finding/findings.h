@@ -83,7 +83,7 @@ void findCalls(Findings& findings, MentionCache& mentions);
 void findFronts(Findings& findings);
 void findUnserved(Findings& findings, const store::Table& cluster);
 // policy_words.cpp
-base::Sentence policyWords(const Findings& findings, const Entry& policy);
+void findPolicyWords(Findings& findings);
 
 // Returns the graph of the entries, without state and without leftOut.
 Graph link(const Entries& entries, MentionCache& mentions, const store::Table* cluster = nullptr);

@@ -1,6 +1,7 @@
 // Summarizes a NetworkPolicy rule in a few words.
 #include "api/kinds/network/networking.h"
 #include "application/finding/findings.h"
+#include "base/strings.h"
 
 namespace maqueta::application::finding {
 namespace {
@@ -41,7 +42,8 @@ void addPeer(const Findings& findings, const std::string& own, const api::Networ
             for (const Entry* workload : findings.selected(ns, pods))
                 found.insert((ns == own ? "" : prefix) + workload->node.id.name);
     }
-    if (found.empty() && !pods.empty()) found.insert(pods.text());
+    if (found.empty() && !pods.empty())
+        found.insert(base::replaced(pods.text(), "app.kubernetes.io/", "…/"));
     if (found.empty() && peer.namespaceSelector) {
         const api::Text* name = peer.namespaceSelector->matchLabels.find(namespaceNameLabel);
         found.insert(name                              ? *name + "/*"
@@ -55,6 +57,7 @@ struct Wording {
     const char* nobody;
     const char* everybody;
     const char* only;
+    const char* allPods;
 };
 
 template <class Rule>
@@ -63,8 +66,12 @@ base::Sentence wordsOf(const Findings& findings, const std::string& ns,
     std::set<std::string> names;
     for (const api::NetworkPolicyRule& rule : rules) {
         if (rule.peers.empty() && rule.ports.empty()) return {wording.everybody};
-        for (const api::NetworkPolicyPeer& peer : rule.peers) addPeer(findings, ns, peer, names);
-        if (!rule.peers.empty()) continue;
+        std::set<std::string> peers;
+        for (const api::NetworkPolicyPeer& peer : rule.peers) addPeer(findings, ns, peer, peers);
+        const bool allPods = peers.erase("*/*") > 0;
+        if (allPods && rule.ports.empty()) return {wording.allPods};
+        names.merge(peers);
+        if (!rule.peers.empty() && !allPods) continue;
         for (const api::NetworkPolicyPort& port : rule.ports)
             names.insert(!port.port.strVal.empty() ? ":" + port.port.strVal
                          : port.port.intVal        ? ':' + std::to_string(port.port.intVal)
@@ -74,21 +81,52 @@ base::Sentence wordsOf(const Findings& findings, const std::string& ns,
     return {wording.only, {{"names", listOf(names)}}};
 }
 
+constexpr Wording onlyIn{MAQUETA_TEXT("Application", "lets nobody in"),
+                         MAQUETA_TEXT("Application", "lets everybody in"),
+                         MAQUETA_TEXT("Application", "lets in only {names}"),
+                         MAQUETA_TEXT("Application", "lets in all pods")};
+constexpr Wording onlyOut{MAQUETA_TEXT("Application", "lets nothing out"),
+                          MAQUETA_TEXT("Application", "lets everything out"),
+                          MAQUETA_TEXT("Application", "lets out only to {names}"),
+                          MAQUETA_TEXT("Application", "lets out to all pods")};
+// Policies add up, so one that shares a pod with another cannot say "only".
+constexpr Wording alsoIn{MAQUETA_TEXT("Application", "lets nobody else in"), onlyIn.everybody,
+                         MAQUETA_TEXT("Application", "lets in {names}"), onlyIn.allPods};
+constexpr Wording alsoOut{MAQUETA_TEXT("Application", "lets nothing else out"), onlyOut.everybody,
+                          MAQUETA_TEXT("Application", "lets out to {names}"), onlyOut.allPods};
+
 } // namespace
 
-base::Sentence policyWords(const Findings& findings, const Entry& entry) {
-    const api::NetworkPolicy& policy = api::readNetworkPolicy(*entry.object);
-    base::Sentence in = wordsOf(findings, entry.node.id.ns, policy.ingress,
-                                {MAQUETA_TEXT("Application", "lets nobody in"),
-                                 MAQUETA_TEXT("Application", "lets everybody in"),
-                                 MAQUETA_TEXT("Application", "lets in only {names}")});
-    if (!policy.hasType("Egress")) return in;
-    base::Sentence out = wordsOf(findings, entry.node.id.ns, policy.egress,
-                                 {MAQUETA_TEXT("Application", "lets nothing out"),
-                                  MAQUETA_TEXT("Application", "lets everything out"),
-                                  MAQUETA_TEXT("Application", "lets out only to {names}")});
-    if (!policy.hasType("Ingress")) return out;
-    return {"{in}; {out}", {}, {{"in", std::move(in)}, {"out", std::move(out)}}};
+void findPolicyWords(Findings& findings) {
+    std::vector<const Entry*> policies;
+    std::map<ObjectId, int> incoming, outgoing; // The number of policies of each workload.
+    for (const auto& [id, entry] : findings.entries()) {
+        const auto* facts = entry.node.as<Policy>();
+        if (!facts) continue;
+        policies.push_back(&entry);
+        for (const Entry* workload : findings.selectedBy(entry)) {
+            incoming[workload->node.id] += facts->ingress;
+            outgoing[workload->node.id] += facts->egress;
+        }
+    }
+    for (const Entry* entry : policies) {
+        const auto shares = [&](const std::map<ObjectId, int>& counts) {
+            return std::ranges::any_of(findings.selectedBy(*entry), [&](const Entry* workload) {
+                return counts.at(workload->node.id) > 1;
+            });
+        };
+        const api::NetworkPolicy& policy = api::readNetworkPolicy(*entry->object);
+        const std::string& ns = entry->node.id.ns;
+        const base::Sentence in =
+            wordsOf(findings, ns, policy.ingress, shares(incoming) ? alsoIn : onlyIn);
+        const base::Sentence out =
+            wordsOf(findings, ns, policy.egress, shares(outgoing) ? alsoOut : onlyOut);
+        Policy& facts = findings.factsOf<Policy>(*entry);
+        facts.says = !facts.egress ? in
+                     : !facts.ingress
+                         ? out
+                         : base::Sentence{"{in}; {out}", {}, {{"in", in}, {"out", out}}};
+    }
 }
 
 } // namespace maqueta::application::finding

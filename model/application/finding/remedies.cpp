@@ -8,6 +8,14 @@
 
 namespace maqueta::application::finding {
 
+bool isMisspelling(std::string_view name, std::string_view nearest) {
+    const auto stem = [](std::string_view text) {
+        if (text.size() > 2 && text[text.size() - 2] == '-') text.remove_suffix(1);
+        return base::trimmed(text, "0123456789");
+    };
+    return !nearest.empty() && stem(name) != stem(nearest);
+}
+
 Problem missing(Problem::Kind kind, const ObjectId& object, const ObjectId& target) {
     const std::string name = target.ns == object.ns ? target.name : target.name + '.' + target.ns;
     const base::SentenceFields fields{

@@ -8,6 +8,9 @@ namespace maqueta::application::finding {
 
 using base::nearestName;
 
+// Whether a name is a slip for its nearestName(). "db-2" beside "db-1" is just another name.
+bool isMisspelling(std::string_view name, std::string_view nearest);
+
 // The problem that `object` refers to a `target` that does not exist.
 Problem missing(Problem::Kind kind, const ObjectId& object, const ObjectId& target);
 

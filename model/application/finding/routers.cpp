@@ -16,6 +16,12 @@ std::vector<const Entry*> routersOf(const Findings& findings) {
     return routers;
 }
 
+// Gateways, classes and controllers usually come with the cluster, not with the application.
+Problem uncertain(Problem problem) {
+    problem.certain = false;
+    return problem;
+}
+
 Problem unserved(const Entry& router, const char* title, const char* why,
                  base::SentenceFields fields = {}) {
     const ObjectId& id = router.node.id;
@@ -33,7 +39,8 @@ void findGatewaysOf(Findings& findings, const Entry& route, const std::vector<co
     const auto& wanted = route.node.as<Router>()->gateways;
     for (const Router::Parent& parent : wanted)
         if (const ObjectId id = drawnId("Gateway", parent.ns, parent.name); !findings.find(id))
-            findings.add(missing(Problem::Kind::Unserved, route.node.id, id), creating(id, {}));
+            findings.add(uncertain(missing(Problem::Kind::Unserved, route.node.id, id)),
+                         creating(id, {}));
     if (!wanted.empty()) return;
     const auto near = std::ranges::find_if(all, [&](const Entry* other) {
         return other->node.id.kind == "Gateway" && other->node.id.ns == route.node.id.ns;
@@ -66,11 +73,12 @@ void checkIngress(Findings& findings, const Entry& ingress,
     const std::string asked = traffic::classOf(*ingress.object).str();
     const std::string served = servedClassOf(controllers, cluster);
     findings.add(
-        unserved(ingress, MAQUETA_TEXT("Application", "No controller"),
-                 asked.empty()
-                     ? MAQUETA_TEXT("Application", "It names no class, so it is ignored.")
-                     : MAQUETA_TEXT("Application", "No controller here serves its class {name}."),
-                 {{"name", asked}}),
+        uncertain(unserved(
+            ingress, MAQUETA_TEXT("Application", "No controller"),
+            asked.empty()
+                ? MAQUETA_TEXT("Application", "It names no class, so it is ignored.")
+                : MAQUETA_TEXT("Application", "No controller here serves its class {name}."),
+            {{"name", asked}})),
         served.empty() || served == asked
             ? nullptr
             : writing({MAQUETA_TEXT("Application", "Use the class {name}"), {{"name", served}}},
@@ -83,9 +91,9 @@ void checkGateway(Findings& findings, const Entry& gateway, const api::gateway::
     const auto& classes = objects.all(api::gateway::Kind::GatewayClass);
     const ObjectId id = drawnId("GatewayClass", {}, asked);
     const std::string other = classes.empty() ? "" : classes.front()->meta.name.str();
-    findings.add(unserved(gateway, MAQUETA_TEXT("Application", "No controller"),
-                          MAQUETA_TEXT("Application", "There is no GatewayClass {name}."),
-                          {{"name", asked}}),
+    findings.add(uncertain(unserved(gateway, MAQUETA_TEXT("Application", "No controller"),
+                                    MAQUETA_TEXT("Application", "There is no GatewayClass {name}."),
+                                    {{"name", asked}})),
                  other.empty() ? creating(id, {})
                                : writing({MAQUETA_TEXT("Application", "Use the class {name}"),
                                           {{"name", other}}},

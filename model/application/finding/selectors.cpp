@@ -52,6 +52,25 @@ std::string labelsAskedFor(const api::LabelSelector& selector, const Entry& work
     return its.text();
 }
 
+// Some programs label their own pods, so a selector that only asks for more labels may be right.
+bool certainlyMeans(const Entry& owner, const api::LabelSelector& selector, const Entry& workload) {
+    std::size_t equal = 0, absent = 0, misspelt = 0;
+    for (const auto& [key, value] : selector.matchLabels) {
+        const api::Text* its = workload.pod->meta.labels.find(key);
+        if (!its)
+            ++absent;
+        else if (*its == value)
+            ++equal;
+        else if (isMisspelling(value, nearestName(value.str(), {its->str()})))
+            ++misspelt;
+    }
+    const std::size_t all = selector.matchLabels.size();
+    if (equal > 0 && equal + absent == all) return false;
+    const std::string& name = workload.node.id.name;
+    return (misspelt > 0 && equal + misspelt == all) ||
+           base::isAmong(owner.node.id.name, {name, name + "-svc", name + "-service"});
+}
+
 Json containerPortFor(const ServicePort& port) {
     const std::int32_t number = portNumberOf(port.target);
     Json made{{"containerPort", number ? number : port.port}, {"protocol", port.protocol}};
@@ -70,7 +89,9 @@ void addEmptySelection(Findings& findings, const Entry& owner, const api::LabelS
         MAQUETA_TEXT("Application", "{kind} {name} selects no pod: it looks for {selector}."),
         fields};
     Findings::RemedyMaker remedy;
-    if (const Entry* meant = likeliestOf(findings, owner, selector)) {
+    const Entry* meant = likeliestOf(findings, owner, selector);
+    problem.certain = meant && certainlyMeans(owner, selector, *meant);
+    if (meant) {
         const std::string& name = meant->node.id.name;
         problem.details.push_back({MAQUETA_TEXT("Application", "{name} has {labels}."),
                                    {{"name", name}, {"labels", labelsAskedFor(selector, *meant)}}});
@@ -144,6 +165,7 @@ void addMissingTargetPort(Findings& findings, const Entry& owner, std::size_t in
                                       {"ports", declared}};
     Problem problem{Problem::Kind::Port, owner.node.id, workload.node.id,
                     portNumberOf(port.target)};
+    problem.certain = problem.port == 0; // Only a named port has to be declared.
     problem.title = {MAQUETA_TEXT("Application", "No container has port {port}"), fields};
     if (!declared.empty())
         problem.details = {{MAQUETA_TEXT("Application", "{name} listens on {ports}."), fields}};

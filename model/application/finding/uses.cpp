@@ -39,6 +39,7 @@ void addMissingObject(Findings& findings, const Entry& user, const Reference& wa
     for (const Reference& reference : user.references)
         if (reference.target.kind == target.kind) std::erase(names, reference.target.name);
     const std::string meant = nearestName(target.name, names);
+    problem.certain = isMisspelling(target.name, meant);
     if (meant.empty())
         return findings.add(std::move(problem), creating(target, [&user, &wanted](Json& made) {
                                 addKeys(made, user, wanted);
@@ -62,6 +63,7 @@ void addMissingKey(Findings& findings, const Entry& user, const Entry& data,
                                       {"key", key.text()},
                                       {"meant", meant}};
     Problem problem{Problem::Kind::Data, user.node.id, id};
+    problem.certain = !data.node.as<Data>()->keys.empty(); // An empty one is filled later.
     problem.title = {MAQUETA_TEXT("Application", "No key {key}"), fields};
     problem.details = {{MAQUETA_TEXT("Application", "{name} does not have it."), fields}};
     problem.message = {MAQUETA_TEXT("Application", "{ownKind} {own} reads the key {key}, which "

@@ -1,0 +1,209 @@
+#include "application/figure/other_kinds.h"
+
+#include "api/view/manifests.h"
+#include "base/strings.h"
+
+namespace maqueta::application {
+namespace {
+
+using api::Located;
+
+Labels labelsAt(const Located& map) {
+    Labels labels;
+    if (map.value.is_object())
+        for (const auto& item : map.value.items())
+            labels[item.key()] = Located{item.value()}.text();
+    return labels;
+}
+
+bool asksForPods(const base::Json& spec) {
+    return std::ranges::any_of(
+        base::wordsOf("image imageName instances members nodeSets numberOfInstances replicas "
+                      "template.spec.containers"),
+        [&](std::string_view path) { return !Located{spec}.at(path).value.is_null(); });
+}
+
+Other factsOfOther(const Node& node) {
+    const Located spec = Located{*node.manifest}.at("spec");
+    Other facts;
+    for (const std::string_view end : base::wordsOf(
+             "APIService Gateway HTTPProxy Mapping Route VirtualService WebhookConfiguration"))
+        facts.routes = facts.routes || node.id.kind.ends_with(end);
+    facts.runsPods =
+        !node.id.group.empty() &&
+        (asksForPods(spec.value) || std::any_of(spec.value.begin(), spec.value.end(), asksForPods));
+    if (!facts.runsPods) return facts;
+    facts.podLabels = labelsAt(spec.at("template.metadata.labels"));
+    facts.podLabels.merge(labelsAt(spec.at("podMetadata.labels")));
+    facts.podLabels.merge(Labels(node.labels));
+    return facts;
+}
+
+// Whether a field such as secretName, issuerRef or gateways may name an object of this kind.
+bool fieldMeans(std::string_view field, const std::string& kind) {
+    if (base::isListed(field, "alertmanagers backendRefs host to")) return kind == "Service";
+    if (field == "scaleTargetRef") return api::info(kind).workload.scales();
+    if (field == "policyName") return kind.ends_with("AdmissionPolicy");
+    for (const std::string_view end : {"s", "Ref", "Name", "Key"}) {
+        if (base::lowerCase(field).ends_with(base::lowerCase(kind))) return true;
+        if (field.ends_with(end)) field.remove_suffix(end.size());
+    }
+    return base::lowerCase(field).ends_with(base::lowerCase(kind));
+}
+
+class OtherLinker {
+public:
+    explicit OtherLinker(Graph& graph) : graph_(graph) {
+        for (const Node& node : graph.nodes) byName_[node.id.name].push_back(&node);
+    }
+
+    void link(const Node& node) {
+        if (!node.manifest || node.as<Data>()) return;
+        for (const auto& item : node.manifest->items())
+            if (!base::isListed(item.key(), "metadata status rules"))
+                walk(node, item.key(), item.value());
+        for (const Node* owner : named(node.owner.name, node.id.ns))
+            if (owner->id.kind == node.owner.kind && owner->as<Other>())
+                graph_.edges.push_back({EdgeType::Owns, owner->id, node.id});
+        if (const auto* other = node.as<Other>(); other && !other->runsPods) followSelector(node);
+    }
+
+private:
+    std::vector<const Node*> named(const std::string& name, const std::string& ns) const {
+        std::vector<const Node*> nodes;
+        if (const auto found = byName_.find(name); found != byName_.end())
+            for (const Node* node : found->second)
+                if (node->id.ns.empty() || node->id.ns == ns) nodes.push_back(node);
+        return nodes;
+    }
+
+    void walk(const Node& from, const std::string& field, const base::Json& value) {
+        const Located part{value};
+        ObjectId wanted{part.text("kind"), part.text("namespace"),
+                        value.is_string() ? part.text() : part.text("name")};
+        if (const auto words = base::split(wanted.name, '.'); field == "host" && words.size() > 1)
+            wanted = {{}, std::string(words[1]), std::string(words[0])};
+        if (const auto [ns, name] = base::cut(wanted.name, '/'); !name.empty())
+            wanted = {wanted.kind, std::string(ns), std::string(name)};
+        for (const Node* to : named(wanted.name, wanted.ns.empty() ? from.id.ns : wanted.ns))
+            if (wanted.kind.empty() ? fieldMeans(field, to->id.kind) : wanted.kind == to->id.kind)
+                join(from, *to);
+        if (!value.is_structured() || base::isListed(field, "metadata selector matchLabels"))
+            return;
+        for (const auto& item : value.items())
+            walk(from, value.is_array() ? field : item.key(), item.value());
+    }
+
+    void followSelector(const Node& from) {
+        const Labels wanted = labelsAt(Located{*from.manifest}.at("spec.selector.matchLabels"));
+        if (wanted.empty()) return;
+        for (const Node& to : graph_.nodes) {
+            const Labels* labels = !from.id.kind.starts_with("Service") ? to.podLabels()
+                                   : to.as<Service>()                   ? &to.labels
+                                                                        : nullptr;
+            if (labels && to.id.ns == from.id.ns && std::ranges::includes(*labels, wanted))
+                join(from, to);
+        }
+    }
+
+    void join(const Node& from, const Node& to) {
+        const auto* other = from.as<Other>();
+        if (&from == &to || (!other && !to.as<Other>())) return;
+        Edge edge{EdgeType::Refers, from.id, to.id};
+        if (from.id.kind.ends_with("RoleBinding"))
+            edge.type = EdgeType::Binds;
+        else if (to.as<Data>() || to.as<Claim>())
+            edge.type = EdgeType::Uses;
+        else if (to.id.kind == "Gateway")
+            edge = {EdgeType::Routes, to.id, from.id};
+        else if (other && other->routes && to.as<Service>())
+            edge.type = EdgeType::Routes;
+        if (!to.as<Namespace>()) graph_.edges.push_back(std::move(edge));
+    }
+
+    Graph& graph_;
+    std::map<std::string, std::vector<const Node*>> byName_;
+};
+
+// Operators label their pods with the resource's name, and begin the names of Services with it.
+bool willMake(const Node& resource, const Problem& problem, const Node& holder) {
+    const std::string& name = resource.id.name;
+    if (problem.kind == Problem::Kind::Service)
+        return problem.target.ns == resource.id.ns &&
+               (problem.target.name + '-').starts_with(name + '-');
+    if (problem.kind != Problem::Kind::Selector || holder.id.ns != resource.id.ns) return false;
+    Labels wanted;
+    for (const char* path :
+         {"spec.selector.matchLabels", "spec.podSelector.matchLabels", "spec.selector"})
+        if (wanted.empty()) wanted = labelsAt(Located{*holder.manifest}.at(path));
+    return !wanted.empty() && std::ranges::all_of(wanted, [&](const auto& label) {
+        return base::isAmong(label, *resource.podLabels()) || label.second == name ||
+               label.second == base::lowerCase(resource.id.kind);
+    });
+}
+
+} // namespace
+
+void addOtherKinds(Graph& graph, bool all) {
+    graph.remove([](const Node& node) { return node.as<Other>(); });
+    std::set<std::pair<std::string, std::string>> owners;
+    for (const Node& node : graph.nodes)
+        if (node.as<Workload>()) owners.emplace(node.owner.kind, node.owner.name);
+    const std::size_t known = graph.nodes.size();
+    for (Node node : graph.others) {
+        node.labels = labelsAt(Located{*node.manifest}.at("metadata.labels"));
+        const Other& facts = node.facts.emplace<Other>(factsOfOther(node));
+        if (all || facts.routes || facts.runsPods || owners.contains({node.id.kind, node.id.name}))
+            graph.nodes.push_back(std::move(node));
+    }
+    if (graph.nodes.size() == known) return;
+    graph.sort();
+    OtherLinker linker(graph);
+    for (const Node& node : graph.nodes) linker.link(node);
+    // An account without a role needs no box of its own.
+    std::set<ObjectId> bound;
+    for (const Edge& edge : graph.edges)
+        if (edge.type == EdgeType::Binds) bound.insert(edge.to);
+    for (Edge& edge : graph.edges)
+        if (edge.to.kind == "ServiceAccount" && !bound.contains(edge.to))
+            edge.type = EdgeType::Uses;
+    graph.sort();
+}
+
+void resolveByOperators(Graph& graph) {
+    if (std::ranges::all_of(graph.others, [](const Node& node) { return node.id.group.empty(); }))
+        for (Problem& problem : graph.problems)
+            if (problem.kind == Problem::Kind::Service && problem.port != 0 &&
+                graph.find(problem.object)->as<Router>())
+                problem.certain = true;
+    for (const Node& resource : graph.nodes) {
+        if (resource.id.group.empty() || !resource.as<Other>()) continue;
+        // A Certificate, an ExternalSecret or a SealedSecret becomes a Secret.
+        const Located spec = Located{*resource.manifest}.at("spec");
+        const std::array secrets{spec.text("secretName"), spec.text("target.name"),
+                                 resource.id.kind.ends_with("Secret") ? resource.id.name : ""};
+        for (const Problem& problem : graph.problems)
+            if (problem.target.kind == "Secret" && problem.target.ns == resource.id.ns &&
+                base::isAmong(problem.target.name, secrets))
+                graph.edges.push_back({EdgeType::Refers, problem.object, resource.id});
+        if (!resource.podLabels()) continue;
+        std::erase_if(graph.problems, [&](const Problem& problem) {
+            const Node* holder = graph.find(problem.object);
+            if (!holder || !willMake(resource, problem, *holder)) return false;
+            const EdgeType type = holder->as<Service>()    ? EdgeType::Selects
+                                  : holder->as<Router>()   ? EdgeType::Routes
+                                  : holder->as<Workload>() ? EdgeType::Calls
+                                                           : EdgeType::Protects;
+            graph.edges.push_back(
+                {.type = type,
+                 .from = holder->id,
+                 .to = resource.id,
+                 .origin = type == EdgeType::Calls ? EdgeOrigin::Variable : EdgeOrigin::Spec,
+                 .guessed = type != EdgeType::Selects});
+            return true;
+        });
+    }
+    graph.sort();
+}
+
+} // namespace maqueta::application

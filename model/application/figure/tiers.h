@@ -1,0 +1,16 @@
+#pragma once
+
+#include "application/graph.h"
+
+namespace maqueta::application {
+
+// The order in which a figure is read.
+enum class Tier : std::uint8_t { Entry, FrontEnd, Backend, Storage, Rest };
+
+// Judges an object by itself: by its kind, image, name and labels.
+Tier tierOf(const Node& node);
+
+// Returns the image without registry, tag and digest.
+std::string imageNameOf(const Workload& workload);
+
+} // namespace maqueta::application

@@ -1,0 +1,198 @@
+// What a print layout makes of manifests: hints, guesses, other kinds and the side file.
+#include "application/figure/figure_graph.h"
+#include "application/graph_maker.h"
+#include "base/strings.h"
+#include "diagram/board/board.h"
+#include "diagram/layout/layout.h"
+#include "test_program.h"
+#include "yaml/yaml.h"
+
+#include <QTest>
+
+using namespace maqueta;
+
+class FigureGraphTest : public QObject {
+    Q_OBJECT
+
+    using Detail = application::Detail;
+    using Graph = application::Graph;
+    using Form = diagram::Element::Form;
+
+    static QString object(const QString& version, const QString& kind, const QString& name,
+                          const QString& rest = {}) {
+        return QString("---\n{apiVersion: %1, kind: %2, metadata: {name: %3}, %4}\n")
+            .arg(version, kind, name, rest);
+    }
+    static QString service(const QString& name, const QString& selector, const QString& more = {}) {
+        return object(
+            "v1", "Service", name,
+            QString("spec: {selector: {%1}, ports: [{port: 80}], %2}").arg(selector, more));
+    }
+    static QString unit(const QString& name, const QString& container = {}) {
+        return object("apps/v1", "Deployment", name,
+                      QString("spec: {selector: {matchLabels: {app: %1}}, template: {metadata: "
+                              "{labels: {app: %1}}, spec: {serviceAccountName: %1, containers: "
+                              "[{name: c, image: %1, %2}]}}}")
+                          .arg(name, container)) +
+               service(name, "app: " + name);
+    }
+    static QString calls(const QString& host) {
+        return "env: [{name: X_URL, value: 'http://" + host + "'}]";
+    }
+    static QString admits(const QString& to, const QString& from) {
+        return object("networking.k8s.io/v1", "NetworkPolicy", from,
+                      QString("spec: {podSelector: {matchLabels: {app: %1}}, ingress: [{from: "
+                              "[{podSelector: {matchLabels: {app: %2}}}]}]}")
+                          .arg(to, from));
+    }
+    static Graph figure(const QString& yaml, Detail detail = Detail::Normal,
+                        const char* side = "{}") {
+        std::vector<base::Json> manifests;
+        const auto documents = manifest::parseYaml(yaml.toStdString(), "test.yaml");
+        for (const auto& document : documents.value()) manifests.push_back(document.json);
+        const Graph graph = *application::graphOf(manifests);
+        return application::figureGraph(
+            graph, detail, true, application::readSideFile(side, "side.yaml", graph).value());
+    }
+    static diagram::Board page(const Graph& graph, Detail detail = Detail::Normal) {
+        diagram::LayoutOptions options;
+        options.pageWidth = 732;
+        options.detail = detail;
+        return diagram::boardOf(nullptr, options, std::make_shared<const Graph>(graph));
+    }
+    static QString edges(const Graph& graph,
+                         application::EdgeType type = application::EdgeType::Calls) {
+        QStringList all;
+        for (const application::Edge& edge : graph.edges)
+            if (edge.type == type)
+                all << QString::fromStdString(edge.from.name + (edge.guessed ? '?' : '>') +
+                                              edge.to.name);
+        return all.join(' ');
+    }
+
+private Q_SLOTS:
+    void onlyWhatIsCertainlyWrongIsRedAndOnlyOnce_data() {
+        QTest::addColumn<QString>("yaml");
+        QTest::addColumn<int>("red");
+        const QString secret = "envFrom: [{secretRef: {name: token}}]";
+        const QString users = unit("web", secret) + unit("api", secret);
+        QTest::newRow("a Secret that comes later") << users << 0;
+        QTest::newRow("a misspelt Secret") << users + object("v1", "Secret", "tokens") << 1;
+        QTest::newRow("an address elsewhere") << unit("web", calls("billing")) << 0;
+        QTest::newRow("a numbered sibling") << unit("shard1", calls("shard2")) << 0;
+        QTest::newRow("a misspelt address")
+            << unit("a", calls("biling")) + unit("b", calls("biling")) + unit("billing") << 1;
+        QTest::newRow("a port that the Service lacks") << unit("a", calls("b:81")) + unit("b") << 1;
+        QTest::newRow("an undeclared port") << unit("a", "ports: [{containerPort: 9}]") << 0;
+        QTest::newRow("a label set at run time")
+            << unit("pg") + service("pg-svc", "app: pg, role: primary") << 0;
+        QTest::newRow("a misspelt selector") << unit("orders") + service("x", "app: order") << 1;
+    }
+    void onlyWhatIsCertainlyWrongIsRedAndOnlyOnce() {
+        QFETCH(QString, yaml);
+        QFETCH(int, red);
+        const Graph graph = figure(yaml);
+        QVERIFY(!graph.problems.empty());
+        QCOMPARE(std::ranges::count_if(
+                     page(graph).elements,
+                     [](const auto& each) { return each.form == Form::Dangling && !each.hollow; }),
+                 red);
+        QVERIFY(application::figureGraph(graph, Detail::Normal, false, {}).problems.empty());
+    }
+
+    void callsWithoutAnAddressOfTheirOwnAreGuesses() {
+        const Graph allowed = figure(unit("a") + unit("b", calls("c")) + unit("c") + unit("c-db") +
+                                     admits("c", "a") + admits("c", "b"));
+        QCOMPARE(edges(allowed), "a?c b>c c?c-db");
+        QCOMPARE(
+            allowed.find({"NetworkPolicy", "default", "a"})->as<application::Policy>()->says.text(),
+            "lets in a");
+        const QString whole = "envFrom: [{configMapRef: {name: all}}]";
+        const QString one = object("v1", "ConfigMap", "all", "data: {C_ADDR: 'c:80'}") + unit("c") +
+                            unit("a", whole);
+        QCOMPARE(edges(figure(one)), "a>c");
+        QCOMPARE(edges(figure(one + unit("b", whole))), "a?c b?c");
+    }
+
+    void aPageBeginsAtTheEntryAndEndsWithData() {
+        const diagram::Board board =
+            page(figure(unit("mysql") + unit("rules") + unit("zoo") +
+                        service("door", "app: zoo", "type: LoadBalancer")));
+        const auto x = [&](const std::string& name) {
+            return board.places.at("Deployment/default/" + name).x;
+        };
+        QVERIFY(x("zoo") < x("rules") && x("rules") < x("mysql"));
+        QCOMPARE(std::ranges::count(board.elements, Form::Visitors, &diagram::Element::form), 1);
+    }
+
+    void manyLinesToOneTargetBecomeABadgeOrOneLine() {
+        QString yaml = unit("traces"), paths;
+        for (int i = 0; i < 8; ++i) {
+            yaml += unit(QString("w%1").arg(i), calls("traces"));
+            paths += QString("{path: /%1, pathType: Prefix, backend: {service: {name: w%2, port: "
+                             "{number: 80}}}},")
+                         .arg(i)
+                         .arg(i % 2);
+        }
+        const Graph graph =
+            figure(yaml + object("networking.k8s.io/v1", "Ingress", "in",
+                                 "spec: {rules: [{http: {paths: [" + paths + "]}}]}"));
+        for (const Detail detail : {Detail::Overview, Detail::Normal}) {
+            const diagram::Board board = page(graph, detail);
+            QCOMPARE(board.connectors.size(), 3U); // One is the visitors'.
+            QCOMPARE(std::ranges::count_if(board.elements,
+                                           [](const auto& each) {
+                                               return base::findBy(each.icons, &diagram::Icon::sign,
+                                                                   "Badge");
+                                           }),
+                     9);
+        }
+    }
+
+    void fullDetailNamesEveryObject() {
+        const QString rbac = "rbac.authorization.k8s.io/v1";
+        QString yaml =
+            unit("web", calls("books-rw:5432")) + object("v1", "ServiceAccount", "web") +
+            object(rbac, "ClusterRole", "reader") +
+            object(rbac, "RoleBinding", "reads",
+                   "roleRef: {kind: ClusterRole, name: reader}, subjects: [{kind: ServiceAccount, "
+                   "name: web}]") +
+            object("admissionregistration.k8s.io/v1", "ValidatingWebhookConfiguration", "check",
+                   "webhooks: [{name: a.b.c, clientConfig: {service: {name: web, namespace: "
+                   "default}}}]") +
+            object("db.example/v1", "Cluster", "books", "spec: {instances: 3}") +
+            object("db.example/v1", "Backup", "nightly", "spec: {cluster: {name: books}}") +
+            object("v1", "PersistentVolume", "disk") +
+            object("v1", "PersistentVolumeClaim", "data", "spec: {volumeName: disk}");
+        for (int i = 0; i < 20; ++i) yaml += object("v1", "ConfigMap", QString("m%1").arg(i));
+        const Graph graph = figure(yaml, Detail::Full);
+        QVERIFY(graph.leftOut.empty() && graph.problems.empty());
+        QCOMPARE(edges(graph), "web?books");
+        QCOMPARE(edges(graph, application::EdgeType::Routes), "check>web");
+        QCOMPARE(edges(graph, application::EdgeType::Binds), "reads>reader reads>web");
+        QCOMPARE(edges(graph, application::EdgeType::Refers), "nightly>books web>web");
+        std::set<application::ObjectId> named;
+        for (const diagram::Element& each : page(graph, Detail::Full).elements)
+            if (!each.folded && !each.id.empty()) named.insert(each.id);
+        QCOMPARE(std::ssize(named), yaml.count("---"));
+        QCOMPARE(figure(yaml).leftOut.size(), 4U);
+    }
+
+    void aSideFileChangesCallsAndGroups() {
+        const Graph graph =
+            figure(unit("a", calls("b")) + unit("b") + unit("load", calls("a")), Detail::Normal,
+                   "calls: [{from: a, to: b, hide: true}, {from: b, to: a, label: gRPC}, {from: a, "
+                   "to: Bank, external: true}]\ngroups: {Core: [a]}\nhide: [Deployment/load]");
+        QCOMPARE(edges(graph), "a>Bank b>a");
+        QCOMPARE(graph.leftOut.size(), 2U);
+        QCOMPARE(graph.find({"Deployment", "default", "a"})->labels.at(application::sideGroupLabel),
+                 "Core");
+        QCOMPARE(std::ranges::count(page(graph).connectors, "gRPC", &diagram::Connector::says), 1);
+        for (const char* wrong :
+             {"hide: [nobody]", "call: []", "calls: [a]", "groups: [a]", "calls: [{from: a}]", "["})
+            QVERIFY2(!application::readSideFile(wrong, "side.yaml", graph), wrong);
+    }
+};
+
+MAQUETA_TEST(FigureGraphTest)
+#include "figure_graph_test.moc"
